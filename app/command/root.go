@@ -222,6 +222,7 @@ func (e *environment) rootCommand() *cobra.Command {
 		e.importCommand(),
 		e.exportCommand(),
 		inventoryCommand(e),
+		apiImportCommand(e),
 		e.bundleCommand(),
 		e.slaCommand(),
 		e.statusCommand(),

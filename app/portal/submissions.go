@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"mime/multipart"
+	"slices"
 	"strings"
 	"time"
 	"unicode/utf8"
@@ -18,6 +19,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/format/markdown"
+	"holdfast/backend/itsm/migration"
 	"holdfast/backend/itsm/ticket"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
@@ -36,11 +38,25 @@ func (v *visit) save(drafts []record.Draft, err error) error {
 	if err != nil {
 		return err
 	}
+	for _, draft := range drafts {
+		if slices.ContainsFunc(draft.Mutations, v.editsCopy) {
+			return fault.New(fault.Invalid, "portal", i18n.T(
+				"migration.portalCopy",
+				"This ticket is handled in another system and cannot be updated here. If that system is unavailable, please report a new issue.",
+			))
+		}
+	}
 	ids, err := v.node.Write(v.r.Context(), drafts...)
 	ctx, cancel := context.WithTimeout(v.r.Context(), commitWait)
 	defer cancel()
 	_ = v.node.Await(ctx, ids) // the edits are on disk either way
 	return err
+}
+
+// editsCopy reports whether a mutation concerns a read-only copy. The portal writes as the system, which the desk's guards let pass.
+func (v *visit) editsCopy(m record.Mutation) bool {
+	state := v.node.Services.Desk.Records().Get(m.Record)
+	return state != nil && migration.IsCopy(state)
 }
 
 // phaseAfterSaving reads a record again, bypassing the request's cache, and returns its phase.

@@ -10,6 +10,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
+	"holdfast/app/apiimport"
 	"holdfast/app/bundles"
 	"holdfast/app/cluster"
 	"holdfast/app/configsync"
@@ -122,7 +123,7 @@ func (s *site) startServices(ctx context.Context) error {
 }
 
 // startLocalJobs starts the background work that needs all other parts: the jobs that do not depend on leadership, the pager, the
-// report cache and, on a node, the connector.
+// report cache and, on a node, the connector and the imports by API.
 func (s *site) startLocalJobs() {
 	jobsCtx, cancel := context.WithCancel(context.Background())
 	var running sync.WaitGroup
@@ -132,6 +133,7 @@ func (s *site) startLocalJobs() {
 	running.Go(func() { s.metricCache.Run(jobsCtx) })
 	if s.cluster.Node() != nil {
 		running.Go(func() { s.connector.Run(jobsCtx) })
+		running.Go(func() { apiimport.Run(jobsCtx, s.connector) })
 	}
 	s.onClose(func() error {
 		cancel()

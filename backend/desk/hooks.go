@@ -3,6 +3,7 @@ package desk
 import (
 	"cmp"
 	"maps"
+	"slices"
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
@@ -22,6 +23,7 @@ type hooks struct {
 	actions     map[string]SystemAction
 	facts       map[string]func(*FactContext, *metrics.Fact) error
 	redundancy  []func(record.Reader, *record.Edit) (bool, error)
+	external    []func(*record.State) bool
 	linkHolders []func(from, to *record.State) bool
 }
 
@@ -62,6 +64,9 @@ func (h *hooks) add(m *Module) {
 	maps.Copy(h.facts, m.Facts)
 	if m.IsRedundant != nil {
 		h.redundancy = append(h.redundancy, m.IsRedundant)
+	}
+	if m.IsExternal != nil {
+		h.external = append(h.external, m.IsExternal)
 	}
 	if m.IsLinkHeldByTarget != nil {
 		h.linkHolders = append(h.linkHolders, m.IsLinkHeldByTarget)
@@ -106,6 +111,11 @@ func (d *Desk) applyEffects(stage EffectStage, edit EffectContext, derived []rec
 		edit.Derived = append(edit.Derived, effect.Derive(&edit)...)
 	}
 	return edit.Derived
+}
+
+// isExternal reports whether any module finds that a record is worked on in another tool.
+func (h *hooks) isExternal(state *record.State) bool {
+	return slices.ContainsFunc(h.external, func(is func(*record.State) bool) bool { return is(state) })
 }
 
 // isRedundant reports whether any module finds that an edit asks for something that has been achieved otherwise.

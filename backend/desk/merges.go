@@ -21,9 +21,9 @@ func (d *Desk) MergedIntoBy(r record.Reader, state *record.State) record.ID {
 	return record.ID{}
 }
 
-// IsWorkedOnElsewhere reports whether a record was moved to another site or merged into another record.
+// IsWorkedOnElsewhere reports whether a record was moved to another site, was merged into another record, or belongs to another tool.
 func (d *Desk) IsWorkedOnElsewhere(r record.Reader, state *record.State) bool {
-	return sitemove.MovedTo(state) != "" || d.MergedIntoBy(r, state) != (record.ID{})
+	return sitemove.MovedTo(state) != "" || d.MergedIntoBy(r, state) != (record.ID{}) || d.hooks.isExternal(state)
 }
 
 // MergedFrom returns the records that were merged into one, directly or through others, oldest first.

@@ -38,6 +38,8 @@ type Module struct {
 	// IsRedundant reports whether a person's edit asks for something that has been achieved otherwise. The leader then commits it without
 	// effect instead of parking it.
 	IsRedundant func(r record.Reader, e *record.Edit) (bool, error)
+	// IsExternal reports whether a record is worked on in another tool. It then has no transitions, SLA clocks or timed edits.
+	IsExternal func(state *record.State) bool
 	// IsLinkHeldByTarget reports whether a link between two records must be stored on the second one.
 	IsLinkHeldByTarget func(from, to *record.State) bool
 }

@@ -19,6 +19,9 @@ func StampOf(at time.Time) clock.Stamp {
 // resuming from a hold, the kind's timer, a transition on a date, and an inactivity rule. If none is due, next is when one will be if the
 // record does not change, or zero.
 func (d Timers) TimedEdit(r record.Reader, state *record.State, now time.Time) (draft record.Draft, due bool, next clock.Stamp) {
+	if d.hooks.isExternal(state) {
+		return record.Draft{}, false, 0
+	}
 	if draft, due = d.AutoClose(state, now); due {
 		return draft, true, 0
 	}

@@ -15,6 +15,7 @@ import (
 	governancemodule "holdfast/backend/itsm/governance/module"
 	integrationmodule "holdfast/backend/itsm/integration/module"
 	knowledgemodule "holdfast/backend/itsm/knowledge/module"
+	migrationmodule "holdfast/backend/itsm/migration/module"
 	monitoringmodule "holdfast/backend/itsm/monitoring/module"
 	peoplemodule "holdfast/backend/itsm/people/module"
 	problemmodule "holdfast/backend/itsm/problem/module"
@@ -41,6 +42,7 @@ var areas = sync.OnceValue(func() []area.Module {
 		monitoringmodule.Module(),
 		discoverymodule.Module(),
 		integrationmodule.Module(),
+		migrationmodule.Module(),
 		reportingmodule.Module(),
 		governancemodule.Module(),
 		financemodule.Module(),

@@ -16,6 +16,7 @@ import { connection } from '@/features/connection/feature';
 import { reporting } from '@/features/reports/feature';
 import { governance } from '@/features/governance/feature';
 import { manual } from '@/features/manual/feature';
+import { migration } from '@/features/migration/feature';
 import { monitoring } from '@/features/monitoring/feature';
 import { newTicket } from '@/features/newticket/feature';
 import { outage } from '@/features/outage/feature';
@@ -68,6 +69,7 @@ export const features: readonly Feature[] = [
   connection,
   config,
   exchange,
+  migration,
   checklist,
   manual,
   settings,

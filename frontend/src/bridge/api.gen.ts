@@ -55,6 +55,57 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/api-imports/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the progress of an API import */
+        get: operations["api-import"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/api-imports/{id}/differences": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the differences that the last reconciliation found */
+        get: operations["api-import-differences"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/api-imports/{id}/requests": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Preview, run, stop or cut over an API import */
+        post: operations["request-api-import"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/approvals": {
         parameters: {
             query?: never;
@@ -3509,6 +3560,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/records/{id}/copy": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the source and age of a read-only copy */
+        get: operations["ticket-copy"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/records/{id}/gauge": {
         parameters: {
             query?: never;
@@ -5475,6 +5543,65 @@ export interface paths {
 export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
+        APIImportDifference: {
+            message: string;
+            /** @description in the tool; empty if it concerns no single ticket */
+            number: string;
+            record?: components["schemas"]["Ref"];
+        };
+        APIImportDifferences: {
+            differences: components["schemas"]["APIImportDifference"][];
+            /** Format: int64 */
+            pages: number;
+        };
+        APIImportPreview: {
+            error?: string;
+            sample?: components["schemas"]["ImportSample"];
+            /** @enum {string} */
+            state: "none" | "waiting" | "passed" | "failed";
+        };
+        APIImportRequest: {
+            /**
+             * @description run also resumes; cut_over_now skips the last update
+             * @enum {string}
+             */
+            action: "preview" | "run" | "stop" | "cut_over" | "cut_over_now";
+        };
+        APIImportStatus: {
+            /**
+             * Format: date-time
+             * @description the start of the last complete run
+             */
+            currentAsOf?: string;
+            error?: string;
+            /** @description there are read-only copies that can be cut over */
+            hasCopies: boolean;
+            hasSecret: boolean;
+            /**
+             * Format: date-time
+             * @description the next scheduled update, or the next attempt after an error
+             */
+            nextRun?: string;
+            /** @description this device has no working leader, so the other fields may be out of date */
+            offline: boolean;
+            /** Format: date-time */
+            phaseStarted?: string;
+            preview: components["schemas"]["APIImportPreview"];
+            progress: components["schemas"]["ImportProgress"];
+            reconciliation?: components["schemas"]["ImportReconciliation"];
+            /**
+             * @description waiting means that no leader has started it yet
+             * @enum {string}
+             */
+            state: "none" | "waiting" | "importing" | "reconciling" | "following" | "unlocking" | "done" | "stopped" | "failed";
+            /**
+             * Format: date-time
+             * @description the end of a pause that the tool has asked for
+             */
+            throttledUntil?: string;
+            /** @description the product's name */
+            tool: string;
+        };
         AccessReview: {
             lines: components["schemas"]["ReviewLine"][];
         };
@@ -8281,6 +8408,18 @@ export interface components {
             name: string;
             samples: string[];
         };
+        ImportCounts: {
+            /** Format: int64 */
+            attachments: number;
+            /** @description the exclusive or of the tickets' SHA-256 hashes */
+            hash: string;
+            /** Format: int64 */
+            notes: number;
+            /** Format: int64 */
+            replies: number;
+            /** Format: int64 */
+            tickets: number;
+        };
         ImportDifference: {
             /** @description the field holds a date: both instants are midnight at the site and begin with that date */
             day?: boolean;
@@ -8371,12 +8510,49 @@ export interface components {
             /** @description cells that are not imported although their rows are, by cause and column */
             warnings?: components["schemas"]["ImportWarning"][];
         };
+        ImportProgress: {
+            /**
+             * Format: int64
+             * @description copies whose ticket was deleted in the tool
+             */
+            archived: number;
+            /** Format: int64 */
+            created: number;
+            /**
+             * Format: int64
+             * @description the tickets read in the current phase
+             */
+            done: number;
+            /**
+             * Format: int64
+             * @description tickets that could not be imported completely
+             */
+            failed: number;
+            /**
+             * Format: int64
+             * @description 0 if the tool does not say
+             */
+            total: number;
+            /** Format: int64 */
+            updated: number;
+        };
         ImportQuestion: {
             /** @enum {string} */
             about: "encoding" | "separator" | "sheet" | "dates" | "zone" | "commas" | "inactive" | "kind" | "edited" | "cost" | "keys" | "item";
             /** @description the assumed answer; if absent, the question must be answered before the import */
             answer?: string;
             choices: components["schemas"]["ImportAnswer"][];
+        };
+        ImportReconciliation: {
+            /**
+             * Format: date-time
+             * @description when it ended
+             */
+            at: string;
+            /** Format: int64 */
+            differences: number;
+            source: components["schemas"]["ImportCounts"];
+            stored: components["schemas"]["ImportCounts"];
         };
         ImportRequest: {
             /**
@@ -8389,6 +8565,29 @@ export interface components {
             name: string;
             /** Format: int64 */
             size: number;
+        };
+        ImportSample: {
+            counts: components["schemas"]["ImportCounts"];
+            /**
+             * Format: int64
+             * @description tickets of the sample that were imported earlier
+             */
+            existing: number;
+            /** Format: int64 */
+            newPeople: number;
+            /** Format: int64 */
+            newTeams: number;
+            /**
+             * Format: int64
+             * @description tickets of the sample that would be left out
+             */
+            refused: number;
+            /**
+             * Format: int64
+             * @description the number of tickets in the tool; 0 if it does not say
+             */
+            total: number;
+            values?: components["schemas"]["ImportedValue"][];
         };
         ImportTable: {
             columns: components["schemas"]["ImportColumn"][];
@@ -8432,6 +8631,13 @@ export interface components {
             line: number;
             /** @description the first cell, shortened */
             sample: string;
+        };
+        ImportedValue: {
+            /** @enum {string} */
+            field: "status" | "priority";
+            from: string;
+            /** @description the label in Holdfast; empty if the value is not imported */
+            to: string;
         };
         IncidentAlerts: {
             /** @description at most 20: firing ones first, then by severity */
@@ -11698,6 +11904,16 @@ export interface components {
             /** @description the leader will send it, and the channel's traffic shows the result; otherwise the provider has accepted it */
             queued: boolean;
         };
+        TicketCopy: {
+            /** Format: date-time */
+            currentAsOf: string;
+            number: string;
+            /** @description the last update failed, or the next one is overdue */
+            outdated: boolean;
+            /** @description the product's name */
+            tool: string;
+            url: string;
+        };
         TicketForm: {
             fields: components["schemas"]["FormField"][];
             templates: components["schemas"]["FormTemplate"][];
@@ -12084,6 +12300,11 @@ export interface components {
     headers: never;
     pathItems: never;
 }
+export type APIImportDifference = components['schemas']['APIImportDifference'];
+export type APIImportDifferences = components['schemas']['APIImportDifferences'];
+export type APIImportPreview = components['schemas']['APIImportPreview'];
+export type APIImportRequest = components['schemas']['APIImportRequest'];
+export type APIImportStatus = components['schemas']['APIImportStatus'];
 export type AccessReview = components['schemas']['AccessReview'];
 export type AccountingMonth = components['schemas']['AccountingMonth'];
 export type AccountingMonths = components['schemas']['AccountingMonths'];
@@ -12339,15 +12560,20 @@ export type ImpactView = components['schemas']['ImpactView'];
 export type Import = components['schemas']['Import'];
 export type ImportAnswer = components['schemas']['ImportAnswer'];
 export type ImportColumn = components['schemas']['ImportColumn'];
+export type ImportCounts = components['schemas']['ImportCounts'];
 export type ImportDifference = components['schemas']['ImportDifference'];
 export type ImportError = components['schemas']['ImportError'];
 export type ImportMatch = components['schemas']['ImportMatch'];
 export type ImportPlan = components['schemas']['ImportPlan'];
+export type ImportProgress = components['schemas']['ImportProgress'];
 export type ImportQuestion = components['schemas']['ImportQuestion'];
+export type ImportReconciliation = components['schemas']['ImportReconciliation'];
 export type ImportRequest = components['schemas']['ImportRequest'];
+export type ImportSample = components['schemas']['ImportSample'];
 export type ImportTable = components['schemas']['ImportTable'];
 export type ImportValueMapping = components['schemas']['ImportValueMapping'];
 export type ImportWarning = components['schemas']['ImportWarning'];
+export type ImportedValue = components['schemas']['ImportedValue'];
 export type IncidentAlerts = components['schemas']['IncidentAlerts'];
 export type IncompleteBundles = components['schemas']['IncompleteBundles'];
 export type InitialSyncProgress = components['schemas']['InitialSyncProgress'];
@@ -12641,6 +12867,7 @@ export type TestMail = components['schemas']['TestMail'];
 export type TestMailRequest = components['schemas']['TestMailRequest'];
 export type TestMessageRequest = components['schemas']['TestMessageRequest'];
 export type TestMessageResult = components['schemas']['TestMessageResult'];
+export type TicketCopy = components['schemas']['TicketCopy'];
 export type TicketForm = components['schemas']['TicketForm'];
 export type TicketMove = components['schemas']['TicketMove'];
 export type TicketView = components['schemas']['TicketView'];
@@ -12757,6 +12984,105 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["SourceToken"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "api-import": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["APIImportStatus"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "api-import-differences": {
+        parameters: {
+            query?: {
+                page?: number;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["APIImportDifferences"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "request-api-import": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["APIImportRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["APIImportStatus"];
                 };
             };
             /** @description An error, with a code and a message for users */
@@ -20102,6 +20428,37 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["RecordView"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "ticket-copy": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TicketCopy"];
                 };
             };
             /** @description An error, with a code and a message for users */

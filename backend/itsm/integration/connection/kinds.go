@@ -20,7 +20,8 @@ const (
 	KindWebhook   = "webhook"
 	KindPortal    = "portal"
 	KindToken     = "script_token"
-	KindChannel   = "channel" // defined in package channel
+	KindChannel   = "channel"    // defined in package channel
+	KindAPIImport = "api_import" // defined in package migration
 )
 
 // Fields of these kinds.
@@ -193,6 +194,7 @@ func SecretAudience(state *record.State) string {
 		kindRelay:           {FieldRelay, FieldCertificate},
 		KindEntra:           {FieldSignInURL, FieldGraphURL, FieldCertificate},
 		KindGoogleDirectory: {FieldSignInURL, FieldAdminAPIURL, FieldCertificate},
+		KindAPIImport:       {FieldURL, FieldCertificate},
 	}
 	// The other methods keep their audience, so that secrets saved by earlier releases stay valid.
 	if method := state.Text(FieldSignIn); method == Graph || method == GoogleConsent {
@@ -219,9 +221,12 @@ func Jobs(state *record.State) (jobs []string) {
 }
 
 // ServedKinds returns the kinds of connection that run on server nodes: mailboxes, portals, directories, webhooks, notification
-// channels and browser access.
+// channels, browser access and API imports.
 func ServedKinds() []string {
-	return []string{KindMailbox, KindPortal, KindDirectory, KindEntra, KindGoogleDirectory, KindWebhook, KindChannel, KindBrowserAccess}
+	return []string{
+		KindMailbox, KindPortal, KindDirectory, KindEntra, KindGoogleDirectory, KindWebhook, KindChannel, KindBrowserAccess,
+		KindAPIImport,
+	}
 }
 
 // MatchesKind reports whether a word in a webhook's list of kinds is the name, label, plural or prefix of a kind, ignoring case.

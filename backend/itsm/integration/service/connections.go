@@ -6,7 +6,7 @@ import (
 	"holdfast/backend/itsm/integration/connection"
 )
 
-// Connections returns all mailbox, portal, directory, webhook, channel and browser access records.
+// Connections returns the records of all connection.ServedKinds.
 func Connections(s *desk.RecordCache) (all []*record.State) {
 	for _, kind := range connection.ServedKinds() {
 		all = append(all, s.Find(kind, nil)...)

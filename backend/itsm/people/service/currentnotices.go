@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/migration"
 	"holdfast/backend/itsm/people/notification"
 	"holdfast/backend/itsm/ticket"
 	ticketservice "holdfast/backend/itsm/ticket/service"
@@ -20,13 +21,21 @@ import (
 // requests that tentative edits call for, and pages that are not recorded yet, which have a zero Edit.
 func CurrentNotices(s *desk.RecordCache, state *record.State, now time.Time) []notification.Notice {
 	all := slices.DeleteFunc(noticesWithMerges(s, s.Desk().Approvals().Predicted(state)), func(n notification.Notice) bool {
-		return n.Occasion == notification.SLAWarning && isWarningStale(s.Desk(), state, &n, now) || !mayReceive(s, state, &n)
+		return n.Occasion == notification.SLAWarning && isWarningStale(s.Desk(), state, &n, now) || !mayReceive(s, state, &n) ||
+			followsFromImport(state, &n)
 	})
 	pages, _ := openPagesOf(s, state, now)
 	for i := range pages {
 		all = append(all, notification.ForPage(state, &pages[i]))
 	}
 	return all
+}
+
+// followsFromImport reports whether a notice would only result from an import by API: a warning that was due before the ticket arrived, or
+// the survey about work that was done in the other tool.
+func followsFromImport(state *record.State, n *notification.Notice) bool {
+	isEarlyWarning := n.Occasion == notification.SLAWarning && n.When() < state.Origin(trait.FieldSource).At
+	return (isEarlyWarning || n.Occasion == notification.Survey) && migration.IsUntouched(state)
 }
 
 // mayReceive reports whether a notice's person may learn what it says. A mail names the record about and quotes the notice's source, which

@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/continuity/major"
+	"holdfast/backend/itsm/migration"
 	"holdfast/backend/itsm/people/notification"
 	"holdfast/backend/itsm/people/paging"
 	"holdfast/backend/itsm/people/rota"
@@ -132,12 +133,12 @@ func pagedPriorities(d *desk.Desk, rotaRecord *record.State) (keys []string) {
 	return keys
 }
 
-// pagesFor reports whether a rota is responsible for an incident, by its team, priority and age.
+// pagesFor reports whether a rota is responsible for an incident, by its team, priority and age. An import by API pages nobody.
 func pagesFor(d *desk.Desk, rotaRecord, incident *record.State) bool {
 	team := rotaRecord.Ref(trait.FieldTeam)
 	return (team == record.ID{} || team == incident.Ref(trait.FieldTeam)) &&
 		slices.Contains(pagedPriorities(d, rotaRecord), incident.Text(trait.FieldPriority)) &&
-		!incident.Created.When().Time().Before(rotaRecord.Created.At.Time())
+		!incident.Created.When().Time().Before(rotaRecord.Created.At.Time()) && !migration.IsUntouched(incident)
 }
 
 // IsPagedFor reports whether an on-call schedule is responsible for a record, so that giving it an assignee would stop its pages.

@@ -1,6 +1,7 @@
 import { Button, FileButton, Select } from '@mantine/core';
 import { IconDownload, IconFile } from '@tabler/icons-react';
 import { useMutation } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { ImportFormat } from '@/bridge/types';
@@ -31,6 +32,16 @@ export function ExchangeScreen() {
     <Page title={t.importExport.title} narrow>
       <Section title={t.importExport.importTitle}>
         <ImportSection />
+      </Section>
+      <Section title={t.apiImport.entry}>
+        <div className={classes.form}>
+          <p className="muted">{t.apiImport.kind.emptyHint}</p>
+          <div className={classes.line}>
+            <Button component={Link} to="/import/api" variant="default">
+              {t.apiImport.show}
+            </Button>
+          </div>
+        </div>
       </Section>
       <Section title={t.importExport.exportTitle}>
         <ExportSection />

@@ -17,7 +17,7 @@ import { numberOf, RecordLink } from '@/records/links';
 import { StatusBadge } from '@/ui/badges';
 import { Section } from '@/ui/page';
 import { useToastWithUndo } from '@/records/useUndo';
-import { isMovedOrMerged } from './redirect';
+import { isWorkedOnElsewhere } from './redirect';
 import classes from './ticket.module.css';
 
 /** Reports whether a child ticket's status is in the open or the paused phase. */
@@ -27,7 +27,7 @@ const isOpen = ({ statusPhase }: ChildTicket): boolean => statusPhase === 'open'
 export function ChildTickets({ ticket }: { ticket: TicketView }) {
   const t = useText();
   const [dialogOpen, setDialogOpen] = useState(false);
-  const canEdit = useMay('ticket.edit') && !isMovedOrMerged(ticket) && !ticket.archived;
+  const canEdit = useMay('ticket.edit') && !isWorkedOnElsewhere(ticket) && !ticket.archived;
   const children = useQuery(queries.childTickets(ticket.id)).data?.parts ?? [];
   const open = children.filter(isOpen);
   const canReply = canEdit && open.length > 0;

@@ -11,6 +11,7 @@ import { useMay } from '@/state/metadata';
 import { useShortcuts } from '@/state/shortcuts';
 import { toastError } from '@/state/toasts';
 import { useRecordPath } from '@/records/kinds';
+import { isCopy } from './redirect';
 
 /** The fields copied to a follow-up ticket. They describe the issue and who is affected, not how it was handled. */
 const copiedFields = [
@@ -35,15 +36,15 @@ const isFilled = (value: FieldValue): boolean =>
   value !== null && value !== '' && !(Array.isArray(value) && value.length === 0);
 
 /**
- * A button, shown only on a closed ticket, that creates a follow-up ticket and opens it. The new ticket links to the closed one and copies
- * the fields that describe the issue and its requester.
+ * A button, shown only on a closed ticket or a read-only copy, that creates a follow-up ticket and opens it. The new ticket links to the
+ * old one and copies the fields that describe the issue and its requester.
  */
 export function FollowUp({ ticket }: { ticket: TicketView }) {
   const t = useText();
   const client = useQueryClient();
   const navigate = useNavigate();
   const pathOf = useRecordPath();
-  const canFollowUp = useMay('ticket.create') && ticket.status.phase === 'closed';
+  const canFollowUp = useMay('ticket.create') && (ticket.status.phase === 'closed' || isCopy(ticket));
   // Generated once, so that a second click or a retry creates no duplicate.
   const id = useRef(newId());
   const createFollowUp = async () => {
@@ -53,6 +54,11 @@ export function FollowUp({ ticket }: { ticket: TicketView }) {
           .filter((field) => copiedFields.includes(field.name) && isFilled(field.value))
           .map((field) => [field.name, field.value]),
       );
+      if (isCopy(ticket)) {
+        delete fields['tags']; // they would mark the new ticket as a copy
+        fields['channel'] ??= 'self_service'; // a new ticket needs both, unlike an imported one
+        if (fields['caller'] === undefined) fields['caller_name'] ??= '?';
+      }
       const created = await api.create(ticket.kind, { id: id.current, site: ticket.site, fields });
       await api.link(created.id, { as: 'follows_up', to: ticket.id });
       updateCachedRecord(client, created);

@@ -13,7 +13,7 @@ import { Dialog } from '@/ui/Dialog';
 import { numberOf, RecordLink } from '@/records/links';
 import { StatusBadge } from '@/ui/badges';
 import { MergeForm } from '@/records/page/MergeForm';
-import { isMovedOrMerged } from './redirect';
+import { isWorkedOnElsewhere } from './redirect';
 import classes from './ticket.module.css';
 
 /**
@@ -23,7 +23,7 @@ import classes from './ticket.module.css';
 export function MergeButton({ ticket }: { ticket: TicketView }) {
   const t = useText();
   const [open, setOpen] = useState(false);
-  const canMerge = useMay('ticket.edit') && !ticket.archived && !isMovedOrMerged(ticket);
+  const canMerge = useMay('ticket.edit') && !ticket.archived && !isWorkedOnElsewhere(ticket);
   const show = () => {
     setOpen(true);
   };

@@ -29,7 +29,7 @@ import { isShownAsRestriction } from '@/records/restriction/restriction';
 import { TimeSpent } from '@/records/visits/TimeSpent';
 import { Priority } from '@/records/workflow/Priority';
 import { StatusControl } from '@/records/workflow/StatusControl';
-import { isMovedOrMerged } from './redirect';
+import { isCopy, isWorkedOnElsewhere } from './redirect';
 import classes from './ticket.module.css';
 import { SuggestedFields } from './SuggestedFields';
 import { TakeButton } from './TakeButton';
@@ -112,13 +112,13 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
     <TicketProperty key={field.name} ticket={ticket} field={field} edits={edits} assignSignal={assignSignal} />
   );
   const requester = rawText(fieldsByName.get('caller')?.value);
-  const mayChange = mayEdit && !isMovedOrMerged(ticket);
+  const mayChange = mayEdit && !isWorkedOnElsewhere(ticket);
   const status = fieldsByName.get('status');
   return (
     <aside className={classes.side} aria-label={t.ticket.properties}>
       <div className={classes.group}>
         <div className={classes.statusRow}>
-          {isMovedOrMerged(ticket) ? (
+          {isWorkedOnElsewhere(ticket) ? (
             <StatusBadge status={ticket.status.key} label={ticket.status.label} phase={ticket.status.phase} />
           ) : (
             <StatusControl
@@ -151,7 +151,7 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
       <Priority
         record={ticket}
         priority={ticket.priority}
-        mayOverride={mayOverride && ticket.status.phase !== 'closed' && !isMovedOrMerged(ticket)}
+        mayOverride={mayOverride && ticket.status.phase !== 'closed' && !isWorkedOnElsewhere(ticket)}
         edits={edits}
       />
       <div className={classes.group}>
@@ -196,10 +196,10 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
         <Tasks record={ticket} merged={(ticket.merged ?? []).map((source) => source.id)} mayEdit={mayChange} />
       </div>
       <div id={sectionIds.attachments}>
-        <Attachments id={ticket.id} />
+        <Attachments id={ticket.id} readOnly={isCopy(ticket)} />
       </div>
       <TimeSpent record={ticket} mayEdit={mayChange} />
-      <Links record={ticket} mayEdit={mayChange} />
+      <Links record={ticket} mayEdit={mayChange || (mayEdit && isCopy(ticket))} />
     </aside>
   );
 }

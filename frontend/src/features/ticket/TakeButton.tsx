@@ -11,7 +11,7 @@ import { useShortcuts } from '@/state/shortcuts';
 import { toastError } from '@/state/toasts';
 import { describeEdit, pushUndo, trackEdit } from '@/state/undo';
 import { ButtonTooltip } from '@/ui/ButtonTooltip';
-import { isMovedOrMerged } from './redirect';
+import { isWorkedOnElsewhere } from './redirect';
 
 /**
  * A button (shortcut t) that assigns the ticket to the current user, hidden if it is already theirs or is closed, moved or merged. If two
@@ -22,7 +22,7 @@ export function TakeButton({ ticket, field }: { ticket: TicketView; field: Field
   const me = useMyself();
   const client = useQueryClient();
   const steps = useTransitions(ticket.id);
-  const closed = ticket.status.phase === 'closed' || isMovedOrMerged(ticket);
+  const closed = ticket.status.phase === 'closed' || isWorkedOnElsewhere(ticket);
   const canTake = me !== null && field.value !== me.id && !closed;
   const take = async () => {
     if (me === null) return;

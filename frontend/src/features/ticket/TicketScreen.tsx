@@ -41,8 +41,9 @@ import { SuggestedArticles } from './SuggestedArticles';
 import { defaultSideDraft } from './email/emailDraft';
 import { SideConversations } from './email/SideConversations';
 import { useEmailComposer } from './email/useEmailComposer';
+import { CopyNotice } from './CopyNotice';
 import { FollowUp } from './FollowUp';
-import { isMovedOrMerged } from './redirect';
+import { isCopy, isWorkedOnElsewhere } from './redirect';
 import { MergeButton, MergedTickets } from './MergeButton';
 import { TransferButton, TransferNotice } from './SiteTransfer';
 import { Alerts } from './Alerts';
@@ -74,9 +75,18 @@ export function TicketScreen({ id, focus }: { id: string; focus: TicketFocus }) 
   if (query === undefined) return <span aria-busy="true" />;
   return (
     <LoadedRecord query={query}>
-      {(ticket) => <TicketPage key={id} ticket={hideConflictsIfTransferred(ticket)} focus={focus} />}
+      {(ticket) => <TicketPage key={id} ticket={lockIfCopy(hideConflictsIfTransferred(ticket))} focus={focus} />}
     </LoadedRecord>
   );
+}
+
+/** Makes the fields of a copy read-only, except its restriction, which the other tool does not know. */
+function lockIfCopy(ticket: TicketView): TicketView {
+  if (!isCopy(ticket)) return ticket;
+  return {
+    ...ticket,
+    fields: ticket.fields.map((field) => (field.name === 'restricted_to' ? field : { ...field, readOnly: true })),
+  };
 }
 
 /** Hides the conflicts of a ticket that was transferred to another site. The losing values were sent with it as a note. */
@@ -95,7 +105,8 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
   const client = useQueryClient();
   const edits = useRecordEdits(ticket.id);
   useMarkMentionRead(ticket);
-  const mayEdit = useMay('ticket.edit');
+  const isReadOnly = isCopy(ticket);
+  const mayEdit = useMay('ticket.edit') && !isReadOnly;
   const [writeSignal, setWriteSignal] = useState(0);
   const [kind, setKind] = useState(() => initialComposer(ticket.id));
   const [composerKey, setComposerKey] = useState(0);
@@ -214,11 +225,11 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
               <UpdateRequired record={ticket} />
               <TransferNotice ticket={ticket} />
               <MergedTickets ticket={ticket} />
-              <FollowUp ticket={ticket} />
+              {isReadOnly ? <CopyNotice ticket={ticket} /> : <FollowUp ticket={ticket} />}
               {ticket.approval !== undefined && <ApprovalCard id={ticket.id} approval={ticket.approval} />}
               {ticket.approvalUnasked === true && <UnaskedApproval />}
               <EditsSinceDecision changed={ticket.sinceDecided ?? []} />
-              {ticket.kind === 'incident' && <MajorIncidentLink id={ticket.id} />}
+              {ticket.kind === 'incident' && !isReadOnly && <MajorIncidentLink id={ticket.id} />}
               {isUnsyncedFormRequest && ticket.approval === undefined && (
                 <Alert role="note" variant="light">
                   {t.requests.notSynced}
@@ -264,42 +275,44 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
                 <Invitation key={line.record.id} line={line} />
               ))}
               <ChildTickets ticket={ticket} />
-              <OnSite record={ticket} />
+              {!isReadOnly && <OnSite record={ticket} />}
               <RelatedProblem ticket={ticket} insertReply={prefillReply} />
               <SuggestedArticles ticket={ticket} searchText={ticket.title} insertReply={prefillReply} />
               <RecentChanges id={ticket.id} />
             </article>
           </div>
-          <div className={classes.dock}>
-            <Composer
-              key={`${emailComposer.key}-${String(composerKey)}`}
-              id={ticket.id}
-              kind={kind}
-              restrictedTo={ticket.restrictedTo}
-              onKind={(next) => {
-                if (next === 'side') openSide(defaultSideDraft(ticket.id));
-                else focusComposer(next);
-              }}
-              saveEntry={sendEntry}
-              email={emailComposer.email}
-              allowsFiles
-              focusSignal={writeSignal}
-              onSent={() => (kind === 'reply' ? startWork().catch(toastError) : undefined)}
-              renderSuggestions={(text, add) =>
-                kind !== 'side' && <ReplySuggestions ticket={ticket} text={text} add={add} />
-              }
-              renderSendOptions={(send, disabled, text) => (
-                <SendAndSetStatus
-                  ticket={ticket}
-                  edits={edits}
-                  label={kind === 'note' ? t.ticket.noteAndSetStatus : t.ticket.sendAndSetStatus}
-                  send={send}
-                  reply={kind === 'reply' ? text : ''}
-                  disabled={disabled}
-                />
-              )}
-            />
-          </div>
+          {!isReadOnly && (
+            <div className={classes.dock}>
+              <Composer
+                key={`${emailComposer.key}-${String(composerKey)}`}
+                id={ticket.id}
+                kind={kind}
+                restrictedTo={ticket.restrictedTo}
+                onKind={(next) => {
+                  if (next === 'side') openSide(defaultSideDraft(ticket.id));
+                  else focusComposer(next);
+                }}
+                saveEntry={sendEntry}
+                email={emailComposer.email}
+                allowsFiles
+                focusSignal={writeSignal}
+                onSent={() => (kind === 'reply' ? startWork().catch(toastError) : undefined)}
+                renderSuggestions={(text, add) =>
+                  kind !== 'side' && <ReplySuggestions ticket={ticket} text={text} add={add} />
+                }
+                renderSendOptions={(send, disabled, text) => (
+                  <SendAndSetStatus
+                    ticket={ticket}
+                    edits={edits}
+                    label={kind === 'note' ? t.ticket.noteAndSetStatus : t.ticket.sendAndSetStatus}
+                    send={send}
+                    reply={kind === 'reply' ? text : ''}
+                    disabled={disabled}
+                  />
+                )}
+              />
+            </div>
+          )}
         </div>
         <Properties
           ticket={ticket}
@@ -355,9 +368,9 @@ function TicketToolbar({ ticket, number, conflicts }: { ticket: TicketView; numb
         </span>
       )}
       <span className={classes.topActions}>
-        {mayEdit && !isMovedOrMerged(ticket) && <MacroButton record={ticket} />}
+        {mayEdit && !isWorkedOnElsewhere(ticket) && <MacroButton record={ticket} />}
         <MergeButton ticket={ticket} />
-        <TransferButton ticket={ticket} />
+        {!isCopy(ticket) && <TransferButton ticket={ticket} />}
         {mayEdit && <RestrictButton record={ticket} />}
         <PdfMenu record={ticket} />
         <RecordPager

@@ -1,4 +1,11 @@
 import type { TicketView } from '@/bridge/api.gen';
 
-/** Reports whether a ticket was transferred to another site or merged into another ticket, so that work continues there. */
-export const isMovedOrMerged = (ticket: TicketView): boolean => ['moved', 'merged'].includes(ticket.status.phase);
+/** Reports whether a ticket is a read-only copy of one in another tool. */
+export const isCopy = (ticket: TicketView): boolean =>
+  ticket.fields.some(
+    ({ name, value }) => name === 'source' && typeof value === 'object' && value !== null && 'copy' in value,
+  );
+
+/** Reports whether work on a ticket continues at another site, in a ticket that it was merged into, or in another tool. */
+export const isWorkedOnElsewhere = (ticket: TicketView): boolean =>
+  ['moved', 'merged'].includes(ticket.status.phase) || isCopy(ticket);

@@ -104,6 +104,98 @@ export interface Messages {
     stillUnassigned: string;
     ledByShort: (values: { person: string }) => string;
   };
+  apiImport: {
+    kind: {
+      singular: string;
+      plural: string;
+      create: string;
+      emptyTitle: string;
+      emptyHint: string;
+    };
+    synonyms: string;
+    entry: string;
+    show: string;
+    fieldHelp: {
+      url: string;
+      account: string;
+      client_id: string;
+      import_mode: string;
+      refresh_minutes: string;
+      source_filter: string;
+      status_mapping: string;
+      requests_per_minute: string;
+    };
+    offline: string;
+    connection: string;
+    secret: string;
+    test: string;
+    testing: (values: { tool: string }) => string;
+    connected: (values: { tool: string }) => string;
+    noTickets: string;
+    total: (values: { count: number }) => string;
+    sample: (values: { attachments: number; notes: number; replies: number; tickets: number }) => string;
+    sampleEffects: (values: { existing: number; newPeople: number; newTeams: number; refused: number }) => string;
+    mapping: string;
+    field: string;
+    fields: {
+      status: string;
+      priority: string;
+    };
+    here: string;
+    notImported: string;
+    run: string;
+    states: {
+      none: string;
+      waiting: string;
+      importing: string;
+      reconciling: string;
+      following: string;
+      unlocking: string;
+      done: string;
+      stopped: string;
+      failed: string;
+    };
+    testFirst: string;
+    throttled: (values: { time: string; tool: string }) => string;
+    counts: (values: { archived: number; created: number; failed: number; updated: number }) => string;
+    currentAsOf: (values: { time: string }) => string;
+    nextRun: (values: { time: string }) => string;
+    start: string;
+    update: string;
+    resume: string;
+    stop: string;
+    stopUpdates: string;
+    progress: (values: { done: number; total: number }) => string;
+    read: (values: { count: number }) => string;
+    rate: (values: { count: number }) => string;
+    reconciliation: string;
+    columns: {
+      system: string;
+      tickets: string;
+      replies: string;
+      notes: string;
+      attachments: string;
+      hash: string;
+    };
+    differences: (values: { count: number }) => string;
+    moreDifferences: string;
+    cutOver: {
+      title: string;
+      hint: (values: { tool: string }) => string;
+      withUpdate: string;
+      withoutUpdate: string;
+      warning: string;
+      warningWithoutUpdate: (values: { tool: string }) => string;
+    };
+    copy: {
+      title: (values: { number: string; tool: string }) => string;
+      age: string;
+      outdated: string;
+      advice: (values: { tool: string }) => string;
+      deleted: (values: { tool: string }) => string;
+      open: (values: { tool: string }) => string;
+    };
+  };
   assets: {
     requesterDevices: string;
     linkDevice: (values: { name: string }) => string;

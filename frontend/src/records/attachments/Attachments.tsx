@@ -28,7 +28,7 @@ import classes from './attachments.module.css';
  * Lists a record's attachments and running uploads, and opens pictures in a preview dialog. Files are added by button, shortcut, drop or
  * paste.
  */
-export function Attachments({ id }: { id: string }) {
+export function Attachments({ id, readOnly = false }: { id: string; readOnly?: boolean }) {
   const t = useText();
   const client = useQueryClient();
   const { data } = useQuery(queries.attachments(id));
@@ -52,15 +52,19 @@ export function Attachments({ id }: { id: string }) {
       <div className={classes.head}>
         <h2>{t.attachments.title}</h2>
         {files.length > 0 && <span className="muted num">{files.length}</span>}
-        <Button
-          variant="default"
-          size="compact-xs"
-          leftSection={<IconPaperclip size={14} stroke={1.5} aria-hidden />}
-          onClick={pick}
-        >
-          {t.attachments.attach}
-        </Button>
-        <span className={classes.hint}>{t.attachments.hint}</span>
+        {!readOnly && (
+          <>
+            <Button
+              variant="default"
+              size="compact-xs"
+              leftSection={<IconPaperclip size={14} stroke={1.5} aria-hidden />}
+              onClick={pick}
+            >
+              {t.attachments.attach}
+            </Button>
+            <span className={classes.hint}>{t.attachments.hint}</span>
+          </>
+        )}
         <input
           ref={picker}
           type="file"

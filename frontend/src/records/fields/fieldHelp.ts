@@ -30,6 +30,7 @@ export function fieldHelp(t: Catalogue, kind: string, field: string): string | u
     script_token: { token_until: t.fieldHelp.scriptTokenUntil },
     portal: { house_colour: help.colour, url: help.address, client_id: t.fieldHelp.secretOnPage },
     browser_access: { client_id: t.fieldHelp.secretOnPage, ...t.browserAccess.fieldHelp },
+    api_import: t.apiImport.fieldHelp,
     team: { assignment_method: t.routing.methodHelp },
     report: { watchers: t.reports.recipientsHelp },
     control: {

@@ -4,6 +4,7 @@ import { isErased } from '@/lib/erased';
 import { authorOf } from '@/records/authorOf';
 import { useLanguage, useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
+import { isCopy } from '../redirect';
 import { sideDraft } from './emailDraft';
 import { type Forwardable, startForward } from './forward';
 
@@ -17,7 +18,7 @@ interface ActionProps {
 export function ForwardButton({ ticket, message, openSide }: ActionProps & { message: Forwardable }) {
   const t = useText();
   const language = useLanguage();
-  if (!useMay('ticket.edit') || message.text === '' || isErased(message.text)) return null;
+  if (!useMay('ticket.edit') || isCopy(ticket) || message.text === '' || isErased(message.text)) return null;
   return (
     <Button
       variant="subtle"
@@ -34,7 +35,7 @@ export function ForwardButton({ ticket, message, openSide }: ActionProps & { mes
 /** The buttons of a reply or note: one to answer in its side conversation, if it has one, and one to forward it. */
 export function MessageActions({ ticket, entry, openSide }: ActionProps & { entry: ConversationEntry }) {
   const t = useText();
-  const mayEdit = useMay('ticket.edit');
+  const mayEdit = useMay('ticket.edit') && !isCopy(ticket);
   const side = entry.mail?.sideConversation;
   const { item, at, text } = entry;
   // An email can only carry the files of its own ticket. The composer says so.

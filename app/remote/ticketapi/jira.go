@@ -1,0 +1,171 @@
+package ticketapi
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/itsm/migration"
+)
+
+// jira reads Jira Service Management, Cloud or Data Center, through version 2 of the platform API, whose texts are wiki markup.
+type jira struct {
+	*client
+	isCloud bool
+	scope   string // JQL
+}
+
+const jiraAPI = "/rest/api/2/"
+
+func newJira(c *client) *jira {
+	if c.authorization = "Bearer " + c.Secret; c.User != "" {
+		c.authorization = c.basicAuthorization()
+	}
+	return &jira{client: c}
+}
+
+// Connect implements Connector.
+func (j *jira) Connect(ctx context.Context) (total int, err error) {
+	var server struct{ DeploymentType string }
+	if err := j.get(ctx, jiraAPI+"myself", nil, &jiraUser{}); err != nil {
+		return 0, err
+	}
+	if err := j.get(ctx, jiraAPI+"serverInfo", nil, &server); err != nil {
+		return 0, err
+	}
+	if j.isCloud, j.scope = server.DeploymentType == "Cloud", "("+j.Filter+")"; j.Filter == "" {
+		if j.scope, err = j.serviceProjects(ctx); err != nil {
+			return 0, err
+		}
+	}
+	if j.OnlyOpen() {
+		j.scope += " AND statusCategory != Done"
+	}
+	var found struct{ Count, Total int }
+	if !j.isCloud {
+		err = j.get(ctx, jiraAPI+"search", url.Values{"jql": {j.scope}, "maxResults": {"0"}}, &found)
+		return found.Total, err
+	}
+	body, _ := json.Marshal(map[string]string{"jql": j.scope})
+	_, err = j.decode(ctx, request{path: jiraAPI + "search/approximate-count", body: string(body), contentType: "application/json"}, &found)
+	return found.Count, err
+}
+
+// serviceProjects returns the JQL for all service projects that the account can see.
+func (j *jira) serviceProjects(ctx context.Context) (string, error) {
+	var projects []struct{ ID, ProjectTypeKey string }
+	if err := j.get(ctx, jiraAPI+"project", nil, &projects); err != nil {
+		return "", err
+	}
+	var ids []string
+	for _, project := range projects {
+		if project.ProjectTypeKey == "service_desk" {
+			ids = append(ids, project.ID)
+		}
+	}
+	if len(ids) == 0 {
+		return "", fault.New(fault.Forbidden, op, i18n.T(
+			"migration.noServiceProject", "This account sees no service project in Jira Service Management. Add it to the projects as an agent.",
+		))
+	}
+	return "project in (" + strings.Join(ids, ",") + ")", nil
+}
+
+// List implements Connector. Offsets shift and page tokens expire, so the cursor is a second of creation, and a page ends before the last
+// second that it has seen. Jira's own paging is only needed if more than a page of issues was created within one second.
+func (j *jira) List(ctx context.Context, cursor string) (tickets []*migration.Ticket, next string, err error) {
+	from, _ := strconv.ParseInt(cursor, 10, 64)
+	path, jql := jiraAPI+"search", j.scope
+	if j.isCloud {
+		path += "/jql"
+	}
+	if from > 0 {
+		jql += fmt.Sprintf(" AND created >= %d", from*1000) // unlike a date, milliseconds do not depend on the account's time zone
+	}
+	query := url.Values{"jql": {jql + " ORDER BY created ASC, key ASC"}, "fields": {jiraFields}, "maxResults": {strconv.Itoa(pageSize)}}
+	seen := map[string]bool{}
+	for {
+		var page struct {
+			Issues         []jiraIssue
+			NextPageToken  string
+			StartAt, Total int
+		}
+		if err := j.get(ctx, path, query, &page); err != nil {
+			return nil, "", err
+		}
+		before := len(seen)
+		for _, issue := range page.Issues {
+			t, err := j.check(path, issue.ticket(j.URL, j.isCloud))
+			if err != nil {
+				return nil, "", err
+			}
+			if !seen[t.ID] && t.Created.Unix() >= from {
+				tickets = append(tickets, t)
+			}
+			seen[t.ID] = true
+		}
+		switch {
+		case page.Issues != nil && page.NextPageToken == "" && page.StartAt+len(page.Issues) >= page.Total:
+			return tickets, "", nil
+		case len(seen) == before:
+			return nil, "", j.unexpected(path)
+		case len(tickets) > 0 && tickets[len(tickets)-1].Created.Unix() > tickets[0].Created.Unix():
+			last := tickets[len(tickets)-1].Created.Unix()
+			return slices.DeleteFunc(tickets, func(t *migration.Ticket) bool { return t.Created.Unix() >= last }), fmt.Sprint(last), nil
+		case j.isCloud:
+			query.Set("nextPageToken", page.NextPageToken)
+		default: // the pages overlap, in case issues are deleted between two requests
+			query.Set("startAt", strconv.Itoa(page.StartAt+(len(page.Issues)+1)/2))
+		}
+	}
+}
+
+// Get implements Connector.
+func (j *jira) Get(ctx context.Context, id string) (*migration.Ticket, error) {
+	var issue jiraIssue
+	path := jiraAPI + "issue/" + url.PathEscape(id)
+	if err := j.get(ctx, path, url.Values{"fields": {jiraFields}}, &issue); isGone(err) {
+		return nil, nil
+	} else if err != nil {
+		return nil, err
+	}
+	return j.check(path, issue.ticket(j.URL, j.isCloud))
+}
+
+// Complete implements Connector.
+func (j *jira) Complete(ctx context.Context, tickets []*migration.Ticket) ([]*migration.Ticket, error) {
+	return completeEach(ctx, j, tickets, j.addComments)
+}
+
+// addComments reads an issue's comments. A search returns only some of them, and without the property that makes one internal.
+func (j *jira) addComments(ctx context.Context, t *migration.Ticket) error {
+	path := jiraAPI + "issue/" + url.PathEscape(t.ID) + "/comment"
+	for seen := map[string]bool{}; ; {
+		var page struct {
+			Comments []jiraComment
+			Total    int
+		}
+		start := len(t.Comments)
+		query := url.Values{"expand": {"properties"}, "startAt": {strconv.Itoa(start)}, "maxResults": {strconv.Itoa(pageSize)}}
+		if err := j.get(ctx, path, query, &page); err != nil {
+			return err
+		}
+		for _, c := range page.Comments {
+			if !seen[c.ID] {
+				t.Comments, seen[c.ID] = append(t.Comments, c.comment(t.Files)), true
+			}
+		}
+		if page.Comments != nil && len(t.Comments) >= page.Total {
+			return nil
+		}
+		if len(t.Comments) == start {
+			return j.unexpected(path)
+		}
+	}
+}

@@ -1,0 +1,230 @@
+package ticketapi
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/itsm/migration"
+)
+
+// serviceNow reads incidents and requested items through the Table API and the Attachment API. Ids and cursors are "table/sys_id".
+type serviceNow struct {
+	*client
+	users map[string]migration.Person // by user name
+}
+
+const (
+	tableAPI      = "/api/now/table/"
+	attachmentAPI = "/api/now/attachment"
+	journalAPI    = tableAPI + "sys_journal_field"
+	incidentTable = "incident"
+	requestTable  = "sc_req_item"
+	// keysPerQuery keeps URLs short.
+	keysPerQuery = 50
+)
+
+func newServiceNow(c *client) *serviceNow {
+	s := &serviceNow{client: c, users: map[string]migration.Person{}}
+	if c.ClientID == "" {
+		c.authorization = c.basicAuthorization()
+	} else {
+		c.renew = s.fetchToken
+	}
+	return s
+}
+
+// fetchToken obtains an access token with the OAuth client credentials grant.
+func (s *serviceNow) fetchToken(ctx context.Context) error {
+	var token struct {
+		Access string `json:"access_token"`
+	}
+	form := url.Values{"grant_type": {"client_credentials"}, "client_id": {s.ClientID}, "client_secret": {s.Secret}}
+	s.authorization = ""
+	_, err := s.decode(ctx, request{path: "/oauth_token.do", body: form.Encode(), contentType: "application/x-www-form-urlencoded"}, &token)
+	s.authorization = "Bearer " + token.Access
+	return err
+}
+
+// scope returns the conditions that select the tickets to import.
+func (s *serviceNow) scope() string {
+	filter := strings.TrimSuffix(s.Filter, "^EQ")
+	if s.OnlyOpen() {
+		return filter + "^active=true"
+	}
+	return filter
+}
+
+// Connect implements Connector.
+func (s *serviceNow) Connect(ctx context.Context) (total int, err error) {
+	if s.renew != nil {
+		if err := s.renew(ctx); err != nil {
+			return 0, err
+		}
+	}
+	for _, table := range []string{incidentTable, requestTable} {
+		_, count, err := s.query(ctx, tableAPI+table, s.scope(), "sys_id", 0)
+		if err != nil {
+			return 0, err
+		}
+		total += count
+	}
+	return total, nil
+}
+
+// query returns one page of rows in the order of their sys_id, and how many match, including those that the account may not read.
+func (s *serviceNow) query(ctx context.Context, path, conditions, fields string, offset int) ([]snowRow, int, error) {
+	query := url.Values{
+		"sysparm_query": {strings.TrimLeft(conditions+"^ORDERBYsys_id", "^")},
+		"sysparm_limit": {strconv.Itoa(pageSize)}, "sysparm_offset": {strconv.Itoa(offset)},
+	}
+	if path != attachmentAPI {
+		maps.Copy(query, url.Values{
+			"sysparm_fields": {fields}, "sysparm_display_value": {"all"}, "sysparm_exclude_reference_link": {"true"},
+			"sysparm_suppress_pagination_header": {"true"},
+		})
+	}
+	var response struct {
+		Result []snowRow
+		Error  any // set, with status 200, if the transaction timed out after some rows
+	}
+	header, err := s.decode(ctx, request{path: path, query: query}, &response)
+	if err == nil && (response.Result == nil || response.Error != nil) {
+		err = s.unexpected(path)
+	}
+	total, _ := strconv.Atoi(header.Get("X-Total-Count"))
+	return response.Result, total, err
+}
+
+// rowsAfter returns the next rows after a sys_id, and the sys_id to continue with, or "" at the end. The limit is applied before access
+// control, so a short or empty page is not the end.
+func (s *serviceNow) rowsAfter(ctx context.Context, path, conditions, fields, after string) (rows []snowRow, next string, err error) {
+	if after != "" {
+		conditions += "^sys_id>" + after
+	}
+	for offset := 0; ; offset += pageSize {
+		rows, total, err := s.query(ctx, path, conditions, fields, offset)
+		switch {
+		case err != nil:
+			return nil, "", err
+		case path == journalAPI && len(rows) < min(total, pageSize): // the tickets would silently lack comments
+			return nil, "", fault.New(fault.Forbidden, op, s.noAccess(path))
+		case total <= offset+pageSize && (total > 0 || len(rows) == 0):
+			return rows, "", nil
+		case len(rows) > 0:
+			if next = rows[len(rows)-1].value("sys_id"); next == "" || next == after {
+				return nil, "", s.unexpected(path)
+			}
+			return rows, next, nil
+		}
+	}
+}
+
+// rowsFor returns all rows that meet a condition which ends in IN, for a list of keys.
+func (s *serviceNow) rowsFor(ctx context.Context, path, condition, fields string, keys []string) (all []snowRow, err error) {
+	for batch := range slices.Chunk(keys, keysPerQuery) {
+		for after, more := "", true; more; more = after != "" {
+			var rows []snowRow
+			if rows, after, err = s.rowsAfter(ctx, path, condition+strings.Join(batch, ","), fields, after); err != nil {
+				return nil, err
+			}
+			all = append(all, rows...)
+		}
+	}
+	return all, nil
+}
+
+// List implements Connector.
+func (s *serviceNow) List(ctx context.Context, cursor string) (tickets []*migration.Ticket, next string, err error) {
+	table, after, _ := strings.Cut(cmp.Or(cursor, incidentTable), "/")
+	rows, after, err := s.rowsAfter(ctx, tableAPI+table, s.scope(), snowTicketFields, after)
+	if err != nil {
+		return nil, "", err
+	}
+	for _, row := range rows {
+		t, err := s.check(tableAPI+table, row.ticket(s.URL, table))
+		if err != nil {
+			return nil, "", err
+		}
+		tickets = append(tickets, t)
+	}
+	if after != "" {
+		next = table + "/" + after
+	} else if table == incidentTable {
+		next = requestTable
+	}
+	return tickets, next, nil
+}
+
+// Get implements Connector.
+func (s *serviceNow) Get(ctx context.Context, id string) (*migration.Ticket, error) {
+	table, sysID, _ := strings.Cut(id, "/")
+	if table != incidentTable && table != requestTable {
+		return nil, nil
+	}
+	rows, _, err := s.query(ctx, tableAPI+table, "sys_id="+sysID, snowTicketFields, 0)
+	if err != nil || len(rows) == 0 {
+		return nil, err
+	}
+	return s.check(tableAPI+table, rows[0].ticket(s.URL, table))
+}
+
+// Complete implements Connector.
+func (s *serviceNow) Complete(ctx context.Context, tickets []*migration.Ticket) ([]*migration.Ticket, error) {
+	bySysID := map[string]*migration.Ticket{}
+	for _, t := range tickets {
+		_, sysID, _ := strings.Cut(t.ID, "/")
+		bySysID[sysID] = t
+	}
+	ids := slices.Sorted(maps.Keys(bySysID))
+	journal, err := s.rowsFor(ctx, journalAPI, "elementINcomments,work_notes^element_idIN", snowJournalFields, ids)
+	if err != nil {
+		return nil, err
+	}
+	files, err := s.rowsFor(ctx, attachmentAPI, "table_sys_idIN", "", ids)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.lookUpAuthors(ctx, slices.Concat(journal, files)); err != nil {
+		return nil, err
+	}
+	for _, row := range journal {
+		t := bySysID[row.value("element_id")]
+		if _, hasText := row["value"]; t == nil || !hasText { // access control can also hide single fields
+			return nil, fault.New(fault.Forbidden, op, s.noAccess(journalAPI))
+		}
+		t.Comments = append(t.Comments, row.comment(s.users[row.author()]))
+	}
+	for _, row := range files {
+		if t := bySysID[row.value("table_sys_id")]; t != nil {
+			t.Files = append(t.Files, row.file(s.users[row.author()]))
+		}
+	}
+	return tickets, nil
+}
+
+// lookUpAuthors adds the authors of rows to s.users. One who was deleted keeps their user name.
+func (s *serviceNow) lookUpAuthors(ctx context.Context, rows []snowRow) error {
+	if len(s.users) > usersMax {
+		clear(s.users)
+	}
+	var unknown []string
+	for _, row := range rows {
+		if name := row.author(); s.users[name].ID == "" && name != "" && name != "system" {
+			if s.users[name] = (migration.Person{ID: name, Name: name}); !strings.ContainsAny(name, "^,:") { // the syntax of queries
+				unknown = append(unknown, name)
+			}
+		}
+	}
+	users, err := s.rowsFor(ctx, tableAPI+"sys_user", "user_nameIN", "sys_id,user_name,name,email", unknown)
+	for _, user := range users {
+		name := strings.ToLower(user.value("user_name"))
+		s.users[name] = migration.Person{ID: user.value("sys_id"), Name: user.value("name"), Email: user.value("email")}
+	}
+	return err
+}

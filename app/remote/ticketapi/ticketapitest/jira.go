@@ -1,0 +1,158 @@
+package ticketapitest
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"regexp"
+	"strconv"
+	"time"
+)
+
+// jiraPageMax is less than a client asks for, as Jira's limits are.
+const jiraPageMax = 50
+
+// jql matches the queries that the stand-in understands.
+var jql = regexp.MustCompile(
+	`^(?:project in \(10001\)|\(project ?= ?HELP\))( AND statusCategory != Done)?(?: AND created >= (\d+))?(?: ORDER BY created ASC, key ASC)?$`,
+)
+
+func (s *Server) serveJira() {
+	const api = "GET /rest/api/2/"
+	for path, body := range map[string]any{
+		"myself":     s.jiraUser(2),
+		"serverInfo": object{"deploymentType": map[string]string{Jira: "Cloud", JiraDataCenter: "Server"}[s.product]},
+		"project": []object{
+			{"id": "10000", "key": "DEV", "projectTypeKey": "software"}, {"id": "10001", "key": "HELP", "projectTypeKey": "service_desk"},
+		},
+	} {
+		s.routes.HandleFunc(api+path, func(w http.ResponseWriter, _ *http.Request) { reply(w, http.StatusOK, body) })
+	}
+	s.serveTicket(api+"issue/{id}", func(t *Ticket, _ *http.Request) any { return s.jiraIssue(t) })
+	s.serveTicket(api+"issue/{id}/comment", s.jiraComments)
+	download := func(w http.ResponseWriter, r *http.Request) {
+		if s.product == Jira && r.FormValue("redirect") != "false" {
+			http.Redirect(w, r, "/media", http.StatusSeeOther)
+			return
+		}
+		s.sendFile(w, number(r.PathValue("id")))
+	}
+	if s.product == JiraDataCenter {
+		s.routes.HandleFunc(api+"search", s.jiraSearch)
+		s.routes.HandleFunc("GET /secure/attachment/{id}/{name}", download)
+		return
+	}
+	s.routes.HandleFunc(api+"search/jql", s.jiraSearch)
+	s.routes.HandleFunc("POST /rest/api/2/search/approximate-count", s.jiraSearch)
+	s.routes.HandleFunc(api+"attachment/content/{id}", download)
+}
+
+// serveTicket serves a route about the ticket with the id in its path.
+func (s *Server) serveTicket(route string, render func(*Ticket, *http.Request) any) {
+	s.routes.HandleFunc(route, func(w http.ResponseWriter, r *http.Request) {
+		if t := s.Ticket(number(r.PathValue("id"))); t != nil {
+			reply(w, http.StatusOK, render(t, r))
+		} else {
+			notFound(w)
+		}
+	})
+}
+
+func (s *Server) jiraSearch(w http.ResponseWriter, r *http.Request) {
+	var body struct{ JQL string }
+	_ = json.NewDecoder(r.Body).Decode(&body) // only the count has a body
+	query := jql.FindStringSubmatch(cmp.Or(body.JQL, r.FormValue("jql")))
+	if query == nil {
+		reply(w, http.StatusBadRequest, object{"errorMessages": []string{"Error in the JQL Query"}, "errors": object{}})
+		return
+	}
+	var matches []*Ticket
+	from, after, start := int64(number(query[2])), number(r.FormValue("nextPageToken")), 0
+	for _, t := range s.Tickets {
+		if (query[1] == "" || t.Status != "closed") && t.Created.UnixMilli() >= from && t.ID > after {
+			matches = append(matches, t)
+		}
+	}
+	if s.product == JiraDataCenter {
+		start = number(r.FormValue("startAt"))
+	}
+	issues := []object{}
+	for _, t := range window(matches, start, min(number(r.FormValue("maxResults")), jiraPageMax)) {
+		issues = append(issues, s.jiraIssue(t))
+	}
+	switch {
+	case r.Method == http.MethodPost:
+		reply(w, http.StatusOK, object{"count": len(matches)})
+	case s.product == JiraDataCenter:
+		reply(w, http.StatusOK, object{"issues": issues, "startAt": start, "maxResults": jiraPageMax, "total": len(matches)})
+	case len(issues) < len(matches) && len(issues) > 0:
+		reply(w, http.StatusOK, object{"issues": issues, "isLast": false, "nextPageToken": issues[len(issues)-1]["id"]})
+	default:
+		reply(w, http.StatusOK, object{"issues": issues, "isLast": true})
+	}
+}
+
+func jiraTime(at time.Time) string {
+	return at.In(time.FixedZone("", 19800)).Format("2006-01-02T15:04:05.000-0700")
+}
+
+func (s *Server) jiraUser(id int) object {
+	switch name, email := User(id); {
+	case id == 0:
+		return nil
+	case s.product == JiraDataCenter:
+		return object{"key": fmt.Sprint("JIRAUSER", id), "name": fmt.Sprint("user", id), "displayName": name, "emailAddress": email}
+	case id == 4: // this person hides their address
+		return object{"accountId": fmt.Sprintf("%024x", id), "displayName": name}
+	default:
+		return object{"accountId": fmt.Sprintf("%024x", id), "displayName": name, "emailAddress": email}
+	}
+}
+
+func (s *Server) jiraIssue(t *Ticket) object {
+	status := map[string][2]string{
+		"new": {"Open", "new"}, "open": {"In Progress", "indeterminate"}, "pending": {"Waiting for customer", "indeterminate"},
+		"closed": {"Closed", "done"},
+	}[t.Status]
+	files := []object{}
+	for id, c := range t.entries() {
+		if c.File != "" {
+			files = append(files, object{
+				"id": strconv.Itoa(id), "filename": c.File, "size": len(c.Content), "mimeType": "text/plain",
+				"author": s.jiraUser(c.Author), "created": jiraTime(c.Created),
+			})
+		}
+	}
+	fields := object{
+		"summary": t.Title, "description": t.Description, "status": object{"name": status[0], "statusCategory": object{"key": status[1]}},
+		"issuetype": object{"name": map[bool]string{false: "[System] Incident", true: "[System] Service request"}[isRequest(t.ID)]},
+		"priority":  object{"name": []string{"", "Highest", "High", "Medium", "Low"}[t.Priority]}, "labels": []string{"office"},
+		"reporter": s.jiraUser(t.Requester), "assignee": s.jiraUser(t.Assignee), "attachment": files, "components": []object{},
+		"created": jiraTime(t.Created), "updated": jiraTime(t.Updated), "resolutiondate": nil, "security": nil,
+	}
+	if t.Status == "closed" {
+		fields["resolutiondate"] = jiraTime(t.Updated)
+	}
+	if t.IsProtected {
+		fields["security"] = object{"id": "10000", "name": "HR only"}
+	}
+	return object{"id": strconv.Itoa(t.ID), "key": s.Number(t.ID), "fields": fields}
+}
+
+func (s *Server) jiraComments(t *Ticket, r *http.Request) any {
+	comments, start := []object{}, number(r.FormValue("startAt"))
+	for id, c := range t.entries() {
+		if c.File != "" {
+			c.Text += "\n\n[^" + c.File + "]"
+		}
+		comment := object{"id": strconv.Itoa(id), "body": c.Text, "author": s.jiraUser(c.Author), "created": jiraTime(c.Created)}
+		if s.product == Jira {
+			comment["jsdPublic"] = !c.IsInternal
+		} else if r.FormValue("expand") == "properties" {
+			comment["properties"] = []object{{"key": "sd.public.comment", "value": object{"internal": c.IsInternal}}}
+		}
+		comments = append(comments, comment)
+	}
+	return object{"comments": window(comments, start, jiraPageMax), "startAt": start, "maxResults": jiraPageMax, "total": len(comments)}
+}

@@ -1,0 +1,209 @@
+package exchange
+
+import (
+	"cmp"
+	"context"
+	"strings"
+
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/migration"
+	"holdfast/backend/itsm/ticket"
+)
+
+// APIOptions describes an import by API and the site that it writes to. Choice, Phase and Initial are as in TableOptions.
+type APIOptions struct {
+	migration.Settings
+	Space   record.Space
+	Kinds   record.Catalogue
+	Views   Views
+	Choice  func(kind, field, word string) string
+	Phase   func(kind, state string) string
+	Initial func(kind string) string
+}
+
+// APITickets turns the tickets that another tool's API returns into items. It serves one run, and keeps only ids and names in memory.
+type APITickets struct {
+	itemQueue
+	options   APIOptions
+	directory *Directory
+	byNumber  map[string][]record.ID // the site's imported records, by their number in the source
+	byID      map[string][]record.ID // those that came by API, by their id in the source
+	people    map[migration.Person]record.ID
+	addressed map[record.ID]string // the addresses that this run gave to existing people
+	choices   map[[3]string]string // keys by kind, field and word
+
+	// Imported lists the tickets that this import had brought before the run.
+	Imported []record.ID
+}
+
+// observedWalker lets a second index share the directory's pass over all records.
+type observedWalker struct {
+	Walker
+	observe func(*record.State)
+}
+
+// EachView passes each record to observe and then to yield.
+func (w observedWalker) EachView(ctx context.Context, yield func(*record.State) error) error {
+	return w.Walker.EachView(ctx, func(state *record.State) error {
+		w.observe(state)
+		return yield(state)
+	})
+}
+
+// NewAPITickets indexes the existing people, teams and imported tickets.
+func NewAPITickets(ctx context.Context, from Walker, options APIOptions) (a *APITickets, err error) {
+	a = &APITickets{
+		itemQueue: newItemQueue(options.Space, options.Views), options: options,
+		byNumber: map[string][]record.ID{}, byID: map[string][]record.ID{}, people: map[migration.Person]record.ID{},
+		addressed: map[record.ID]string{}, choices: map[[3]string]string{},
+	}
+	a.directory, err = NewDirectory(ctx, observedWalker{from, a.index})
+	return a, err
+}
+
+// index notes a record if this import has brought it, or any import has brought it to this site.
+func (a *APITickets) index(state *record.State) {
+	from := migration.ProvenanceOf(state)
+	number, isOwn := cmp.Or(from.Number, state.Text(trait.FieldSourceNumber)), from.Import == a.options.ID
+	if number == "" || sitemove.MovedTo(state) != "" && isOwn || !isOwn && state.Space.Site() != a.space.Site() {
+		return
+	}
+	a.byNumber[number] = append(a.byNumber[number], state.ID)
+	if from.ID != "" {
+		a.byID[from.ID] = append(a.byID[from.ID], state.ID)
+	}
+	if isOwn {
+		a.Imported = append(a.Imported, state.ID)
+	}
+}
+
+// Find returns the record that an earlier import made of a ticket. Without one, it returns an empty state with the id to create. That is
+// the id which the import of a table would give it, so that a later file does not duplicate it either.
+func (a *APITickets) Find(t *migration.Ticket) (*record.State, error) {
+	dated := t.Number + "\x1f" + t.Created.UTC().Format("2006-01-02T15:04")
+	key := t.Number
+	if isDigits(key) {
+		key = dated
+	}
+	derived := []record.ID{a.deriveID("row:"+ticket.Incident, key), a.deriveID("api:"+a.options.Tool, t.ID+"\x1f"+dated)}
+	var state *record.State
+	for _, ids := range [][]record.ID{a.byID[t.ID], a.byNumber[t.Number], derived} {
+		for _, id := range ids {
+			var err error
+			if state, err = a.views.View(id); err != nil {
+				return nil, err
+			}
+			if state == nil {
+				return &record.State{ID: id, Space: a.space}, nil
+			}
+			if a.isSameTicket(t, state) {
+				return state, nil
+			}
+		}
+	}
+	return state, nil // no other ticket has the last id
+}
+
+// isSameTicket tells a ticket from another one with its id or number, which every installation of a tool issues.
+func (a *APITickets) isSameTicket(t *migration.Ticket, state *record.State) bool {
+	from, title := migration.ProvenanceOf(state), state.Text(trait.FieldTitle)
+	apart := state.Created.When().Time().Sub(stamp(t.Created).Time()).Abs()
+	switch {
+	case state.IsPlaceholder():
+		return true
+	case from.ID != "":
+		return from.Tool == a.options.Tool && from.ID == t.ID && (apart == 0 || from.URL == t.URL)
+	case IsSameName(title, t.Title):
+		return true
+	case isDigits(t.Number) && from.Tool != a.options.Tool:
+		return apart <= maxZoneDifference && shareWord(title, t.Title)
+	}
+	return apart <= maxZoneDifference || state.Created.On == 0 // a file may have times of another zone, or none
+}
+
+// Refusal says why a ticket is neither created nor updated, or returns the zero text. state is the result of Find.
+func (a *APITickets) Refusal(t *migration.Ticket, state *record.State) i18n.Text {
+	switch {
+	case state.Kind == "" && t.IsConfidential && a.options.RestrictTo == record.ID{}:
+		return i18n.T(
+			"migration.confidential",
+			"The ticket has a security level and was left out. Import such tickets with an API import that restricts them to a team.",
+		)
+	case state.Kind == "":
+	case state.RestrictedTo() == record.ID{} &&
+		(t.IsConfidential || a.options.RestrictTo != record.ID{} && migration.ProvenanceOf(state).Import != a.options.ID):
+		return i18n.T(
+			"migration.unrestricted", "The ticket is confidential, but was imported without a restriction. Restrict it to receive its updates.",
+		)
+	case !ticket.IsTicket(state.Kind), state.IsPlaceholder(), state.IsInTransit(), sitemove.MovedTo(state) != "",
+		state.Archived && !migration.IsCopy(state):
+		return i18n.T("migration.notUpdated", "The ticket is not updated, because it is archived, was moved or has another record type.")
+	}
+	return i18n.Text{}
+}
+
+// IsCurrent reports whether a stored ticket has the version that the tool lists, so that its comments need not be read.
+func (a *APITickets) IsCurrent(t *migration.Ticket, state *record.State) bool {
+	from := migration.ProvenanceOf(state)
+	return t.Version != "" && from.Version == t.Version && !state.Archived && (!from.IsCopy || a.options.Mode == migration.ModeCopy)
+}
+
+// person returns the id of a user of the tool, and queues a new person if nobody matches by address or name.
+func (a *APITickets) person(user migration.Person) (id record.ID, err error) {
+	if id, known := a.people[user]; known || user == (migration.Person{}) {
+		return id, nil
+	}
+	defer func() { a.people[user] = id }()
+	address := strings.ToLower(strings.TrimSpace(user.Email))
+	if !isAddress(address) {
+		address = ""
+	}
+	name, key := singleLine(cmp.Or(strings.TrimSpace(user.Name), address, user.ID)), address
+	if key == "" {
+		key = a.options.Tool + ":" + user.ID + ":" + name
+	}
+	created, err := a.views.View(a.deriveID(identity.Person, key))
+	if err != nil {
+		return id, err
+	}
+	found := a.directory.Person(name, address, "")
+	if len(found) == 0 {
+		found = a.directory.archived.Person(name, address, "")
+	}
+	if created != nil || len(found) != 1 || cmp.Or(a.addressed[found[0].ID], address) != address {
+		return a.ensureRecordWithKey(identity.Person, key, name, address, 0)
+	}
+	return found[0].ID, a.addAddress(found[0].ID, address)
+}
+
+// addAddress queues an address for a requester whom a file named without one. An address lets its owner sign in, so nobody with a role
+// or a team gets one from another tool.
+func (a *APITickets) addAddress(id record.ID, address string) error {
+	state, err := a.views.View(id)
+	if err != nil || state == nil || address == "" || id.Version() != derivedIDVersion || state.Changed.Edit != state.Created.Edit ||
+		state.Text(identity.FieldEmail) != "" || len(state.Texts(identity.FieldRoles))+len(state.Shown(identity.FieldTeam)) > 0 ||
+		a.addressed[id] != "" {
+		return err
+	}
+	a.addressed[id] = address
+	a.queue = append(a.queue, Item{
+		Kind: identity.Person, Space: state.Space, Record: id, Referenced: true,
+		Mutations: []record.Mutation{state.SetMutation(identity.FieldEmail, record.Text(address))},
+	})
+	return nil
+}
+
+// named returns the id of the team or category with a name, and queues it if it is new.
+func (a *APITickets) named(kind, name string) (record.ID, error) {
+	if name = singleLine(name); name == "" {
+		return record.ID{}, nil
+	}
+	if found := a.directory.Match(kind, name); len(found) == 1 {
+		return found[0].ID, nil
+	}
+	return a.ensureRecord(kind, name, 0)
+}

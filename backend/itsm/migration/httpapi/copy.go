@@ -1,0 +1,45 @@
+package httpapi
+
+import (
+	"context"
+	"time"
+
+	"holdfast/app/api"
+	"holdfast/backend/core/clock"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/migration"
+	"holdfast/backend/itsm/migration/service"
+)
+
+// TicketCopy is the source and age of a read-only copy.
+type TicketCopy struct {
+	Tool        string    `json:"tool" doc:"the product's name"`
+	Number      string    `json:"number"`
+	URL         string    `json:"url"`
+	CurrentAsOf time.Time `json:"currentAsOf"`
+	Outdated    bool      `json:"outdated" doc:"the last update failed, or the next one is overdue"`
+}
+
+func getCopy(ctx context.Context, r *api.ReadContext, in *api.ByID) (TicketCopy, error) {
+	state, err := r.FindAny(ctx, in.ID)
+	if err != nil {
+		return TicketCopy{}, err
+	}
+	from := migration.ProvenanceOf(state)
+	if !from.IsCopy {
+		return TicketCopy{}, fault.New(fault.NotFound, op, i18n.T("migration.notACopy", "This record is not a read-only copy."))
+	}
+	run := service.Progress[migration.Run](r.Cache, from.Import, migration.RunJob)
+	written := state.Origin(trait.FieldSource).At.Time()
+	view := TicketCopy{Tool: migration.ToolName(from.Tool), Number: from.Number, URL: from.URL, CurrentAsOf: written, Outdated: true}
+	if from.IsOpen { // most updates do not look at closed tickets
+		view.CurrentAsOf = clock.Later(written, run.CurrentAsOf)
+	}
+	if source := r.Cache.Get(from.Import); source != nil {
+		settings := migration.SettingsOf(source)
+		view.Outdated = run.Error != migration.Message{} || r.AsOf.Sub(clock.Later(written, run.Finished)) > 2*settings.Interval()
+	}
+	return view, nil
+}

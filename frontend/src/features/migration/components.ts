@@ -1,0 +1,1 @@
+export { ApiImport } from './ApiImport';
