@@ -3,6 +3,8 @@ package alert
 import (
 	"cmp"
 	"encoding/json"
+	"maps"
+	"slices"
 	"strings"
 	"time"
 
@@ -17,6 +19,7 @@ func parseAlertmanager(body []byte) (signals []Signal, err error) {
 		TruncatedAlerts int
 		Alerts          []struct {
 			Status, GeneratorURL, Fingerprint string
+			DashboardURL, PanelURL            string
 			Labels, Annotations               map[string]string
 			StartsAt, EndsAt                  time.Time
 		}
@@ -31,16 +34,19 @@ func parseAlertmanager(body []byte) (signals []Signal, err error) {
 		)
 	}
 	group := formatLabels(payload.GroupLabels) // the tool's own group key changes whenever its route is edited
+	groupName := describeGroup(payload.GroupLabels)
 	for _, item := range payload.Alerts {
 		labels, annotations := item.Labels, item.Annotations
 		s := Signal{
 			Series: cmp.Or(item.Fingerprint, formatLabels(labels)), Group: group, Clear: item.Status == "resolved", Start: item.StartsAt,
 			Omitted: payload.TruncatedAlerts, Title: cmp.Or(annotations["summary"], labels["alertname"]+" "+labels["instance"]),
-			Labels: labels,
-			Text: joinParagraphs(
-				cmp.Or(annotations["description"], annotations["message"]), annotations["runbook_url"], item.GeneratorURL,
-				formatLabels(labels),
-			),
+			Labels:    labels,
+			GroupName: groupName, Text: cmp.Or(annotations["description"], annotations["message"]),
+			Presentation: Presentation{Details: labels, Links: []Link{
+				{i18n.T("monitoring.runbookLink", "Runbook"), annotations["runbook_url"]},
+				{i18n.T("monitoring.dashboardLink", "Dashboard"), cmp.Or(item.PanelURL, item.DashboardURL)},
+				{toolLinkLabel, item.GeneratorURL},
+			}},
 			Host:           parseHost(cmp.Or(labels["host"], labels["hostname"], labels["instance"])),
 			Classification: Classification{Severity: severityOf(labels["severity"])},
 		}
@@ -57,4 +63,23 @@ func parseAlertmanager(body []byte) (signals []Signal, err error) {
 		signals = append(signals, s)
 	}
 	return signals, nil
+}
+
+// describeGroup names a group by its labels, as in "DiskAlmostFull (site: BER)".
+func describeGroup(labels map[string]string) string {
+	var others []string
+	for _, name := range slices.Sorted(maps.Keys(labels)) {
+		switch name {
+		case "alertname":
+		case "grafana_folder":
+			others = append(others, labels[name])
+		default:
+			others = append(others, name+": "+labels[name])
+		}
+	}
+	name, scope := labels["alertname"], strings.Join(others, ", ")
+	if name == "" || scope == "" {
+		return name + scope
+	}
+	return name + " (" + scope + ")"
 }

@@ -27,6 +27,8 @@ const (
 	FieldOmitted    = "alert_unlisted" // how many more alerts of its group the tool omitted
 	FieldSeries     = "alert_series"   // equal for all occurrences of the same fault
 	FieldGroup      = "alert_group"    // equal for all alerts that belong to one incident
+	FieldGroupName  = "alert_group_name"
+	FieldTimeout    = "alert_timeout" // Signal.Timeout in minutes
 	FieldHandling   = "handling"
 	FieldIncident   = "of_incident"
 	FieldSilencedBy = "silenced_by"
@@ -100,6 +102,8 @@ func Kinds() []record.Kind {
 				{Name: FieldOmitted, Label: "Alerts omitted by the tool", Rule: register, Type: record.TypeInteger},
 				{Name: FieldSeries, Label: "Deduplication key", Rule: register, Type: record.TypeText, Filter: true},
 				{Name: FieldGroup, Label: "Correlation key", Rule: register, Type: record.TypeText, Filter: true},
+				{Name: FieldGroupName, Label: "Alert group", Rule: register, Type: record.TypeText},
+				{Name: FieldTimeout, Label: "Clears unless repeated within (minutes)", Rule: register, Type: record.TypeInteger},
 				{Name: FieldHandling, Label: "Processing status", Rule: register, Type: record.TypeText, Filter: true},
 			}...),
 		}, trait.Titled),

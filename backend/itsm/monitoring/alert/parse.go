@@ -41,6 +41,7 @@ func Parse(body []byte) ([]Signal, error) {
 	for i := range signals {
 		s := &signals[i]
 		s.Title = cmp.Or(truncate(strings.Join(strings.Fields(s.Title), " "), maxTitleRunes), "Alert")
+		s.GroupName = truncate(strings.Join(strings.Fields(s.GroupName), " "), maxTitleRunes)
 		s.Host, s.Text = truncate(s.Host, maxTitleRunes), truncate(strings.TrimSpace(s.Text), maxTextRunes)
 	}
 	return signals, nil
@@ -49,6 +50,9 @@ func Parse(body []byte) ([]Signal, error) {
 // detectAndParse chooses the parser by the body's content: Alertmanager for JSON with "alerts", Uptime Kuma for JSON with "heartbeat",
 // and the plain format for any other JSON object or form.
 func detectAndParse(body []byte) ([]Signal, error) {
+	if data, found := kumaFormData(body); found {
+		return parseKuma(data)
+	}
 	fields := map[string]string{}
 	if !bytes.HasPrefix(body, []byte("{")) {
 		form, err := url.ParseQuery(string(body))
@@ -108,9 +112,4 @@ func formatLabels(labels map[string]string) string {
 		lines.WriteString(name + "=" + labels[name] + "\n")
 	}
 	return lines.String()
-}
-
-// joinParagraphs joins the non-empty texts with blank lines between them.
-func joinParagraphs(texts ...string) string {
-	return strings.Join(slices.DeleteFunc(texts, func(text string) bool { return text == "" }), "\n\n")
 }

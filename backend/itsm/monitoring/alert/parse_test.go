@@ -24,6 +24,13 @@ var payloads = map[string]string{
 
 	"\ufeff" + `{"Title": "Disk\nfull", "asset": "[::1]:22", "time": 1796721247}`: "open warning ::1 09:14:07 Disk full",
 
+	`{"heartbeat": null, "monitor": null, "msg": "Domain name example.org will expire in 7 days"}`: "open warning example.org 00:00:00 Domain",
+
+	`{"heartbeat": null, "monitor": null, "msg": "Holdfast Testing"}`: "open info  00:00:00 Holdfast Testing",
+
+	"--x1\r\nContent-Disposition: form-data; name=\"data\"\r\n\r\n" + `{"heartbeat": {"status": 1, "msg": "OK"}, "monitor": {"name": "Wiki"}}` +
+		"\r\n--x1--\r\n": "clear critical  00:00:00 Wiki: OK",
+
 	"title=Disk+full&state=RECOVERY": "clear warning  00:00:00 Disk full",
 	"title=Disk&state=gone":          "The state of an alert must be open or clear",
 	`{"title": "Disk"`:               "The request is not valid JSON",

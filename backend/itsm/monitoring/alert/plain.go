@@ -2,8 +2,6 @@ package alert
 
 import (
 	"cmp"
-	"maps"
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
@@ -44,7 +42,7 @@ func parsePlain(fields map[string]string) ([]Signal, error) {
 	}
 	host := parseHost(cmp.Or(fields["asset"], fields["host"]))
 	s := Signal{
-		Series: cmp.Or(fields["key"], fields["title"]+"\n"+host), Group: fields["group"], Clear: ends,
+		Series: cmp.Or(fields["key"], fields["title"]+"\n"+host), Group: fields["group"], GroupName: fields["group"], Clear: ends,
 		Title: cmp.Or(fields["title"], fields["key"]), Text: fields["text"], Host: host, Labels: fields,
 		Classification: Classification{Severity: severityOf(fields["severity"])},
 	}
@@ -69,33 +67,4 @@ func parseTime(text string) (time.Time, error) {
 		)
 	}
 	return at, nil
-}
-
-// unexpandedMacro matches what Zabbix sends for a macro without a value.
-var unexpandedMacro = regexp.MustCompile(`^(\{[$A-Z][^{}]*\}|\*UNKNOWN\*)$`)
-
-var zabbixSeverities = map[string]string{"0": Info, "1": Info, "4": High, "5": Critical}
-
-// parseZabbix converts the standard parameters of a Zabbix webhook to one signal, or to none if the event was only updated, as by a
-// comment. It deletes unexpanded macros from fields, and fails without an event_id.
-func parseZabbix(fields map[string]string) ([]Signal, error) {
-	maps.DeleteFunc(fields, func(_, value string) bool { return unexpandedMacro.MatchString(value) })
-	if fields["event_update_status"] == "1" { // only a comment was added in Zabbix
-		return nil, nil
-	}
-	id := fields["event_id"]
-	if id == "" {
-		return nil, invalidPayload(
-			nil,
-			i18n.T(
-				"monitoring.eventIDMissing", "A Zabbix alert needs event_id, set to {{.macro}}. For a test, enter any number.", "macro",
-				"{EVENT.ID}",
-			),
-		)
-	}
-	return []Signal{{
-		Series: id, Occurrence: id, Group: fields["trigger_id"], Clear: fields["event_value"] == "0", Labels: fields,
-		Title: cmp.Or(fields["event_name"], fields["alert_subject"]), Text: fields["alert_message"], Host: fields["host_name"],
-		Classification: Classification{Severity: cmp.Or(zabbixSeverities[fields["event_nseverity"]], Warning)},
-	}}, nil
 }

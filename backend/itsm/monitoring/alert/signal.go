@@ -8,6 +8,7 @@ import (
 
 	"github.com/google/uuid"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 )
@@ -17,13 +18,31 @@ type Signal struct {
 	Series     string // the tool's identifier for the monitored condition
 	Occurrence string // identifies one occurrence of the fault; empty if the tool does not distinguish them
 	Group      string // empty if the signal is not part of a group
+	GroupName  string // the group in words; empty if the tool has only an identifier
 	Clear      bool
 	Start, End time.Time // zero if the tool does not provide them
 	Omitted    int
+	// Timeout is the time without a repeat after which the alert counts as cleared. It is zero unless the tool promises repeats.
+	Timeout time.Duration
 
 	Title, Text, Host string
 	Labels            map[string]string
 	Classification
+	Presentation
+}
+
+// Presentation holds what an alert's description shows besides the signal's text.
+type Presentation struct {
+	IsPlainText bool // the text is not Markdown
+	Links       []Link
+	Details     map[string]string // the labels that are worth reading
+	Advice      i18n.Text
+}
+
+// Link is a page about an alert. Address may be empty or invalid, and the link is then left out.
+type Link struct {
+	Label   i18n.Text
+	Address string
 }
 
 // Classification is a signal's severity, the affected service and asset, and the responsible team.
@@ -100,3 +119,5 @@ func parseHost(address string) string {
 	}
 	return address
 }
+
+var toolLinkLabel = i18n.T("monitoring.toolLink", "Open in the monitoring tool")

@@ -40,10 +40,11 @@ type routes struct{ *api.Server }
 func register(router huma.API, server *api.Server) {
 	s := routes{server}
 	s.registerAlerts(router)
+	s.registerZabbix(router)
 	s.registerChecks(router)
 }
 
 // routeClasses says who may call each of these routes.
 var routeClasses = api.RouteClasses{
-	api.ForBrowser: {"check-board", "incident-alerts", "make-source-token"},
+	api.ForBrowser: {"check-board", "incident-alerts", "make-source-token", "zabbix-media-type"},
 }

@@ -75,10 +75,21 @@ func (r *signalRecorder) add(s *alert.Signal) error {
 	case target.Archived:
 	case !s.Clear:
 		r.write(target, record.Mutation{Op: record.OpCount, Record: target.ID, Field: alert.FieldCount, Delta: 1})
+		if timeout := timeoutValue(s); r.created[id] == nil && !timeout.Equal(target.Shown(alert.FieldTimeout)) {
+			r.write(target, target.SetMutation(alert.FieldTimeout, timeout))
+		}
 	case r.created[id] != nil || alert.IsFiring(target):
 		r.write(target, clearMutation(target, end))
 	}
 	return nil
+}
+
+// timeoutValue returns the value of alert.FieldTimeout for a signal.
+func timeoutValue(s *alert.Signal) record.Value {
+	if s.Timeout == 0 {
+		return nil
+	}
+	return record.Integer(int64(s.Timeout / time.Minute))
 }
 
 // alertEndedAfter returns an alert that ended after at, or nil, so that a late signal joins it instead of creating a new one. series
@@ -130,7 +141,8 @@ func (r *signalRecorder) createAlert(id record.ID, s *alert.Signal) error {
 	draft, _, err := r.desk.CreationDraft(desk.Actor{Site: site}, desk.Creation{
 		ID: id, Kind: alert.Kind, Action: actionAlert,
 		Fields: map[string]record.Value{
-			trait.FieldTitle: record.Text(s.Title), trait.FieldDescription: record.Text(s.Text),
+			trait.FieldTitle: record.Text(s.Title), trait.FieldDescription: record.Text(alertDescription(s, r.desk.Locale())),
+			alert.FieldGroupName: record.Text(s.GroupName), alert.FieldTimeout: timeoutValue(s),
 			trait.FieldStart: record.Instant(clock.At(start)), alert.FieldOrigin: record.Ref(r.origin),
 			alert.FieldHost: record.Text(s.Host), alert.FieldOmitted: record.Integer(int64(s.Omitted)),
 			alert.FieldSeries:   record.Text(s.SeriesID(r.origin).String()),

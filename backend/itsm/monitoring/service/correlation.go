@@ -5,10 +5,12 @@ import (
 	"slices"
 	"time"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
+	"holdfast/backend/format/markdown"
 	"holdfast/backend/itsm/monitoring/alert"
 )
 
@@ -29,6 +31,8 @@ type Correlation struct {
 	Silence func(record.ID) record.ID
 	// Sweep also checks unchanged alerts, because a change window may have ended or an incident may have been closed.
 	Sweep bool
+	// Leading is how long this node has been the leader. Repeats of an alert may have found no node before that.
+	Leading time.Duration
 }
 
 type correlationPass struct {
@@ -172,12 +176,17 @@ func (c *correlationPass) isUnresolved(incident *record.State) bool {
 
 // sweep proposes the edits that time alone makes necessary for firing alerts without an unresolved incident. It queues an alert for
 // correlation again if its change window is over or its tool repeated it after the incident ended, and clears one without a signal for
-// staleAlertAge.
+// staleAlertAge. An alert whose timeout has passed is cleared even if its incident is unresolved.
 func (c *correlationPass) sweep() error {
 	for _, state := range c.records.Find(alert.Kind, map[string][]string{trait.FieldStatus: {alert.Firing}}) {
 		incident, lastSignal := c.followMerges(c.records.Get(state.Shown(alert.FieldIncident).AsRef())), state.Changed.At
 		switch handling := state.Shown(alert.FieldHandling).AsText(); {
-		case !alert.IsFiring(state), handling == alert.Unprocessed, c.isUnresolved(incident):
+		case !alert.IsFiring(state), handling == alert.Unprocessed:
+		case hasTimedOut(state, min(c.Now.Sub(lastSignal.Time()), c.Leading)):
+			if err := c.clearTimedOut(state, incident); err != nil {
+				return err
+			}
+		case c.isUnresolved(incident):
 		case handling == alert.Silenced:
 			if c.silencingChange(state) == (record.ID{}) {
 				c.propose(state.Space, setHandling(state, alert.Unprocessed), state.SetMutation(alert.FieldSilencedBy, nil))
@@ -191,6 +200,30 @@ func (c *correlationPass) sweep() error {
 			)
 		}
 	}
+	return nil
+}
+
+// hasTimedOut reports whether an alert's tool has promised to repeat it, and has been silent for longer than it should.
+func hasTimedOut(state *record.State, silence time.Duration) bool {
+	minutes := state.Shown(alert.FieldTimeout).AsInteger()
+	return minutes > 0 && silence >= time.Duration(minutes)*time.Minute
+}
+
+// clearTimedOut proposes clearing an alert as of its last signal. A note tells its incident, if any, that no recovery was reported.
+func (c *correlationPass) clearTimedOut(state, incident *record.State) error {
+	mutations := []record.Mutation{clearMutation(state, state.Changed.At.Time())}
+	if c.isUnresolved(incident) && incident.Space == state.Space {
+		note, err := c.desk.NewEntry(incident, trait.FieldNotes, c.desk.Locale().Text(i18n.T(
+			"monitoring.alertTimedOut",
+			"The monitoring tool has stopped repeating “{{.alert}}” without reporting a recovery, so the alert was cleared. This happens during maintenance, and also if the tool itself is down.",
+			"alert", markdown.Escape(state.Text(trait.FieldTitle)),
+		)))
+		if err != nil {
+			return err
+		}
+		mutations = append(mutations, note)
+	}
+	c.propose(state.Space, mutations...)
 	return nil
 }
 

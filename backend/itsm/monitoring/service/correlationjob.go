@@ -20,11 +20,16 @@ import (
 // correlationDelay lets simultaneous alerts arrive together, so that the most severe one names their incident.
 const correlationDelay = 300 * time.Millisecond
 
+// maxPause is the longest time between two runs of the job that counts as uninterrupted.
+const maxPause = 3 * time.Minute
+
 // correlator turns alerts into incidents, one batch of proposals at a time.
 type correlator struct {
 	mu       sync.Mutex
 	proposed []record.EditID // by the last run
 	sweepDue bool            // a sweep was asked for and has not run yet
+	// The job runs every minute on the leader, so a longer pause means that this node was off or did not lead.
+	leadingSince, lastRun time.Time
 }
 
 // run appends the edits that turn alerts into incidents, unless those of the last run are not decided yet. With sweep, it also handles
@@ -32,24 +37,29 @@ type correlator struct {
 func (c *correlator) run(ctx context.Context, env *scheduler.Env, sweep bool) (err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	now := env.Now().Round(0) // the monotonic clock stops while a laptop sleeps
+	if now.Sub(c.lastRun) > maxPause {
+		c.leadingSince = now
+	}
+	c.lastRun = now
 	c.sweepDue = c.sweepDue || sweep
 	for _, id := range c.proposed {
 		if _, undecided := env.Store.PendingEdit(id); undecided {
 			return nil
 		}
 	}
-	c.proposed, err = proposeCorrelation(ctx, env, c.sweepDue)
+	c.proposed, err = proposeCorrelation(ctx, env, Correlation{Sweep: c.sweepDue, Leading: now.Sub(c.leadingSince)})
 	c.sweepDue = false
 	return err
 }
 
 // proposeCorrelation saves the system edits that create, update or resolve incidents for the current alerts, and returns their ids. With
-// sweep, it also handles stale alerts and alerts whose change window has ended.
-func proposeCorrelation(ctx context.Context, env *scheduler.Env, sweep bool) (proposed []record.EditID, err error) {
+// pass.Sweep, it also handles stale alerts and alerts whose change window has ended.
+func proposeCorrelation(ctx context.Context, env *scheduler.Env, pass Correlation) (proposed []record.EditID, err error) {
 	before := env.Store.Revision()
-	drafts, err := correlationDrafts(ctx, env, sweep)
+	drafts, err := correlationDrafts(ctx, env, pass)
 	if len(drafts) > 0 && env.Store.Revision() != before { // it may have seen only part of a batch of signals
-		drafts, err = correlationDrafts(ctx, env, sweep)
+		drafts, err = correlationDrafts(ctx, env, pass)
 	}
 	if err != nil {
 		return nil, err
@@ -64,17 +74,16 @@ func proposeCorrelation(ctx context.Context, env *scheduler.Env, sweep bool) (pr
 }
 
 // correlationDrafts returns, without saving them, the system edits that create, update or resolve incidents for the current alerts. With
-// sweep, it also handles stale alerts and alerts whose change window has ended.
-func correlationDrafts(ctx context.Context, env *scheduler.Env, sweep bool) ([]record.Draft, error) {
+// pass.Sweep, it also handles stale alerts and alerts whose change window has ended.
+func correlationDrafts(ctx context.Context, env *scheduler.Env, pass Correlation) ([]record.Draft, error) {
 	env.CatchUp(ctx)
 	if env.Tables.For(alert.Kind).Len() == 0 || ctx.Err() != nil {
 		return nil, nil
 	}
 	now, records := env.Now(), env.Desk.CommittedRecords()
 	silences := sync.OnceValue(func() map[record.ID]record.ID { return silencedRecords(env, records, now) })
-	drafts, err := correlateAlerts(env.Desk, Correlation{
-		Now: now, Sweep: sweep, Silence: func(id record.ID) record.ID { return silences()[id] },
-	})
+	pass.Now, pass.Silence = now, func(id record.ID) record.ID { return silences()[id] }
+	drafts, err := correlateAlerts(env.Desk, pass)
 	return drafts, cmp.Or(err, records.Err())
 }
 

@@ -32,6 +32,7 @@ const (
 // alertGroup holds the alerts that go to one incident.
 type alertGroup struct {
 	incident *record.State // nil if it has to be created
+	sibling  *record.State // an earlier alert of the same group in that incident, if any
 	storm    bool
 	alerts   []*record.State // the most severe first
 }
@@ -52,7 +53,7 @@ func (c *correlationPass) groupFor(state *record.State, mayCreate bool) *alertGr
 		if sibling := c.records.Get(id); sibling != nil {
 			if incident := c.records.Get(sibling.Shown(alert.FieldIncident).AsRef()); c.isUnresolved(incident) &&
 				incident.Space == state.Space {
-				return &alertGroup{incident: incident}
+				return &alertGroup{incident: incident, sibling: sibling}
 			}
 		}
 	}
@@ -81,7 +82,7 @@ func (c *correlationPass) openIncidents() []string {
 		}
 		site := c.incidentsAt(incident.Space)
 		site.count++
-		if slices.ContainsFunc(desk.ElementsOf(incident)(trait.FieldTags), record.Text(stormTag).Equal) {
+		if isStorm(incident) {
 			site.storm.incident = incident
 		}
 	}
@@ -104,6 +105,10 @@ func (c *correlationPass) proposeGroup(g *alertGroup) error {
 	var mutations []record.Mutation
 	if g.incident != nil {
 		id, mutations = g.incident.ID, escalate(c.desk, g.incident, first)
+		title, isGrouped := groupTitle(g, c.desk.Locale())
+		if isGrouped && title != g.incident.Text(trait.FieldTitle) && !isSetByPerson(g.incident, trait.FieldTitle) && !isStorm(g.incident) {
+			mutations = append(mutations, g.incident.SetMutation(trait.FieldTitle, record.Text(title)))
+		}
 	} else {
 		draft, createdID, err := c.desk.CreationDraft(desk.Actor{Site: first.Space.Site()}, c.incidentCreation(g))
 		if err != nil {
@@ -139,6 +144,9 @@ func (c *correlationPass) incidentCreation(g *alertGroup) desk.Creation {
 	for _, name := range []string{trait.FieldTitle, trait.FieldDescription, trait.FieldTeam, trait.FieldService} {
 		fields[name] = first.Shown(name)
 	}
+	if title, isGrouped := groupTitle(g, c.desk.Locale()); isGrouped {
+		fields[trait.FieldTitle], fields[trait.FieldDescription] = record.Text(title), record.Text(groupDescription(g, c.desk.Locale()))
+	}
 	var links []record.Value
 	for _, state := range g.alerts {
 		asset := record.Link{As: link.Affects, To: alert.ClassificationOf(state).Asset}
@@ -170,12 +178,20 @@ func impactAndUrgency(d *desk.Desk, state *record.State) map[string]record.Value
 func escalate(d *desk.Desk, incident, state *record.State) (mutations []record.Mutation) {
 	values := impactAndUrgency(d, state)
 	for _, name := range desk.PriorityInputs {
-		chosen := slices.ContainsFunc(incident.Fields[name].Values, func(current record.Held) bool { return current.Author != record.ID{} })
+		chosen := isSetByPerson(incident, name)
 		if value := values[name]; alert.IsFiring(state) && len(value) > 0 && !chosen && !value.Equal(incident.Shown(name)) {
 			mutations = append(mutations, incident.SetMutation(name, value))
 		}
 	}
 	return mutations
+}
+
+func isStorm(incident *record.State) bool {
+	return slices.ContainsFunc(desk.ElementsOf(incident)(trait.FieldTags), record.Text(stormTag).Equal)
+}
+
+func isSetByPerson(state *record.State, field string) bool {
+	return slices.ContainsFunc(state.Fields[field].Values, func(current record.Held) bool { return current.Author != record.ID{} })
 }
 
 // mutationsForClearedAlerts returns the mutations for an incident whose last alerts have just cleared; clearedCount is their number. It
