@@ -55,6 +55,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/alert-sources/{id}/zabbix": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the Zabbix media type for an alert source */
+        get: operations["zabbix-media-type"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/api-imports/{id}": {
         parameters: {
             query?: never;
@@ -12293,6 +12310,10 @@ export interface components {
              */
             partBytes?: number;
         };
+        ZabbixMediaType: {
+            /** @description to import under Media types in Zabbix; it contains no token */
+            yaml: string;
+        };
     };
     responses: never;
     parameters: never;
@@ -12898,6 +12919,7 @@ export type WorkaroundInputBody = components['schemas']['WorkaroundInputBody'];
 export type WorkaroundSent = components['schemas']['WorkaroundSent'];
 export type WorkaroundView = components['schemas']['WorkaroundView'];
 export type WriteBundleRequest = components['schemas']['WriteBundleRequest'];
+export type ZabbixMediaType = components['schemas']['ZabbixMediaType'];
 export type $defs = Record<string, never>;
 export interface operations {
     "access-review": {
@@ -12984,6 +13006,37 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["SourceToken"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "zabbix-media-type": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ZabbixMediaType"];
                 };
             };
             /** @description An error, with a code and a message for users */

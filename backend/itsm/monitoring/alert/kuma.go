@@ -54,10 +54,11 @@ func parseKuma(body []byte) ([]Signal, error) {
 	}
 	beat, monitor := payload.Heartbeat, payload.Monitor
 	at, _ := time.Parse(time.DateTime, beat.Time) // Kuma sends UTC without a zone; an unreadable time means now
+	link := Link{i18n.T("monitoring.monitoredLink", "Monitored address"), monitor.URL}
 	s := Signal{
 		Series: strconv.Itoa(monitor.ID), Title: monitor.Name + ": " + beat.Msg, Text: beat.Msg,
 		Timeout:      kumaTimeout(monitor.Interval * monitor.ResendInterval),
-		Presentation: Presentation{IsPlainText: true, Links: []Link{{i18n.T("monitoring.monitoredLink", "Monitored address"), monitor.URL}}},
+		Presentation: Presentation{IsPlainText: true, Links: []Link{link}},
 		Host:         parseHost(cmp.Or(monitor.Hostname, monitor.URL)), Labels: map[string]string{"service": monitor.Name},
 		Classification: Classification{Severity: Critical},
 	}

@@ -113,7 +113,7 @@ func TestAlertsOpenAndResolveOneIncident(t *testing.T) {
 		t.Errorf("%+v in %s", got, disks.Space)
 	}
 	apptest.AssertContains(t, p.Body(t, "/records/"+database+"/links"), "Multiple alerts: DiskAlmostFull (site: BER)")
-	apptest.AssertContains(t, disks.Text("description"),
+	apptest.AssertContains(t, disks.Shown("description").AsText(),
 		"- /var on db2 is over 97 % full\n", "- 2 more alerts\n", "[Open in the monitoring tool](http://prom1.", "- mountpoint: /var\n")
 	p.Edit(t, disks.ID.String(), apptest.Fields{"op": "append", "field": "notes", "value": apptest.Fields{"text": "I am at it"}})
 	disks = processAlerts(t, p, source, strings.ReplaceAll(sample("alertmanager-grouped"), "firing", "resolved"))[1]

@@ -28,7 +28,8 @@ func alertDescription(s *alert.Signal, locale i18n.Locale) string {
 	var links []string
 	for _, link := range s.Links {
 		address, err := url.Parse(link.Address)
-		if err == nil && address.Host != "" && (address.Scheme == "http" || address.Scheme == "https") && len(link.Address) <= maxLinkBytes {
+		isWebPage := err == nil && address.Host != "" && (address.Scheme == "http" || address.Scheme == "https")
+		if isWebPage && len(link.Address) <= maxLinkBytes {
 			address.User = nil // everybody at the site can read the alert
 			links = append(links, markdown.Link(locale.Text(link.Label), address.String()))
 		}
@@ -68,12 +69,14 @@ func groupDescription(g *alertGroup, locale i18n.Locale) string {
 		}
 	}
 	if unlisted > 0 {
-		items = append(items, listItem(locale.Text(i18n.N("monitoring.moreAlerts", unlisted, "{{.count}} more alert", "{{.count}} more alerts"))))
+		more := i18n.N("monitoring.moreAlerts", unlisted, "{{.count}} more alert", "{{.count}} more alerts")
+		items = append(items, listItem(locale.Text(more)))
 	}
 	paragraphs := []string{
-		locale.Text(i18n.T("monitoring.groupIntroduction", "These alerts were firing when the incident was created:")), strings.Join(items, ""),
+		locale.Text(i18n.T("monitoring.groupIntroduction", "These alerts were firing when the incident was created:")),
+		strings.Join(items, ""),
 	}
-	if description := first.Text(trait.FieldDescription); description != "" {
+	if description := first.Shown(trait.FieldDescription).AsText(); description != "" {
 		paragraphs = append(paragraphs, locale.Text(i18n.T("monitoring.firstAlert", "Details of the first one:")), description)
 	}
 	return joinParagraphs(paragraphs...)

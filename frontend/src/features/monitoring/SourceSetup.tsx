@@ -9,6 +9,7 @@ import type { SectionProps } from '@/records/feature';
 import { Section } from '@/ui/page';
 import { fieldNamed } from '@/records/page/RecordPage';
 import { Secret } from '@/ui/Secret';
+import { ZabbixDownload } from './ZabbixDownload';
 
 /**
  * Shows the URL path to which a monitoring tool sends alerts, with a button that generates the source's token or, after confirmation,
@@ -44,6 +45,9 @@ export function SourceSetup({ record }: SectionProps) {
             )}
           </div>
         )}
+        <div>
+          <ZabbixDownload source={record.id} />
+        </div>
       </Stack>
     </Section>
   );

@@ -3671,6 +3671,8 @@ export interface Messages {
     times: (values: { count: number }) => string;
     all: string;
     connect: string;
+    zabbixMediaType: string;
+    downloadZabbix: string;
     connectHint: string;
     path: string;
     generateToken: string;

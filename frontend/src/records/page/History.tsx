@@ -39,6 +39,7 @@ const internalFields = new Set([
   'shift_schedule',
   'alert_series',
   'alert_group',
+  'alert_timeout',
   'alert_unlisted',
 ]);
 
