@@ -39,7 +39,7 @@ type fieldProposal struct {
 	current, proposed []record.Value
 }
 
-// proposedValues lists every field that an edit would change in the records as they are now.
+// proposedValues lists every visible field that an edit would change in the records as they are now.
 func proposedValues(v *Services, edit *record.Edit) ([]ProposedValue, error) {
 	var proposals []*fieldProposal
 	for i := range edit.Mutations {
@@ -62,6 +62,9 @@ func proposedValues(v *Services, edit *record.Edit) ([]ProposedValue, error) {
 	}
 	var views []ProposedValue
 	for _, p := range proposals {
+		if p.effect != effectErase && p.definition.Hidden {
+			continue
+		}
 		if p.effect != effectErase && slices.EqualFunc(p.current, p.proposed, record.Value.Equal) {
 			continue
 		}

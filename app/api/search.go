@@ -229,13 +229,13 @@ func runeStart(text string, at int) int {
 }
 
 // typedTexts returns the non-empty text values in an edit with their fields, including the texts of replies and notes and the keys of
-// choices. It leaves out workflow states and unknown fields.
+// choices. It leaves out workflow states, and hidden and unknown fields.
 func typedTexts(v *Services, edit *record.Edit) []TypedText {
 	texts := []TypedText{}
 	add := func(kind *record.Kind, field string, value record.Value) {
 		text := cmp.Or(value.AsText(), value.AsNamed()["text"].AsText())
 		definition, ok := kind.Field(field)
-		if text == "" || !ok || definition.Rule == record.RuleState {
+		if text == "" || !ok || definition.Hidden || definition.Rule == record.RuleState {
 			return
 		}
 		texts = append(texts, TypedText{Field: field, Label: definition.Label, Text: text})

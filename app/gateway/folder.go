@@ -80,7 +80,7 @@ func (f *Folder) Watch(ctx context.Context, log *slog.Logger) {
 	}
 }
 
-// Scan imports, oldest first, the non-empty .json, .xml and .ocs files that have not changed since the previous scan; others may still be
+// Scan imports, oldest first, the non-empty inventory files that have not changed since the previous scan; others may still be
 // being written. It moves them to the done or refused folder, but leaves a file whose import may succeed on a retry.
 func (f *Folder) Scan(ctx context.Context) error {
 	entries, err := fs.ReadDir(f.root.FS(), ".")
@@ -92,8 +92,7 @@ func (f *Folder) Scan(ctx context.Context) error {
 	f.seen = map[string]fs.FileInfo{}
 	for _, entry := range entries {
 		info, err := entry.Info()
-		if err != nil || !info.Mode().IsRegular() ||
-			!slices.Contains([]string{".json", ".xml", ".ocs"}, strings.ToLower(filepath.Ext(info.Name()))) {
+		if err != nil || !info.Mode().IsRegular() || !isInventoryName(info.Name()) {
 			continue
 		}
 		f.seen[info.Name()] = info
@@ -107,6 +106,11 @@ func (f *Folder) Scan(ctx context.Context) error {
 		errs = append(errs, f.importFiles(ctx, files))
 	}
 	return errors.Join(errs...)
+}
+
+// isInventoryName reports whether a file has an extension that agents write, which .gz may follow.
+func isInventoryName(name string) bool {
+	return slices.Contains([]string{".json", ".xml", ".ocs"}, filepath.Ext(strings.TrimSuffix(strings.ToLower(name), ".gz")))
 }
 
 // isUnchanged reports whether a file was seen before and still has the same size and modification time.

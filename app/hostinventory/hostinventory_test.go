@@ -61,6 +61,16 @@ func TestLinuxComputer(t *testing.T) {
 	expectLaptop(t, c, inventory.Row{"own_operating_system": "Debian 12", "own_processor": "Core i5"})
 }
 
+func TestLinuxGuestWithoutDMIIsVirtual(t *testing.T) {
+	for vendor, want := range map[string]string{"": "Virtual Machine", "Dell Inc.": ""} {
+		c := &content{}
+		collectLinux(fakeHost(map[string]string{"proc/cpuinfo": "flags : fpu hypervisor\n", "sys/class/dmi/id/sys_vendor": vendor}, nil), c)
+		if c.Hardware.Hypervisor != want {
+			t.Errorf("with the vendor %q the hypervisor is %q, want %q", vendor, c.Hardware.Hypervisor, want)
+		}
+	}
+}
+
 func TestWindowsComputer(t *testing.T) {
 	c := &content{}
 	if err := collectWindows(fakeHost(nil, map[string]string{"powershell": `{

@@ -18,6 +18,10 @@ func collectLinux(h host, c *content) {
 	}
 	c.Hardware.UUID, c.Hardware.Chassis = dmi("product_uuid"), chassisNames[leadingNumber(dmi("chassis_type"))]
 	c.Hardware.Hypervisor = c.BIOS.hypervisor()
+	// Firecracker and WSL have no DMI. With DMI the flag proves nothing, because a Xen host has it too.
+	if c.BIOS.Manufacturer == "" && slices.Contains(strings.Fields(h.read("proc/cpuinfo")), "hypervisor") {
+		c.Hardware.Hypervisor = cmp.Or(c.Hardware.Hypervisor, "Virtual Machine")
+	}
 	c.Hardware.MemoryMB = leadingNumber(keyValues(h.read("proc/meminfo"), ":")["MemTotal"]) >> 10
 	c.Hardware.User, _, _ = strings.Cut(h.output("who"), " ")
 	release := keyValues(cmp.Or(h.read("etc/os-release"), h.read("usr/lib/os-release")), "=")

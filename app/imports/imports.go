@@ -326,7 +326,7 @@ func (im *Imports) Plan(ctx context.Context, id, mapping string, corrections api
 		summary := exchange.NewSummary()
 		if !source.hasOpenQuestions {
 			items := exchange.WithAttachments(ctx, source, im.config.Files, true)
-			summary, err = exchange.Plan(ctx, im.withValidation(ctx, j, items, source.view != nil), im.progress(j))
+			summary, err = exchange.Plan(ctx, im.withValidation(ctx, j, items, source.view != nil && !source.isInventory), im.progress(j))
 		}
 		im.update(j, func(view *api.Import) {
 			maps.Copy(summary.NewTitles, source.newTitles)

@@ -5,10 +5,7 @@ import (
 	"context"
 	"errors"
 	"io"
-	"maps"
 	"slices"
-
-	"github.com/goccy/go-yaml"
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
@@ -67,11 +64,12 @@ func (im *Imports) openInventory(ctx context.Context, s *source, corrections *ap
 	if err != nil {
 		return err
 	}
-	status, err := im.mapInventories(s, all, corrections)
+	s.isInventory = true
+	cmdb := im.cmdb(ctx)
+	status, err := im.mapInventories(s, all, cmdb.InitialStatus, corrections)
 	if err != nil {
 		return err
 	}
-	cmdb := im.cmdb(ctx)
 	cmdb.InitialStatus = cmp.Or(im.choice(asset.Asset, asset.FieldStatus, status), cmdb.InitialStatus)
 	plan, err := im.planInventories(ctx, cmdb, all)
 	if err != nil {
@@ -92,42 +90,4 @@ func (im *Imports) openInventory(ctx context.Context, s *source, corrections *ap
 	}
 	s.Source, s.newTitles = &plannedItems{plan.Items}, plan.Names
 	return nil
-}
-
-// mapInventories applies a supplied mapping and its corrections to the rows, as if the reported fields were the columns of a table. It
-// returns the status that the mapping gives new assets, or "".
-func (im *Imports) mapInventories(s *source, all []*inventory.Inventory, corrections *api.ImportCorrections) (string, error) {
-	if s.mapping == "" && len(corrections.Columns) == 0 {
-		return "", nil
-	}
-	var rows []inventory.Row
-	mapping := exchange.TableMapping{Kind: asset.Asset, Fields: map[string]string{}}
-	for _, reported := range all {
-		rows = append(rows, reported.Rows...)
-	}
-	for _, row := range rows {
-		for field := range row {
-			mapping.Fields[field] = field
-		}
-	}
-	if s.mapping != "" {
-		supplied, _, err := im.mappingFor(s)
-		if err != nil {
-			return "", err
-		}
-		if mapping.State = supplied.Mapping.State; len(supplied.Mapping.Fields) > 0 {
-			mapping.Fields = supplied.Mapping.Fields
-		}
-	}
-	maps.Copy(mapping.Fields, corrections.Columns)
-	for _, row := range rows {
-		reported := maps.Clone(row)
-		clear(row)
-		for column, value := range reported {
-			row[mapping.Fields[column]] = value
-		}
-	}
-	written, err := yaml.Marshal(mapping)
-	s.mapping = string(written)
-	return mapping.State, err
 }

@@ -101,7 +101,7 @@ func (m *savedMappings) save(headings []string, mapping exchange.TableMapping, n
 // saveMapping remembers the column mapping of a table that is about to be imported, for the next table with the same headings. It does
 // nothing for other formats.
 func (im *Imports) saveMapping(s *source) error {
-	if s.view == nil {
+	if s.view == nil || s.isInventory {
 		return nil
 	}
 	var mapping exchange.TableMapping

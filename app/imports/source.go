@@ -32,6 +32,7 @@ type source struct {
 	columns          []string
 	view             *api.ImportTable
 	hasOpenQuestions bool // questions must be answered before the import
+	isInventory      bool // its view and mapping describe reported fields, not a table
 	directory        *exchange.Directory
 	newTitles        map[record.ID]string // of the assets that an inventory creates
 	// survey is the table's survey, from the plan or from this read.

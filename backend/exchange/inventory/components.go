@@ -35,10 +35,14 @@ var componentSections = []struct {
 	{"remote_mgmt", "remoteAccess", []string{"type"}, func(e element) string { return e.text("id") }},
 }
 
-// components returns a device's components by type.
-func components(content element) map[string][]asset.Component {
+// components returns a device's components by type. Agents leave out empty sections, so in a complete inventory a missing one means that
+// the device has no such component.
+func components(content element, isComplete bool) map[string][]asset.Component {
 	found := map[string][]asset.Component{}
 	for _, kind := range componentSections {
+		if isComplete || content[kind.section] != nil {
+			found[kind.componentType] = []asset.Component{}
+		}
 		for _, entry := range content.all(kind.section) {
 			component := asset.Component{Name: entry.text(kind.nameKeys...), Detail: kind.detail(entry)}
 			if serial := entry.text("serial", "serialnumber", "iccid"); !vocabulary.IsPlaceholder(asset.FieldSerial, serial) {

@@ -46,8 +46,8 @@ func readComputer(root, content element) *Inventory {
 		Source: asset.SourceAgent, ObservedAt: observedAt(content), UUID: hardware.text("uuid"),
 		Rows:        append([]Row{device}, monitors(content, device[asset.FieldUser])...),
 		DefaultName: cmp.Or(agentStart.ReplaceAllString(root.text("deviceid"), ""), root.text("deviceid")), DefaultClass: "computer",
-		Programs: programs(content), Ports: adapters(content), Volumes: volumes(content), Components: components(content),
-		Properties: properties,
+		Programs: programs(content), Ports: adapters(content), Volumes: volumes(content),
+		Components: components(content, !root.flag("partial")), Properties: properties,
 	}
 	for _, port := range read.Ports {
 		if !port.Virtual && port.Status != asset.PortDown && len(port.Addresses) > 0 {

@@ -18,8 +18,8 @@ func (i *Inventory) addGuests(content element, partial bool) {
 			switch kind := strings.ToLower(entry.text("vmtype")); {
 			case entry.text("name") == "":
 			case kind == "docker" || kind == "podman" || kind == "" && entry.text("image") != "":
-				detail := join(", ", entry.text("image"), entry.text("status"))
-				containers = append(containers, asset.Component{Name: entry.text("name"), Detail: detail})
+				container := asset.Component{Name: entry.text("name"), Detail: entry.text("image"), State: entry.text("status")}
+				containers = append(containers, container)
 			default:
 				machines.Items = append(machines.Items, readVirtualMachine(entry))
 			}

@@ -47,6 +47,9 @@ func ReadMessage(from io.Reader) (message Message, err error) {
 	const op = "inventory.Read"
 	var raw []byte
 	if raw, message.Compression, err = decompress(from); err != nil {
+		if resemblesInventory(raw) {
+			err = errors.Join(ErrMalformed, err)
+		}
 		return message, fault.Wrap(
 			err, fault.Invalid, op, i18n.T("inventory.incomplete", "The inventory is incomplete or damaged. Run the agent again."),
 		)
@@ -85,10 +88,15 @@ func notInventory() error {
 	))
 }
 
+// resemblesInventory reports whether a document begins like an agent's message.
+func resemblesInventory(raw []byte) bool {
+	start := strings.Join(strings.Fields(string(raw[:min(len(raw), 300)])), "")
+	return strings.Contains(start, "<REQUEST>") || strings.Contains(start, `"content":{`) || strings.Contains(start, `"deviceid":`)
+}
+
 // syntaxError explains why a document cannot be parsed, if it resembles an inventory at all.
 func syntaxError(raw []byte, cause error) error {
-	start := strings.Join(strings.Fields(string(raw[:min(len(raw), 300)])), "")
-	if !strings.Contains(start, "<REQUEST>") && !strings.Contains(start, `"content":{`) && !strings.Contains(start, `"deviceid":`) {
+	if !resemblesInventory(raw) {
 		return notInventory()
 	}
 	return fault.Wrap(ErrMalformed, fault.Invalid, "inventory.Read", i18n.T(

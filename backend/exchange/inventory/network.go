@@ -36,7 +36,7 @@ func readNetworkDevice(content element, itemType string) *Inventory {
 	device, properties := Row{}, Row{}
 	read := &Inventory{
 		Source: asset.SourceAgent, Rows: []Row{device}, Addresses: addresses(info), Properties: properties,
-		Supplies: supplies(content), Counters: pageCounters(content), Volumes: volumes(content), Components: components(content),
+		Supplies: supplies(content), Counters: pageCounters(content), Volumes: volumes(content), Components: components(content, false),
 	}
 	read.addModules(append(content.all("network_components"), content.all("components", "component")...))
 	name := info.text("name", "snmphostname", "netbiosname", "dnshostname")
@@ -68,8 +68,8 @@ func readNetworkDevice(content element, itemType string) *Inventory {
 	return read
 }
 
-// addModules adds the stack members and modules that have a serial number, and the access points of a wireless controller. The first
-// chassis supplies the device's serial number and model.
+// addModules adds the stack members and modules that have a serial number, the power supplies and fans, and the access points of a
+// wireless controller. The first chassis supplies the device's serial number and model.
 func (i *Inventory) addModules(entries []element) {
 	accessPoints := Related{Section: "access_points", As: link.NeededBy}
 	namesakes := map[string]int{}
@@ -83,6 +83,8 @@ func (i *Inventory) addModules(entries []element) {
 			i.Rows[0].Set(asset.FieldModel, entry.text("model"))
 		}
 		switch {
+		case entry.text("type") == "powerSupply", entry.text("type") == "fan":
+			i.addModule(entry.text("type"), entry)
 		case vocabulary.IsPlaceholder(asset.FieldSerial, serial):
 		case entry.text("ip") != "" && entry.text("mac") != "":
 			row := Row{asset.FieldClass: "access_point", asset.FieldSerial: serial}
@@ -95,13 +97,24 @@ func (i *Inventory) addModules(entries []element) {
 			row.Set(asset.FieldMACAddress, entry.text("mac"))
 			accessPoints.Items = append(accessPoints.Items, &Inventory{Rows: []Row{row}})
 		default:
-			module := asset.Component{Name: entry.text("name", "description"), Detail: entry.text("model"), Serial: serial}
-			i.Components["module"] = append(i.Components["module"], module)
+			i.addModule("module", entry)
 		}
 	}
 	if len(entries) > 0 {
 		i.Related = append(i.Related, accessPoints)
 	}
+}
+
+// addModule adds an entry of a device's entity table as a component.
+func (i *Inventory) addModule(componentType string, entry element) {
+	module := asset.Component{Name: entry.text("name", "description")}
+	if model := entry.text("model"); model != module.Name {
+		module.Detail = model
+	}
+	if serial := entry.text("serial"); !vocabulary.IsPlaceholder(asset.FieldSerial, serial) {
+		module.Serial = serial
+	}
+	i.Components[componentType] = append(i.Components[componentType], module)
 }
 
 // readPort converts an entry of the interface table.

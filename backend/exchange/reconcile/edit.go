@@ -155,9 +155,11 @@ func (e *editBuilder) addSoftware() error {
 			}
 		}
 	}
+	removals := map[string]int{} // by program name, the position of the difference that a new version completes
 	for _, program := range removed {
 		if !isManual[program] {
 			e.mutate(record.OpRemove, asset.FieldSoftware, record.Text(program))
+			removals[asset.ParseProgram(program).Name] = len(e.item.Differences)
 			e.describe(asset.FieldSoftware, record.Text(program), nil, false)
 		}
 	}
@@ -165,7 +167,11 @@ func (e *editBuilder) addSoftware() error {
 		if !isManual[program] {
 			e.mutate(record.OpAdd, asset.FieldSoftware, record.Text(program))
 		}
-		if !e.isNew {
+		name := asset.ParseProgram(program).Name
+		if at, isUpgrade := removals[name]; isUpgrade && !isManual[program] {
+			e.item.Differences[at].There = record.Text(program)
+			delete(removals, name)
+		} else if !e.isNew {
 			e.describe(asset.FieldSoftware, nil, record.Text(program), isManual[program])
 		}
 	}
@@ -180,10 +186,10 @@ func (e *editBuilder) addReports() {
 		before := e.storedReport(source)
 		isRedescribed := e.storedReports[source] == nil || !sameJSON(report.Description, before.Description)
 		if isRedescribed {
-			descriptions = asset.WithReportHalf(descriptions, source, report.Description, e.Now)
+			descriptions = asset.WithReportHalf(descriptions, source, report.Description, report.LastObserved())
 		}
 		if !sameJSON(report.Readings, before.Readings) && (isRedescribed || e.item.Skip.IsZero() || isRefreshDue(before, report)) {
-			readings = asset.WithReportHalf(readings, source, report.Readings, e.Now)
+			readings = asset.WithReportHalf(readings, source, report.Readings, report.LastObserved())
 		}
 		keys = append(keys, report.Keys...)
 		for _, neighbour := range neighboursIn(report) {

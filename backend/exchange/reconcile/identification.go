@@ -105,7 +105,7 @@ func (b *batch) matchByIdentifier(source string, keys []string, name string) *de
 			case keyTag: // the same tag and name with another serial number mean that the mainboard was replaced
 				return contradicts(keys, d.keys, keySerial) && !slices.Contains(d.keys, key(keyName, name))
 			case keyMAC:
-				return contradicts(keys, d.keys, keySerial, keyUUID, keyExternal+source)
+				return contradicts(keys, d.keys, keySerial, keyUUID, keyExternal+source) || sharesOnlyDock(keys, d.reports[source])
 			}
 			return false
 		})
@@ -118,6 +118,13 @@ func (b *batch) matchByIdentifier(source string, keys []string, name string) *de
 		}
 	}
 	return nil
+}
+
+// sharesOnlyDock reports whether an inventory and an earlier report of its source describe two computers that have used the same docking
+// station or USB adapter: their names differ, and each has a MAC address that the other lacks.
+func sharesOnlyDock(keys []string, earlier *asset.Report) bool {
+	return earlier != nil && contradicts(keys, earlier.Keys, keyName) &&
+		len(without(ofType(keys, keyMAC), earlier.Keys)) > 0 && len(without(ofType(earlier.Keys, keyMAC), keys)) > 0
 }
 
 // matchByName returns the devices with the reported name whose distinguishing keys do not contradict the inventory. MAC addresses are

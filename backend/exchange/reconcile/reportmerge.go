@@ -71,10 +71,13 @@ func (b *batch) mergeReport(d *device, reported *inventory.Inventory, row invent
 	}
 	mergeEntries(&report.Counters, reported.Counters, len(reported.Counters) > 0 && observe(asset.SectionCounters))
 	mergeEntries(&report.Properties, reported.Properties, len(reported.Properties) > 0 && observe(asset.SectionProperties))
-	mergeEntries(&report.Components, reported.Components, len(reported.Components) > 0 && observe(asset.SectionComponents))
 	maps.DeleteFunc(report.Properties, func(_, text string) bool { return text == "" })
-	for componentType, components := range report.Components {
-		if report.Components[componentType] = bounded(components, entriesMax); len(components) == 0 {
+	for componentType, components := range reported.Components {
+		observe(asset.SectionComponents)
+		if !observe(asset.ComponentSection(componentType)) {
+			continue
+		}
+		if put(&report.Components, componentType, bounded(components, entriesMax)); len(components) == 0 {
 			delete(report.Components, componentType)
 		}
 	}

@@ -75,6 +75,7 @@ type Component struct {
 	Name   string `json:"name"`
 	Detail string `json:"detail,omitempty"`
 	Serial string `json:"serial,omitempty"`
+	State  string `json:"state,omitempty"` // of a container, such as running
 }
 
 // CounterTotal is the page counter of everything that a printer has printed.

@@ -31,6 +31,9 @@ const (
 	SectionComponents = "components"
 )
 
+// ComponentSection returns the name under which the age of one type of component is stored.
+func ComponentSection(componentType string) string { return SectionComponents + "." + componentType }
+
 // Report is everything that one source has reported about an asset. Its halves are stored separately, so that a daily report rewrites
 // only the small one.
 type Report struct {
@@ -90,7 +93,7 @@ type Reports map[string]*Report
 // conflict: the newest member of a source counts, and the next report replaces all of them.
 type storedHalf[T any] struct {
 	Source string `json:"source"`
-	At     int64  `json:"at"`
+	At     int64  `json:"at"` // when the source last saw the device, in Unix seconds
 	Data   T      `json:"data"`
 }
 
@@ -125,12 +128,20 @@ func WithReportHalf[T Description | Readings](members []string, source string, d
 	encoded, _ := json.Marshal(storedHalf[T]{source, at.Unix(), data}) // these types always encode
 	result := []string{string(encoded)}
 	for _, text := range members {
-		var half storedHalf[struct{}]
-		if json.Unmarshal([]byte(text), &half) != nil || half.Source != source {
+		if SourceOfHalf(text) != source {
 			result = append(result, text)
 		}
 	}
 	return result
+}
+
+// SourceOfHalf returns the source of a member of FieldReports or FieldReadings, or "" if it is unreadable.
+func SourceOfHalf(member string) string {
+	var half storedHalf[struct{}]
+	if json.Unmarshal([]byte(member), &half) != nil {
+		return ""
+	}
+	return half.Source
 }
 
 // ParseValue converts a reported text to a value of a single-valued field. It returns nil if the text does not suit the field.

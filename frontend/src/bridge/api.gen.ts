@@ -5911,6 +5911,7 @@ export interface components {
             detail?: string;
             name: string;
             serial?: string;
+            state?: string;
             type: string;
         };
         AssetInventory: {

@@ -167,9 +167,14 @@ func (s routes) getInventory(ctx context.Context, in *api.ByID) (*api.Body[Asset
 	for _, volume := range winner(asset.SectionVolumes).Volumes {
 		view.Volumes = append(view.Volumes, AssetVolume(volume))
 	}
-	components := winner(asset.SectionComponents).Components
-	for _, componentType := range slices.Sorted(maps.Keys(components)) {
-		for _, component := range components[componentType] {
+	report := winner(asset.SectionComponents)
+	for _, componentType := range slices.Sorted(maps.Keys(report.Components)) {
+		// A partial inventory renews only some types, and the list is as old as its oldest.
+		if at, shown := report.ObservedAt(asset.ComponentSection(componentType)), view.Sections[asset.SectionComponents]; !at.IsZero() &&
+			at.Before(shown.At) {
+			view.Sections[asset.SectionComponents] = AssetObservation{shown.Source, at}
+		}
+		for _, component := range report.Components[componentType] {
 			view.Components = append(view.Components, AssetComponent{component, componentType})
 		}
 	}

@@ -131,6 +131,7 @@ func TestInventoriesAreImportedFromDropFolder(t *testing.T) {
 	whole := laptopInventory("nb-1", "Book", packages...)
 	drop("nb-1.json", whole[:100])
 	drop("nb-1.json", whole)
+	drop("old.xml.gz", []byte("\x1f\x8b"))
 	drop("old.xml", []byte("<REQUEST/>"))
 	drop("letter.txt", []byte("not meant for Holdfast"))
 
@@ -142,7 +143,7 @@ func TestInventoriesAreImportedFromDropFolder(t *testing.T) {
 		t.Error("the screen is not part of it")
 	}
 	if away, _ := fs.Glob(os.DirFS(path), "*/*"); !slices.Equal(away, []string{
-		"done/nb-1.json", "refused/old.xml", "refused/old.xml.txt",
+		"done/nb-1.json", "refused/old.xml", "refused/old.xml.gz", "refused/old.xml.gz.txt", "refused/old.xml.txt",
 	}) {
 		t.Errorf("put away are %q", away)
 	}

@@ -1,6 +1,9 @@
 package module_test
 
 import (
+	"bytes"
+	"compress/gzip"
+	"errors"
 	"fmt"
 	"strings"
 	"testing"
@@ -73,6 +76,10 @@ func TestInventoriesOfComputersSwitchesAndPrintersAreImported(t *testing.T) {
 		"MX5970":       {"class": "Printer", "serial": "SDFSDF9874"},
 	})
 
+	if got := inventoryOf(t, p, "DGS-3420-52T").Components; len(got) != 8 {
+		t.Errorf("want the firmware, two modules, two power supplies and three fans, got %+v", got)
+	}
+
 	empty, err := inventory.Read(strings.NewReader(`{"deviceid": "new-2026-01-01-10-00-00", "content": {"versionclient": "1"}}`))
 	if err != nil {
 		t.Fatal(err)
@@ -117,4 +124,29 @@ func TestPlaceholdersAndSharedTagsBlockNoDevice(t *testing.T) {
 		"new-1": {"asset_tag": "", "serial": "SER-1"}, "new-2": none, "new-3": none, "row-1": none, "row-2": none,
 		"old-1": {"asset_tag": ""}, "renamed": {"asset_tag": "A-7"}, "clone": {"asset_tag": "", "serial": "SER-2"},
 	})
+}
+
+func TestInventoryImportDescribesItsFieldsAndUpgrades(t *testing.T) {
+	p := apptest.New(t)
+	const file = `{"deviceid": "a", "content": {"hardware": {"name": "pc", "chassis_type": "Laptop"}, "bios": {"smodel": "M"},
+		"softwares": [{"name": "zip", "version": "%d"}]}}`
+	job := p.ImportDetected(t, fmt.Sprintf(file, 1))
+	if strings.Join(job.Columns, " ") != "class model name" || !strings.Contains(job.Mapping, "state: in_use") || job.Table == nil ||
+		job.Table.Columns[1].Samples[0] != "M" || job.Table.Words[0].Key != "laptop" {
+		t.Errorf("the import is %+v", job)
+	}
+	got := p.ImportDetected(t, fmt.Sprintf(file, 2)).Plan.Differences
+	if len(got) != 1 || got[0].Here != "zip 1" || got[0].There != "zip 2" {
+		t.Errorf("an upgrade is described as %+v", got)
+	}
+}
+
+func TestTruncatedArchiveIsRecognisedAsAnInventory(t *testing.T) {
+	var packed bytes.Buffer
+	packer := gzip.NewWriter(&packed)
+	_, _ = packer.Write(laptopInventory("nb-1", "Book"))
+	_ = packer.Flush()
+	if _, err := inventory.Read(&packed); !errors.Is(err, inventory.ErrMalformed) {
+		t.Errorf("the error is %v", err)
+	}
 }

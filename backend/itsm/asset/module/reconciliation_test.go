@@ -218,3 +218,63 @@ func TestReportsFromAnOfflineLaptopCauseNoConflict(t *testing.T) {
 		t.Errorf("conflicts in %v, parked %+v, %v", conflicted, parked, err)
 	}
 }
+
+func TestConcurrentInventoriesNeedADecisionOnlyIfAttributesDiffer(t *testing.T) {
+	node := apptest.New(t, apptest.Joinable())
+	laptop := node.AddDesktop(t, "Ben")
+	report := func(p *apptest.App, name, model string, age int) {
+		one := reported("agent", inventory.Row{"name": name, "serial": "SN-" + name, "model": model})
+		one.ObservedAt, one.Programs = node.Clock.Now().AddDate(0, 0, -age), []string{"zip"}
+		one.Counters = map[string]int64{"total": int64(age)}
+		applyInventories(t, p, one)
+	}
+	report(node, "known", "A", 9)
+	node.WaitCommitted(t)
+	laptop.CatchUpWith(t, node)
+	laptop.GoOffline(t)
+	for name, model := range map[string]string{"known": "A", "same": "A", "differing": "B"} {
+		report(node, name, "A", 2)
+		report(laptop, name, model, 5)
+	}
+	latest := assetNamed(t, node, "known").Shown(asset.FieldInventoriedOn)
+	laptop.GoOnline(t)
+	laptop.WaitCommitted(t)
+	dates := assetNamed(t, node, "known").Fields[asset.FieldInventoriedOn]
+	if len(dates.Values) != 1 || !dates.Values[0].Value.Equal(latest) {
+		t.Errorf("the dates of the last inventory are %+v", dates.Values)
+	}
+	if age := inventoryOf(t, node, "known").Counters["total"]; age != 2 {
+		t.Errorf("the report that is shown is %d days old, want 2", age)
+	}
+	parked, _, err := node.Store().Parked(t.Context(), "")
+	if err != nil || len(parked) != 1 || parked[0].Edit.Mutations[0].Record != assetNamed(t, node, "differing").ID {
+		t.Errorf("parked %+v, %v", parked, err)
+	}
+	apptest.AssertOmits(t, node.Body(t, "/conflicts"), asset.FieldReports, asset.FieldReadings, asset.FieldKeys)
+}
+
+func TestLaptopsThatShareADockStayApart(t *testing.T) {
+	p := apptest.New(t)
+	for _, laptop := range [][2]string{{"nb-1", "01"}, {"nb-2", "02"}, {"renamed", "02"}} {
+		one := reported("agent", inventory.Row{"name": laptop[0]})
+		one.MACs = []string{"00:e0:4c:68:01:db", "44:85:00:2b:90:" + laptop[1]}
+		applyInventories(t, p, one)
+	}
+	expectAssets(t, p, 2, map[string]map[string]string{"nb-1": {}, "renamed": {}})
+}
+
+func TestComponentsKeepTheirAgeAndAreRemovedByAFullInventory(t *testing.T) {
+	p := apptest.New(t)
+	full := testinput.ReadShared(t, "corpora/glpi-inventory/computer_1.json")
+	p.ImportDetected(t, full)
+	p.ImportDetected(t, testinput.ReadShared(t, "corpora/glpi-inventory/computer_1_partial_cpu.json"))
+	if got := inventoryOf(t, p, "glpixps"); len(got.Components) != 7 || got.Sections[asset.SectionComponents].At.Year() != 2020 {
+		t.Errorf("after a partial inventory it has %+v of %+v", got.Components, got.Sections)
+	}
+	p.ImportDetected(t, `{"deviceid": "a", "content": {"bios": {"ssn": "640HP72"},
+		"virtualmachines": [{"name": "db", "image": "postgres", "status": "off"}]}}`)
+	p.ImportDetected(t, full)
+	if got := inventoryOf(t, p, "glpixps").Components; len(got) != 1 || got[0].State != "off" {
+		t.Errorf("after a full inventory and an older one it has %+v", got)
+	}
+}

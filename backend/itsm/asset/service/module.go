@@ -20,6 +20,9 @@ func Module() desk.Module {
 		Rules: map[string]desk.KindRules{asset.Asset: {
 			Cleared: asset.FieldsToClear, ClassField: asset.FieldClass, NameFields: []string{asset.FieldTag, trait.FieldNumber},
 		}},
-		Fields: desk.FieldRules{StateReasons: []string{asset.FieldReason}},
+		Fields:  desk.FieldRules{StateReasons: []string{asset.FieldReason}},
+		Effects: []desk.Effect{{Stage: desk.BeforeDerivedFields, Derive: keepLatestInventoryDate}},
+
+		IsRedundant: repeatsInventoryCreation,
 	}
 }

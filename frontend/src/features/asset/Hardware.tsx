@@ -40,10 +40,10 @@ export function Components({ inventory }: { inventory: AssetInventory }) {
       title={texts.components}
       observation={inventory.sections['components']}
       columns={[{ label: texts.type }, { label: texts.name }, { label: texts.details }, { label: texts.serial }]}
-      rows={(inventory.components ?? []).map(({ type, name, detail, serial }) => [
+      rows={(inventory.components ?? []).map(({ type, name, detail, serial, state }) => [
         lookUp(texts.componentTypes, type) ?? type,
         name,
-        detail,
+        [detail, lookUp(texts.propertyValues, state ?? '') ?? state].filter((part) => part !== undefined).join(', '),
         serial,
       ])}
     />

@@ -30,19 +30,21 @@ interface InventoryTableProps {
   search?: ReactNode;
 }
 
-/** One section of an asset's inventory. Renders nothing without rows. */
+/** One section of an asset's inventory. Renders nothing without rows, and leaves out empty columns. */
 export function InventoryTable({ title, observation, columns, rows, search }: InventoryTableProps) {
   const t = useText();
   const more = useShowMore(rows, rowsPerStep);
   if (rows.length === 0 && search === undefined) return null;
+  // A searchable table keeps its columns, so that they do not come and go during typing.
+  const used = columns.map((_, i) => search !== undefined || rows.some((cells) => cells[i] !== undefined));
   return (
     <Section title={title} hint={observation === undefined ? undefined : <Observation of={observation} />}>
       {search}
       <div className={classes.table}>
         <MetricTable
           label={t.inventory.table({ title })}
-          columns={columns}
-          rows={more.shown.map((cells, i) => ({ key: String(i), cells }))}
+          columns={columns.filter((_, i) => used[i])}
+          rows={more.shown.map((cells, i) => ({ key: String(i), cells: cells.filter((_, at) => used[at]) }))}
         />
       </div>
       {rows.length === 0 && <p className="muted">{t.inventory.noMatch}</p>}

@@ -39,7 +39,7 @@ export function PrecedenceForm({ value, change }: { value: Mapping; change: Upda
   return (
     <>
       <section className={classes.section} aria-label={texts.order}>
-        <h3 className={classes.title}>{texts.order}</h3>
+        <h2 className={classes.title}>{texts.order}</h2>
         <p className={classes.hint}>{texts.orderHint}</p>
         <SourceOrder
           order={general}
@@ -65,7 +65,7 @@ export function PrecedenceForm({ value, change }: { value: Mapping; change: Upda
         <p className={classes.hint}>{texts.staleHint}</p>
       </section>
       <section className={classes.section} aria-label={texts.exceptions}>
-        <h3 className={classes.title}>{texts.exceptions}</h3>
+        <h2 className={classes.title}>{texts.exceptions}</h2>
         <p className={classes.hint}>{texts.exceptionsHint}</p>
         {exceptions.map((entry) => {
           const field = getString(entry, 'field');

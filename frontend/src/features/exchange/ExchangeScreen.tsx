@@ -148,7 +148,7 @@ function ImportFileForm() {
         <div className={classes.line}>
           <FileButton
             onChange={setFile}
-            accept=".csv,.txt,.tsv,.xlsx,.jsonl,.ndjson,.json,.xml,.ocs,text/csv"
+            accept=".csv,.txt,.tsv,.xlsx,.jsonl,.ndjson,.json,.xml,.ocs,.gz,text/csv"
             inputProps={{ 'aria-label': t.importExport.file }}
           >
             {(props) => (

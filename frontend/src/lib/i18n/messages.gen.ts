@@ -2704,6 +2704,7 @@ export interface Messages {
       printer: string;
       remoteAccess: string;
       container: string;
+      fan: string;
       module: string;
     };
     systemInformation: string;
