@@ -16,27 +16,37 @@ func unansweredQuestionError(table *api.ImportTable) error {
 		return nil
 	}
 	for _, question := range table.Questions {
-		if question.Answer == "" && question.About == "kind" {
-			return fault.New(fault.Invalid, "command.import",
-				i18n.T(
-					"command.importKindUnclear",
-					"The headings do not show the record type of the rows. Specify it, for example with --kind {{.kind}}.", "kind",
-					question.Choices[0].Key,
-				))
-		}
 		if question.Answer == "" {
-			return fault.New(
-				fault.Invalid,
-				"command.import",
-				i18n.T(
-					"command.importAmbiguous",
-					"The file can be read in more than one way. Choose one, for example with --answer '{{.question}}={{.answer}}'.",
-					"question", question.About, "answer", question.Choices[0].Key,
-				),
-			)
+			return fault.New(fault.Invalid, "command.import", describeOpenQuestion(question.About, question.Choices[0].Key))
 		}
 	}
 	return nil
+}
+
+// describeOpenQuestion says how to answer a question. example is one of its choices.
+func describeOpenQuestion(about, example string) i18n.Text {
+	switch about {
+	case "kind":
+		return i18n.T(
+			"command.importKindUnclear",
+			"The headings do not show the record type of the rows. Specify it, for example with --kind {{.kind}}.", "kind", example,
+		)
+	case "keys":
+		return i18n.T(
+			"command.importKeysTeam", "The team for the product keys was not found. Create it first, or choose one of the answers above.",
+		)
+	case "item":
+		return i18n.T(
+			"command.importItemUnclear",
+			"Specify the licence or consumable to which these checkouts belong, for example with --answer 'item={{.answer}}'.",
+			"answer", example,
+		)
+	}
+	return i18n.T(
+		"command.importAmbiguous",
+		"The file can be read in more than one way. Choose one, for example with --answer '{{.question}}={{.answer}}'.",
+		"question", about, "answer", example,
+	)
 }
 
 // printProposal prints the proposed mapping of a table's columns and values, and the questions about it.
@@ -141,13 +151,43 @@ func describeWarning(warning api.ImportWarning) i18n.Text {
 	case "secret":
 		return i18n.T(
 			"command.warningSecret",
-			"The column “{{.column}}” holds passwords or keys and is not imported, because every agent could read it (rows: {{.rows}}). Product keys are imported if you choose a team for them and the licence is new or already restricted to that team.",
+			"The column “{{.column}}” holds passwords or keys and is not imported, because every agent could read it (rows: {{.rows}}).",
 			"column", warning.Column, "rows", warning.Count,
 		)
 	case "unresolved":
 		return i18n.T(
 			"command.warningUnresolved",
 			"The column “{{.column}}” has values that match no record or several, and are not imported (rows: {{.rows}}). Import the missing records and then this file again, or enter the values manually.",
+			"column", warning.Column, "rows", warning.Count,
+		)
+	case "product_key":
+		return i18n.T(
+			"command.warningProductKey",
+			"The product keys in the column “{{.column}}” are not imported, because every agent could read them (rows: {{.rows}}). To keep them, create or choose a team that may read them. Restrict existing licences to that team first.",
+			"column", warning.Column, "rows", warning.Count,
+		)
+	case "unknown_class":
+		return i18n.T(
+			"command.warningUnknownClass",
+			"The column “{{.column}}” has values that are not asset classes (rows: {{.rows}}). They are kept in the additional details or in a note. To set the class, create it first or map the value to an existing one.",
+			"column", warning.Column, "rows", warning.Count,
+		)
+	case "rounded":
+		return i18n.T(
+			"command.warningRounded",
+			"The column “{{.column}}” has numbers that a spreadsheet program has rounded (rows: {{.rows}}). To get all digits, import the file as Snipe-IT exported it.",
+			"column", warning.Column, "rows", warning.Count,
+		)
+	case "namesake":
+		return i18n.T(
+			"command.warningNamesake",
+			"The column “{{.column}}” has names of existing records whose location, category or other identifying values differ (rows: {{.rows}}). These rows become new records. Check that they are not duplicates.",
+			"column", warning.Column, "rows", warning.Count,
+		)
+	case "checked_in":
+		return i18n.T(
+			"command.warningCheckedIn",
+			"The column “{{.column}}” names holders who have returned an item in Snipe-IT but still have it in Holdfast (rows: {{.rows}}). Remove them from the licence or consumable.",
 			"column", warning.Column, "rows", warning.Count,
 		)
 	case "circular":

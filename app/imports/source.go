@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store/sealedfile"
 	"holdfast/backend/exchange"
@@ -188,7 +189,7 @@ func (im *Imports) openTable(ctx context.Context, s *source, kind string, correc
 		Initial: im.config.Initial,
 		Zone:    im.config.Zone(),
 		Columns: s.columns, SavedMapping: saved, Survey: s.survey, OnScanned: s.onScanned, Now: im.config.Wall(),
-		Outdated: outdated, FileName: s.name,
+		Outdated: outdated, FileName: s.name, Locale: im.noteLocale(),
 	}
 	table, err := exchange.ReadTable(s.content, mapping, im.config.Kinds(), options)
 	if table != nil {
@@ -237,3 +238,11 @@ func (im *Imports) choice(kind, field, word string) string {
 }
 
 func contains(list []string, wanted string) bool { return slices.Contains(list, wanted) }
+
+// noteLocale returns the language of the notes that an import writes: the importing person's, or else English.
+func (im *Imports) noteLocale() i18n.Locale {
+	if operator, err := im.config.Store.View(im.config.Actor.Person); err == nil && operator != nil {
+		return i18n.For(operator.Text(identity.FieldLanguage), "en")
+	}
+	return i18n.For("en")
+}

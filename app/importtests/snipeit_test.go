@@ -85,7 +85,7 @@ func TestSnipeITProductKeysReachOnlyRestrictedLicences(t *testing.T) {
 	first, _, _ := strings.Cut(snipeLicences, "Office,SECRET-B")
 	p.ImportDetected(t, first)
 	answers := api.ImportCorrections{Answers: map[string]string{"keys": "HR"}}
-	apptest.AssertContains(t, fmt.Sprint(p.ImportTable(t, "", snipeLicences, answers).Plan.Warnings), "secret Produktschlüssel 1 2")
+	apptest.AssertContains(t, fmt.Sprint(p.ImportTable(t, "", snipeLicences, answers).Plan.Warnings), "product_key Produktschlüssel 1 2")
 	var notes []string
 	err := p.Store().EachView(t.Context(), func(state *record.State) error {
 		for _, note := range state.Fields["notes"].Items {
@@ -99,6 +99,11 @@ func TestSnipeITProductKeysReachOnlyRestrictedLicences(t *testing.T) {
 	if again := p.ImportTable(t, "", snipeLicences, answers); again.Result != nil {
 		t.Errorf("the same file gives %+v", again.Plan)
 	}
+	const numbered = "ID,Name,Product Key,Total\n1,CAD,SECRET-C,5\n"
+	p.ImportTable(t, "", numbered, answers)
+	differences := fmt.Sprint(p.ImportTable(t, "", strings.Replace(numbered, "-C", "-D", 1), answers).Plan.Differences)
+	apptest.AssertContains(t, differences, "Product Key: ••••••")
+	apptest.AssertOmits(t, differences, "SECRET")
 }
 
 func TestANewerSnipeITFileUpdatesImportedValuesAndKeepsEdits(t *testing.T) {
@@ -121,4 +126,56 @@ func TestANewerSnipeITFileUpdatesImportedValuesAndKeepsEdits(t *testing.T) {
 	if plan.Change != 1 || plan.Failed != 1 {
 		t.Errorf("the seats give %+v", plan)
 	}
+}
+
+func TestSnipeITStockFollowsTheFileUntilItMovesInHoldfast(t *testing.T) {
+	p := apptest.New(t)
+	const file = "Name,Category,Total,Remaining\nToner,Parts,20,"
+	for _, left := range []string{"7", "12", "0", "7", "12", "5"} {
+		p.ImportDetected(t, file+left+"\n")
+		expectRows(t, p, "supply", "title,quantity", "Toner|"+left)
+	}
+	id := apptest.Get[api.RecordList](t, p, "/records?kind=supply").Records[0].ID
+	p.CommitEdit(t, id, map[string]any{"op": "count", "field": "quantity", "delta": -1})
+	if plan := p.ImportDetected(t, file+"0\n").Plan; plan.Kept["quantity in stock"] != 1 {
+		t.Errorf("after a withdrawal the file gives %+v", plan)
+	}
+	expectRows(t, p, "supply", "title,quantity", "Toner|4")
+}
+
+func TestSnipeITFilesSavedByASpreadsheetChangeNothing(t *testing.T) {
+	p := apptest.New(t)
+	const (
+		parts = "Name,Category,Remaining,Location,Model No.,Serial\nMouse,Mice,7,Depot,3533069599460644,0042\n"
+		log   = "Date,Action,Type,Item,Serial/Product Key,To\n2025-03-14 10:00:05,checkout,accessory,Mouse,,Eva Roth\n" +
+			"2025-03-15 10:00:05,checkout,accessory,Mouse,,Tom Baker\n2025-03-15 10:00:35,checkin from,accessory,Mouse,,Tom Baker\n"
+	)
+	saved := strings.NewReplacer(
+		"3533069599460644", "3.53307E+15", "0042", "42", "2025-03-14", "3/14/2025", "2025-03-15", "3/15/2025", ":05", "", ":35", "",
+	)
+	p.ImportDetected(t, snipeUsers)
+	for _, file := range []string{parts, log} {
+		p.ImportDetected(t, file)
+		if again := p.ImportDetected(t, saved.Replace(file)); again.Result != nil || again.Plan.Failed > 0 {
+			t.Errorf("the saved file gives %+v", again.Plan)
+		}
+	}
+	expectRows(t, p, "supply", "quantity,users", "7|Eva Roth")
+	for file, warning := range map[string]string{
+		saved.Replace(parts):                                                 "rounded Model No. 1 2",
+		strings.Replace(parts, "Depot", "Paris", 1):                          "namesake Name 1 2",
+		log + "2025-03-16 10:00:00,checkin from,accessory,Mouse,,Eva Roth\n": "checked_in To 1 5 Mouse: Eva Roth",
+		strings.Replace(snipeModels, "Laptops", "Tractors", 1):               "unknown_class Category 1 2",
+	} {
+		apptest.AssertContains(t, fmt.Sprint(p.PlanImport(t, file).Plan.Warnings), warning)
+	}
+}
+
+func TestAnAssetCheckedInInSnipeITLeavesItsParent(t *testing.T) {
+	p := apptest.New(t)
+	p.ImportDetected(t, snipeAssets)
+	returned := strings.Replace(snipeAssets, " Deployed,nb-1 (A-1) - Book", ",", 1)
+	p.ImportDetected(t, returned)
+	expectRows(t, p, "asset", "name,status,parent", "dock|In stock|", "nb-1|In use|", "nb-2|In use|")
+	apptest.AssertContains(t, fmt.Sprint(p.PlanImport(t, snipeAssets).Plan.Differences), "Part of")
 }

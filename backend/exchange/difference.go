@@ -39,7 +39,8 @@ func (i *Item) describeUpdates(kind *record.Kind, existing *record.State) {
 		switch {
 		case m.Field == trait.FieldSource, m.Field == trait.FieldPhases:
 		case m.Op == record.OpCount:
-			i.addDifference(m.Field, nil, record.Integer(m.Delta), false)
+			sum := existing.Fields[m.Field].Sum
+			i.addDifference(m.Field, record.Integer(sum), record.Integer(sum+m.Delta), false)
 		case m.Op == record.OpAppend:
 			i.addDifference(m.Field, nil, m.Value.AsNamed()[trait.ItemText], false)
 		default:

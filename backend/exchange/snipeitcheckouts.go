@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
@@ -66,7 +67,11 @@ func (s *snipeImport) askForItem() error {
 // planCheckouts groups the rows by the record that they check out.
 func (s *snipeImport) planCheckouts(rows []snipeRow) error {
 	if s.file.Content == snipeit.Activity {
-		return s.planActivity(s.openCheckouts(rows))
+		open, err := s.openCheckouts(rows)
+		if err != nil {
+			return err
+		}
+		return s.planActivity(open)
 	}
 	records, labels, err := s.checkoutItems()
 	if err != nil || len(rows) == 0 {
@@ -87,27 +92,68 @@ func unknownCheckoutItem(name string) i18n.Text {
 }
 
 // openCheckouts replays the activity report and returns the checkouts that no check-in follows. It queues the other rows as skipped.
-func (s *snipeImport) openCheckouts(rows []snipeRow) (open []snipeRow) {
+func (s *snipeImport) openCheckouts(rows []snipeRow) (open []snipeRow, err error) {
 	times := map[int]int64{}
 	for _, row := range rows {
 		at, _ := s.parseDate(s.file.Column("date"), s.file.Cell(row.Cells, "date"))
 		times[row.Line] = at.Unix()
 	}
+	if len(rows) > 0 && times[rows[0].Line] < times[rows[len(rows)-1].Line] {
+		slices.Reverse(rows) // spreadsheets drop the seconds, so only the file's order tells the rows of one minute apart
+	}
 	slices.SortStableFunc(rows, func(a, b snipeRow) int { return cmp.Compare(times[b.Line], times[a.Line]) })
 	returned := map[string]int{} // check-ins whose checkout is still to come, since the newest row is first
+	held, checkIns := map[string]bool{}, map[string]snipeRow{}
+	var skipped []Item
 	for _, row := range rows {
 		_, delta := s.file.Movement(row.Cells)
 		key := normaliseRow([]string{
 			s.file.Cell(row.Cells, "type"), s.file.Cell(row.Cells, "item"), s.keyFingerprint(row.Cells), s.file.Cell(row.Cells, "to"),
 		})
 		if delta > 0 && returned[key] == 0 {
-			open = append(open, row)
+			open, held[key] = append(open, row), true
 			continue
 		}
-		returned[key] -= delta
-		s.queue = append(s.queue, Item{Line: row.Line, Skip: noOpenCheckout()})
+		if returned[key] -= delta; delta < 0 {
+			checkIns[key] = row
+		}
+		skipped = append(skipped, Item{Line: row.Line, Skip: noOpenCheckout()})
 	}
-	return open
+	warnings := map[int][]Warning{}
+	for key, row := range checkIns {
+		if held[key] {
+			continue
+		}
+		if warnings[row.Line], err = s.checkInWarnings(row.Cells); err != nil {
+			return nil, err
+		}
+	}
+	for _, item := range skipped {
+		item.Warnings = warnings[item.Line]
+		s.queue = append(s.queue, item)
+	}
+	return open, nil
+}
+
+// checkInWarnings reports a holder who has returned an item but still has it in Holdfast, because an import removes nobody.
+func (s *snipeImport) checkInWarnings(cells []string) ([]Warning, error) {
+	title, name := s.file.Cell(cells, "item"), s.file.Cell(cells, "to")
+	found, err := s.findCheckoutItem(title, cells)
+	if err != nil || len(found) != 1 {
+		return nil, err
+	}
+	field, id := supply.FieldUsers, record.ID{}
+	if tag := snipeit.ParseHolder(name).Tag; tag != "" {
+		field = supply.FieldDevices
+		id, err = s.findAsset(tag)
+	} else if people := s.findPeople(s.personIn(cells, field)); len(people) == 1 {
+		id = people[0].ID
+	}
+	s.warnings = nil
+	if slices.ContainsFunc(found[0].Fields[field].Elements, func(e record.Element) bool { return e.Value.AsRef() == id }) {
+		s.warn(WarnCheckedIn, s.file.Column("to"), title+": "+name)
+	}
+	return s.warnings, err
 }
 
 func noOpenCheckout() i18n.Text {
@@ -186,7 +232,10 @@ func (s *snipeImport) queueCheckouts(to *record.State, rows []snipeRow) error {
 				lines = append(lines, line)
 			}
 		}
-		b.addNote(strings.Join(lines, "\n"))
+		if len(lines) > 0 {
+			heading := s.options.Locale.Text(i18n.T("exchange.snipeCheckoutsNote", "Checked out in Snipe-IT (quantity → holder):"))
+			b.addNote(heading + "\n\n" + strings.Join(lines, "\n"))
+		}
 		s.reduceToChanges(&item, to)
 		s.queue = append(s.queue, item)
 	}
@@ -222,9 +271,21 @@ func (s *snipeImport) addHolder(b *rowBuilder, row snipeRow) (line string, err e
 		))
 		return "", err
 	}
-	parts := []string{
-		cmp.Or(s.file.Cell(row.Cells, "qty"), "1") + " → " + name, s.file.Cell(row.Cells, "checkout date", "date"),
-		s.file.Cell(row.Cells, "notes"),
-	}
+	parts := []string{cmp.Or(s.file.Cell(row.Cells, "qty"), "1") + " → " + name, s.checkoutDate(row.Cells), s.file.Cell(row.Cells, "notes")}
 	return "- " + markdown.Escape(joinLines(strings.Join(parts, "\n"))), err
+}
+
+// dateColumn returns the index of the column with the times of checkouts, or -1.
+func (s *snipeImport) dateColumn() int { return s.file.Column("checkout date", "date") }
+
+// checkoutDate returns the day of a checkout in one notation for all files, so that its line in a note is recognised again.
+func (s *snipeImport) checkoutDate(cells []string) string {
+	column := s.dateColumn()
+	if column < 0 {
+		return ""
+	}
+	if at, ok := s.parseDate(column, cells[column]); ok {
+		return at.Format(time.DateOnly)
+	}
+	return cells[column]
 }

@@ -87,9 +87,13 @@ func (s *snipeImport) addQuestions() error {
 	return nil
 }
 
-// warnOfUnusedCells reports the values of a row that go into no field, except those that Snipe-IT derives from others.
-func (s *snipeImport) warnOfUnusedCells(cells []string) {
+// warnOfLostValues reports the values of a row that a spreadsheet rounded, and those that go into no field, unless Snipe-IT derives them
+// from others.
+func (s *snipeImport) warnOfLostValues(cells []string) {
 	for i, target := range s.targets {
+		if target != "" && isRounded(cells[i]) {
+			s.warn(WarnRounded, i, cells[i])
+		}
 		if target != "" || i == s.keyColumn || i == s.file.KeyColumn() || isBlank(cells[i]) {
 			continue
 		}

@@ -104,10 +104,20 @@ func (s *snipeImport) addProductKey(b *rowBuilder, e *snipeEntry) {
 	switch {
 	case s.targets[column] != "": // the user chose a field
 	case !chosen || s.Mapping.Keys == omitKeys || e.existing != nil && e.existing.Space.Team() != team.ID:
-		s.warn(WarnSecret, column, e.Cells[column])
+		s.warn(WarnProductKey, column, e.Cells[column])
 	default:
 		b.setDefault(record.FieldRestrictedTo, record.Ref(team.ID), e.existing)
 		b.addNote(formatDetail(s.Headings[column], e.Cells[column]))
+	}
+}
+
+// maskProductKey keeps the note with a row's product key out of the differences that the preview lists.
+func (s *snipeImport) maskProductKey(item *Item, cells []string) {
+	column := s.file.KeyColumn()
+	for i, difference := range item.Differences {
+		if column >= 0 && difference.There.AsText() == formatDetail(s.Headings[column], cells[column]) {
+			item.Differences[i].There = record.Text(formatDetail(s.Headings[column], s.sampleOf(column, cells[column])))
+		}
 	}
 }
 

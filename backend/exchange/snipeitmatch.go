@@ -184,9 +184,23 @@ func (s *snipeImport) matchByName(e *snipeEntry) error {
 	return nil
 }
 
+// warnOfNamesake reports a new entry that may be an existing record whose location or other distinguishing value has changed.
+func (s *snipeImport) warnOfNamesake(e *snipeEntry) {
+	if e.existing != nil || distinguishingFields[s.kind.Name] == nil {
+		return
+	}
+	namesakes := s.options.Directory.byName[nameKey{s.kind.Name, normaliseName(e.title)}]
+	column := slices.Index(s.targets, s.kind.Title)
+	if column >= 0 && slices.ContainsFunc(namesakes, func(other DirectoryEntry) bool { return !s.seen[other.ID] }) {
+		s.warn(WarnNamesake, column, e.title)
+	}
+}
+
 // isOtherRecord reports whether a row and a record of its name differ in a distinguishing value that both have.
 func (s *snipeImport) isOtherRecord(cells []string, state *record.State) bool {
-	differ := func(a, b string) bool { return a != "" && b != "" && !IsSameName(a, b) }
+	differ := func(a, b string) bool {
+		return a != "" && b != "" && !IsSameName(a, b) && !snipeit.IsSpreadsheetCopy(a, b) && !snipeit.IsSpreadsheetCopy(b, a)
+	}
 	fields := distinguishingFields[s.kind.Name]
 	if fields == nil {
 		return false

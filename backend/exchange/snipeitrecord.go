@@ -2,7 +2,6 @@ package exchange
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"holdfast/backend/core/i18n"
@@ -34,7 +33,8 @@ func (s *snipeImport) queueEntry(e *snipeEntry) (err error) {
 		s.reject(e.Line, problem)
 		return nil
 	}
-	s.warnOfUnusedCells(e.Cells)
+	s.warnOfLostValues(e.Cells)
+	s.warnOfNamesake(e)
 	item.Warnings = s.warnings
 	s.queue = append(s.queue, item)
 	return nil
@@ -52,6 +52,10 @@ func (s *snipeImport) buildEntry(item *Item, e *snipeEntry) (problem i18n.Text, 
 	case identity.Location:
 		b.setDefault(identity.FieldAddress, textOrNil(s.postalAddress(e.Cells)), nil)
 		err = s.addParentLocation(b, e)
+	case supply.Supply:
+		if e.existing != nil && b.indexOf(supply.FieldQuantity) < 0 && !isBlank(s.cellOf(e.Cells, supply.FieldQuantity)) {
+			b.add(record.Mutation{Op: record.OpCount, Field: supply.FieldQuantity}) // nothing is left, which updateStock must compare too
+		}
 	case licence.Licence:
 		problem, err = s.completeLicence(b, e)
 	}
@@ -63,24 +67,12 @@ func (s *snipeImport) buildEntry(item *Item, e *snipeEntry) (problem i18n.Text, 
 	}
 	if e.existing != nil {
 		s.reduceToChanges(item, e.existing)
+		s.maskProductKey(item, e.Cells)
 	}
 	if s.kind.Name == assetmodel.Model {
 		err = s.modelDefaults().noteImported(item, e.existing)
 	}
 	return i18n.Text{}, err
-}
-
-// withStock returns the row with the total reduced by the pieces that are checked out, if it does not state the remaining ones. That is
-// so in the default columns of the list of accessories.
-func (s *snipeImport) withStock(cells []string) []string {
-	total, _ := parseInteger(s.file.Cell(cells, "total"))
-	out, counted := parseInteger(s.file.Cell(cells, "checked out"))
-	if s.kind.Name != supply.Supply || total == 0 || !counted || s.file.Cell(cells, "remaining") != "" {
-		return cells
-	}
-	cells = slices.Clone(cells)
-	cells[s.file.Column("total")] = strconv.FormatInt(total-out, 10)
-	return cells
 }
 
 // postalAddress joins the columns of a location's address, in the same order for every file.
@@ -100,14 +92,14 @@ func (s *snipeImport) postalAddress(cells []string) string {
 }
 
 // reduceToChanges leaves in item only the mutations that change an existing record. It reports the values that it keeps: those edited in
-// Holdfast, the stock, and a person's identity.
+// Holdfast, and a person's identity.
 func (s *snipeImport) reduceToChanges(item *Item, existing *record.State) {
 	all := item.Mutations
 	item.Mutations, item.Space = nil, existing.Space
 	update := &recordUpdate{Table: s.Table, existing: existing, on: stampOrZero(s.options.Now)}
 	for _, m := range all {
 		if m.Op == record.OpCount {
-			s.completeStock(item, existing, m)
+			s.updateStock(item, existing, m)
 			continue
 		}
 		if m.Field == trait.FieldOtherDetails {

@@ -33,11 +33,24 @@ func (b *rowBuilder) addSnipeITReferences() (problem i18n.Text, err error) {
 		}
 	}
 	if tag == "" {
+		s.detachFromParent(b)
 		return i18n.Text{}, nil
 	}
 	id, err := s.findAsset(tag)
 	b.addReference(device, id, max(slices.Index(s.targets, device), s.file.Column("checked out to", "checked out")), tag)
 	return i18n.Text{}, err
+}
+
+// detachFromParent clears the parent that an earlier Snipe-IT file gave an asset, if the row names another kind of holder or none.
+func (s *snipeImport) detachFromParent(b *rowBuilder) {
+	column := s.file.Column("checked out to", "checked out")
+	if b.update == nil || s.Mapping.Partial || column < 0 || s.targets[column] != asset.FieldUser || s.isUnreadable(asset.FieldUser) ||
+		slices.Contains(s.targets, asset.FieldParent) || s.checkout.found && IsSameName(b.cells[s.checkout.holderType], "asset") {
+		return
+	}
+	if parent := b.update.existing.Shown(asset.FieldParent); len(parent) > 0 && b.update.previous[asset.FieldParent] == checksum(parent) {
+		b.add(record.Mutation{Op: record.OpSet, Field: asset.FieldParent})
+	}
 }
 
 // addReference sets or adds a reference. It warns about the cell instead if id is zero or the row's own record.

@@ -36,6 +36,7 @@ type TableOptions struct {
 	Outdated     bool           // that mapping was saved by a release that did not ask for the kind
 	Now          time.Time
 	FileName     string
+	Locale       i18n.Locale // of the notes that the import writes
 	// Corrected holds the fields that the user chose for some columns while those of the others are still to be suggested.
 	Corrected map[string]string
 	// Survey is the result of an earlier read of the same file with the same mapping. If it is nil, ReadTable scans all rows first.

@@ -83,7 +83,7 @@ func mergeDetails(stored, imported string) string {
 		})
 		if at < 0 {
 			lines = append(lines, line)
-		} else if _, previous := parseDetail(lines[at]); previous != value {
+		} else if _, previous := parseDetail(lines[at]); previous != value && !snipeit.IsSpreadsheetCopy(value, previous) {
 			lines[at] = line
 		}
 	}

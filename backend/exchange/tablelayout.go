@@ -14,7 +14,6 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/dates"
-	"holdfast/backend/exchange/snipeit"
 	"holdfast/backend/exchange/vocabulary"
 )
 
@@ -201,7 +200,7 @@ func (s *surveyor) inspectCell(column int, cell string) {
 	target := t.targets[column]
 	field, _ := t.kind.Field(target)
 	switch {
-	case t.isTimeField(target), t.snipe != nil && t.snipe.file.Content == snipeit.Activity && column == t.snipe.file.Column("date"):
+	case t.isTimeField(target), t.snipe.listsCheckouts() && column == t.snipe.dateColumn():
 		if !isBlank(cell) {
 			s.evidence[column].Add(cell)
 		}

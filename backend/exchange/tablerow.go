@@ -179,7 +179,9 @@ func (b *rowBuilder) parseValue(field record.Definition, column int, word string
 		return record.Ref(id), problem, err
 	case record.TypeChoice:
 		key, known := t.choiceKey(field.Name, word)
-		if !known && !AcceptsUnknownWords(field.Name) {
+		if !known && t.snipe != nil && field.Name == asset.FieldClass {
+			t.warn(WarnUnknownClass, column, word)
+		} else if !known && !AcceptsUnknownWords(field.Name) {
 			t.warn(WarnUnreadable, column, word)
 		}
 		if known || !AcceptsUnknownWords(field.Name) {

@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/record/textmerge"
 	"holdfast/backend/engine/trait"
+	"holdfast/backend/exchange/snipeit"
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/service/sla"
 )
@@ -134,6 +135,7 @@ func (r *recordUpdate) prepareMutation(m *record.Mutation) (changes, kept bool) 
 	case record.OpSet, record.OpText, record.OpTransition:
 		shown := r.existing.Shown(m.Field)
 		if sameText(shown, m.Value) || r.isSameMinute(m, shown) || isLossyCopy(m.Value.AsText(), shown.AsText()) ||
+			r.snipe != nil && snipeit.IsSpreadsheetCopy(m.Value.AsText(), shown.AsText()) ||
 			m.Field == trait.FieldPriority && r.derivesPriority() {
 			return false, false
 		}

@@ -19,9 +19,14 @@ const (
 	WarnSecret        = "secret"         // the cell holds a password or key, which every agent could read
 	WarnUnresolved    = "unresolved"     // the cell matches no record, or several
 	WarnCircular      = "circular"       // the record would be its own manager or parent
+	WarnProductKey    = "product_key"    // the licence is not restricted to a team that was chosen for the keys
+	WarnUnknownClass  = "unknown_class"  // the category is no asset class, and goes into the details
+	WarnRounded       = "rounded"        // a spreadsheet dropped digits of the cell
+	WarnNamesake      = "namesake"       // the new record has the name of one that the file does not describe
+	WarnCheckedIn     = "checked_in"     // the holder returned the item in Snipe-IT, but still has it in Holdfast
 )
 
-// Warning reports cells of one column that are not imported although their rows are.
+// Warning reports cells of one column that are not imported or need checking, although their rows are not rejected.
 type Warning struct {
 	Cause, Column string
 	Count         int
@@ -63,7 +68,7 @@ func (t *Table) warn(cause string, column int, cell string) {
 // warnOfUnusedText notes the long texts of a row that go into no field.
 func (t *Table) warnOfUnusedText(cells []string) {
 	if t.snipe != nil {
-		t.snipe.warnOfUnusedCells(cells)
+		t.snipe.warnOfLostValues(cells)
 		return
 	}
 	for i, target := range t.targets {

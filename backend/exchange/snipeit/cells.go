@@ -1,7 +1,9 @@
 package snipeit
 
 import (
+	"math"
 	"regexp"
+	"strconv"
 	"strings"
 
 	"holdfast/backend/exchange/vocabulary"
@@ -84,4 +86,23 @@ func (f *File) Movement(cells []string) (kind string, delta int) {
 		return kind, -1
 	}
 	return "", 0
+}
+
+// scientificNumber matches a long number as spreadsheets save it, and captures its decimals.
+var scientificNumber = regexp.MustCompile(`^\d(?:[.,](\d{1,14}))?E\+\d\d$`)
+
+// IsSpreadsheetCopy reports whether cell is what a spreadsheet leaves of an identifier or phone number that it took for a number: the
+// original without its leading zeros or plus sign, or rounded as in 3.53307E+15.
+func IsSpreadsheetCopy(cell, original string) bool {
+	digits := strings.TrimLeft(original, "+0")
+	if cell == original || digits == "" || strings.Trim(digits, "0123456789") != "" {
+		return false
+	}
+	m := scientificNumber.FindStringSubmatch(cell)
+	if m == nil {
+		return cell == digits
+	}
+	exact, _ := strconv.ParseFloat(digits, 64)
+	rounded, _ := strconv.ParseFloat(strings.Replace(cell, ",", ".", 1), 64)
+	return !math.IsInf(exact, 0) && math.Abs(exact-rounded) <= math.Pow10(len(digits)-1-len(m[1]))/2
 }

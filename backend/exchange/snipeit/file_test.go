@@ -39,14 +39,28 @@ func TestHoldersAreReadFromTheirLabels(t *testing.T) {
 	}
 }
 
+func TestNumbersAreRecognisedAfterASpreadsheetSavedThem(t *testing.T) {
+	for pair, want := range map[[2]string]bool{
+		{"3.53307E+15", "3533069599460644"}: true, {"4,93012E+11", "+493012345678"}: true, {"217", "000217"}: true,
+		{"3.53306E+15", "3533069599460644"}: false, {"000217", "217"}: false, {"", "0"}: false, {"A1", "0A1"}: false,
+	} {
+		if IsSpreadsheetCopy(pair[0], pair[1]) != want {
+			t.Errorf("%q does not give %t", pair, want)
+		}
+	}
+}
+
 func FuzzCellsYieldOnlyTheirOwnText(f *testing.F) {
-	for _, seed := range []string{"`=1", "'--", "36 months", "a (b) - c", "Tom (t)", "de-DE"} {
+	for _, seed := range []string{"`=1", "'--", "36 months", "a (b) - c", "Tom (t)", "de-DE", "3.5E+15", "007"} {
 		f.Add(seed)
 	}
 	file := &File{Headings: []string{"name", "warranty", "language", "groups"}}
 	f.Fuzz(func(t *testing.T, cell string) {
 		cells, holder := []string{cell, cell, cell, cell}, ParseHolder(cell)
 		file.Clean(cells)
+		if IsSpreadsheetCopy(cell, "3533069599460644") && !strings.Contains(cell, "E+") {
+			t.Errorf("%q passes for a rounded number", cell)
+		}
 		for _, part := range append(cells, holder.Name, holder.Login, holder.Tag) {
 			if !strings.Contains(cell, part) {
 				t.Errorf("%q gives %q", cell, part)

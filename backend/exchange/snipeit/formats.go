@@ -40,6 +40,7 @@ var commonFields = invert(map[string]string{
 // formats are tried in this order.
 var formats = []Format{
 	{Content: Unsupported, required: []string{"name", "use default eula, support url", "qty, assets"}},
+	{Content: Unsupported, required: []string{"name", "type", "qty", "send email"}},
 	{Content: Unsupported, required: []string{"company name", "accessories", "consumables"}},
 	{
 		Content: Activity, Kind: "supply",

@@ -8635,7 +8635,7 @@ export interface components {
         };
         ImportWarning: {
             /** @enum {string} */
-            cause: "unused_text" | "unreadable" | "placeholder" | "shared_tag" | "duplicate_name" | "unused_column" | "secret" | "unresolved" | "circular";
+            cause: "unused_text" | "unreadable" | "placeholder" | "shared_tag" | "duplicate_name" | "unused_column" | "secret" | "unresolved" | "circular" | "product_key" | "unknown_class" | "rounded" | "namesake" | "checked_in";
             column: string;
             /**
              * Format: int64

@@ -58,6 +58,8 @@ func TestConsumablesBecomeSuppliesAndAreCountedOnce(t *testing.T) {
 		t.Fatalf("it creates %v", created)
 	}
 	p.ImportDetected(t, file)
+	id := apptest.Get[api.RecordList](t, p, "/records?kind=supply").Records[0].ID
+	p.CommitEdit(t, id, map[string]any{"op": "count", "field": "quantity", "delta": -1})
 	if plan := p.ImportDetected(t, strings.Replace(file, ",50,", ",48,", 1)).Plan; plan.Kept["quantity in stock"] != 1 {
 		t.Errorf("another quantity would do %+v", plan)
 	}
@@ -65,7 +67,7 @@ func TestConsumablesBecomeSuppliesAndAreCountedOnce(t *testing.T) {
 	p.AwaitLists(t.Context())
 	_, got := p.ExportTable(t, "kind=supply&columns=title&columns=location&columns=quantity&columns=minimum&columns=price")
 	slices.SortFunc(got[1:], slices.Compare)
-	want := [][]string{{"Toner black", "Store", "50", "10", "35.20"}, {"Toner black", "Workshop", "7", "10", "35.20"}}
+	want := [][]string{{"Toner black", "Store", "49", "10", "35.20"}, {"Toner black", "Workshop", "7", "10", "35.20"}}
 	if !apptest.EqualRows(got[1:], want) {
 		t.Errorf("the supplies are %q", got)
 	}

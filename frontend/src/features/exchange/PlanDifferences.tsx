@@ -20,7 +20,7 @@ export function PlanDifferences({ plan }: { plan: ImportPlan }) {
   };
   return (
     <div>
-      <h4>{t.importExport.differences}</h4>
+      <h3>{t.importExport.differences}</h3>
       <div className={classes.errorRows}>
         <table aria-label={t.importExport.differences} className={classes.differences}>
           <thead>

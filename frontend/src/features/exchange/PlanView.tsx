@@ -70,7 +70,7 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
       </table>
       {reasons.length > 0 && (
         <div>
-          <h4>{t.importExport.skipReasons}</h4>
+          <h3>{t.importExport.skipReasons}</h3>
           <ul className={classes.reasons}>
             {reasons.map(([reason, n]) => (
               <li key={reason}>
@@ -89,7 +89,7 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
       <PlanWarnings warnings={plan.warnings ?? []} />
       {missingFields.length > 0 && (
         <div>
-          <h4>{t.importExport.incomplete}</h4>
+          <h3>{t.importExport.incomplete}</h3>
           <ul className={classes.reasons}>
             {missingFields.map(([field, n]) => (
               <li key={field}>
@@ -101,7 +101,7 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
       )}
       {unmappedFields.length > 0 && (
         <div>
-          <h4>{t.importExport.unsupportedValues}</h4>
+          <h3>{t.importExport.unsupportedValues}</h3>
           <ul className={classes.reasons}>
             {unmappedFields.map(({ kind, field, n }) => (
               <li key={`${kind}/${field}`}>
@@ -113,7 +113,7 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
       )}
       {kept.length > 0 && (
         <div>
-          <h4>{t.importExport.kept}</h4>
+          <h3>{t.importExport.kept}</h3>
           <ul className={classes.reasons}>
             {kept.map(([field, n]) => (
               <li key={field}>
@@ -138,7 +138,7 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
       )}
       {samples.length > 0 && (
         <div>
-          <h4>{t.importExport.samples}</h4>
+          <h3>{t.importExport.samples}</h3>
           <ul className={classes.samples}>
             {samples.slice(0, 5).map((sample, i) => (
               <li key={i}>{sample}</li>

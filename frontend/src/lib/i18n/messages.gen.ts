@@ -2519,6 +2519,11 @@ export interface Messages {
       unused_column: (values: { column: string; rows: string }) => string;
       secret: (values: { column: string; rows: string }) => string;
       unresolved: (values: { column: string; rows: string }) => string;
+      product_key: (values: { column: string; rows: string }) => string;
+      unknown_class: (values: { column: string; rows: string }) => string;
+      rounded: (values: { column: string; rows: string }) => string;
+      namesake: (values: { column: string; rows: string }) => string;
+      checked_in: (values: { column: string; rows: string }) => string;
       circular: (values: { column: string; rows: string }) => string;
     };
     warningExample: (values: { line: number; sample: string }) => string;
