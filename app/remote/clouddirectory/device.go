@@ -41,18 +41,22 @@ func newInventory(source, id, lastSync string, values inventory.Row, properties 
 }
 
 // latestEnrolments keeps the most recently seen entry of each device. Both providers list a device again for each enrolment, and the
-// entries would otherwise overwrite each other in every run.
+// entries would otherwise overwrite each other in every run. The result is sorted by name, so that a check-in does not change a summary.
 func latestEnrolments(devices []Device) []Device {
 	slices.SortFunc(devices, func(a, b Device) int {
 		return cmp.Or(b.ObservedAt.Compare(a.ObservedAt), strings.Compare(a.ExternalID, b.ExternalID))
 	})
 	seen := map[string]bool{}
-	return slices.DeleteFunc(devices, func(device Device) bool {
+	devices = slices.DeleteFunc(devices, func(device Device) bool {
 		key := cmp.Or(strings.ToLower(device.Rows[0][asset.FieldSerial]), device.ExternalID)
 		isRepeated := seen[key]
 		seen[key] = true
 		return isRepeated
 	})
+	slices.SortFunc(devices, func(a, b Device) int {
+		return cmp.Or(strings.Compare(a.DefaultName, b.DefaultName), strings.Compare(a.ExternalID, b.ExternalID))
+	})
+	return devices
 }
 
 // macAddress formats a MAC address, which the providers write without separators. It returns "" for a randomised or invalid one.

@@ -28,13 +28,14 @@ const (
 
 const (
 	usersQuery = "/users/delta?$select=displayName,userPrincipalName,onPremisesSamAccountName,mail,proxyAddresses,businessPhones," +
-		"mobilePhone,department,city,officeLocation,accountEnabled,userType,manager"
+		"mobilePhone,department,city,officeLocation,accountEnabled,userType,jobTitle,employeeId,companyName,manager"
 	groupsQuery = "/groups/delta?$select=displayName,mail,members"
 )
 
 type entraUser struct {
 	DisplayName, UserPrincipalName, OnPremisesSamAccountName, Mail text
 	MobilePhone, Department, City, OfficeLocation, UserType        text
+	JobTitle, EmployeeID, CompanyName                              text
 	ProxyAddresses, BusinessPhones                                 []string
 	AccountEnabled                                                 *bool
 }
@@ -132,7 +133,9 @@ func (u *entraUser) account(id string) account {
 		Texts: map[string]string{
 			identity.FieldTitle: string(u.DisplayName), identity.FieldLogin: login, identity.FieldEmail: address,
 			identity.FieldDepartment: string(u.Department), identity.FieldSite: string(u.City),
-			identity.FieldPhone: cmp.Or(cmp.Or(u.BusinessPhones...), string(u.MobilePhone)),
+			identity.FieldPhone:    cmp.Or(cmp.Or(u.BusinessPhones...), string(u.MobilePhone)),
+			identity.FieldJobTitle: string(u.JobTitle), identity.FieldEmployeeNumber: string(u.EmployeeID),
+			identity.FieldCompany: string(u.CompanyName),
 		},
 	}
 	for _, proxy := range u.ProxyAddresses {

@@ -192,5 +192,17 @@ func TestIntuneListsEachCompanyDeviceOnce(t *testing.T) {
 	})
 	const company = "NB-1|computer|Windows 10.0|a4:c3:f0:11:22:33|255|false|\nPC|computer|||||"
 	assertLines(t, describeDevices(s.open(t, nil).Devices(t.Context())), company)
-	assertLines(t, describeDevices(s.open(t, values{"personal_devices": true}).Devices(t.Context())), company, "iPad|tablet|iOS||||")
+	assertLines(t, describeDevices(s.open(t, values{"personal_devices": true}).Devices(t.Context())),
+		company, "iPad Air 4|tablet|iOS||||")
+}
+
+func TestWindows11IsRecognisedByItsBuild(t *testing.T) {
+	s := startTenant(t)
+	for _, c := range [][3]string{
+		{"10.0.22000.194", "mdm", "Windows 11 (22000.194)"}, {"10.0.26100", "configurationManagerClientMdm", "Windows 11 (26100)"},
+		{"10.0.19045.4291", "mdm", "Windows 10.0.19045.4291"}, {"10.0.26100.1", "msSense", "Windows 10.0.26100.1"},
+	} {
+		s.Put(graphtest.Devices, "1", values{"operatingSystem": "Windows", "osVersion": c[0], "managementAgent": c[1]})
+		assertLines(t, describeDevices(s.open(t, nil).Devices(t.Context())), "1|computer|"+c[2]+"||||")
+	}
 }

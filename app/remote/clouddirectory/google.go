@@ -58,12 +58,13 @@ type googleUser struct {
 	GuestAccountInfo                                       struct{ PrimaryGuestEmail string }
 	Aliases, NonEditableAliases                            []string
 	Phones, Organizations, Relations, Locations, Addresses []googleDetail
+	ExternalIDs                                            []googleDetail
 }
 
 // googleDetail is an item of one of a user's lists. Each list uses only some of the properties.
 type googleDetail struct {
-	Type, Value, Department, BuildingID, Locality string
-	Primary                                       bool
+	Type, Value, Name, Title, Department, BuildingID, Locality string
+	Primary                                                    bool
 }
 
 // preferred returns the primary item among those of the types, or else the first item of the earliest type. Other types, such as a home
@@ -85,7 +86,7 @@ func (g *Google) accounts(ctx context.Context) ([]account, error) {
 	users, err := listAll[googleUser](ctx, g.client, googleList{
 		userScope, "/users?customer=my_customer&maxResults=500", "users",
 		"id,primaryEmail,orgUnitPath,name,suspended,archived,isGuestUser,guestAccountInfo,aliases,nonEditableAliases,phones," +
-			"organizations,relations,locations,addresses",
+			"organizations,relations,locations,addresses,externalIds",
 	})
 	if err != nil {
 		return nil, err
@@ -124,14 +125,16 @@ func googleAccounts(users []googleUser, unit string) (accounts []account) {
 func (u *googleUser) entry() people.Entry {
 	address := cmp.Or(u.GuestAccountInfo.PrimaryGuestEmail, u.PrimaryEmail)
 	isTestAlias := func(alias string) bool { return strings.HasSuffix(alias, ".test-google-a.com") }
+	employer := preferred(u.Organizations, "work", "", "domain_only", "school", "unknown", "custom")
 	return people.Entry{
 		ID: u.ID, Disabled: u.Suspended || u.Archived, Office: preferred(u.Locations, "desk", "default", "").BuildingID,
 		OtherEmails: slices.DeleteFunc(slices.Concat(u.Aliases, u.NonEditableAliases), isTestAlias),
 		Texts: map[string]string{
 			identity.FieldTitle: u.Name.FullName, identity.FieldLogin: address, identity.FieldEmail: address,
 			identity.FieldPhone:      preferred(u.Phones, "work", "work_mobile", "mobile").Value,
-			identity.FieldDepartment: preferred(u.Organizations, "work", "", "domain_only", "school", "unknown", "custom").Department,
-			identity.FieldSite:       preferred(u.Addresses, "work").Locality,
+			identity.FieldDepartment: employer.Department, identity.FieldJobTitle: employer.Title, identity.FieldCompany: employer.Name,
+			identity.FieldEmployeeNumber: preferred(u.ExternalIDs, "organization").Value,
+			identity.FieldSite:           preferred(u.Addresses, "work").Locality,
 		},
 	}
 }

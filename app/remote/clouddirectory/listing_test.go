@@ -7,6 +7,8 @@ import (
 	"unicode/utf8"
 
 	"holdfast/app/remote"
+	"holdfast/app/remote/clouddirectory/googletest"
+	"holdfast/app/remote/graph/graphtest"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/integration/connection"
@@ -78,6 +80,23 @@ func TestMalformedSettingsAreRefusedBeforeAnyRequest(t *testing.T) {
 	} {
 		_, err := checkedTrust(directoryWith(values{c[0]: c[1]}), connection.FieldGraphURL)
 		assertError(t, describe(people.Listing{}, err), c[2])
+	}
+}
+
+func TestBothProvidersReportEmployment(t *testing.T) {
+	entra, workspace := startTenant(t), googletest.Start(t)
+	entra.Put(graphtest.Users, "ada", values{"jobTitle": "Buyer", "employeeId": "007", "companyName": "Northlake"})
+	workspace.Put(googletest.Users, "1", values{
+		"organizations": []values{{"title": "Buyer", "name": "Northlake", "customType": "", "primary": true}},
+		"externalIds":   []values{{"type": "login_id", "value": "ada"}, {"type": "organization", "value": "007"}},
+	})
+	for _, from := range []provider{entra.open(t, nil), openWorkspace(t, workspace, nil)} {
+		listing, err := readListing(t.Context(), from, directoryWith(), nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		texts := listing.Entries[0].Texts
+		assertLines(t, texts["job_title"]+"|"+texts["employee_number"]+"|"+texts["company"], "Buyer|007|Northlake")
 	}
 }
 

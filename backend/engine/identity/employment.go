@@ -5,13 +5,20 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
+// Fields of a person's employment.
+const (
+	FieldJobTitle       = "job_title"
+	FieldEmployeeNumber = "employee_number"
+	FieldCompany        = "company"
+)
+
 // employmentFields defines where a person works, and as what.
 func employmentFields() []record.Definition {
 	register := record.RuleRegister
 	return []record.Definition{
-		{Name: "job_title", Label: "Job title", Rule: register, Type: record.TypeText, Searchable: true},
-		{Name: "employee_number", Label: "Employee number", Rule: register, Type: record.TypeText, Searchable: true},
-		{Name: "company", Label: "Company", Rule: register, Type: record.TypeText, Searchable: true},
+		{Name: FieldJobTitle, Label: "Job title", Rule: register, Type: record.TypeText, Searchable: true},
+		{Name: FieldEmployeeNumber, Label: "Employee number", Rule: register, Type: record.TypeText, Searchable: true},
+		{Name: FieldCompany, Label: "Company", Rule: register, Type: record.TypeText, Searchable: true},
 		{Name: "work_location", Label: "Work location", Rule: register, Type: record.TypeText, Searchable: true},
 		trait.OtherDetails(),
 	}

@@ -26,8 +26,14 @@ type Entry struct {
 	Office      string // names the site if the value in Texts does not
 	Superior    string // the id of the manager's entry
 	Disabled    bool   // disabled or expired
-	// ClearsEmpty makes an empty manager, department or phone number remove the value that a sync has written.
+	// ClearsEmpty makes an empty value in one of clearableFields remove the value that a sync has written.
 	ClearsEmpty bool
+}
+
+// clearableFields are the fields that an account may lose. Those that identify a person are always kept.
+var clearableFields = []string{
+	identity.FieldSuperior, identity.FieldDepartment, identity.FieldPhone, identity.FieldJobTitle, identity.FieldEmployeeNumber,
+	identity.FieldCompany,
 }
 
 // Listing is everything that one run reads from a directory.
@@ -38,17 +44,24 @@ type Listing struct {
 	MissingGroups []string            // the requested names that identify no group, or several
 }
 
-// NameSample is a count of people or devices with the names of the first few.
+// NameSample is a count of people or devices with the names of the first ones.
 type NameSample struct {
 	Count int      `json:"count"`
-	Names []string `json:"names,omitempty" doc:"the first 20"`
+	Names []string `json:"names,omitempty" doc:"up to the first 500"`
+	bytes int
 }
 
-const maxSampleNames = 20
+// These limits keep the summary of a run within one edit.
+const (
+	maxSampleNames = 500
+	maxSampleBytes = 16 << 10
+	maxReasons     = 20
+)
 
-// Add counts a person or device, and keeps the name if it is among the first maxSampleNames.
+// Add counts a person or device, and keeps the name unless the sample is full.
 func (s *NameSample) Add(name string) {
-	if s.Count++; s.Count <= maxSampleNames {
+	s.bytes += len(name)
+	if s.Count++; s.Count <= maxSampleNames && s.bytes <= maxSampleBytes {
 		s.Names = append(s.Names, name)
 	}
 }
@@ -65,6 +78,16 @@ type DirectoryRun struct {
 	Groups    *GroupRun   `json:"groups,omitempty" doc:"present if groups are mapped to roles or teams, or were until this run"`
 	Excluded  int         `json:"excluded,omitempty" doc:"guests, and accounts outside the chosen group or organisational unit"`
 	Devices   *DeviceRun  `json:"devices,omitempty" doc:"present if managed devices were read"`
+
+	ChangedFields [][]string `json:"changedFields,omitempty" doc:"for each name in changed, the fields that differ"`
+}
+
+// addChanged counts an existing person whom an update changes.
+func (r *DirectoryRun) addChanged(name string, person *record.State, update Update) {
+	if r.Changed.Add(name); len(r.ChangedFields) < len(r.Changed.Names) {
+		isImplied := func(field string) bool { return field == identity.FieldActive && identity.IsActive(person) }
+		r.ChangedFields = append(r.ChangedFields, slices.DeleteFunc(slices.Sorted(maps.Keys(update.Fields)), isImplied))
+	}
 }
 
 // DeviceRun summarises what a directory's managed devices change among the assets, or would change in a dry run.
@@ -80,7 +103,8 @@ type DeviceRun struct {
 
 // Reject counts a device that cannot be imported.
 func (r *DeviceRun) Reject(name string, reason i18n.Text) {
-	if r.Rejected.Add(name); r.Rejected.Count <= maxSampleNames {
+	if r.Rejected.Count++; r.Rejected.Count <= maxReasons {
+		r.Rejected.Names = append(r.Rejected.Names, name)
 		r.EncodedReasons = append(r.EncodedReasons, reason.Encode())
 	}
 }
@@ -153,7 +177,7 @@ func PlanSync(directory record.ID, entries []Entry, existing []*record.State) (r
 		case person == nil:
 			run.New.Add(entry.Texts[identity.FieldTitle])
 		default:
-			run.Changed.Add(entry.Texts[identity.FieldTitle])
+			run.addChanged(entry.Texts[identity.FieldTitle], person, update)
 		}
 		updates = append(updates, update)
 	}
@@ -187,16 +211,9 @@ func (e *Entry) update(directory record.ID, ids map[string]record.ID, person *re
 		u.Fields[field] = record.Text(text)
 	}
 	maps.DeleteFunc(u.Fields, func(field string, value record.Value) bool {
-		return len(value) == 0 || value.Equal(person.Shown(field))
+		mayClear := e.ClearsEmpty && slices.Contains(clearableFields, field) && person.Origin(field).Author == (record.ID{})
+		return len(value) == 0 && !mayClear || value.Equal(person.Shown(field))
 	})
-	for field, value := range map[string]string{
-		identity.FieldSuperior: e.Superior, identity.FieldDepartment: e.Texts[identity.FieldDepartment],
-		identity.FieldPhone: e.Texts[identity.FieldPhone],
-	} {
-		if e.ClearsEmpty && value == "" && len(person.Shown(field)) > 0 && person.Origin(field).Author == (record.ID{}) {
-			u.Fields[field] = nil
-		}
-	}
 	others := identity.OtherEmails(person)
 	for _, email := range e.OtherEmails {
 		if !slices.Contains(others, email) {

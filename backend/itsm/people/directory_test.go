@@ -104,3 +104,36 @@ func TestADirectoryLeavesThePeopleOfAnotherAlone(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyACloudDirectoryClearsValues(t *testing.T) {
+	eva, entry := existing("Account eva", "eva", "eva@k.example", "eva"), account("eva", "")
+	eva.Fields[identity.FieldSuperior] = record.Field{Values: []record.Held{{Value: record.Ref(newPersonID(testDirectory, "former"))}}}
+	eva.Fields[identity.FieldPhone] = record.Field{Values: []record.Held{{Value: record.Text("12")}}}
+	entry.Superior, entry.Texts[identity.FieldPhone], entry.Texts[identity.FieldJobTitle] = "not synced", "", ""
+	for clears, want := range map[bool][]string{false: nil, true: {identity.FieldPhone, identity.FieldSuperior}} {
+		entry.ClearsEmpty = clears
+		run, _, _ := PlanSync(testDirectory, []Entry{entry}, []*record.State{eva})
+		if slices.Sort(want); !slices.Equal(slices.Concat(run.ChangedFields...), want) {
+			t.Errorf("with ClearsEmpty %v, %v change, want %v", clears, run.ChangedFields, want)
+		}
+	}
+}
+
+func TestASampleIsBoundedInNamesAndBytes(t *testing.T) {
+	for length, want := range map[int]int{20: 500, 1024: 16} {
+		var sample NameSample
+		for range 600 {
+			sample.Add(strings.Repeat("n", length))
+		}
+		if sample.Count != 600 || len(sample.Names) != want {
+			t.Errorf("%d of %d names of %d bytes are kept, want %d", len(sample.Names), sample.Count, length, want)
+		}
+	}
+}
+
+func TestAConflictNamesAnAddressOnce(t *testing.T) {
+	entry := account("eva@k", "eva@k")
+	if got := describeConflict([]*Entry{&entry}, nil); got != "Account eva@k (eva@k)" {
+		t.Errorf("got %q", got)
+	}
+}

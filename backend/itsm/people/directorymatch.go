@@ -164,7 +164,7 @@ func (m *matching) link(entry *Entry, found candidates) (conflict string) {
 func describeConflict(accounts []*Entry, people []*record.State) string {
 	const namedAccountsMax = 5
 	label := func(name string, details ...string) string {
-		return name + " (" + strings.Join(slices.DeleteFunc(details, func(s string) bool { return s == "" }), ", ") + ")"
+		return name + " (" + strings.Join(slices.DeleteFunc(slices.Compact(details), func(s string) bool { return s == "" }), ", ") + ")"
 	}
 	var names []string
 	for _, account := range accounts[:min(len(accounts), namedAccountsMax)] {

@@ -6962,6 +6962,11 @@ export interface components {
             /** @description for a directory: the last sync */
             run?: components["schemas"]["DirectoryRun"];
             /**
+             * Format: date-time
+             * @description when run last changed; a sync with the same result writes nothing
+             */
+            runSince?: string;
+            /**
              * Format: int64
              * @description the number of emails or webhook calls not sent yet
              */
@@ -7367,6 +7372,8 @@ export interface components {
         DirectoryRun: {
             applied: boolean;
             changed: components["schemas"]["NameSample"];
+            /** @description for each name in changed, the fields that differ */
+            changedFields?: string[][];
             /** @description accounts that share an address or a login with another account or person */
             conflicts?: components["schemas"]["NameSample"];
             /** @description present if managed devices were read */
@@ -9362,7 +9369,7 @@ export interface components {
         NameSample: {
             /** Format: int64 */
             count: number;
-            /** @description the first 20 */
+            /** @description up to the first 500 */
             names?: string[];
         };
         NamedID: {

@@ -19,6 +19,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/textextract"
 	"holdfast/backend/itsm/governance"
+	"holdfast/backend/itsm/integration/connection"
 	"holdfast/backend/itsm/ticket/correspondence"
 	"holdfast/backend/service/metrics"
 )
@@ -203,9 +204,19 @@ func (s *personalDataSearch) searchRecord(ctx context.Context, state *record.Sta
 	if slices.ContainsFunc(matches, func(p PersonalDataMatch) bool { return p.How != "unread" }) {
 		for _, match := range matches {
 			match.created = state.Created.When().Time()
+			if state.Kind == connection.KindProgress && match.Field == connection.FieldPosition {
+				match.Text = s.ownStrings(match.Text)
+			}
 			s.found.Places = append(s.found.Places, match)
 		}
 	}
+}
+
+// ownStrings returns the parts of an integration's stored JSON that name the person. The summary of a directory sync lists many other
+// people, who must not appear in this person's export. A conflict joins its accounts with "↔".
+func (s *personalDataSearch) ownStrings(stored string) string {
+	parts := strings.FieldsFunc(stored, func(r rune) bool { return r == '"' || r == '↔' })
+	return strings.Join(slices.Compact(slices.DeleteFunc(parts, func(part string) bool { return !s.names.Matches(part) })), ", ")
 }
 
 // searchedFile says whether a file names the person, and whether all of it could be read.

@@ -35,7 +35,7 @@ var (
 	)
 	TooManyLeavers = i18n.T(
 		"integration.tooManyLeavers",
-		"The sync would deactivate more than 10% of the people, so nothing was applied. If this is intended, increase the number of leavers allowed.",
+		"The sync would deactivate more than 10% of the people, so nothing was applied. If this is intended, increase “Maximum deactivations per run”, and reset it afterwards.",
 	)
 	TooManyLosingAccess = i18n.T(
 		"integration.tooManyLosingAccess",

@@ -44,6 +44,7 @@ type ConnectionView struct {
 	Jobs           []ConnectionJob      `json:"jobs"`
 	Waiting        int                  `json:"waiting" doc:"the number of emails or webhook calls not sent yet"`
 	Run            *people.DirectoryRun `json:"run,omitempty" doc:"for a directory: the last sync"`
+	RunSince       time.Time            `json:"runSince,omitzero" doc:"when run last changed; a sync with the same result writes nothing"`
 }
 
 // ConnectionJob is the status of a connection's inbound or outbound job.
@@ -127,7 +128,10 @@ func listConnections(_ context.Context, r *api.ReadContext, _ *api.None) (Connec
 			view.Jobs = append(view.Jobs, job)
 		}
 		if connection.IsDirectory(state.Kind) {
-			view.Run = connection.DecodePosition[*people.DirectoryRun](r.Cache.Get(connection.ProgressID(state.ID, connection.Inbound)))
+			progress := r.Cache.Get(connection.ProgressID(state.ID, connection.Inbound))
+			if view.Run = connection.DecodePosition[*people.DirectoryRun](progress); view.Run != nil {
+				view.RunSince = progress.Origin(connection.FieldPosition).At.Time()
+			}
 		}
 		if view.Run != nil && view.Run.Devices != nil {
 			view.Run.Devices.DecodeReasons()

@@ -94,6 +94,7 @@ func TestEntraDirectorySyncsPeopleAndGroups(t *testing.T) {
 	tenant.Delete(graphtest.Users, "3")
 	runNow(t, p, id)
 	p.WaitForText(t, "/connections", "would deactivate more than 10%")
+	p.WaitForText(t, "/connections", `"changedFields":[["department","email","login","`+identity.FieldSuperior+`","title"]]},"runSince":"2`)
 	waitForSyncedPeople(t, p, "User 1 Sales under User 3; User 2; User 3")
 	p.Set(t, id, "leavers_allowed", 2)
 	waitForSyncedPeople(t, p, "Renamed; User 2 left; User 3 left")
@@ -167,4 +168,15 @@ func TestGoogleDirectoryTakesOverOnlyFromAnArchivedDirectory(t *testing.T) {
 	p.CommitEdit(t, entra, apptest.Fields{"op": "archive"})
 	runNow(t, p, id)
 	waitForSyncedPeople(t, p, "Bo with computer 5CD17; Di; User 1 Sales under User 3; User 3 left")
+}
+
+func TestPersonalDataOmitsTheOtherPeopleOfADirectoryRun(t *testing.T) {
+	tenant, p, id := connectTenant(t)
+	tenant.Put(graphtest.Users, "4", entraAccount("Eva Kern", "ek"))
+	runNow(t, p, id)
+	p.WaitForText(t, "/connections", "Eva Kern")
+	found := apptest.Get[struct{ Places []struct{ Text string } }](t, p, "/personal-data?also=Eva+Kern")
+	if len(found.Places) != 1 || found.Places[0].Text != "Eva Kern" {
+		t.Errorf("found %+v", found.Places)
+	}
 }

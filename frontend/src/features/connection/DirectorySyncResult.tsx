@@ -1,10 +1,14 @@
 import { Button } from '@mantine/core';
+import { useState } from 'react';
 import type { DeviceRun, NameSample } from '@/bridge/api.gen';
+import { fieldLabel } from '@/lib/i18n';
 import type { SectionProps } from '@/records/feature';
+import { useKind } from '@/records/kinds';
 import { fieldNamed } from '@/records/page/RecordPage';
 import { useText } from '@/state/language';
 import shared from '@/ui/area.module.css';
 import { Section } from '@/ui/page';
+import { RelativeTime } from '@/ui/RelativeTime';
 import { useConnection } from './ConnectionStatus';
 
 /**
@@ -15,7 +19,8 @@ export function DirectorySyncResult({ record, edits }: SectionProps) {
   const t = useText();
   const messages = t.connections;
   const cloud = t.cloudDirectories;
-  const run = useConnection(record.id)?.run;
+  const { run, runSince } = useConnection(record.id) ?? {};
+  const personFields = useKind('person').detail?.fields;
   const applies = fieldNamed(record, 'applies');
   if (run === undefined || applies === undefined) return null;
   const isLdap = record.kind === 'directory';
@@ -24,11 +29,16 @@ export function DirectorySyncResult({ record, edits }: SectionProps) {
     ...(run.excluded === undefined ? [] : [cloud.excluded({ count: run.excluded })]),
     ...(run.devices === undefined ? [] : [cloud.devices({ count: run.devices.read })]),
   ];
+  const labelOf = (name: string) => fieldLabel(t, personFields?.find((field) => field.name === name)?.label ?? name);
+  const changes = (run.changedFields ?? []).map((fields) => fields.map(labelOf).join(', '));
   return (
     <Section title={run.applied ? messages.applied : messages.dry} hint={counts.join(' · ')}>
+      <p className="muted">
+        {cloud.resultChanged} <RelativeTime at={runSince} timed />
+      </p>
       <ul className={shared.lines}>
         <SampleLine label={messages.run.new} sample={run.new} />
-        <SampleLine label={messages.run.changed} sample={run.changed} />
+        <SampleLine label={messages.run.changed} sample={run.changed} details={changes} />
         <SampleLine label={messages.run.leavers} sample={run.leavers} />
         <SampleLine label={messages.run.gaining} sample={run.groups?.gaining} />
         <SampleLine label={messages.run.losing} sample={run.groups?.losing} />
@@ -43,17 +53,14 @@ export function DirectorySyncResult({ record, edits }: SectionProps) {
       {run.conflicts !== undefined && (
         <div role="alert">
           <b>{messages.conflicts({ count: run.conflicts.count })}</b>
-          <ul>
-            {(run.conflicts.names ?? []).map((conflict) => (
-              <li key={conflict}>{conflict}</li>
-            ))}
-          </ul>
+          <Names names={run.conflicts.names ?? []} count={run.conflicts.count} onePerLine />
           <p className="muted">{isLdap ? messages.conflictsHint : cloud.conflictsHint}</p>
         </div>
       )}
       {run.devices !== undefined && <RejectedDevices run={run.devices} />}
       {applies.value !== true && applies.readOnly !== true && (
         <Button
+          mt="xs"
           onClick={() => void edits.save('edit', [{ op: 'set', field: 'applies', value: true, seen: applies.seen }])}
         >
           {messages.apply}
@@ -63,20 +70,61 @@ export function DirectorySyncResult({ record, edits }: SectionProps) {
   );
 }
 
-/** Shows a count with the first names, or nothing without a sample. */
-function SampleLine({ label, sample }: { label: string; sample: NameSample | undefined }) {
+/** Shows a count with its names, or nothing without a sample. `details` has a text for each name. */
+function SampleLine({
+  label,
+  sample,
+  details,
+}: {
+  label: string;
+  sample: NameSample | undefined;
+  details?: readonly string[];
+}) {
   if (sample === undefined) return null;
-  const { count, names = [] } = sample;
+  const names = (sample.names ?? []).map((name, at) => {
+    const detail = details?.[at] ?? '';
+    return detail === '' ? name : `${name} (${detail})`;
+  });
   return (
     <li>
       <b className={shared.name}>
-        {label}: {count}
+        {label}: {sample.count}
       </b>
-      <span className={shared.wide}>
-        {names.join(', ')}
-        {count > names.length && ' …'}
-      </span>
+      <div className={shared.wide}>
+        <Names names={names} count={sample.count} onePerLine={details !== undefined} />
+      </div>
     </li>
+  );
+}
+
+const collapsedNames = 20;
+const collator = new Intl.Collator(undefined, { numeric: true });
+
+/** Lists names alphabetically, at first only a few. `count` includes those that the run has not stored. */
+function Names({ names, count, onePerLine }: { names: readonly string[]; count: number; onePerLine: boolean }) {
+  const t = useText();
+  const [isExpanded, setExpanded] = useState(false);
+  const shown = [...names].sort(collator.compare).slice(0, isExpanded ? undefined : collapsedNames);
+  return (
+    <div>
+      {onePerLine ? shown.map((name, at) => <div key={`${name} ${String(at)}`}>{name}</div>) : shown.join(', ')}
+      {count > shown.length && (
+        <span className="muted"> {t.cloudDirectories.more({ count: count - shown.length })}</span>
+      )}
+      {names.length > collapsedNames && (
+        <Button
+          size="compact-sm"
+          variant="subtle"
+          ml="xs"
+          aria-expanded={isExpanded}
+          onClick={() => {
+            setExpanded(!isExpanded);
+          }}
+        >
+          {isExpanded ? t.cloudDirectories.showFewer : t.common.showMore}
+        </Button>
+      )}
+    </div>
   );
 }
 

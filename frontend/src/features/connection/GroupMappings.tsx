@@ -101,7 +101,7 @@ interface MappingLineProps {
 function MappingLine({ line, groupLabel, disabled, onChange }: MappingLineProps) {
   const t = useText();
   const roles = choicesOf(useMeta(), 'person', 'roles');
-  const teams = useQuery(queries.allRecords(['team'], { view: 'all', sort: 'title' })).data ?? [];
+  const teams = useQuery(queries.allRecords(['team'], { view: 'all', sort: 'title' })).data;
   return (
     <Group gap="sm" mt="xs" align="flex-end" wrap="nowrap">
       <TextInput
@@ -130,9 +130,9 @@ function MappingLine({ line, groupLabel, disabled, onChange }: MappingLineProps)
         flex={1}
         searchable
         label={t.people.team}
-        disabled={disabled}
-        data={teams.map(({ id, title }) => ({ value: id, label: title }))}
-        value={line.teams ?? []}
+        disabled={disabled || teams === undefined}
+        data={(teams ?? []).map(({ id, title }) => ({ value: id, label: title }))}
+        value={teams === undefined ? [] : (line.teams ?? [])}
         onChange={(next) => {
           onChange({ ...line, teams: next });
         }}

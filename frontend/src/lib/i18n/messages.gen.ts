@@ -731,6 +731,9 @@ export interface Messages {
     accounts: (values: { count: number }) => string;
     excluded: (values: { count: number }) => string;
     devices: (values: { count: number }) => string;
+    resultChanged: string;
+    more: (values: { count: number }) => string;
+    showFewer: string;
     newDevices: string;
     changedDevices: string;
     rejectedDevices: (values: { count: number }) => string;
