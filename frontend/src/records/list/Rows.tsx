@@ -153,14 +153,18 @@ const ListedRow = memo(function ListedRow(props: TableRowProps) {
   const { row: data, columns, index, cursor, selected, handlers } = props;
   const t = useText();
   const pathOf = useRecordPath();
+  // A colleague's edit can put another record into this row while the mouse button is down.
+  const pressed = useRef<RecordRow>(null);
   const press = (event: MouseEvent) => {
+    const record = pressed.current ?? data;
+    pressed.current = null;
     if (event.shiftKey && (event.target as Element).closest('a, button, input, label') === null) {
       handlers.current.onSelect(data, index, true);
       return;
     }
     const where = rowClickTarget(event);
-    if (where === 'here') handlers.current.onOpen(data, index);
-    else if (where === 'tab') openTab(pathOf(data));
+    if (where === 'here') handlers.current.onOpen(record, index);
+    else if (where === 'tab') openTab(pathOf(record));
   };
   return (
     // The grid handles the keyboard and identifies the active row.
@@ -176,7 +180,13 @@ const ListedRow = memo(function ListedRow(props: TableRowProps) {
       data-cursor={cursor}
       onClick={press}
       onAuxClick={press}
-      onMouseDown={preventMouseDefaults}
+      onMouseDown={(event) => {
+        pressed.current = data;
+        preventMouseDefaults(event);
+      }}
+      onPointerLeave={() => {
+        pressed.current = null;
+      }}
       onPointerEnter={() => {
         handlers.current.onPoint(data);
       }}

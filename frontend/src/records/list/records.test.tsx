@@ -1,4 +1,4 @@
-import { screen, within } from '@testing-library/react';
+import { fireEvent, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { RecordRow } from '@/bridge/api.gen';
@@ -225,4 +225,22 @@ it('shows all of a person’s teams in the Team column, the primary team first',
   const otherTeams = [{ id: 't2', kind: 'team', title: 'HR' }];
   const cell = (team: RecordRow['team']) => column?.cell({ team, otherTeams } as RecordRow, 0);
   expect([cell(null), cell(desk)]).toEqual(['HR', 'Service desk, HR']);
+});
+
+it('opens the pressed record if the list changes before the button is released', async () => {
+  const page = { records: [row], total: 1, offset: 0, next: null, counts, revision: '1' };
+  mockApi({ 'GET /kinds': { kinds: [kind] }, 'GET /prefs': { density: 'comfortable' }, 'GET /records': page });
+  const { client, address } = await renderWithProviders(
+    <RecordsScreen
+      title="Licences"
+      listing={{ kinds: ['licence'], address: '/records/licence' }}
+      query={readRecordQuery({})}
+      onQuery={vi.fn()}
+    />,
+  );
+  fireEvent.mouseDown(await screen.findByText('Drawing program'));
+  page.records = [{ ...row, id: 'l2', title: 'Spreadsheet' }];
+  await client.invalidateQueries();
+  fireEvent.click(await screen.findByText('Spreadsheet'));
+  await expect.poll(address).toMatch(/\/l1$/);
 });
