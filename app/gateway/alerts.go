@@ -52,12 +52,6 @@ func requestToken(r *http.Request) string {
 // handleAlertRequest parses the alerts in a request's body, stores them and responds with their number. On an error it writes no
 // response.
 func handleAlertRequest(w http.ResponseWriter, r *http.Request, store RecordAlerts) error {
-	if strings.HasPrefix(r.Header.Get("Content-Type"), "multipart/") {
-		return fault.New(
-			fault.Invalid, "gateway.Alerts",
-			i18n.T("gateway.multipartAlert", "Send the alert as application/json, not as multipart/form-data."),
-		)
-	}
 	body, err := io.ReadAll(io.LimitReader(r.Body, alert.MaxBodyBytes+1))
 	if err != nil {
 		return fault.Wrap(

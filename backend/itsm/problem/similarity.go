@@ -25,7 +25,8 @@ var stopWords = func() map[string]bool {
 		a an the and or of to in on at for from with by is are was were be been it its this that these those i my we our you your he she they not no
 		when while since every each again after before as if then there here has have had do does did can't cant
 		der die das den dem des ein eine einen einem einer und oder von vom zu zum zur im in am an auf für mit bei ist sind war waren wird es ich mein meine meinem wir unser
-		nicht kein keine wenn seit jede jeder jedes jeden wieder nach vor als dann hier hat haben`) {
+		nicht kein keine wenn seit jede jeder jedes jeden wieder nach vor als dann hier hat haben
+		multiple alerts mehrere alarme`) {
 		all[word] = true
 	}
 	return all

@@ -102,7 +102,7 @@ func Kinds() []record.Kind {
 				{Name: FieldOmitted, Label: "Alerts omitted by the tool", Rule: register, Type: record.TypeInteger},
 				{Name: FieldSeries, Label: "Deduplication key", Rule: register, Type: record.TypeText, Filter: true},
 				{Name: FieldGroup, Label: "Correlation key", Rule: register, Type: record.TypeText, Filter: true},
-				{Name: FieldGroupName, Label: "Alert group", Rule: register, Type: record.TypeText},
+				{Name: FieldGroupName, Label: "Alert group name", Rule: register, Type: record.TypeText},
 				{Name: FieldTimeout, Label: "Clears unless repeated within (minutes)", Rule: register, Type: record.TypeInteger},
 				{Name: FieldHandling, Label: "Processing status", Rule: register, Type: record.TypeText, Filter: true},
 			}...),

@@ -54,7 +54,7 @@ func parseKuma(body []byte) ([]Signal, error) {
 	}
 	beat, monitor := payload.Heartbeat, payload.Monitor
 	at, _ := time.Parse(time.DateTime, beat.Time) // Kuma sends UTC without a zone; an unreadable time means now
-	link := Link{i18n.T("monitoring.monitoredLink", "Monitored address"), monitor.URL}
+	link := Link{i18n.T("monitoring.monitoredLink", "Open {{.host}}", "host", parseHost(monitor.URL)), monitor.URL}
 	s := Signal{
 		Series: strconv.Itoa(monitor.ID), Title: monitor.Name + ": " + beat.Msg, Text: beat.Msg,
 		Timeout:      kumaTimeout(monitor.Interval * monitor.ResendInterval),
@@ -103,16 +103,16 @@ func kumaTimeout(repeatSeconds float64) time.Duration {
 }
 
 // kumaFormData returns the JSON of a webhook that uses Kuma's preset multipart/form-data. The body's first line gives the boundary.
-func kumaFormData(body []byte) (data []byte, found bool) {
-	rest, isMultipart := bytes.CutPrefix(body, []byte("--"))
-	if !isMultipart {
-		return nil, false
+func kumaFormData(body []byte) ([]byte, error) {
+	boundary, _, _ := bytes.Cut(bytes.TrimPrefix(body, []byte("--")), []byte("\r\n"))
+	parts := multipart.NewReader(bytes.NewReader(body), string(boundary))
+	for {
+		part, err := parts.NextPart()
+		if err != nil {
+			return nil, err
+		}
+		if part.FormName() == "data" {
+			return io.ReadAll(part)
+		}
 	}
-	boundary, _, _ := bytes.Cut(rest, []byte("\r\n"))
-	part, err := multipart.NewReader(bytes.NewReader(body), string(boundary)).NextPart()
-	if err != nil || part.FormName() != "data" {
-		return nil, false
-	}
-	data, err = io.ReadAll(part)
-	return data, err == nil
 }

@@ -44,7 +44,8 @@ func (r *Rule) matches(s *Signal, source string) bool {
 	builtIn := map[string]string{"title": s.Title, "host": s.Host, "source": source}
 	return len(r.when) > 0 && !slices.ContainsFunc(r.when, func(c condition) bool {
 		lower := strings.ToLower(c.label)
-		return !c.pattern.MatchString(cmp.Or(builtIn[lower], s.Labels[c.label], s.Labels[lower]))
+		return !c.pattern.MatchString(cmp.Or(builtIn[lower], s.Labels[c.label], s.Labels[lower])) &&
+			!slices.ContainsFunc(s.Tags[lower], c.pattern.MatchString)
 	})
 }
 

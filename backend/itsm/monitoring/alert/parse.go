@@ -50,7 +50,13 @@ func Parse(body []byte) ([]Signal, error) {
 // detectAndParse chooses the parser by the body's content: Alertmanager for JSON with "alerts", Uptime Kuma for JSON with "heartbeat",
 // and the plain format for any other JSON object or form.
 func detectAndParse(body []byte) ([]Signal, error) {
-	if data, found := kumaFormData(body); found {
+	if bytes.HasPrefix(body, []byte("--")) {
+		data, err := kumaFormData(body)
+		if err != nil {
+			return nil, invalidPayload(
+				err, i18n.T("monitoring.multipartAlert", "Send the alert as application/json, not as multipart/form-data."),
+			)
+		}
 		return parseKuma(data)
 	}
 	fields := map[string]string{}

@@ -27,6 +27,7 @@ type Signal struct {
 
 	Title, Text, Host string
 	Labels            map[string]string
+	Tags              map[string][]string // labels that can have several values, by lower-case name
 	Classification
 	Presentation
 }

@@ -33,24 +33,27 @@ func parseZabbix(fields map[string]string) ([]Signal, error) {
 		)
 	}
 	tags := zabbixTags(fields["event_tags"])
-	labels := maps.Clone(tags)
+	labels, details := map[string]string{}, map[string]string{}
+	for name, values := range tags {
+		labels[name], details[name] = values[0], strings.Join(values, ", ")
+	}
 	maps.Copy(labels, fields)
 	return []Signal{{
-		Series: id, Occurrence: id, Group: fields["trigger_id"], Clear: fields["event_value"] == "0", Labels: labels,
+		Series: id, Occurrence: id, Group: fields["trigger_id"], Clear: fields["event_value"] == "0", Labels: labels, Tags: tags,
 		Title: cmp.Or(fields["event_name"], fields["alert_subject"]), Text: fields["alert_message"], Host: fields["host_name"],
 		Classification: Classification{Severity: cmp.Or(zabbixSeverities[fields["event_nseverity"]], Warning)},
-		Presentation:   Presentation{IsPlainText: true, Details: tags, Links: []Link{{toolLinkLabel, fields["event_url"]}}},
+		Presentation:   Presentation{IsPlainText: true, Details: details, Links: []Link{{toolLinkLabel, fields["event_url"]}}},
 	}}, nil
 }
 
-// zabbixTags reads the value of {EVENT.TAGSJSON}. Names become lower case, and the values of a repeated tag are joined.
-func zabbixTags(encoded string) map[string]string {
+// zabbixTags reads the value of {EVENT.TAGSJSON}. Names become lower case.
+func zabbixTags(encoded string) map[string][]string {
 	var list []struct{ Tag, Value string }
 	_ = json.Unmarshal([]byte(encoded), &list) // an alert must not be lost because of its tags
-	tags := map[string]string{}
+	tags := map[string][]string{}
 	for _, tag := range list {
 		name := strings.ToLower(tag.Tag)
-		tags[name] = strings.TrimPrefix(tags[name]+", "+tag.Value, ", ")
+		tags[name] = append(tags[name], tag.Value)
 	}
 	return tags
 }

@@ -3,6 +3,7 @@ zabbix_export:
   media_types:
     - name: Holdfast
       type: WEBHOOK
+      max_sessions: '0'
       attempts: '30'
       attempt_interval: 30s
       timeout: 15s
@@ -71,7 +72,9 @@ zabbix_export:
         var request = new HttpRequest();
         request.addHeader('Content-Type: application/json');
         request.addHeader('Authorization: Bearer ' + params.holdfast_token.trim());
-        var gateways = params.holdfast_url.split(',').map(withoutSlash);
+        var gateways = params.holdfast_url.split(',').map(function (address) {
+          return withoutSlash(address.replace(params.holdfast_path, ''));
+        });
         var failures = [];
         // A gateway that does not respond uses up the whole timeout, so each attempt starts at a random one.
         var first = Math.floor(Math.random() * gateways.length);

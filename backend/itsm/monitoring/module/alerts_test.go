@@ -37,6 +37,9 @@ func newSource(t testing.TB, p *apptest.App) monitoringapi.SourceToken {
 func postAlert(p *apptest.App, source monitoringapi.SourceToken, body string) int {
 	call, answer := httptest.NewRequest("POST", source.Path, strings.NewReader(body)), httptest.NewRecorder()
 	call.Header.Set("Authorization", "Bearer "+source.Token)
+	if strings.HasPrefix(body, "--b") {
+		call.Header.Set("Content-Type", "multipart/form-data; boundary=b")
+	}
 	gateway.Alerts(p.AuthenticateAlertSource).ServeHTTP(answer, call)
 	return answer.Code
 }
@@ -113,7 +116,7 @@ func TestAlertsOpenAndResolveOneIncident(t *testing.T) {
 		t.Errorf("%+v in %s", got, disks.Space)
 	}
 	apptest.AssertContains(t, p.Body(t, "/records/"+database+"/links"), "Multiple alerts: DiskAlmostFull (site: BER)")
-	apptest.AssertContains(t, disks.Shown("description").AsText(),
+	apptest.AssertContainsVerbatim(t, disks.Text("description"),
 		"- /var on db2 is over 97 % full\n", "- 2 more alerts\n", "[Open in the monitoring tool](http://prom1.", "- mountpoint: /var\n")
 	p.Edit(t, disks.ID.String(), apptest.Fields{"op": "append", "field": "notes", "value": apptest.Fields{"text": "I am at it"}})
 	disks = processAlerts(t, p, source, strings.ReplaceAll(sample("alertmanager-grouped"), "firing", "resolved"))[1]

@@ -42,10 +42,10 @@ func TestKumaAlertClearsWhenItsRepeatsStop(t *testing.T) {
 	}
 	processAlerts(t, p, source, down(1, 1))
 	all := processAlerts(t, p, source, down(2, 0))
-	if got := all[0].Shown("description").AsText(); got != "timeout\n\n[Monitored address](https://wiki.example)" {
+	if got := all[0].Text("description"); got != "timeout\n\n[Open wiki.example](https://wiki.example)" {
 		t.Errorf("the description is %q", got)
 	}
-	apptest.AssertContains(t, all[1].Shown("description").AsText(), "Resend Notification")
+	apptest.AssertContains(t, all[1].Text("description"), "Resend Notification")
 	expectAfter(1, time.Hour, "new") // no node could have received the repeats
 	expectAfter(2, 2*time.Minute, "new")
 	processAlerts(t, p, source, down(1, 2)) // the timeout grows from 5 to 7 minutes
@@ -66,7 +66,20 @@ func TestZabbixProblemKeepsItsTagsAndText(t *testing.T) {
 	incident := processAlerts(t, p, source, `{"event_id": "7", "event_value": "1", "alert_subject": "db1: Disk full", "alert_message": "*.log*",
 		"event_url": "https://zabbix.example/7", "event_tags": "[{\"tag\": \"Service\", \"value\": \"Billing\"}]"}`)[0]
 	const want = "\\*.log\\*\n\n[Open in the monitoring tool](https://zabbix.example/7)\n\n- service: Billing"
-	if incident.Shown("description").AsText() != want || incident.Ref("service").String() != service {
-		t.Errorf("service %s, description %q", incident.Ref("service"), incident.Shown("description").AsText())
+	if incident.Text("description") != want || incident.Ref("service").String() != service {
+		t.Errorf("service %s, description %q", incident.Ref("service"), incident.Text("description"))
+	}
+}
+
+func TestGatewayAcceptsOnlyKumasFormData(t *testing.T) {
+	p := apptest.New(t, apptest.Frozen())
+	source := newSource(t, p)
+	const form = "--b\r\nContent-Disposition: form-data; name=%q\r\n\r\n%s\r\n--b--\r\n"
+	if status := postAlert(p, source, fmt.Sprintf(form, "title", "Disk full")); status != 400 {
+		t.Errorf("another form gets %d", status)
+	}
+	down := fmt.Sprintf(form, "data", `{"heartbeat": {"status": 0, "msg": "timeout"}, "monitor": {"id": 1, "name": "Wiki"}}`)
+	if got := processAlerts(t, p, source, down)[0].Text("title"); got != "Wiki: timeout" {
+		t.Errorf("the title is %q", got)
 	}
 }

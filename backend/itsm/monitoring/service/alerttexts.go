@@ -65,9 +65,10 @@ func groupDescription(g *alertGroup, locale i18n.Locale) string {
 		if alert.IsFiring(state) && len(items) == maxListedAlerts {
 			unlisted++
 		} else if alert.IsFiring(state) {
-			items = append(items, listItem(titleWithHost(state)))
+			items = append(items, listItem(titleWithHost(state))+summaryLine(state))
 		}
 	}
+	slices.Sort(items)
 	if unlisted > 0 {
 		more := i18n.N("monitoring.moreAlerts", unlisted, "{{.count}} more alert", "{{.count}} more alerts")
 		items = append(items, listItem(locale.Text(more)))
@@ -76,10 +77,20 @@ func groupDescription(g *alertGroup, locale i18n.Locale) string {
 		locale.Text(i18n.T("monitoring.groupIntroduction", "These alerts were firing when the incident was created:")),
 		strings.Join(items, ""),
 	}
-	if description := first.Shown(trait.FieldDescription).AsText(); description != "" {
-		paragraphs = append(paragraphs, locale.Text(i18n.T("monitoring.firstAlert", "Details of the first one:")), description)
+	if description := first.Text(trait.FieldDescription); description != "" {
+		heading := i18n.T("monitoring.firstAlert", "Details of “{{.alert}}”:", "alert", markdown.Escape(titleWithHost(first)))
+		paragraphs = append(paragraphs, locale.Text(heading), description)
 	}
 	return joinParagraphs(paragraphs...)
+}
+
+// summaryLine returns the first line of an alert's text as a nested list item, or nothing if its description has only links and labels.
+func summaryLine(state *record.State) string {
+	line, _, _ := strings.Cut(state.Text(trait.FieldDescription), "\n")
+	if line == "" || strings.HasPrefix(line, "[") || strings.HasPrefix(line, "- ") {
+		return ""
+	}
+	return "  - " + line + "\n"
 }
 
 // titleWithHost returns an alert's title, followed by its host unless the title names it.
