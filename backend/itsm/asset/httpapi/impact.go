@@ -86,7 +86,7 @@ func (s routes) getImpact(ctx context.Context, in *impactInput) (*api.Body[Impac
 		return nil, err
 	}
 	direction := impact.Direction(in.Direction)
-	graph := impact.Walk(from, direction, v.Tables.Relations, impact.Limits{Steps: in.Depth, Records: impact.RecordsMax})
+	graph := impact.Walk(from, direction, relationsWithUplinks(v.Tables), impact.Limits{Steps: in.Depth, Records: impact.RecordsMax})
 	view := ImpactView{
 		Record: v.RecordSummary(state.ID), Direction: in.Direction, Depth: in.Depth, Nodes: []ImpactNode{}, Edges: []ImpactEdge{},
 		Kinds: []api.FacetCount{}, Further: graph.DepthExceeded, Truncated: graph.Truncated,

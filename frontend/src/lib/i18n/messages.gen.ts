@@ -2410,6 +2410,7 @@ export interface Messages {
     direction: string;
     breaks: string;
     needs: string;
+    connected: string;
     depth: string;
     all: string;
     as: string;

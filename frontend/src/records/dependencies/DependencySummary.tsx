@@ -19,6 +19,7 @@ export function DependencySummary({ id }: { id: string }) {
   const breaks = useQuery(queries.impact(id, { direction: 'breaks', depth: 20, limit: 200 })).data;
   if (needs === undefined || breaks === undefined) return null;
   if (needs.total === 0 && breaks.total === 0 && breaks.peopleCount === 0) return null;
+  const { dependents, connections } = splitConnections(breaks, id);
   return (
     <Section
       title={t.impact.dependencies}
@@ -30,7 +31,8 @@ export function DependencySummary({ id }: { id: string }) {
     >
       <div className={classes.sides}>
         <DependencyList title={t.impact.needs} graph={needs} none={t.impact.noDependencies} />
-        <DependencyList title={t.impact.breaks} graph={breaks} none={t.impact.noDependents} />
+        <DependencyList title={t.impact.breaks} graph={dependents} none={t.impact.noDependents} />
+        {connections.total > 0 && <DependencyList title={t.impact.connected} graph={connections} />}
         {breaks.peopleCount > 0 && (
           <div role="group" aria-label={t.impact.people}>
             <h3>
@@ -53,12 +55,28 @@ export function DependencySummary({ id }: { id: string }) {
   );
 }
 
+/** Separates the records that are merely connected to a record from those that require it. */
+function splitConnections(graph: ImpactView, id: string) {
+  const neighbours = new Set(
+    graph.edges.filter((edge) => edge.from === id && edge.as === 'connected_to').map((edge) => edge.to),
+  );
+  const nodes = graph.nodes.filter((node) => node.loose && neighbours.has(node.record.id));
+  return {
+    connections: { ...graph, nodes, total: nodes.length },
+    dependents: {
+      ...graph,
+      nodes: graph.nodes.filter((node) => !nodes.includes(node)),
+      total: graph.total - nodes.length,
+    },
+  };
+}
+
 /** Sorts services first, because users notice them, and then by distance. */
 const compareByVisibility = (a: ImpactNode, b: ImpactNode) =>
   Number(b.record.kind === 'service') - Number(a.record.kind === 'service') || a.steps - b.steps;
 
 /** Lists the first eight records of a dependency graph and counts the rest. Among dependents, services come first. */
-function DependencyList({ title, graph, none }: { title: string; graph: ImpactView; none: string }) {
+function DependencyList({ title, graph, none }: { title: string; graph: ImpactView; none?: string }) {
   const t = useText();
   const reached = graph.nodes.filter((node) => node.steps > 0);
   const shown = (graph.direction === 'breaks' ? reached.sort(compareByVisibility) : reached).slice(0, shownMax);
