@@ -1,6 +1,7 @@
 package mib
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -18,6 +19,9 @@ const (
 	serviceInternet       = 0x04
 )
 
+// routerPortsMax is the largest built-in switch of a typical router.
+const routerPortsMax = 8
+
 // keywords are the words of a sysDescr that name a type. The first type that matches counts.
 var keywords = []struct {
 	deviceType string
@@ -33,6 +37,22 @@ var keywords = []struct {
 	{discovery.Printer, []string{"printer"}},
 }
 
+// productLines match a manufacturer's chassis model or sysDescr where keywords and capabilities mislead: branch routers have a built-in
+// switch, the Catalyst 8000 is a router, and Junos calls switches and firewalls "internet router" too.
+var productLines = []struct {
+	manufacturer, deviceType string
+	pattern                  *regexp.Regexp
+}{
+	{"Cisco", discovery.Switch, regexp.MustCompile(`^WS-C`)},
+	{"Cisco", discovery.Router, regexp.MustCompile(`^([IAC]SR|CISCO\d{3}|C8\d\d|C11\d\d|C9[23]\d-|RV\d{3})`)},
+	{"Cisco", discovery.Router, regexp.MustCompile(`(?i)\bC?(8\d\d|900|[123][89][04][01]e?|2951|7200|8000[a-z]*) Software`)},
+	{"Juniper", discovery.Switch, regexp.MustCompile(`(?i)\b(ex|qfx)\d{4}`)},
+	{"Juniper", discovery.Firewall, regexp.MustCompile(`(?i)\bsrx\d{3}`)},
+	{"Huawei", discovery.Router, regexp.MustCompile(`\b(AR\d{3}|NE\d\d|NetEngine)`)},
+	{"H3C", discovery.Router, regexp.MustCompile(`\bM?SR ?\d\d`)},
+	{"LANCOM", discovery.Router, regexp.MustCompile(`^LANCOM (R?88\d|1[6-9]\d\d)`)},
+}
+
 // classify returns the type of a device. The evidence is ordered by how reliable it is: sysServices and IP forwarding come last, because
 // many agents claim every layer, and hosts with containers forward packets.
 func (v Values) classify() string {
@@ -43,6 +63,12 @@ func (v Values) classify() string {
 		return v.vendor().deviceType
 	case v.charge() >= 0 || v.first(upsIdentModel) != "":
 		return discovery.UPS
+	}
+	model := v.first(entPhysicalModelName + v.chassis())
+	for _, line := range productLines {
+		if line.manufacturer == v.vendor().name && (line.pattern.MatchString(model) || line.pattern.MatchString(v.text(sysDescr))) {
+			return line.deviceType
+		}
 	}
 	mentions := v.descriptionMatcher()
 	for _, entry := range keywords {
@@ -57,6 +83,9 @@ func (v Values) classify() string {
 	case capabilities&capabilityAccessPoint != 0 || len(v.rows(dot11ProductName)) > 0:
 		return discovery.AccessPoint
 	case v.number(dot1dBaseNumPorts) > 2:
+		if capabilities == capabilityRouter && v.number(dot1dBaseNumPorts) <= routerPortsMax {
+			return discovery.Router
+		}
 		return discovery.Switch
 	case v.vendor().name == "" && mentions("linux", "windows", "freebsd", "openbsd", "sunos", "darwin", "aix", "esxi", "computer"):
 		return discovery.Computer

@@ -27,6 +27,31 @@ func TestMisleadingEvidenceDoesNotDecideTheType(t *testing.T) {
 	}
 }
 
+func TestRoutersWithABridgeAreNotSwitches(t *testing.T) {
+	for _, c := range []struct{ product, description, model, capabilities, want string }{
+		{"9.1", "Cisco IOS Software, C2900 Software (C2900-UNIVERSALK9-M)", "", "\x28", discovery.Router},
+		{"9.1", "Cisco IOS Software, C880 Software (C880DATA-UNIVERSALK9-M)", "", "", discovery.Router},
+		{"9.1", "Cisco Catalyst Edge", "C8300-1N1S-6T", "\x28", discovery.Router},
+		{"9.1", "IOS (tm) C2900XL Software (C2900XL-C3H2S-M)", "", "", discovery.Switch},
+		{"9.1", "Cisco IOS Software, C2960 Software (C2960-LANBASEK9-M)", "", "", discovery.Switch},
+		{"9.1", "Cisco IOS Software, C3560 Software", "WS-C3560-8PC", "\x08", discovery.Switch},
+		{"9.1", "Cisco IOS Software", "C9300-24T", "\x28", discovery.Switch},
+		{"2636.1", "Juniper Networks, Inc. ex4200-48t internet router", "", "\x28", discovery.Switch},
+		{"2636.1", "Juniper Networks, Inc. srx240h internet router", "", "\x28", discovery.Firewall},
+		{"2011.2", "Huawei AR1220 Huawei Versatile Routing Platform Software", "", "", discovery.Router},
+		{"2356.11", "LANCOM 1781VA (over ISDN) 10.12", "", "", discovery.Router},
+		{"32473", "", "", "\x08", discovery.Router},
+	} {
+		got := Describe(Values{
+			sysObjectID: enterprises + c.product, sysDescr: c.description, lldpLocSysCapEnabled: c.capabilities, dot1dBaseNumPorts: "8",
+			entPhysicalClass + ".1": "3", entPhysicalModelName + ".1": c.model,
+		}).Type
+		if got != c.want {
+			t.Errorf("%+v: got %s", c, got)
+		}
+	}
+}
+
 func TestSupplyLevels(t *testing.T) {
 	got := Describe(Values{
 		prtMarkerSuppliesDescription + ".1.1": "Toner f\xfcr A4\x00", prtMarkerSuppliesType + ".1.1": "3",
