@@ -155,6 +155,7 @@ func writeRanges(w printer, ranges ...discoveryapi.DiscoveryRange) {
 	for _, r := range ranges {
 		size := i18n.N("netscan.addressCount", r.Size, "{{.count}} address", "{{.count}} addresses")
 		fmt.Fprintf(w, "%s: %s (%s)\n", r.Settings.Name, r.Settings.Addresses, w.text(size))
+		w.printIndented(describeRangeSettings(r))
 		if !r.Settings.Enabled {
 			w.printIndented(i18n.T("netscan.turnedOff", "Scans are turned off. Allow them with --enabled."))
 		}
@@ -162,9 +163,26 @@ func writeRanges(w printer, ranges ...discoveryapi.DiscoveryRange) {
 			w.printIndented(r.Warning)
 		}
 		if len(r.Scans) > 0 {
-			w.printIndented(describeScan(r.Scans[0]))
+			w.printIndented(i18n.T(
+				"netscan.lastScan", "Last scan from {{.scanner}} ({{.at}}): {{.result}}", "scanner", r.Scans[0].Scanner,
+				"at", r.Scans[0].Updated.Local().Format("2006-01-02 15:04 MST"), "result", describeScan(r.Scans[0]),
+			))
 		}
 	}
+}
+
+func describeRangeSettings(r discoveryapi.DiscoveryRange) i18n.Text {
+	var settings []i18n.Text
+	add := func(label i18n.Text, value string) {
+		if value != "" && value != "0" {
+			settings = append(settings, i18n.Join(": ", label, i18n.Verbatim(value)))
+		}
+	}
+	add(i18n.Term("Excluded addresses"), r.Settings.Exclusions)
+	add(i18n.Term("SNMP credentials"), r.Credentials)
+	add(i18n.Term("Requests per second"), fmt.Sprint(r.Settings.Rate))
+	add(i18n.Term("Scan interval (hours)"), fmt.Sprint(r.Settings.IntervalHours))
+	return i18n.Join("; ", settings...)
 }
 
 // describeScan returns a scan's status, followed by its warnings.

@@ -11,8 +11,10 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/itsm/asset"
 	discoveryapi "holdfast/backend/itsm/discovery/httpapi"
 )
 
@@ -73,7 +75,12 @@ func reviewFindingsCommand(e *environment, decision string, short i18n.Text) *co
 					return err
 				}
 				err = e.print(result, func(w printer) {
-					w.println(i18n.N("netscan.reviewed", result.Done, "{{.count}} finding processed.", "{{.count}} findings processed."))
+					w.println(describeReview(decision, result.Done))
+					for _, f := range list.Findings {
+						if decision == discoveryapi.Accept && f.State == discoveryapi.StateMissing && len(result.Failures) == 0 {
+							w.printIndented(i18n.T("netscan.retired", "{{.asset}} was retired.", "asset", f.Asset.TitleOrEmpty()))
+						}
+					}
 				})
 				if len(result.Failures) > 0 {
 					return fault.New(fault.Invalid, opDiscovery, i18n.Join("\n", result.Failures...))
@@ -84,6 +91,16 @@ func reviewFindingsCommand(e *environment, decision string, short i18n.Text) *co
 	}
 	c.Flags().StringSliceVar(&states, "state", nil, e.text(findingStateUsage))
 	return c
+}
+
+func describeReview(decision string, count int) i18n.Text {
+	switch decision {
+	case discoveryapi.Ignore:
+		return i18n.N("netscan.ignored", count, "{{.count}} finding is now ignored.", "{{.count}} findings are now ignored.")
+	case discoveryapi.Restore:
+		return i18n.N("netscan.restored", count, "{{.count}} finding is no longer ignored.", "{{.count}} findings are no longer ignored.")
+	}
+	return i18n.N("netscan.accepted", count, "{{.count}} finding was applied to the CMDB.", "{{.count}} findings were applied to the CMDB.")
 }
 
 // selectFindings returns the findings that have one of the states and one of the names. An empty list does not restrict them.
@@ -127,7 +144,7 @@ func selectFindings(ctx context.Context, conn *client, states, names []string) (
 // writeDiscoveryFindings prints one line for each finding, with its differences, levels and problem.
 func writeDiscoveryFindings(w printer, findings []discoveryapi.DiscoveryFinding) {
 	if len(findings) == 0 {
-		w.println(i18n.T("netscan.noFindings", "There are no findings to review."))
+		w.println(i18n.T("netscan.noFindings", "There are no findings in this list."))
 		return
 	}
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
@@ -137,9 +154,12 @@ func writeDiscoveryFindings(w printer, findings []discoveryapi.DiscoveryFinding)
 	))
 	for _, f := range findings {
 		details := []string{f.Model, w.text(f.Problem)}
+		if f.Asset != nil && f.Asset.Title != f.Name {
+			details = append(details, w.locale.Term("Asset")+": "+f.Asset.Title)
+		}
 		for _, d := range f.Differences {
-			if f.Asset != nil && !d.Kept {
-				details = append(details, w.locale.Term(d.Label)+": "+cmp.Or(d.Here, "–")+" → "+cmp.Or(d.There, "–"))
+			if f.Asset != nil {
+				details = append(details, w.locale.Term(d.Label)+": "+describeFoundValue(w, d))
 			}
 		}
 		for _, level := range f.Levels {
@@ -149,4 +169,15 @@ func writeDiscoveryFindings(w printer, findings []discoveryapi.DiscoveryFinding)
 		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\n", w.text(findingStates[f.State]), f.Address, f.Name, w.text(f.TypeLabel), text)
 	}
 	table.Flush()
+}
+
+func describeFoundValue(w printer, d api.ImportDifference) string {
+	before, after := cmp.Or(d.Here, "–"), cmp.Or(d.There, "–")
+	if d.Field == asset.FieldClass {
+		before, after = w.locale.Term(before), w.locale.Term(after)
+	}
+	if d.Kept {
+		return w.text(i18n.T("netscan.kept", "{{.entered}} (manual entry kept; found: {{.found}})", "entered", before, "found", after))
+	}
+	return before + " → " + after
 }

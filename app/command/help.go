@@ -69,7 +69,7 @@ func commandSyntax(c *cobra.Command) string {
 // valuePlaceholders replaces pflag's type names in the help.
 var valuePlaceholders = map[string]string{
 	"string": "VALUE", "stringArray": "VALUE", "stringSlice": "VALUE,...", "stringToString": "KEY=VALUE", "int": "NUMBER",
-	"uint32": "NUMBER", "duration": "DURATION",
+	"int64": "NUMBER", "uint32": "NUMBER", "duration": "DURATION",
 }
 
 // flagSyntax returns a flag's names and a placeholder for its value, such as "--limit NUMBER".

@@ -18,6 +18,8 @@ type Sighting struct {
 	Missing bool      `json:"missing,omitempty"` // the scan at At was the first that did not find the device
 	// ReadAt is earlier than At if the device's values were kept from an earlier scan.
 	ReadAt time.Time `json:"readAt"`
+	// FormerKey is the address by which the device was known before SNMP identified it.
+	FormerKey string `json:"formerKey,omitempty"`
 }
 
 // Finding is the newest sighting of a device in a range.
@@ -49,6 +51,11 @@ func FindingsOf(r Range, records []*record.State) (findings []*Finding) {
 			f.Sighting = sighting
 		}
 	}
+	for _, f := range findings {
+		if former := byKey[f.FormerKey]; former != nil { // so that an ignored device stays ignored
+			f.Records = append(f.Records, former.Records...)
+		}
+	}
 	slices.SortStableFunc(findings, func(a, b *Finding) int { return b.ReadAt.Compare(a.ReadAt) })
 	addresses, _ := Expand(r.Addresses, r.Exclusions) // an invalid range has no findings
 	return slices.DeleteFunc(findings, func(f *Finding) bool { return !Contains(addresses, f.Device.Address) })
@@ -57,6 +64,11 @@ func FindingsOf(r Range, records []*record.State) (findings []*Finding) {
 // Ignores reports whether somebody has ignored a proposal for this device.
 func (f *Finding) Ignores(proposal string) bool {
 	return slices.ContainsFunc(f.Records, func(state *record.State) bool { return slices.Contains(state.Texts(FieldIgnored), proposal) })
+}
+
+// mayBe reports whether the device that now has the finding's address is probably the same one. After an absence, that takes a host name.
+func (f *Finding) mayBe(d *Device) bool {
+	return f.Device.DNSName == d.DNSName && (!f.Missing || d.DNSName != "")
 }
 
 // Updates returns the sightings to store after a scan that has ended. known is a result of FindingsOf, and found is sorted by address.
@@ -72,7 +84,7 @@ func Updates(known []*Finding, found []Device, scan Progress) (updates []Sightin
 		}
 		seen[key], s.At = true, scan.Updated
 		if before := previous[key]; before != nil {
-			s.Device.DNSName = cmp.Or(s.Device.DNSName, before.Device.DNSName)
+			s.Device.DNSName, s.FormerKey = cmp.Or(s.Device.DNSName, before.Device.DNSName), before.FormerKey
 			isSame := EncodeResult(Sighting{Device: s.Device}).Equal(EncodeResult(Sighting{Device: before.Device}))
 			if isSame && s.Missing == before.Missing {
 				return
@@ -80,6 +92,8 @@ func Updates(known []*Finding, found []Device, scan Progress) (updates []Sightin
 			if !s.At.After(before.At) { // the other computer's clock is ahead
 				s.At = before.At.Add(time.Millisecond)
 			}
+		} else if former := previous[s.Device.Address.String()]; former != nil && former.mayBe(&s.Device) {
+			s.FormerKey = former.Device.Key()
 		}
 		updates = append(updates, s)
 	}
@@ -94,15 +108,15 @@ func Updates(known []*Finding, found []Device, scan Progress) (updates []Sightin
 	// A wrong credential must not turn a known switch into one new anonymous device and one that is missing.
 	identified := map[netip.Addr]*Finding{}
 	for _, f := range slices.Backward(known) {
-		if f.Device.HasSNMP && !f.Missing && !seen[f.Device.Key()] {
+		if f.Device.HasSNMP && !seen[f.Device.Key()] {
 			identified[f.Device.Address] = f
 		}
 	}
 	for _, d := range unread {
 		s := Sighting{Device: d, ReadAt: scan.Updated}
-		if f := identified[d.Address]; f != nil {
+		if f := identified[d.Address]; f != nil && (!f.Missing || f.mayBe(&d)) {
 			s = f.Sighting
-			s.Device.Problem = cmp.Or(d.Problem, Silent)
+			s.Missing, s.Device.Problem = false, cmp.Or(d.Problem, Silent)
 		}
 		report(s)
 	}

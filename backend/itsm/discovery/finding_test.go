@@ -3,6 +3,7 @@ package discovery
 import (
 	"fmt"
 	"net/netip"
+	"strings"
 	"testing"
 )
 
@@ -30,6 +31,31 @@ func TestUpdates(t *testing.T) {
 		}
 		if got != c.want {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func TestScanWarnsWhenKnownDevicesStopAnsweringSNMP(t *testing.T) {
+	var known []*Finding
+	var pinged []Device
+	for n := range byte(6) {
+		d := Device{Address: netip.AddrFrom4([4]byte{192, 0, 2, n}), DNSName: fmt.Sprint("host-", n)}
+		pinged = append(pinged, d)
+		d.Serial, d.HasSNMP = fmt.Sprint("S", n), true
+		known = append(known, &Finding{Sighting: Sighting{Device: d}})
+	}
+	pinged[0] = known[0].Device
+	for i, step := range []struct {
+		found []Device
+		want  string
+	}{{pinged[:1], "Most of the known"}, {pinged, "5 devices that have answered"}, {pinged, "5 devices that have answered"}} {
+		scan := Progress{Status: Completed, Found: len(step.found), WithSNMP: 1, TriesSNMP: true}
+		updates := Updates(known, step.found, scan)
+		if got := scan.WithLosses(known, updates).Warnings(); len(got) != 1 || !strings.Contains(got[0].String(), step.want) {
+			t.Fatalf("scan %d: got %v, want %q", i, got, step.want)
+		}
+		for _, s := range updates {
+			known[s.Device.Address.As4()[3]].Sighting = s
 		}
 	}
 }

@@ -16,6 +16,9 @@ const (
 	Failed    = "failed"
 )
 
+// vanishedMin is the number of missing devices from which a common cause is more likely than their removal.
+const vanishedMin = 5
+
 // Progress is the state of a scan, as the scanning device reports it.
 type Progress struct {
 	Status     string    `json:"status"`
@@ -29,6 +32,9 @@ type Progress struct {
 	TriesSNMP  bool      `json:"triesSnmp,omitempty"`
 	TriesPing  bool      `json:"triesPing,omitempty"`
 	PingDenied bool      `json:"pingDenied,omitempty"`
+	// Unread counts the known SNMP devices that answered but could not be read, and Vanished those that this scan was the first to miss.
+	Unread   int `json:"unread,omitempty"`
+	Vanished int `json:"vanished,omitempty"`
 	// Error is an encoded i18n.Text, and ErrorText its English wording.
 	Error     string `json:"error,omitempty"`
 	ErrorText string `json:"errorText,omitempty"`
@@ -60,6 +66,25 @@ func (p Progress) WithFailure(reason i18n.Text) Progress {
 	return p
 }
 
+// WithLosses returns the state of a scan with Unread and Vanished, given the arguments and the result of Updates.
+func (p Progress) WithLosses(known []*Finding, updates []Sighting) Progress {
+	latest := map[string]Sighting{}
+	for _, f := range known {
+		latest[f.Device.Key()] = f.Sighting
+	}
+	for _, s := range updates {
+		if latest[s.Device.Key()] = s; s.Missing && s.Device.HasSNMP {
+			p.Vanished++
+		}
+	}
+	for _, s := range latest {
+		if !s.Missing && s.Device.HasSNMP && s.Device.Problem != "" && p.WouldFind(&s.Device) {
+			p.Unread++
+		}
+	}
+	return p
+}
+
 // Warnings returns what an administrator should check after the scan.
 func (p Progress) Warnings() []i18n.Text {
 	warnings := []i18n.Text{}
@@ -76,6 +101,19 @@ func (p Progress) Warnings() []i18n.Text {
 		warnings = append(warnings, i18n.T(
 			"netscan.noSNMP",
 			"No device accepted the SNMP credentials. Check the community, and that the devices allow SNMP from the scanning computer.",
+		))
+	}
+	if p.Unread > p.Rejected && p.WithSNMP > 0 {
+		warnings = append(warnings, i18n.N(
+			"netscan.unreadCount", p.Unread,
+			"{{.count}} device that has answered SNMP before could not be read, so its values may be outdated. Check the credentials.",
+			"{{.count}} devices that have answered SNMP before could not be read, so their values may be outdated. Check the credentials.",
+		))
+	}
+	if p.Vanished >= vanishedMin && p.Vanished > p.WithSNMP {
+		warnings = append(warnings, i18n.T(
+			"netscan.mostVanished",
+			"Most of the known SNMP devices did not answer. Check the credentials and the connection before you retire their assets.",
 		))
 	}
 	if p.Status == Completed && p.Found == 0 {

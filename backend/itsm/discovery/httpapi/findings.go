@@ -1,13 +1,17 @@
 package httpapi
 
 import (
+	"cmp"
 	"context"
+	"slices"
+	"strings"
 	"time"
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/asset"
 )
 
 // DiscoveryFindings lists the discovered devices by address.
@@ -63,21 +67,13 @@ func findingView(r *api.ReadContext, p *proposal) DiscoveryFinding {
 	if p.Missing {
 		return view
 	}
-	view.At, view.Problem, view.Differences = p.seenAt, d.Problem.Message(), append(view.Differences, p.effect.Differences...)
-	for i := range view.Differences {
-		// A relation that the neighbour stores names this device, but the reviewer needs its other end.
-		switch link := &view.Differences[i]; {
-		case link.Field != record.FieldLinks || link.Record.ID == p.effect.Asset.String():
-		case link.There == "":
-			link.Here = link.Record.Title
-		default:
-			link.There = link.Record.Title
-		}
-	}
+	view.At, view.Problem, view.Differences = p.seenAt, d.Problem.Message(), differencesOf(p)
 	if p.effect.Err != nil {
 		view.Problem = fault.MessageOf(p.effect.Err)
 	} else if p.effect.Archived {
 		view.Problem = i18n.T("netscan.assetArchived", "The asset is archived. Restore it if discovery should update it.")
+	} else if view.Asset != nil && r.RecordSummary(p.effect.Asset).Status == asset.Retired {
+		view.Problem = i18n.T("netscan.assetRetired", "The asset is retired, but the device has answered. Change its status if it is in use.")
 	}
 	for _, supply := range d.Supplies {
 		name := i18n.Verbatim(supply.Name)
@@ -89,4 +85,38 @@ func findingView(r *api.ReadContext, p *proposal) DiscoveryFinding {
 		}
 	}
 	return view
+}
+
+// differencesOf returns what accepting a finding would change. A new device lists all its LLDP neighbours, because the preview assigns
+// each relation to only one of its ends.
+func differencesOf(p *proposal) []api.ImportDifference {
+	all, label := []api.ImportDifference{}, i18n.Term("Connected to").String()
+	for _, d := range p.effect.Differences {
+		// A relation that the neighbour stores names this device, but the reviewer needs its other end.
+		switch {
+		case d.Field != record.FieldLinks:
+		case p.effect.New:
+			continue
+		case d.Record.ID == p.effect.Asset.String():
+			d.Label = label
+		case d.There == "":
+			d.Label, d.Here = label, d.Record.Title
+		default:
+			d.Label, d.There = label, d.Record.Title
+		}
+		all = append(all, d)
+	}
+	var names []string
+	for _, port := range p.Device.Ports {
+		for _, neighbour := range port.Neighbours {
+			names = append(names, cmp.Or(neighbour.Name, neighbour.Address, neighbour.MAC))
+		}
+	}
+	if slices.Sort(names); p.effect.New && len(names) > 0 {
+		all = append(all, api.ImportDifference{
+			Record: api.Ref{ID: p.effect.Asset.String(), Title: p.effect.Name, Kind: asset.Asset}, Field: record.FieldLinks, Label: label,
+			Type: "text", There: strings.Join(slices.Compact(names), ", "),
+		})
+	}
+	return all
 }

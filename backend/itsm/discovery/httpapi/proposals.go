@@ -134,28 +134,31 @@ func preview(ctx context.Context, r *api.ReadContext, all []*proposal, isSelecte
 	return err
 }
 
-// distinctFindings returns the best finding of each device, by rank. A router answers in every range in which it has an address.
+// distinctFindings returns the best finding of each device, by rank and age. Ranges can overlap, and a router answers in several.
 func distinctFindings(r *api.ReadContext) (all []*proposal) {
 	for _, state := range r.Cache.Find(discovery.KindRange, nil) {
 		all = append(all, findingsOf(r, discovery.RangeOf(state))...)
 	}
 	slices.SortStableFunc(all, func(a, b *proposal) int {
-		return cmp.Or(cmp.Compare(a.rank(), b.rank()), a.Device.Address.Compare(b.Device.Address))
+		return cmp.Or(cmp.Compare(a.rank(), b.rank()), a.Device.Address.Compare(b.Device.Address), b.seenAt.Compare(a.seenAt))
 	})
 	type atSite struct{ site, key string }
-	taken, named := map[atSite]bool{}, map[string]*proposal{}
+	taken, named := map[atSite]*proposal{}, map[string]*proposal{}
 	return slices.DeleteFunc(all, func(p *proposal) bool {
 		d, site := &p.Device, p.scanRange.Site
-		if taken[atSite{site, d.Key()}] {
+		if better := taken[atSite{site, d.Key()}]; better != nil {
+			if better.Device.Key() == d.Key() { // a device that is ignored in one range is ignored in all
+				better.Records = append(better.Records, p.Records...)
+			}
 			return true
 		}
-		if taken[atSite{site, d.Key()}] = true; p.Missing {
+		if taken[atSite{site, d.Key()}] = p; p.Missing {
 			return false
 		}
-		taken[atSite{site, d.Address.String()}] = true
+		taken[atSite{site, d.Address.String()}] = p
 		for _, port := range d.Ports {
 			for _, address := range port.Addresses {
-				taken[atSite{site, address}] = true
+				taken[atSite{site, address}] = p
 			}
 		}
 		if other := named[strings.ToLower(d.Name)]; other != nil && d.Name != "" {

@@ -58,6 +58,9 @@ func reviewFindings(ctx context.Context, r *api.ReadContext, in *reviewInput) (D
 	var accepted []*proposal
 	var drafts []record.Draft
 	for _, p := range chosen {
+		if in.Body.Decision == Restore && p.state() != StateIgnored || in.Body.Decision == Ignore && p.state() == StateUnchanged {
+			continue
+		}
 		if in.Body.Decision == Accept && !p.Missing {
 			accepted = append(accepted, p)
 			continue

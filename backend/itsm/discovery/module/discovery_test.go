@@ -112,6 +112,8 @@ func TestDiscoveryDrawsTheMapAndASecondRunChangesNothing(t *testing.T) {
 			t.Errorf("%s was found as %+v", network[i].Type, f)
 		}
 	}
+	neighbours := found[2].Differences[len(found[2].Differences)-1]
+	apptest.AssertContains(t, neighbours.Label+" "+neighbours.There, "Connected to 00:00:5e:00:53:01, 00:00:5e:00:53:04")
 	review(t, p, httpapi.Ignore, found[size-1])
 	review(t, p, httpapi.Accept, found[:size-1]...)
 	findings(t, p, httpapi.StateUnchanged, size-1)
@@ -192,6 +194,32 @@ func TestLaptopScansOfflineAndAnotherDesktopReviews(t *testing.T) {
 	request.Settings.Laptops = nil
 	save(t, node, request)
 	node.WaitForText(t, "/discovery/ranges", "can still decrypt")
+}
+
+func TestIgnoredDeviceStaysIgnoredWhenItIsIdentifiedOrFoundInAnotherRange(t *testing.T) {
+	p := apptest.New(t)
+	request := officeRange(p, discoverytest.StartSNMPD(t))
+	scanAs := func(user, path string) {
+		request.Credentials[0] = discoverytest.User
+		request.Credentials[0].User = user
+		apptest.Call[any](t, p, http.MethodPut, path, request)
+		apptest.Post[any](t, p, path+"/scans", httpapi.StartDiscoveryScan{})
+		runScans(t, p)
+		p.Clock.AdvanceDays(1)
+	}
+	scanAs("unknown", rangePath)
+	review(t, p, httpapi.Ignore, findings(t, p, httpapi.StateNew, 1)...)
+	scanAs(discoverytest.User.User, rangePath)
+	findings(t, p, httpapi.StateNew, 0)
+
+	request.Settings.Name = "Servers"
+	scanAs(discoverytest.User.User, "/discovery/ranges/"+uuid.NewString())
+	ignored := findings(t, p, httpapi.StateIgnored, 1)[0]
+	if ignored.Name != "files-1" || ignored.Range != "Servers" {
+		t.Errorf("the finding is not that of the newest scan: %+v", ignored)
+	}
+	review(t, p, httpapi.Restore, ignored)
+	findings(t, p, httpapi.StateNew, 1)
 }
 
 func TestScheduleRunsOnlyWhenScansAreAllowed(t *testing.T) {

@@ -63,7 +63,13 @@ func (r *run) execute(ctx context.Context, unseal Unseal) error {
 	default:
 		progress.Status = discovery.Cancelled
 	}
-	if err := r.storeFindings(ctx, found, progress); err != nil {
+	records := r.env.Desk.Records()
+	known := Findings(records, r.settings)
+	if err = records.Err(); err == nil {
+		updates := discovery.Updates(known, found, progress)
+		progress, err = progress.WithLosses(known, updates), r.storeFindings(ctx, updates)
+	}
+	if err != nil {
 		progress = progress.WithFailure(fault.MessageOf(err))
 	}
 	return r.finish(ctx, progress)
@@ -135,16 +141,11 @@ func (r *run) isWithdrawn() bool {
 }
 
 // storeFindings saves what differs from the known findings, and waits until the lists show it.
-func (r *run) storeFindings(ctx context.Context, found []discovery.Device, progress discovery.Progress) error {
+func (r *run) storeFindings(ctx context.Context, updates []discovery.Sighting) error {
 	defer r.env.CatchUp(ctx)
-	records := r.env.Desk.Records()
-	known := Findings(records, r.settings)
-	if err := records.Err(); err != nil {
-		return err
-	}
 	var batch []record.Draft
 	size := 0
-	for _, sighting := range discovery.Updates(known, found, progress) {
+	for _, sighting := range updates {
 		result := discovery.EncodeResult(sighting)
 		drafts, err := r.env.Desk.UpsertDrafts(desk.Creation{
 			ID: discovery.FindingID(r.settings, r.device, &sighting.Device), Kind: discovery.KindFinding, Site: r.settings.Site,

@@ -16,13 +16,19 @@ import { FindingTable } from './FindingTable';
 
 const states = ['new', 'changed', 'readings', 'missing', 'unchanged', 'ignored'] as const;
 
-function matches({ name, address, typeLabel, manufacturer, model, serial, range }: DiscoveryFinding, filter: string) {
-  const text = [name, address, typeLabel, manufacturer, model, serial, range].join(' ').toLowerCase();
+function matches(finding: DiscoveryFinding, filter: string) {
+  const { name, asset, address, typeLabel, manufacturer, model, serial, range, problem } = finding;
+  const text = [name, asset?.title, address, typeLabel, manufacturer, model, serial, range, problem]
+    .join(' ')
+    .toLowerCase();
   return filter
     .toLowerCase()
     .split(' ')
     .every((word) => text.includes(word));
 }
+
+const problemsFirst = (a: DiscoveryFinding, b: DiscoveryFinding) =>
+  Number(a.problem === undefined) - Number(b.problem === undefined);
 
 /** Shows what the scans have found, by how it differs from the CMDB, for accepting or ignoring. */
 export function FindingsScreen({ search, setSearch }: ScreenProps) {
@@ -39,7 +45,7 @@ export function FindingsScreen({ search, setSearch }: ScreenProps) {
     onSettled: () => query.refetch(),
   });
   const failures = reviewing.data?.failures ?? [];
-  const found = (query.data?.findings ?? []).filter((finding) => matches(finding, filter));
+  const found = (query.data?.findings ?? []).filter((finding) => matches(finding, filter)).sort(problemsFirst);
   const inState = (wanted: string) => found.filter((finding) => finding.state === wanted);
   const state =
     states.find((one) => one === firstParam(search['state'])) ?? states.find((one) => inState(one).length > 0) ?? 'new';

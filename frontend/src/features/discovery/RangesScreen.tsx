@@ -79,7 +79,7 @@ function RangeSection({ range, list }: { range: DiscoveryRange; list: DiscoveryR
           {mayStart && node !== undefined && (
             <Button
               variant="default"
-              disabled={starting.isPending}
+              disabled={starting.isPending || scans.some((scan) => isActive(scan) && scan.scanner === node.label)}
               onClick={() => {
                 starting.mutate(false);
               }}

@@ -36,3 +36,17 @@ it('draws every connection of a ring and of a pair once, and lists unconnected d
   expect(layOutMap(roots, 1000).lines).toHaveLength(5);
   expect(unconnected.map(({ record }) => record.id)).toEqual(['spare']);
 });
+
+it('puts a router before the access switches', () => {
+  const pairs: [string, string][] = [
+    ['core-1', 'core-2'],
+    ['access-1', 'printer-1'],
+    ['access-2', 'printer-2'],
+  ];
+  for (const name of ['access-1', 'access-2', 'router']) pairs.push(['core-1', name], ['core-2', name]);
+  expect(network(pairs).roots[0]?.children.map(({ device }) => device.record.id)).toEqual([
+    'router',
+    'access-1',
+    'access-2',
+  ]);
+});

@@ -50,5 +50,8 @@ export function topologyOf({ devices, links }: NetworkMap): { roots: Branch[]; u
       }
     }
   }
+  // A router or firewall has nothing below it, and belongs beside the core instead of after the last access switch.
+  const hasDownlinks = (branch: Branch) => Number(branch.ends.length + branch.children.length > 0);
+  for (const root of roots) root.children.sort((a, b) => hasDownlinks(a) - hasDownlinks(b));
   return { roots, unconnected: all.filter((branch) => !placed.has(branch)).map(({ device }) => device) };
 }
