@@ -31,7 +31,7 @@ journey('a new site follows its checklist, and orders a starter service with a p
   await expect(page.getByText('The domain after the @ sign is incomplete.')).toBeVisible();
   await email.fill(' Eva Kern <eva@northlake.example> ');
   await email.press('Control+Enter');
-  await expect(page.getByRole('button', { name: 'Edit: Email', exact: true })).toHaveText('eva@northlake.example');
+  await expect(page.getByRole('button', { name: 'Edit: Email eva@northlake.example', exact: true })).toBeVisible();
   await page.getByRole('link', { name: /^My work/ }).click();
   await expect(reminder).toContainText('3 of 6 steps done. Next: Invite');
   await reminder.getByRole('button', { name: 'Hide checklist' }).click();

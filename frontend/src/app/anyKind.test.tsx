@@ -156,7 +156,7 @@ it('has a page with its number, texts, fields and transitions', async () => {
   expect(await screen.findByRole('heading', { level: 1, name: 'Flooded cellar' })).toBeVisible();
   expect(screen.getByText('HAZ-LYO-00007')).toBeVisible();
   expect(screen.getByText('The racks stand there.')).toBeVisible();
-  expect(screen.getByRole('button', { name: 'Edit: Exposure' })).toHaveTextContent('High');
+  expect(screen.getByRole('button', { name: 'Edit: Exposure High' })).toHaveTextContent('High');
   await user.click(screen.getByRole('button', { name: 'Change status: Seen' }));
   await user.click(await screen.findByRole('menuitem', { name: 'Accept' }));
   expect(await screen.findByRole('dialog', { name: 'Accept: required information' })).toBeVisible();

@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import { type ReactNode, useId } from 'react';
 import { useText } from '@/state/language';
 import { DraftHint } from './DraftHint';
 import classes from './property.module.css';
@@ -19,11 +19,22 @@ export function PropertyValue({
   children: ReactNode;
 }) {
   const t = useText();
+  const id = useId();
   if (readOnly) return <div className={classes.value}>{children}</div>;
   return (
-    <button type="button" className={classes.value} onClick={edit} aria-label={`${t.common.edit}: ${label}`}>
-      {children}
-      {draftKey !== undefined && <DraftHint draftKey={draftKey} className={classes.draft} />}
+    <button
+      type="button"
+      className={classes.value}
+      onClick={edit}
+      aria-label={`${t.common.edit}: ${label}`}
+      id={id}
+      // The label alone would hide the value from screen readers and voice control.
+      aria-labelledby={`${id} ${id}-value`}
+    >
+      <span id={`${id}-value`} className={classes.content}>
+        {children}
+        {draftKey !== undefined && <DraftHint draftKey={draftKey} className={classes.draft} />}
+      </span>
     </button>
   );
 }

@@ -34,7 +34,7 @@ describe('a property', () => {
   it('is edited inline and saved with the edits that its author saw', async () => {
     const requests = mockApi(responses({ 'POST /records/r1/changes': makeRecord([location]) }));
     await renderWithProviders(<Location with={location} />);
-    await userEvent.click(screen.getByRole('button', { name: 'Edit: Location' }));
+    await userEvent.click(screen.getByRole('button', { name: /^Edit: Location / }));
     const box = screen.getByRole('textbox', { name: 'Location' });
     await userEvent.clear(box);
     await userEvent.type(box, 'Floor 3{Enter}');
@@ -51,7 +51,7 @@ describe('a property', () => {
   it('warns instead of calling a draft saved on a full disk', async () => {
     mockApi(responses({ 'PUT /drafts': () => errorResponse(507, 'disk_full', 'The disk is full.') }));
     await renderWithProviders(<Location with={location} />);
-    await userEvent.click(screen.getByRole('button', { name: 'Edit: Location' }));
+    await userEvent.click(screen.getByRole('button', { name: /^Edit: Location / }));
     await userEvent.type(screen.getByRole('textbox', { name: 'Location' }), ' east{Escape}');
     expect(await screen.findByText(/^Draft not saved: the disk is full/)).toBeVisible();
     expect(screen.queryByText('Draft saved on this device')).toBeNull();
@@ -60,17 +60,17 @@ describe('a property', () => {
   it('keeps a draft on Escape and indicates it', async () => {
     mockApi(responses());
     await renderWithProviders(<Location with={location} />);
-    await userEvent.click(screen.getByRole('button', { name: 'Edit: Location' }));
+    await userEvent.click(screen.getByRole('button', { name: /^Edit: Location / }));
     await userEvent.type(screen.getByRole('textbox', { name: 'Location' }), ' east{Escape}');
     expect(screen.getByText('Draft saved on this device')).toBeVisible();
-    await userEvent.click(screen.getByRole('button', { name: 'Edit: Location' }));
+    await userEvent.click(screen.getByRole('button', { name: /^Edit: Location / }));
     expect(screen.getByRole('textbox', { name: 'Location' })).toHaveValue('Floor 2 east');
   });
 
   it('stays open with its text when saving fails', async () => {
     mockApi(responses({ 'POST /records/r1/changes': () => errorResponse(507, 'disk_full', 'The disk is full.') }));
     await renderWithProviders(<Location with={location} />);
-    await userEvent.click(screen.getByRole('button', { name: 'Edit: Location' }));
+    await userEvent.click(screen.getByRole('button', { name: /^Edit: Location / }));
     await userEvent.type(screen.getByRole('textbox', { name: 'Location' }), '!{Enter}');
     expect(await screen.findByRole('textbox', { name: 'Location' })).toHaveValue('Floor 2!');
   });
@@ -79,7 +79,7 @@ describe('a property', () => {
     const review = makeField('own_review', { label: 'Review on', type: 'instant', value: null });
     const requests = mockApi(responses({ 'POST /records/r1/changes': makeRecord([review]) }));
     await renderWithProviders(<Location with={review} />);
-    await userEvent.click(screen.getByRole('button', { name: 'Edit: Review on' }));
+    await userEvent.click(screen.getByRole('button', { name: /^Edit: Review on / }));
     await userEvent.type(screen.getByLabelText('Review on'), '2026-12-24');
     expect(screen.getByLabelText('Review on')).toHaveValue('2026-12-24');
     expect(screen.getByLabelText('Review on: time of day')).toHaveValue('');
@@ -94,11 +94,11 @@ describe('a property', () => {
   it('reports as seen only the edits from when editing began', async () => {
     const requests = mockApi(responses({ 'POST /records/r1/changes': makeRecord([location]) }));
     const shown = await renderWithProviders(<Location with={location} />);
-    await userEvent.click(screen.getByRole('button', { name: 'Edit: Location' }));
+    await userEvent.click(screen.getByRole('button', { name: /^Edit: Location / }));
     await userEvent.type(screen.getByRole('textbox', { name: 'Location' }), ' west{Escape}');
     shown.unmount();
     await renderWithProviders(<Location with={{ ...location, value: 'Cellar', display: 'Cellar', seen: ['e7'] }} />);
-    await userEvent.click(screen.getByRole('button', { name: 'Edit: Location' }));
+    await userEvent.click(screen.getByRole('button', { name: /^Edit: Location / }));
     await userEvent.type(screen.getByRole('textbox', { name: 'Location' }), '{Enter}');
     await waitFor(() => {
       expect(requests.some((one) => one.path.endsWith('/changes'))).toBe(true);
