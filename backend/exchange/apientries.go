@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
+	"unicode"
 
 	"github.com/google/uuid"
 
@@ -98,13 +100,20 @@ func storedComments(t *migration.Ticket, state *record.State) map[string]storedC
 		}
 		if at := slices.IndexFunc(fromFile, func(s storedComment) bool {
 			isErased := s.text == record.Removed && c.Created.Truncate(time.Minute).Equal(s.When().Time().Truncate(time.Minute))
-			return isErased || sameComment(record.Text(s.text), record.Text(c.Text))
+			return isErased || sameComment(record.Text(s.text), record.Text(c.Text)) || sameWords(s.text, c.Text)
 		}); at >= 0 {
 			found[c.ID] = fromFile[at]
 			fromFile = slices.Delete(fromFile, at, at+1)
 		}
 	}
 	return found
+}
+
+// sameWords reports whether two texts differ only in punctuation, as they do when a file and an API write the same markup differently.
+func sameWords(a, b string) bool {
+	isSeparator := func(char rune) bool { return !unicode.IsLetter(char) && !unicode.IsDigit(char) }
+	words := strings.FieldsFunc(a, isSeparator)
+	return len(words) > 0 && slices.Equal(words, strings.FieldsFunc(b, isSeparator))
 }
 
 // stands reports whether a stored comment needs no replacement. An erased one does not come back, and a note from a file, which does not

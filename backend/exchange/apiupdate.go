@@ -87,14 +87,14 @@ func (u *apiUpdate) changedAt() time.Time {
 }
 
 // provenance returns what the ticket should say about its source. A ticket that was migrated, cut over or worked on here never becomes
-// read-only, and one that two imports cover stays with the first.
+// read-only, and one that two imports cover stays with the first until that archives it.
 func (u *apiUpdate) provenance() (migration.Provenance, error) {
 	t, before := u.ticket, migration.ProvenanceOf(u.state)
 	from := migration.Provenance{
 		Import: u.options.ID, Tool: u.options.Tool, ID: t.ID, Number: t.Number, URL: t.URL, Version: t.Version, IsOpen: t.IsOpen,
 		IsCopy: u.options.Mode == migration.ModeCopy && (before.IsCopy || before.ID == "" && !hasLocalWork(u.state)),
 	}
-	if before.ID == "" || before.Import == from.Import || before.IsCopy != from.IsCopy {
+	if before.ID == "" || before.Import == from.Import || before.IsCopy != from.IsCopy || u.state.Archived {
 		return from, nil
 	}
 	first, err := u.views.View(before.Import)

@@ -25,7 +25,8 @@ type Connector interface {
 	// List returns the tickets after a cursor, where "" is the start. A ticket that is in scope throughout is listed exactly once, however
 	// others change. A cursor never expires, and next is "" after the last page. Any page may be empty.
 	List(ctx context.Context, cursor string) (tickets []*migration.Ticket, next string, err error)
-	// Get returns a ticket as List does, even if it is out of scope. It returns nil if it was deleted or is no longer visible.
+	// Get returns a ticket as List does, even if it is closed. It returns nil if it was deleted, is no longer visible or has left the
+	// filter, for example for a confidential queue.
 	Get(ctx context.Context, id string) (*migration.Ticket, error)
 	// Complete adds the comments, files and whatever else needs further requests. It leaves out the tickets that were deleted meanwhile.
 	Complete(ctx context.Context, tickets []*migration.Ticket) ([]*migration.Ticket, error)

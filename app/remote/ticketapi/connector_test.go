@@ -156,6 +156,42 @@ func TestServiceNowTokensAndAccessControl(t *testing.T) {
 	}
 }
 
+func TestAnEmptyServiceNowJournalIsCheckedAgainstTheTickets(t *testing.T) {
+	f := connect(t, ticketapitest.ServiceNow, 2, migration.Settings{})
+	f.server.Change(func() {
+		f.server.Ticket(2).Comments = nil
+		f.server.Intercept = func(w http.ResponseWriter, r *http.Request) bool {
+			if r.URL.Path == journalAPI {
+				fmt.Fprint(w, `{"result":[]}`)
+			}
+			return r.URL.Path == journalAPI
+		}
+	})
+	listed := f.listAll(t, func(int) {})
+	if _, err := f.Complete(t.Context(), listed[:1]); !fault.Is(err, fault.Forbidden) {
+		t.Errorf("hidden comments gave %v", err)
+	}
+	if _, err := f.Complete(t.Context(), listed[1:]); err != nil {
+		t.Errorf("a ticket without comments gave %v", err)
+	}
+}
+
+func TestATicketThatLeavesTheFilterIsNotFollowed(t *testing.T) {
+	for product, filter := range map[string]string{
+		ticketapitest.ServiceNow: "assignment_group.name=Second Level^EQ", ticketapitest.Zammad: "Second Level",
+		ticketapitest.Jira: "", ticketapitest.JiraDataCenter: "project = HELP",
+	} {
+		f := connect(t, product, 2, migration.Settings{Filter: filter})
+		listed := f.listAll(t, func(int) {})
+		f.server.Edit(1, func(ticket *ticketapitest.Ticket) { ticket.IsMoved = true })
+		for i, wantGone := range []bool{true, false} {
+			if got, err := f.Get(t.Context(), listed[i].ID); err != nil || (got == nil) != wantGone {
+				t.Errorf("%s: ticket %d gave %v, %v", product, i+1, got, err)
+			}
+		}
+	}
+}
+
 func TestTheConfiguredRateSpacesRequests(t *testing.T) {
 	f := connect(t, ticketapitest.Zammad, 1, migration.Settings{RequestsPerMinute: 1})
 	err := f.Download(t.Context(), migration.File{Path: "/missing"}, func(io.Reader) error { return nil })
@@ -167,6 +203,8 @@ func TestTheConfiguredRateSpacesRequests(t *testing.T) {
 func TestAJiraCommentIsPublicOnlyIfJiraSaysSo(t *testing.T) {
 	for response, want := range map[string]bool{
 		`{}`: false, `{"jsdPublic":true}`: true, `{"jsdPublic":false,"properties":[]}`: false, `{"properties":[]}`: true,
+		`{"properties":[{"key":"sd.allow.public.comment","value":{"allow":false}}]}`:                false,
+		`{"properties":[{"key":"sd.allow.public.comment","value":{"allow":true}}]}`:                 true,
 		`{"jsdPublic":true,"visibility":{"type":"role","value":"Administrators"}}`:                  false,
 		`{"jsdPublic":true,"properties":[{"key":"sd.public.comment","value":{"internal":"true"}}]}`: false,
 	} {
@@ -190,7 +228,7 @@ func FuzzResponses(f *testing.F) {
 		row.comment(row.ticket("", incidentTable).Requester)
 		_, files := article.comment("1", migration.Person{})
 		files = append(append(files, issue.ticket("", false).Files...), row.file(migration.Person{}))
-		comment.comment(files)
+		comment.comment(&migration.Ticket{Files: files})
 		for _, file := range files {
 			if !strings.HasPrefix(file.Path, "/") || strings.Count(file.Path, "/") > 6 {
 				t.Errorf("the path is %q", file.Path)

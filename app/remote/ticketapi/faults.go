@@ -49,7 +49,8 @@ func (c *client) refused(path string, cause *statusError) error {
 		))
 	}
 	return fault.Wrap(cause, fault.Invalid, op, i18n.T(
-		"migration.wrongAddress", "{{.tool}} answered {{.path}} with HTTP {{.status}}. Check the address; redirects are not followed.",
+		"migration.wrongAddress",
+		"{{.tool}} answered {{.path}} with HTTP {{.status}}. Enter the tool's base address, without the path of a page. Redirects are not followed.",
 		"tool", tool, "path", path, "status", cause.status,
 	))
 }

@@ -18,7 +18,8 @@ import (
 type jira struct {
 	*client
 	isCloud bool
-	scope   string // JQL
+	filter  string // JQL
+	scope   string // the filter with the condition of the mode
 }
 
 const jiraAPI = "/rest/api/2/"
@@ -39,12 +40,12 @@ func (j *jira) Connect(ctx context.Context) (total int, err error) {
 	if err := j.get(ctx, jiraAPI+"serverInfo", nil, &server); err != nil {
 		return 0, err
 	}
-	if j.isCloud, j.scope = server.DeploymentType == "Cloud", "("+j.Filter+")"; j.Filter == "" {
-		if j.scope, err = j.serviceProjects(ctx); err != nil {
+	if j.isCloud, j.filter = server.DeploymentType == "Cloud", "("+j.Filter+")"; j.Filter == "" {
+		if j.filter, err = j.serviceProjects(ctx); err != nil {
 			return 0, err
 		}
 	}
-	if j.OnlyOpen() {
+	if j.scope = j.filter; j.OnlyOpen() {
 		j.scope += " AND statusCategory != Done"
 	}
 	var found struct{ Count, Total int }
@@ -65,7 +66,7 @@ func (j *jira) serviceProjects(ctx context.Context) (string, error) {
 	}
 	var ids []string
 	for _, project := range projects {
-		if project.ProjectTypeKey == "service_desk" {
+		if project.ProjectTypeKey == jiraServiceProject {
 			ids = append(ids, project.ID)
 		}
 	}
@@ -77,14 +78,18 @@ func (j *jira) serviceProjects(ctx context.Context) (string, error) {
 	return "project in (" + strings.Join(ids, ",") + ")", nil
 }
 
+func (j *jira) searchPath() string {
+	if j.isCloud {
+		return jiraAPI + "search/jql"
+	}
+	return jiraAPI + "search"
+}
+
 // List implements Connector. Offsets shift and page tokens expire, so the cursor is a second of creation, and a page ends before the last
 // second that it has seen. Jira's own paging is only needed if more than a page of issues was created within one second.
 func (j *jira) List(ctx context.Context, cursor string) (tickets []*migration.Ticket, next string, err error) {
 	from, _ := strconv.ParseInt(cursor, 10, 64)
-	path, jql := jiraAPI+"search", j.scope
-	if j.isCloud {
-		path += "/jql"
-	}
+	path, jql := j.searchPath(), j.scope
 	if from > 0 {
 		jql += fmt.Sprintf(" AND created >= %d", from*1000) // unlike a date, milliseconds do not depend on the account's time zone
 	}
@@ -126,7 +131,7 @@ func (j *jira) List(ctx context.Context, cursor string) (tickets []*migration.Ti
 	}
 }
 
-// Get implements Connector.
+// Get implements Connector. It reads the issue before it tests the filter, because JQL that names a deleted issue is an error.
 func (j *jira) Get(ctx context.Context, id string) (*migration.Ticket, error) {
 	var issue jiraIssue
 	path := jiraAPI + "issue/" + url.PathEscape(id)
@@ -134,6 +139,17 @@ func (j *jira) Get(ctx context.Context, id string) (*migration.Ticket, error) {
 		return nil, nil
 	} else if err != nil {
 		return nil, err
+	}
+	var matching struct{ Issues []struct{} }
+	query := url.Values{"jql": {j.filter + " AND key = " + strconv.Quote(issue.Key)}, "fields": {"created"}, "maxResults": {"1"}}
+	if err := j.get(ctx, j.searchPath(), query, &matching); err != nil {
+		return nil, err
+	}
+	if matching.Issues == nil {
+		return nil, j.unexpected(j.searchPath())
+	}
+	if len(matching.Issues) == 0 {
+		return nil, nil
 	}
 	return j.check(path, issue.ticket(j.URL, j.isCloud))
 }
@@ -158,7 +174,7 @@ func (j *jira) addComments(ctx context.Context, t *migration.Ticket) error {
 		}
 		for _, c := range page.Comments {
 			if !seen[c.ID] {
-				t.Comments, seen[c.ID] = append(t.Comments, c.comment(t.Files)), true
+				t.Comments, seen[c.ID] = append(t.Comments, c.comment(t)), true
 			}
 		}
 		if page.Comments != nil && len(t.Comments) >= page.Total {

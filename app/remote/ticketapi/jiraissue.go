@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"net/url"
+	"regexp"
 	"strings"
 	"time"
 
@@ -14,12 +15,25 @@ import (
 )
 
 const jiraFields = "summary,description,issuetype,status,priority,reporter,assignee,labels,components,security,attachment," +
-	"created,updated,resolutiondate"
+	"created,updated,resolutiondate,project"
 
 // jiraTime returns a time, or zero.
 func jiraTime(text string) time.Time {
 	at, _ := time.Parse("2006-01-02T15:04:05Z0700", text)
 	return at.UTC()
+}
+
+const jiraServiceProject = "service_desk"
+
+var jiraFileLink = regexp.MustCompile(`\[\^([^\]\n]+)\]`)
+
+// jiraText converts wiki markup. A link to an attachment becomes its name in parentheses, as an image does.
+func jiraText(wiki string) string {
+	parts := strings.Split(markup.FromWiki(wiki), "`")
+	for i := 0; i < len(parts); i += 2 { // the others are code
+		parts[i] = jiraFileLink.ReplaceAllString(parts[i], "($1)")
+	}
+	return strings.Join(parts, "`")
 }
 
 // jiraUser has an account id in the cloud, where the address may be hidden, and a key in Data Center.
@@ -38,6 +52,7 @@ type jiraIssue struct {
 		Reporter, Assignee               jiraUser
 		Labels                           []string
 		Components                       []struct{ Name string }
+		Project                          struct{ ProjectTypeKey string }
 		Security                         *struct{}
 		Status                           struct {
 			Name           string
@@ -59,13 +74,15 @@ func (i *jiraIssue) ticket(address string, isCloud bool) *migration.Ticket {
 	t := &migration.Ticket{
 		ID: i.ID, Number: i.Key, URL: address + "/browse/" + url.PathEscape(i.Key), Version: f.Updated, Kind: ticket.Request,
 		Status: f.Status.Name, State: cmp.Or(jiraStates[category], "in_progress"), IsOpen: category != "done",
-		IsConfidential: f.Security != nil, Title: f.Summary, Description: markup.FromWiki(f.Description), Priority: f.Priority.Name,
+		IsConfidential: f.Security != nil, Title: f.Summary, Description: jiraText(f.Description), Priority: f.Priority.Name,
 		Tags: f.Labels, Requester: f.Reporter.person(), Assignee: f.Assignee.person(),
 		Created: jiraTime(f.Created), Updated: jiraTime(f.Updated), Resolved: jiraTime(f.ResolutionDate),
 	}
 	if kind := vocabulary.KindOfTicket(migration.Jira, f.IssueType.Name); kind == ticket.Incident || kind == "problem" {
 		t.Kind = ticket.Incident
 	}
+	// Outside service projects, Jira calls every comment public although no customer sees it.
+	t.IsInternal = cmp.Or(f.Project.ProjectTypeKey, jiraServiceProject) != jiraServiceProject
 	if len(f.Components) > 0 {
 		t.Category = f.Components[0].Name
 	}
@@ -100,6 +117,9 @@ func (c *jiraComment) isPublic() bool {
 		if internal := value["internal"]; property.Key == "sd.public.comment" && internal != false && internal != "false" {
 			return false
 		}
+		if allow := value["allow"]; property.Key == "sd.allow.public.comment" && allow != true && allow != "true" {
+			return false
+		}
 	}
 	if c.JSDPublic != nil {
 		return *c.JSDPublic && c.Visibility == nil
@@ -108,15 +128,15 @@ func (c *jiraComment) isPublic() bool {
 }
 
 // comment converts a comment. Its text refers to files by name, so a name that several files have publishes none of them.
-func (c *jiraComment) comment(files []migration.File) migration.Comment {
+func (c *jiraComment) comment(t *migration.Ticket) migration.Comment {
 	comment := migration.Comment{
-		ID: c.ID, Text: markup.FromWiki(c.Body), IsPublic: c.isPublic(), Author: c.Author.person(), Created: jiraTime(c.Created),
+		ID: c.ID, Text: jiraText(c.Body), IsPublic: c.isPublic() && !t.IsInternal, Author: c.Author.person(), Created: jiraTime(c.Created),
 	}
 	namesakes := map[string]int{}
-	for _, file := range files {
+	for _, file := range t.Files {
 		namesakes[file.Name]++
 	}
-	for _, file := range files {
+	for _, file := range t.Files {
 		has := func(before, after string) bool { return strings.Contains(c.Body, before+file.Name+after) }
 		if (has("[^", "]") || has("!", "|") || has("!", "!")) && (namesakes[file.Name] == 1 || !comment.IsPublic) {
 			comment.Files = append(comment.Files, file.ID)

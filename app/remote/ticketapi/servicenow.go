@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/itsm/migration"
 )
 
@@ -31,6 +32,7 @@ const (
 
 func newServiceNow(c *client) *serviceNow {
 	s := &serviceNow{client: c, users: map[string]migration.Person{}}
+	c.Filter = strings.TrimSuffix(c.Filter, "^EQ")
 	if c.ClientID == "" {
 		c.authorization = c.basicAuthorization()
 	} else {
@@ -53,15 +55,19 @@ func (s *serviceNow) fetchToken(ctx context.Context) error {
 
 // scope returns the conditions that select the tickets to import.
 func (s *serviceNow) scope() string {
-	filter := strings.TrimSuffix(s.Filter, "^EQ")
 	if s.OnlyOpen() {
-		return filter + "^active=true"
+		return s.Filter + "^active=true"
 	}
-	return filter
+	return s.Filter
 }
 
 // Connect implements Connector.
 func (s *serviceNow) Connect(ctx context.Context) (total int, err error) {
+	if s.User == "" && s.ClientID == "" {
+		return 0, fault.New(fault.Invalid, op, i18n.T(
+			"migration.noAccount", "ServiceNow needs a user name, or a client ID for OAuth. Add one to the API import.",
+		))
+	}
 	if s.renew != nil {
 		if err := s.renew(ctx); err != nil {
 			return 0, err
@@ -167,7 +173,7 @@ func (s *serviceNow) Get(ctx context.Context, id string) (*migration.Ticket, err
 	if table != incidentTable && table != requestTable {
 		return nil, nil
 	}
-	rows, _, err := s.query(ctx, tableAPI+table, "sys_id="+sysID, snowTicketFields, 0)
+	rows, _, err := s.query(ctx, tableAPI+table, s.Filter+"^sys_id="+sysID, snowTicketFields, 0)
 	if err != nil || len(rows) == 0 {
 		return nil, err
 	}
@@ -183,6 +189,9 @@ func (s *serviceNow) Complete(ctx context.Context, tickets []*migration.Ticket) 
 	}
 	ids := slices.Sorted(maps.Keys(bySysID))
 	journal, err := s.rowsFor(ctx, journalAPI, "elementINcomments,work_notes^element_idIN", snowJournalFields, ids)
+	if err == nil && len(journal) == 0 {
+		err = s.confirmNoComments(ctx, ids)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -206,6 +215,20 @@ func (s *serviceNow) Complete(ctx context.Context, tickets []*migration.Ticket) 
 		}
 	}
 	return tickets, nil
+}
+
+// confirmNoComments fails if one of the tickets displays comments. To an account without access, the journal looks empty.
+func (s *serviceNow) confirmNoComments(ctx context.Context, ids []string) error {
+	for _, table := range []string{incidentTable, requestTable} {
+		rows, err := s.rowsFor(ctx, tableAPI+table, "sys_idIN", "sys_id,comments,work_notes", ids)
+		if err != nil {
+			return err
+		}
+		if slices.ContainsFunc(rows, func(row snowRow) bool { return row.label("comments")+row.label("work_notes") != "" }) {
+			return fault.New(fault.Forbidden, op, s.noAccess(journalAPI))
+		}
+	}
+	return nil
 }
 
 // lookUpAuthors adds the authors of rows to s.users. One who was deleted keeps their user name.

@@ -17,7 +17,8 @@ import (
 const (
 	snowTicketFields = "sys_id,number,active,state,short_description,description,close_notes,priority,impact,urgency,contact_type," +
 		"category,subcategory,assignment_group,assigned_to,assigned_to.email,caller_id,caller_id.email,requested_for," +
-		"requested_for.email,opened_by,opened_by.email,opened_at,sys_created_on,sys_updated_on,resolved_at,closed_at"
+		"requested_for.email,opened_by,opened_by.email,opened_at,sys_created_on,sys_updated_on,resolved_at,closed_at," +
+		"request.requested_for,request.requested_for.email,cat_item"
 	snowJournalFields = "sys_id,element,element_id,value,sys_created_by,sys_created_on"
 )
 
@@ -63,11 +64,13 @@ func (r snowRow) ticket(address, table string) *migration.Ticket {
 		ID: table + "/" + r.value("sys_id"), Number: r.value("number"), Kind: ticket.Incident,
 		URL:    address + "/" + table + ".do?sys_id=" + url.QueryEscape(r.value("sys_id")),
 		Status: r.label("state"), State: snowStates[table][r.value("state")], IsOpen: r.value("active") == "true",
-		Title: r.value("short_description"), Description: r.value("description"), Resolution: r.value("close_notes"),
+		Title:       cmp.Or(r.value("short_description"), r.label("cat_item")),
+		Description: markup.FromPlain(r.value("description")), Resolution: markup.FromPlain(r.value("close_notes")),
 		Priority: r.value("priority"), Impact: r.value("impact"), Urgency: r.value("urgency"), Channel: r.value("contact_type"),
 		Team: r.label("assignment_group"), Category: r.label("category"), Subcategory: r.label("subcategory"),
-		Requester: cmp.Or(r.person("caller_id"), r.person("requested_for"), r.person("opened_by")), Assignee: r.person("assigned_to"),
-		Created: cmp.Or(r.time("opened_at"), r.time("sys_created_on")), Updated: r.time("sys_updated_on"),
+		Requester: cmp.Or(r.person("caller_id"), r.person("requested_for"), r.person("request.requested_for"), r.person("opened_by")),
+		Assignee:  r.person("assigned_to"),
+		Created:   cmp.Or(r.time("opened_at"), r.time("sys_created_on")), Updated: r.time("sys_updated_on"),
 		Resolved: r.time("resolved_at"), ClosedAt: r.time("closed_at"),
 	}
 	if table == requestTable {
@@ -82,12 +85,21 @@ func (r snowRow) ticket(address, table string) *migration.Ticket {
 }
 
 // snowHTML matches the parts of a journal entry that ServiceNow shows as HTML.
-var snowHTML = regexp.MustCompile(`(?s)\[code\].*?\[/code\]`)
+var snowHTML = regexp.MustCompile(`(?s)\[code\](.*?)\[/code\]`)
+
+// snowText converts a journal entry, which is plain text around those parts.
+func snowText(entry string) string {
+	var text strings.Builder
+	done := 0
+	for _, at := range snowHTML.FindAllStringSubmatchIndex(entry, -1) {
+		text.WriteString(markup.FromPlain(entry[done:at[0]]) + markup.FromStrictHTML(entry[at[2]:at[3]]))
+		done = at[1]
+	}
+	return text.String() + markup.FromPlain(entry[done:])
+}
 
 func (r snowRow) comment(author migration.Person) migration.Comment {
-	text := snowHTML.ReplaceAllStringFunc(r.value("value"), func(part string) string {
-		return markup.FromHTML(part[len("[code]") : len(part)-len("[/code]")])
-	})
+	text := snowText(r.value("value"))
 	return migration.Comment{
 		ID: r.value("sys_id"), Text: text, IsPublic: r.value("element") == "comments", Author: author, Created: r.time("sys_created_on"),
 	}

@@ -81,7 +81,7 @@ func (z *zammad) List(ctx context.Context, cursor string) (tickets []*migration.
 			if err != nil {
 				return nil, "", err
 			}
-			if row.ID > last && z.isInScope(t) {
+			if row.ID > last && (t.IsOpen || !z.OnlyOpen()) && z.matchesFilter(t) {
 				tickets = append(tickets, t)
 			}
 		}
@@ -92,10 +92,10 @@ func (z *zammad) List(ctx context.Context, cursor string) (tickets []*migration.
 	}
 }
 
-// isInScope applies the mode and the filter, which lists groups.
-func (z *zammad) isInScope(t *migration.Ticket) bool {
+// matchesFilter applies the filter, which lists groups.
+func (z *zammad) matchesFilter(t *migration.Ticket) bool {
 	isGroup := func(name string) bool { return strings.EqualFold(strings.TrimSpace(name), t.Team) }
-	return (t.IsOpen || !z.OnlyOpen()) && (z.Filter == "" || slices.ContainsFunc(strings.Split(z.Filter, ","), isGroup))
+	return z.Filter == "" || slices.ContainsFunc(strings.Split(z.Filter, ","), isGroup)
 }
 
 // Get implements Connector.
@@ -107,7 +107,11 @@ func (z *zammad) Get(ctx context.Context, id string) (*migration.Ticket, error) 
 	} else if err != nil {
 		return nil, err
 	}
-	return z.check(path, row.ticket(z.URL, z.stateTypes[row.StateID]))
+	t, err := z.check(path, row.ticket(z.URL, z.stateTypes[row.StateID]))
+	if err != nil || !z.matchesFilter(t) {
+		return nil, err
+	}
+	return t, nil
 }
 
 // Complete implements Connector.

@@ -74,7 +74,7 @@ var zammadInlineImage = regexp.MustCompile(`src="/api/v1/ticket_attachment/(\d+/
 // comment converts an article, and returns its files too.
 func (a *zammadArticle) comment(ticketID string, author migration.Person) (c migration.Comment, files []migration.File) {
 	c = migration.Comment{
-		ID: strconv.Itoa(a.ID), Text: a.Body, IsPublic: a.Internal != nil && !*a.Internal, Author: author, Created: a.Created,
+		ID: strconv.Itoa(a.ID), IsPublic: a.Internal != nil && !*a.Internal, Author: author, Created: a.Created,
 	}
 	folder := ticketID + "/" + c.ID
 	add := func(file migration.File) {
@@ -84,18 +84,23 @@ func (a *zammadArticle) comment(ticketID string, author migration.Person) (c mig
 		}
 	}
 	for _, file := range a.Attachments {
+		if file.Preferences["content-alternative"] == true { // the body of an email once more, as message.html
+			continue
+		}
 		size, _ := file.Size.Int64()
 		mimeType, _ := file.Preferences["Mime-Type"].(string)
 		contentType, _ := file.Preferences["Content-Type"].(string)
 		add(migration.File{ID: file.ID.String(), Name: file.Filename, Media: cmp.Or(mimeType, contentType), Size: size})
 	}
 	if strings.Contains(a.ContentType, "html") {
-		c.Text = markup.FromHTML(a.Body)
+		c.Text = markup.FromStrictHTML(a.Body)
 		for _, image := range zammadInlineImage.FindAllStringSubmatch(a.Body, -1) {
 			if image[1] == folder { // a quoted image belongs to another article, which may be internal
 				add(migration.File{ID: image[2]})
 			}
 		}
+	} else {
+		c.Text = markup.FromPlain(a.Body)
 	}
 	return c, files
 }

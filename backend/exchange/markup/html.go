@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"golang.org/x/net/html"
+
+	"holdfast/backend/format/markdown"
 )
 
 var tags = regexp.MustCompile(
@@ -24,16 +26,28 @@ var inline = map[string]string{"b": "**", "strong": "**", "em": "_", "i": "_", "
 
 // writer collects Markdown block by block.
 type writer struct {
-	out    strings.Builder
-	lists  []int // for each open list: the next number, or 0 if it is unordered
-	links  []string
-	hidden int
-	pre    int
+	out     strings.Builder
+	lists   []int // for each open list: the next number, or 0 if it is unordered
+	links   []string
+	hidden  int
+	pre     int
+	inCode  bool
+	escapes bool
 }
 
 // FromHTML converts HTML to Markdown, keeping paragraphs, lists, links and emphasis.
-func FromHTML(text string) string {
-	w := &writer{}
+func FromHTML(text string) string { return (&writer{}).convert(text) }
+
+// FromStrictHTML is like FromHTML for a text that is known to be nothing but HTML. Characters that Markdown would interpret stay literal.
+func FromStrictHTML(text string) string { return (&writer{escapes: true}).convert(text) }
+
+// FromPlain converts a part of a plain text to Markdown, and keeps the white space that separates it from the other parts.
+func FromPlain(text string) string {
+	words := strings.TrimSpace(text)
+	return strings.Replace(text, words, markdown.Escape(words), 1)
+}
+
+func (w *writer) convert(text string) string {
 	tokens := html.NewTokenizer(strings.NewReader(text))
 	for {
 		switch tokens.Next() {
@@ -58,11 +72,17 @@ func (w *writer) writeText(raw string) {
 	if w.hidden > 0 {
 		return
 	}
-	text := html.UnescapeString(raw)
+	text := raw
+	if !w.escapes { // exported files often encode entities twice
+		text = html.UnescapeString(raw)
+	}
 	if w.pre == 0 {
 		text = spaces.ReplaceAllString(text, " ")
 		if text == " " && strings.HasSuffix(w.out.String(), "\n") {
 			return
+		}
+		if w.escapes && !w.inCode && !(len(w.links) > 0 && strings.Contains(text, "://")) { // a link must not contain an autolink
+			text = FromPlain(text)
 		}
 	}
 	w.out.WriteString(strings.ReplaceAll(text, "\u00a0", " "))
@@ -84,6 +104,7 @@ func (w *writer) startTag(token *html.Token) {
 	if hidden[token.Data] && token.Type == html.StartTagToken {
 		w.hidden++
 	}
+	w.inCode = w.inCode || token.Data == "code"
 	switch name := token.Data; name {
 	case "br":
 		w.out.WriteString("\n")
@@ -137,6 +158,7 @@ func (w *writer) endTag(name string) {
 	if hidden[name] && w.hidden > 0 {
 		w.hidden--
 	}
+	w.inCode = w.inCode && name != "code"
 	switch name {
 	case "p", "div", "table", "blockquote", "h1", "h2", "h3", "h4", "h5", "h6":
 		w.out.WriteString("\n\n")

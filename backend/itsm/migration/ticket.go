@@ -14,6 +14,7 @@ type Ticket struct {
 	State          string
 	IsOpen         bool // the tool lists it among its open tickets
 	IsConfidential bool // the tool hides it from some agents
+	IsInternal     bool // the tool shows none of its comments to customers
 
 	Title, Description, Resolution       string
 	Priority, Impact, Urgency, Channel   string

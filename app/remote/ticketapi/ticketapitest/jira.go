@@ -15,7 +15,8 @@ const jiraPageMax = 50
 
 // jql matches the queries that the stand-in understands.
 var jql = regexp.MustCompile(
-	`^(?:project in \(10001\)|\(project ?= ?HELP\))( AND statusCategory != Done)?(?: AND created >= (\d+))?(?: ORDER BY created ASC, key ASC)?$`,
+	`^(?:project in \(10001\)|\(project ?= ?HELP\))( AND statusCategory != Done)?(?: AND created >= (\d+))?` +
+		`(?: AND key = "HELP-(\d+)")?(?: ORDER BY created ASC, key ASC)?$`,
 )
 
 func (s *Server) serveJira() {
@@ -70,6 +71,9 @@ func (s *Server) jiraSearch(w http.ResponseWriter, r *http.Request) {
 	var matches []*Ticket
 	from, after, start := int64(number(query[2])), number(r.FormValue("nextPageToken")), 0
 	for _, t := range s.Tickets {
+		if t.IsMoved || query[3] != "" && t.ID != number(query[3]) {
+			continue
+		}
 		if (query[1] == "" || t.Status != "closed") && t.Created.UnixMilli() >= from && t.ID > after {
 			matches = append(matches, t)
 		}

@@ -100,7 +100,11 @@ func snowField(value any, withDisplay bool) any {
 
 func (s *Server) snowTickets(q snowQuery, requests bool) (matches []snowMatch) {
 	onlyActive := q.operand("active=") == "true"
+	group, ids := q.operand("assignment_group.name="), q.operand("sys_idIN")
 	for _, t := range s.Tickets {
+		if group != "" && group != t.group() || ids != "" && !strings.Contains(ids, sysID(t.ID)) {
+			continue
+		}
 		if isRequest(t.ID) == requests && (!onlyActive || t.Status != "closed") {
 			matches = append(matches, snowMatch{t.ID, func() object { return s.snowTicket(t) }})
 		}
@@ -126,11 +130,14 @@ func (s *Server) snowTicket(t *Ticket) object {
 		"state": states[t.Status], "impact": [2]string{"2", "2 - Medium"}, "urgency": [2]string{"2", "2 - Medium"},
 		"priority": [2]string{strconv.Itoa(t.Priority), []string{"", "1 - Critical", "2 - High", "3 - Moderate", "4 - Low"}[t.Priority]},
 		"category": [2]string{"inquiry", "Inquiry / Help"}, "contact_type": [2]string{"self-service", "Self-service"},
-		"assignment_group": [2]string{sysID(1), "Second Level"}, "opened_at": t.Created, "sys_created_on": t.Created,
+		"assignment_group": [2]string{sysID(1), t.group()}, "opened_at": t.Created, "sys_created_on": t.Created,
 		"sys_updated_on": t.Updated, "closed_at": "", "close_notes": "",
 	}
 	if t.Status == "closed" {
 		row["closed_at"], row["close_notes"] = t.Updated, "Replaced the part."
+	}
+	for _, c := range t.entries() { // a journal field has only a display value
+		row[map[bool]string{false: "comments", true: "work_notes"}[c.IsInternal]] = [2]string{"", c.Text}
 	}
 	for field, id := range map[string]int{requester: t.Requester, "assigned_to": t.Assignee} {
 		name, email := User(id)

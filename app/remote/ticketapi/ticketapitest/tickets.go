@@ -17,6 +17,7 @@ type Ticket struct {
 	Created, Updated    time.Time
 	Comments            []Comment
 	IsProtected         bool // ServiceNow's access control hides it, or it has a security level in Jira
+	IsMoved             bool // it is in the group or project HR
 }
 
 // Comment is a comment with at most one file.
@@ -79,4 +80,11 @@ func (s *Server) Add() *Ticket {
 	}
 	s.Tickets = append(s.Tickets, t)
 	return t
+}
+
+func (t *Ticket) group() string {
+	if t.IsMoved {
+		return "HR"
+	}
+	return "Second Level"
 }

@@ -56,7 +56,7 @@ func (s *Server) zammadTicket(t *Ticket, r *http.Request) any {
 		row["close_at"], row["last_close_at"] = zammadTime(t.Updated), zammadTime(t.Updated)
 	}
 	if r.FormValue("expand") == "true" {
-		row["state"], row["group"], row["create_article_type"] = zammadStates[state], "Second Level", "email"
+		row["state"], row["group"], row["create_article_type"] = zammadStates[state], t.group(), "email"
 		row["priority"] = []string{"", "4 urgent", "3 high", "2 normal", "1 low"}[t.Priority]
 	}
 	return row
