@@ -114,7 +114,8 @@ func (r *runner) followDeletion(state *record.State) []record.Mutation {
 		r.run.Reconciliation.Stored.Add(migration.Content{trait.FieldSourceNumber: {number}})
 	}
 	r.addDifference(number, state.ID, i18n.T(
-		"migration.ticketDeleted", "The ticket was deleted in the source or is no longer visible there. It stays in Holdfast until you archive it.",
+		"migration.ticketDeleted",
+		"The ticket was deleted in the source, is no longer visible there or has left the ticket filter. It stays in Holdfast until you archive it.",
 	))
 	return nil
 }

@@ -92,6 +92,11 @@ func (i *apiImport) saveSecret(ctx context.Context, input io.Reader) error {
 
 // request saves a request and shows the progress until isOver. It fails if no leader answers within the --wait time.
 func (i *apiImport) request(ctx context.Context, action string, isOver func() bool) error {
+	if !i.status.HasSecret && action != migration.ActionStop && action != migration.ActionCutOverNow {
+		return fault.New(fault.Invalid, "command.apiImport", i18n.T(
+			"migration.noSecret", "This API import has no password or token. Save one with “holdfast api-import secret”.",
+		))
+	}
 	body := migrationapi.APIImportRequest{Action: action}
 	if err := i.conn.call(ctx, http.MethodPost, "/api-imports/"+i.id+"/requests", body, nil); err != nil {
 		return err
@@ -157,6 +162,9 @@ func (i *apiImport) run(ctx context.Context, action string) error {
 	if err := i.request(ctx, action, isOver); err != nil {
 		return err
 	}
+	if action != migration.ActionRun && i.status.State == migration.PhaseDone {
+		i.e.stderr().println(i18n.T("migration.cutOverDone", "The copies can now be edited in Holdfast. Scheduled updates have ended."))
+	}
 	return i.report(ctx)
 }
 
@@ -175,6 +183,12 @@ func (i *apiImport) report(ctx context.Context) error {
 	}
 	err := i.e.print(result, func(w printer) {
 		w.println(describeAPIImport(&i.status))
+		if at := i.status.CurrentAsOf; !at.IsZero() {
+			w.println(i18n.T("migration.currentAsOf", "Current as of: {{.time}}", "time", apiImportTime(at)))
+		}
+		if at := i.status.NextRun; !at.IsZero() {
+			w.println(i18n.T("migration.nextRun", "Next run: {{.time}}", "time", apiImportTime(at)))
+		}
 		if i.status.Reconciliation != nil {
 			writeReconciliation(w, i.status.Tool, i.status.Reconciliation)
 		}
@@ -211,12 +225,17 @@ func describeAPIImport(status *migrationapi.APIImportStatus) i18n.Text {
 			"created", p.Created, "updated", p.Updated, "archived", p.Archived,
 		)
 	case !status.ThrottledUntil.IsZero():
-		return i18n.T("migration.pausing", "Waiting for the rate limit of {{.tool}}: {{.done}}", "tool", status.Tool, "done", done)
+		return i18n.T(
+			"migration.pausing", "Waiting for the rate limit of {{.tool}} until {{.time}}. Tickets read: {{.done}}",
+			"tool", status.Tool, "time", apiImportTime(status.ThrottledUntil), "done", done,
+		)
 	case state == migration.PhaseImporting:
 		return i18n.T("migration.importing", "Importing tickets: {{.done}}", "done", done)
 	}
 	return i18n.T("migration.reconciling", "Reconciling tickets: {{.done}}", "done", done)
 }
+
+func apiImportTime(at time.Time) string { return at.Local().Format("2006-01-02 15:04 MST") }
 
 func writeReconciliation(w printer, tool string, r *migration.ImportReconciliation) {
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
@@ -229,6 +248,6 @@ func writeReconciliation(w printer, tool string, r *migration.ImportReconciliati
 	table.Flush()
 	w.println(i18n.T(
 		"migration.differenceCount", "Differences at {{.time}}: {{.differences}}",
-		"time", r.At.Local().Format("2006-01-02 15:04 MST"), "differences", r.Differences,
+		"time", apiImportTime(r.At), "differences", r.Differences,
 	))
 }

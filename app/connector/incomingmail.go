@@ -7,14 +7,18 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/search"
+	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/format/mail"
 	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/migration"
 )
 
 // receiveMail stores a raw mail with its attachments and writes the edits that follow from it. For a mail that was received before, it
 // returns the edits that are still pending.
 func (j *job) receiveMail(ctx context.Context, a integrationservice.IncomingMail, raw []byte) (written []record.EditID, err error) {
 	a.Mail = mail.Read(raw)
+	a.Imported = func(number string) *record.State { return j.importedTicket(ctx, number) }
 	// Each mailbox has a job of its own, and what a mail becomes depends on the copies that the others have stored.
 	j.receiving.Lock()
 	defer j.receiving.Unlock()
@@ -49,6 +53,24 @@ func (j *job) receiveMail(ctx context.Context, a integrationservice.IncomingMail
 		return nil, err
 	}
 	return j.append(ctx, drafts)
+}
+
+// importedTicket returns the ticket that came by API with an old number, or nil if there is none or more than one.
+func (j *job) importedTicket(ctx context.Context, number string) (found *record.State) {
+	hits, _ := j.Services.Search.Search(ctx, search.Request{Text: number, Limit: 10}) // without the index, the mail opens a ticket
+	for _, hit := range hits {
+		state := j.desk.Records().Get(hit.ID)
+		if state == nil || sitemove.MovedTo(state) != "" {
+			continue
+		}
+		if from := migration.ProvenanceOf(state); from.Import != (record.ID{}) && from.Number == number {
+			if found != nil {
+				return nil
+			}
+			found = state
+		}
+	}
+	return found
 }
 
 // ownAddresses returns the addresses of all configured mailboxes, in lower case.

@@ -160,6 +160,7 @@ var pageMessages = []i18n.Text{
 	i18n.T("portal.yourRating", "Your rating"),
 	i18n.T("portal.reportAgain", "Report again"),
 	i18n.T("portal.earlierResolution", "Earlier resolution"),
+	readOnlyCopyMessage,
 	i18n.T("portal.replyFollowsUp", "This ticket is closed. Your message will create a new ticket that is linked to it."),
 }
 

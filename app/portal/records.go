@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/format/markdown"
+	"holdfast/backend/itsm/migration"
 	"holdfast/backend/itsm/ticket"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/service/approval"
@@ -28,6 +29,7 @@ type recordView struct {
 	Rejection      string
 	Closed         bool // a reply creates a follow-up ticket
 	AcceptsReplies bool
+	IsCopy         bool // it is handled in another tool
 	ReplyReopens   bool
 	AsksIfSolved   bool // the visitor can close it by confirming the resolution
 	Survey         bool // the satisfaction survey is still open
@@ -104,6 +106,9 @@ func (v *visit) newRecordView(state *record.State) (*recordView, error) {
 	s.AcceptsReplies, s.Closed = true, v.services.Desk.PhaseOf(current) == string(workflow.Closed)
 	s.ReplyReopens = v.services.Desk.PhaseOf(current) == string(workflow.Resolved) &&
 		ticketservice.IsRequester(v.records, current, v.person.ID) && v.services.Desk.Transitions().ResumeTransition(current).Op != ""
+	if s.IsCopy = migration.IsCopy(current); s.IsCopy {
+		s.AcceptsReplies, s.AsksIfSolved, s.ReplyReopens, s.Survey = s.Closed, false, false, false
+	}
 	return s, nil
 }
 

@@ -40,10 +40,7 @@ func (v *visit) save(drafts []record.Draft, err error) error {
 	}
 	for _, draft := range drafts {
 		if slices.ContainsFunc(draft.Mutations, v.editsCopy) {
-			return fault.New(fault.Invalid, "portal", i18n.T(
-				"migration.portalCopy",
-				"This ticket is handled in another system and cannot be updated here. If that system is unavailable, please report a new issue.",
-			))
+			return fault.New(fault.Invalid, "portal", readOnlyCopyMessage)
 		}
 	}
 	ids, err := v.node.Write(v.r.Context(), drafts...)
@@ -52,6 +49,11 @@ func (v *visit) save(drafts []record.Draft, err error) error {
 	_ = v.node.Await(ctx, ids) // the edits are on disk either way
 	return err
 }
+
+var readOnlyCopyMessage = i18n.T(
+	"migration.portalCopy",
+	"This ticket is handled in another system and cannot be updated here. If that system is unavailable, please report a new issue.",
+)
 
 // editsCopy reports whether a mutation concerns a read-only copy. The portal writes as the system, which the desk's guards let pass.
 func (v *visit) editsCopy(m record.Mutation) bool {

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"holdfast/backend/core/clock"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -24,6 +25,7 @@ type hooks struct {
 	facts       map[string]func(*FactContext, *metrics.Fact) error
 	redundancy  []func(record.Reader, *record.Edit) (bool, error)
 	external    []func(*record.State) bool
+	activity    []func(*record.State) clock.Stamp
 	linkHolders []func(from, to *record.State) bool
 }
 
@@ -67,6 +69,9 @@ func (h *hooks) add(m *Module) {
 	}
 	if m.IsExternal != nil {
 		h.external = append(h.external, m.IsExternal)
+	}
+	if m.LastActivity != nil {
+		h.activity = append(h.activity, m.LastActivity)
 	}
 	if m.IsLinkHeldByTarget != nil {
 		h.linkHolders = append(h.linkHolders, m.IsLinkHeldByTarget)
@@ -116,6 +121,14 @@ func (d *Desk) applyEffects(stage EffectStage, edit EffectContext, derived []rec
 // isExternal reports whether any module finds that a record is worked on in another tool.
 func (h *hooks) isExternal(state *record.State) bool {
 	return slices.ContainsFunc(h.external, func(is func(*record.State) bool) bool { return is(state) })
+}
+
+// lastActivity returns the latest activity on a record that any module reports, or zero.
+func (h *hooks) lastActivity(state *record.State) (last clock.Stamp) {
+	for _, of := range h.activity {
+		last = max(last, of(state))
+	}
+	return last
 }
 
 // isRedundant reports whether any module finds that an edit asks for something that has been achieved otherwise.

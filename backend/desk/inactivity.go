@@ -44,7 +44,7 @@ func (d Automation) inactivityEdit(r record.Reader, state *record.State, now tim
 		if HasAllEntries(state, []record.Mutation{entry}) {
 			continue
 		}
-		deadline, err := sla.Due(rule.Calendar, lastEdit.When().Time(), rule.After, nil)
+		deadline, err := sla.Due(rule.Calendar, max(lastEdit.When(), d.hooks.lastActivity(state)).Time(), rule.After, nil)
 		if err != nil {
 			continue // more than a hundred years away
 		}

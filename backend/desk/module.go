@@ -40,6 +40,8 @@ type Module struct {
 	IsRedundant func(r record.Reader, e *record.Edit) (bool, error)
 	// IsExternal reports whether a record is worked on in another tool. It then has no transitions, SLA clocks or timed edits.
 	IsExternal func(state *record.State) bool
+	// LastActivity returns when a record last had activity that is no person's edit, or zero. Inactivity rules do not count earlier time.
+	LastActivity func(state *record.State) clock.Stamp
 	// IsLinkHeldByTarget reports whether a link between two records must be stored on the second one.
 	IsLinkHeldByTarget func(from, to *record.State) bool
 }

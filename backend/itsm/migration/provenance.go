@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"holdfast/backend/core/clock"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 )
@@ -49,6 +50,18 @@ func IsCopy(state *record.State) bool {
 
 // CopyTag returns the tag that marks the copies from a tool in lists, in exports and on devices of earlier releases.
 func CopyTag(tool string) string { return "copy-of-" + tool }
+
+// FollowUpTag marks the follow-ups of copies, whose work has to be carried over to the other tool.
+const FollowUpTag = "follow-up-of-copy"
+
+// ImportedAt returns when an import by API last changed a ticket or cut it over, or zero for any other record. What fell due before then
+// was the other tool's concern.
+func ImportedAt(state *record.State) clock.Stamp {
+	if ProvenanceOf(state).Import == (record.ID{}) {
+		return 0
+	}
+	return state.Origin(trait.FieldSource).At
+}
 
 // IsEditedHere reports whether a field of an imported ticket was set in Holdfast. Imports backdate the values that they set.
 func IsEditedHere(state *record.State, field string) bool {

@@ -11932,6 +11932,10 @@ export interface components {
         TicketCopy: {
             /** Format: date-time */
             currentAsOf: string;
+            /** @description the impact and urgency that give a follow-up the same priority, unless the copy's own do */
+            followUp?: {
+                [key: string]: string;
+            };
             number: string;
             /** @description the last update failed, or the next one is overdue */
             outdated: boolean;

@@ -19,6 +19,7 @@ import (
 	"holdfast/backend/format/mail"
 	"holdfast/backend/format/markdown"
 	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/migration"
 	"holdfast/backend/itsm/people/notification"
 	"holdfast/backend/itsm/ticket"
 	ticketservice "holdfast/backend/itsm/ticket/service"
@@ -37,6 +38,7 @@ type IncomingMail struct {
 	Own      []string          // the addresses of all mailboxes, in lower case
 	Book     identity.AddressBook
 	Numbered func(number string) *record.State
+	Imported func(legacyNumber string) *record.State       // finds a ticket that came by API; may be nil
 	Store    func(file mail.File) (attachment.File, error) // for the files inside an attached mail
 	reusedID string                                        // the Message-ID, if ID is a substitute for it
 }
@@ -93,7 +95,7 @@ func ReceiveMail(d *desk.Desk, a *IncomingMail) ([]record.Draft, error) {
 // The rest becomes a reply, a rating or, if automatic or internal, a note, and an agent's verified internal answer to a page assigns them
 // an unassigned ticket.
 func (r *mailRouter) route() (outcome string, drafts []record.Draft) {
-	t := r.withinRestriction(r.withSideConversation(r.findThread()))
+	t := r.withinRestriction(r.divertFromCopy(r.withSideConversation(r.findThread())))
 	machine := slices.ContainsFunc(r.Mailbox.Texts(connection.FieldMachineSenders), func(one string) bool {
 		return strings.EqualFold(one, r.From.Email)
 	})
@@ -256,7 +258,11 @@ func (r *mailRouter) newTicketDrafts(related *record.State) []record.Draft {
 	for _, one := range append(r.ticketsOfCopies(), related) {
 		if one != nil && !linked[one.ID] {
 			linked[one.ID] = true
-			c.Elements[record.FieldLinks] = append(c.Elements[record.FieldLinks], record.Link{As: link.RelatesTo, To: one.ID}.Value())
+			as := link.RelatesTo
+			if migration.IsCopy(one) {
+				as, c.Elements[trait.FieldTags] = link.FollowsUp, []record.Value{record.Text(migration.FollowUpTag)}
+			}
+			c.Elements[record.FieldLinks] = append(c.Elements[record.FieldLinks], record.Link{As: as, To: one.ID}.Value())
 		}
 	}
 	others := slices.DeleteFunc(r.otherRecipients(), func(one mail.Address) bool { return r.Automatic || one.Email == requester.Email })

@@ -56,7 +56,10 @@ func (r *mailRouter) findThread() thread {
 		return thread{related: nearest.about}
 	}
 	named := r.threadByNumber(r.Subject)
-	if named.about != nil && r.takesPart(named.about, r.sender()) {
+	if named.about == nil {
+		return r.threadByLegacyNumber()
+	}
+	if r.takesPart(named.about, r.sender()) {
 		return named
 	}
 	return thread{related: named.about}
@@ -106,7 +109,7 @@ func (r *mailRouter) threadByNumber(text string) thread {
 	}
 	for _, prefix := range []string{"", "INC-", "REQ-"} {
 		if found := r.Numbered(prefix + number); found != nil && ticket.IsTicket(found.Kind) {
-			return thread{about: ticketservice.CurrentTicket(r.records, found), audience: []record.ID{r.afterMoves(found).ID}}
+			return r.threadOfTicket(found)
 		}
 	}
 	return thread{}

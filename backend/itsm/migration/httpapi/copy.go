@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/migration"
 	"holdfast/backend/itsm/migration/service"
@@ -15,11 +16,12 @@ import (
 
 // TicketCopy is the source and age of a read-only copy.
 type TicketCopy struct {
-	Tool        string    `json:"tool" doc:"the product's name"`
-	Number      string    `json:"number"`
-	URL         string    `json:"url"`
-	CurrentAsOf time.Time `json:"currentAsOf"`
-	Outdated    bool      `json:"outdated" doc:"the last update failed, or the next one is overdue"`
+	Tool        string            `json:"tool" doc:"the product's name"`
+	Number      string            `json:"number"`
+	URL         string            `json:"url"`
+	CurrentAsOf time.Time         `json:"currentAsOf"`
+	Outdated    bool              `json:"outdated" doc:"the last update failed, or the next one is overdue"`
+	FollowUp    map[string]string `json:"followUp,omitempty" doc:"the impact and urgency that give a follow-up the same priority, unless the copy's own do"`
 }
 
 func getCopy(ctx context.Context, r *api.ReadContext, in *api.ByID) (TicketCopy, error) {
@@ -41,5 +43,27 @@ func getCopy(ctx context.Context, r *api.ReadContext, in *api.ByID) (TicketCopy,
 		settings := migration.SettingsOf(source)
 		view.Outdated = run.Error != migration.Message{} || r.AsOf.Sub(clock.Later(written, run.Finished)) > 2*settings.Interval()
 	}
+	view.FollowUp = priorityInputs(r, state)
 	return view, nil
+}
+
+// priorityInputs returns an impact and an urgency from which a ticket's imported priority follows, or nil if its own will do. Jira and
+// Zammad have neither, and not every agent may override a priority.
+func priorityInputs(r *api.ReadContext, state *record.State) (inputs map[string]string) {
+	matrix := r.Desk.Rulebook().Priorities
+	fits := func(impact, urgency string) bool {
+		priority, _ := matrix.Priority(impact, urgency)
+		return priority == state.Text(trait.FieldPriority)
+	}
+	if fits(state.Text(trait.FieldImpact), state.Text(trait.FieldUrgency)) {
+		return nil
+	}
+	for _, impact := range matrix.Impacts() { // the last match has the lowest impact
+		for _, urgency := range matrix.Urgencies() {
+			if fits(impact.Key, urgency.Key) {
+				inputs = map[string]string{trait.FieldImpact: impact.Key, trait.FieldUrgency: urgency.Key}
+			}
+		}
+	}
+	return inputs
 }

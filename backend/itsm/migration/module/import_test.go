@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/entryfile"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/migration"
 	migrationapi "holdfast/backend/itsm/migration/httpapi"
 	"holdfast/backend/itsm/people/notification"
@@ -206,6 +207,10 @@ func TestOfflineCopy(t *testing.T) {
 				t.Fatalf("got %+v, want the five open tickets", got)
 			}
 			id := s.ticket(1).ID.String()
+			inputs := apptest.Get[migrationapi.TicketCopy](t, s.App, "/records/"+s.ticket(3).ID.String()+"/copy").FollowUp
+			if got, _ := s.Desk().Rulebook().Priorities.Priority(inputs["impact"], inputs["urgency"]); got != "2" {
+				t.Errorf("the follow-up of a ticket with priority 2 gets %q", got)
+			}
 			s.AssertRefused(
 				t, "/records/"+id+"/changes", apptest.EditBody(apptest.Fields{"op": "set", "field": "title", "value": "x"}), "is down",
 			)
@@ -299,6 +304,24 @@ func TestImportedTicketsPageAndSurveyNobody(t *testing.T) {
 	s.Set(t, s.ticket(3).ID.String(), "team", s.CreateTeam(t, "Network"))
 	if !peopleservice.IsPagedFor(s.Desk().Records(), s.ticket(3)) {
 		t.Error("a ticket that was reassigned in Holdfast does not page")
+	}
+}
+
+func TestWarningsAndInactivityCountFromTheImport(t *testing.T) {
+	s := newSite(t, ticketapitest.Zammad, migration.ModeAll, 2)
+	s.PublishFile(t, "levels/standard.yaml", "steps: [{clock: resolution, at: [50%, 2 hours after]}]\n")
+	s.PublishFile(t, "automation/nudge.yaml", "label: Nudge\nwhen: [quiet]\nafter: 48 hours\nthen:\n  reply: Do you still need help?\n")
+	s.tool.Edit(2, func(ticket *remoteTicket) { ticket.Created, ticket.Comments = s.Clock.Now(), nil })
+	s.run()
+	s.RunJobs(t)
+	if old := s.ticket(1); old.Changed.Edit != old.Created.Edit {
+		t.Errorf("the old ticket was edited at once: %q, %d warnings", s.conversation(1), len(old.Fields[trait.FieldReminders].Items))
+	}
+	s.Clock.AdvanceDays(30)
+	s.RunJobs(t)
+	waittest.Equal(t, "the conversation", "reply note reply", func() string { return s.conversation(1) })
+	if len(s.ticket(2).Fields[trait.FieldReminders].Items) == 0 {
+		t.Errorf("a later threshold gave no warning; the ticket is due at %v", s.NextDue(t, s.ticket(2).ID).Time())
 	}
 }
 

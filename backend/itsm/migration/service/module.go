@@ -17,10 +17,11 @@ import (
 // Module returns what the migration area adds to the desk.
 func Module() desk.Module {
 	return desk.Module{
-		Kinds:      []record.Kind{migration.Definition()},
-		Guards:     []desk.Guard{{Stage: desk.Authorisation, Check: guardCopies}},
-		Effects:    []desk.Effect{{Stage: desk.AfterEdit, Derive: recordEarlierBreaches}},
-		IsExternal: migration.IsCopy,
+		Kinds:        []record.Kind{migration.Definition()},
+		Guards:       []desk.Guard{{Stage: desk.Authorisation, Check: guardCopies}},
+		Effects:      []desk.Effect{{Stage: desk.AfterEdit, Derive: recordEarlierBreaches}},
+		IsExternal:   migration.IsCopy,
+		LastActivity: migration.ImportedAt,
 	}
 }
 

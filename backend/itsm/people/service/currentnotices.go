@@ -22,20 +22,13 @@ import (
 func CurrentNotices(s *desk.RecordCache, state *record.State, now time.Time) []notification.Notice {
 	all := slices.DeleteFunc(noticesWithMerges(s, s.Desk().Approvals().Predicted(state)), func(n notification.Notice) bool {
 		return n.Occasion == notification.SLAWarning && isWarningStale(s.Desk(), state, &n, now) || !mayReceive(s, state, &n) ||
-			followsFromImport(state, &n)
+			n.Occasion == notification.Survey && migration.IsUntouched(state) // the work was done in another tool
 	})
 	pages, _ := openPagesOf(s, state, now)
 	for i := range pages {
 		all = append(all, notification.ForPage(state, &pages[i]))
 	}
 	return all
-}
-
-// followsFromImport reports whether a notice would only result from an import by API: a warning that was due before the ticket arrived, or
-// the survey about work that was done in the other tool.
-func followsFromImport(state *record.State, n *notification.Notice) bool {
-	isEarlyWarning := n.Occasion == notification.SLAWarning && n.When() < state.Origin(trait.FieldSource).At
-	return (isEarlyWarning || n.Occasion == notification.Survey) && migration.IsUntouched(state)
 }
 
 // mayReceive reports whether a notice's person may learn what it says. A mail names the record about and quotes the notice's source, which

@@ -92,8 +92,8 @@ func proposeReminders(ctx context.Context, env *scheduler.Env) error {
 			}
 			draft, next := ReminderEdit(env.Desk, env.Store, state, now)
 			if draft == nil {
-				if state.Changed.When() == row.Changed {
-					checks[id] = scheduler.NewCheck(row.Changed, row.Due, next)
+				if state.Changed.At == row.Edited {
+					checks[id] = scheduler.NewCheck(row.Edited, row.Due, next)
 				}
 				continue
 			}

@@ -7,6 +7,7 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/migration"
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/sla"
 )
@@ -15,7 +16,7 @@ import (
 const actionRemind = "remind"
 
 // ReminderEdit returns the system edit that records the reminder steps which a ticket's running SLA clocks have newly reached, or nil.
-// Each is recorded once for each cycle. next is when the next step is due, or zero.
+// Each is recorded once for each cycle, unless it was reached in another tool. next is when the next step is due, or zero.
 func ReminderEdit(d *desk.Desk, r record.Reader, state *record.State, now time.Time) (draft *record.Draft, next time.Time) {
 	events := slaEvents(d, r, state)
 	if events == nil {
@@ -32,7 +33,7 @@ func ReminderEdit(d *desk.Desk, r record.Reader, state *record.State, now time.T
 		}
 		entry := reminder.Mutation(state.ID)
 		entry.On = clock.At(step.At)
-		if !desk.HasAllEntries(state, []record.Mutation{entry}) {
+		if entry.On >= migration.ImportedAt(state) && !desk.HasAllEntries(state, []record.Mutation{entry}) {
 			fresh = append(fresh, entry)
 		}
 	}

@@ -4,6 +4,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { TicketView } from '@/bridge/api.gen';
 import { liveQuery } from '@/bridge/liveQuery';
 import { followExternalLink } from '@/records/externalLinks';
+import { numberOf, RecordLink } from '@/records/links';
 import { useText } from '@/state/language';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { FollowUp } from './FollowUp';
@@ -12,6 +13,7 @@ import { FollowUp } from './FollowUp';
 export function CopyNotice({ ticket }: { ticket: TicketView }) {
   const messages = useText().apiImport.copy;
   const { data } = useQuery(liveQuery('/records/{id}/copy', { path: { id: ticket.id } }, () => true));
+  const links = useQuery(liveQuery('/records/{id}/links', { path: { id: ticket.id } })).data?.links ?? [];
   if (data === undefined) return null;
   const { tool, number, url, currentAsOf, outdated } = data;
   const Icon = outdated ? IconAlertTriangle : IconCloudDownload;
@@ -29,6 +31,16 @@ export function CopyNotice({ ticket }: { ticket: TicketView }) {
           {messages.age} <RelativeTime at={currentAsOf} timed />
         </span>
         <span>{ticket.archived ? messages.deleted({ tool }) : messages.advice({ tool })}</span>
+        {links
+          .filter((link) => link.as === 'followed_up_by')
+          .map(({ record }) => (
+            <span key={record.id}>
+              <b>{messages.followUp}</b>{' '}
+              <RecordLink record={record} style={{ color: 'inherit', textDecoration: 'underline' }}>
+                {numberOf(record)} {record.title}
+              </RecordLink>
+            </span>
+          ))}
         <Group gap="xs">
           {/^https?:\/\//.test(url) && (
             <Button

@@ -4,6 +4,7 @@ import { useNavigate } from '@tanstack/react-router';
 import { useRef } from 'react';
 import { api } from '@/bridge/api';
 import type { FieldValue, TicketView } from '@/bridge/api.gen';
+import { get } from '@/bridge/http';
 import { newId } from '@/lib/ids';
 import { updateCachedRecord } from '@/state/edits';
 import { useText } from '@/state/language';
@@ -31,6 +32,9 @@ const copiedFields = [
   'tags',
 ];
 
+/** Marks the work that has to be carried over to the other tool. Follow-ups by email get the same tag. */
+const followUpOfCopyTag = 'follow-up-of-copy';
+
 /** Reports whether a value is anything but null, empty text or an empty list. */
 const isFilled = (value: FieldValue): boolean =>
   value !== null && value !== '' && !(Array.isArray(value) && value.length === 0);
@@ -55,7 +59,8 @@ export function FollowUp({ ticket }: { ticket: TicketView }) {
           .map((field) => [field.name, field.value]),
       );
       if (isCopy(ticket)) {
-        delete fields['tags']; // they would mark the new ticket as a copy
+        fields['tags'] = [followUpOfCopyTag]; // the copy's own tags would mark the new ticket as a copy
+        Object.assign(fields, (await get('/records/{id}/copy', { path: { id: ticket.id } })).followUp);
         fields['channel'] ??= 'self_service'; // a new ticket needs both, unlike an imported one
         if (fields['caller'] === undefined) fields['caller_name'] ??= '?';
       }

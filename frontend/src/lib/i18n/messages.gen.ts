@@ -193,6 +193,7 @@ export interface Messages {
       outdated: string;
       advice: (values: { tool: string }) => string;
       deleted: (values: { tool: string }) => string;
+      followUp: string;
       open: (values: { tool: string }) => string;
     };
   };
