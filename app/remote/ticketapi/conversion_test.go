@@ -25,6 +25,7 @@ func TestTextsReadAsTheyDidInTheTool(t *testing.T) {
 		{snowText("# rm *.tmp [code]<b>now</b>[/code] in __cache__"), `\# rm \*.tmp **now** in \_\_cache\_\_`},
 		{zammadText("text/plain", "2*3*4"), `2\*3\*4`},
 		{zammadText("text/html", "<div>2*3 <b>is</b> <code>a*b</code> &amp;lt;</div>"), "2\\*3 **is** `a*b` \\&lt;"},
+		{jiraText("2*3*4 is *big*"), `2\*3\*4 is **big**`},
 		{jiraText("Thanks!It works! !a b.png|thumbnail! [^log.txt] {{[^a-z]}}"), "Thanks!It works! (a b.png) (log.txt) `[^a-z]`"},
 	} {
 		if c.got != c.want {

@@ -27,11 +27,14 @@ const jiraServiceProject = "service_desk"
 
 var jiraFileLink = regexp.MustCompile(`\[\^([^\]\n]+)\]`)
 
+// innerAsterisk matches an asterisk within a word, which is literal in Jira but starts emphasis in Markdown.
+var innerAsterisk = regexp.MustCompile(`\b\*\b`)
+
 // jiraText converts wiki markup. A link to an attachment becomes its name in parentheses, as an image does.
 func jiraText(wiki string) string {
 	parts := strings.Split(markup.FromWiki(wiki), "`")
 	for i := 0; i < len(parts); i += 2 { // the others are code
-		parts[i] = jiraFileLink.ReplaceAllString(parts[i], "($1)")
+		parts[i] = innerAsterisk.ReplaceAllString(jiraFileLink.ReplaceAllString(parts[i], "($1)"), `\*`)
 	}
 	return strings.Join(parts, "`")
 }
