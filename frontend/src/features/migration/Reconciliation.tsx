@@ -3,6 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { ImportCounts, ImportReconciliation } from '@/bridge/api.gen';
 import { liveQuery } from '@/bridge/liveQuery';
+import { formatLocale } from '@/lib/i18n';
 import { RecordLink } from '@/records/links';
 import { useLanguage, useText } from '@/state/language';
 import shared from '@/ui/area.module.css';
@@ -18,7 +19,7 @@ export function Reconciliation({ id, tool, result }: { id: string; tool: string;
   const language = useLanguage();
   const row = (name: string, counts: ImportCounts) => [
     name,
-    ...counted.map((key) => counts[key].toLocaleString(language)),
+    ...counted.map((key) => counts[key].toLocaleString(formatLocale(language))),
     <code key="hash" title={counts.hash}>
       {counts.hash.slice(0, 12)}
     </code>,
