@@ -40,7 +40,17 @@ var constrainedValues = map[string][2]string{
 	governance.FieldRetainedKind: {"incident", "request"},
 	connection.FieldIssuer:       {"https://one.example", "https://two.example"},
 	governance.FieldAwareAt:      {"2026-03-10T12:00:00Z", "2026-03-11T12:00:00Z"}, // before the breach is reported
+
+	connection.FieldTenant:        {"one.example", "two.example"},
+	connection.FieldClient:        {"11111111-1111-4111-8111-111111111111", "22222222-2222-4222-8222-222222222222"},
+	connection.FieldAdministrator: {"one@example.org", "two@example.org"},
+	connection.FieldSignInURL:     closedAddresses,
+	connection.FieldGraphURL:      closedAddresses,
+	connection.FieldAdminAPIURL:   closedAddresses,
 }
+
+// closedAddresses are valid URLs at which nothing can listen.
+var closedAddresses = [2]string{"https://127.0.0.1:0", "https://127.0.0.2:0"}
 
 // sampleValue returns one of two different valid values for a field; which is 0 or 1.
 func (c *genericClient) sampleValue(t *testing.T, p *apptest.App, field api.FieldMeta, which int) any {

@@ -45,6 +45,7 @@ var forbiddenImports = []struct{ file, imported string }{
 	{"main.go", "github.com/wailsapp/wails/v2"},
 	{"app/api/api.go", "github.com/wailsapp/wails/v2/pkg/runtime"},
 	{"sync/syncer/syncer.go", "github.com/hashicorp/raft"},
+	{"backend/itsm/discovery/service/run.go", "github.com/gosnmp/gosnmp"},
 	{"backend/engine/store/store.go", "go.etcd.io/bbolt"},
 	{"backend/engine/search/index.go", "holdfast/backend/itsm/ticket"},
 	{"app/browser/serve.go", "github.com/danielgtaylor/huma/v2"},
