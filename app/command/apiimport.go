@@ -184,10 +184,10 @@ func (i *apiImport) report(ctx context.Context) error {
 	err := i.e.print(result, func(w printer) {
 		w.println(describeAPIImport(&i.status))
 		if at := i.status.CurrentAsOf; !at.IsZero() {
-			w.println(i18n.T("migration.currentAsOf", "Current as of: {{.time}}", "time", apiImportTime(at)))
+			w.println(i18n.T("migration.currentAsOf", "Current as of: {{.time}}", "time", formatLocalTime(at)))
 		}
 		if at := i.status.NextRun; !at.IsZero() {
-			w.println(i18n.T("migration.nextRun", "Next run: {{.time}}", "time", apiImportTime(at)))
+			w.println(i18n.T("migration.nextRun", "Next run: {{.time}}", "time", formatLocalTime(at)))
 		}
 		if i.status.Reconciliation != nil {
 			writeReconciliation(w, i.status.Tool, i.status.Reconciliation)
@@ -227,15 +227,13 @@ func describeAPIImport(status *migrationapi.APIImportStatus) i18n.Text {
 	case !status.ThrottledUntil.IsZero():
 		return i18n.T(
 			"migration.pausing", "Waiting for the rate limit of {{.tool}} until {{.time}}. Tickets read: {{.done}}",
-			"tool", status.Tool, "time", apiImportTime(status.ThrottledUntil), "done", done,
+			"tool", status.Tool, "time", formatLocalTime(status.ThrottledUntil), "done", done,
 		)
 	case state == migration.PhaseImporting:
 		return i18n.T("migration.importing", "Importing tickets: {{.done}}", "done", done)
 	}
 	return i18n.T("migration.reconciling", "Reconciling tickets: {{.done}}", "done", done)
 }
-
-func apiImportTime(at time.Time) string { return at.Local().Format("2006-01-02 15:04 MST") }
 
 func writeReconciliation(w printer, tool string, r *migration.ImportReconciliation) {
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
@@ -248,6 +246,6 @@ func writeReconciliation(w printer, tool string, r *migration.ImportReconciliati
 	table.Flush()
 	w.println(i18n.T(
 		"migration.differenceCount", "Differences at {{.time}}: {{.differences}}",
-		"time", apiImportTime(r.At), "differences", r.Differences,
+		"time", formatLocalTime(r.At), "differences", r.Differences,
 	))
 }

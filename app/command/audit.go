@@ -61,7 +61,7 @@ func (e *environment) verifyAuditFile(path string) error {
 	return e.print(report, func(w printer) {
 		w.println(i18n.T(
 			"command.auditVerified", "Verified: this is the committed history of cluster {{.cluster}}, exported on {{.at}}.\n", "cluster",
-			report.Head.Cluster, "at", report.Head.Made.Local().Format("2006-01-02 15:04 MST"),
+			report.Head.Cluster, "at", formatLocalTime(report.Head.Made),
 		))
 		if report.Head.IsExcerpt() {
 			w.println(i18n.T(

@@ -293,7 +293,7 @@ func describeOrigin(info *api.BundleInfo) i18n.Text {
 		author = i18n.T("command.personOnDevice", "{{.person}} ({{.device}})", "person", info.Person.Title, "device", author)
 	}
 	return i18n.T(
-		"command.bundleOrigin", "{{.author}}, created {{.at}}", "author", author, "at", info.Made.Local().Format("2006-01-02 15:04 MST"),
+		"command.bundleOrigin", "{{.author}}, created {{.at}}", "author", author, "at", formatLocalTime(info.Made),
 	)
 }
 

@@ -165,7 +165,7 @@ func writeRanges(w printer, ranges ...discoveryapi.DiscoveryRange) {
 		if len(r.Scans) > 0 {
 			w.printIndented(i18n.T(
 				"netscan.lastScan", "Last scan from {{.scanner}} ({{.at}}): {{.result}}", "scanner", r.Scans[0].Scanner,
-				"at", r.Scans[0].Updated.Local().Format("2006-01-02 15:04 MST"), "result", describeScan(r.Scans[0]),
+				"at", formatLocalTime(r.Scans[0].Updated), "result", describeScan(r.Scans[0]),
 			))
 		}
 	}

@@ -45,7 +45,8 @@ func (j *jira) Connect(ctx context.Context) (total int, err error) {
 			return 0, err
 		}
 	}
-	if j.scope = j.filter; j.OnlyOpen() {
+	j.scope = j.filter
+	if j.OnlyOpen() {
 		j.scope += " AND statusCategory != Done"
 	}
 	var found struct{ Count, Total int }

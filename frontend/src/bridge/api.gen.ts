@@ -11932,7 +11932,7 @@ export interface components {
         TicketCopy: {
             /** Format: date-time */
             currentAsOf: string;
-            /** @description the impact and urgency that give a follow-up the same priority, unless the copy's own do */
+            /** @description impact and urgency for a follow-up, if they differ from the copy's */
             followUp?: {
                 [key: string]: string;
             };

@@ -21,7 +21,7 @@ type TicketCopy struct {
 	URL         string            `json:"url"`
 	CurrentAsOf time.Time         `json:"currentAsOf"`
 	Outdated    bool              `json:"outdated" doc:"the last update failed, or the next one is overdue"`
-	FollowUp    map[string]string `json:"followUp,omitempty" doc:"the impact and urgency that give a follow-up the same priority, unless the copy's own do"`
+	FollowUp    map[string]string `json:"followUp,omitempty" doc:"impact and urgency for a follow-up, if they differ from the copy's"`
 }
 
 func getCopy(ctx context.Context, r *api.ReadContext, in *api.ByID) (TicketCopy, error) {
@@ -47,8 +47,8 @@ func getCopy(ctx context.Context, r *api.ReadContext, in *api.ByID) (TicketCopy,
 	return view, nil
 }
 
-// priorityInputs returns an impact and an urgency from which a ticket's imported priority follows, or nil if its own will do. Jira and
-// Zammad have neither, and not every agent may override a priority.
+// priorityInputs returns an impact and an urgency from which a ticket's imported priority follows, or nil if its own already give it.
+// Jira and Zammad have neither, and not every agent may override a priority.
 func priorityInputs(r *api.ReadContext, state *record.State) (inputs map[string]string) {
 	matrix := r.Desk.Rulebook().Priorities
 	fits := func(impact, urgency string) bool {

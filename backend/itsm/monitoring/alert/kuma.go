@@ -64,7 +64,8 @@ func parseKuma(body []byte) ([]Signal, error) {
 	}
 	switch beat.Status {
 	case kumaDown:
-		if s.Start = at; s.Timeout == 0 {
+		s.Start = at
+		if s.Timeout == 0 {
 			s.Advice = i18n.T(
 				"monitoring.kumaWithoutResend",
 				"Uptime Kuma does not report a recovery that happens during maintenance. To let Holdfast notice it, set “Resend Notification if Down X times consecutively” for this monitor.",
