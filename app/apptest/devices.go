@@ -43,37 +43,43 @@ func NewNodePair(t testing.TB) (first, second *App) {
 // AddDesktop enrols a new desktop for a technician with the given name. The site must have been created with [Joinable].
 func (a *App) AddDesktop(t testing.TB, person string) *App {
 	t.Helper()
-	return a.enrol(t, program.Desktop, person, testVersion)
+	invite := a.invite(t, "desktop")
+	other := open(t, t.TempDir(), program.Desktop, a.Clock)
+	if _, err := other.Join(t.Context(), api.JoinOptions{Invite: invite, Person: person}); err != nil {
+		t.Fatal(err)
+	}
+	return other
 }
 
 // AddOutdatedNode enrols a node that reports release 0.2, and waits until a knows that. The site must have been created with [Joinable].
 func (a *App) AddOutdatedNode(t testing.TB) {
 	t.Helper()
-	a.enrol(t, program.Node, "", "0.2.0")
+	invite := a.invite(t, "node")
+	node := openAs(t, t.TempDir(), program.Node, a.Clock, "0.2.0")
+	// Join goes on to wait for the node's first sync, which does not matter here.
+	joined := make(chan struct{})
+	go func() {
+		defer close(joined)
+		if _, err := node.Join(t.Context(), api.JoinOptions{Invite: invite}); err != nil && t.Context().Err() == nil {
+			t.Error(err)
+		}
+	}()
+	t.Cleanup(func() { <-joined })
 	waittest.True(t, "the outdated node", a.Desk().HasOutdatedNode)
 }
 
-// enrol invites and starts a new device with a role, which shares a's clock, and joins it to the site. a must be the founder of a
-// joinable site.
-func (a *App) enrol(t testing.TB, role program.Role, person, version string) *App {
+// invite returns the invitation for a new device with a role. a must be the founder of a joinable site.
+func (a *App) invite(t testing.TB, role string) string {
 	t.Helper()
 	if !a.joinable {
 		t.Fatal("devices can join only the founder of a site that was created with apptest.Joinable")
 	}
-	request := api.InviteRequest{Role: "desktop", Hours: 1}
-	if role == program.Node {
-		request.Role = "node"
-	}
 	var invite api.Invite
 	waittest.For(t, "an invite", func() (err error, ok bool) {
-		invite, err = a.Services().Sync.Invite(t.Context(), request)
+		invite, err = a.Services().Sync.Invite(t.Context(), api.InviteRequest{Role: role, Hours: 1})
 		return err, err == nil
 	})
-	other := openAs(t, t.TempDir(), role, a.Clock, version)
-	if _, err := other.Join(t.Context(), api.JoinOptions{Invite: invite.Text, Person: person}); err != nil {
-		t.Fatal(err)
-	}
-	return other
+	return invite.Text
 }
 
 // OpenFolder starts a device that shares a's clock on an existing data folder, such as a restored one.

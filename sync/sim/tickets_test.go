@@ -28,6 +28,7 @@ import (
 type ticketDesk struct {
 	rules     *desk.Rulebook
 	rand      *rand.Rand
+	desks     map[*store.Store]*desk.Desk
 	devices   map[record.ID]*record.State // the organisation's record of each device and its user, who share an ID here
 	known     map[record.ID]bool          // the IDs of all tickets
 	creations []*savedEdit                // the edits that create them, oldest first
@@ -48,6 +49,7 @@ func newTicketDesk(t *testing.T, seed uint64) *ticketDesk {
 	return &ticketDesk{
 		rules: &desk.Rulebook{Workflows: loaded.Workflows, Priorities: loaded.Priorities, Policy: loaded.Policy},
 		rand:  rand.New(rand.NewPCG(seed, 13)), devices: map[record.ID]*record.State{}, known: map[record.ID]bool{},
+		desks: map[*store.Store]*desk.Desk{},
 	}
 }
 
@@ -62,6 +64,9 @@ func (t *ticketDesk) concerns(e *record.Edit) bool {
 
 // deskOf returns the desk that uses a device's store.
 func (t *ticketDesk) deskOf(s *store.Store) *desk.Desk {
+	if d := t.desks[s]; d != nil {
+		return d
+	}
 	d, err := desk.New(
 		desk.Config{
 			Store: s, Kinds: itsm.Kinds(), Modules: itsm.DeskModules(), Rulebook: func() *desk.Rulebook { return t.rules },
@@ -71,6 +76,7 @@ func (t *ticketDesk) deskOf(s *store.Store) *desk.Desk {
 	if err != nil {
 		panic(err) // The built-in workflows failed to load.
 	}
+	t.desks[s] = d
 	return d
 }
 
