@@ -53,6 +53,8 @@ type Connector struct {
 
 	receiving     sync.Mutex // held while one incoming mail is stored
 	syncingPeople sync.Mutex // held by one directory at a time, so that two never create or link the same person
+
+	recipients sync.Map // age.Recipient by device key
 }
 
 // New returns a Connector that is idle until Run is called.

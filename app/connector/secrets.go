@@ -45,13 +45,26 @@ func (c *Connector) recipientsOf(conn *record.State) (recipients []age.Recipient
 	}
 	for _, device := range devices {
 		key, _ := hex.DecodeString(device.Text(identity.FieldKey)) // an invalid key fails the check below
-		recipient, err := enrol.FileRecipient(key)
+		recipient, err := c.recipientFor(key)
 		genuine := err == nil && identity.DeviceRecord(record.DeviceOf(key)) == device.ID
 		if genuine && device.Text(identity.FieldRevoked) == "" && !strings.Contains(ids, device.ID.String()) {
 			recipients, ids = append(recipients, recipient), ids+device.ID.String()
 		}
 	}
 	return recipients, ids
+}
+
+// recipientFor converts a device's public key to an age recipient. The leader needs the recipients in every pass, and validating a key
+// takes a key exchange, so the result is cached.
+func (c *Connector) recipientFor(key []byte) (age.Recipient, error) {
+	if cached, found := c.recipients.Load(string(key)); found {
+		return cached.(age.Recipient), nil
+	}
+	recipient, err := enrol.FileRecipient(key)
+	if err == nil {
+		c.recipients.Store(string(key), recipient)
+	}
+	return recipient, err
 }
 
 // EncryptSecret encrypts a connection's secret so that only the devices of recipientsOf can read it. Any device can do this offline.
@@ -105,7 +118,10 @@ func (c *Connector) reencryptSecrets(ctx context.Context) error {
 	}
 	for _, state := range holders {
 		stored := records.Get(connection.SecretID(state.ID))
-		if _, ids := c.recipientsOf(state); stored == nil || stored.Shown(connection.FieldSealed).AsNamed()[recipientsKey].AsText() == ids {
+		if stored == nil {
+			continue
+		}
+		if _, ids := c.recipientsOf(state); stored.Shown(connection.FieldSealed).AsNamed()[recipientsKey].AsText() == ids {
 			continue
 		}
 		secret, err := c.Secret(state)
