@@ -7,10 +7,8 @@ import (
 	"context"
 	"log/slog"
 	"net/http"
-	"reflect"
 
 	"github.com/danielgtaylor/huma/v2"
-	"github.com/danielgtaylor/huma/v2/adapters/humago"
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -47,25 +45,15 @@ type (
 // the route's class and filters what the principal reads.
 func New(c Config) http.Handler {
 	s := &Server{program: c.Program, log: c.Log}
-	mux := &gatedMux{ServeMux: http.NewServeMux(), server: s}
-	settings := huma.DefaultConfig("Holdfast", c.Version)
-	settings.OpenAPIPath = Base + "/openapi"
-	settings.DocsPath, settings.SchemasPath = "", ""
-	settings.CreateHooks = nil // omit the "$schema" member from responses
-	settings.Transformers = append(settings.Transformers, convertHumaError, translateResponse)
-	settings.Components.Schemas.RegisterTypeAlias(textType, reflect.TypeFor[string]())
-	operations := humago.New(mux, settings)
-	s.register(operations)
-	registerBatch(operations, mux)
+	router := newRouter(s, c.Version, c.Modules)
+	s.register(router)
+	registerBatch(router)
 	for _, module := range c.Modules {
 		if module.Routes != nil {
-			module.Routes(operations, s)
+			module.Routes(router, s)
 		}
 	}
-	completeOpenAPI(operations.OpenAPI())
-	mux.classify(operations.OpenAPI(), c.Modules)
-	mux.HandleFunc("GET "+Base+"/events", s.streamEvents)
-	return withNoStore(withLocale(s.withComputerLock(mux)))
+	return withNoStore(withLocale(s.withComputerLock(router.mux)))
 }
 
 // withNoStore stops browsers from caching responses on disk, where they would be unencrypted.
@@ -76,8 +64,8 @@ func withNoStore(next http.Handler) http.Handler {
 	})
 }
 
-// register adds the routes that belong to no ITSM area. New adds the areas' routes and the event stream.
-func (s *Server) register(router huma.API) {
+// register adds the routes that belong to no ITSM area. New adds the areas' routes.
+func (s *Server) register(router *Router) {
 	deviceRoutes{s}.registerSetup(router)
 	s.registerRecords(router)
 	s.registerBulkEdit(router)
@@ -115,20 +103,20 @@ func (s *Server) register(router huma.API) {
 }
 
 // Handle registers a JSON operation. path is relative to Base, and id is the OpenAPI operation id.
-func Handle[I, O any](router huma.API, method, path, id, summary string, handle func(context.Context, *I) (*O, error)) {
+func Handle[I, O any](router *Router, method, path, id, summary string, handle func(context.Context, *I) (*O, error)) {
 	register(router, huma.Operation{OperationID: id, Method: method, Path: Base + path, Summary: summary}, handle)
 }
 
 // HandleChunk is like Handle for uploads of file chunks. It skips body validation, which would parse the content twice, so handle must
 // check the size.
-func HandleChunk[I, O any](router huma.API, method, path, id, summary string, handle func(context.Context, *I) (*O, error)) {
+func HandleChunk[I, O any](router *Router, method, path, id, summary string, handle func(context.Context, *I) (*O, error)) {
 	register(router, huma.Operation{OperationID: id, Method: method, Path: Base + path, Summary: summary, SkipValidateBody: true}, handle)
 }
 
 // register adds a JSON operation that responds with status 200, limits its body to maxBodyBytes and converts its errors to Failures.
-func register[I, O any](router huma.API, o huma.Operation, handle func(context.Context, *I) (*O, error)) {
+func register[I, O any](router *Router, o huma.Operation, handle func(context.Context, *I) (*O, error)) {
 	o.DefaultStatus, o.MaxBodyBytes = http.StatusOK, maxBodyBytes
-	huma.Register(router, o, func(ctx context.Context, input *I) (*O, error) {
+	addRoute(router, func() huma.Operation { return o }, func(ctx context.Context, input *I) (*O, error) {
 		output, err := handle(ctx, input)
 		if err != nil {
 			return nil, ProblemFrom(err)

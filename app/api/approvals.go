@@ -8,8 +8,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
@@ -91,7 +89,7 @@ type reassignInput struct {
 }
 
 // registerApprovals adds the routes that list the user's pending approvals, vote on one, and reassign one.
-func (s *Server) registerApprovals(router huma.API) {
+func (s *Server) registerApprovals(router *Router) {
 	Handle(router, http.MethodGet, "/approvals", "list-approvals", "List the approvals that await your decision", s.listApprovals)
 	Handle(router, http.MethodPost, "/records/{id}/vote", "vote", "Approve or reject a record", s.vote)
 	Handle(

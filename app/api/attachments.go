@@ -130,7 +130,7 @@ type attachInput struct {
 }
 
 // registerAttachments adds the routes that list, upload and download attachments, and those of this device's file policy.
-func (s attachmentRoutes) registerAttachments(router huma.API) {
+func (s attachmentRoutes) registerAttachments(router *Router) {
 	const itemPath = "/records/{id}/attachments/{item}"
 	Handle(
 		router, http.MethodGet, "/records/{id}/attachments", "list-attachments", "List a record's attachments with their download progress",
@@ -141,13 +141,10 @@ func (s attachmentRoutes) registerAttachments(router huma.API) {
 	Handle(router, http.MethodPost, itemPath+"/attach", "attach", "Attach the uploaded file in one edit", s.attach)
 	Handle(router, http.MethodPost, itemPath+"/cancel", "cancel-upload", "Cancel an upload", s.cancelUpload)
 	Handle(router, http.MethodPost, itemPath+"/fetch", "fetch-attachment", "Fetch an attachment from another device", s.fetchAttachment)
-	huma.Register(router, huma.Operation{
-		OperationID: "attachment-content", Method: http.MethodGet, Path: Base + itemPath + "/content",
-		Summary: "Download an attachment, whole or by range",
-		Responses: map[string]*huma.Response{
-			"200": {Description: "The content", Content: map[string]*huma.MediaType{attachment.OctetStream: {}}},
-		},
-	}, s.attachmentContent)
+	registerStream(
+		router, http.MethodGet, itemPath+"/content", "attachment-content", "Download an attachment, whole or by range",
+		attachment.OctetStream, s.attachmentContent,
+	)
 	Handle(
 		router, http.MethodGet, "/prefs/files", "get-file-policy", "Get the policy for storing attachments on this device", s.getFilePolicy,
 	)

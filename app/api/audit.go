@@ -25,7 +25,7 @@ type Audit interface {
 }
 
 // registerHistoryExport adds the route to export the committed history with its hashes and signatures.
-func (s *Server) registerHistoryExport(router huma.API) {
+func (s *Server) registerHistoryExport(router *Router) {
 	HandleExport(
 		router, "/audits", "export-history", "Export the committed history with all hashes and signatures, for independent verification",
 		"application/x-ndjson", s.exportHistory,
@@ -42,13 +42,13 @@ func (s *Server) exportHistory(ctx context.Context, _ *None) (*huma.StreamRespon
 }
 
 // HandleExport registers a POST operation that responds with a file. handle must convert its own errors with ProblemFrom.
-func HandleExport[I any](router huma.API, path, id, summary, media string, handle func(context.Context, *I) (*huma.StreamResponse, error)) {
+func HandleExport[I any](router *Router, path, id, summary, media string, handle func(context.Context, *I) (*huma.StreamResponse, error)) {
 	registerStream(router, http.MethodPost, path, id, summary, media, handle)
 }
 
 // HandleDownload registers a GET operation that responds with a file. handle must convert its own errors with ProblemFrom.
 func HandleDownload[I any](
-	router huma.API, path, id, summary, media string, handle func(context.Context, *I) (*huma.StreamResponse, error),
+	router *Router, path, id, summary, media string, handle func(context.Context, *I) (*huma.StreamResponse, error),
 ) {
 	registerStream(router, http.MethodGet, path, id, summary, media, handle)
 }
@@ -56,11 +56,13 @@ func HandleDownload[I any](
 // registerStream registers an operation that responds with a file of the given media type. Unlike with Handle, handle must convert its
 // own errors with ProblemFrom.
 func registerStream[I any](
-	router huma.API, method, path, id, summary, media string, handle func(context.Context, *I) (*huma.StreamResponse, error),
+	router *Router, method, path, id, summary, media string, handle func(context.Context, *I) (*huma.StreamResponse, error),
 ) {
-	huma.Register(router, huma.Operation{
-		OperationID: id, Method: method, Path: Base + path, Summary: summary,
-		Responses: map[string]*huma.Response{"200": {Description: summary, Content: map[string]*huma.MediaType{media: {}}}},
+	addRoute(router, func() huma.Operation {
+		return huma.Operation{
+			OperationID: id, Method: method, Path: Base + path, Summary: summary,
+			Responses: map[string]*huma.Response{"200": {Description: summary, Content: map[string]*huma.MediaType{media: {}}}},
+		}
 	}, handle)
 }
 

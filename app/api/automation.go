@@ -4,8 +4,6 @@ import (
 	"context"
 	"net/http"
 	"time"
-
-	"github.com/danielgtaylor/huma/v2"
 )
 
 // RuleDryRun reports what an automation rule would have done to the records on this device.
@@ -29,7 +27,7 @@ type RuleDryRunMatch struct {
 }
 
 // registerAutomation adds the route to dry-run an automation rule against past records.
-func (s configRoutes) registerAutomation(router huma.API) {
+func (s configRoutes) registerAutomation(router *Router) {
 	Handle(router, http.MethodPost, "/config/rehearsal", "config-rehearsal",
 		"Dry-run an unsaved automation rule against past records",
 		s.dryRunRule)

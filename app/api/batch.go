@@ -33,13 +33,13 @@ type BatchResponse struct {
 
 // registerBatch adds the operation that lets a screen read all its parts with one request. Each read passes through mux, so it is checked
 // and filtered as if the same person had sent it alone.
-func registerBatch(router huma.API, mux *gatedMux) {
+func registerBatch(router *Router) {
 	Handle(router, http.MethodGet, "/batch", batchOperation, "Run several reads in one request",
 		func(ctx context.Context, in *BatchInput) (*Body[BatchResponses], error) {
 			responses := make([]BatchResponse, len(in.Paths))
 			var reads sync.WaitGroup
 			for i, path := range in.Paths {
-				reads.Go(func() { responses[i] = mux.read(ctx, path, in.Language) })
+				reads.Go(func() { responses[i] = router.read(ctx, path, in.Language) })
 			}
 			reads.Wait()
 			return Respond(BatchResponses{responses}, nil)
@@ -54,24 +54,24 @@ func readsJSON(operation *huma.Operation) bool {
 }
 
 // read runs one GET operation. A panic becomes status 500, because the HTTP server recovers only from those of the request's own goroutine.
-func (m *gatedMux) read(ctx context.Context, path, language string) (response BatchResponse) {
+func (r *Router) read(ctx context.Context, path, language string) (response BatchResponse) {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, Base+path, http.NoBody)
 	if err != nil || !strings.HasPrefix(path, "/") {
 		return BatchResponse{Status: http.StatusNotFound}
 	}
-	_, pattern := m.Handler(request)
-	if !m.rules[pattern].readsJSON {
+	_, pattern := r.mux.Handler(request)
+	if route := r.byPattern[pattern]; route == nil || !route.compiled().readsJSON {
 		return BatchResponse{Status: http.StatusNotFound}
 	}
 	defer func() {
 		if recover() != nil {
-			m.server.log.Error("a read in a batch failed", "route", pattern)
+			r.server.log.Error("a read in a batch failed", "route", pattern)
 			response = BatchResponse{Status: http.StatusInternalServerError}
 		}
 	}()
 	request.Header.Set("Accept-Language", language)
 	recorder := &responseRecorder{header: http.Header{}, status: http.StatusOK}
-	m.ServeHTTP(recorder, request)
+	r.mux.ServeHTTP(recorder, request)
 	response.Status = recorder.status
 	if strings.HasSuffix(recorder.header.Get("Content-Type"), "json") {
 		response.Body = recorder.body.Bytes()

@@ -6,8 +6,6 @@ import (
 	"net/http"
 	"slices"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
@@ -82,7 +80,7 @@ type bulkUndoInput struct {
 }
 
 // registerBulkEdit adds the routes that edit many records at once, preview such an edit, and undo it.
-func (s *Server) registerBulkEdit(router huma.API) {
+func (s *Server) registerBulkEdit(router *Router) {
 	Handle(
 		router, http.MethodPost, "/records/changes", "change-records", "Apply or preview a bulk edit",
 		s.bulkEdit,

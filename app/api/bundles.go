@@ -165,7 +165,7 @@ type bundleChunkInput struct {
 type readBundleInput struct{ Body ReadBundleRequest }
 
 // registerBundles adds the routes that write, upload and import offline bundles, and report their progress.
-func (s syncRoutes) registerBundles(router huma.API) {
+func (s syncRoutes) registerBundles(router *Router) {
 	Handle(router, http.MethodPost, "/bundles", "write-bundle", "Start writing an offline bundle", s.writeBundle)
 	Handle(router, http.MethodGet, "/bundles/jobs/{id}", "get-bundle-job", "Get the progress of a bundle export or import", s.getBundleJob)
 	Handle(
@@ -187,13 +187,10 @@ func (s syncRoutes) registerBundles(router huma.API) {
 		router, http.MethodPost, "/bundles/waiting/{id}/forget", "forget-bundle", "Discard the parts of an incomplete bundle",
 		s.forgetBundle,
 	)
-	huma.Register(router, huma.Operation{
-		OperationID: "bundle-part", Method: http.MethodGet, Path: Base + "/bundles/jobs/{id}/parts/{number}",
-		Summary: "Download a part of a bundle",
-		Responses: map[string]*huma.Response{
-			"200": {Description: "The part", Content: map[string]*huma.MediaType{"application/octet-stream": {}}},
-		},
-	}, s.downloadBundlePart)
+	registerStream(
+		router, http.MethodGet, "/bundles/jobs/{id}/parts/{number}", "bundle-part", "Download a part of a bundle",
+		"application/octet-stream", s.downloadBundlePart,
+	)
 }
 
 // writeBundle starts writing an offline bundle in the background, discarding the previous one, and responds with the job to poll.

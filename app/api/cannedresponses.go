@@ -7,8 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
@@ -33,7 +31,7 @@ type CannedResponses struct {
 }
 
 // registerCannedResponses adds the route to list the canned responses, filled in for a record.
-func (s *Server) registerCannedResponses(router huma.API) {
+func (s *Server) registerCannedResponses(router *Router) {
 	Handle(
 		router, http.MethodGet, "/records/{id}/replies", "ready-replies", "List the canned responses, filled in for a record",
 		s.listCannedResponses,

@@ -5,8 +5,6 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
@@ -36,7 +34,7 @@ const (
 )
 
 // registerCommitWait adds the routes that wait until this device's edits are committed, and return a marker for its edits so far.
-func (s syncRoutes) registerCommitWait(router huma.API) {
+func (s syncRoutes) registerCommitWait(router *Router) {
 	Handle(router, http.MethodPost, "/sync/settle", "settle", "Wait until this device's edits are committed", s.waitForCommit)
 	Handle(router, http.MethodGet, "/sync/edit-mark", "edit-mark", "Mark the edits that this device has made so far", s.getEditMark)
 }

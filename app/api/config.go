@@ -5,8 +5,6 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/backend/core/i18n"
 )
 
@@ -152,7 +150,7 @@ type Runbooks struct {
 
 // registerConfig adds the routes that read, edit, compare, merge, revert and publish the configuration, discard its draft, list its
 // versions, list and add starter pack updates, and list the published runbooks.
-func (s configRoutes) registerConfig(router huma.API) {
+func (s configRoutes) registerConfig(router *Router) {
 	Handle(router, http.MethodGet, "/config", "config-status", "Get the published configuration and the draft", s.configStatus)
 	Handle(router, http.MethodGet, "/config/file", "get-config-file", "Get a file of the draft or of a version", s.configFile)
 	Handle(

@@ -5,8 +5,6 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/backend/core/i18n"
 )
 
@@ -44,7 +42,7 @@ type Holiday struct {
 
 // registerConfigForms adds the routes that convert between configuration files and form values, read holidays from an iCalendar file, and
 // show and edit the draft's roles.
-func (s configRoutes) registerConfigForms(router huma.API) {
+func (s configRoutes) registerConfigForms(router *Router) {
 	Handle(router, http.MethodPost, "/config/form", "config-form",
 		"Read a file for a form, or write a form's value into its text; nothing is saved",
 		s.configForm)

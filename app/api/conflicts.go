@@ -5,8 +5,6 @@ import (
 	"net/http"
 	"slices"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
@@ -42,7 +40,7 @@ type reviewInput struct {
 }
 
 // registerConflictsAndActivity adds the routes that list sync conflicts and the recent activity on all records.
-func (s *Server) registerConflictsAndActivity(router huma.API) {
+func (s *Server) registerConflictsAndActivity(router *Router) {
 	Handle(
 		router, http.MethodGet, "/conflicts", "list-conflicts", "List sync conflicts and edits that were not applied",
 		s.listConflicts,

@@ -6,8 +6,6 @@ import (
 	"net/http"
 	"strconv"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/drafts"
 	"holdfast/app/prefs"
 	"holdfast/backend/core/i18n"
@@ -53,7 +51,7 @@ type DoctorReport struct {
 }
 
 // registerDevice adds the routes for the current user, local preferences, record metadata, device status and the full data check.
-func (s deviceRoutes) registerDevice(router huma.API) {
+func (s deviceRoutes) registerDevice(router *Router) {
 	Handle(router, http.MethodGet, "/me", "me", "Get the current user and their permissions", s.me)
 	Handle(router, http.MethodGet, "/prefs", "get-prefs", "Get this device's settings", s.getPrefs)
 	Handle(router, http.MethodPut, "/prefs", "put-prefs", "Update this device's settings", s.putPrefs)

@@ -6,8 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
@@ -39,7 +37,7 @@ type devicePersonInput struct {
 }
 
 // registerDevicePeople adds the routes that share a device with further people and issue their sign-in codes.
-func (s syncRoutes) registerDevicePeople(router huma.API) {
+func (s syncRoutes) registerDevicePeople(router *Router) {
 	Handle(router, http.MethodGet, "/sync/devices/{id}/people", "device-people", "List the people who work on a device", s.devicePeople)
 	Handle(
 		router, http.MethodPost, "/sync/devices/{id}/people/{person}/code", "issue-sign-in-code",

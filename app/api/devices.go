@@ -5,8 +5,6 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/backend/core/i18n"
 )
 
@@ -50,7 +48,7 @@ type RevokeDeviceRequest struct {
 }
 
 // registerDevices adds the routes that list, revoke and reinstate devices.
-func (s syncRoutes) registerDevices(router huma.API) {
+func (s syncRoutes) registerDevices(router *Router) {
 	Handle(router, http.MethodGet, "/sync/devices", "sync-devices", "List the enrolled devices", s.listDevices)
 	Handle(router, http.MethodPost, "/sync/devices/{id}/shut-out", "shut-out-device", "Revoke a device", s.revokeDevice)
 	Handle(

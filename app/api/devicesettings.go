@@ -3,8 +3,6 @@ package api
 import (
 	"context"
 	"net/http"
-
-	"github.com/danielgtaylor/huma/v2"
 )
 
 // DeviceSitesRequest assigns a device to sites.
@@ -29,7 +27,7 @@ type MayAdmitRequest struct {
 }
 
 // registerDeviceSettings adds the routes that set a device's sites, name and right to admit spare laptops, and a node's address.
-func (s syncRoutes) registerDeviceSettings(router huma.API) {
+func (s syncRoutes) registerDeviceSettings(router *Router) {
 	Handle(
 		router,
 		http.MethodPut,

@@ -10,8 +10,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/logfile"
 )
 
@@ -26,7 +24,7 @@ const (
 )
 
 // registerDiagnostics adds the route that returns this device's diagnostics, without personal data.
-func (s deviceRoutes) registerDiagnostics(router huma.API) {
+func (s deviceRoutes) registerDiagnostics(router *Router) {
 	Handle(router, http.MethodGet, "/diagnostics", "diagnostics", "Get this device's diagnostics, without personal data", s.diagnostics)
 }
 

@@ -6,8 +6,6 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/drafts"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -32,7 +30,7 @@ type RecentRecords struct {
 }
 
 // registerDrafts adds the routes that keep this device's unsaved drafts and its list of recently opened records.
-func (s deviceRoutes) registerDrafts(router huma.API) {
+func (s deviceRoutes) registerDrafts(router *Router) {
 	Handle(router, http.MethodGet, "/drafts", "drafts", "List the unsaved drafts on this device", s.listDrafts)
 	Handle(router, http.MethodPut, "/drafts", "keep-draft", "Save or delete a draft", s.saveDraft)
 	Handle(router, http.MethodGet, "/opened", "opened", "List the records recently opened on this device", s.listRecentRecords)

@@ -5,8 +5,6 @@ import (
 	"context"
 	"net/http"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/link"
@@ -58,7 +56,7 @@ type linkInput struct {
 }
 
 // registerLinks adds the routes that list, add and remove the links between records.
-func (s *Server) registerLinks(router huma.API) {
+func (s *Server) registerLinks(router *Router) {
 	Handle(router, http.MethodGet, "/records/{id}/links", "list-links", "List a record's links", s.listLinks)
 	Handle(router, http.MethodPost, "/records/{id}/links", "add-link", "Link a record to another one", s.addLink)
 	Handle(router, http.MethodPost, "/records/{id}/links/remove", "remove-link", "Remove a link, from either side", s.removeLink)

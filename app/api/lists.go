@@ -9,8 +9,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/identity"
@@ -64,7 +62,7 @@ func (in *ListInput) filters() map[string][]string {
 }
 
 // registerDirectoryAndPreview adds the routes that list and get people, teams and sites, and the Markdown preview.
-func (s *Server) registerDirectoryAndPreview(router huma.API) {
+func (s *Server) registerDirectoryAndPreview(router *Router) {
 	s.HandleList(router, "people", "People", identity.Person)
 	s.HandleList(router, "teams", "Teams", identity.Team)
 	s.HandleList(router, "sites", "Sites", identity.Site)
@@ -75,7 +73,7 @@ func (s *Server) registerDirectoryAndPreview(router huma.API) {
 }
 
 // HandleList registers GET /path as the list of a kind. label is the kind's plural, for the operation's summary.
-func (s *Server) HandleList(router huma.API, path, label, kind string) {
+func (s *Server) HandleList(router *Router, path, label, kind string) {
 	Handle(router, http.MethodGet, "/"+path, "list-"+path, "List "+strings.ToLower(label)+" with filters, sorting and counts",
 		func(ctx context.Context, in *ListInput) (*Body[Page], error) { return s.ListPage(ctx, in, kind) })
 }

@@ -4,8 +4,6 @@ import (
 	"context"
 	"net/http"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/pinlock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -65,7 +63,7 @@ type removePINInput struct {
 }
 
 // registerLocalSignIn adds the routes with which people sign in at this computer, lock it and choose their PINs.
-func (s deviceRoutes) registerLocalSignIn(router huma.API) {
+func (s deviceRoutes) registerLocalSignIn(router *Router) {
 	Handle(router, http.MethodGet, "/sign-in", "local-sign-in", "Get who may sign in on this computer, and who has", s.getLocalSignIn)
 	Handle(router, http.MethodPost, "/sign-in", "sign-in-locally", "Sign in on this computer with a PIN", s.signInLocally)
 	Handle(router, http.MethodPost, "/sign-in/pin", "choose-pin", "Choose a PIN for this computer, and sign in", s.choosePIN)

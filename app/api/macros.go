@@ -6,8 +6,6 @@ import (
 	"net/http"
 	"slices"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/trait"
@@ -36,7 +34,7 @@ type macrosInput struct {
 }
 
 // registerMacros adds the route that lists the macros.
-func (s *Server) registerMacros(router huma.API) {
+func (s *Server) registerMacros(router *Router) {
 	Handle(router, http.MethodGet, "/macros", "list-macros", "List the macros", s.listMacros)
 }
 

@@ -42,7 +42,7 @@ type manualPictureInput struct {
 }
 
 // registerManual adds the routes that serve the pages and pictures of the built-in manual.
-func (s deviceRoutes) registerManual(router huma.API) {
+func (s deviceRoutes) registerManual(router *Router) {
 	Handle(router, http.MethodGet, "/manual", "manual", "List or search the pages of the manual", listManualPages)
 	Handle(router, http.MethodGet, "/manual/{name}", "manual-page", "Get a page of the manual", getManualPage)
 	HandleDownload(router, "/manual/pictures/{name}", "manual-picture", "Download an image from the manual", "image/png", getManualPicture)

@@ -7,8 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/markdown"
@@ -28,7 +26,7 @@ type MentionList struct {
 }
 
 // registerMentions adds the route to list the records in which the user was mentioned and that they have not opened since.
-func (s *Server) registerMentions(router huma.API) {
+func (s *Server) registerMentions(router *Router) {
 	Handle(router, http.MethodGet, "/mentions", "list-mentions",
 		"List the current user's unread mentions; removing the user from a record's field mentioned marks one as read",
 		s.listMentions)

@@ -17,7 +17,7 @@ import (
 // Every part is optional.
 type Module struct {
 	// Routes registers the area's operations, using Handle, HandleDownload and their like.
-	Routes func(router huma.API, s *Server)
+	Routes func(router *Router, s *Server)
 
 	// Classes says which of the operations may be called from a browser or with an API token. The others are local only.
 	Classes RouteClasses

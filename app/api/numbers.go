@@ -4,8 +4,6 @@ import (
 	"context"
 	"net/http"
 	"strings"
-
-	"github.com/danielgtaylor/huma/v2"
 )
 
 // NumberLookup is the result of looking up a record by its number.
@@ -18,7 +16,7 @@ type numberInput struct {
 }
 
 // registerNumbers adds the route that finds a record by its number, such as a ticket number.
-func (s *Server) registerNumbers(router huma.API) {
+func (s *Server) registerNumbers(router *Router) {
 	Handle(router, http.MethodGet, "/numbers/{name}", "numbered", "Find a record by its number", s.lookUpNumber)
 }
 

@@ -12,6 +12,9 @@ import (
 // problemMedia is the media type of every error response.
 const problemMedia = "application/problem+json"
 
+// eventsOperation is the operation id of the event stream.
+const eventsOperation = "events"
+
 // completeOpenAPI completes the OpenAPI description with error responses, authentication, the event stream and exact schemas.
 func completeOpenAPI(api *huma.OpenAPI) {
 	schemas := api.Components.Schemas
@@ -30,7 +33,7 @@ func completeOpenAPI(api *huma.OpenAPI) {
 	}
 	api.Security = []map[string][]string{{"token": {}}}
 	api.Paths[Base+"/events"] = &huma.PathItem{Get: &huma.Operation{
-		OperationID: "events", Method: http.MethodGet, Path: Base + "/events", Summary: "Subscribe to updates as server-sent events",
+		OperationID: eventsOperation, Method: http.MethodGet, Path: Base + "/events", Summary: "Subscribe to updates as server-sent events",
 		Description: "The stream stays open. The data of each event is a ChangeEvent as JSON; a comment comes at least every 20 seconds.",
 		Responses: map[string]*huma.Response{
 			"200": {

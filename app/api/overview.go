@@ -8,8 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -71,7 +69,7 @@ type calendarInput struct {
 }
 
 // registerOverviews adds the board and calendar routes.
-func (s *Server) registerOverviews(router huma.API) {
+func (s *Server) registerOverviews(router *Router) {
 	Handle(
 		router, http.MethodGet, "/board", "get-board",
 		"Group records into columns by status or another field, with the first records of each column",

@@ -36,7 +36,7 @@ type runbookPDFInput struct {
 }
 
 // registerPDFs adds the routes that export a record or a runbook as a PDF.
-func (s *Server) registerPDFs(router huma.API) {
+func (s *Server) registerPDFs(router *Router) {
 	HandleDownload(router, "/records/{id}/paper", "record-paper", "Export a record as a PDF", MediaPDF, s.recordPDF)
 	HandleDownload(router, "/runbooks/paper", "runbook-paper", "Export a runbook as a PDF", MediaPDF, s.runbookPDF)
 }

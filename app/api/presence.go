@@ -4,8 +4,6 @@ import (
 	"context"
 	"net/http"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/presence"
 	"holdfast/backend/engine/record"
 )
@@ -43,7 +41,7 @@ type presenceInput struct {
 var presenceActivities = map[string]presence.Signal{"open": presence.Opened, "writes": presence.Typing, "left": presence.Left}
 
 // registerPresence adds the route that announces that a record is open on this device, and lists who else has it open.
-func (s *Server) registerPresence(router huma.API) {
+func (s *Server) registerPresence(router *Router) {
 	Handle(router, http.MethodPost, "/records/{id}/presence", "say-presence",
 		"Announce that a record is open on this device, and list who else has it open; nothing is stored", s.announcePresence)
 }

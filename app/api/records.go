@@ -7,8 +7,6 @@ import (
 	"net/http"
 	"strconv"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
@@ -65,7 +63,7 @@ type editInput struct {
 
 // registerRecords adds the routes that list the kinds; list, export, create, read and edit records of any kind; permanently erase a text or
 // entry; and return a record's history.
-func (s *Server) registerRecords(router huma.API) {
+func (s *Server) registerRecords(router *Router) {
 	Handle(
 		router, http.MethodGet, "/kinds", "list-kinds", "List the record types with their fields, workflows and permitted actions",
 		s.listKinds,

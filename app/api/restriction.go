@@ -6,8 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
@@ -37,7 +35,7 @@ type TeamReaders struct {
 }
 
 // registerRestriction adds the routes that tell a client whether records can be restricted, and who could then read them.
-func (s *Server) registerRestriction(router huma.API) {
+func (s *Server) registerRestriction(router *Router) {
 	Handle(
 		router, http.MethodGet, "/restriction", "restriction-options", "Get whether records can be restricted, and a new record's default",
 		WithReadContext(s, restrictionOptions),

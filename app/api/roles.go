@@ -6,8 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/config"
@@ -59,7 +57,7 @@ type RoleEdit struct {
 }
 
 // registerRoles adds the routes that read and edit the roles of the configuration draft.
-func (s configRoutes) registerRoles(router huma.API) {
+func (s configRoutes) registerRoles(router *Router) {
 	Handle(
 		router, http.MethodGet, "/config/roles", "role-matrix", "Show the draft's roles and their rights",
 		WithReadContext(s.Server, func(ctx context.Context, r *ReadContext, _ *None) (RoleMatrix, error) { return roleMatrix(ctx, r) }),

@@ -36,51 +36,42 @@ var routeClassNames = map[RouteClass]string{
 // CodeLocalOnly means that an operation concerns the device's own computer and cannot be called from a browser at its gateway.
 const CodeLocalOnly fault.Code = "local_only"
 
-// gatedMux is the router of the API. Every handler that is registered with it first passes the check of its route's rule.
-type gatedMux struct {
-	*http.ServeMux
-	server *Server
-	rules  map[string]routeRule // by pattern
-}
-
 // routeRule says who may call a route.
 type routeRule struct {
 	class        RouteClass
 	export       string // the export permission that it needs, or ""
 	changesDraft bool   // see draftOperations
-	readsJSON    bool   // it can be part of a batch
 }
 
-// HandleFunc registers a handler behind the check.
-func (m *gatedMux) HandleFunc(pattern string, handle func(http.ResponseWriter, *http.Request)) {
-	m.ServeMux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) {
-		if err := m.server.admit(r, m.rules[pattern]); err != nil {
-			writeFailure(w, r, err)
-			return
-		}
-		handle(w, r)
-	})
+// routeRules holds the classes and export permissions that the modules declare, by operation id.
+type routeRules struct {
+	classes map[string]RouteClass
+	exports map[string]string
 }
 
-// classify gives the described operations their rules, and notes each one's class in the description.
-func (m *gatedMux) classify(description *huma.OpenAPI, modules []Module) {
-	classes, exports := map[string]RouteClass{}, map[string]string{}
+// newRouteRules collects the rules of the generic routes and of the modules.
+func newRouteRules(modules []Module) routeRules {
+	rules := routeRules{classes: map[string]RouteClass{}, exports: map[string]string{}}
 	for _, module := range append([]Module{{Classes: genericRouteClasses, Exports: genericExports}}, modules...) {
-		maps.Copy(exports, module.Exports)
+		maps.Copy(rules.exports, module.Exports)
 		for class, ids := range module.Classes {
 			for _, id := range ids {
-				classes[id] = class
+				rules.classes[id] = class
 			}
 		}
 	}
-	m.rules = map[string]routeRule{"GET " + Base + "/openapi.json": {class: ForToken}}
+	return rules
+}
+
+// of returns the rule of an operation.
+func (r routeRules) of(id string) routeRule {
+	return routeRule{class: r.classes[id], export: r.exports[id], changesDraft: slices.Contains(draftOperations, id)}
+}
+
+// annotate notes each operation's class in the OpenAPI description.
+func (r routeRules) annotate(description *huma.OpenAPI) {
 	for _, operation := range operationsOf(description) {
-		id := operation.OperationID
-		class, isListed := classes[id]
-		m.rules[operation.Method+" "+operation.Path] = routeRule{
-			class: class, export: exports[id], changesDraft: slices.Contains(draftOperations, id), readsJSON: readsJSON(operation),
-		}
-		if isListed {
+		if class, isListed := r.classes[operation.OperationID]; isListed {
 			operation.Extensions = map[string]any{"x-access": routeClassNames[class]}
 		}
 	}

@@ -10,8 +10,6 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/search"
 	"holdfast/backend/format/markdown"
@@ -47,7 +45,7 @@ type searchInput struct {
 	Complete bool `query:"complete" doc:"wait until the index has every record; by default, a search during a rebuild may miss some"`
 }
 
-func (s *Server) registerSearch(router huma.API) {
+func (s *Server) registerSearch(router *Router) {
 	Handle(router, http.MethodGet, "/search", "search", "Search all records by text, number or address", s.search)
 }
 

@@ -4,8 +4,6 @@ import (
 	"context"
 	"net/http"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/backend/core/i18n"
 )
 
@@ -78,7 +76,7 @@ type unlockInput struct {
 }
 
 // registerSetup adds the routes that create or join a site, unlock an encrypted data folder, and show new secrets until they are confirmed.
-func (s deviceRoutes) registerSetup(router huma.API) {
+func (s deviceRoutes) registerSetup(router *Router) {
 	Handle(router, http.MethodGet, "/setup", "setup", "Get this device's setup status", s.getSetup)
 	Handle(router, http.MethodPost, "/setup/site", "found-site", "Create a site", s.createSite)
 	Handle(router, http.MethodPost, "/setup/join", "join-site", "Join a site with an invitation", s.joinSite)

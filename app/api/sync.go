@@ -6,8 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/backend/core/i18n"
 	"holdfast/sync/generation"
 )
@@ -152,7 +150,7 @@ const (
 
 // registerSync adds the routes for sync status, tentative and parked edits, Raft membership, cluster health, backups, the recovery key
 // and invites.
-func (s syncRoutes) registerSync(router huma.API) {
+func (s syncRoutes) registerSync(router *Router) {
 	Handle(router, http.MethodGet, "/sync", "sync-status", "Get the sync status", s.syncStatus)
 	Handle(router, http.MethodPost, "/sync/pause", "sync-pause", "Pause syncing and work offline", s.syncPause)
 	Handle(router, http.MethodPost, "/sync/resume", "sync-resume", "Resume syncing", s.syncResume)

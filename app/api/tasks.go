@@ -5,8 +5,6 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
@@ -43,7 +41,7 @@ type moveTaskInput struct {
 }
 
 // registerTasks adds the routes that list a record's tasks in their order, and reorder them.
-func (s *Server) registerTasks(router huma.API) {
+func (s *Server) registerTasks(router *Router) {
 	Handle(
 		router,
 		http.MethodGet,

@@ -5,8 +5,6 @@ import (
 	"net/http"
 	"slices"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/backend/engine/record"
 )
 
@@ -29,7 +27,7 @@ type dismissTeamRemovalInput struct {
 }
 
 // registerTeamRemovals adds the routes that list and dismiss the notices of erased restricted records.
-func (s deviceRoutes) registerTeamRemovals(router huma.API) {
+func (s deviceRoutes) registerTeamRemovals(router *Router) {
 	Handle(
 		router, http.MethodGet, "/team-removals", "team-removals", "List the teams whose restricted records were erased from this device",
 		s.listTeamRemovals,

@@ -78,7 +78,7 @@ type Program struct {
 	drafts  *drafts.Drafts
 	pinLock *pinlock.Lock
 	folder  *datafolder.Folder
-	handler func() http.Handler // builds the API at its first use
+	handler http.Handler
 	changes *broadcast.Hub
 	ackURL  atomic.Pointer[string] // see ServeAcknowledgements
 	// spacesToErase is set while leaveTeams reopens the site.
@@ -204,9 +204,7 @@ func (p *Program) openFolder(ctx context.Context) error {
 	}
 	membership, err := enrol.LoadMembership(p.folder.Path("device", "membership.json"))
 	isFirstRun := fault.Is(err, fault.NotFound)
-	p.handler = sync.OnceValue(func() http.Handler {
-		return api.New(api.Config{Modules: APIModules(), Version: p.config.Version, Program: p, Log: p.config.Log})
-	})
+	p.handler = api.New(api.Config{Modules: APIModules(), Version: p.config.Version, Program: p, Log: p.config.Log})
 	if err == nil {
 		err = p.folder.Unlock(p.config.Keys)
 		if p.config.Ask && canUnlockInInterface(err) {
@@ -226,7 +224,6 @@ func (p *Program) openFolder(ctx context.Context) error {
 	}
 	if p.config.BeforeSite != nil {
 		p.config.BeforeSite(p.prefs)
-		go p.handler() // The window needs the API as soon as the site is open, and building it takes a tenth of a second.
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -341,7 +338,7 @@ func (p *Program) closeSite() error {
 }
 
 // Handler returns the HTTP API.
-func (p *Program) Handler() http.Handler { return p.handler() }
+func (p *Program) Handler() http.Handler { return p.handler }
 
 // Services returns the services of this device's site, or nil while no site is open, as before the first run or while the folder is locked.
 func (p *Program) Services() *api.Services {

@@ -37,7 +37,7 @@ type planInput struct {
 }
 
 // registerImportsAndExport registers the routes that upload, dry-run, run, cancel and poll an import, and the full JSON Lines export.
-func (s routes) registerImportsAndExport(router huma.API) {
+func (s routes) registerImportsAndExport(router *api.Router) {
 	api.Handle(router, http.MethodPost, "/imports", "begin-import", "Start a file import", s.beginImport)
 	api.HandleChunk(
 		router, http.MethodPut, "/imports/{id}/chunks/{number}", "import-chunk", "Upload the next chunk of the file", s.importChunk,

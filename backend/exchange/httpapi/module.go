@@ -2,8 +2,6 @@
 package httpapi
 
 import (
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/exchange"
@@ -23,7 +21,7 @@ func Module() api.Module {
 type routes struct{ *api.Server }
 
 // register registers the import and export routes.
-func register(router huma.API, server *api.Server) {
+func register(router *api.Router, server *api.Server) {
 	s := routes{server}
 	s.registerImportsAndExport(router)
 }

@@ -5,8 +5,6 @@ import (
 	"net/http"
 	"slices"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -18,7 +16,7 @@ type OverdueLoans struct {
 }
 
 // registerRoutes adds the route to list the overdue loans.
-func registerRoutes(router huma.API, server *api.Server) {
+func registerRoutes(router *api.Router, server *api.Server) {
 	api.Handle(
 		router, http.MethodGet, "/loans/overdue", "overdue-loans", "List the overdue loans", api.WithReadContext(server, listOverdue),
 	)

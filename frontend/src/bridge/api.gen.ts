@@ -14068,7 +14068,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The part */
+            /** @description Download a part of a bundle */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -20345,7 +20345,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The content */
+            /** @description Download an attachment, whole or by range */
             200: {
                 headers: {
                     [name: string]: unknown;

@@ -8,8 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
@@ -49,7 +47,7 @@ type mergeAssetInput struct {
 }
 
 // registerDataQuality adds the routes that list duplicate and implausible assets, and merge two assets.
-func (s routes) registerDataQuality(router huma.API) {
+func (s routes) registerDataQuality(router *api.Router) {
 	api.Handle(
 		router,
 		http.MethodGet,

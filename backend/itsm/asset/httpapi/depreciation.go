@@ -96,7 +96,7 @@ type depreciationInput struct {
 }
 
 // registerDepreciation adds the routes that list and export book values, and return an asset's depreciation schedule.
-func (s routes) registerDepreciation(router huma.API) {
+func (s routes) registerDepreciation(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/assets/values", "list-values",
 		"List the book values of all assets at the end of a fiscal year, with totals",

@@ -6,8 +6,6 @@ import (
 	"net/http"
 	"slices"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/engine/impact"
 	"holdfast/backend/engine/link"
@@ -67,7 +65,7 @@ type impactInput struct {
 }
 
 // registerImpact adds the route that lists the records that are affected if a record fails, or those on which it depends.
-func (s routes) registerImpact(router huma.API) {
+func (s routes) registerImpact(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/records/{id}/impact", "impact",
 		"List the records that are affected if a record fails, or its dependencies", s.getImpact,

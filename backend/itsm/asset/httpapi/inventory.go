@@ -7,8 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/app/imports"
 	"holdfast/backend/core/fault"
@@ -97,7 +95,7 @@ type adoptValueInput struct {
 }
 
 // registerInventory adds the routes that show an asset's inventory and adopt a reported value.
-func (s routes) registerInventory(router huma.API) {
+func (s routes) registerInventory(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/assets/{id}/inventory", "get-asset-inventory",
 		"Get an asset's ports, supplies and components, and the source and age of each attribute", s.getInventory,

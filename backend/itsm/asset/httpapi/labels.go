@@ -29,7 +29,7 @@ type labelsInput struct {
 }
 
 // registerLabels adds the route to print asset labels with a QR code and a barcode.
-func (s routes) registerLabels(router huma.API) {
+func (s routes) registerLabels(router *api.Router) {
 	api.HandleDownload(
 		router, "/assets/labels", "asset-labels", "Print asset labels with a QR code and a barcode on label sheets", api.MediaPDF,
 		s.printAssetLabels,

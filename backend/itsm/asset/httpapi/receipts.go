@@ -34,7 +34,7 @@ type handOverInput struct {
 }
 
 // registerReceipts adds the routes that check assets out to a person or back in, and print the receipt.
-func (s routes) registerReceipts(router huma.API) {
+func (s routes) registerReceipts(router *api.Router) {
 	api.Handle(
 		router,
 		http.MethodPost,

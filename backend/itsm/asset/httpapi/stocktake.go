@@ -8,8 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -85,7 +83,7 @@ type scanInput struct {
 }
 
 // registerStocktake adds the routes that list stocktakes, record a scan, and return or export the result.
-func (s routes) registerStocktake(router huma.API) {
+func (s routes) registerStocktake(router *api.Router) {
 	api.Handle(
 		router,
 		http.MethodGet,

@@ -8,8 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -44,7 +42,7 @@ type bookInput struct {
 }
 
 // registerSupplies adds the routes that list consumables with their stock, and book pieces in or out.
-func (s routes) registerSupplies(router huma.API) {
+func (s routes) registerSupplies(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/supplies", "list-supplies", "List the consumables and their stock levels", s.listSupplies,
 	)

@@ -5,8 +5,6 @@ import (
 	"maps"
 	"net/http"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -96,7 +94,7 @@ type requestInput struct {
 }
 
 // registerForms adds the routes that list request forms, validate their answers, and submit a request.
-func (s routes) registerForms(router huma.API) {
+func (s routes) registerForms(router *api.Router) {
 	api.Handle(router, http.MethodGet, "/forms", "list-forms", "List a service's request forms", s.listForms)
 	api.Handle(
 		router, http.MethodPost, "/forms/{key}/check", "check-form",

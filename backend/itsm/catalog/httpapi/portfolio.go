@@ -4,8 +4,6 @@ import (
 	"context"
 	"net/http"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
@@ -46,7 +44,7 @@ type TeamLoad struct {
 }
 
 // registerPortfolio adds the route to list the services by their stage in the portfolio.
-func (s routes) registerPortfolio(router huma.API) {
+func (s routes) registerPortfolio(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/portfolio", "portfolio", "Get the service portfolio, grouped by stage",
 		api.WithReadContext(s.Server, api.Localized(getPortfolio)),

@@ -4,8 +4,6 @@ import (
 	"context"
 	"net/http"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/itsm/catalog"
 )
@@ -25,7 +23,7 @@ type GoLiveGate struct {
 }
 
 // registerServices adds the routes that list the catalogue's services, and return one with the fields that it needs to go live.
-func (s routes) registerServices(router huma.API) {
+func (s routes) registerServices(router *api.Router) {
 	s.HandleList(router, "services", "Services", catalog.Service)
 	api.Handle(
 		router, http.MethodGet, "/services/{id}", "get-service", "Get a service with the fields that it needs to go live", s.getService,

@@ -54,7 +54,7 @@ type periodTimesInput struct {
 }
 
 // registerChangeCalendar adds the routes that export the change calendar as iCalendar, and read periods from such a file.
-func (s routes) registerChangeCalendar(router huma.API) {
+func (s routes) registerChangeCalendar(router *api.Router) {
 	api.HandleDownload(
 		router, ChangeCalendarPath, "change-calendar", "Download changes, maintenance windows and change freezes as iCalendar",
 		"text/calendar",

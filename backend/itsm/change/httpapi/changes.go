@@ -8,8 +8,6 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -93,7 +91,7 @@ type riskInput struct {
 }
 
 // registerChanges adds the routes that return the change schedule and its conflicts, and read or answer a change's risk assessment.
-func (s routes) registerChanges(router huma.API) {
+func (s routes) registerChanges(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/changes/clashing", "list-clashing-changes", "List your planned changes that have schedule conflicts",
 		s.listConflictingChanges,

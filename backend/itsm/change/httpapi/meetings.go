@@ -7,8 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -56,7 +54,7 @@ type attendInput struct {
 }
 
 // registerMeetings adds the routes that return a CAB meeting's agenda, and record its minutes and attendance.
-func (s routes) registerMeetings(router huma.API) {
+func (s routes) registerMeetings(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/meetings/{id}/agenda", "get-agenda", "Get the agenda of a CAB meeting", s.getAgenda,
 	)

@@ -6,8 +6,6 @@ import (
 	"net/http"
 	"slices"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -42,7 +40,7 @@ type sendNoticeInput struct {
 }
 
 // registerNotices adds the routes that draft and send the notice to the people whom a change affects.
-func (s routes) registerNotices(router huma.API) {
+func (s routes) registerNotices(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/changes/{id}/notice", "draft-notice",
 		"Draft a notice to the users affected by a change. Nothing is saved",

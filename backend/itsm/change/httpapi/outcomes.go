@@ -7,8 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
@@ -58,7 +56,7 @@ type successInput struct {
 
 // registerOutcomes adds the routes that relate changes to the incidents that they may have caused, and return due reviews and the success
 // rate.
-func (s routes) registerOutcomes(router huma.API) {
+func (s routes) registerOutcomes(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/changes/{id}/aftermath", "get-aftermath", "List the incidents that a change may have caused",
 		s.getChangeOutcome,

@@ -4,8 +4,6 @@ import (
 	"context"
 	"net/http"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -25,7 +23,7 @@ type notesInput struct {
 }
 
 // registerReleases adds the route to draft release notes from a release's contents.
-func (s routes) registerReleases(router huma.API) {
+func (s routes) registerReleases(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/releases/{id}/notes", "draft-release-notes",
 		"Draft release notes from a release's contents. Nothing is saved", s.draftNotes,

@@ -4,8 +4,6 @@ import (
 	"context"
 	"net/http"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/continuity/bia"
@@ -35,7 +33,7 @@ type ObjectiveConflict struct {
 }
 
 // registerAnalyses adds the route to return a business impact analysis with its dependencies and contradictions.
-func (s routes) registerAnalyses(router huma.API) {
+func (s routes) registerAnalyses(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/continuity/analyses/{id}", "get-analysis",
 		"Get the dependencies and inconsistencies of a business impact analysis",

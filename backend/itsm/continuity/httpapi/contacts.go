@@ -8,8 +8,6 @@ import (
 	"time"
 	"unicode"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
@@ -51,7 +49,7 @@ type confirmInput struct {
 }
 
 // registerContacts adds the routes that return the call tree, and confirm the user's contact details.
-func (s routes) registerContacts(router huma.API) {
+func (s routes) registerContacts(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/continuity/contacts", "call-tree", "Get the call tree",
 		api.WithReadContext(s.Server, getCallTree),

@@ -6,8 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/query"
@@ -47,7 +45,7 @@ type DueExercise struct {
 const exerciseReminderLead = 30 * 24 * time.Hour
 
 // registerEmergencies adds the route to list the active continuity events and major incidents, with the user's part in them.
-func (s routes) registerEmergencies(router huma.API) {
+func (s routes) registerEmergencies(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/continuity/now", "emergencies",
 		"List the ongoing continuity events and major incidents, and your part in them",

@@ -7,8 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/link"
@@ -70,7 +68,7 @@ type stepUpdateInput struct {
 }
 
 // registerEvents adds the routes that activate a plan, return the event's steps and timeline, update a step, and print the report.
-func (s routes) registerEvents(router huma.API) {
+func (s routes) registerEvents(router *api.Router) {
 	api.Handle(
 		router, http.MethodPost, "/plans/{id}/start", "start-event", "Activate a plan, or get the event that is already in progress",
 		api.WithReadContext(s.Server, startEvent),

@@ -6,8 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -76,7 +74,7 @@ type majorUpdateInput struct {
 }
 
 // registerMajors adds the routes that list and check candidates for major incidents, propose one, return one, and post a status update.
-func (s routes) registerMajors(router huma.API) {
+func (s routes) registerMajors(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/majors/candidates", "major-candidates", "List the incidents that the rules propose as major incidents",
 		api.WithReadContext(s.Server, listMajorCandidates),

@@ -28,7 +28,7 @@ type PackSettings struct {
 }
 
 // registerPacks adds the routes that read and save the emergency pack's settings, and download it as PDF or HTML.
-func (s routes) registerPacks(router huma.API) {
+func (s routes) registerPacks(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/continuity/pack", "get-pack-order", "Get the emergency pack settings",
 		api.WithReadContext(s.Server, getPackSettings),

@@ -23,7 +23,7 @@ type PaperNumberIssuer struct {
 }
 
 // registerPaperNumbers adds the routes that say who issues ticket numbers on paper, and print a sheet of them.
-func (s routes) registerPaperNumbers(router huma.API) {
+func (s routes) registerPaperNumbers(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/continuity/numbers", "number-keeper", "Get who issues paper ticket numbers at this site",
 		api.WithReadContext(s.Server, getPaperNumberIssuer),

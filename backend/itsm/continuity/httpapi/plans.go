@@ -9,8 +9,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
@@ -87,7 +85,7 @@ type PlanFinding struct {
 }
 
 // registerPlans adds the routes that return a plan's schedule and faults, list runbooks, and create a plan from one.
-func (s routes) registerPlans(router huma.API) {
+func (s routes) registerPlans(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/plans/{id}/course", "plan-course", "Get a plan's steps, critical path and validation findings",
 		api.WithReadContext(s.Server, getPlanSchedule),

@@ -8,8 +8,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/catalog"
@@ -47,7 +45,7 @@ type UntestedService struct {
 }
 
 // registerReadiness adds the route to list the plans, the exercises that are due, and what was never exercised.
-func (s routes) registerReadiness(router huma.API) {
+func (s routes) registerReadiness(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/continuity/readiness", "readiness",
 		"List the plans, the exercises that are due, and the services that were never exercised",

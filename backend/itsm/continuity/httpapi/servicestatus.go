@@ -7,8 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/engine/impact"
 	"holdfast/backend/engine/record"
@@ -66,7 +64,7 @@ type statusInput struct {
 }
 
 // registerServiceStatus adds the routes that return the services' status and availability as JSON, HTML, PDF or Atom.
-func (s routes) registerServiceStatus(router huma.API) {
+func (s routes) registerServiceStatus(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/continuity/status", "service-status", "Get the status and availability of services",
 		api.WithReadContext(s.Server, getServiceStatus),

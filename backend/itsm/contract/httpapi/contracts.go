@@ -8,8 +8,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -56,7 +54,7 @@ type termsInput struct {
 }
 
 // registerContracts adds the routes that list and snooze notice reminders, return a contract's terms, and renew it.
-func (s routes) registerContracts(router huma.API) {
+func (s routes) registerContracts(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/contracts/reminders", "list-contract-reminders", "List your contracts whose notice deadline is near",
 		s.listReminders,

@@ -71,7 +71,7 @@ const fieldExpires = record.CustomFieldPrefix + "expires_on"
 const overdueDays = 30
 
 // registerExpiries adds the routes that list and export the contracts, licences, certificates, domains and warranties that end soon.
-func (s routes) registerExpiries(router huma.API) {
+func (s routes) registerExpiries(router *api.Router) {
 	api.Handle(
 		router,
 		http.MethodGet,

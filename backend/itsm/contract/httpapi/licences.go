@@ -7,8 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -58,7 +56,7 @@ type LicencePositions struct {
 const maxLicenceUses = 500
 
 // registerLicences adds the routes that compare the seats owned with those used, for all licences or for one.
-func (s routes) registerLicences(router huma.API) {
+func (s routes) registerLicences(router *api.Router) {
 	api.Handle(
 		router,
 		http.MethodGet,

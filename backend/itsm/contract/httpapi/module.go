@@ -2,8 +2,6 @@
 package httpapi
 
 import (
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/itsm/contract"
@@ -25,7 +23,7 @@ func Module() api.Module {
 type routes struct{ *api.Server }
 
 // register adds all of the area's routes.
-func register(router huma.API, server *api.Server) {
+func register(router *api.Router, server *api.Server) {
 	s := routes{server}
 	s.registerContracts(router)
 	s.registerExpiries(router)

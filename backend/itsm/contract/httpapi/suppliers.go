@@ -7,8 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
@@ -56,7 +54,7 @@ const (
 )
 
 // registerSuppliers adds the route to return a supplier's scorecard.
-func (s routes) registerSuppliers(router huma.API) {
+func (s routes) registerSuppliers(router *api.Router) {
 	api.Handle(
 		router,
 		http.MethodGet,

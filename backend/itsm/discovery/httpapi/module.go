@@ -6,8 +6,6 @@ import (
 	"context"
 	"net/http"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/itsm/discovery"
 )
@@ -37,7 +35,7 @@ func validateRange(ctx context.Context, r *api.ReadContext, edit api.EnteredValu
 }
 
 // register adds all of the area's routes.
-func register(router huma.API, s *api.Server) {
+func register(router *api.Router, s *api.Server) {
 	api.Handle(
 		router, http.MethodGet, "/discovery/ranges", "list-discovery-ranges", "List the discovery ranges with their recent scans",
 		api.WithReadContext(s, listRanges),

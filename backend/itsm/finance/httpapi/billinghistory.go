@@ -7,8 +7,6 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
@@ -39,7 +37,7 @@ type BillingVersion struct {
 }
 
 // registerBillingHistory adds the route to return a record's prices, rates and cost shares over time.
-func (s routes) registerBillingHistory(router huma.API) {
+func (s routes) registerBillingHistory(router *api.Router) {
 	api.Handle(router, http.MethodGet, "/records/{id}/billing-history", "get-billing-history",
 		"Get the history of prices, rates and shares of a contract, licence, consumable, budget or customer",
 		api.WithReadContext(s.Server, api.Localized(billingHistory)))

@@ -6,8 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/itsm/finance"
 	"holdfast/backend/itsm/finance/financeconfig"
@@ -39,7 +37,7 @@ type BudgetsInput struct {
 }
 
 // registerBudgets adds the route to list budgets with their actual and forecast spending.
-func (s routes) registerBudgets(router huma.API) {
+func (s routes) registerBudgets(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/budgets", "list-budgets", "List budgets with actual and forecast amounts, in cents",
 		api.WithReadContext(s.Server, api.Localized(ListBudgets)),

@@ -6,8 +6,6 @@ import (
 	"net/http"
 	"slices"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -71,7 +69,7 @@ type costsInput struct {
 }
 
 // registerCosts adds the routes that return and export the costs by service and category.
-func (s routes) registerCosts(router huma.API) {
+func (s routes) registerCosts(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/finance/costs", "get-costs",
 		"Get costs by service and category, charges and adjustments, in cents. For an open month, this previews its close",

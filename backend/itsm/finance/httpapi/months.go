@@ -7,8 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -67,7 +65,7 @@ type reopenInput struct {
 }
 
 // registerMonths adds the routes that list, close and reopen months.
-func (s routes) registerMonths(router huma.API) {
+func (s routes) registerMonths(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/finance/months", "list-months", "List the open and closed months with their costs, in cents",
 		api.WithReadContext(s.Server, api.Localized(listMonths)),

@@ -6,8 +6,6 @@ import (
 	"net/http"
 	"slices"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -44,7 +42,7 @@ type reviewAnswerInput struct {
 }
 
 // registerAccessReviews adds the routes that return an access review, and record a reviewer's decisions.
-func (s routes) registerAccessReviews(router huma.API) {
+func (s routes) registerAccessReviews(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/access-reviews/{id}", "access-review", "List the access grants in an access review",
 		api.WithReadContext(s.Server, getAccessReview),

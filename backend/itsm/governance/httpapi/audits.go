@@ -7,8 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -33,7 +31,7 @@ type AuditSample struct {
 }
 
 // registerAudits adds the routes that return an audit's samples and findings, and download its audit pack.
-func (s routes) registerAudits(router huma.API) {
+func (s routes) registerAudits(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/audits/{id}", "get-audit", "Get the samples and findings of an audit",
 		api.WithReadContext(s.Server, api.Localized(getAudit)),

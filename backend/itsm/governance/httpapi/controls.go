@@ -6,8 +6,6 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
@@ -42,7 +40,7 @@ type controlsInput struct {
 }
 
 // registerControls adds the routes that list the controls with their effectiveness, and return one with its evidence.
-func (s routes) registerControls(router huma.API) {
+func (s routes) registerControls(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/controls", "list-controls", "List the controls and their effectiveness",
 		api.WithReadContext(s.Server, api.Localized(listControls)),

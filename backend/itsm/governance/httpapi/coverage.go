@@ -7,8 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -45,7 +43,7 @@ type coverageInput struct {
 }
 
 // registerCoverage adds the routes that return and export what covers each entry of a framework such as ISO 27001.
-func (s routes) registerCoverage(router huma.API) {
+func (s routes) registerCoverage(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/coverage/{name}", "coverage", "Get the coverage of each requirement of a framework",
 		api.WithReadContext(s.Server, api.Localized(getCoverage)),

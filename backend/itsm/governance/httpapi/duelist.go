@@ -6,8 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
@@ -33,7 +31,7 @@ type DueRecord struct {
 const daysAhead = 14
 
 // registerDue adds the route that lists the user's due governance work, such as reviews, control tests and policies to read.
-func (s routes) registerDue(router huma.API) {
+func (s routes) registerDue(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/due", "list-due", "List your governance tasks that are overdue or due within two weeks",
 		api.WithReadContext(s.Server, listDue),

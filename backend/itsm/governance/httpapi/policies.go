@@ -9,8 +9,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -52,7 +50,7 @@ type policyReadInput struct {
 }
 
 // registerPolicies adds the routes that return a policy's versions and readers, publish a version, and record that the user has read one.
-func (s routes) registerPolicies(router huma.API) {
+func (s routes) registerPolicies(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/policies/{id}", "get-policy", "Get the versions and readers of a policy",
 		api.WithReadContext(s.Server, getPolicy),

@@ -8,8 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -56,7 +54,7 @@ type personalInput struct {
 const maxMatchesShown = 2000
 
 // registerPrivacy adds the routes that find a person's data, export it for a subject access request, and erase it permanently.
-func (s routes) registerPrivacy(router huma.API) {
+func (s routes) registerPrivacy(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/personal-data", "personal-data", "Find a person in all records and files",
 		api.WithReadContext(s.Server, api.Localized(getPersonalData)),

@@ -8,8 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -43,7 +41,7 @@ type retentionInput struct {
 const maxRecordsPerRun = 100
 
 // registerRetention adds the routes that preview and run a retention rule, which erases data permanently.
-func (s routes) registerRetention(router huma.API) {
+func (s routes) registerRetention(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/retention-rules/{id}/run", "retention-dry-run", "Preview what a retention rule would erase",
 		api.WithReadContext(s.Server, api.Localized(dryRunRetention)),

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/danielgtaylor/huma/v2"
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
@@ -34,7 +33,7 @@ var (
 )
 
 // registerRiskRegister adds the routes that return and export the risk register.
-func (s routes) registerRiskRegister(router huma.API) {
+func (s routes) registerRiskRegister(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/risk-register", "risk-register", "List all risks with their inherent and residual rating",
 		api.WithReadContext(s.Server, api.Localized(getRiskRegister)),

@@ -6,8 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/query"
@@ -50,7 +48,7 @@ type HeatMap struct {
 }
 
 // registerRisks adds the routes that return the risk heat map, proposed risks, and one risk with its treatment options.
-func (s routes) registerRisks(router huma.API) {
+func (s routes) registerRisks(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/risks", "heat-map", "Get the heat map of open risks, by inherent and residual risk",
 		api.WithReadContext(s.Server, api.Localized(getHeatMap)),

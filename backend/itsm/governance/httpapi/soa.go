@@ -6,8 +6,6 @@ import (
 	"net/http"
 	"slices"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -71,7 +69,7 @@ type soaEditInput struct {
 }
 
 // registerSoA adds the routes that return, edit and export the Statement of Applicability.
-func (s routes) registerSoA(router huma.API) {
+func (s routes) registerSoA(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/soa", "get-soa", "Get the Statement of Applicability of ISO/IEC 27001",
 		api.WithReadContext(s.Server, api.Localized(getSoA)),

@@ -6,8 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
@@ -33,7 +31,7 @@ type AlertLogLine struct {
 }
 
 // registerAlertLog adds the route that lists a ticket's alert log.
-func (s routes) registerAlertLog(router huma.API) {
+func (s routes) registerAlertLog(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/records/{id}/alert-log", "alert-log",
 		"List the pages and major incident updates that were sent about a ticket through notification channels",

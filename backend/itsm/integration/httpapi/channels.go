@@ -9,8 +9,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/app/remote/channels"
 	"holdfast/backend/core/fault"
@@ -57,7 +55,7 @@ type saveChannelInput struct {
 }
 
 // registerChannels adds the routes that list, save and test notification channels, and those for a person's own paging order.
-func (s routes) registerChannels(router huma.API) {
+func (s routes) registerChannels(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/channels", "list-channels", "List the notification channels", api.WithReadContext(s.Server, listChannels),
 	)

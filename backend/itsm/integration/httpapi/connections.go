@@ -8,7 +8,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
@@ -93,7 +92,7 @@ const maxTrafficLines = 20
 
 // registerConnections adds the routes that list the integrations with their status, set a secret, and list the messages that they
 // exchanged.
-func (s routes) registerConnections(router huma.API) {
+func (s routes) registerConnections(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/connections", "list-connections", "List the integrations with their status",
 		api.WithReadContext(s.Server, listConnections),

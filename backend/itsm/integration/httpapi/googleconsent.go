@@ -7,8 +7,6 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/app/remote"
 	"holdfast/backend/core/fault"
@@ -68,7 +66,7 @@ func consentSettings(mailbox *record.State) string {
 }
 
 // registerGoogleConsent adds the routes that start and finish a sign-in with Google.
-func (s routes) registerGoogleConsent(router huma.API) {
+func (s routes) registerGoogleConsent(router *api.Router) {
 	consents := &googleConsents{}
 	api.Handle(
 		router, http.MethodPost, "/connections/{id}/google-consent", "start-google-consent", "Start a sign-in with Google for a mailbox",

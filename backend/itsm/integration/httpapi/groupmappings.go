@@ -6,8 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -35,7 +33,7 @@ type groupMappingsInput struct {
 }
 
 // registerGroupMappings adds the routes that read and replace a directory's group mappings.
-func (s routes) registerGroupMappings(router huma.API) {
+func (s routes) registerGroupMappings(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/connections/{id}/groups", "group-mappings", "List the roles and teams that a directory's groups give",
 		api.WithReadContext(s.Server, listGroupMappings),

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
@@ -45,7 +44,7 @@ type mailboxTestInput struct {
 }
 
 // registerMailboxTest adds the routes that start a mailbox's test and return its result.
-func (s routes) registerMailboxTest(router huma.API) {
+func (s routes) registerMailboxTest(router *api.Router) {
 	api.Handle(
 		router, http.MethodPost, "/connections/{id}/test", "test-mailbox", "Have the leader test a mailbox step by step",
 		api.WithReadContext(s.Server, requestMailboxTest),

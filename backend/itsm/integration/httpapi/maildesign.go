@@ -8,7 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
@@ -58,7 +57,7 @@ type LogoPicture struct {
 }
 
 // registerMailDesign adds the routes of the pages for the branding and the email templates.
-func (s routes) registerMailDesign(router huma.API) {
+func (s routes) registerMailDesign(router *api.Router) {
 	api.Handle(
 		router, http.MethodPost, "/mail/preview", "preview-mail", "Render an example email with a template and a branding",
 		api.WithReadContext(s.Server, previewMail),

@@ -9,8 +9,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -64,7 +62,7 @@ type mailFileRoutes struct {
 }
 
 // registerMailFiles adds the routes that upload .eml and .msg files and create tickets from them.
-func (s routes) registerMailFiles(router huma.API) {
+func (s routes) registerMailFiles(router *api.Router) {
 	m := mailFileRoutes{s, &sync.Mutex{}}
 	api.Handle(router, http.MethodPut, "/mail-files/{item}", "upload-mail-file", "Upload the next chunk of an .eml or .msg file", m.upload)
 	api.Handle(router, http.MethodPost, "/mail-files", "add-mail-files", "Create tickets from uploaded .eml and .msg files", m.add)

@@ -3,8 +3,6 @@
 package httpapi
 
 import (
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/itsm/integration/connection"
 )
@@ -24,7 +22,7 @@ func Module() api.Module {
 type routes struct{ *api.Server }
 
 // register adds all of the area's routes.
-func register(router huma.API, server *api.Server) {
+func register(router *api.Router, server *api.Server) {
 	s := routes{server}
 	s.registerConnections(router)
 	s.registerMailboxTest(router)

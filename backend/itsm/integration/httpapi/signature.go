@@ -6,8 +6,6 @@ import (
 	"net/http"
 	"strings"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -30,7 +28,7 @@ type MailSignatureRequest struct {
 }
 
 // registerSignature adds the routes that read and set the user's email signature.
-func (s routes) registerSignature(router huma.API) {
+func (s routes) registerSignature(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/mail/signature", "signature", "Get the user's email signature",
 		api.WithReadContext(s.Server, getSignature),

@@ -6,7 +6,6 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
@@ -43,7 +42,7 @@ type SetupLink struct {
 }
 
 // registerSignInMethods adds the routes that list a person's sign-in methods and create a setup link.
-func (s routes) registerSignInMethods(router huma.API) {
+func (s routes) registerSignInMethods(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/people/{id}/sign-in-methods", "list-sign-in-methods",
 		"List a person's passkeys, linked accounts and setup links", api.WithReadContext(s.Server, listSignInMethods),

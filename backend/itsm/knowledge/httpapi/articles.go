@@ -4,8 +4,6 @@ import (
 	"context"
 	"net/http"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/itsm/knowledge"
 )
@@ -22,7 +20,7 @@ type ArticleView struct {
 }
 
 // registerArticles adds the routes that list knowledge articles, and return one rendered.
-func (s routes) registerArticles(router huma.API) {
+func (s routes) registerArticles(router *api.Router) {
 	s.HandleList(router, "articles", "Articles", knowledge.Article)
 	api.Handle(router, http.MethodGet, "/articles/{id}", "get-article", "Get a rendered article", s.getArticle)
 }

@@ -7,8 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -41,7 +39,7 @@ type ArticlesToReview struct {
 }
 
 // registerFeedback adds the route to list the user's articles that are due for review or have reader feedback.
-func (s routes) registerFeedback(router huma.API) {
+func (s routes) registerFeedback(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/articles/waiting", "waiting-articles",
 		"List the user's articles that are due for review or have unanswered feedback", s.listArticlesToReview,

@@ -2,8 +2,6 @@
 package httpapi
 
 import (
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 )
 
@@ -16,7 +14,7 @@ func Module() api.Module {
 type routes struct{ *api.Server }
 
 // register adds all of the area's routes.
-func register(router huma.API, server *api.Server) {
+func register(router *api.Router, server *api.Server) {
 	s := routes{server}
 	s.registerArticles(router)
 	s.registerFeedback(router)

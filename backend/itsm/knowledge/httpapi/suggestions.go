@@ -6,8 +6,6 @@ import (
 	"net/http"
 	"slices"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/record"
@@ -35,7 +33,7 @@ type SuggestedArticles struct {
 }
 
 // registerSuggestions adds the route to suggest published articles for a text.
-func (s routes) registerSuggestions(router huma.API) {
+func (s routes) registerSuggestions(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/articles/fitting", "fitting-articles", "Suggest published articles for a text", s.suggestArticles,
 	)

@@ -5,8 +5,6 @@ import (
 	"context"
 	"net/http"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -31,7 +29,7 @@ func Module() api.Module {
 }
 
 // register adds all of the area's routes.
-func register(router huma.API, s *api.Server) {
+func register(router *api.Router, s *api.Server) {
 	api.Handle(
 		router, http.MethodGet, "/api-imports/{id}", "api-import", "Get the progress of an API import", api.WithReadContext(s, getStatus),
 	)

@@ -6,8 +6,6 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
@@ -43,7 +41,7 @@ type AlertView struct {
 const maxAlertsShown = 20
 
 // registerAlerts adds the routes that create an alert source's token, and list the alerts behind an incident.
-func (s routes) registerAlerts(router huma.API) {
+func (s routes) registerAlerts(router *api.Router) {
 	api.Handle(
 		router, http.MethodPost, "/alert-sources/{id}/token", "make-source-token", "Generate a new token for an alert source",
 		api.WithReadContext(s.Server, createSourceToken),

@@ -7,8 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
@@ -39,7 +37,7 @@ type SiteCheckResult struct {
 }
 
 // registerChecks adds the route that lists the monitoring checks with their latest results.
-func (s routes) registerChecks(router huma.API) {
+func (s routes) registerChecks(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/checks", "check-board", "List the checks with their latest results",
 		api.WithReadContext(s.Server, getCheckBoard),

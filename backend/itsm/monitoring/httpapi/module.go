@@ -5,8 +5,6 @@ import (
 	"context"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/itsm/monitoring/alert"
@@ -37,7 +35,7 @@ func listDelays(context.Context, *api.ReadContext, time.Time) ([]api.Delay, erro
 type routes struct{ *api.Server }
 
 // register adds all of the area's routes.
-func register(router huma.API, server *api.Server) {
+func register(router *api.Router, server *api.Server) {
 	s := routes{server}
 	s.registerAlerts(router)
 	s.registerZabbix(router)

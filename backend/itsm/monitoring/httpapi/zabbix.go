@@ -6,8 +6,6 @@ import (
 	"net/http"
 	"strings"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/itsm/monitoring/alert"
 )
@@ -21,7 +19,7 @@ type ZabbixMediaType struct {
 }
 
 // registerZabbix adds the route that returns the Zabbix media type of an alert source.
-func (s routes) registerZabbix(router huma.API) {
+func (s routes) registerZabbix(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/alert-sources/{id}/zabbix", "zabbix-media-type", "Get the Zabbix media type for an alert source",
 		api.WithReadContext(s.Server, getZabbixMediaType),

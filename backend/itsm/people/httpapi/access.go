@@ -7,8 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
@@ -71,7 +69,7 @@ type HeldToken struct {
 }
 
 // registerAccess adds the route for a person's effective access.
-func (s routes) registerAccess(router huma.API) {
+func (s routes) registerAccess(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/people/{id}/access", "person-access", "Show what a person can see and do",
 		api.WithReadContext(s.Server, personAccess),

@@ -8,8 +8,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
@@ -48,7 +46,7 @@ const maxNotificationAge = 24 * time.Hour
 const maxRecordsScanned = 100
 
 // registerNotifications adds the routes that list the user's notifications, and save their notification preferences.
-func (s routes) registerNotifications(router huma.API) {
+func (s routes) registerNotifications(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/notifications", "list-notifications", "List the user's notifications and notification preferences",
 		api.WithReadContext(s.Server, listNotifications),

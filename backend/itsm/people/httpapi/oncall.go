@@ -59,7 +59,7 @@ type rotationOrderInput struct {
 }
 
 // registerOnCall adds the routes that return who is on call, set a rotation's order, and export the shifts as iCalendar.
-func (s routes) registerOnCall(router huma.API) {
+func (s routes) registerOnCall(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/on-call", "on-call", "List the on-call schedules and their shifts",
 		api.WithReadContext(s.Server, getOnCall),

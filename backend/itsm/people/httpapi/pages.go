@@ -5,8 +5,6 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
@@ -46,7 +44,7 @@ type pagePath struct {
 }
 
 // registerPages adds the routes that acknowledge a page and list the answered ones.
-func (s routes) registerPages(router huma.API) {
+func (s routes) registerPages(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/pages/answers", "page-answers",
 		"List the unassigned incidents for which paging has stopped, and who stopped it", api.WithReadContext(s.Server, listPageAnswers),

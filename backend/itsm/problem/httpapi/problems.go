@@ -8,8 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
@@ -87,7 +85,7 @@ type createProblemInput struct {
 
 // registerProblems adds the routes that list problem candidates and known errors, create a problem from incidents, and preview or send its
 // workaround.
-func (s routes) registerProblems(router huma.API) {
+func (s routes) registerProblems(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/problems/candidates", "problem-candidates",
 		"List groups of similar incidents that may indicate a problem",

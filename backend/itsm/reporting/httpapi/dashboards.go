@@ -6,7 +6,6 @@ import (
 	"net/http"
 	"slices"
 
-	"github.com/danielgtaylor/huma/v2"
 	"github.com/goccy/go-yaml"
 
 	"holdfast/app/api"
@@ -41,7 +40,7 @@ type dashboardKeyInput struct {
 }
 
 // registerDashboards adds the routes that list the dashboards, and save or delete one in the configuration.
-func (s routes) registerDashboards(router huma.API) {
+func (s routes) registerDashboards(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/dashboards", "list-dashboards", "List the dashboards. /reports computes the metrics of their tiles",
 		api.WithReadContext(s.Server, listDashboards),

@@ -8,7 +8,6 @@ import (
 	"net/http"
 	"strconv"
 
-	"github.com/danielgtaylor/huma/v2"
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
@@ -47,7 +46,7 @@ const (
 )
 
 // registerProposals adds the route to propose improvements from the trends of metrics.
-func (s routes) registerProposals(router huma.API) {
+func (s routes) registerProposals(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/improvements/proposals", "propose-improvements", "Suggest improvements based on trends",
 		api.WithReadContext(s.Server, api.Localized(improvementProposals)),

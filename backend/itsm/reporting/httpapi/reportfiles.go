@@ -42,7 +42,7 @@ func (in *reportFileInput) readSectionsFromGrouping() {
 }
 
 // registerReportFiles adds the route to download a metric or the service report as a file.
-func (s routes) registerReportFiles(router huma.API) {
+func (s routes) registerReportFiles(router *api.Router) {
 	api.HandleDownload(
 		router, "/reports/{name}/file", "report-file", "Download a metric or the service report as a file", api.MediaPDF,
 		api.WithDocument(s.Server, downloadReport),

@@ -12,7 +12,7 @@ import (
 )
 
 // registerReports adds the routes that list the metrics with their definitions and fields, and compute one.
-func (s routes) registerReports(router huma.API) {
+func (s routes) registerReports(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/reports", "list-figures", "List the metrics and their definitions",
 		api.WithReadContext(s.Server, api.Localized(listMetrics)),

@@ -5,8 +5,6 @@ import (
 	"context"
 	"net/http"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -21,7 +19,7 @@ type ReportDelivery struct {
 }
 
 // registerSavedReports adds the route that says whether scheduled reports can be emailed.
-func (s routes) registerSavedReports(router huma.API) {
+func (s routes) registerSavedReports(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/report-delivery", "report-delivery", "Check whether scheduled reports can be emailed",
 		api.WithReadContext(s.Server, func(_ context.Context, r *api.ReadContext, _ *api.None) (ReportDelivery, error) {

@@ -8,8 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
@@ -51,7 +49,7 @@ type reportCommentInput struct {
 }
 
 // registerReportComments adds the routes that read and save the owner's comment.
-func (s routes) registerReportComments(router huma.API) {
+func (s routes) registerReportComments(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/service-report/comment", "report-comment", "Get the owner's comment on a service report",
 		api.WithReadContext(s.Server, api.Localized(getReportComments)),

@@ -8,8 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -47,7 +45,7 @@ type measureInput struct {
 }
 
 // registerTargets adds the routes that list service targets with their attainment, return a record's metric, and measure an improvement.
-func (s routes) registerTargets(router huma.API) {
+func (s routes) registerTargets(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/targets", "list-targets", "List the agreed targets and whether they are met",
 		api.WithReadContext(s.Server, api.Localized(listTargets)),

@@ -2,8 +2,6 @@
 package httpapi
 
 import (
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
@@ -15,7 +13,7 @@ import (
 // Module returns what the routing area adds to the API.
 func Module() api.Module {
 	return api.Module{
-		Routes:        func(router huma.API, server *api.Server) { routes{server}.registerSuggestions(router) },
+		Routes:        func(router *api.Router, server *api.Server) { routes{server}.registerSuggestions(router) },
 		Classes:       api.RouteClasses{api.ForBrowser: {"ticket-suggestions"}},
 		Fields:        map[string]api.FieldOptions{trait.FieldAssignmentLog: api.Computed | api.Internal},
 		DescribeEntry: describeAssignment,

@@ -5,8 +5,6 @@ import (
 	"context"
 	"net/http"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/routing"
@@ -34,7 +32,7 @@ type FieldSuggestions struct {
 }
 
 // registerSuggestions adds the route that suggests a ticket's category, service and team.
-func (s routes) registerSuggestions(router huma.API) {
+func (s routes) registerSuggestions(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/ticket-suggestions", "ticket-suggestions",
 		"Suggest a category, service and team from the similar tickets that the user may read", s.suggest,

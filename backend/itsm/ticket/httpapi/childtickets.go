@@ -4,8 +4,6 @@ import (
 	"context"
 	"net/http"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/itsm/ticket"
 	ticketservice "holdfast/backend/itsm/ticket/service"
@@ -34,7 +32,7 @@ type replyToChildrenInput struct {
 }
 
 // registerChildTickets adds the routes that list a ticket's child tickets, and reply to or resolve all of them at once.
-func (s routes) registerChildTickets(router huma.API) {
+func (s routes) registerChildTickets(router *api.Router) {
 	api.Handle(router, http.MethodGet, "/tickets/{id}/parts", "list-parts", "List a ticket's child tickets", s.listChildTickets)
 	api.Handle(router, http.MethodPost, "/tickets/{id}/parts/answer", "answer-parts",
 		"Reply to the requesters of all open child tickets, and optionally resolve the tickets; undo-changes reverts it", s.replyToChildren)

@@ -7,8 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -61,7 +59,7 @@ type SupplierContacts struct {
 }
 
 // registerCorrespondence adds the routes that send an email on a ticket and suggest its recipients.
-func (s routes) registerCorrespondence(router huma.API) {
+func (s routes) registerCorrespondence(router *api.Router) {
 	api.Handle(
 		router, http.MethodPost, "/tickets/{id}/emails", "send-ticket-email",
 		"Send a reply to chosen recipients, a forward, or a message of a side conversation", s.sendEmail,

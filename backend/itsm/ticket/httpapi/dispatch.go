@@ -8,8 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
@@ -77,7 +75,7 @@ func slotFields(kind string) (start, end string) {
 }
 
 // registerDispatch adds the route of the dispatch board.
-func (s routes) registerDispatch(router huma.API) {
+func (s routes) registerDispatch(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/dispatch", "dispatch-board",
 		"List a day's planned visits by technician, and the unplanned jobs. To plan one, set its assignee, start and end",

@@ -7,8 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/engine/query"
@@ -65,7 +63,7 @@ const (
 
 // registerHandover adds the routes that list the shift handover notes of the user's teams, and the tickets that the next shift must attend
 // to.
-func (s routes) registerHandover(router huma.API) {
+func (s routes) registerHandover(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/handovers", "list-handovers", "List the last shift's handover notes for the user's teams",
 		s.listHandovers,

@@ -6,8 +6,6 @@ import (
 	"net/http"
 	"slices"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -44,7 +42,7 @@ type moveInput struct {
 }
 
 // registerSiteMoves adds the routes that list the sites to which this device may move tickets, and move one.
-func (s routes) registerSiteMoves(router huma.API) {
+func (s routes) registerSiteMoves(router *api.Router) {
 	api.Handle(router, http.MethodGet, "/places", "list-places", "List the sites to which this device may move tickets", s.listMoveTargets)
 	api.Handle(
 		router, http.MethodPost, "/tickets/{id}/move", "move-ticket",

@@ -7,8 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/query"
@@ -46,7 +44,7 @@ const maxNoticeTickets = 100
 const longOverdue = time.Hour
 
 // registerSLANotices adds the route that lists SLA warnings and breaches for the user's tickets and their teams' unassigned ones.
-func (s routes) registerSLANotices(router huma.API) {
+func (s routes) registerSLANotices(router *api.Router) {
 	api.Handle(router, http.MethodGet, "/clock-notices", "list-clock-notices",
 		"List SLA warnings and breaches for the user's tickets and their teams' unassigned tickets", s.listSLANotices)
 }

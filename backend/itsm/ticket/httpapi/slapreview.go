@@ -7,8 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/app/configsync"
 	"holdfast/app/metriccache"
@@ -57,7 +55,7 @@ const (
 )
 
 // registerSLAPreview adds the route that previews how the draft configuration would affect the SLAs of open tickets.
-func (s routes) registerSLAPreview(router huma.API) {
+func (s routes) registerSLAPreview(router *api.Router) {
 	api.Handle(router, http.MethodPost, "/config/effects", "config-effects",
 		"Preview how the draft configuration, with one unsaved file, would affect open tickets", s.previewSLAImpact)
 }

@@ -4,8 +4,6 @@ import (
 	"context"
 	"net/http"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/itsm/ticket"
 	ticketservice "holdfast/backend/itsm/ticket/service"
@@ -24,7 +22,7 @@ type ratingInput struct {
 }
 
 // registerSurveys adds the routes that return and record a requester's satisfaction rating.
-func (s routes) registerSurveys(router huma.API) {
+func (s routes) registerSurveys(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/tickets/{id}/survey", "survey", "Get a ticket's satisfaction rating",
 		api.WithReadContext(s.Server, getSurvey),

@@ -7,8 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
@@ -80,7 +78,7 @@ type TicketForm struct {
 }
 
 // registerTickets adds the routes that list and return tickets and the new-ticket form, take a ticket, and add a reply or an internal note.
-func (s routes) registerTickets(router huma.API) {
+func (s routes) registerTickets(router *api.Router) {
 	api.Handle(router, http.MethodGet, "/tickets", "list-tickets", "List incidents and requests with filters, sorting and counts",
 		func(ctx context.Context, in *api.ListInput) (*api.Body[api.Page], error) {
 			return s.ListPage(ctx, in, ticket.Incident, ticket.Request)

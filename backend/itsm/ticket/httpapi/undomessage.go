@@ -6,8 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -39,7 +37,7 @@ type undoMessageInput struct {
 	Item string `path:"item"`
 }
 
-func (s routes) registerUndoMessage(router huma.API) {
+func (s routes) registerUndoMessage(router *api.Router) {
 	api.Handle(
 		router, http.MethodPost, "/tickets/{id}/messages/{item}/undo", "undo-ticket-message",
 		"Retract one's own reply or note, unless it has been emailed", s.undoMessage,

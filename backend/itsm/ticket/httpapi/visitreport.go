@@ -23,7 +23,7 @@ import (
 const maxPhotos = 24
 
 // registerVisitReport adds the route to print the report of a record's field visits.
-func (s routes) registerVisitReport(router huma.API) {
+func (s routes) registerVisitReport(router *api.Router) {
 	api.HandleDownload(
 		router, "/records/{id}/visits/report", "visit-report",
 		"Download the visit report for a record, with times, parts, photos and signatures", api.MediaPDF, s.visitReport,

@@ -7,8 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"holdfast/app/api"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/identity"
@@ -103,7 +101,7 @@ type dayInput struct {
 }
 
 // registerVisits adds the routes that list a technician's jobs for today, and a record's field visits.
-func (s routes) registerVisits(router huma.API) {
+func (s routes) registerVisits(router *api.Router) {
 	api.Handle(
 		router, http.MethodGet, "/jobs", "list-jobs",
 		"List the user's open tickets and tasks in the order of today's route", s.listJobs,
