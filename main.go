@@ -5,6 +5,7 @@ package main
 import (
 	"context"
 	"errors"
+	"io"
 	"os"
 	"os/signal"
 	"runtime/debug"
@@ -13,6 +14,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/app/browser"
 	"holdfast/app/command"
+	"holdfast/app/daemon"
 	"holdfast/app/desktop"
 	"holdfast/app/heap"
 	"holdfast/app/prefs"
@@ -33,10 +35,14 @@ func main() {
 func run() int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	go heap.TuneGC(ctx)
-	return command.Execute(ctx, command.Program{Version: version, Stdout: os.Stdout, Stderr: os.Stderr, Keyring: vault.SystemKeyring{},
-		Language: command.UserLanguage(),
-		Crash:    setCrashOutput, Window: runWindow, AllowForeground: desktop.AllowForeground, ShowError: desktop.ShowError}, os.Args[1:])
+	return daemon.Run(ctx, func(ctx context.Context, stdout, stderr io.Writer) int {
+		go heap.TuneGC(ctx)
+		return command.Execute(ctx, command.Program{
+			Version: version, Stdout: stdout, Stderr: stderr, Keyring: vault.SystemKeyring{}, Language: command.UserLanguage(),
+			Service: daemon.SystemPaths(), Crash: setCrashOutput,
+			Window: runWindow, AllowForeground: desktop.AllowForeground, ShowError: desktop.ShowError,
+		}, os.Args[1:])
+	})
 }
 
 // setCrashOutput makes the runtime also write crash reports to a file.
@@ -60,6 +66,7 @@ func runWindow(ctx context.Context, w command.WindowOptions) error {
 			Handler: browser.Interface(backend.api, frontend.Assets()), Prefs: settings, Opened: backend.api.Ready(),
 			Changes: backend.changes, Activate: backend.activate, PendingLink: &backend.pendingLink,
 			ReadyFile: w.Ready, Log: w.Log, Language: w.Language,
+			OnLink: func(link string) { backend.show(command.LinkedScreen(link)) },
 		})
 	case <-ctx.Done():
 	}

@@ -31,7 +31,7 @@ require_toolchains() {
 }
 
 # missing_packages GROUP…: prints the Debian packages that are missing. The groups are compile, window, look, browse, webkit, hosts,
-# scripts, servers, peers, install, setup and appimage.
+# scripts, servers, peers, install, setup, msi, authenticode, image and appimage.
 missing_packages() {
   local what
   for what in "$@"; do
@@ -85,6 +85,17 @@ missing_packages() {
         ;;
       setup)
         has makensis || echo nsis
+        ;;
+      msi)
+        has wixl || echo wixl
+        has msibuild || echo msitools
+        ;;
+      authenticode)
+        has osslsigncode || echo osslsigncode
+        ;;
+      image)
+        has jq || echo jq
+        [ -d /usr/share/ca-certificates/mozilla ] || echo ca-certificates
         ;;
       appimage)
         has patchelf || echo patchelf

@@ -11,11 +11,19 @@ import (
 // link, so it only ever shows a record.
 var recordLink = regexp.MustCompile(`(?i)^holdfast:(?://)?([a-z0-9~-]{1,64})/?$`)
 
+// LinkedScreen returns the path of the screen that a holdfast:// link shows, or "" for any other text.
+func LinkedScreen(link string) string {
+	if found := recordLink.FindStringSubmatch(link); found != nil {
+		return "/open/" + strings.ToUpper(found[1])
+	}
+	return ""
+}
+
 // parseLaunchArgument interprets the argument that the system passes when a link or file is opened. It returns the screen to show, and
 // the path if the argument is a bundle. The screen is "" for anything else.
 func parseLaunchArgument(argument string) (screen, bundle string) {
-	if found := recordLink.FindStringSubmatch(argument); found != nil {
-		return "/open/" + strings.ToUpper(found[1]), ""
+	if screen := LinkedScreen(argument); screen != "" {
+		return screen, ""
 	}
 	if address, err := url.Parse(argument); err == nil && address.Scheme == "file" {
 		argument = address.Path

@@ -1,11 +1,14 @@
 package command
 
 import (
+	"cmp"
 	"crypto/rand"
 	"os"
+	"strings"
 
 	"github.com/spf13/cobra"
 
+	"holdfast/app/daemon"
 	"holdfast/app/datafolder"
 	"holdfast/app/vault"
 	"holdfast/backend/core/fault"
@@ -31,12 +34,26 @@ var recoveryCodeOnlyNotice = i18n.T(
 // variable.
 func (e *environment) keys() datafolder.Keys {
 	keys := datafolder.Keys{
-		Keyring: e.Keyring, Passphrase: os.Getenv(passphraseVariable), Again: os.Getenv(passphraseAgainVariable), Recovery: e.recovery,
+		Keyring: e.Keyring, Passphrase: cmp.Or(e.passphrase, os.Getenv(passphraseVariable)), Again: os.Getenv(passphraseAgainVariable),
+		Recovery: e.recovery,
 	}
 	if keys.Recovery == "" {
 		keys.Recovery = os.Getenv(recoveryVariable)
 	}
 	return keys
+}
+
+// readPassphraseFile reads the file that --passphrase-file names, if any, without its final line break.
+func readPassphraseFile(e *environment) error {
+	if e.passphraseFile == "" {
+		return nil
+	}
+	text, err := daemon.ReadText(e.passphraseFile)
+	if err != nil {
+		return usageError{fault.MessageOf(err)}
+	}
+	e.passphrase = strings.TrimRight(text, "\r\n")
+	return nil
 }
 
 // addEncryptFlag defines --encrypt, which encrypts a new data folder.

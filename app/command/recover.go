@@ -152,7 +152,9 @@ func readRecoveryKey(keyOrPath string) (string, error) {
 			),
 		)
 	}
-	if errors.Is(err, fs.ErrNotExist) {
+	// The service's user may be unable to look into root's working directory, where a key is first tried as a file name.
+	_, folderErr := os.Stat(".")
+	if errors.Is(err, fs.ErrNotExist) || err != nil && folderErr != nil && !strings.ContainsAny(keyOrPath, `/\.`) {
 		return keyOrPath, nil
 	}
 	if err != nil {

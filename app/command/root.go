@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"log/slog"
 	"os"
 	"strings"
@@ -17,6 +18,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"holdfast/app/daemon"
 	"holdfast/app/datafolder"
 	"holdfast/app/program"
 	"holdfast/app/vault"
@@ -38,6 +40,7 @@ type Program struct {
 	Stdout, Stderr io.Writer
 	Language       i18n.Locale   // the user's; the zero value is English, with labels as the site has them
 	Keyring        vault.Keyring // for encrypted data folders
+	Service        daemon.Paths  // where this computer's service would have its files; zero to look for none
 	// Crash is passed on to program.Config.
 	Crash func(*os.File) error
 	// Window opens the desktop window, which is what the program does without a command.
@@ -69,6 +72,10 @@ type environment struct {
 	verbose  bool
 	flags    *pflag.FlagSet // of the command that is running
 	wait     time.Duration  // how long to wait for the Raft cluster to decide a command's edits
+
+	passphraseFile string
+	passphrase     string // read from passphraseFile
+	asServiceUser  bool   // root has switched to the owner of the service's data folder
 }
 
 // allowStartFromIcon lets a double click on Windows open the window. Cobra's setting is global, so it is written only once.
@@ -116,6 +123,9 @@ func (e *environment) reportError(err error) int {
 		return ExitUsage
 	}
 	e.stderr().println(fault.MessageOf(err))
+	if e.asServiceUser && (errors.Is(err, fs.ErrPermission) || fault.Is(err, fault.ReadOnly)) {
+		e.stderr().println(serviceUserNotice)
+	}
 	if isTerminal(e.Stderr) && !e.verbose && !e.asJSON {
 		return ExitFailed // the error code is only for scripts
 	}
@@ -159,7 +169,10 @@ func (e *environment) rootCommand() *cobra.Command {
 			"Holdfast is an IT service management desktop application that keeps working without a network.\nWithout a command, it opens its window. With a link such as holdfast://INC-LYO-00042, it opens that record.\nSet HOLDFAST_LANGUAGE to use a language other than the system's. Output with --json or --csv is in English, apart from the labels in your configuration.",
 		)),
 		SilenceErrors: true, SilenceUsage: true,
-		PersistentPreRun: func(c *cobra.Command, _ []string) { e.flags = c.Flags() },
+		PersistentPreRunE: func(c *cobra.Command, _ []string) error {
+			e.flags = c.Flags()
+			return prepareDataFolder(e, c)
+		},
 		Args: func(_ *cobra.Command, args []string) error {
 			for i, argument := range args {
 				if screen, _ := parseLaunchArgument(argument); screen == "" || i > 0 {
@@ -195,6 +208,9 @@ func (e *environment) rootCommand() *cobra.Command {
 			&e.wait, "wait", 30*time.Second,
 			e.text(i18n.T("command.waitFlag", "how long to wait for the command's edits to be committed, at most 10m; 0 does not wait")),
 		)
+	root.PersistentFlags().StringVar(&e.passphraseFile, "passphrase-file", "", e.text(i18n.T(
+		"daemon.passphraseFileFlag", "file with the passphrase of an encrypted data folder, instead of HOLDFAST_PASSPHRASE",
+	)))
 	root.PersistentFlags().BoolVar(&e.asJSON, "json", false, e.text(i18n.T("command.jsonFlag", "print JSON")))
 	root.PersistentFlags().BoolVarP(
 		&e.verbose, "verbose", "v", false, e.text(i18n.T("command.verboseFlag", "print detailed logs and errors")),
@@ -204,6 +220,7 @@ func (e *environment) rootCommand() *cobra.Command {
 		e.initCommand(),
 		e.serveCommand(),
 		e.nodeCommand(),
+		serviceCommand(e),
 		e.inviteCommand(),
 		e.joinCommand(),
 		e.membersCommand(),

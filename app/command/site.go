@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"net/http"
 	"os"
-	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -291,7 +290,7 @@ func (e *environment) serveCommand() *cobra.Command {
 			if err != nil {
 				return e.withRunningAddress(c.Context(), err)
 			}
-			return e.serveUntilDone(c.Context(), p, listen, ready, gatewayOptions)
+			return e.serveUntilDone(c.Context(), p, serveOptions{console: listen, ready: ready, gateway: gatewayOptions})
 		},
 	}
 	c.Flags().StringVar(
@@ -312,47 +311,52 @@ func (e *environment) serveCommand() *cobra.Command {
 	return c
 }
 
-// serveUntilDone serves p to browsers at the address listen, and to commands, until ctx ends, and then closes p. If the flags ask for it,
-// it also runs the gateway and the acknowledgement listener and watches the inventory folder. Once it is serving, it prints the addresses
-// and, unless ready is "", writes them to the file at that path for a waiting script.
-func (e *environment) serveUntilDone(
-	ctx context.Context, p *program.Program, listen, ready string, gatewayOptions gatewayFlags,
-) (err error) {
+// serveOptions says how a program without a window is served.
+type serveOptions struct {
+	console    string // the address for browsers on this computer
+	ready      string // the file to write for a waiting script; "" for none
+	gateway    gatewayFlags
+	unattended bool // the output goes to a log
+}
+
+// serveUntilDone serves p to browsers and commands until ctx ends, and then closes p. If the flags ask for it, it also runs the gateway
+// and the acknowledgement listener and watches the inventory folder. Once it is serving, it announces its addresses.
+func (e *environment) serveUntilDone(ctx context.Context, p *program.Program, o serveOptions) (err error) {
 	defer closeInto(p.Close, &err)
 	host, err := browser.Serve(browser.HostConfig{
-		Address: listen, Handler: browser.Interface(p.Handler(), frontend.Assets()), Log: e.logger(),
+		Address: o.console, Handler: browser.Interface(p.Handler(), frontend.Assets()), Log: e.logger(),
 	})
 	if err != nil {
 		return err
 	}
 	defer closeInto(host.Close, &err)
-	control, err := browser.ServeControl(p.DataFolder(), browser.WithAddress(p.Handler(), host.URL()), e.logger())
-	if err != nil {
-		return err
-	}
-	defer closeInto(control.Close, &err)
 	info := readyInfo{URL: host.Origin(), Token: host.Token(), PID: os.Getpid(), Address: p.Address()}
-	if gatewayOptions.address != "" {
-		served, failed := gatewayOptions.serve(p, e.logger())
+	if o.gateway.address != "" {
+		served, failed := o.gateway.serve(p, e.logger())
 		if failed != nil {
 			return failed
 		}
 		defer closeInto(served.Close, &err)
 		info.Gateway = served.Addresses()
 	}
-	stopAcks, err := p.ServeAcknowledgements(gatewayOptions.ack)
+	control, err := browser.ServeControl(p.DataFolder(), browser.WithAddress(withReadyInfo(p.Handler(), info), host.URL()), e.logger())
+	if err != nil {
+		return err
+	}
+	defer closeInto(control.Close, &err)
+	stopAcks, err := p.ServeAcknowledgements(o.gateway.ack)
 	if err != nil {
 		return err
 	}
 	defer closeInto(stopAcks, &err)
-	if gatewayOptions.inventories != "" {
-		stop, failed := gatewayOptions.watchInventories(ctx, p, e.logger())
+	if o.gateway.inventories != "" {
+		stop, failed := o.gateway.watchInventories(ctx, p, e.logger())
 		if failed != nil {
 			return failed
 		}
 		defer closeInto(stop, &err)
 	}
-	if err := e.announceReady(info, host.URL(), ready); err != nil {
+	if err := e.announceReady(p, info, host.URL(), o); err != nil {
 		return err
 	}
 	<-ctx.Done()
@@ -384,108 +388,51 @@ func closeInto(closeFunc func() error, err *error) {
 	}
 }
 
-// announceReady prints the addresses of the user interface (url), the sync port and the gateway. If file is not empty, it first writes
+// announceReady prints the addresses of the user interface (url), the sync port and the gateway. If o.ready names a file, it first writes
 // info there as JSON, so that a script can tell that Holdfast has started.
-func (e *environment) announceReady(info readyInfo, url, file string) error {
-	if file != "" {
+func (e *environment) announceReady(p *program.Program, info readyInfo, url string, o serveOptions) error {
+	if o.ready != "" {
 		raw, err := json.Marshal(info)
 		if err != nil {
 			return err
 		}
-		if err := diskfile.Replace(file, raw, 0o600); err != nil {
+		if err := diskfile.Replace(o.ready, raw, 0o600); err != nil {
 			return err
 		}
 	}
+	if o.unattended {
+		announceUnattended(e, p)
+		return nil
+	}
 	return e.print(info, func(w printer) {
-		w.println(i18n.T("command.ready", "Holdfast is ready: {{.url}}", "url", url))
-		if info.Address != "" {
-			w.println(i18n.T("command.readyPeers", "Other devices reach it at {{.address}}.", "address", info.Address))
-		}
-		for _, endpoint := range gatewayEndpoints {
-			if address := info.Gateway[endpoint.name]; address != "" {
-				fmt.Fprintln(w, w.text(endpoint.purpose), address)
-			}
-		}
-		if address := info.Gateway[gateway.AlertsName]; address != "" {
-			w.println(i18n.T("command.gatewayAlerts", "Monitoring tools: {{.url}}SOURCE", "url", address))
-			fmt.Fprintln(w, w.text(i18n.T("command.gatewayScripts", "Scripts with an API token:")), info.Gateway[gateway.ScriptsName])
-			fmt.Fprintln(
-				w, w.text(i18n.T("command.gatewayPortal", "Self-service portal, once it is set up under Integrations:")),
-				info.Gateway[gateway.PortalName],
-			)
-			fmt.Fprintln(
-				w, w.text(i18n.T("command.gatewaySignIn", "Browser access for agents, once it is set up under Integrations:")),
-				info.Gateway[gateway.SignInName],
-			)
-		}
+		printAddresses(w, info, url)
 		w.println(i18n.T("command.pressToStop", "Press Ctrl+C to stop."))
 	})
 }
 
-// nodeCommand builds "holdfast node", which runs a sync node without a window until it is interrupted. At the first start it creates a
-// cluster or joins one.
-func (e *environment) nodeCommand() *cobra.Command {
-	var listen, clusterName, site, language, zone, invite, device, ready, console, keyFile string
-	var advertise []string
-	var gatewayOptions gatewayFlags
-	var bootstrap, encrypt, berlin bool
-	c := &cobra.Command{
-		Use: "node", Short: e.text(i18n.T("command.nodeShort", "Run a sync node without a window")), Args: noArgs,
-		RunE: func(c *cobra.Command, _ []string) error {
-			p, err := e.open(c.Context(), openOptions{listen: listen, advertise: advertise, role: program.Node})
-			if err != nil {
-				return err
-			}
-			createsCluster := bootstrap && p.Services() == nil
-			recovery, err := createOrJoinCluster(
-				c.Context(),
-				p,
-				bootstrap,
-				api.SiteOptions{
-					Name: clusterName, Code: site, Device: device, Encrypt: encrypt, Language: language, Zone: zone, BerlinCalendar: berlin,
-				},
-				api.JoinOptions{Invite: invite, Device: device, Encrypt: encrypt},
-			)
-			printRecoveryCode(e.stderr(), recovery) // a node's standard output is for scripts
-			if err == nil && createsCluster {
-				err = e.makeRecoveryKey(c.Context(), e.newClient(inProcessTransport{p.Handler()}, nil), keyFile)
-			}
-			if err != nil {
-				return closeAfterError(p, err)
-			}
-			return e.serveUntilDone(c.Context(), p, console, ready, gatewayOptions)
-		},
+// printAddresses prints the addresses of the user interface (url), the sync port and the gateway.
+func printAddresses(w printer, info readyInfo, url string) {
+	w.println(i18n.T("command.ready", "Holdfast is ready: {{.url}}", "url", url))
+	if info.Address != "" {
+		w.println(i18n.T("command.readyPeers", "Other devices reach it at {{.address}}.", "address", info.Address))
 	}
-	c.Flags().StringVar(
-		&listen, "listen", cluster.DefaultListen, e.text(i18n.T("command.peerAddressFlag", "address on which to listen for other devices")),
-	)
-	addAdvertiseFlag(e.locale(), c, &advertise)
-	addGatewayFlags(e.locale(), c, &gatewayOptions)
-	c.Flags().StringVar(
-		&console, "console", "127.0.0.1:0", e.text(i18n.T("command.consoleFlag", "local address for the interface and scripts")),
-	)
-	c.Flags().BoolVar(&bootstrap, "bootstrap", false, e.text(i18n.T("command.bootstrapFlag", "create a new cluster with this node")))
-	c.Flags().StringVar(&clusterName, "cluster", "", e.text(i18n.T("command.nodeClusterFlag", "with --bootstrap: cluster name")))
-	c.Flags().StringVar(&site, "site", "", e.text(i18n.T("command.nodeSiteFlag", "with --bootstrap: site code of the node")))
-	addLanguageFlag(
-		e.locale(), c, &language,
-		i18n.T(
-			"command.nodeLanguageFlag", "with --bootstrap: language of the cluster's configuration: {{.languages}}", "languages",
-			languageChoices(),
-		),
-	)
-	addZoneFlags(e.locale(), c, &zone, &berlin)
-	c.Flags().StringVar(&invite, "join", "", e.text(i18n.T("command.nodeJoinFlag", "invitation with which to join a cluster")))
-	addDeviceNameFlag(e.locale(), c, &device)
-	addEncryptFlag(e.locale(), c, &encrypt)
-	addRecoveryKeyFileFlag(e.locale(), c, &keyFile)
-	c.Flags().StringVar(
-		&ready, "ready", "",
-		e.text(i18n.T(
-			"command.readyFlag", "JSON file to write once Holdfast is ready, with the keys {{.keys}}", "keys", "url, token, pid, address",
-		)),
-	)
-	return c
+	for _, endpoint := range gatewayEndpoints {
+		if address := info.Gateway[endpoint.name]; address != "" {
+			fmt.Fprintln(w, w.text(endpoint.purpose), address)
+		}
+	}
+	if address := info.Gateway[gateway.AlertsName]; address != "" {
+		w.println(i18n.T("command.gatewayAlerts", "Monitoring tools: {{.url}}SOURCE", "url", address))
+		fmt.Fprintln(w, w.text(i18n.T("command.gatewayScripts", "Scripts with an API token:")), info.Gateway[gateway.ScriptsName])
+		fmt.Fprintln(
+			w, w.text(i18n.T("command.gatewayPortal", "Self-service portal, once it is set up under Integrations:")),
+			info.Gateway[gateway.PortalName],
+		)
+		fmt.Fprintln(
+			w, w.text(i18n.T("command.gatewaySignIn", "Browser access for agents, once it is set up under Integrations:")),
+			info.Gateway[gateway.SignInName],
+		)
+	}
 }
 
 // addAdvertiseFlag defines --advertise, the addresses that peers are told to use instead of the listen address.
@@ -496,72 +443,4 @@ func addAdvertiseFlag(locale i18n.Locale, c *cobra.Command, into *[]string) {
 			"command.advertiseFlag", "host:port that other devices use to reach this one, if it differs from the listen address",
 		)),
 	)
-}
-
-// closeAfterError closes the program and returns err, with any error from closing added.
-func closeAfterError(p *program.Program, err error) error {
-	if failed := p.Close(); failed != nil {
-		return fmt.Errorf("%w (and closing: %w)", err, failed)
-	}
-	return err
-}
-
-// createOrJoinCluster creates a cluster from f if bootstrap is true, and otherwise joins the one that j's invite names. It returns the
-// recovery code if the folder is encrypted. A node that already belongs to a cluster stays in it and is renamed if j has a device name; an
-// invite to another cluster is then an error.
-func createOrJoinCluster(
-	ctx context.Context, p *program.Program, bootstrap bool, f api.SiteOptions, j api.JoinOptions,
-) (recovery string, err error) {
-	switch {
-	case p.Services() != nil:
-		return "", applyFlagsToExistingNode(ctx, p.Services().Sync, p.Services().Device.String(), j)
-	case bootstrap:
-		if err := requireFlags(map[string]string{"cluster": f.Name, "site": f.Code}); err != nil {
-			return "", err
-		}
-		if !slices.Contains(languageTags(), f.Language) {
-			return "", usageError{
-				i18n.T(
-					"command.unsupportedLanguage", "--language must be {{.languages}}, not “{{.value}}”.", "value", f.Language, "languages",
-					languageChoices(),
-				),
-			}
-		}
-		return p.CreateSite(ctx, f)
-	case j.Invite != "":
-		return p.Join(ctx, j)
-	}
-	return "", usageError{
-		i18n.T(
-			"command.noNode",
-			"There is no node in {{.folder}} yet. Create one with --bootstrap or --join INVITE, or specify an existing node's folder with --data.",
-			"folder", p.DataFolder(),
-		),
-	}
-}
-
-// applyFlagsToExistingNode refuses an invite to another cluster, and renames this node to j.Device unless that is empty. device is this
-// node's id.
-func applyFlagsToExistingNode(ctx context.Context, sync api.Sync, device string, j api.JoinOptions) error {
-	if j.Invite != "" {
-		invite, err := enrol.ParseInvite(j.Invite)
-		if err != nil {
-			return err
-		}
-		if own := sync.Status().Cluster; own.ID != invite.Cluster.String() {
-			return fault.New(
-				fault.Conflict,
-				"command.node",
-				i18n.T(
-					"command.otherCluster",
-					"This data folder already belongs to {{.cluster}}, but the invitation is for {{.other}}. To join, specify an empty folder with --data. To stay in {{.cluster}}, omit --join.",
-					"cluster", own.Name, "other", invite.ClusterName,
-				),
-			)
-		}
-	}
-	if j.Device == "" {
-		return nil
-	}
-	return sync.Rename(ctx, device, j.Device)
 }

@@ -54,7 +54,14 @@ func describeViolation(name i18n.Text, message string) i18n.Text {
 
 // describeInvalidFlag says what a flag accepts, for a value that could not be parsed.
 func describeInvalidFlag(flag *pflag.Flag, value string) i18n.Text {
-	var rule i18n.Text
+	return i18n.Join(
+		" ", i18n.T("command.invalidFlagValue", "“{{.value}}” is not a valid value for --{{.flag}}.", "value", value, "flag", flag.Name),
+		describeFlagType(flag),
+	)
+}
+
+// describeFlagType says which values a flag accepts.
+func describeFlagType(flag *pflag.Flag) (rule i18n.Text) {
 	switch name := flag.Name; flag.Value.Type() {
 	case "int":
 		rule = i18n.T("command.flagNeedsInteger", "--{{.flag}} must be a whole number.", "flag", name)
@@ -69,8 +76,5 @@ func describeInvalidFlag(flag *pflag.Flag, value string) i18n.Text {
 	case "stringSlice":
 		rule = i18n.T("command.flagNeedsList", "--{{.flag}} must be a list separated by commas.", "flag", name)
 	}
-	return i18n.Join(
-		" ", i18n.T("command.invalidFlagValue", "“{{.value}}” is not a valid value for --{{.flag}}.", "value", value, "flag", flag.Name),
-		rule,
-	)
+	return rule
 }

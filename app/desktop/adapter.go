@@ -126,6 +126,8 @@ func (a *adapter) browse(address string) error { return openInBrowser(address) }
 
 func (a *adapter) setTitle(title string) { runtime.WindowSetTitle(a.ctx, title) }
 
+func (a *adapter) printPage() { runtime.WindowPrint(a.ctx) }
+
 // setTheme sets the window frame to "light" or "dark". Any other value follows the system.
 func (a *adapter) setTheme(theme string) {
 	switch theme {

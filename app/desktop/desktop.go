@@ -45,6 +45,9 @@ type Options struct {
 	// PendingLink is read by the interface at its start and after each activation. If it is nil, links are not followed.
 	PendingLink *PendingLink
 
+	// OnLink receives holdfast:// links on macOS, which sends them as events instead of starting the program with them. It may be nil.
+	OnLink func(link string)
+
 	// ReadyFile, when not empty, names a file that gets one JSON document (Ready) once the first screen is rendered.
 	ReadyFile string
 

@@ -134,7 +134,7 @@ func (h *host) config() *options.App {
 		Bind:                     []any{h.window},
 		Linux:                    &linux.Options{Icon: icon, ProgramName: "holdfast", WebviewGpuPolicy: linux.WebviewGpuPolicyNever},
 		Windows:                  &windows.Options{Messages: windowsMessages(h.o.Language)},
-		Mac:                      &mac.Options{About: &mac.AboutInfo{Title: h.o.title(), Icon: icon}},
+		Mac:                      &mac.Options{About: &mac.AboutInfo{Title: h.o.title(), Icon: icon}, OnUrlOpen: h.o.OnLink},
 	}
 }
 

@@ -15,4 +15,6 @@ type shell interface {
 	setTheme(theme string)
 	// setTitle sets the window's title.
 	setTitle(title string)
+	// printPage shows the system's print dialog for the current page.
+	printPage()
 }

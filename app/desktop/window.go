@@ -136,6 +136,11 @@ func (w *Window) SetTitle(title string) error {
 	return recoverAsFault("desktop.SetTitle", func() error { w.shell.setTitle(title); return nil })
 }
 
+// Print shows the print dialog. The page cannot do that itself on macOS, whose web view ignores window.print.
+func (w *Window) Print() error {
+	return recoverAsFault("desktop.Print", func() error { w.shell.printPage(); return nil })
+}
+
 // HandedOver lets the window finish closing. The page calls it in reply to EventClosing, once it has saved everything that was typed.
 func (w *Window) HandedOver() error {
 	return recoverAsFault("desktop.HandedOver", func() error { w.handedOver(); return nil })

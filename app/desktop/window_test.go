@@ -38,6 +38,7 @@ func (s *fakeShell) browse(address string) error {
 }
 func (s *fakeShell) setTheme(theme string) { _, _ = s.answer("theme " + theme) }
 func (s *fakeShell) setTitle(title string) { _, _ = s.answer("title " + title) }
+func (s *fakeShell) printPage()            { _, _ = s.answer("print") }
 func (s *fakeShell) notify(title, body string) error {
 	_, err := s.answer("notify " + title + body)
 	return err

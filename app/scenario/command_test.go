@@ -17,6 +17,7 @@ var commands = []string{
 	"init",
 	"serve",
 	"node",
+	"service",
 	"invite",
 	"join",
 	"members",

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # End-to-end test of the Debian package, in a temporary root and on a virtual display. It installs the package, starts Holdfast from
 # its menu entry, creates a ticket by keyboard, follows a link to the ticket, and removes the package and the data.
+# The test of the server package runs beside it.
 # Usage: ./build/linux/installed.sh PROGRAM. When started by root, it runs Holdfast as the user nobody.
 set -euo pipefail
 program=$(realpath "$1")
@@ -12,6 +13,7 @@ root=$work/root
 home=$work/home
 display=
 window_pid=
+server_test=
 
 stop_process() { kill "$1" 2>/dev/null && timeout 20 tail --pid="$1" -s 0.1 -f /dev/null; }
 
@@ -19,7 +21,7 @@ clean_up() {
   local status=$?
   [ $status -eq 0 ] || [ -z "${DISPLAY:-}" ] || import -window root "$out/installed.png" || true
   [ $status -eq 0 ] || tail -n 20 "$work/output.log" || true
-  for pid in $window_pid $display; do
+  for pid in $server_test $window_pid $display; do
     stop_process "$pid" || true
   done
   rm -rf "$work"
@@ -59,8 +61,11 @@ press_until() {
 
 mkdir -p "$out" "$home" "$root/var/lib/dpkg"
 install_linux_tree "$program" "$work/tree"
+build/linux/node/installed.sh "$program" "$work/tree/usr/share/doc/holdfast/third-party-licences.txt" &
+server_test=$!
 build_debian_package "$work/tree" 0 "$work/holdfast.deb" -Znone
 dpkg_in_root --install "$work/holdfast.deb"
+[ -z "$(find "$root" -name '*.service')" ] || die "The desktop package must not install a service."
 desktop-file-validate "$root/usr/share/applications/holdfast.desktop"
 for named in '^github.com/dgraph-io/badger/v4 v' '^github.com/hashicorp/raft v' '^github.com/wailsapp/wails/v2 v' '^react [0-9]' \
   '^@fontsource-variable/inter [0-9]' '^--- LICENSE-DejaVu' '^--- pdfium/pdfium' '^--- zxing/zxing-cpp'; do
@@ -87,6 +92,8 @@ stop_process "$(jq .pid "$home/ready")"
 run_as_user gio launch "$root/usr/share/applications/holdfast.desktop" >>"$work/output.log" 2>&1
 await "the menu entry opens the window" find_window "My work"
 window_pid=$(xdotool getwindowpid "$(find_window "My work")")
+wait "$server_test" # before the typing, which depends on timing
+server_test=
 xdotool windowfocus --sync "$(find_window "My work")"
 
 await "the key c opens the form" press_until "New incident" c

@@ -33,6 +33,35 @@ CONTROL
   dpkg-deb --root-owner-group "${@:4}" --build "$1" "$3" >&2
 }
 
+# build_node_package PROGRAM NOTICES TREE VERSION FILE [FLAG…]: builds the .deb for servers, using the new folder TREE. The flags are
+# passed to dpkg-deb.
+build_node_package() {
+  local tree=$3
+  install -D -m 755 "$1" "$tree/usr/bin/holdfast"
+  install -D -m 644 -t "$tree/usr/share/doc/holdfast-node" "$2" build/docs/admin/service.md
+  install -D -m 644 -t "$tree/lib/systemd/system" build/linux/node/holdfast.service
+  install -D -m 644 build/linux/node/sysusers.conf "$tree/usr/lib/sysusers.d/holdfast.conf"
+  install -D -m 644 build/linux/node/tmpfiles.conf "$tree/usr/lib/tmpfiles.d/holdfast.conf"
+  install -D -m 644 -t "$tree/etc/holdfast" app/daemon/node.yaml
+  install -D -m 755 -t "$tree/DEBIAN" build/linux/node/{postinst,prerm,postrm}
+  echo /etc/holdfast/node.yaml >"$tree/DEBIAN/conffiles"
+  cat >"$tree/DEBIAN/control" <<CONTROL
+Package: holdfast-node
+Version: $4
+Architecture: $(dpkg --print-architecture)
+Maintainer: Holdfast <holdfast@localhost>
+Installed-Size: $(du -sk "$tree/usr" | cut -f1)
+Depends: systemd, ca-certificates
+Conflicts: holdfast
+Section: net
+Priority: optional
+Description: sync node for Holdfast IT service management
+ Runs a Holdfast sync node as a systemd service. It includes all commands,
+ but no desktop window.
+CONTROL
+  dpkg-deb --root-owner-group "${@:6}" --build "$tree" "$5" >&2
+}
+
 # The C library, graphics drivers and font libraries come from the host. Bundled copies would not match the rest of its system.
 host_libraries='/(ld-linux[^/]*|lib(c|m|dl|rt|pthread|resolv|gcc_s|stdc\+\+|GL|EGL|GLX|GLdispatch|OpenGL|drm|gbm|X11|X11-xcb|xcb|wayland-client|fontconfig|freetype|expat|z))\.so'
 

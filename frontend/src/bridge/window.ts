@@ -21,6 +21,7 @@ interface WindowMethods {
   OpenLink?(address: string): Promise<void>;
   SetTheme?(theme: string): Promise<void>;
   SetTitle?(title: string): Promise<void>;
+  Print?(): Promise<void>;
   WantedScreen?(): Promise<string>;
   HandedOver?(): Promise<void>;
   Rendered?(title: string, path: string, text: string): Promise<void>;
@@ -72,6 +73,13 @@ export async function takeDeepLink(): Promise<string> {
 /** Opens a screen in a new tab of the browser. */
 export function openTab(path: string): void {
   window.open(path, '_blank', 'noopener');
+}
+
+/** Shows the print dialog. The native window does that itself, because the web view of macOS ignores `window.print`. */
+export function printPage(): void {
+  const printing = methods()?.Print?.();
+  if (printing === undefined) window.print();
+  else void printing.catch(() => window.print());
 }
 
 /** Passes the theme to the native window. Does nothing in a browser, and ignores failures. */

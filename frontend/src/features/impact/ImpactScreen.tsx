@@ -4,7 +4,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useRef, useState } from 'react';
 import type { ImpactView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
-import { saveText } from '@/bridge/window';
+import { printPage, saveText } from '@/bridge/window';
 import { firstParam } from '@/lib/search';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
@@ -67,9 +67,7 @@ export function ImpactScreen({ params, search, setSearch }: ScreenProps) {
           <Button
             variant="default"
             leftSection={<IconPrinter size={15} stroke={1.5} />}
-            onClick={() => {
-              window.print();
-            }}
+            onClick={printPage}
           >
             {t.impact.print}
           </Button>

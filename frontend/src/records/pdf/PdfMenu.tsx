@@ -2,6 +2,7 @@ import { ActionIcon, Menu } from '@mantine/core';
 import { IconPrinter } from '@tabler/icons-react';
 import { api } from '@/bridge/api';
 import type { RecordView } from '@/bridge/api.gen';
+import { printPage } from '@/bridge/window';
 import { siteZone } from '@/lib/zone';
 import { useLanguage, useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
@@ -21,14 +22,11 @@ export function PdfMenu({ record }: { record: RecordView }) {
       api.pdfUrl(record.id, { language, zone: siteZone(), notes }),
     );
   };
-  const print = () => {
-    window.print();
-  };
   const discussed = detail?.traits.includes('discussed') === true;
   const actions = [
     { label: t.pdf.save, run: () => save(false) },
     ...(discussed ? [{ label: t.pdf.withNotes, run: () => save(true) }] : []),
-    { label: t.shortcuts.print, run: print },
+    { label: t.shortcuts.print, run: printPage },
   ];
   useShortcuts(actions.map(({ label, run }) => ({ keys: '', label, group: 'ticket', run })));
   return (

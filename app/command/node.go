@@ -1,0 +1,223 @@
+package command
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"holdfast/app/api"
+	"holdfast/app/cluster"
+	"holdfast/app/daemon"
+	"holdfast/app/program"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/sync/enrol"
+)
+
+// nodeOptions holds the flags of "holdfast node".
+type nodeOptions struct {
+	serveOptions
+	settings, listen string
+	advertise        []string
+
+	// The rest concerns the first start.
+	bootstrap                 bool
+	site                      api.SiteOptions
+	invite, joinFile, keyFile string
+	inviteFiles               []string
+}
+
+// nodeCommand builds "holdfast node", which runs a sync node without a window until it is interrupted. At the first start it creates a
+// cluster or joins one.
+func (e *environment) nodeCommand() *cobra.Command {
+	c := &cobra.Command{
+		Use: "node", Short: e.text(i18n.T("command.nodeShort", "Run a sync node without a window")), Args: noArgs,
+		Long: e.text(i18n.T(
+			"daemon.nodeLong",
+			"Run a sync node without a window.\nEach flag can also be set by a variable, such as HOLDFAST_NODE_LISTEN for --listen, or in the file that --settings names. A flag overrides a variable, which overrides the file.",
+		)),
+	}
+	o := addNodeFlags(e, c)
+	c.RunE = func(c *cobra.Command, _ []string) error {
+		if err := applyNodeSettings(e, c.Flags(), o); err != nil {
+			return err
+		}
+		return runNode(c.Context(), e, o)
+	}
+	return c
+}
+
+// addNodeFlags defines the flags of a node, each of which is also a setting.
+func addNodeFlags(e *environment, c *cobra.Command) *nodeOptions {
+	o := &nodeOptions{}
+	c.Flags().StringVar(
+		&o.listen, "listen", cluster.DefaultListen,
+		e.text(i18n.T("command.peerAddressFlag", "address on which to listen for other devices")),
+	)
+	addAdvertiseFlag(e.locale(), c, &o.advertise)
+	addGatewayFlags(e.locale(), c, &o.gateway)
+	c.Flags().StringVar(
+		&o.console, "console", "127.0.0.1:0", e.text(i18n.T("command.consoleFlag", "local address for the interface and scripts")),
+	)
+	c.Flags().BoolVar(&o.bootstrap, "bootstrap", false, e.text(i18n.T("command.bootstrapFlag", "create a new cluster with this node")))
+	c.Flags().StringVar(&o.site.Name, "cluster", "", e.text(i18n.T("command.nodeClusterFlag", "with --bootstrap: cluster name")))
+	c.Flags().StringVar(&o.site.Code, "site", "", e.text(i18n.T("command.nodeSiteFlag", "with --bootstrap: site code of the node")))
+	addLanguageFlag(
+		e.locale(), c, &o.site.Language,
+		i18n.T(
+			"command.nodeLanguageFlag", "with --bootstrap: language of the cluster's configuration: {{.languages}}", "languages",
+			languageChoices(),
+		),
+	)
+	addZoneFlags(e.locale(), c, &o.site.Zone, &o.site.BerlinCalendar)
+	c.Flags().StringVar(&o.invite, "join", "", e.text(i18n.T("command.nodeJoinFlag", "invitation with which to join a cluster")))
+	addDeviceNameFlag(e.locale(), c, &o.site.Device)
+	addEncryptFlag(e.locale(), c, &o.site.Encrypt)
+	addRecoveryKeyFileFlag(e.locale(), c, &o.keyFile)
+	c.Flags().StringVar(
+		&o.ready, "ready", "",
+		e.text(i18n.T(
+			"command.readyFlag", "JSON file to write once Holdfast is ready, with the keys {{.keys}}", "keys", "url, token, pid, address",
+		)),
+	)
+	c.Flags().StringVar(&o.settings, "settings", "", e.text(i18n.T("daemon.settingsFlag", "YAML file with values for the other flags")))
+	c.Flags().BoolVar(&o.unattended, daemon.UnattendedFlag, false, e.text(i18n.T(
+		"daemon.unattendedFlag", "run as a service: use its data folder by default, and keep secrets out of the output",
+	)))
+	c.Flags().StringVar(&o.joinFile, "join-file", "", e.text(i18n.T(
+		"daemon.joinFileFlag", "file with the invitation with which to join a cluster; a new node waits until it exists",
+	)))
+	c.Flags().StringSliceVar(&o.inviteFiles, "invite-files", nil, e.text(i18n.T(
+		"daemon.inviteFilesFlag", "with --bootstrap: files to create, each with an invitation for one more node",
+	)))
+	return o
+}
+
+// runNode opens the data folder, enters a cluster if necessary, and serves until ctx ends.
+func runNode(ctx context.Context, e *environment, o *nodeOptions) (err error) {
+	if o.unattended {
+		if err := checkUnattendedStart(o, e.data); err != nil {
+			return err
+		}
+	}
+	// Root may start the service's node by hand, as the runbooks do. Unreadable settings leave the default folder to compare with.
+	service, _ := loadSettings(serviceSettingsFile(e))
+	if folder := cmp.Or(settingValue(service, "data"), e.Service.Data); folder != "" && isSameFolder(e.data, folder) {
+		if e.asServiceUser, err = daemon.BecomeOwner(folder); err != nil {
+			return err
+		}
+	}
+	p, err := e.open(ctx, openOptions{listen: o.listen, advertise: o.advertise, role: program.Node})
+	if err != nil {
+		return err
+	}
+	switch services := p.Services(); {
+	case services != nil:
+		err = applyFlagsToExistingNode(ctx, services.Sync, services.Device.String(), o)
+	case o.bootstrap:
+		err = createCluster(ctx, e, p, o)
+	default:
+		err = joinCluster(ctx, e, p, o)
+	}
+	if err != nil {
+		return closeAfterError(p, err)
+	}
+	return e.serveUntilDone(ctx, p, o.serveOptions)
+}
+
+// closeAfterError closes the program and returns err, with any error from closing added.
+func closeAfterError(p *program.Program, err error) error {
+	if failed := p.Close(); failed != nil {
+		return fmt.Errorf("%w (and closing: %w)", err, failed)
+	}
+	return err
+}
+
+// checkBootstrap checks the flags that describe a new cluster.
+func checkBootstrap(o *nodeOptions) error {
+	if err := requireFlags(map[string]string{"cluster": o.site.Name, "site": o.site.Code}); err != nil {
+		return err
+	}
+	if !slices.Contains(languageTags(), o.site.Language) {
+		return usageError{i18n.T(
+			"command.unsupportedLanguage", "--language must be {{.languages}}, not “{{.value}}”.", "value", o.site.Language, "languages",
+			languageChoices(),
+		)}
+	}
+	return checkNoEarlierCluster(o.inviteFiles...)
+}
+
+// createCluster creates a cluster, its recovery key and the requested invitations. An unattended node stores the recovery key and code
+// for "holdfast service secrets" instead of printing them.
+func createCluster(ctx context.Context, e *environment, p *program.Program, o *nodeOptions) error {
+	if err := checkBootstrap(o); err != nil {
+		return err
+	}
+	o.site.Keep = o.unattended
+	code, err := p.CreateSite(ctx, o.site)
+	if !o.unattended {
+		printRecoveryCode(e.stderr(), code) // a node's standard output is for scripts
+	}
+	if err != nil {
+		return err
+	}
+	conn := e.newClient(inProcessTransport{p.Handler()}, nil)
+	if !o.unattended || o.keyFile != "" {
+		if err := e.makeRecoveryKey(ctx, conn, o.keyFile); err != nil {
+			return err
+		}
+	}
+	return writeInvitations(ctx, conn, o.inviteFiles)
+}
+
+// joinCluster joins the cluster of the invitation.
+func joinCluster(ctx context.Context, e *environment, p *program.Program, o *nodeOptions) (err error) {
+	if o.invite == "" && o.joinFile == "" {
+		return usageError{
+			i18n.T(
+				"command.noNode",
+				"There is no node in {{.folder}} yet. Create one with --bootstrap or --join INVITE, or specify an existing node's folder with --data.",
+				"folder", p.DataFolder(),
+			),
+		}
+	}
+	if o.invite == "" {
+		if o.invite, err = awaitInvitation(ctx, e.stderr(), o.joinFile); err != nil {
+			return err
+		}
+	}
+	code, err := p.Join(ctx, api.JoinOptions{Invite: o.invite, Device: o.site.Device, Encrypt: o.site.Encrypt, Keep: o.unattended})
+	if !o.unattended {
+		printRecoveryCode(e.stderr(), code)
+	}
+	return err
+}
+
+// applyFlagsToExistingNode refuses an invite to another cluster, and renames this node, whose id is device, if --device is set. An
+// unattended node keeps its name, because each restart would otherwise undo a renaming by an administrator.
+func applyFlagsToExistingNode(ctx context.Context, sync api.Sync, device string, o *nodeOptions) error {
+	if o.invite != "" {
+		invite, err := enrol.ParseInvite(o.invite)
+		if err != nil {
+			return err
+		}
+		if own := sync.Status().Cluster; own.ID != invite.Cluster.String() {
+			return fault.New(
+				fault.Conflict,
+				"command.node",
+				i18n.T(
+					"command.otherCluster",
+					"This data folder already belongs to {{.cluster}}, but the invitation is for {{.other}}. To join, specify an empty folder with --data. To stay in {{.cluster}}, omit --join.",
+					"cluster", own.Name, "other", invite.ClusterName,
+				),
+			)
+		}
+	}
+	if o.site.Device == "" || o.unattended {
+		return nil
+	}
+	return sync.Rename(ctx, device, o.site.Device)
+}

@@ -1,0 +1,163 @@
+package command
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"io/fs"
+	"net"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"holdfast/app/api"
+	"holdfast/app/daemon"
+	"holdfast/app/program"
+	"holdfast/backend/core/diskfile"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/service/sla"
+	"holdfast/sync/enrol"
+)
+
+// invitationPollInterval is how often a new node looks for the file with its invitation.
+const invitationPollInterval = 250 * time.Millisecond
+
+// checkUnattendedStart checks the settings before the data folder is touched, so that it stays empty for a restore.
+func checkUnattendedStart(o *nodeOptions, folder string) error {
+	if err := checkAddresses(append([]string{o.listen, o.console, o.gateway.address}, o.advertise...)); err != nil {
+		return err
+	}
+	if hasSite(folder) && o.bootstrap {
+		return checkNoEarlierCluster(filepath.Join(folder, "wiped.json"))
+	}
+	if hasSite(folder) {
+		return nil
+	}
+	joins := o.invite != "" || o.joinFile != ""
+	if o.bootstrap == joins {
+		return usageError{i18n.T(
+			"daemon.bootstrapOrJoin",
+			"There is no node in {{.folder}} yet. Set either “bootstrap” to create a cluster or “join” to join one, but not both.",
+			"folder", folder,
+		)}
+	}
+	if o.bootstrap {
+		return cmp.Or(checkBootstrap(o), checkNewSite(o.site), checkNoEarlierCluster(o.keyFile))
+	}
+	if o.invite == "" {
+		return nil
+	}
+	return checkNodeInvitation(o.invite)
+}
+
+// checkNewSite refuses the name, code or time zone with which creating the site would fail.
+func checkNewSite(site api.SiteOptions) error {
+	founding := desk.Founding{SiteName: strings.TrimSpace(site.Name), SiteCode: strings.ToUpper(strings.TrimSpace(site.Code))}
+	_, zoneErr := sla.ZoneNamed(cmp.Or(strings.TrimSpace(site.Zone), "UTC"))
+	if err := cmp.Or(founding.Check(), zoneErr); err != nil {
+		return usageError{fault.MessageOf(err)}
+	}
+	return nil
+}
+
+// checkAddresses refuses an address that is neither empty nor host:port.
+func checkAddresses(addresses []string) error {
+	for _, address := range addresses {
+		if _, _, err := net.SplitHostPort(address); address != "" && err != nil {
+			return usageError{i18n.T(
+				"daemon.invalidAddress", "“{{.value}}” is not an address. Write it as host:port, such as 10.0.0.1:7420.", "value", address,
+			)}
+		}
+	}
+	return nil
+}
+
+// checkNodeInvitation refuses a damaged invitation, and one that would make the server a desktop.
+func checkNodeInvitation(text string) error {
+	invite, err := enrol.ParseInvite(text)
+	if err != nil {
+		return usageError{withSubject("join", fault.MessageOf(err))}
+	}
+	if invite.Role != enrol.Node {
+		return usageError{i18n.T(
+			"daemon.desktopInvitation", "This invitation is for a desktop. Create one with “holdfast invite --role node”.",
+		)}
+	}
+	return nil
+}
+
+// checkNoEarlierCluster refuses to create a cluster if one of the files of an earlier membership exists. The node has then lost its
+// data, and must return to its cluster instead of creating a second one.
+func checkNoEarlierCluster(files ...string) error {
+	for _, file := range files {
+		if _, err := os.Lstat(file); err == nil {
+			return usageError{i18n.T(
+				"daemon.earlierCluster",
+				"The file {{.path}} shows that this node has been in a cluster before. To return to it, replace “bootstrap” with “join”. To create a new cluster, delete the file.",
+				"path", file,
+			)}
+		}
+	}
+	return nil
+}
+
+// awaitInvitation waits until a file holds an invitation, because the node that writes it may start later.
+func awaitInvitation(ctx context.Context, w printer, file string) (string, error) {
+	for first := true; ; first = false {
+		text, err := daemon.ReadText(file)
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return "", err
+		}
+		// The output of "holdfast invite" continues after the invitation.
+		if invite, _, _ := strings.Cut(strings.TrimSpace(text), "\n"); invite != "" {
+			return invite, checkNodeInvitation(invite)
+		}
+		if first {
+			w.println(i18n.T("daemon.awaitingInvitation", "Waiting for an invitation in {{.path}}.", "path", file))
+		}
+		select {
+		case <-ctx.Done():
+			return "", ctx.Err()
+		case <-time.After(invitationPollInterval):
+		}
+	}
+}
+
+// writeInvitations writes an invitation for one node into each file.
+func writeInvitations(ctx context.Context, conn *client, files []string) error {
+	for _, file := range files {
+		var invite api.Invite
+		if err := conn.call(ctx, http.MethodPost, "/sync/invites", api.InviteRequest{Role: identity.RoleNode}, &invite); err != nil {
+			return err
+		}
+		if err := diskfile.Create(file, []byte(invite.Text+"\n"), 0o600); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// announceUnattended reports the start to the log and to systemd. It leaves out the URLs, because they contain access tokens.
+func announceUnattended(e *environment, p *program.Program) {
+	w := e.stdout()
+	w.println(readyAt(p.Address()))
+	if secrets, err := p.UnconfirmedSecrets(); err == nil && !secrets.IsEmpty() {
+		w.println(secretsReminder)
+	}
+	if err := daemon.NotifyReady(); err != nil {
+		e.logger().Warn("systemd could not be told that the node is ready", "error", err)
+	}
+}
+
+func readyAt(address string) i18n.Text {
+	return i18n.T("daemon.ready", "Holdfast is ready. Other devices reach it at {{.address}}.", "address", address)
+}
+
+var secretsReminder = i18n.T(
+	"daemon.secretsReminder", "The recovery key or code is still stored on this node. Run “holdfast service secrets” and write it down.",
+)
