@@ -64,11 +64,7 @@ export function ImpactScreen({ params, search, setSearch }: ScreenProps) {
               {t.impact.save}
             </Button>
           )}
-          <Button
-            variant="default"
-            leftSection={<IconPrinter size={15} stroke={1.5} />}
-            onClick={printPage}
-          >
+          <Button variant="default" leftSection={<IconPrinter size={15} stroke={1.5} />} onClick={printPage}>
             {t.impact.print}
           </Button>
         </>
