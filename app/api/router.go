@@ -39,7 +39,8 @@ func newRouter(s *Server, version string, modules []Module) *Router {
 	r := &Router{mux: http.NewServeMux(), server: s, version: version, rules: newRouteRules(modules), byPattern: map[string]*route{}}
 	r.mount("GET "+Base+"/events", r.rules.of(eventsOperation), s.streamEvents)
 	description := sync.OnceValue(r.describe)
-	for suffix, class := range map[string]RouteClass{".json": ForToken, ".yaml": LocalOnly, "-3.0.json": LocalOnly, "-3.0.yaml": LocalOnly} {
+	classes := map[string]RouteClass{".json": ForToken, ".yaml": LocalOnly, "-3.0.json": LocalOnly, "-3.0.yaml": LocalOnly}
+	for suffix, class := range classes {
 		r.mount("GET "+descriptionPath+suffix, routeRule{class: class}, func(w http.ResponseWriter, request *http.Request) {
 			description().ServeHTTP(w, request)
 		})
