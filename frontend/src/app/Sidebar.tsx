@@ -1,4 +1,3 @@
-import { ActionIcon } from '@mantine/core';
 import { IconLayoutSidebarLeftCollapse, IconLayoutSidebarLeftExpand, IconPin } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { Link, useRouterState } from '@tanstack/react-router';
@@ -10,6 +9,7 @@ import { useAllKinds } from '@/records/kinds';
 import { useText } from '@/state/language';
 import { usePinnedViews } from '@/state/pinnedViews';
 import { useSavedViews } from '@/state/savedViews';
+import { IconButton } from '@/ui/buttons';
 import { navEntries, queues } from './features';
 import classes from './frame.module.css';
 import { NavItem } from './NavItem';
@@ -38,9 +38,15 @@ function useSidebarEntries(): SidebarEntry[] {
 export function Sidebar({ collapsed, toggle }: { collapsed: boolean; toggle: (() => void) | undefined }) {
   const t = useText();
   const may = useQuery(queries.me()).data?.may ?? {};
-  const { pathname, searchStr } = useRouterState({ select: (state) => state.location });
   const entries = useSidebarEntries();
-  const current = findCurrentEntry(entries, pathname, parseSearch(searchStr));
+  // Selecting the position keeps the sidebar from rendering again while the user stays within one entry.
+  const currentAt = useRouterState({
+    select: ({ location }) => {
+      const found = findCurrentEntry(entries, location.pathname, parseSearch(location.searchStr));
+      return entries.findIndex((entry) => entry === found);
+    },
+  });
+  const current = entries[currentAt];
   const itemsOf = (group: NavGroup) =>
     entries
       .filter((entry) => groupOf(entry, may) === group)
@@ -70,13 +76,13 @@ export function Sidebar({ collapsed, toggle }: { collapsed: boolean; toggle: (()
       </div>
       <ul className={classes.lower}>{itemsOf('bottom')}</ul>
       {toggle !== undefined && (
-        <ActionIcon
+        <IconButton
           className={classes.fold ?? ''}
           onClick={toggle}
           aria-label={collapsed ? t.frame.expand : t.frame.collapse}
         >
           <ToggleIcon size={18} stroke={1.5} />
-        </ActionIcon>
+        </IconButton>
       )}
     </nav>
   );

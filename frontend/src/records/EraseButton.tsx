@@ -1,4 +1,4 @@
-import { ActionIcon, Button, Group, TextInput } from '@mantine/core';
+import { Button, Group, TextInput } from '@mantine/core';
 import { IconEraser } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { type SubmitEvent, useState } from 'react';
@@ -8,6 +8,7 @@ import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
+import { IconButton } from '@/ui/buttons';
 
 interface EraseButtonProps {
   record: string;
@@ -27,7 +28,7 @@ export function EraseButton(props: EraseButtonProps) {
   const label = t.erasure.open({ name: props.contentName });
   return (
     <>
-      <ActionIcon
+      <IconButton
         size={24}
         aria-label={label}
         title={label}
@@ -36,7 +37,7 @@ export function EraseButton(props: EraseButtonProps) {
         }}
       >
         <IconEraser size={15} stroke={1.5} />
-      </ActionIcon>
+      </IconButton>
       <Dialog
         opened={open}
         onClose={() => {

@@ -1,10 +1,10 @@
-import { Button } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
+import { TextButton } from '@/ui/buttons';
 import classes from './handover.module.css';
 import { useReceiptPdf } from './useReceiptPdf';
 
@@ -27,9 +27,7 @@ export function Receipts({ filter }: { filter: string }) {
             </span>
             <RecordLink record={row} className="muted ellipsis" />
             <RelativeTime at={row.createdAt} className="muted" />
-            <Button variant="subtle" size="compact-xs" onClick={() => void saveReceipt(row)}>
-              {t.stock.receiptPdf}
-            </Button>
+            <TextButton onClick={() => void saveReceipt(row)}>{t.stock.receiptPdf}</TextButton>
           </li>
         ))}
       </ul>

@@ -1,4 +1,3 @@
-import { ActionIcon } from '@mantine/core';
 import { IconChevronLeft, IconChevronRight, IconReportMoney } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
@@ -18,6 +17,7 @@ import { useKind } from '@/records/kinds';
 import { numberOf, RecordLink } from '@/records/links';
 import { Page, Section } from '@/ui/page';
 import { Empty, Loaded } from '@/ui/states';
+import { IconButton } from '@/ui/buttons';
 import classes from './asset.module.css';
 
 /** Links from the asset list to the book value report. */
@@ -60,23 +60,23 @@ export function BookValuesScreen({ search, setSearch }: ScreenProps) {
       tools={
         report !== undefined && (
           <div className={classes.year}>
-            <ActionIcon
+            <IconButton
               aria-label={c.namedYear({ year: String(report.begins - 1) })}
               onClick={() => {
                 shiftYear(-1);
               }}
             >
               <IconChevronLeft size={16} stroke={1.5} />
-            </ActionIcon>
+            </IconButton>
             <span className="num">{c.namedYear({ year: report.year })}</span>
-            <ActionIcon
+            <IconButton
               aria-label={c.namedYear({ year: String(report.begins + 1) })}
               onClick={() => {
                 shiftYear(1);
               }}
             >
               <IconChevronRight size={16} stroke={1.5} />
-            </ActionIcon>
+            </IconButton>
           </div>
         )
       }

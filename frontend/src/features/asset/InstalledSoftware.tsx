@@ -1,9 +1,10 @@
-import { ActionIcon, Button, TextInput } from '@mantine/core';
+import { Button, TextInput } from '@mantine/core';
 import { IconX } from '@tabler/icons-react';
 import { type SubmitEvent, useState } from 'react';
 import { useText } from '@/state/language';
 import type { SectionProps } from '@/records/feature';
 import { Section } from '@/ui/page';
+import { IconButton } from '@/ui/buttons';
 import classes from './asset.module.css';
 
 /** Separates the name, version, edition and publisher in an entry of an asset's software field. */
@@ -59,13 +60,13 @@ export function InstalledSoftware({ record, edits }: SectionProps) {
               <span className="ellipsis">{program}</span>
               <span className="muted num ellipsis">{details.filter((part) => part !== '').join(', ')}</span>
               {!readOnly && (
-                <ActionIcon
+                <IconButton
                   size={24}
                   aria-label={t.contracts.remove({ name: program })}
                   onClick={() => void edits.save('edit', [{ op: 'remove', field: 'software', value: entry }])}
                 >
                   <IconX size={14} stroke={1.5} />
-                </ActionIcon>
+                </IconButton>
               )}
             </li>
           );

@@ -1,4 +1,4 @@
-import { ActionIcon, Button, SegmentedControl, Select, TextInput } from '@mantine/core';
+import { Button, Select, TextInput } from '@mantine/core';
 import { IconChevronLeft, IconChevronRight } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
@@ -18,6 +18,8 @@ import { ChangeNav } from '@/entities/change/ChangeNav';
 import { Page } from '@/ui/page';
 import { ShowMore, useShowMore } from '@/ui/ShowMore';
 import { Empty, ErrorState } from '@/ui/states';
+import { IconButton } from '@/ui/buttons';
+import { SegmentedControl } from '@/ui/SegmentedControl';
 import { ConflictLine } from './ConflictLine';
 import { Legend } from './Legend';
 import { tickIntervalMs, TimeAxis } from './TimeAxis';
@@ -60,26 +62,22 @@ export function ScheduleScreen({ search, setSearch }: ScreenProps) {
       nav={<ChangeNav />}
       tools={
         <div className={classes.tools}>
-          <ActionIcon
-            variant="subtle"
-            color="gray"
+          <IconButton
             aria-label={t.records.before}
             onClick={() => {
               updateSearch({ at: spanStart(span, at, -1) });
             }}
           >
             <IconChevronLeft size={18} stroke={1.5} aria-hidden />
-          </ActionIcon>
-          <ActionIcon
-            variant="subtle"
-            color="gray"
+          </IconButton>
+          <IconButton
             aria-label={t.records.after}
             onClick={() => {
               updateSearch({ at: end });
             }}
           >
             <IconChevronRight size={18} stroke={1.5} aria-hidden />
-          </ActionIcon>
+          </IconButton>
           <Button
             variant="default"
             size="compact-sm"

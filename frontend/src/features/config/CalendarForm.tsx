@@ -1,4 +1,4 @@
-import { ActionIcon, Button, Select } from '@mantine/core';
+import { Button, Select } from '@mantine/core';
 import { IconPlus, IconX } from '@tabler/icons-react';
 import { useState } from 'react';
 import { useText } from '@/state/language';
@@ -19,6 +19,7 @@ import { NameInput } from './EntryInputs';
 import { NextOccurrences } from './NextOccurrences';
 import classes from './sla.module.css';
 import { zoneNames } from '@/lib/zone';
+import { IconButton } from '@/ui/buttons';
 
 const days = ['monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday', 'sunday'] as const;
 const monthDayPattern = /^(0\d|1[0-2])-([0-2]\d|3[01])$/;
@@ -156,9 +157,7 @@ function RemoveItemButton({
 }) {
   const t = useText();
   return (
-    <ActionIcon
-      variant="subtle"
-      color="gray"
+    <IconButton
       size={24}
       aria-label={t.sla.remove({ name: itemName })}
       onClick={() => {
@@ -172,7 +171,7 @@ function RemoveItemButton({
       }}
     >
       <IconX size={14} stroke={1.5} aria-hidden />
-    </ActionIcon>
+    </IconButton>
   );
 }
 

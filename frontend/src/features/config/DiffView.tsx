@@ -1,4 +1,3 @@
-import { SegmentedControl } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { Fragment, useState } from 'react';
 import type { ConfigDiffLine, ConfigFileDiff } from '@/bridge/api.gen';
@@ -8,6 +7,7 @@ import { labelOf } from '@/lib/i18n';
 import { readStored, writeStored } from '@/lib/storage';
 import { useText } from '@/state/language';
 import { Loaded } from '@/ui/states';
+import { SegmentedControl } from '@/ui/SegmentedControl';
 import classes from './config.module.css';
 import { useFileTitle } from './fileNames';
 import { withoutLogoData } from './mail/logoDiff';
@@ -36,8 +36,6 @@ export function DiffView({ from, to }: { from: string; to: string }) {
           <div>
             <SegmentedControl
               size="xs"
-              mb="sm"
-              display="inline-flex"
               aria-label={t.config.diffMode}
               value={mode}
               onChange={(next) => {
@@ -47,6 +45,7 @@ export function DiffView({ from, to }: { from: string; to: string }) {
                 { value: 'inline', label: t.config.inline },
                 { value: 'beside', label: t.config.sideBySide },
               ]}
+              style={{ marginBottom: 'var(--mantine-spacing-sm)', display: 'inline-flex' }}
             />
             {files.map((file) => (
               <FileDiff key={file.path} file={file} mode={mode} />

@@ -1,4 +1,4 @@
-import { Button, SegmentedControl } from '@mantine/core';
+import { Button } from '@mantine/core';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { Activity, useRef, useState } from 'react';
 import { api } from '@/bridge/api';
@@ -9,6 +9,7 @@ import { useDraft, useDraftWarning } from '@/state/drafts';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import { Loaded } from '@/ui/states';
+import { SegmentedControl } from '@/ui/SegmentedControl';
 import type { Jump } from './CodeEditor';
 import { CodeView } from './CodeView';
 import classes from './config.module.css';

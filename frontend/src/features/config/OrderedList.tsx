@@ -1,7 +1,8 @@
-import { ActionIcon, Button } from '@mantine/core';
+import { Button } from '@mantine/core';
 import { IconArrowDown, IconArrowUp, IconPlus, IconX } from '@tabler/icons-react';
 import { useState } from 'react';
 import { useText } from '@/state/language';
+import { IconButton } from '@/ui/buttons';
 import { CommitInput } from './CommitInput';
 import { type Mapping, splitList, getString, getStrings } from './formValue';
 import classes from './editors.module.css';
@@ -89,7 +90,7 @@ export function ReorderButtons({ itemName, at, count, minItems, move, remove }: 
   const t = useText();
   return (
     <span className={classes.tools}>
-      <IconButton
+      <RowButton
         label={t.editors.up({ name: itemName })}
         disabled={at === 0}
         Icon={IconArrowUp}
@@ -97,7 +98,7 @@ export function ReorderButtons({ itemName, at, count, minItems, move, remove }: 
           move(at, at - 1);
         }}
       />
-      <IconButton
+      <RowButton
         label={t.editors.down({ name: itemName })}
         disabled={at === count - 1}
         Icon={IconArrowDown}
@@ -106,7 +107,7 @@ export function ReorderButtons({ itemName, at, count, minItems, move, remove }: 
         }}
       />
       {remove !== undefined && (
-        <IconButton
+        <RowButton
           label={t.sla.remove({ name: itemName })}
           disabled={count <= minItems}
           Icon={IconX}
@@ -119,18 +120,18 @@ export function ReorderButtons({ itemName, at, count, minItems, move, remove }: 
   );
 }
 
-interface IconButtonProps {
+interface RowButtonProps {
   label: string;
   disabled: boolean;
   Icon: typeof IconX;
   run: () => void;
 }
 
-function IconButton({ label, disabled, Icon, run }: IconButtonProps) {
+function RowButton({ label, disabled, Icon, run }: RowButtonProps) {
   return (
-    <ActionIcon variant="subtle" color="gray" size={24} aria-label={label} disabled={disabled} onClick={run}>
+    <IconButton size={24} aria-label={label} disabled={disabled} onClick={run}>
       <Icon size={14} stroke={1.5} aria-hidden />
-    </ActionIcon>
+    </IconButton>
   );
 }
 

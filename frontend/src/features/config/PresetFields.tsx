@@ -1,10 +1,11 @@
-import { ActionIcon, Select } from '@mantine/core';
+import { Select } from '@mantine/core';
 import { IconX } from '@tabler/icons-react';
 import { useState } from 'react';
 import type { FieldMeta, KindDetail } from '@/bridge/api.gen';
 import { fieldLabel, labelFromKey } from '@/lib/i18n';
 import { RefInput } from '@/records/fields/RefInput';
 import { useText } from '@/state/language';
+import { IconButton } from '@/ui/buttons';
 import { type Mapping, getString, withValue } from './formValue';
 import { CommitInput } from './CommitInput';
 import classes from './sla.module.css';
@@ -56,9 +57,9 @@ export function AddField({
 export function RemoveButton({ itemName, onClick }: { itemName: string; onClick: () => void }) {
   const t = useText();
   return (
-    <ActionIcon size={24} aria-label={t.sla.remove({ name: itemName })} onClick={onClick}>
+    <IconButton size={24} aria-label={t.sla.remove({ name: itemName })} onClick={onClick}>
       <IconX size={14} stroke={1.5} aria-hidden />
-    </ActionIcon>
+    </IconButton>
   );
 }
 

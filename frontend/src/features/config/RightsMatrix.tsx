@@ -1,8 +1,9 @@
-import { Button, Checkbox, UnstyledButton } from '@mantine/core';
+import { Checkbox, UnstyledButton } from '@mantine/core';
 import { IconChevronDown, IconChevronRight, IconPencil } from '@tabler/icons-react';
 import { useState } from 'react';
 import type { Right, RightArea, RoleEdit, RoleMatrix, RoleView } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
+import { TextButton } from '@/ui/buttons';
 import classes from './roles.module.css';
 
 type Save = (edit: RoleEdit) => void;
@@ -103,16 +104,14 @@ function AreaRows({ area, roles, startsOpen, save }: AreaRowsProps) {
           </UnstyledButton>{' '}
           {inherits && <span className={classes.note}>{t.roles.inherited}</span>}
           {!inherits && area.canInherit && (
-            <Button
-              size="compact-xs"
-              variant="subtle"
+            <TextButton
               aria-label={`${t.roles.inherit}: ${area.label}`}
               onClick={() => {
                 save({ op: 'inherit', name: area.key });
               }}
             >
               {t.roles.inherit}
-            </Button>
+            </TextButton>
           )}
         </th>
         {roles.map((role) => (

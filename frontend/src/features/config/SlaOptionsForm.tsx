@@ -1,9 +1,10 @@
-import { ActionIcon, Checkbox, MultiSelect, Select } from '@mantine/core';
+import { Checkbox, MultiSelect, Select } from '@mantine/core';
 import { IconX } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { choicesOf, useMeta } from '@/state/metadata';
+import { IconButton } from '@/ui/buttons';
 import {
   type UpdateValue,
   getMappings,
@@ -170,9 +171,7 @@ function Agreements({ value, change }: SlaOptionsFormProps) {
                 edit(i, 'priorities', next);
               }}
             />
-            <ActionIcon
-              variant="subtle"
-              color="gray"
+            <IconButton
               size={24}
               aria-label={t.sla.remove({ name: team })}
               onClick={() => {
@@ -186,7 +185,7 @@ function Agreements({ value, change }: SlaOptionsFormProps) {
               }}
             >
               <IconX size={14} stroke={1.5} aria-hidden />
-            </ActionIcon>
+            </IconButton>
           </div>
         );
       })}

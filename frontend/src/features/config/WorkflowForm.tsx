@@ -1,4 +1,4 @@
-import { ActionIcon, Button, Checkbox, MultiSelect, Select } from '@mantine/core';
+import { Button, Checkbox, MultiSelect, Select } from '@mantine/core';
 import { IconX } from '@tabler/icons-react';
 import { useState } from 'react';
 import type { KindDetail } from '@/bridge/api.gen';
@@ -7,6 +7,7 @@ import { useText } from '@/state/language';
 import { choicesOf, useMeta } from '@/state/metadata';
 import { useKind } from '@/records/kinds';
 import { StatusBadge } from '@/ui/badges';
+import { IconButton } from '@/ui/buttons';
 import classes from './editors.module.css';
 import { CommitInput } from './CommitInput';
 import { NameInput } from './EntryInputs';
@@ -261,9 +262,7 @@ function TransitionsEditor({ from, value, detail, change }: { from: string } & O
                   value={getString(transition, 'label')}
                   commit={(text) => (text === '' ? false : void set('label', text))}
                 />
-                <ActionIcon
-                  variant="subtle"
-                  color="gray"
+                <IconButton
                   size={24}
                   aria-label={t.editors.removeTransition({ status: stateLabel(to) })}
                   onClick={() => {
@@ -271,7 +270,7 @@ function TransitionsEditor({ from, value, detail, change }: { from: string } & O
                   }}
                 >
                   <IconX size={14} stroke={1.5} aria-hidden />
-                </ActionIcon>
+                </IconButton>
               </div>
               <details open={getStrings(transition, 'roles').length + getStrings(transition, 'required').length > 0}>
                 <summary className={classes.hint}>{t.editors.conditions}</summary>

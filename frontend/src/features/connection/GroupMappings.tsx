@@ -1,4 +1,4 @@
-import { ActionIcon, Button, Group, MultiSelect, TextInput } from '@mantine/core';
+import { Button, Group, MultiSelect, TextInput } from '@mantine/core';
 import { IconX } from '@tabler/icons-react';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { GroupMapping } from '@/bridge/api.gen';
@@ -11,6 +11,7 @@ import { useText } from '@/state/language';
 import { choicesOf, useMay, useMeta } from '@/state/metadata';
 import { toast, toastError } from '@/state/toasts';
 import { Section } from '@/ui/page';
+import { IconButton } from '@/ui/buttons';
 
 /** Reports whether a stored draft is a list of mappings, or null for none. */
 const isMappings = (value: unknown): value is readonly GroupMapping[] | null =>
@@ -137,9 +138,7 @@ function MappingLine({ line, groupLabel, disabled, onChange }: MappingLineProps)
           onChange({ ...line, teams: next });
         }}
       />
-      <ActionIcon
-        variant="subtle"
-        color="gray"
+      <IconButton
         disabled={disabled}
         aria-label={t.groupMappings.remove({ group: line.group })}
         onClick={() => {
@@ -147,7 +146,7 @@ function MappingLine({ line, groupLabel, disabled, onChange }: MappingLineProps)
         }}
       >
         <IconX size={14} stroke={1.5} aria-hidden />
-      </ActionIcon>
+      </IconButton>
     </Group>
   );
 }

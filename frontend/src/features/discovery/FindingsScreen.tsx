@@ -1,4 +1,4 @@
-import { Alert, Group, SegmentedControl, Stack, TextInput } from '@mantine/core';
+import { Alert, Group, Stack, TextInput } from '@mantine/core';
 import { IconRadar2 } from '@tabler/icons-react';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -11,6 +11,7 @@ import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import { AreaPage } from '@/ui/area';
 import { Empty, Loaded } from '@/ui/states';
+import { SegmentedControl } from '@/ui/SegmentedControl';
 import { DiscoveryNav } from './DiscoveryNav';
 import { FindingTable } from './FindingTable';
 

@@ -1,4 +1,4 @@
-import { Button, Group, SegmentedControl } from '@mantine/core';
+import { Button, Group } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { Fragment } from 'react';
 import type { Exposure } from '@/bridge/api.gen';
@@ -14,6 +14,7 @@ import { ShowMore, useShowMore } from '@/ui/ShowMore';
 import { ListButton } from '@/records/page/ListButton';
 import { NewButton } from '@/records/page/NewButton';
 import { Loaded } from '@/ui/states';
+import { SegmentedControl } from '@/ui/SegmentedControl';
 import { RiskBand } from './RiskBand';
 import { DocumentExport } from './DocumentExport';
 import classes from './governance.module.css';

@@ -1,4 +1,4 @@
-import { ActionIcon, Alert, Button } from '@mantine/core';
+import { Alert, Button } from '@mantine/core';
 import { IconChevronDown, IconChevronRight, IconCircleCheck } from '@tabler/icons-react';
 import { useNavigate } from '@tanstack/react-router';
 import { memo, useState } from 'react';
@@ -10,6 +10,7 @@ import { RecordLink } from '@/records/links';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { PendingDot } from '@/ui/PendingDot';
+import { IconButton } from '@/ui/buttons';
 import { ControlStatusLight } from './Controls';
 import { NumberedRecordLink } from './RecordLines';
 import classes from './soa.module.css';
@@ -104,9 +105,7 @@ export const SoaRow = memo(function SoaRow({ entry, mayEdit }: SoaRowProps) {
           disabled={!isApplicable}
         />
         <SoaText {...input} name="soa_justification" placeholder={hint} />
-        <ActionIcon
-          variant="subtle"
-          color="gray"
+        <IconButton
           aria-label={t.soa.details({ number })}
           title={t.soa.details({ number })}
           aria-expanded={expanded}
@@ -115,7 +114,7 @@ export const SoaRow = memo(function SoaRow({ entry, mayEdit }: SoaRowProps) {
           }}
         >
           <Chevron size={16} stroke={1.5} aria-hidden />
-        </ActionIcon>
+        </IconButton>
       </div>
       <div className={classes.below}>
         {entry.outdated && (

@@ -1,4 +1,4 @@
-import { Button, SegmentedControl, Select } from '@mantine/core';
+import { Button, Select } from '@mantine/core';
 import { IconDownload, IconPrinter, IconSitemap } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useRef, useState } from 'react';
@@ -12,6 +12,7 @@ import type { ScreenProps } from '@/records/feature';
 import { RecordLink } from '@/records/links';
 import { Page } from '@/ui/page';
 import { Empty, Loaded } from '@/ui/states';
+import { SegmentedControl } from '@/ui/SegmentedControl';
 import { ImpactList } from './ImpactList';
 import { ImpactGraph } from './ImpactGraph';
 import classes from './impact.module.css';

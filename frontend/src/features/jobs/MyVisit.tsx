@@ -1,4 +1,4 @@
-import { ActionIcon, Autocomplete, Button, Group, Stack, TextInput } from '@mantine/core';
+import { Autocomplete, Button, Group, Stack, TextInput } from '@mantine/core';
 import { IconPlus, IconX } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { type FormEvent, useRef, useState } from 'react';
@@ -12,6 +12,7 @@ import { bookSupply } from '@/state/supplies';
 import { LongText } from '@/records/fields/LongText';
 import { ParsedInput } from '@/ui/inputs/ParsedInput';
 import { Section } from '@/ui/page';
+import { IconButton } from '@/ui/buttons';
 import classes from './jobs.module.css';
 import { addTextPart, bookingOf, onePiece, quantityDecimals } from './parts';
 
@@ -125,7 +126,7 @@ function Parts({ visit, field, bookedSupplyIds, save }: PartsProps) {
           {parts.map((part) => (
             <li key={part} className={classes.line}>
               <span className={classes.who}>{part}</span>
-              <ActionIcon
+              <IconButton
                 size={44}
                 aria-label={t.visits.removePart({ part })}
                 onClick={() => {
@@ -133,7 +134,7 @@ function Parts({ visit, field, bookedSupplyIds, save }: PartsProps) {
                 }}
               >
                 <IconX size={18} stroke={1.5} />
-              </ActionIcon>
+              </IconButton>
             </li>
           ))}
         </ul>

@@ -1,4 +1,4 @@
-import { ActionIcon, Alert } from '@mantine/core';
+import { Alert } from '@mantine/core';
 import { IconAlertTriangle, IconPencil } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -12,6 +12,7 @@ import { Property } from '@/records/fields/Property';
 import { Section } from '@/ui/page';
 import { PendingDot } from '@/ui/PendingDot';
 import { formatMinutes } from '@/records/visits/steps';
+import { IconButton } from '@/ui/buttons';
 import classes from './jobs.module.css';
 
 /** Lists each visit's times, with total travel and work time. The pencil button opens a form to correct them. */
@@ -59,7 +60,7 @@ function VisitRow({ visit }: { visit: VisitView }) {
             .map(formatTime)
             .join(' → ')}
         </span>
-        <ActionIcon
+        <IconButton
           size={44}
           aria-label={t.visits.correct({ name: technicianName })}
           aria-expanded={open}
@@ -68,7 +69,7 @@ function VisitRow({ visit }: { visit: VisitView }) {
           }}
         >
           <IconPencil size={18} stroke={1.5} />
-        </ActionIcon>
+        </IconButton>
       </div>
       {visit.misordered === true && (
         <Alert variant="light" color="yellow" icon={<IconAlertTriangle size={18} stroke={1.5} />}>

@@ -1,4 +1,4 @@
-import { ActionIcon, Button, Group } from '@mantine/core';
+import { Button, Group } from '@mantine/core';
 import { IconArrowDown, IconArrowUp } from '@tabler/icons-react';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -9,6 +9,7 @@ import { toastError } from '@/state/toasts';
 import type { SectionProps } from '@/records/feature';
 import { useKind } from '@/records/kinds';
 import { Section } from '@/ui/page';
+import { IconButton } from '@/ui/buttons';
 
 /**
  * Lists a rota's members in the order in which they take turns, and when a pending change takes effect. Editors can move members up or
@@ -37,9 +38,7 @@ export function RotationOrder({ record }: SectionProps) {
   const ids = members.map(({ id }) => id);
   const isReordered = rota.members.some(({ id }, at) => id !== ids[at]);
   const moveButton = (id: string, to: number, label: string, Arrow: typeof IconArrowUp) => (
-    <ActionIcon
-      variant="subtle"
-      color="gray"
+    <IconButton
       aria-label={label}
       disabled={to < 0 || to >= ids.length}
       onClick={() => {
@@ -47,7 +46,7 @@ export function RotationOrder({ record }: SectionProps) {
       }}
     >
       <Arrow size={16} aria-hidden />
-    </ActionIcon>
+    </IconButton>
   );
   return (
     <Section title={t.fields.member_order} hint={messages.orderHint}>

@@ -1,4 +1,4 @@
-import { Button, Group, Kbd, SegmentedControl, Select, TextInput } from '@mantine/core';
+import { Button, Group, Kbd, Select, TextInput } from '@mantine/core';
 import { IconMail } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
@@ -42,6 +42,8 @@ import { NewRestriction, useOutsiderCheck, useOutsiderConfirmation } from '@/rec
 import { restrictionField } from '@/records/restriction/restriction';
 import { Page } from '@/ui/page';
 import { Loaded } from '@/ui/states';
+import { TextButton } from '@/ui/buttons';
+import { SegmentedControl } from '@/ui/SegmentedControl';
 import { RequesterField } from './RequesterField';
 import classes from './newticket.module.css';
 import { ServiceForms } from './ServiceForms';
@@ -135,15 +137,13 @@ function StashedDraftLink({ kind, onResume }: { kind: TicketKind; onResume: (key
         (typeof title === 'string' && title !== ''
           ? t.newTicket.draftSaved({ title })
           : t.newTicket.untitledDraftSaved)}{' '}
-      <Button
-        variant="subtle"
-        size="compact-xs"
+      <TextButton
         onClick={() => {
           onResume(stashed.key);
         }}
       >
         {t.newTicket.resumeDraft}
-      </Button>
+      </TextButton>
     </span>
   );
 }
@@ -365,16 +365,14 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
         {restored && draft.id !== '' && (
           <span className={classes.restored}>
             {t.newTicket.restored}{' '}
-            <Button
-              variant="subtle"
-              size="compact-xs"
+            <TextButton
               onClick={() => {
                 dropDraft();
                 titleInput.current?.focus();
               }}
             >
               {t.newTicket.startOver}
-            </Button>
+            </TextButton>
           </span>
         )}
         <StashedDraftLink

@@ -1,4 +1,4 @@
-import { Button, CopyButton, Group, SegmentedControl, Stack } from '@mantine/core';
+import { Button, CopyButton, Group, Stack } from '@mantine/core';
 import { IconCheck } from '@tabler/icons-react';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
@@ -21,6 +21,7 @@ import { Section } from '@/ui/page';
 import { savePdf } from '@/records/pdf/savePdf';
 import { fieldNamed } from '@/records/page/RecordPage';
 import { Loaded } from '@/ui/states';
+import { SegmentedControl } from '@/ui/SegmentedControl';
 import { ExtentBadge } from './ExtentBadge';
 import { entryKey } from './entryKey';
 import { Availability, PastOutages } from './History';
@@ -89,12 +90,12 @@ export function StatusScreen() {
               hint={messages.serviceHoursOnly}
               action={
                 <SegmentedControl
-                  ml="auto"
                   size="xs"
                   aria-label={messages.span}
                   data={dayRanges.map((value) => ({ value, label: messages.days({ days: value }) }))}
                   value={days}
                   onChange={setDays}
+                  style={{ marginLeft: 'auto' }}
                 />
               }
             >

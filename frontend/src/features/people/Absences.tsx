@@ -1,4 +1,4 @@
-import { ActionIcon, Badge, Button, Group } from '@mantine/core';
+import { Badge, Button, Group } from '@mantine/core';
 import { IconX } from '@tabler/icons-react';
 import { type SubmitEvent, useState } from 'react';
 import type { FieldView } from '@/bridge/api.gen';
@@ -11,6 +11,7 @@ import { asList } from '@/state/mutations';
 import { Dialog } from '@/ui/Dialog';
 import { DateInput } from '@/ui/inputs/DateInput';
 import { Section } from '@/ui/page';
+import { IconButton } from '@/ui/buttons';
 import classes from './people.module.css';
 
 interface AbsencesProps {
@@ -58,7 +59,7 @@ export function Absences({ person, field, edits }: AbsencesProps) {
                   </Badge>
                 )}
                 {mayEdit && (
-                  <ActionIcon
+                  <IconButton
                     size={24}
                     aria-label={t.routing.removeAbsence({ period })}
                     onClick={() =>
@@ -66,7 +67,7 @@ export function Absences({ person, field, edits }: AbsencesProps) {
                     }
                   >
                     <IconX size={15} stroke={1.5} />
-                  </ActionIcon>
+                  </IconButton>
                 )}
               </li>
             );

@@ -1,4 +1,4 @@
-import { ActionIcon, Button, Group, MultiSelect, NativeSelect, TextInput } from '@mantine/core';
+import { Button, Group, MultiSelect, NativeSelect, TextInput } from '@mantine/core';
 import { useFocusReturn } from '@mantine/hooks';
 import { IconArrowLeft, IconArrowRight, IconPencil, IconX } from '@tabler/icons-react';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
@@ -11,6 +11,7 @@ import { useLanguage, useText } from '@/state/language';
 import { choicesOf, useMeta } from '@/state/metadata';
 import { toast, toastError } from '@/state/toasts';
 import { ConfirmButton } from '@/ui/ConfirmButton';
+import { IconButton } from '@/ui/buttons';
 import classes from './dashboards.module.css';
 import { DashboardTile } from './DashboardTile';
 import { TileDialog } from './TileDialog';
@@ -156,42 +157,38 @@ export function DashboardEditor({ dashboard, onDone }: { dashboard: Dashboard; o
             }}
           >
             <Group gap={4} justify="end">
-              <ActionIcon
-                variant="subtle"
+              <IconButton
                 aria-label={t.charts.editTile}
                 onClick={() => {
                   setEdited({ id, tile });
                 }}
               >
                 <IconPencil size={16} aria-hidden />
-              </ActionIcon>
-              <ActionIcon
-                variant="subtle"
+              </IconButton>
+              <IconButton
                 aria-label={messages.forward}
                 onClick={() => {
                   move(id, i - 1);
                 }}
               >
                 <IconArrowLeft size={16} aria-hidden />
-              </ActionIcon>
-              <ActionIcon
-                variant="subtle"
+              </IconButton>
+              <IconButton
                 aria-label={messages.backward}
                 onClick={() => {
                   move(id, i + 1);
                 }}
               >
                 <IconArrowRight size={16} aria-hidden />
-              </ActionIcon>
-              <ActionIcon
-                variant="subtle"
+              </IconButton>
+              <IconButton
                 aria-label={messages.remove}
                 onClick={() => {
                   setSlots(without(id));
                 }}
               >
                 <IconX size={16} aria-hidden />
-              </ActionIcon>
+              </IconButton>
             </Group>
             <DashboardTile tile={tile} time={{ period }} />
           </div>

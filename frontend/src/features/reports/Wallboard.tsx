@@ -1,4 +1,4 @@
-import { ActionIcon, Checkbox, Modal } from '@mantine/core';
+import { Checkbox, Modal } from '@mantine/core';
 import { useViewportSize } from '@mantine/hooks';
 import { IconChevronLeft, IconChevronRight, IconX } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
@@ -6,6 +6,7 @@ import { useEffect, useState } from 'react';
 import type { Dashboard } from '@/bridge/api.gen';
 import { reportQueries } from '@/bridge/reports';
 import { useLanguage, useText } from '@/state/language';
+import { IconButton } from '@/ui/buttons';
 import classes from './dashboards.module.css';
 import { DashboardTile } from './DashboardTile';
 import { wallFontSize, wallPages } from './wallLayout';
@@ -98,9 +99,9 @@ export function Wallboard({
               }}
             />
             {buttons.map(({ label, Icon, run }) => (
-              <ActionIcon key={label} variant="subtle" color="gray" aria-label={label} onClick={run}>
+              <IconButton key={label} aria-label={label} onClick={run}>
                 <Icon aria-hidden />
-              </ActionIcon>
+              </IconButton>
             ))}
           </div>
           {page?.rows.map((row, y) => (

@@ -1,4 +1,3 @@
-import { SegmentedControl } from '@mantine/core';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
 import type { FilePolicy as Policy } from '@/bridge/api.gen';
@@ -11,6 +10,7 @@ import { toastError } from '@/state/toasts';
 import { Section } from '@/ui/page';
 import { Loaded } from '@/ui/states';
 import { WholeNumberInput } from '@/ui/inputs/NumberInputs';
+import { SegmentedControl } from '@/ui/SegmentedControl';
 import classes from './files.module.css';
 
 /** Converts a control's value to an attachment retention policy, defaulting to keeping all files. */

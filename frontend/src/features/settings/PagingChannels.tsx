@@ -1,4 +1,4 @@
-import { ActionIcon, Alert, Button, Group, NumberInput, Select, Stack, TextInput } from '@mantine/core';
+import { Alert, Button, Group, NumberInput, Select, Stack, TextInput } from '@mantine/core';
 import { IconArrowUp, IconX } from '@tabler/icons-react';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -8,6 +8,7 @@ import { recipientKinds } from '@/entities/connection/channelTypes';
 import { useText } from '@/state/language';
 import { Section } from '@/ui/page';
 import { ErrorState } from '@/ui/states';
+import { IconButton } from '@/ui/buttons';
 
 const maxSteps = 10;
 const maxMinutes = 240;
@@ -58,10 +59,8 @@ export function PagingChannels() {
                 setEdited(steps.map((other, i) => (i === at ? { ...step, ...changed } : other)));
               }}
             />
-            <ActionIcon
-              variant="subtle"
-              color="gray"
-              size="lg"
+            <IconButton
+              size={34}
               aria-label={messages.moveUp}
               disabled={at === 0}
               onClick={() => {
@@ -69,18 +68,16 @@ export function PagingChannels() {
               }}
             >
               <IconArrowUp size={16} aria-hidden />
-            </ActionIcon>
-            <ActionIcon
-              variant="subtle"
-              color="gray"
-              size="lg"
+            </IconButton>
+            <IconButton
+              size={34}
               aria-label={messages.remove}
               onClick={() => {
                 setEdited(steps.filter((_, i) => i !== at));
               }}
             >
               <IconX size={16} aria-hidden />
-            </ActionIcon>
+            </IconButton>
           </Group>
         ))}
         {saving.isError && <Alert color="red">{saving.error.message}</Alert>}

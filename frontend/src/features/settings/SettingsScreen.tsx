@@ -1,4 +1,4 @@
-import { Button, SegmentedControl, Switch } from '@mantine/core';
+import { Button, Switch } from '@mantine/core';
 import { IconAlertTriangle, IconChevronRight, IconCircleCheck } from '@tabler/icons-react';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
@@ -14,6 +14,8 @@ import { toast, toastError } from '@/state/toasts';
 import { ToneBadge } from '@/ui/badges';
 import { Page, Section } from '@/ui/page';
 import { ErrorState } from '@/ui/states';
+import { TextButton } from '@/ui/buttons';
+import { SegmentedControl } from '@/ui/SegmentedControl';
 import { Diagnostics } from './Diagnostics';
 import { FilePolicy } from './FilePolicy';
 import classes from './settings.module.css';
@@ -251,15 +253,9 @@ function About() {
       <span key="folder" className={classes.folder}>
         <span className="mono">{folder}</span>
         {folder !== '' && (
-          <Button
-            size="compact-xs"
-            variant="subtle"
-            color="gray"
-            onClick={copy}
-            aria-label={`${t.settings.copy}: ${t.settings.dataFolder}`}
-          >
+          <TextButton neutral onClick={copy} aria-label={`${t.settings.copy}: ${t.settings.dataFolder}`}>
             {t.settings.copy}
-          </Button>
+          </TextButton>
         )}
       </span>,
     ],

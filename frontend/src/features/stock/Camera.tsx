@@ -1,8 +1,9 @@
-import { ActionIcon, Tooltip } from '@mantine/core';
+import { Tooltip } from '@mantine/core';
 import { IconCamera, IconCameraOff } from '@tabler/icons-react';
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { useText } from '@/state/language';
 import { toast } from '@/state/toasts';
+import { IconButton } from '@/ui/buttons';
 import { readCodes } from './labelReader';
 import classes from './stock.module.css';
 
@@ -20,16 +21,16 @@ export function Camera({ onCode }: { onCode: (code: string) => void }) {
   return (
     <>
       <Tooltip label={label}>
-        <ActionIcon
+        <IconButton
           size={44}
-          variant="default"
+          withBorder
           aria-label={label}
           onClick={() => {
             setOn(!on);
           }}
         >
           <ToggleIcon size={20} stroke={1.5} />
-        </ActionIcon>
+        </IconButton>
       </Tooltip>
       {on && (
         <CameraScanner

@@ -1,10 +1,11 @@
-import { ActionIcon, Button, Kbd } from '@mantine/core';
+import { Button, Kbd } from '@mantine/core';
 import { IconX } from '@tabler/icons-react';
 import { useEffect, useRef } from 'react';
 import type { CountedAsset } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { RecordLink } from '@/records/links';
 import { PendingDot } from '@/ui/PendingDot';
+import { IconButton } from '@/ui/buttons';
 import classes from './stock.module.css';
 import type { Discrepancy } from './discrepancies';
 
@@ -59,9 +60,9 @@ export function DiscrepancyRow({ line, chosen, fix, remove }: DiscrepancyRowProp
         {fixLabels[line.outcome]}
       </Button>
       {line.outcome === 'unknown' && (
-        <ActionIcon size={36} aria-label={t.stock.misread({ code: line.code.code })} onClick={remove}>
+        <IconButton size={36} aria-label={t.stock.misread({ code: line.code.code })} onClick={remove}>
           <IconX size={18} stroke={1.5} />
-        </ActionIcon>
+        </IconButton>
       )}
     </li>
   );

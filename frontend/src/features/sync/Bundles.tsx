@@ -10,6 +10,7 @@ import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { Section } from '@/ui/page';
+import { TextButton } from '@/ui/buttons';
 import { bundleAuthor } from './bundleText';
 import { ImportBundle } from './ImportBundle';
 import classes from './sync.module.css';
@@ -85,15 +86,9 @@ function IncompleteBundle({ info }: { info: BundleInfo }) {
           total: info.parts,
         })}
       </span>
-      <Button
-        size="compact-xs"
-        variant="subtle"
-        color="gray"
-        onClick={discard}
-        aria-label={t.bundles.discardFor({ device: bundleAuthor(info) })}
-      >
+      <TextButton neutral onClick={discard} aria-label={t.bundles.discardFor({ device: bundleAuthor(info) })}>
         {t.bundles.discard}
-      </Button>
+      </TextButton>
     </li>
   );
 }

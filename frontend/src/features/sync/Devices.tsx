@@ -15,6 +15,7 @@ import { Dialog } from '@/ui/Dialog';
 import { ToneBadge } from '@/ui/badges';
 import { ShowMore, useShowMore } from '@/ui/ShowMore';
 import { Empty, Loaded } from '@/ui/states';
+import { TextButton } from '@/ui/buttons';
 import { AdmissionNotes } from './AdmissionNotes';
 import { RevokeDevice } from './RevokeDevice';
 import { MemberAddressDialog, DeviceSitesDialog } from './DeviceDialogs';
@@ -173,43 +174,37 @@ export function Devices({ ownDeviceId }: { ownDeviceId: string }) {
                         </td>
                         <td className={classes.ways}>
                           {offersPeople(device) && (
-                            <Button
-                              size="compact-xs"
-                              variant="subtle"
-                              color="gray"
+                            <TextButton
+                              neutral
                               aria-label={`${t.devicePeople.open}: ${displayName(device)}`}
                               onClick={() => {
                                 setSharing(device);
                               }}
                             >
                               {t.devicePeople.open}
-                            </Button>
+                            </TextButton>
                           )}
                           {canManage && !isRevoked(device) && (
-                            <Button
-                              size="compact-xs"
-                              variant="subtle"
-                              color="gray"
+                            <TextButton
+                              neutral
                               aria-label={t.deviceSites.openFor({ name: displayName(device) })}
                               onClick={() => {
                                 setEditing(device);
                               }}
                             >
                               {t.deviceSites.open}
-                            </Button>
+                            </TextButton>
                           )}
                           {canRevoke && device.id !== ownDeviceId && !isRevoked(device) && (
-                            <Button
-                              size="compact-xs"
-                              variant="subtle"
-                              color="gray"
+                            <TextButton
+                              neutral
                               aria-label={t.revocation.openFor({ name: displayName(device) })}
                               onClick={() => {
                                 setRevoking(device);
                               }}
                             >
                               {t.revocation.open}
-                            </Button>
+                            </TextButton>
                           )}
                         </td>
                       </tr>
@@ -514,26 +509,14 @@ function MemberRow({
             </Button>
           )}
           {!readOnly && !member.leader && (
-            <Button
-              size="compact-xs"
-              variant="subtle"
-              color="gray"
-              onClick={move}
-              aria-label={t.deviceSites.addressFor({ name: member.name })}
-            >
+            <TextButton neutral onClick={move} aria-label={t.deviceSites.addressFor({ name: member.name })}>
               {t.deviceSites.addressOpen}
-            </Button>
+            </TextButton>
           )}
           {!readOnly && !member.leader && (
-            <Button
-              size="compact-xs"
-              variant="subtle"
-              color="gray"
-              onClick={remove}
-              aria-label={`${t.sync.remove}: ${member.name}`}
-            >
+            <TextButton neutral onClick={remove} aria-label={`${t.sync.remove}: ${member.name}`}>
               {t.sync.remove}
-            </Button>
+            </TextButton>
           )}
         </Group>
       </td>

@@ -1,4 +1,4 @@
-import { Button, CopyButton, SegmentedControl, Textarea } from '@mantine/core';
+import { Button, CopyButton, Textarea } from '@mantine/core';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { type SubmitEvent, useState } from 'react';
 import { api } from '@/bridge/api';
@@ -16,6 +16,7 @@ import { ConfirmButton } from '@/ui/ConfirmButton';
 import { RefInput } from '@/records/fields/RefInput';
 import { Empty, Loaded } from '@/ui/states';
 import { WholeNumberInput } from '@/ui/inputs/NumberInputs';
+import { SegmentedControl } from '@/ui/SegmentedControl';
 import { SpareInviteForm } from './SpareInviteForm';
 import classes from './sync.module.css';
 

@@ -1,9 +1,10 @@
-import { Button, Group } from '@mantine/core';
+import { Group } from '@mantine/core';
 import { useState } from 'react';
 import type { TicketView } from '@/bridge/api.gen';
 import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
 import { OverrideForm } from '@/records/fields/OverrideForm';
+import { TextButton } from '@/ui/buttons';
 
 /** Lets the user override a ticket's due time, or return to the one computed from its SLA. */
 export function DueTime({ ticket, edits }: { ticket: TicketView; edits: RecordEdits }) {
@@ -15,25 +16,21 @@ export function DueTime({ ticket, edits }: { ticket: TicketView; edits: RecordEd
   const isOverridden = due.value !== null && due.value !== '';
   return (
     <Group gap={8} ml={-8}>
-      <Button
-        variant="subtle"
-        color="gray"
-        size="compact-xs"
+      <TextButton
+        neutral
         onClick={() => {
           setOpen(true);
         }}
       >
         {t.ticket.dueOverride}
-      </Button>
+      </TextButton>
       {isOverridden && (
-        <Button
-          variant="subtle"
-          color="gray"
-          size="compact-xs"
+        <TextButton
+          neutral
           onClick={() => void edits.save('due', [{ op: 'set', field: due.name, value: '', seen: due.seen }])}
         >
           {t.ticket.dueReset}
-        </Button>
+        </TextButton>
       )}
       {open && (
         <OverrideForm

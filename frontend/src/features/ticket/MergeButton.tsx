@@ -1,4 +1,4 @@
-import { ActionIcon, Alert, Button } from '@mantine/core';
+import { Alert, Button } from '@mantine/core';
 import { IconArrowMerge } from '@tabler/icons-react';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -13,6 +13,7 @@ import { Dialog } from '@/ui/Dialog';
 import { numberOf, RecordLink } from '@/records/links';
 import { StatusBadge } from '@/ui/badges';
 import { MergeForm } from '@/records/page/MergeForm';
+import { IconButton } from '@/ui/buttons';
 import { isWorkedOnElsewhere } from './redirect';
 import classes from './ticket.module.css';
 
@@ -35,9 +36,9 @@ export function MergeButton({ ticket }: { ticket: TicketView }) {
   return (
     <>
       <ButtonTooltip label={t.ticketMerge.open}>
-        <ActionIcon aria-label={t.ticketMerge.open} onClick={show}>
+        <IconButton aria-label={t.ticketMerge.open} onClick={show}>
           <IconArrowMerge size={18} stroke={1.5} />
-        </ActionIcon>
+        </IconButton>
       </ButtonTooltip>
       <Dialog opened={open} onClose={close} title={t.ticketMerge.title({ count: 1, number: numberOf(ticket) })}>
         <MergeForm ids={[ticket.id]} close={close} />

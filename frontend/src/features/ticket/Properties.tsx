@@ -1,4 +1,4 @@
-import { Button, Tooltip } from '@mantine/core';
+import { Tooltip } from '@mantine/core';
 import { useState } from 'react';
 import type { FieldView, TicketView } from '@/bridge/api.gen';
 import { parseEmail } from '@/lib/email';
@@ -29,6 +29,7 @@ import { isShownAsRestriction } from '@/records/restriction/restriction';
 import { TimeSpent } from '@/records/visits/TimeSpent';
 import { Priority } from '@/records/workflow/Priority';
 import { StatusControl } from '@/records/workflow/StatusControl';
+import { TextButton } from '@/ui/buttons';
 import { isCopy, isWorkedOnElsewhere } from './redirect';
 import classes from './ticket.module.css';
 import { SuggestedFields } from './SuggestedFields';
@@ -176,20 +177,16 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
         {pick(classificationFields).map(property)}
         {shown.map(property)}
         {others.length > filled.length && (
-          <Button
-            variant="subtle"
-            color="gray"
-            size="compact-xs"
-            mt={4}
-            ml={-8}
-            style={{ alignSelf: 'flex-start' }}
+          <TextButton
+            neutral
             aria-expanded={showEmptyFields}
             onClick={() => {
               setShowEmptyFields(!showEmptyFields);
             }}
+            style={{ marginTop: 4, marginLeft: -8, alignSelf: 'flex-start' }}
           >
             {showEmptyFields ? t.ticket.fewer : t.ticket.more}
-          </Button>
+          </TextButton>
         )}
       </div>
       <div id={sectionIds.tasks}>

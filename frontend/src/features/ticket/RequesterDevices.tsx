@@ -1,4 +1,3 @@
-import { ActionIcon } from '@mantine/core';
 import { IconLink, IconLinkOff } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import type { TicketView } from '@/bridge/api.gen';
@@ -9,6 +8,7 @@ import { RecordLink } from '@/records/links';
 import { useLinking } from '@/records/page/Links';
 import { rawText } from '@/state/mutations';
 import { ButtonTooltip } from '@/ui/ButtonTooltip';
+import { IconButton } from '@/ui/buttons';
 import classes from './ticket.module.css';
 
 const maxShown = 6;
@@ -60,7 +60,7 @@ export function RequesterDevices({
               </span>
               {mayEdit && (
                 <ButtonTooltip label={label}>
-                  <ActionIcon
+                  <IconButton
                     size={22}
                     aria-label={label}
                     onClick={() =>
@@ -72,7 +72,7 @@ export function RequesterDevices({
                     ) : (
                       <IconLinkOff size={14} stroke={1.5} />
                     )}
-                  </ActionIcon>
+                  </IconButton>
                 </ButtonTooltip>
               )}
             </li>

@@ -1,4 +1,4 @@
-import { ActionIcon, Alert, Button, Group, Select } from '@mantine/core';
+import { Alert, Button, Group, Select } from '@mantine/core';
 import { IconArrowRight, IconBuildingCommunity } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { type SubmitEvent, useState } from 'react';
@@ -13,6 +13,7 @@ import { toastError } from '@/state/toasts';
 import { ButtonTooltip } from '@/ui/ButtonTooltip';
 import { Dialog } from '@/ui/Dialog';
 import { numberOf, RecordLink } from '@/records/links';
+import { IconButton } from '@/ui/buttons';
 import classes from './ticket.module.css';
 
 /**
@@ -43,14 +44,14 @@ export function TransferButton({ ticket }: { ticket: TicketView }) {
   return (
     <>
       <ButtonTooltip label={t.siteTransfer.open}>
-        <ActionIcon
+        <IconButton
           aria-label={t.siteTransfer.open}
           onClick={() => {
             setOpen(true);
           }}
         >
           <IconBuildingCommunity size={18} stroke={1.5} />
-        </ActionIcon>
+        </IconButton>
       </ButtonTooltip>
       <Dialog
         opened={open}

@@ -1,4 +1,4 @@
-import { ActionIcon, Alert, CopyButton, Tabs, Tooltip } from '@mantine/core';
+import { Alert, CopyButton, Tabs, Tooltip } from '@mantine/core';
 import { IconArrowLeft, IconCopy, IconGitMerge } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
@@ -62,6 +62,7 @@ import { SendAndSetStatus } from './SendAndSetStatus';
 import { TicketConversation } from './TicketConversation';
 import { Survey } from './Survey';
 import { connectionQueries } from '@/bridge/connections';
+import { IconButton } from '@/ui/buttons';
 
 /** The control to activate when a ticket is opened from a list. */
 export type TicketFocus = 'title' | 'status' | 'assign' | '';
@@ -339,9 +340,9 @@ function TicketToolbar({ ticket, number, conflicts }: { ticket: TicketView; numb
   useShortcuts([{ keys: 'Escape', label: t.shortcuts.back, group: 'ticket', run: back }]);
   return (
     <div className={classes.top}>
-      <ActionIcon aria-label={t.common.back} onClick={back}>
+      <IconButton aria-label={t.common.back} onClick={back}>
         <IconArrowLeft size={18} stroke={1.5} />
-      </ActionIcon>
+      </IconButton>
       {ticket.number === null ? (
         <Tooltip label={t.ticket.provisionalHint}>
           <span className={`${classes.number ?? ''} muted`}>{number}</span>
@@ -353,9 +354,9 @@ function TicketToolbar({ ticket, number, conflicts }: { ticket: TicketView; numb
       <CopyButton value={number}>
         {({ copied, copy }) => (
           <ButtonTooltip label={copied ? t.common.copied : t.ticket.copyLink}>
-            <ActionIcon aria-label={t.ticket.copyLink} onClick={copy} size={24}>
+            <IconButton aria-label={t.ticket.copyLink} onClick={copy} size={24}>
               <IconCopy size={15} stroke={1.5} />
-            </ActionIcon>
+            </IconButton>
           </ButtonTooltip>
         )}
       </CopyButton>

@@ -1,10 +1,10 @@
-import { Button } from '@mantine/core';
 import type { FieldView } from '@/bridge/api.gen';
 import { asList } from '@/state/mutations';
 import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
 import { useMay, useMyself } from '@/state/metadata';
 import { useShortcuts } from '@/state/shortcuts';
+import { TextButton } from '@/ui/buttons';
 
 /** Adds the current user to a ticket's watchers or removes them. Watched tickets appear under My work. */
 export function WatchButton({ field, edits }: { field: FieldView; edits: RecordEdits }) {
@@ -19,8 +19,8 @@ export function WatchButton({ field, edits }: { field: FieldView; edits: RecordE
   useShortcuts(canWatch ? [{ keys: '', label, group: 'ticket', run: toggle }] : []);
   if (!canWatch) return null;
   return (
-    <Button variant="subtle" size="compact-xs" ml={120} style={{ alignSelf: 'flex-start' }} onClick={toggle}>
+    <TextButton onClick={toggle} style={{ marginLeft: 120, alignSelf: 'flex-start' }}>
       {label}
-    </Button>
+    </TextButton>
   );
 }

@@ -1,4 +1,4 @@
-import { ActionIcon, Button, Progress } from '@mantine/core';
+import { Button, Progress } from '@mantine/core';
 import { IconDownload, IconFile, IconPaperclip, IconX } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useRef, useState } from 'react';
@@ -19,6 +19,7 @@ import { RecordLink } from '@/records/links';
 import { PendingDot } from '@/ui/PendingDot';
 import { reveal } from '@/ui/reveal';
 import { EraseButton } from '@/records/EraseButton';
+import { IconButton } from '@/ui/buttons';
 import { DropHint } from './DropHint';
 import { type NamedFile, useDroppedFiles } from './useDroppedFiles';
 import { saveAttachment } from './saveAttachment';
@@ -158,13 +159,13 @@ function AttachmentRow({ id, file, show }: { id: string; file: Attachment; show:
       </div>
       <span className={classes.actions}>
         {ready ? (
-          <ActionIcon
+          <IconButton
             aria-label={t.attachments.save({ name: file.name })}
             title={t.attachments.saveShort}
             onClick={save}
           >
             <IconDownload size={16} stroke={1.5} />
-          </ActionIcon>
+          </IconButton>
         ) : (
           file.state === 'elsewhere' && <FetchButton id={id} file={file} />
         )}
@@ -266,7 +267,7 @@ function UploadRow({ upload }: { upload: PendingUpload }) {
             {t.attachments.retry}
           </Button>
         )}
-        <ActionIcon
+        <IconButton
           aria-label={t.attachments.cancelOf({ name: upload.name })}
           title={t.attachments.cancel}
           onClick={() => {
@@ -274,7 +275,7 @@ function UploadRow({ upload }: { upload: PendingUpload }) {
           }}
         >
           <IconX size={16} stroke={1.5} />
-        </ActionIcon>
+        </IconButton>
       </span>
     </li>
   );

@@ -1,8 +1,8 @@
-import { ActionIcon } from '@mantine/core';
 import { IconFile, IconX } from '@tabler/icons-react';
 import { formatFileSize } from '@/lib/fileSize';
 import { draftFile, draftFileName, draftFileUrl } from '@/state/draftFiles';
 import { useLanguage, useText } from '@/state/language';
+import { IconButton } from '@/ui/buttons';
 import classes from './attachments.module.css';
 
 interface DraftFileListProps {
@@ -34,7 +34,7 @@ export function DraftFileList({ label, items, onRemove, pictures = false }: Draf
               )}
             </span>
             {kept !== undefined && <span className="muted num">{formatFileSize(kept.file.size, language)}</span>}
-            <ActionIcon
+            <IconButton
               size={24}
               aria-label={`${t.common.remove}: ${name}`}
               onClick={() => {
@@ -42,7 +42,7 @@ export function DraftFileList({ label, items, onRemove, pictures = false }: Draf
               }}
             >
               <IconX size={14} stroke={1.5} />
-            </ActionIcon>
+            </IconButton>
           </li>
         );
       })}

@@ -1,4 +1,4 @@
-import { ActionIcon, Button, Kbd, SegmentedControl } from '@mantine/core';
+import { Button, Kbd } from '@mantine/core';
 import { IconEye } from '@tabler/icons-react';
 import { useQueryClient } from '@tanstack/react-query';
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useState } from 'react';
@@ -15,6 +15,8 @@ import { pushIrreversible, trackEdit } from '@/state/undo';
 import { FormattingToolbar, formatOnShortcut } from '@/ui/inputs/FormattingToolbar';
 import { GrowingTextarea } from '@/ui/inputs/GrowingTextarea';
 import { useCaretAtEnd } from '@/ui/useCaretAtEnd';
+import { IconButton, TextButton } from '@/ui/buttons';
+import { SegmentedControl } from '@/ui/SegmentedControl';
 import { mentionMutations, mentionsIn, useMentions } from './mentions';
 import { MentionWarning } from './MentionWarning';
 import { Presence } from './Presence';
@@ -217,9 +219,8 @@ export function Composer({
         <span className={classes.composerTools}>
           <FormattingToolbar textareaId={textareaId} />
           {allowsFiles && <AddFilesButton kind={kind} files={files} />}
-          <ActionIcon
+          <IconButton
             size={26}
-            variant={showsPreview ? 'light' : 'subtle'}
             aria-label={t.common.preview}
             title={t.common.preview}
             aria-pressed={showsPreview}
@@ -228,7 +229,7 @@ export function Composer({
             }}
           >
             <IconEye size={16} stroke={1.5} aria-hidden />
-          </ActionIcon>
+          </IconButton>
         </span>
       </div>
       {email?.renderHeader(draft, setDraft, focusSignal > 0)}
@@ -260,16 +261,14 @@ export function Composer({
       {draft.along !== undefined && (
         <div className={classes.composerBar}>
           <span className={classes.composerHint}>{t.ticket.alsoApplies({ edits: draft.along.says.join(' · ') })}</span>
-          <Button
-            variant="subtle"
-            size="compact-xs"
+          <TextButton
             onClick={() => {
               const { along: _along, ...kept } = draft;
               setDraft(kept);
             }}
           >
             {t.ticket.onlyText}
-          </Button>
+          </TextButton>
         </div>
       )}
       <div className={classes.composerBar}>

@@ -1,8 +1,9 @@
-import { ActionIcon, Button, FileButton } from '@mantine/core';
+import { Button, FileButton } from '@mantine/core';
 import { IconPaperclip, IconX } from '@tabler/icons-react';
 import { useRef } from 'react';
 import { formatFileSize } from '@/lib/fileSize';
 import { useLanguage, useText } from '@/state/language';
+import { IconButton } from '@/ui/buttons';
 import type { ComposerKind } from './composerDraft';
 import classes from './conversation.module.css';
 import type { DraftFiles, OfferedFile } from './useDraftFiles';
@@ -43,7 +44,7 @@ export function ComposerFiles({ kind, files }: { kind: ComposerKind; files: Draf
                     {t.failed}
                   </span>
                 )}
-                <ActionIcon
+                <IconButton
                   size={24}
                   aria-label={t.remove({ name })}
                   onClick={() => {
@@ -51,7 +52,7 @@ export function ComposerFiles({ kind, files }: { kind: ComposerKind; files: Draf
                   }}
                 >
                   <IconX size={14} stroke={1.5} />
-                </ActionIcon>
+                </IconButton>
               </li>
             ))}
           </ul>
@@ -98,9 +99,9 @@ export function AddFilesButton({ kind, files }: { kind: ComposerKind; files: Dra
       }}
     >
       {(props) => (
-        <ActionIcon {...props} size={26} aria-label={t.add} title={t.hint}>
+        <IconButton {...props} size={26} aria-label={t.add} title={t.hint}>
           <IconPaperclip size={16} stroke={1.5} aria-hidden />
-        </ActionIcon>
+        </IconButton>
       )}
     </FileButton>
   );

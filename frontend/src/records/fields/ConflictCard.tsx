@@ -5,6 +5,7 @@ import type { Catalogue } from '@/lib/i18n';
 import { distinguishingLabels } from '@/lib/diff';
 import { useText } from '@/state/language';
 import { RelativeTime } from '@/ui/RelativeTime';
+import { TextButton } from '@/ui/buttons';
 import classes from './property.module.css';
 import { TextMerge } from './TextMerge';
 
@@ -95,9 +96,9 @@ export function ConflictCard({ label, current, others, resolve, edit, text = fal
         })}
       </div>
       {edit !== undefined && (
-        <Button className={classes.cardFoot ?? ''} size="compact-xs" variant="subtle" onClick={edit}>
+        <TextButton className={classes.cardFoot ?? ''} onClick={edit}>
           {t.ticket.mergeBoth}
-        </Button>
+        </TextButton>
       )}
     </div>
   );

@@ -14,6 +14,7 @@ import { CertificateEditor, certificateField } from './CertificateEditor';
 import { DraftHint } from './DraftHint';
 import { MarkdownEditor, MarkdownPreview } from './MarkdownEditor';
 import { PendingDot } from '@/ui/PendingDot';
+import { TextButton } from '@/ui/buttons';
 import { EraseButton } from '../EraseButton';
 import { FieldConflict } from './ConflictCard';
 import classes from './longText.module.css';
@@ -104,16 +105,14 @@ export function LongText({
         {field.pending && <PendingDot />}
         {edit.hasDraft && edit.editing === null && <DraftHint draftKey={edit.draftKey} className={classes.draft} />}
         {edit.editing === null && !readOnly && text !== '' && (
-          <Button
-            variant="subtle"
-            color="gray"
-            size="compact-xs"
+          <TextButton
+            neutral
             onClick={edit.begin}
             aria-label={`${t.common.edit}: ${label}`}
             className={classes.edit ?? ''}
           >
             {t.common.edit}
-          </Button>
+          </TextButton>
         )}
         {edit.editing === null && !readOnly && !field.pending && text !== '' && !isErased(text) && (
           <EraseButton record={recordId} field={field.name} contentName={label} />

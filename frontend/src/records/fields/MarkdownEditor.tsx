@@ -1,4 +1,4 @@
-import { ActionIcon, SegmentedControl, Textarea } from '@mantine/core';
+import { Textarea } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
 import { IconPhoto } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
@@ -13,6 +13,8 @@ import classes from './MarkdownEditor.module.css';
 import { usePictureInput } from './usePictureInput';
 import { FormattingToolbar, formatOnShortcut } from '@/ui/inputs/FormattingToolbar';
 import { useCaretAtEnd } from '@/ui/useCaretAtEnd';
+import { IconButton } from '@/ui/buttons';
+import { SegmentedControl } from '@/ui/SegmentedControl';
 
 export interface MarkdownEditorProps {
   label: string;
@@ -111,7 +113,7 @@ export function MarkdownEditor({
         )}
         <FormattingToolbar textareaId={textareaId} disabled={mode === 'preview'} />
         {pictures && (
-          <ActionIcon
+          <IconButton
             size={26}
             tabIndex={-1}
             disabled={mode === 'preview'}
@@ -120,7 +122,7 @@ export function MarkdownEditor({
             onClick={pictureInput.choose}
           >
             <IconPhoto size={16} stroke={1.5} aria-hidden />
-          </ActionIcon>
+          </IconButton>
         )}
         <span className={classes.hint}>{t.common.markdownHint}</span>
       </div>

@@ -5,6 +5,7 @@ import { parkedTitle, errorMessage, fieldLabel } from '@/lib/i18n';
 import { isTicket, useParkedActions, optionsForReason } from '@/state/parked';
 import { useText } from '@/state/language';
 import { RelativeTime } from '@/ui/RelativeTime';
+import { TextButton } from '@/ui/buttons';
 import { RecordLink } from '../links';
 import { FieldDiff } from './FieldDiff';
 import { ProposedValues } from './ProposedValues';
@@ -107,11 +108,7 @@ export function ParkedCard({
           )}
         {typed !== '' && (
           <CopyButton value={typed}>
-            {({ copied, copy }) => (
-              <Button size="compact-xs" variant="subtle" onClick={copy}>
-                {copied ? t.common.copied : t.common.copy}
-              </Button>
-            )}
+            {({ copied, copy }) => <TextButton onClick={copy}>{copied ? t.common.copied : t.common.copy}</TextButton>}
           </CopyButton>
         )}
       </Group>

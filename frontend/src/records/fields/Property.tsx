@@ -10,6 +10,7 @@ import type { RecordEdits } from '@/state/edits';
 import { useMeta } from '@/state/metadata';
 import { toastError } from '@/state/toasts';
 import { PendingDot } from '@/ui/PendingDot';
+import { TextButton } from '@/ui/buttons';
 import { FieldConflict } from './ConflictCard';
 import { describeEncodedText, groupingField } from './encodedText';
 import { fieldHelp } from './fieldHelp';
@@ -212,9 +213,9 @@ function TypedEditor({ spec, edit }: { spec: FieldSpec; edit: FieldEdit }) {
         <Button size="compact-xs" onClick={commit}>
           {t.common.save}
         </Button>
-        <Button size="compact-xs" variant="subtle" color="gray" onClick={edit.discard}>
+        <TextButton neutral onClick={edit.discard}>
           {t.common.cancel}
-        </Button>
+        </TextButton>
         <span className={classes.hint}>{long ? t.common.saveHintLong : t.common.saveHint}</span>
       </Group>
     </EscapeBox>

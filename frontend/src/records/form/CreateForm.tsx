@@ -15,6 +15,7 @@ import { rawText } from '@/state/mutations';
 import { useShortcuts } from '@/state/shortcuts';
 import { toast, toastError } from '@/state/toasts';
 import { pushIrreversible } from '@/state/undo';
+import { TextButton } from '@/ui/buttons';
 import classes from './CreateForm.module.css';
 import { useDraftAttachments } from '../attachments/useDraftAttachments';
 import { fieldHelp } from '../fields/fieldHelp';
@@ -218,10 +219,7 @@ export function CreateForm({
     >
       {restored && draft.id !== '' && (
         <div className={classes.restored}>
-          {t.newTicket.restored}{' '}
-          <Button variant="subtle" size="compact-xs" onClick={drop}>
-            {t.newTicket.startOver}
-          </Button>
+          {t.newTicket.restored} <TextButton onClick={drop}>{t.newTicket.startOver}</TextButton>
         </div>
       )}
       {templates.length > 0 && (

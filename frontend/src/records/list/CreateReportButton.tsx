@@ -1,8 +1,9 @@
-import { ActionIcon, Tooltip } from '@mantine/core';
+import { Tooltip } from '@mantine/core';
 import { IconChartBar } from '@tabler/icons-react';
 import { useNavigate } from '@tanstack/react-router';
 import { explorerPath, type ReportQuery, toSearch } from '@/bridge/reports';
 import { useText } from '@/state/language';
+import { IconButton } from '@/ui/buttons';
 
 /** Opens a report in the report builder. It shows only an icon, because the header of a list has little room. */
 export function CreateReportButton({ question }: { question: ReportQuery }) {
@@ -10,9 +11,9 @@ export function CreateReportButton({ question }: { question: ReportQuery }) {
   const navigate = useNavigate();
   return (
     <Tooltip label={label}>
-      <ActionIcon aria-label={label} onClick={() => void navigate({ to: explorerPath, search: toSearch(question) })}>
+      <IconButton aria-label={label} onClick={() => void navigate({ to: explorerPath, search: toSearch(question) })}>
         <IconChartBar size={16} stroke={1.5} aria-hidden />
-      </ActionIcon>
+      </IconButton>
     </Tooltip>
   );
 }

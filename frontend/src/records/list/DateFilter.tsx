@@ -4,6 +4,7 @@ import { formatCalendarDay } from '@/lib/days';
 import type { Catalogue } from '@/lib/i18n';
 import { numericDate } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
+import { TextButton } from '@/ui/buttons';
 
 /** Relative date ranges in the API's filter syntax. */
 const presetRanges = {
@@ -111,15 +112,13 @@ export function DateFilter({ label, span, onChange, open = false }: DateFilterPr
             </Button>
           ))}
           {span !== '' && (
-            <Button
-              variant="subtle"
-              size="compact-xs"
+            <TextButton
               onClick={() => {
                 onChange('');
               }}
             >
               {t.common.clear}
-            </Button>
+            </TextButton>
           )}
         </Stack>
       </Popover.Dropdown>

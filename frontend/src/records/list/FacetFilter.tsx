@@ -6,6 +6,7 @@ import { formatLocale, labelFromKey } from '@/lib/i18n';
 import { isId } from '@/lib/ids';
 import { useLanguage, useText } from '@/state/language';
 import { useTitles } from '@/records/fields/RefInput';
+import { TextButton } from '@/ui/buttons';
 import classes from './records.module.css';
 
 const minFacetsForSearch = 9;
@@ -102,16 +103,14 @@ export function FacetFilter({
           {shown.length === 0 && <span className="muted">{t.common.nothingFound}</span>}
         </div>
         {chosen.length > 0 && (
-          <Button
-            variant="subtle"
-            size="compact-xs"
-            mt={6}
+          <TextButton
             onClick={() => {
               onChange([]);
             }}
+            style={{ marginTop: 6 }}
           >
             {t.common.clear}
-          </Button>
+          </TextButton>
         )}
       </Popover.Dropdown>
     </Popover>

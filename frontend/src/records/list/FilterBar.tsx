@@ -1,4 +1,4 @@
-import { Button, CloseButton, Menu, SegmentedControl, TextInput } from '@mantine/core';
+import { Button, CloseButton, Menu, TextInput } from '@mantine/core';
 import { useDebouncedCallback } from '@mantine/hooks';
 import { IconPlus, IconSearch } from '@tabler/icons-react';
 import { memo, type RefObject, useState } from 'react';
@@ -6,6 +6,7 @@ import type { FacetCount, KindDetail } from '@/bridge/api.gen';
 import { type Catalogue, fieldLabel, labelFromKey } from '@/lib/i18n';
 import { isFiltered, type RecordQuery, withFilter } from '@/lib/recordQuery';
 import { useText } from '@/state/language';
+import { SegmentedControl } from '@/ui/SegmentedControl';
 import { describeEncodedText } from '../fields/encodedText';
 import { DateFilter } from './DateFilter';
 import { FacetFilter } from './FacetFilter';

@@ -4,6 +4,7 @@ import { useState } from 'react';
 import { type Catalogue, formatLocale } from '@/lib/i18n';
 import { moneyScale, parseAmount } from '@/lib/money';
 import { useLanguage, useText } from '@/state/language';
+import { TextButton } from '@/ui/buttons';
 
 /** The API's filter value for records without a number. */
 const noValue = '-';
@@ -115,15 +116,13 @@ function Bounds({ label, span, onChange }: Omit<NumberRangeFilterProps, 'open'>)
         {t.records.noValue}
       </Button>
       {span !== '' && (
-        <Button
-          variant="subtle"
-          size="compact-xs"
+        <TextButton
           onClick={() => {
             type('', '');
           }}
         >
           {t.common.clear}
-        </Button>
+        </TextButton>
       )}
     </Stack>
   );

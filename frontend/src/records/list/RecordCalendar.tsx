@@ -1,4 +1,4 @@
-import { ActionIcon, Button, SegmentedControl } from '@mantine/core';
+import { Button } from '@mantine/core';
 import { IconChevronLeft, IconChevronRight } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
@@ -17,6 +17,8 @@ import { useRecordPath } from '@/records/kinds';
 import { numberOf, rowClickTarget } from '@/records/links';
 import { PriorityBadge } from '@/ui/badges';
 import { ErrorState, LoadingLines } from '@/ui/states';
+import { IconButton } from '@/ui/buttons';
+import { SegmentedControl } from '@/ui/SegmentedControl';
 import classes from './calendar.module.css';
 import { filterName } from './FilterBar';
 import { isMovable, setDate } from './boardMoves';
@@ -123,26 +125,22 @@ export function RecordCalendar(props: ListLayoutProps) {
       searchBox={searchBox}
     >
       <div className={classes.tools}>
-        <ActionIcon
-          variant="subtle"
-          color="gray"
+        <IconButton
           aria-label={t.records.before}
           onClick={() => {
             turn(-1);
           }}
         >
           <IconChevronLeft size={18} stroke={1.5} aria-hidden />
-        </ActionIcon>
-        <ActionIcon
-          variant="subtle"
-          color="gray"
+        </IconButton>
+        <IconButton
           aria-label={t.records.after}
           onClick={() => {
             turn(1);
           }}
         >
           <IconChevronRight size={18} stroke={1.5} aria-hidden />
-        </ActionIcon>
+        </IconButton>
         <h2 aria-live="polite">
           {span === 'month'
             ? formatCalendarDay(at, language, { month: 'long', year: 'numeric' })

@@ -3,6 +3,7 @@ import { IconChevronDown } from '@tabler/icons-react';
 import { useState } from 'react';
 import { useText } from '@/state/language';
 import { RefInput, useTitles } from '@/records/fields/RefInput';
+import { TextButton } from '@/ui/buttons';
 
 interface RefFilterProps {
   label: string;
@@ -47,17 +48,15 @@ export function RefFilter({ label, target, chosen, onChange, open = false }: Ref
           }}
         />
         {chosen.length > 0 && (
-          <Button
-            variant="subtle"
-            size="compact-xs"
-            mt={6}
+          <TextButton
             onClick={() => {
               onChange([]);
               setOpened(false);
             }}
+            style={{ marginTop: 6 }}
           >
             {t.common.clear}
-          </Button>
+          </TextButton>
         )}
       </Popover.Dropdown>
     </Popover>

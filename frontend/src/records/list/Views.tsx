@@ -1,4 +1,4 @@
-import { Button, Checkbox, Group, Menu, SegmentedControl, Stack, TextInput } from '@mantine/core';
+import { Button, Checkbox, Group, Menu, Stack, TextInput } from '@mantine/core';
 import { IconCheck, IconChevronDown, IconPencil, IconPin, IconTrash } from '@tabler/icons-react';
 import { type SubmitEvent, useState } from 'react';
 import {
@@ -20,6 +20,7 @@ import { type Audience, type SavedView, useViewEdits } from '@/state/savedViews'
 import { toast } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
 import { RefInput } from '@/records/fields/RefInput';
+import { SegmentedControl } from '@/ui/SegmentedControl';
 
 /** Returns the label of a built-in view. */
 export function viewName(t: Catalogue, kind: KindDetail | undefined, view: BuiltInView): string {

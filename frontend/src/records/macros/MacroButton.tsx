@@ -1,4 +1,3 @@
-import { ActionIcon } from '@mantine/core';
 import { IconBolt } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -12,6 +11,7 @@ import { toast, toastError } from '@/state/toasts';
 import { ButtonTooltip } from '@/ui/ButtonTooltip';
 import { Dialog } from '@/ui/Dialog';
 import { useToastWithUndo } from '@/records/useUndo';
+import { IconButton } from '@/ui/buttons';
 import { CategoryConfirmation } from '../restriction/CategoryWarning';
 import { optionsQuery, restrictingCategory } from '../restriction/restriction';
 import { MacroList } from './MacroList';
@@ -92,9 +92,9 @@ export function MacroButton({ record }: { record: RecordView }) {
   return (
     <>
       <ButtonTooltip label={`${t.macros.open} (M)`}>
-        <ActionIcon aria-label={t.macros.open} onClick={show}>
+        <IconButton aria-label={t.macros.open} onClick={show}>
           <IconBolt size={18} stroke={1.5} />
-        </ActionIcon>
+        </IconButton>
       </ButtonTooltip>
       <Dialog
         opened={open}

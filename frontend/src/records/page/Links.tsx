@@ -1,4 +1,4 @@
-import { ActionIcon, Button, Group, Select } from '@mantine/core';
+import { Button, Group, Select } from '@mantine/core';
 import { IconLock, IconPlus, IconX } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { type SubmitEvent, useState } from 'react';
@@ -16,6 +16,7 @@ import { findUnresolvedField, useSubmission } from '../fields/useSubmission';
 import { useAllKinds, useKind } from '../kinds';
 import { numberOf, RecordLink } from '../links';
 import { StatusBadge } from '@/ui/badges';
+import { IconButton } from '@/ui/buttons';
 import { RecordIcon } from '../RecordIcon';
 import classes from './Links.module.css';
 
@@ -96,7 +97,7 @@ export function Links({
       <div className={classes.head}>
         <h2>{t.links.title}</h2>
         {changeable && !adding && (
-          <ActionIcon
+          <IconButton
             size={24}
             aria-label={t.links.add}
             title={t.links.add}
@@ -105,7 +106,7 @@ export function Links({
             }}
           >
             <IconPlus size={15} stroke={1.5} />
-          </ActionIcon>
+          </IconButton>
         )}
       </div>
       {all.length === 0 && !adding && <span className="faint">{t.links.none}</span>}
@@ -120,14 +121,14 @@ export function Links({
                 <li key={other.id}>
                   <LinkedRecord other={other} />
                   {changeable && (
-                    <ActionIcon
+                    <IconButton
                       size={22}
                       className={classes.remove ?? ''}
                       aria-label={t.links.remove({ record: `${numberOf(other)} ${other.title}`.trim() })}
                       onClick={() => void remove(as, other)}
                     >
                       <IconX size={14} stroke={1.5} />
-                    </ActionIcon>
+                    </IconButton>
                   )}
                 </li>
               ))}

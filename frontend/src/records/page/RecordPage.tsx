@@ -1,4 +1,4 @@
-import { ActionIcon, Button } from '@mantine/core';
+import { Button } from '@mantine/core';
 import { IconArrowLeft } from '@tabler/icons-react';
 import { useNavigate } from '@tanstack/react-router';
 import { type ReactNode, useEffect } from 'react';
@@ -24,6 +24,7 @@ import { PdfMenu } from '../pdf/PdfMenu';
 import { RestrictButton } from '../restriction/RestrictButton';
 import { RestrictionBadge } from '../restriction/RestrictionBadge';
 import { PendingDot } from '@/ui/PendingDot';
+import { IconButton } from '@/ui/buttons';
 import { Links } from './Links';
 import classes from './RecordPage.module.css';
 
@@ -84,9 +85,9 @@ export function RecordPage({
   return (
     <div className={classes.page}>
       <div className={classes.top}>
-        <ActionIcon aria-label={t.common.back} onClick={goBack}>
+        <IconButton aria-label={t.common.back} onClick={goBack}>
           <IconArrowLeft size={18} stroke={1.5} />
-        </ActionIcon>
+        </IconButton>
         <span className="num muted">{number}</span>
         {record.pending > 0 && <PendingDot />}
         {record.archived && <span className="muted">{t.common.archived}</span>}

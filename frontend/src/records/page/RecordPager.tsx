@@ -1,10 +1,10 @@
-import { ActionIcon } from '@mantine/core';
 import { IconChevronDown, IconChevronUp } from '@tabler/icons-react';
 import { useNavigate } from '@tanstack/react-router';
 import { createStore } from '@/lib/store';
 import { useLikelyScreen } from '@/state/expectedScreen';
 import { type Neighbours, useNeighbours } from '@/state/listMemory';
 import { useShortcuts } from '@/state/shortcuts';
+import { IconButton } from '@/ui/buttons';
 import { useRecordPath } from '../kinds';
 
 interface RecordPagerProps {
@@ -45,12 +45,12 @@ export function RecordPager({ record, defaultList, labels }: RecordPagerProps) {
           {position + 1} / {total}
         </span>
       )}
-      <ActionIcon aria-label={labels.previous} disabled={before === undefined} onClick={previous}>
+      <IconButton aria-label={labels.previous} disabled={before === undefined} onClick={previous}>
         <IconChevronUp size={18} stroke={1.5} />
-      </ActionIcon>
-      <ActionIcon aria-label={labels.next} disabled={after === undefined} onClick={next}>
+      </IconButton>
+      <IconButton aria-label={labels.next} disabled={after === undefined} onClick={next}>
         <IconChevronDown size={18} stroke={1.5} />
-      </ActionIcon>
+      </IconButton>
     </>
   );
 }

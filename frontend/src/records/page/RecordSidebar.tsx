@@ -1,4 +1,3 @@
-import { ActionIcon, Button } from '@mantine/core';
 import { IconArrowUpRight } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
@@ -14,6 +13,7 @@ import { Property } from '../fields/Property';
 import { RefValue } from '../fields/RefValue';
 import { RecordLink } from '../links';
 import { PendingDot } from '@/ui/PendingDot';
+import { iconButtonClass, TextButton } from '@/ui/buttons';
 import { Priority } from '../workflow/Priority';
 import { StatusControl } from '../workflow/StatusControl';
 import { useStateLabel } from '../workflow/useStateLabel';
@@ -70,19 +70,16 @@ export function RecordSidebar({
           {details.map(property)}
           {expanded && more.map(property)}
           {more.length > 0 && (
-            <Button
-              variant="subtle"
-              color="gray"
-              size="compact-xs"
-              mt={4}
-              ml={-8}
+            <TextButton
+              neutral
               aria-expanded={expanded}
               onClick={() => {
                 setExpanded(!expanded);
               }}
+              style={{ marginTop: 4, marginLeft: -8 }}
             >
               {expanded ? t.ticket.fewer : t.ticket.more}
-            </Button>
+            </TextButton>
           )}
         </Group>
       )}
@@ -138,7 +135,7 @@ function State({ record, field, phase, edits, open, setOpen }: StateProps) {
 }
 
 /** Links to a referenced record. If its kind is not given, the link appears once the record has been fetched. */
-function LinkTo({ id, kind, ...rest }: { id: string; kind: string; children?: ReactNode }) {
+function LinkTo({ id, kind, ...rest }: { id: string; kind: string; className?: string; children?: ReactNode }) {
   const { data } = useQuery({ ...queries.basicRecord(id), enabled: kind === '' });
   const known = kind === '' ? data?.kind : kind;
   return known === undefined ? null : <RecordLink record={{ id, kind: known, title: '' }} {...rest} />;
@@ -169,25 +166,27 @@ function AnyProperty({ record, kind, field, edits }: AnyPropertyProps) {
         ? {}
         : {
             link: (
-              <ActionIcon
-                size={22}
+              <LinkTo
+                id={field.names?.id ?? ''}
+                kind={field.names?.kind ?? ''}
+                className={iconButtonClass}
                 aria-label={`${t.common.open}: ${field.names.title ?? ''}`}
-                renderRoot={(props) => <LinkTo id={field.names?.id ?? ''} kind={field.names?.kind ?? ''} {...props} />}
               >
                 <IconArrowUpRight size={14} stroke={1.5} />
-              </ActionIcon>
+              </LinkTo>
             ),
           })}
       {...(refers && !person && typeof field.value === 'string'
         ? {
             link: (
-              <ActionIcon
-                size={22}
+              <LinkTo
+                id={rawText(field.value)}
+                kind={target}
+                className={iconButtonClass}
                 aria-label={`${t.common.open}: ${field.display ?? ''}`}
-                renderRoot={(props) => <LinkTo id={rawText(field.value)} kind={target} {...props} />}
               >
                 <IconArrowUpRight size={14} stroke={1.5} />
-              </ActionIcon>
+              </LinkTo>
             ),
           }
         : {})}

@@ -1,4 +1,4 @@
-import { ActionIcon, Button, Checkbox, TextInput } from '@mantine/core';
+import { Button, Checkbox, TextInput } from '@mantine/core';
 import { IconArrowDown, IconArrowUp, IconPlus, IconClock } from '@tabler/icons-react';
 import { type QueryClient, useQuery, useQueryClient } from '@tanstack/react-query';
 import { Fragment, type KeyboardEvent, useRef, useState } from 'react';
@@ -20,6 +20,7 @@ import { useKind } from '../kinds';
 import { RecordLink } from '../links';
 import { Section } from '@/ui/page';
 import { PendingDot } from '@/ui/PendingDot';
+import { IconButton } from '@/ui/buttons';
 import classes from './Tasks.module.css';
 
 const task = 'task';
@@ -164,7 +165,7 @@ function TaskRow({ task: item, mayEdit, checklist, up, down }: TaskRowProps) {
         {mayEdit && (
           <>
             {checklist && item.status === 'open' && <FailTaskButton id={item.id} />}
-            <ActionIcon
+            <IconButton
               size={22}
               aria-label={t.tasks.details({ title: item.title })}
               aria-expanded={open}
@@ -173,23 +174,23 @@ function TaskRow({ task: item, mayEdit, checklist, up, down }: TaskRowProps) {
               }}
             >
               <IconClock size={14} stroke={1.5} />
-            </ActionIcon>
-            <ActionIcon
+            </IconButton>
+            <IconButton
               size={22}
               aria-label={t.tasks.earlier({ title: item.title })}
               disabled={up === undefined}
               onClick={up}
             >
               <IconArrowUp size={14} stroke={1.5} />
-            </ActionIcon>
-            <ActionIcon
+            </IconButton>
+            <IconButton
               size={22}
               aria-label={t.tasks.later({ title: item.title })}
               disabled={down === undefined}
               onClick={down}
             >
               <IconArrowDown size={14} stroke={1.5} />
-            </ActionIcon>
+            </IconButton>
           </>
         )}
       </div>

@@ -1,4 +1,4 @@
-import { ActionIcon, Menu } from '@mantine/core';
+import { Menu } from '@mantine/core';
 import { IconPrinter } from '@tabler/icons-react';
 import { api } from '@/bridge/api';
 import type { RecordView } from '@/bridge/api.gen';
@@ -6,6 +6,7 @@ import { printPage } from '@/bridge/window';
 import { siteZone } from '@/lib/zone';
 import { useLanguage, useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
+import { IconButton } from '@/ui/buttons';
 import { useKind } from '../kinds';
 import { numberOf } from '../links';
 import { savePdf } from './savePdf';
@@ -32,9 +33,9 @@ export function PdfMenu({ record }: { record: RecordView }) {
   return (
     <Menu position="bottom-end">
       <Menu.Target>
-        <ActionIcon aria-label={t.pdf.title} title={t.pdf.title}>
+        <IconButton aria-label={t.pdf.title} title={t.pdf.title}>
           <IconPrinter size={18} stroke={1.5} />
-        </ActionIcon>
+        </IconButton>
       </Menu.Target>
       <Menu.Dropdown>
         {actions.map(({ label, run }) => (

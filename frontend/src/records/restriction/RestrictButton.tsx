@@ -1,4 +1,4 @@
-import { ActionIcon, Button, Group, Radio } from '@mantine/core';
+import { Button, Group, Radio } from '@mantine/core';
 import { IconLock, IconLockOpen } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { type SubmitEvent, useState } from 'react';
@@ -10,6 +10,7 @@ import { useShortcuts } from '@/state/shortcuts';
 import { toast } from '@/state/toasts';
 import { ButtonTooltip } from '@/ui/ButtonTooltip';
 import { Dialog } from '@/ui/Dialog';
+import { IconButton } from '@/ui/buttons';
 import { RefInput } from '../fields/RefInput';
 import { optionsQuery, restrictionField, useReaders } from './restriction';
 import classes from './restriction.module.css';
@@ -38,9 +39,9 @@ export function RestrictButton({ record }: { record: RecordView }) {
   return (
     <>
       <ButtonTooltip label={label}>
-        <ActionIcon aria-label={label} onClick={open}>
+        <IconButton aria-label={label} onClick={open}>
           <Lock size={18} stroke={1.5} />
-        </ActionIcon>
+        </IconButton>
       </ButtonTooltip>
       <Dialog opened={opened} onClose={close} title={label}>
         {kindTeam?.id === rawText(field.value) ? (

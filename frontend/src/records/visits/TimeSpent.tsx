@@ -1,4 +1,4 @@
-import { ActionIcon, Button } from '@mantine/core';
+import { Button } from '@mantine/core';
 import { IconPencil, IconTrash } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useRef, useState } from 'react';
@@ -10,6 +10,7 @@ import { useLanguage, useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
 import { Section } from '@/ui/page';
 import { PendingDot } from '@/ui/PendingDot';
+import { IconButton } from '@/ui/buttons';
 import { TimeEntryForm } from './TimeEntryForm';
 import classes from './timeSpent.module.css';
 import { type TimeEntries, useTimeEntries } from './useTimeEntries';
@@ -97,7 +98,7 @@ function Entry({ entry, entries, mayChange, record }: EntryProps) {
         {entry.pending && <PendingDot />}
         {mayChange && (
           <>
-            <ActionIcon
+            <IconButton
               ref={editButton}
               size={24}
               aria-label={t.timeEntries.correct({ duration, date })}
@@ -107,14 +108,14 @@ function Entry({ entry, entries, mayChange, record }: EntryProps) {
               }}
             >
               <IconPencil size={15} stroke={1.5} />
-            </ActionIcon>
-            <ActionIcon
+            </IconButton>
+            <IconButton
               size={24}
               aria-label={t.timeEntries.delete({ duration, date })}
               onClick={() => void entries.remove(entry)}
             >
               <IconTrash size={15} stroke={1.5} />
-            </ActionIcon>
+            </IconButton>
           </>
         )}
       </div>

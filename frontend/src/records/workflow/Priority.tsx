@@ -1,4 +1,4 @@
-import { Button, Group } from '@mantine/core';
+import { Group } from '@mantine/core';
 import { useState } from 'react';
 import type { PriorityView, RecordView } from '@/bridge/api.gen';
 import type { RecordEdits } from '@/state/edits';
@@ -6,6 +6,7 @@ import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { OverrideForm } from '../fields/OverrideForm';
 import { PriorityBadge } from '@/ui/badges';
+import { TextButton } from '@/ui/buttons';
 import classes from './status.module.css';
 
 interface PriorityProps {
@@ -66,20 +67,18 @@ export function Priority({
       </span>
       {changeable && (
         <Group gap={8} ml={-8}>
-          <Button
-            variant="subtle"
-            color="gray"
-            size="compact-xs"
+          <TextButton
+            neutral
             onClick={() => {
               setOpen(true);
             }}
           >
             {t.ticket.priorityOverride}
-          </Button>
+          </TextButton>
           {priority.overridden && (
-            <Button variant="subtle" color="gray" size="compact-xs" onClick={removeOverride}>
+            <TextButton neutral onClick={removeOverride}>
               {t.ticket.priorityReset}
-            </Button>
+            </TextButton>
           )}
         </Group>
       )}

@@ -1,5 +1,4 @@
 import '@github/markdown-toolbar-element';
-import { ActionIcon } from '@mantine/core';
 import {
   IconBlockquote,
   IconBold,
@@ -12,6 +11,7 @@ import {
 } from '@tabler/icons-react';
 import { createElement, type KeyboardEvent } from 'react';
 import { useText } from '@/state/language';
+import { IconButton } from '@/ui/buttons';
 import { continueList } from './listContinuation';
 
 /** `style` is the library's name for a format, and `key` applies it together with Ctrl. */
@@ -60,7 +60,7 @@ export function FormattingToolbar({ textareaId, disabled = false }: { textareaId
     'markdown-toolbar',
     { for: textareaId, 'aria-label': t.toolbar, 'data-no-focus': '', style: { display: 'flex' } },
     formats.map(({ name, style, icon: FormatIcon }) => (
-      <ActionIcon
+      <IconButton
         key={name}
         id={buttonId(textareaId, name)}
         size={26}
@@ -71,7 +71,7 @@ export function FormattingToolbar({ textareaId, disabled = false }: { textareaId
         title={t[name]}
       >
         <FormatIcon size={16} stroke={1.5} aria-hidden />
-      </ActionIcon>
+      </IconButton>
     )),
   );
 }

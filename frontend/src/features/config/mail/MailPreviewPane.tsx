@@ -1,8 +1,8 @@
-import { SegmentedControl } from '@mantine/core';
 import type { UseQueryResult } from '@tanstack/react-query';
 import type { MailPreview } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { ErrorState } from '@/ui/states';
+import { SegmentedControl } from '@/ui/SegmentedControl';
 import shared from '../editors.module.css';
 import classes from './mail.module.css';
 

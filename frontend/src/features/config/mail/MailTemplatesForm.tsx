@@ -2,6 +2,7 @@ import { Button, Select, Textarea } from '@mantine/core';
 import { type ReactNode, useRef, useState } from 'react';
 import { languages } from '@/lib/i18n';
 import { useText } from '@/state/language';
+import { TextButton } from '@/ui/buttons';
 import shared from '../editors.module.css';
 import { getMapping, getString, type Mapping, type UpdateValue } from '../formValue';
 import classes from './mail.module.css';
@@ -139,15 +140,13 @@ function TemplateEditor({ template, language, texts, commit, children }: Templat
           <div className={classes.bar}>
             <span className={shared.hint}>{isBuiltIn ? messages.builtIn : messages.custom}</span>
             {stored !== '' && (
-              <Button
-                size="compact-xs"
-                variant="subtle"
+              <TextButton
                 onClick={() => {
                   commit('');
                 }}
               >
                 {messages.restore}
-              </Button>
+              </TextButton>
             )}
           </div>
         </section>

@@ -10,6 +10,7 @@ import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { Page, Section } from '@/ui/page';
 import { Loaded } from '@/ui/states';
+import { TextButton } from '@/ui/buttons';
 import { useConnection } from '../ConnectionStatus';
 import { GoogleConsent } from './GoogleConsent';
 import classes from '../setup.module.css';
@@ -74,16 +75,14 @@ function MailboxSetup({ connections }: { connections: readonly ConnectionView[] 
       {restored && (
         <div className="muted">
           {t.newTicket.restored}{' '}
-          <Button
-            variant="subtle"
-            size="compact-xs"
+          <TextButton
             onClick={() => {
               dropDraft();
               setSecrets(noSecrets);
             }}
           >
             {t.newTicket.startOver}
-          </Button>
+          </TextButton>
         </div>
       )}
       {draft.step === 'provider' && (

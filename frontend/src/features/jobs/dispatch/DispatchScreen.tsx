@@ -1,4 +1,4 @@
-import { ActionIcon, Button, Select } from '@mantine/core';
+import { Button, Select } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
 import { IconChevronLeft, IconChevronRight } from '@tabler/icons-react';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
@@ -16,6 +16,7 @@ import { Dialog } from '@/ui/Dialog';
 import { DateInput } from '@/ui/inputs/DateInput';
 import { Page } from '@/ui/page';
 import { Loaded } from '@/ui/states';
+import { IconButton } from '@/ui/buttons';
 import classes from './dispatch.module.css';
 import type { Drag, Planner } from './drag';
 import { PlanForm } from './PlanForm';
@@ -98,17 +99,12 @@ function Toolbar({ day, today, team, show }: ToolbarProps) {
   };
   return (
     <div className={classes.tools}>
-      <ActionIcon
-        variant="subtle"
-        color="gray"
-        aria-label={t.dispatch.previousDay}
-        onClick={showDay(plusDays(day, -1))}
-      >
+      <IconButton aria-label={t.dispatch.previousDay} onClick={showDay(plusDays(day, -1))}>
         <IconChevronLeft size={18} stroke={1.5} aria-hidden />
-      </ActionIcon>
-      <ActionIcon variant="subtle" color="gray" aria-label={t.dispatch.nextDay} onClick={showDay(plusDays(day, 1))}>
+      </IconButton>
+      <IconButton aria-label={t.dispatch.nextDay} onClick={showDay(plusDays(day, 1))}>
         <IconChevronRight size={18} stroke={1.5} aria-hidden />
-      </ActionIcon>
+      </IconButton>
       <Button variant="default" size="xs" onClick={showDay(today)}>
         {t.records.thisDay}
       </Button>

@@ -1,9 +1,10 @@
-import { Button, Select, Textarea, TextInput } from '@mantine/core';
+import { Select, Textarea, TextInput } from '@mantine/core';
 import { useId, useState } from 'react';
 import type { TicketView } from '@/bridge/api.gen';
 import { markdownToPlainText } from '@/lib/plainText';
 import { type Draft, emptyDraft, type RecipientField } from '@/records/conversation/composerDraft';
 import { useText } from '@/state/language';
+import { TextButton } from '@/ui/buttons';
 import classes from './email.module.css';
 import { type EmailTarget, forwardDraft, missingIn, newSideDraft, sideDraft, unsentSideDrafts } from './emailDraft';
 import { RecipientInput } from './RecipientInput';
@@ -46,19 +47,17 @@ export function EmailFields({ ticket, target, focusesTo, draft, setDraft }: Emai
   const openers = recipientFields
     .filter((field) => !shown.includes(field))
     .map((field) => (
-      <Button
+      <TextButton
         key={field}
-        variant="subtle"
-        size="compact-xs"
-        mt={4}
         aria-label={t.addField({ field: t[field] })}
         onClick={() => {
           setOpened([...opened, field]);
           setFocused(field);
         }}
+        style={{ marginTop: 4 }}
       >
         {t[field]}
-      </Button>
+      </TextButton>
     ));
   return (
     <>
@@ -179,16 +178,14 @@ export function ForwardedText({ draft, setDraft, onDiscard }: DraftProps & { onD
           }}
         />
       </details>
-      <Button
-        variant="subtle"
-        size="compact-xs"
+      <TextButton
         onClick={() => {
           setDraft(emptyDraft);
           onDiscard();
         }}
       >
         {t.discardForward}
-      </Button>
+      </TextButton>
     </div>
   );
 }

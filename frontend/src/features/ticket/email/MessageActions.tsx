@@ -1,9 +1,9 @@
-import { Button } from '@mantine/core';
 import type { ConversationEntry, TicketView } from '@/bridge/api.gen';
 import { isErased } from '@/lib/erased';
 import { authorOf } from '@/records/authorOf';
 import { useLanguage, useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
+import { TextButton } from '@/ui/buttons';
 import { isCopy } from '../redirect';
 import { sideDraft } from './emailDraft';
 import { type Forwardable, startForward } from './forward';
@@ -20,15 +20,13 @@ export function ForwardButton({ ticket, message, openSide }: ActionProps & { mes
   const language = useLanguage();
   if (!useMay('ticket.edit') || isCopy(ticket) || message.text === '' || isErased(message.text)) return null;
   return (
-    <Button
-      variant="subtle"
-      size="compact-xs"
+    <TextButton
       onClick={() => {
         openSide(startForward(t, language, ticket, message));
       }}
     >
       {t.correspondence.forward}
-    </Button>
+    </TextButton>
   );
 }
 
@@ -44,15 +42,13 @@ export function MessageActions({ ticket, entry, openSide }: ActionProps & { entr
   return (
     <>
       {side !== undefined && (
-        <Button
-          variant="subtle"
-          size="compact-xs"
+        <TextButton
           onClick={() => {
             openSide(sideDraft(side));
           }}
         >
           {t.correspondence.replyAll}
-        </Button>
+        </TextButton>
       )}
       <ForwardButton
         ticket={ticket}

@@ -1,4 +1,3 @@
-import { Button } from '@mantine/core';
 import { useState } from 'react';
 import type { MutationRequest, TicketView } from '@/bridge/api.gen';
 import { post } from '@/bridge/http';
@@ -6,6 +5,7 @@ import type { ComposerEmail, NewEntry } from '@/records/conversation/Composer';
 import type { ComposerKind, Draft } from '@/records/conversation/composerDraft';
 import { readDraft } from '@/state/drafts';
 import { useText } from '@/state/language';
+import { TextButton } from '@/ui/buttons';
 import classes from './email.module.css';
 import { EmailFields, ForwardedText, MergedFilesWarning, SidePicker } from './EmailFields';
 import { defaultSideDraft, internalFilesFor, missingIn, newSideDraft, targetOf } from './emailDraft';
@@ -57,15 +57,13 @@ export function useEmailComposer(ticket: TicketView, kind: ComposerKind, events:
     renderOpener: (draft) =>
       kind === 'reply' &&
       !showsFields(draft) && (
-        <Button
-          variant="subtle"
-          size="compact-xs"
+        <TextButton
           onClick={() => {
             setExpanded(true);
           }}
         >
           {t.correspondence.showRecipients}
-        </Button>
+        </TextButton>
       ),
     renderHeader: (draft, setDraft, isFocused) => (
       <>
