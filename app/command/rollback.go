@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"holdfast/app/prefs"
+	"holdfast/app/selfupdate"
 	"holdfast/app/upgrade"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -62,6 +63,9 @@ func (e *environment) rollbackCommand() *cobra.Command {
 					"command.rolledBack", "The data was rolled back to Holdfast {{.version}}, as of {{.at}}. Install that version now.",
 					"version", kept.Release, "at", kept.Made.Format("2006-01-02, 15:04"),
 				))
+				if selfupdate.Running().CanRevert() {
+					w.println(i18n.T("update.revertHint", "To restore the previous program, run “holdfast update revert”."))
+				}
 				w.println(i18n.T(
 					"command.rolledBackWork",
 					"Later work syncs back from devices that were not rolled back. If there are none, new tickets reuse numbers that were already assigned.",

@@ -246,6 +246,7 @@ func (e *environment) rootCommand() *cobra.Command {
 		e.doctorCommand(),
 		e.diagnosticsCommand(),
 		e.rollbackCommand(),
+		updateCommand(e),
 		e.removeDataCommand(),
 		e.auditCommand(),
 		e.redactCommand(),

@@ -14,7 +14,7 @@ var siteParts = []string{
 }
 
 // programParts are the other entries that Holdfast creates. They hold nothing from a site's records, and outlast a wipe.
-var programParts = []string{"control.sock", "logs", "release", "settings.json", "wiped.json"}
+var programParts = []string{"control.sock", "logs", "release", "settings.json", "update-keys.json", "update-packages", "wiped.json"}
 
 // setAsidePattern matches the timestamped folders that a recovery, a rejoin, a rollback or the addition of nodes has set aside.
 var setAsidePattern = regexp.MustCompile(`^(raft\.before|raft\.alone|before|rolled-back)-\d{8}T\d{6}`)

@@ -22,7 +22,10 @@ func (s *site) startBundles(context.Context) error {
 			Generations: s.replica.Generations, Snapshots: session.SnapshotsOf(s.store), Blobs: s.store.Blobs(),
 			Claims: s.cluster.Syncer().Claims(), Wall: c.Wall, Random: c.Random, Log: c.Log,
 		},
-		BeforeExport: s.cluster.Syncer().SaveAllPeerProgress,
+		BeforeExport: func(ctx context.Context) {
+			s.reportVersion(ctx)
+			s.cluster.Syncer().SaveAllPeerProgress(ctx)
+		},
 		Device: func(id record.DeviceID) string {
 			row, _ := s.tables.Row(identity.DeviceRecord(id))
 			return row.Title

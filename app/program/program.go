@@ -28,6 +28,7 @@ import (
 	"holdfast/app/prefs"
 	"holdfast/app/recovery"
 	"holdfast/app/scheduler"
+	"holdfast/app/selfupdate"
 	"holdfast/app/upgrade"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
@@ -83,6 +84,7 @@ type Program struct {
 	ackURL  atomic.Pointer[string] // see ServeAcknowledgements
 	// spacesToErase is set while leaveTeams reopens the site.
 	spacesToErase atomic.Pointer[[]record.Space]
+	installer     *selfupdate.Installer
 
 	mu       sync.Mutex // held while the site is opened or closed
 	site     *site      // nil before the first run is done
@@ -155,6 +157,7 @@ func start(ctx context.Context, c Config) (*Program, error) {
 	}
 	c.Log = logfile.Tee(c.Log, c.Data)
 	p := &Program{config: c, folder: c.folder(), changes: broadcast.New()}
+	p.installer = &selfupdate.Installer{Installation: selfupdate.Running(), Data: c.Data, Version: c.Version}
 	p.ctx, p.cancel = context.WithCancel(context.Background())
 	if err := p.openFolder(ctx); err != nil {
 		p.cancel()
@@ -204,7 +207,7 @@ func (p *Program) openFolder(ctx context.Context) error {
 	}
 	membership, err := enrol.LoadMembership(p.folder.Path("device", "membership.json"))
 	isFirstRun := fault.Is(err, fault.NotFound)
-	p.handler = api.New(api.Config{Modules: APIModules(), Version: p.config.Version, Program: p, Log: p.config.Log})
+	p.handler = api.New(api.Config{Modules: apiModules(p.installer), Version: p.config.Version, Program: p, Log: p.config.Log})
 	if err == nil {
 		err = p.folder.Unlock(p.config.Keys)
 		if p.config.Ask && canUnlockInInterface(err) {

@@ -22,6 +22,7 @@ import (
 	reportingmodule "holdfast/backend/itsm/reporting/module"
 	routingmodule "holdfast/backend/itsm/routing/module"
 	ticketmodule "holdfast/backend/itsm/ticket/module"
+	updatemodule "holdfast/backend/itsm/update/module"
 )
 
 // Areas returns the module of every area. Guards and effects of one stage run in this order. Callers must not modify the result.
@@ -43,6 +44,7 @@ var areas = sync.OnceValue(func() []area.Module {
 		discoverymodule.Module(),
 		integrationmodule.Module(),
 		migrationmodule.Module(),
+		updatemodule.Module(),
 		reportingmodule.Module(),
 		governancemodule.Module(),
 		financemodule.Module(),

@@ -111,6 +111,7 @@ export function mainScreenshots(ids: {
     { name: 'sync-decisions', show: showPath('/sync?tab=decisions') },
     { name: 'sync-devices', show: showPath('/sync?tab=devices') },
     { name: 'sync-invites', show: showPath('/sync?tab=invites') },
+    { name: 'sync-updates', show: showPath('/sync?tab=updates') },
     { name: 'configuration', show: showPath('/configuration') },
     {
       name: 'configuration-form',

@@ -31,6 +31,7 @@ import { useToggleOffline } from './useOffline';
 import { ConnectionBanner } from './ConnectionBanner';
 import { useNotifications } from './notifications';
 import { TeamRemovalNotices } from './TeamRemovalNotices';
+import { UpdateBanner } from './UpdateBanner';
 import { Tour } from './Tour';
 import { useDeepLinks } from './useDeepLinks';
 import { TimeZoneLabel } from './TimeZoneLabel';
@@ -77,6 +78,7 @@ export function Frame() {
         <ConnectionBanner />
         <Notices />
         <TeamRemovalNotices />
+        <UpdateBanner />
         <Tour />
         <div className={classes.screen}>
           <ScreenOutlet prerendered={prerenderedScreens} />

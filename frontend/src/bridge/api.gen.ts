@@ -5556,6 +5556,126 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/updates": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the software updates */
+        get: operations["list-updates"];
+        put?: never;
+        /** Add an update with its uploaded packages */
+        post: operations["add-update"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/updates/revert": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Restore the previous program */
+        post: operations["revert-update"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/updates/uploads/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /** Upload the next chunk of a package */
+        put: operations["upload-update"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/updates/verify": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Verify a signed manifest */
+        post: operations["verify-update"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/updates/{id}/download": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Request this device's package from its peers */
+        post: operations["download-update"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/updates/{id}/install": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Install an update, or save its verified package */
+        post: operations["install-update"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/updates/{id}/withdraw": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Withdraw an update */
+        post: operations["withdraw-update"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
 }
 export type webhooks = Record<string, never>;
 export interface components {
@@ -11468,6 +11588,36 @@ export interface components {
             /** @description such as A.5.1; omit it to edit the scope, version or approval */
             requirement?: string;
         };
+        SoftwareUpdate: {
+            /** Format: date-time */
+            added: string;
+            addedBy?: components["schemas"]["Ref"];
+            id: string;
+            /** @description explains the status */
+            message: string;
+            /** @description only of a verified update that is not withdrawn */
+            notes?: string;
+            /** @description those that were added */
+            packages: components["schemas"]["UpdatePackage"][];
+            /** @enum {string} */
+            status: "ready" | "downloading" | "available" | "untrusted" | "withdrawn" | "installed" | "older" | "unsuitable";
+            version: string;
+        };
+        SoftwareUpdates: {
+            canRevert: boolean;
+            /** @description the ids of the signing keys that this device trusts */
+            keys: string[];
+            keysError?: string;
+            /** @description an installer or a package manager installs updates */
+            packaged: boolean;
+            /** @description the program on disk is not the one that is running */
+            restartNeeded: boolean;
+            /** @description the package that this device needs, such as linux-amd64-deb */
+            target: string;
+            updates: components["schemas"]["SoftwareUpdate"][];
+            /** @description of the running program */
+            version: string;
+        };
         SourceToken: {
             /** @description the path to post to, on the gateway of any node */
             path: string;
@@ -12196,6 +12346,39 @@ export interface components {
             rto: number;
             service: components["schemas"]["Ref"];
         };
+        UpdateChunk: {
+            /** @description at most 256 KiB, base64 */
+            data: string;
+            /** Format: int64 */
+            offset: number;
+        };
+        UpdatePackage: {
+            file: string;
+            sha256: string;
+            /** Format: int64 */
+            size: number;
+            target: string;
+        };
+        UpdateRequest: {
+            /** @description the content of the manifest file, base64 */
+            manifest: string;
+            /** @description the content of its .minisig file, base64 */
+            signature: string;
+            /** @description for adding: the UUID under which each package was uploaded, by target */
+            uploads?: {
+                [key: string]: string;
+            };
+        };
+        UpdateResult: {
+            /** @description the command that installs the package */
+            command?: string;
+            /** @description the path of the program, or of the verified package */
+            file: string;
+            message: string;
+            /** @description the program was replaced; otherwise the user must install the file */
+            replaced: boolean;
+            version: string;
+        };
         Upload: {
             /** @description the file is already attached to the record */
             attached: boolean;
@@ -12231,6 +12414,11 @@ export interface components {
             /** @description other people work on it too */
             shared: boolean;
             sites: string[];
+        };
+        VerifiedUpdate: {
+            id: string;
+            packages: components["schemas"]["UpdatePackage"][];
+            version: string;
         };
         VersionInputBody: {
             commit: string;
@@ -12865,6 +13053,8 @@ export type SoAEvidence = components['schemas']['SoAEvidence'];
 export type SoARecord = components['schemas']['SoARecord'];
 export type SoASummary = components['schemas']['SoASummary'];
 export type SoaEditInputBody = components['schemas']['SoaEditInputBody'];
+export type SoftwareUpdate = components['schemas']['SoftwareUpdate'];
+export type SoftwareUpdates = components['schemas']['SoftwareUpdates'];
 export type SourceToken = components['schemas']['SourceToken'];
 export type SpaceStatus = components['schemas']['SpaceStatus'];
 export type StartDiscoveryScan = components['schemas']['StartDiscoveryScan'];
@@ -12919,10 +13109,15 @@ export type UnknownCode = components['schemas']['UnknownCode'];
 export type UnlockInputBody = components['schemas']['UnlockInputBody'];
 export type UnsentUpdate = components['schemas']['UnsentUpdate'];
 export type UntestedService = components['schemas']['UntestedService'];
+export type UpdateChunk = components['schemas']['UpdateChunk'];
+export type UpdatePackage = components['schemas']['UpdatePackage'];
+export type UpdateRequest = components['schemas']['UpdateRequest'];
+export type UpdateResult = components['schemas']['UpdateResult'];
 export type Upload = components['schemas']['Upload'];
 export type UploadRequest = components['schemas']['UploadRequest'];
 export type UploadedMailFile = components['schemas']['UploadedMailFile'];
 export type UsedDevice = components['schemas']['UsedDevice'];
+export type VerifiedUpdate = components['schemas']['VerifiedUpdate'];
 export type VersionInputBody = components['schemas']['VersionInputBody'];
 export type VisitView = components['schemas']['VisitView'];
 export type VoteInputBody = components['schemas']['VoteInputBody'];
@@ -24798,6 +24993,258 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["TicketView"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "list-updates": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SoftwareUpdates"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "add-update": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["UpdateRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["VerifiedUpdate"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "revert-update": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["UpdateResult"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "upload-update": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["UpdateChunk"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Upload"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "verify-update": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["UpdateRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["VerifiedUpdate"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "download-update": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["UpdatePackage"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "install-update": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["UpdateResult"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "withdraw-update": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecordView"];
                 };
             };
             /** @description An error, with a code and a message for users */

@@ -19,12 +19,13 @@ import { Invites } from './Invites';
 import { SyncOverview } from './SyncOverview';
 import classes from './sync.module.css';
 import { PendingEdits } from './PendingEdits';
+import { Updates } from './Updates';
 
-const tabs = ['overview', 'waiting', 'decisions', 'devices', 'members', 'invites'] as const;
+const tabs = ['overview', 'waiting', 'decisions', 'devices', 'members', 'invites', 'updates'] as const;
 type SyncTab = (typeof tabs)[number];
 
-/** The tabs on offer. The overview concerns the device's own computer, with its backups and bundles, so a browser session lacks it. */
-const offeredTabs = () => tabs.filter((tab) => tab !== 'overview' || !inBrowserSession());
+/** The tabs on offer. The overview and the updates concern the device's own computer, so a browser session lacks them. */
+const offeredTabs = () => tabs.filter((tab) => (tab !== 'overview' && tab !== 'updates') || !inBrowserSession());
 
 /** Returns the tab that the text names, defaulting to the overview or, in a browser session, to the conflicts. */
 function readSyncTab(text: string): SyncTab {
@@ -91,6 +92,7 @@ export function SyncScreen({ search, setSearch }: ScreenProps) {
               <Tabs.Panel value="invites">
                 <Invites />
               </Tabs.Panel>
+              <Tabs.Panel value="updates">{tab === 'updates' && <Updates />}</Tabs.Panel>
             </Tabs>
           </>
         )}

@@ -1,4 +1,4 @@
-import { IconCloudNetwork, IconDeviceLaptop, IconMailOpened, IconServer2 } from '@tabler/icons-react';
+import { IconCloudNetwork, IconDeviceLaptop, IconDownload, IconMailOpened, IconServer2 } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import type { Feature } from '@/records/feature';
@@ -28,6 +28,13 @@ export const sync: Feature = {
       icon: IconServer2,
       texts: (t) => t.kinds.cluster,
       list: { to: '/sync', search: { tab: 'members' } },
+      page: '/sync',
+    },
+    {
+      kind: 'software_update',
+      icon: IconDownload,
+      texts: (t) => t.updates.kind,
+      list: { to: '/sync', search: { tab: 'updates' } },
       page: '/sync',
     },
   ],

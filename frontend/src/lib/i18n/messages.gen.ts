@@ -5331,6 +5331,7 @@ export interface Messages {
     devices: string;
     members: string;
     invites: string;
+    updates: string;
     workOffline: string;
     workOfflineHint: string;
     peers: string;
@@ -5806,6 +5807,51 @@ export interface Messages {
     codeHint: string;
     newPassphrase: string;
     newPassphraseHint: string;
+  };
+  updates: {
+    kind: {
+      singular: string;
+      plural: string;
+      create: string;
+      emptyTitle: string;
+    };
+    emptyHint: string;
+    offer: (values: { version: string }) => string;
+    show: string;
+    runningWithdrawn: (values: { version: string }) => string;
+    restartNeeded: string;
+    restart: string;
+    installPackage: string;
+    thisDevice: string;
+    running: (values: { target: string; version: string }) => string;
+    keys: (values: { keys: string }) => string;
+    noKeys: string;
+    revert: string;
+    revertHint: string;
+    packages: string;
+    added: string;
+    status: {
+      ready: string;
+      downloading: string;
+      available: string;
+      untrusted: string;
+      withdrawn: string;
+      installed: string;
+      older: string;
+      unsuitable: string;
+    };
+    download: (values: { version: string }) => string;
+    install: (values: { version: string }) => string;
+    savePackage: (values: { version: string }) => string;
+    withdraw: string;
+    withdrawHint: string;
+    versionsInUse: string;
+    deviceCount: (values: { count: number }) => string;
+    addHint: string;
+    chooseFiles: string;
+    manifestMissing: string;
+    uploading: string;
+    verifyAndAdd: string;
   };
   visits: {
     today: string;

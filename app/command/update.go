@@ -1,0 +1,133 @@
+package command
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"holdfast/app/selfupdate"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/itsm/update"
+	updateapi "holdfast/backend/itsm/update/httpapi"
+)
+
+const opUpdate = "command.update"
+
+// updateCommand builds "holdfast update", which lists the software updates, and its subcommands.
+func updateCommand(e *environment) *cobra.Command {
+	c := &cobra.Command{
+		Use: "update", Args: noArgs, Short: e.text(i18n.T("update.commandShort", "List, add and install signed updates of Holdfast")),
+		RunE: func(c *cobra.Command, _ []string) error {
+			return e.withClient(c.Context(), func(conn *client) error {
+				var list updateapi.SoftwareUpdates
+				if err := conn.call(c.Context(), http.MethodGet, "/updates", nil, &list); err != nil {
+					return err
+				}
+				return e.print(list, func(w printer) { writeUpdates(w, list) })
+			})
+		},
+	}
+	c.AddCommand(
+		installUpdateCommand(e), revertUpdateCommand(e), updateKeysCommand(e), updateManifestCommand(e), addUpdateCommand(e),
+		withdrawUpdateCommand(e),
+	)
+	return c
+}
+
+// writeUpdates prints this device's version, and each update with its status.
+func writeUpdates(w printer, list updateapi.SoftwareUpdates) {
+	w.println(i18n.T(
+		"update.running", "This device runs Holdfast {{.version}} ({{.target}}).", "version", list.Version, "target", list.Target,
+	))
+	if list.RestartNeeded {
+		w.println(i18n.T("update.restartNeeded", "Another version has been installed. Restart Holdfast to use it."))
+	}
+	if !list.KeysError.IsZero() {
+		w.println(list.KeysError)
+	}
+	if len(list.Updates) == 0 {
+		w.println(i18n.T("update.none", "No updates have been added."))
+	}
+	for _, u := range list.Updates {
+		w.printIndented(withSubject(u.Version, u.Message))
+	}
+}
+
+// findUpdates returns the updates with a version, or all of them if version is empty, the highest first. It fails if there are none.
+func findUpdates(ctx context.Context, conn *client, version string) ([]updateapi.SoftwareUpdate, error) {
+	var list updateapi.SoftwareUpdates
+	if err := conn.call(ctx, http.MethodGet, "/updates", nil, &list); err != nil {
+		return nil, err
+	}
+	found := slices.DeleteFunc(list.Updates, func(u updateapi.SoftwareUpdate) bool { return version != "" && u.Version != version })
+	if len(found) == 0 {
+		return nil, fault.New(fault.NotFound, opUpdate, i18n.T(
+			"update.notFound", "No matching update has reached this device. “holdfast update” lists those that have.",
+		))
+	}
+	return found, nil
+}
+
+// installUpdateCommand builds "holdfast update install".
+func installUpdateCommand(e *environment) *cobra.Command {
+	var version string
+	c := &cobra.Command{
+		Use: "install", Args: noArgs,
+		Short: e.text(i18n.T("update.installShort", "Verify an update and install it, or save its package for you to install")),
+		RunE: func(c *cobra.Command, _ []string) error {
+			return e.withClient(c.Context(), func(conn *client) error {
+				found, err := findUpdates(c.Context(), conn, version)
+				if err != nil {
+					return err
+				}
+				// If none can be installed, the refusal of the highest says why.
+				chosen := found[max(0, slices.IndexFunc(found, isInstallable))]
+				var result selfupdate.Result
+				if err := conn.call(c.Context(), http.MethodPost, "/updates/"+chosen.ID+"/install", nil, &result); err != nil {
+					return errorAbout(chosen.Version, err)
+				}
+				return printUpdateResult(e, result)
+			})
+		},
+	}
+	c.Flags().StringVar(&version, "version", "", e.text(i18n.T("update.installVersionFlag", "version to install instead of the highest")))
+	return c
+}
+
+func isInstallable(u updateapi.SoftwareUpdate) bool {
+	return u.Status == updateapi.Ready || u.Status == updateapi.Downloading || u.Status == update.Available
+}
+
+// revertUpdateCommand builds "holdfast update revert". It does not open the data folder, which would upgrade it again after a rollback.
+func revertUpdateCommand(e *environment) *cobra.Command {
+	return &cobra.Command{
+		Use: "revert", Args: noArgs,
+		Short: e.text(i18n.T("update.revertShort", "Restore the program from before the last update, and keep the data as it is")),
+		RunE: func(c *cobra.Command, _ []string) error {
+			installer := selfupdate.Installer{Installation: selfupdate.Running()}
+			result, err := installer.Revert(c.Context())
+			if err != nil {
+				return err
+			}
+			return printUpdateResult(e, result)
+		},
+	}
+}
+
+func printUpdateResult(e *environment, result selfupdate.Result) error {
+	return e.print(result, func(w printer) {
+		w.println(result.Message)
+		if result.Command != "" {
+			fmt.Fprintln(w, "  "+result.Command)
+		}
+	})
+}
+
+// errorAbout names the file or version that an error concerns.
+func errorAbout(subject string, err error) error {
+	return fault.Wrap(err, fault.CodeOf(err), opUpdate, withSubject(subject, fault.MessageOf(err)))
+}

@@ -1,0 +1,19 @@
+package program
+
+import (
+	"context"
+
+	"holdfast/app/selfupdate"
+	updateservice "holdfast/backend/itsm/update/service"
+)
+
+// Installer returns what installs software updates on this device.
+func (p *Program) Installer() *selfupdate.Installer { return p.installer }
+
+// reportVersion records this desktop's version for the next bundle. Nodes record the versions only of devices that connect to them.
+func (s *site) reportVersion(ctx context.Context) {
+	p := s.program
+	if err := updateservice.ReportVersion(ctx, s.desk, p.folder.Device.ID(), p.installer.Version); err != nil {
+		p.config.Log.Warn("this device's version could not be recorded", "error", err)
+	}
+}

@@ -1,0 +1,120 @@
+import { Button, Group } from '@mantine/core';
+import { IconAlertTriangle, IconBan, IconCircleCheck, IconDownload, IconHistory } from '@tabler/icons-react';
+import type { SoftwareUpdate, SoftwareUpdates, UpdateResult } from '@/bridge/api.gen';
+import { post } from '@/bridge/http';
+import { useText } from '@/state/language';
+import { ConfirmButton } from '@/ui/ConfirmButton';
+import { RelativeTime } from '@/ui/RelativeTime';
+import { ToneBadge } from '@/ui/badges';
+import classes from './sync.module.css';
+
+const badges = {
+  ready: { tone: 'good', icon: IconCircleCheck },
+  downloading: { tone: 'busy', icon: IconDownload },
+  available: { tone: 'busy', icon: IconDownload },
+  untrusted: { tone: 'bad', icon: IconAlertTriangle },
+  withdrawn: { tone: 'risk', icon: IconBan },
+  installed: { tone: 'idle', icon: IconCircleCheck },
+  older: { tone: 'idle', icon: IconHistory },
+  unsuitable: { tone: 'idle', icon: IconBan },
+} as const;
+
+interface UpdateTableProps {
+  list: SoftwareUpdates;
+  mayManage: boolean;
+  isBusy: boolean;
+  /** sends a request, reports its failure and reloads the list */
+  run: (request: () => Promise<unknown>) => void;
+  onInstalled: (result: UpdateResult) => void;
+}
+
+/** Lists the updates with their status on this device. */
+export function UpdateTable(props: UpdateTableProps) {
+  const t = useText();
+  return (
+    <table className={classes.table} aria-label={t.updates.kind.plural}>
+      <thead>
+        <tr>
+          <th>{t.settings.version}</th>
+          <th>{t.sync.state}</th>
+          <th>{t.updates.packages}</th>
+          <th>{t.updates.added}</th>
+          <th>
+            <span className="srOnly">{t.common.actions}</span>
+          </th>
+        </tr>
+      </thead>
+      <tbody>
+        {props.list.updates.map((update) => (
+          <tr key={update.id}>
+            <td>
+              <b>{update.version}</b>
+              <div className="muted" style={{ whiteSpace: 'pre-line' }}>
+                {update.notes}
+              </div>
+            </td>
+            <td>
+              <ToneBadge {...badges[update.status]} label={t.updates.status[update.status]} />
+              <div className="muted">{update.message}</div>
+            </td>
+            <td className={classes.brief}>
+              {update.packages.map(({ target }) => (
+                <div key={target}>{target}</div>
+              ))}
+            </td>
+            <td>
+              <RelativeTime at={update.added} />
+              <div className="muted">{update.addedBy?.title}</div>
+            </td>
+            <td>
+              <Actions {...props} update={update} />
+            </td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function Actions({ update, list, mayManage, isBusy, run, onInstalled }: UpdateTableProps & { update: SoftwareUpdate }) {
+  const t = useText();
+  const path = { id: update.id };
+  return (
+    <Group gap={6} justify="flex-end">
+      {update.status === 'available' && (
+        <Button
+          size="xs"
+          loading={isBusy}
+          onClick={() => {
+            run(() => post('/updates/{id}/download', { path }));
+          }}
+        >
+          {t.updates.download({ version: update.version })}
+        </Button>
+      )}
+      {update.status === 'ready' && !list.restartNeeded && (
+        <Button
+          size="xs"
+          loading={isBusy}
+          onClick={() => {
+            run(() => post('/updates/{id}/install', { path }).then(onInstalled));
+          }}
+        >
+          {(list.packaged ? t.updates.savePackage : t.updates.install)({ version: update.version })}
+        </Button>
+      )}
+      {mayManage && update.status !== 'withdrawn' && (
+        <ConfirmButton
+          danger
+          variant="subtle"
+          label={t.updates.withdraw}
+          objectName={update.version}
+          message={t.updates.withdrawHint}
+          onConfirm={() => {
+            run(() => post('/updates/{id}/withdraw', { path }));
+          }}
+        />
+      )}
+    </Group>
+  );
+}
