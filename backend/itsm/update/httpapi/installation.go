@@ -20,7 +20,7 @@ func findUpdate(ctx context.Context, r *api.ReadContext, id string) (update.Upda
 	if err != nil {
 		return update.Update{}, err
 	}
-	u, _ := update.Read(state)
+	u, _ := readUpdate(r, state)
 	return u, nil
 }
 
@@ -37,8 +37,8 @@ func (h routes) download(ctx context.Context, r *api.ReadContext, in *api.ByID) 
 	return UpdatePackage(p), r.Files.Fetch(p.Hash())
 }
 
-// install needs no permission, because the route is local and installs only what an administrator added and a trusted key signed. If the
-// package is not complete, it requests it and fails.
+// install needs no permission, because the route is local and installs only what a trusted key has signed.
+// If the package is not complete, it requests it and fails.
 func (h routes) install(ctx context.Context, r *api.ReadContext, in *api.ByID) (UpdateResult, error) {
 	u, err := findUpdate(ctx, r, in.ID)
 	if err != nil {

@@ -61,7 +61,7 @@ func (h routes) list(_ context.Context, r *api.ReadContext, _ *api.None) (Softwa
 		list.Keys = append(list.Keys, update.KeyID(key.ID()))
 	}
 	for _, state := range r.Cache.Find(update.Kind, nil) {
-		if u, valid := update.Read(state); valid {
+		if u, valid := readUpdate(r, state); valid {
 			list.Updates = append(list.Updates, describe(r, state, u, device))
 		}
 	}
@@ -69,6 +69,20 @@ func (h routes) list(_ context.Context, r *api.ReadContext, _ *api.None) (Softwa
 		return cmp.Or(update.CompareVersions(b.Version, a.Version), b.Added.Compare(a.Added))
 	})
 	return list, nil
+}
+
+// readUpdate is update.Read, except that a tentative edit from a peer, which no leader has checked, cannot hide a committed withdrawal.
+func readUpdate(r *api.ReadContext, state *record.State) (update.Update, bool) {
+	u, valid := update.Read(state)
+	records := r.Desk.CommittedRecords()
+	if committed := records.Get(state.ID); committed != nil && update.IsWithdrawn(committed) {
+		u.Withdrawn = true
+	}
+	if err := records.Err(); err != nil {
+		r.Cache.Fail(err)
+		return update.Update{}, false
+	}
+	return u, valid
 }
 
 // describe returns an update with its status on a device.
