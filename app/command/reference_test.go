@@ -13,7 +13,7 @@ import (
 	"github.com/spf13/pflag"
 )
 
-var update = flag.Bool("update", false, "rewrite the command reference")
+var updateReference = flag.Bool("update", false, "rewrite the command reference")
 
 const referenceIntroduction = `# Command reference
 
@@ -29,7 +29,7 @@ func TestCommandReferenceIsUpToDate(t *testing.T) {
 	var page strings.Builder
 	page.WriteString(referenceIntroduction)
 	writeReference(&page, root)
-	if *update {
+	if *updateReference {
 		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
 			t.Fatal(err)
 		}

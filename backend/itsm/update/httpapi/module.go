@@ -24,7 +24,7 @@ func Module(installer *selfupdate.Installer) api.Module {
 			"revert-update",
 		}},
 		Kinds: map[string]api.Presenter{update.Kind: {
-			CreatedByArea: true, HiddenFromSearch: true, Validate: api.RequireUpgradedNodes,
+			CreatedByArea: true, HiddenFromSearch: true, HiddenFromActivity: true, Validate: api.RequireUpgradedNodes,
 			ComputedFields: []string{trait.FieldTitle, update.FieldManifest, update.FieldWithdrawn},
 		}},
 	}

@@ -37,7 +37,6 @@ export function UpdateTable(props: UpdateTableProps) {
         <tr>
           <th>{t.settings.version}</th>
           <th>{t.sync.state}</th>
-          <th>{t.updates.packages}</th>
           <th>{t.updates.added}</th>
           <th>
             <span className="srOnly">{t.common.actions}</span>
@@ -49,18 +48,14 @@ export function UpdateTable(props: UpdateTableProps) {
           <tr key={update.id}>
             <td>
               <b>{update.version}</b>
+              <div>{update.packages.map(({ target }) => target).join(', ')}</div>
               <div className="muted" style={{ whiteSpace: 'pre-line' }}>
                 {update.notes}
               </div>
             </td>
             <td>
-              <ToneBadge {...badges[update.status]} label={t.updates.status[update.status]} />
+              <ToneBadge {...badges[update.status]} label={t.updates.status[update.status]} wrap />
               <div className="muted">{update.message}</div>
-            </td>
-            <td className={classes.brief}>
-              {update.packages.map(({ target }) => (
-                <div key={target}>{target}</div>
-              ))}
             </td>
             <td>
               <RelativeTime at={update.added} />

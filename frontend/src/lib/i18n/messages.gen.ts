@@ -5828,7 +5828,6 @@ export interface Messages {
     noKeys: string;
     revert: string;
     revertHint: string;
-    packages: string;
     added: string;
     status: {
       ready: string;
