@@ -31,7 +31,10 @@ func NewNodePair(t testing.TB) (first, second *App) {
 	Parallel(t)
 	first = open(t, t.TempDir(), program.Node, options{}.newClock())
 	first.createSite(t, api.SiteOptions{Name: "Lyon office", Code: "LYO"})
-	second = first.enrol(t, program.Node, "", testVersion)
+	second = open(t, t.TempDir(), program.Node, first.Clock)
+	if _, err := second.Join(t.Context(), api.JoinOptions{Invite: first.invite(t, "node")}); err != nil {
+		t.Fatal(err)
+	}
 	waittest.For(t, "both nodes to be voters", func() (string, bool) {
 		cluster, err := first.Services().Sync.Members(t.Context())
 		members := cluster.Members
