@@ -124,6 +124,7 @@ func buildClusterHealth(ctx context.Context, v *Services) (ClusterHealth, error)
 	if status := v.Sync.Status(); !status.Revoked { // a revoked device must neither be backed up nor recover the cluster
 		cluster.Checks = slices.Concat(cluster.Checks, cluster.recoveryChecks(v.Now()), members.checks(v.Device.String()))
 		cluster.Checks = append(cluster.Checks, nodeContactChecks(&status, cluster.Checks)...)
+		cluster.Checks = append(cluster.Checks, v.Backups.Checks()...)
 	}
 	cluster.Checks = slices.Concat(cluster.Checks, deviceChecks(&health), newerVersionChecks(v))
 	return cluster, nil

@@ -3,6 +3,7 @@ package api
 // genericRouteClasses says who may call the routes that belong to no ITSM area.
 var genericRouteClasses = RouteClasses{
 	LocalOnly: {
+		"disable-backup-schedule", "get-backup-schedule", "list-backups", "put-backup-schedule", "run-scheduled-backup",
 		"announce-bundle-file", "bundle-chunk", "bundle-part", "cancel-bundle-job", "choose-pin", "diagnostics", "dismiss-team-removal",
 		"doctor", "forget-bundle", "found-site", "get-bundle-job", "give-up-changes", "join-site", "lock-computer",
 		"make-backup", "make-recovery-key", "note-activity", "put-file-policy", "read-bundle", "remove-pin", "secrets-written",

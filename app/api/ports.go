@@ -100,6 +100,7 @@ type Services struct {
 	Exchange Exchange
 	Audit    Audit
 	Bundles  Bundles
+	Backups  ScheduledBackups
 	Files    Files
 	Presence Presence
 	// WithCompleteIndex calls read, possibly more than once, when Search has every record. That takes a while after an erasure or a crash.

@@ -151,6 +151,7 @@ const (
 // registerSync adds the routes for sync status, tentative and parked edits, Raft membership, cluster health, backups, the recovery key
 // and invites.
 func (s syncRoutes) registerSync(router *Router) {
+	s.registerBackups(router)
 	Handle(router, http.MethodGet, "/sync", "sync-status", "Get the sync status", s.syncStatus)
 	Handle(router, http.MethodPost, "/sync/pause", "sync-pause", "Pause syncing and work offline", s.syncPause)
 	Handle(router, http.MethodPost, "/sync/resume", "sync-resume", "Resume syncing", s.syncResume)

@@ -22,7 +22,6 @@ const lastBackupKey = "backup/last"
 // manage the cluster, for a relative path, without a recovery key, or while another backup runs.
 func (a Admin) Backup(ctx context.Context, file string) (api.Backup, error) {
 	const op = "program.Backup"
-	replica := a.replica
 	if err := a.checkMayManage(ctx, op); err != nil {
 		return api.Backup{}, err
 	}
@@ -31,12 +30,48 @@ func (a Admin) Backup(ctx context.Context, file string) (api.Backup, error) {
 			fault.Invalid, op, i18n.T("cluster.backupPath", "Enter an absolute path for the backup, such as /mnt/backup/holdfast.age."),
 		)
 	}
-	recipient, err := desk.BackupRecipient(replica.Store)
+	if !a.backupMu.TryLock() {
+		return api.Backup{}, fault.New(fault.Unavailable, op, backup.AlreadyRunning)
+	}
+	defer a.backupMu.Unlock()
+	return BackupSource{a}.createAndRecord(ctx, file, func(request backup.Request) (backup.Result, error) {
+		request.File = file
+		return backup.Create(ctx, request)
+	})
+}
+
+// BackupSource gives scheduled backups access to this device's data.
+type BackupSource struct{ admin Admin }
+
+// NewBackupSource returns the source for a running service.
+func NewBackupSource(s *Service) BackupSource { return BackupSource{Admin{s}} }
+
+// Authorise fails unless the operator may manage backups.
+func (b BackupSource) Authorise(ctx context.Context) error {
+	return b.admin.checkMayManage(ctx, "cluster.Backups")
+}
+
+// CheckReady fails without a recovery key, and on a device that no longer belongs to the cluster, whose outdated backups would look like
+// the newest ones.
+func (b BackupSource) CheckReady() error {
+	if b.admin.IsFenced() || b.admin.Status().Revoked {
+		return fault.New(fault.Forbidden, "cluster.Backups", i18n.T(
+			"backup.deviceExcluded", "This device no longer belongs to the cluster. Schedule the backups on one of its nodes.",
+		))
+	}
+	_, err := b.recipient()
+	return err
+}
+
+// recipient returns the public half of the recovery key.
+func (b BackupSource) recipient() (ed25519.PublicKey, error) {
+	const op = "program.Backup"
+	recipient, err := desk.BackupRecipient(b.admin.replica.Store)
 	if err != nil {
-		return api.Backup{}, err
+		return nil, err
 	}
 	if len(recipient) != ed25519.PublicKeySize {
-		return api.Backup{}, fault.New(
+		return nil, fault.New(
 			fault.NotFound,
 			op,
 			i18n.T(
@@ -45,15 +80,29 @@ func (a Admin) Backup(ctx context.Context, file string) (api.Backup, error) {
 			),
 		)
 	}
-	if !a.backupMu.TryLock() {
-		return api.Backup{}, fault.New(
-			fault.Unavailable, op, i18n.T("cluster.backupRunning", "A backup is already running. Wait until it has finished."),
-		)
+	return recipient, nil
+}
+
+// backupCreator stores and verifies the requested backup, under a name of its choice.
+type backupCreator = func(backup.Request) (backup.Result, error)
+
+// BackUp waits for a manual backup to finish, calls create, and records the result as Admin.Backup does.
+func (b BackupSource) BackUp(ctx context.Context, location string, create backupCreator) (api.Backup, error) {
+	b.admin.backupMu.Lock()
+	defer b.admin.backupMu.Unlock()
+	return b.createAndRecord(ctx, location, create)
+}
+
+// createAndRecord calls create, saves the result as the newest backup and announces it. The caller holds backupMu.
+func (b BackupSource) createAndRecord(ctx context.Context, file string, create backupCreator) (api.Backup, error) {
+	a, replica := b.admin, b.admin.replica
+	recipient, err := b.recipient()
+	if err != nil {
+		return api.Backup{}, err
 	}
-	defer a.backupMu.Unlock()
 	membership, now := replica.Trust.Membership(), replica.wall().UTC()
-	result, err := backup.Create(ctx, backup.Request{
-		Store: replica.Store, Recipient: recipient, File: file, Scratch: replica.folder.Path(BackupTrialFolder),
+	result, err := create(backup.Request{
+		Store: replica.Store, Recipient: recipient, Scratch: replica.folder.Path(BackupTrialFolder),
 		Head: backup.Header{
 			Cluster: membership.Cluster.String(), ClusterName: membership.ClusterName, Authority: membership.Authority,
 			Site: replica.Actor().Site, Person: replica.Actor().Person, Made: now.Unix(), Statements: replica.Generations.Statements(),

@@ -80,7 +80,7 @@ func (a Admin) suggestBackupFile() string {
 	if err != nil {
 		folder = os.TempDir()
 	}
-	if last := a.lastBackup(); last != nil {
+	if last := a.lastBackup(); last != nil && filepath.IsAbs(last.File) { // a scheduled backup may be in a bucket
 		folder = filepath.Dir(last.File)
 	}
 	return filepath.Join(folder, "holdfast-"+a.replica.Actor().Site+"-"+a.wall().Format("2006-01-02-150405")+".age")

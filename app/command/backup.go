@@ -42,16 +42,21 @@ func (e *environment) backupCommand() *cobra.Command {
 						"file", backup.File, "attachments", attachmentCount(backup.Files), "edits", pendingEditCount(backup.Waiting),
 						"size", w.megabytes(int64(backup.Bytes)),
 					))
-					if backup.DamagedFiles > 0 {
-						w.println(i18n.N(
-							"command.backupDamaged", backup.DamagedFiles,
-							"Warning: {{.count}} damaged attachment was left out. Back up again once another device has supplied an intact copy.",
-							"Warning: {{.count}} damaged attachments were left out. Back up again once another device has supplied intact copies.",
-						))
-					}
+					printDamagedAttachments(w, backup.DamagedFiles)
 				})
 			})
 		},
+	}
+}
+
+// printDamagedAttachments warns if a backup has left out any attachments.
+func printDamagedAttachments(w printer, count int) {
+	if count > 0 {
+		w.println(i18n.N(
+			"command.backupDamaged", count,
+			"Warning: {{.count}} damaged attachment was left out. Back up again once another device has supplied an intact copy.",
+			"Warning: {{.count}} damaged attachments were left out. Back up again once another device has supplied intact copies.",
+		))
 	}
 }
 
@@ -59,6 +64,7 @@ func (e *environment) backupCommand() *cobra.Command {
 func (e *environment) restoreCommand() *cobra.Command {
 	var key, device string
 	var encrypt, anyway bool
+	var bucket s3Flags
 	c := &cobra.Command{
 		Use: "restore FILE", Short: e.text(i18n.T("command.restoreShort", "Restore the cluster from a backup into an empty data folder")),
 		Args: oneArg,
@@ -66,15 +72,21 @@ func (e *environment) restoreCommand() *cobra.Command {
 			"command.restoreLong",
 			"Restore the cluster from a backup into an empty data folder.\n\nThe folder becomes a new device: the first node of a new generation, with all data from the backup. Newer data on other devices is added when they sync.\nThe new folder is only encrypted if you add --encrypt, even if the original folder was encrypted.",
 		)),
+		Example: "  holdfast restore /mnt/backup/holdfast-monday.age --recovery-key key.txt\n" +
+			"  holdfast restore s3://backups/holdfast/NAME.age --recovery-key key.txt --endpoint https://s3.example.com --access-key ID --secret-key-file secret.txt",
 		RunE: func(c *cobra.Command, args []string) error {
 			text, err := readRecoveryKey(key)
+			if err != nil {
+				return err
+			}
+			download, err := bucket.downloader(args[0])
 			if err != nil {
 				return err
 			}
 			done, err := recovery.Restore(
 				c.Context(),
 				program.ForRecovery(program.Config{Data: e.data, Version: e.Version, Keys: e.keys(), Log: e.logger()}),
-				recovery.RestoreOptions{File: args[0], Key: text, Device: device, Encrypt: encrypt, Anyway: anyway},
+				recovery.RestoreOptions{File: args[0], Download: download, Key: text, Device: device, Encrypt: encrypt, Anyway: anyway},
 			)
 			if err != nil {
 				return explainMissingKey(err, text)
@@ -92,6 +104,7 @@ func (e *environment) restoreCommand() *cobra.Command {
 			})
 		},
 	}
+	addS3Flags(e, c, &bucket)
 	addEncryptFlag(e.locale(), c, &encrypt)
 	addDeviceNameFlag(e.locale(), c, &device)
 	addAnywayFlag(e.locale(), c, &anyway)

@@ -31,7 +31,7 @@ const (
 	ExitDone     = 0
 	ExitFailed   = 1 // the command failed; the message says why
 	ExitUsage    = 2 // the command line is wrong
-	ExitFindings = 3 // doctor, audit verify or status --check found a problem
+	ExitFindings = 3 // doctor, audit verify, backups status or status --check found a problem
 )
 
 // Program holds what the commands need from the process that runs them.
@@ -255,6 +255,7 @@ func (e *environment) rootCommand() *cobra.Command {
 		e.rejoinCommand(),
 		e.recoveryKeyCommand(),
 		e.backupCommand(),
+		backupsCommand(e),
 		e.restoreCommand(),
 		e.runbookCommand(),
 		e.versionCommand(),

@@ -11,6 +11,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/apiimport"
+	"holdfast/app/backups"
 	"holdfast/app/bundles"
 	"holdfast/app/cluster"
 	"holdfast/app/configsync"
@@ -61,6 +62,7 @@ type site struct {
 	files       *filecache.Files
 	cluster     *cluster.Service
 	syncer      atomic.Pointer[syncer.Syncer] // the leader's jobs use the desk before the cluster has finished starting
+	backups     *backups.Service
 	imports     *imports.Imports
 	bundles     *bundles.Bundles
 	connector   *connector.Connector
@@ -106,7 +108,7 @@ func (s *site) startServices(ctx context.Context) error {
 	steps := []func(context.Context) error{
 		s.replica.SetDamagedLogAside, s.startCrashReporting, s.replica.OpenGenerations, s.dropForeignSpaces, s.eraseRestrictedSpaces,
 		s.startDesk, s.startProjection, s.prepareJobs, s.startFiles, s.startCluster, s.replica.NoteRepairedFiles, s.startImports,
-		s.startBundles,
+		s.startBundles, s.loadBackupSchedule,
 	}
 	for _, step := range steps {
 		if err := step(ctx); err != nil {
@@ -288,7 +290,7 @@ func (s *site) prepareJobs(context.Context) error {
 		ConnectedNodes: func() []record.DeviceID { return s.cluster.ConnectedNodes() },
 	}
 	jobs := []scheduler.Job{
-		scheduler.TimedTransitions(), scheduler.RestrictedKinds(), scheduler.ResubmittedTransfers(), s.alertRefreshJob(),
+		scheduler.TimedTransitions(), scheduler.RestrictedKinds(), scheduler.ResubmittedTransfers(), s.alertRefreshJob(), s.backupJob(),
 	}
 	for _, module := range itsm.Areas() {
 		jobs = append(jobs, module.Jobs...)
@@ -404,7 +406,7 @@ func (s *site) choices(kind, field string) []api.Choice {
 func (s *site) newServices() *api.Services {
 	return &api.Services{
 		Desk: s.desk, Kinds: s.desk.Kinds(), Store: s.store, Tables: s.tables, Search: s.index, Config: s.config,
-		Sync: cluster.Admin{Service: s.cluster}, Exchange: s.imports, Audit: s.replica, Bundles: s.bundles,
+		Sync: cluster.Admin{Service: s.cluster}, Exchange: s.imports, Audit: s.replica, Bundles: s.bundles, Backups: s.backups,
 		Files: s.files, Presence: s.cluster.Presence(), EmergencyPack: s.newPackWriter(), MetricCache: s.metricCache,
 		Actor: s.actor(), Device: s.program.folder.Device.ID(), Provisional: s.provisionalNumber, Now: s.program.config.Wall,
 		Markdown: markdown.NewForRecords(), ComputerZone: s.program.ComputerZone(), Extensions: api.NewExtensions(APIModules()),

@@ -4,11 +4,14 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"filippo.io/age"
 
 	"holdfast/app/cluster"
 	"holdfast/app/datafolder"
@@ -28,6 +31,21 @@ type RestoreOptions struct {
 	Device  string // the new device's name; the computer's name when empty
 	Anyway  bool   // restores even though other nodes answer
 	Encrypt bool   // encrypts the folder with the keyring or passphrase in Folder.Keys
+	// Download, if set, opens the backup in place of File.
+	Download func(context.Context) (io.ReadCloser, error)
+}
+
+// readInto restores the backup that the options name into an empty store.
+func (o RestoreOptions) readInto(ctx context.Context, key age.Identity, into *store.Store) (backup.Header, error) {
+	if o.Download == nil {
+		return backup.Restore(ctx, o.File, key, into)
+	}
+	source, err := o.Download(ctx)
+	if err != nil {
+		return backup.Header{}, err
+	}
+	defer source.Close()
+	return backup.RestoreFrom(ctx, source, key, into)
 }
 
 // Restore creates a new device from a backup in an empty data folder, and makes it the first node of a new generation, as Recover does.
@@ -177,7 +195,7 @@ func (r *recovery) loadBackup(ctx context.Context, options RestoreOptions, key e
 		return err
 	}
 	r.config.AfterStep("store made")
-	head, err := backup.Restore(ctx, options.File, identity, r.store)
+	head, err := options.readInto(ctx, identity, r.store)
 	if err != nil {
 		return err
 	}

@@ -19,17 +19,23 @@ func TestYesterdaysBackupIsRestored(t *testing.T) {
 	key := c.createRecoveryKey(t)
 	kept := c.a.create(t, map[string]any{"title": "In the backup, says nobody in plain text"}).ID
 	awaitConverged(t, c.allDevices()...)
-	file := filepath.Join(t.TempDir(), "monday.age")
-	(&runbook{page: "backup.md", vars: map[string]string{"NODE": c.nodes[1].folder, "FILE": file}}).follow(t)
+	file, target := filepath.Join(t.TempDir(), "monday.age"), t.TempDir()
+	(&runbook{page: "backup.md", vars: map[string]string{"NODE": c.nodes[1].folder, "FILE": file, "TARGET": target}}).follow(t)
+	mustRun(t, "backups", "off", "--data", c.nodes[1].folder)
 	if raw := readFile(t, file); bytes.Contains(raw, []byte("says nobody")) || !bytes.HasPrefix(raw, []byte("age-encryption.org/")) {
 		t.Error("the backup is not encrypted")
 	}
-	if status := get[api.Status](t, c.nodes[1], "/status"); status.Backup == nil || status.Backup.File != file {
+	// The first scheduled backup may have followed already.
+	status := get[api.Status](t, c.nodes[1], "/status")
+	if status.Backup == nil || status.Backup.File != file && filepath.Dir(status.Backup.File) != target {
 		t.Errorf("the node says of its last backup: %+v", status.Backup)
 	}
 	if end := runHoldfast(t, "backup", "--data", c.nodes[1].folder, file); end.code == 0 {
 		t.Error("a backup was overwritten")
 	}
+	await(t, "no scheduled backup is running", syncTimeout, func() bool {
+		return !get[api.BackupStatus](t, c.nodes[1], "/backups/schedule").Running
+	})
 	expectFailure(t, "invalid", "backup", "--data", c.nodes[1].folder, filepath.Dir(file))
 	expectFailure(t, "not_found", "backup", "--data", c.nodes[1].folder, filepath.Join(filepath.Dir(file), "no disk", "monday.age"))
 	// This is committed after the backup, and then every node is lost. A has seen it and returns later.

@@ -30,6 +30,7 @@ var commands = []string{
 	"doctor",
 	"audit",
 	"backup",
+	"backups",
 	"restore",
 	"recover",
 	"rejoin",

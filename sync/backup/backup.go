@@ -56,6 +56,9 @@ const (
 	chunkBytes    = 256 << 10
 )
 
+// AlreadyRunning is the message for a second backup of a device, which would need the same scratch folder.
+var AlreadyRunning = i18n.T("backup.running", "A backup is already running. Wait until it has finished.")
+
 // Request describes the backup to create.
 type Request struct {
 	Store     *store.Store
@@ -113,7 +116,9 @@ func Create(ctx context.Context, request Request) (Result, error) {
 	part := request.File + ".part"
 	result, err := request.writeFile(ctx, part, trial.Recipient())
 	if err == nil {
-		err = trialRestore(ctx, part, trial, request.Scratch, &result)
+		err = trialRestore(ctx, request.Scratch, &result, func(into *store.Store) (Header, error) {
+			return Restore(ctx, part, trial, into)
+		})
 	}
 	if err == nil {
 		err = diskfile.Rename(part, request.File)

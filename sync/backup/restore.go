@@ -2,6 +2,7 @@ package backup
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"crypto/ed25519"
 	"crypto/rand"
@@ -41,6 +42,34 @@ func Restore(ctx context.Context, file string, key age.Identity, into *store.Sto
 		return Header{}, fileError(err, op, file)
 	}
 	defer source.Close()
+	return decryptAndRestore(ctx, source, key, into)
+}
+
+// RestoreFrom is like Restore for a stream. If the stream fails, it returns that error, so that a broken download is not mistaken for a
+// damaged backup.
+func RestoreFrom(ctx context.Context, source io.Reader, key age.Identity, into *store.Store) (Header, error) {
+	recorder := &errorRecorder{source: source}
+	head, err := decryptAndRestore(ctx, recorder, key, into)
+	return head, cmp.Or(recorder.err, err)
+}
+
+// errorRecorder remembers a reader's error, other than its end.
+type errorRecorder struct {
+	source io.Reader
+	err    error
+}
+
+func (r *errorRecorder) Read(into []byte) (int, error) {
+	n, err := r.source.Read(into)
+	if err != nil && err != io.EOF {
+		r.err = err
+	}
+	return n, err
+}
+
+// decryptAndRestore reads an encrypted backup into an empty store.
+func decryptAndRestore(ctx context.Context, source io.Reader, key age.Identity, into *store.Store) (Header, error) {
+	const op = "backup.Restore"
 	plain, err := age.Decrypt(bufio.NewReaderSize(source, chunkBytes), key)
 	var none *age.NoIdentityMatchError
 	if errors.As(err, &none) {
@@ -183,7 +212,7 @@ func verifyFrontiers(head *Header, s *store.Store) error {
 
 // trialRestore restores a backup into a temporary store in scratch and verifies its frontiers. It records the number of tentative edits
 // in result. The folder is removed before and afterwards.
-func trialRestore(ctx context.Context, file string, key age.Identity, scratch string, result *Result) (err error) {
+func trialRestore(ctx context.Context, scratch string, result *Result, restore func(into *store.Store) (Header, error)) (err error) {
 	secret := make([]byte, 32)
 	if _, err := rand.Read(secret); err != nil {
 		return err
@@ -201,7 +230,7 @@ func trialRestore(ctx context.Context, file string, key age.Identity, scratch st
 		return err
 	}
 	defer func() { err = errors.Join(err, trial.Close()) }()
-	head, err := Restore(ctx, file, key, trial)
+	head, err := restore(trial)
 	if err != nil {
 		return err
 	}

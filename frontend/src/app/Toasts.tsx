@@ -35,6 +35,7 @@ const remedyPaths: Partial<Record<Remedy, string>> = {
   devices: '/sync?tab=devices',
   decisions: '/sync?tab=decisions',
   backup: '/sync',
+  backupSchedule: '/sync',
   key: '/sync',
   check: '/settings',
 };

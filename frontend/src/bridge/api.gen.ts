@@ -412,6 +412,75 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/backups": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the scheduled backups in this device's target */
+        get: operations["list-backups"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/backups/disable": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Turn off this device's scheduled backups */
+        post: operations["disable-backup-schedule"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/backups/run": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Run the scheduled backup now and wait for it */
+        post: operations["run-scheduled-backup"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/backups/schedule": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get this device's backup schedule and its status */
+        get: operations["get-backup-schedule"];
+        /** Test the target and save this device's backup schedule */
+        put: operations["put-backup-schedule"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/batch": {
         parameters: {
             query?: never;
@@ -6233,6 +6302,60 @@ export interface components {
             /** @description an absolute path on this computer; the file must not exist */
             file: string;
         };
+        BackupRetention: {
+            /** Format: int64 */
+            daily: number;
+            /** Format: int64 */
+            last: number;
+            /** Format: int64 */
+            monthly: number;
+            /** Format: int64 */
+            weekly: number;
+        };
+        BackupSchedule: {
+            /** @description a time of day in the site's time zone, such as 02:00 */
+            at: string;
+            /**
+             * Format: int64
+             * @description a divisor of 24
+             */
+            everyHours: number;
+            keep: components["schemas"]["BackupRetention"];
+            target: components["schemas"]["BackupTarget"];
+        };
+        BackupScheduleRequest: {
+            schedule: components["schemas"]["BackupSchedule"];
+            /** @description may be left out if the endpoint and the access key are unchanged */
+            secretKey?: string;
+        };
+        BackupStatus: {
+            enabled: boolean;
+            /** @description the newest backup that was verified in this target */
+            last?: components["schemas"]["Backup"];
+            /**
+             * Format: date-time
+             * @description when the next run or retry is due; in the past if it is about to start
+             */
+            next?: string;
+            /** @description what went wrong in the last run; empty if nothing did */
+            problem: string;
+            running: boolean;
+            /** @description the defaults while scheduled backups are off */
+            schedule: components["schemas"]["BackupSchedule"];
+            /** @description the time zone of the schedule */
+            zone: string;
+        };
+        BackupTarget: {
+            accessKey?: string;
+            /** @description additional certificate authorities, as PEM */
+            certificates?: string;
+            /** @description the URL of the S3 server */
+            endpoint?: string;
+            /** @description the absolute path of a folder, or s3://bucket/prefix */
+            location: string;
+            /** @description us-east-1 if empty */
+            region?: string;
+        };
         BatchResponse: {
             /** @description The operation's response, or its error. */
             body?: unknown;
@@ -11780,6 +11903,19 @@ export interface components {
         StocktakeList: {
             stocktakes: components["schemas"]["ListedStocktake"][];
         };
+        StoredBackup: {
+            /** Format: date-time */
+            at: string;
+            /** Format: int64 */
+            bytes: number;
+            /** @description the argument for holdfast restore */
+            location: string;
+            /** @description it passed a test restore when it was made */
+            verified: boolean;
+        };
+        StoredBackups: {
+            backups: components["schemas"]["StoredBackup"][];
+        };
         SuggestedArticle: {
             article: components["schemas"]["RecordSummary"];
             /**
@@ -12565,6 +12701,11 @@ export type AuditSample = components['schemas']['AuditSample'];
 export type AuditView = components['schemas']['AuditView'];
 export type Backup = components['schemas']['Backup'];
 export type BackupInputBody = components['schemas']['BackupInputBody'];
+export type BackupRetention = components['schemas']['BackupRetention'];
+export type BackupSchedule = components['schemas']['BackupSchedule'];
+export type BackupScheduleRequest = components['schemas']['BackupScheduleRequest'];
+export type BackupStatus = components['schemas']['BackupStatus'];
+export type BackupTarget = components['schemas']['BackupTarget'];
 export type BatchResponse = components['schemas']['BatchResponse'];
 export type BatchResponses = components['schemas']['BatchResponses'];
 export type BillingHistory = components['schemas']['BillingHistory'];
@@ -13068,6 +13209,8 @@ export type StatusView = components['schemas']['StatusView'];
 export type StepUpdateRequest = components['schemas']['StepUpdateRequest'];
 export type Stocktake = components['schemas']['Stocktake'];
 export type StocktakeList = components['schemas']['StocktakeList'];
+export type StoredBackup = components['schemas']['StoredBackup'];
+export type StoredBackups = components['schemas']['StoredBackups'];
 export type SuggestedArticle = components['schemas']['SuggestedArticle'];
 export type SuggestedArticles = components['schemas']['SuggestedArticles'];
 export type SupplierContact = components['schemas']['SupplierContact'];
@@ -13955,6 +14098,155 @@ export interface operations {
                 };
                 content: {
                     "text/html": unknown;
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "list-backups": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StoredBackups"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "disable-backup-schedule": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BackupStatus"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "run-scheduled-backup": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BackupStatus"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "get-backup-schedule": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BackupStatus"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "put-backup-schedule": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BackupScheduleRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BackupStatus"];
                 };
             };
             /** @description An error, with a code and a message for users */

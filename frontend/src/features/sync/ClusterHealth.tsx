@@ -11,10 +11,12 @@ import { Section } from '@/ui/page';
 import { Loaded } from '@/ui/states';
 import { BackupDialog } from './BackupDialog';
 import classes from './clusterHealth.module.css';
+import { Fact } from './Fact';
 import { FailedChecks } from './FailedChecks';
 import { RecoveryKey } from './RecoveryKey';
+import { ScheduledBackups } from './ScheduledBackups';
 
-export type HealthDialog = 'backup' | 'key' | null;
+export type HealthDialog = 'backup' | 'schedule' | 'key' | null;
 
 interface ClusterHealthProps {
   openTab: (tab: 'waiting' | 'members' | 'invites' | 'devices' | 'decisions') => void;
@@ -121,6 +123,15 @@ export function ClusterHealth({ openTab, children }: ClusterHealthProps) {
               >
                 <LastBackup facts={facts} />
               </Fact>
+              {facts.mayManage && (
+                <ScheduledBackups
+                  isNode={facts.node}
+                  editing={open === 'schedule' && facts.recoveryKey !== null}
+                  setEditing={(editing) => {
+                    setOpen(editing ? 'schedule' : null);
+                  }}
+                />
+              )}
             </dl>
           )}
         </Loaded>
@@ -128,7 +139,7 @@ export function ClusterHealth({ openTab, children }: ClusterHealthProps) {
       <RenumberedRecords />
       {health.data !== undefined && (
         <BackupDialog
-          opened={open === 'backup'}
+          opened={open === 'backup' || (open === 'schedule' && health.data.recoveryKey === null)}
           file={health.data.backupFile}
           keyMissing={health.data.recoveryKey === null}
           close={() => {
@@ -147,17 +158,6 @@ export function ClusterHealth({ openTab, children }: ClusterHealthProps) {
         }}
       />
     </>
-  );
-}
-
-/** One row of a definition list: a name, its value and an optional button. */
-function Fact({ name, action, children }: { name: string; action?: ReactNode; children: ReactNode }) {
-  return (
-    <div className={classes.fact}>
-      <dt>{name}</dt>
-      <dd>{children}</dd>
-      <dd className={classes.act}>{action}</dd>
-    </div>
   );
 }
 

@@ -14,7 +14,7 @@ interface FailedChecksProps {
   mayManage: boolean;
   mayCreateKey: boolean;
   openTab: (tab: 'waiting' | 'members' | 'invites' | 'devices' | 'decisions') => void;
-  open: (what: 'backup' | 'key') => void;
+  open: (what: 'backup' | 'schedule' | 'key') => void;
   recheck: () => void;
 }
 
@@ -63,12 +63,16 @@ export function FailedChecks({ checks, mayManage, mayCreateKey, openTab, open, r
     backup: () => {
       open('backup');
     },
+    backupSchedule: () => {
+      open('schedule');
+    },
     key: () => {
       open('key');
     },
   };
   const permittedRemedy = (check: Check): Remedy => {
     const wanted = remedyOf(check.name);
+    if (wanted === 'backupSchedule' && !mayManage) return 'copy';
     return (wanted === 'backup' && !mayManage) || (wanted === 'key' && !(mayManage && mayCreateKey)) ? 'nodes' : wanted;
   };
   return (

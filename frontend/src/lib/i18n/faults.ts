@@ -139,6 +139,7 @@ const remedies: Readonly<Record<keyof Catalogue['errorCodes'], Remedy>> = {
   ended_full: 'understood',
   backup: 'backup',
   backup_age: 'backup',
+  backup_schedule: 'backupSchedule',
   recovery_key: 'key',
   nodes: 'invites',
   needs_newer: 'waiting',
