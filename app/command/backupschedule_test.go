@@ -46,6 +46,7 @@ func backUpAfter(t *testing.T, p *apptest.App, d time.Duration) api.BackupStatus
 	})
 }
 
+//holdfast:slow
 func TestScheduledBackupsCatchUpRetryAndDeleteOnlyTheirOwnFiles(t *testing.T) {
 	p, _ := siteForBackups(t)
 	folder := t.TempDir()
@@ -76,6 +77,18 @@ func TestScheduledBackupsCatchUpRetryAndDeleteOnlyTheirOwnFiles(t *testing.T) {
 	want := slices.Sorted(slices.Values(append(foreign, second, second+".sha256")))
 	if got, _ := filepath.Glob(filepath.Join(folder, "*")); !slices.Equal(got, want) {
 		t.Errorf("the folder holds %q, want %q", got, want)
+	}
+}
+
+//holdfast:slow
+func TestBackupsAreScheduledAndMadeWithoutAQuorum(t *testing.T) {
+	first, second := apptest.NewNodePair(t)
+	_, err := first.Services().Sync.RecoveryKey(t.Context(), false)
+	must(t, err)
+	second.Stop(t)
+	apptest.Call[any](t, first, http.MethodPut, "/backups/schedule", dailyBackups(api.BackupTarget{Location: t.TempDir()}, ""))
+	if status := backUpAfter(t, first, 0); status.Last == nil || !exists(status.Last.File) {
+		t.Errorf("the status is %+v", status)
 	}
 }
 

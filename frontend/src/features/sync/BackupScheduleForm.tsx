@@ -119,7 +119,7 @@ export function BackupScheduleForm({ status, onSaved, onCancel }: BackupSchedule
             {...field('everyHours')}
             data={intervals.map((hours) => ({ value: String(hours), label: t.backups.interval({ hours }) }))}
           />
-          <TextInput {...field('at')} type="time" required withAsterisk={false} />
+          <TextInput {...field('at')} required withAsterisk={false} />
         </SimpleGrid>
         <div className="muted">{t.backups.timeHint({ zone: status.zone })}</div>
         <Fieldset legend={t.backups.keep} variant="unstyled">
