@@ -72,6 +72,7 @@ missing_packages() {
         [ -e /usr/bin/fusioninventory-agent ] || echo fusioninventory-agent
         [ -e /usr/bin/ocsinventory-agent ] || echo ocsinventory-agent
         [ -e /usr/sbin/snmpd ] || echo snmpd
+        has promtool || echo prometheus
         has snmpsimd || echo snmpsim
         [ -e /usr/sbin/slapd ] || echo slapd
         /usr/bin/python3 -c 'import aiosmtpd' 2>/dev/null || echo python3-aiosmtpd
@@ -131,7 +132,7 @@ require_packages() {
   export DEBIAN_FRONTEND=noninteractive
   $sudo apt-get update -qq >&2 && $sudo $command -qq >&2 || die "Installation failed. Install these packages manually and run the script again: ${packages[*]}"
   # Debian starts the servers that it installs. The tests start their own, on loopback.
-  for service in dovecot fusioninventory-agent slapd snmpd; do
+  for service in dovecot fusioninventory-agent prometheus slapd snmpd; do
     [[ ${packages[*]} != *$service* ]] || $sudo systemctl disable --now "$service" 2>/dev/null || $sudo invoke-rc.d "$service" stop >&2 || true
   done
   mapfile -t packages < <(missing_packages "$@")

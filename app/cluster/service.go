@@ -91,6 +91,7 @@ type Service struct {
 	node                 *node.Node          // nil on a desktop that joined a cluster
 	lostCommits          *lostcommit.Tracker // set with node
 	syncer               *syncer.Syncer
+	onHealthSample       atomic.Pointer[func(record.DeviceID, string)] // see Vitals.Subscribe
 	presence             *presenceService
 	backupMu             sync.Mutex  // one backup at a time, because all are verified in the same folder
 	membershipMu         sync.Mutex  // one change of Raft members or their addresses at a time

@@ -30,7 +30,7 @@ func (s *Service) startSyncer(ctx, serviceCtx context.Context) error {
 		config.Raft, config.Generation, config.Witness = s.node, s.place.Generation, s.lostCommits.Witness
 	}
 	s.presence = newPresenceService(s)
-	config.SyncFirst, config.OnEphemeral = s.config.SyncFirst, s.presence.receive
+	config.SyncFirst, config.OnEphemeral = s.config.SyncFirst, Vitals{s}.receive
 	config.OnSessionStart = func(peer transport.Peer) {
 		s.presence.tracker.PeerConnected()
 		s.running.Go(func() { s.handleClockSkew(serviceCtx, peer) })

@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"holdfast/app/gateway"
+	"holdfast/app/healthmonitor"
 	"holdfast/app/portal"
 	"holdfast/app/program"
 	"holdfast/app/workspace"
@@ -73,8 +74,8 @@ func addAckFlags(locale i18n.Locale, c *cobra.Command, l *program.AckListener) {
 	)
 }
 
-// serve starts the gateway with its endpoints for inventories, calendars, alerts, scripts, acknowledgement links, the portal and
-// browser access.
+// serve starts the gateway with its endpoints for inventories, calendars, alerts, scripts, acknowledgement links, the portal,
+// browser access, health and metrics.
 func (g *gatewayFlags) serve(p *program.Program, log *slog.Logger) (*gateway.Gateway, error) {
 	secret, err := p.GatewaySecret()
 	if err != nil {
@@ -84,6 +85,8 @@ func (g *gatewayFlags) serve(p *program.Program, log *slog.Logger) (*gateway.Gat
 	config.Alerts = gateway.Alerts(p.AuthenticateAlertSource)
 	config.Scripts = gateway.Scripts(p.AuthenticateScript)
 	config.Acknowledgements = p.AckHandler()
+	config.Health, config.Metrics = healthmonitor.ProbeHandler(p.Health), healthmonitor.MetricsHandler(p.Health)
+	config.OnCertificate = p.WatchGatewayCertificate
 	config.Portal = func(address string) http.Handler {
 		return portal.New(portal.Config{Node: p.Connector, Secret: secret, Address: address})
 	}

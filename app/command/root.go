@@ -243,6 +243,7 @@ func (e *environment) rootCommand() *cobra.Command {
 		e.bundleCommand(),
 		e.slaCommand(),
 		e.statusCommand(),
+		healthCommand(e),
 		e.doctorCommand(),
 		e.diagnosticsCommand(),
 		e.rollbackCommand(),

@@ -432,6 +432,10 @@ func printAddresses(w printer, info readyInfo, url string) {
 			w, w.text(i18n.T("command.gatewaySignIn", "Browser access for agents, once it is set up under Integrations:")),
 			info.Gateway[gateway.SignInName],
 		)
+		w.println(i18n.T(
+			"health.gatewayURLs", "Health check: {{.health}}\nPrometheus metrics: {{.metrics}}",
+			"health", info.Gateway[gateway.HealthName], "metrics", info.Gateway[gateway.MetricsName],
+		))
 	}
 }
 

@@ -42,6 +42,10 @@ type Config struct {
 	Scripts http.Handler
 	// Acknowledgements, if set, is served below outbound.AckPath. Each link carries its own signature.
 	Acknowledgements http.Handler
+	// Health, if set, is served at /healthz to anybody. Metrics, if set, is served at /metrics and authenticates its callers by token.
+	Health, Metrics http.Handler
+	// OnCertificate, if set, is told when the certificate that was loaded expires.
+	OnCertificate func(expiry time.Time)
 	// Portal, if set, creates the handler for the portal's address, which ends in connection.PortalPath.
 	Portal func(address string) http.Handler
 	// Workspace, if set, is offered the requests for api.Base and "/", and those for paths that no other endpoint has.
@@ -88,6 +92,7 @@ func Serve(c Config) (*Gateway, error) {
 	g.public = []publicEndpoint{
 		{AlertsName, alert.IntakePath, c.Alerts}, {ScriptsName, api.Base, c.Scripts},
 		{AcknowledgementsName, outbound.AckPath, c.Acknowledgements},
+		{HealthName, "/healthz", c.Health}, {MetricsName, "/metrics", c.Metrics},
 	}
 	if c.Portal != nil {
 		g.public = append(g.public, publicEndpoint{PortalName, connection.PortalPath, c.Portal(origin + connection.PortalPath)})
@@ -143,6 +148,9 @@ func listen(c Config) (listener net.Listener, origin string, err error) {
 	if c.Certificate == "" {
 		return listener, "http://" + net.JoinHostPort(host, port), nil
 	}
+	if c.OnCertificate != nil {
+		c.OnCertificate(pair.Leaf.NotAfter)
+	}
 	return tls.NewListener(listener, &tls.Config{Certificates: []tls.Certificate{pair}}), "https://" + net.JoinHostPort(host, port), nil
 }
 
@@ -166,6 +174,8 @@ const (
 	PortalName           = "portal"
 	SignInName           = "sign-in"
 	AcknowledgementsName = "ack"
+	HealthName           = "healthz"
+	MetricsName          = "metrics"
 )
 
 // Addresses returns the URL of each endpoint, by name.

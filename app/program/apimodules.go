@@ -2,13 +2,14 @@ package program
 
 import (
 	"holdfast/app/api"
+	"holdfast/app/healthmonitor"
 	"holdfast/app/selfupdate"
 	exchangeapi "holdfast/backend/exchange/httpapi"
 	"holdfast/backend/itsm"
 	updateapi "holdfast/backend/itsm/update/httpapi"
 )
 
-// APIModules returns what the ITSM areas, and import and export, add to the API.
+// APIModules returns what the ITSM areas, import and export, and the health monitor add to the API.
 // Its routes for updates can be described, but not called.
 func APIModules() []api.Module { return apiModules(nil) }
 
@@ -18,5 +19,5 @@ func apiModules(installer *selfupdate.Installer) []api.Module {
 	for _, area := range itsm.Areas() {
 		modules = append(modules, area.API)
 	}
-	return append(modules, exchangeapi.Module(), updateapi.Module(installer))
+	return append(modules, exchangeapi.Module(), updateapi.Module(installer), healthmonitor.APIModule())
 }

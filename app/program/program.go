@@ -82,6 +82,8 @@ type Program struct {
 	handler http.Handler
 	changes *broadcast.Hub
 	ackURL  atomic.Pointer[string] // see ServeAcknowledgements
+	// gatewayExpiry is when the certificate of the gateway expires, if it has one.
+	gatewayExpiry atomic.Pointer[time.Time]
 	// spacesToErase is set while leaveTeams reopens the site.
 	spacesToErase atomic.Pointer[[]record.Space]
 	installer     *selfupdate.Installer

@@ -17,6 +17,7 @@ import (
 	"holdfast/app/configsync"
 	"holdfast/app/connector"
 	"holdfast/app/filecache"
+	"holdfast/app/healthmonitor"
 	"holdfast/app/imports"
 	"holdfast/app/metriccache"
 	"holdfast/app/pager"
@@ -59,6 +60,7 @@ type site struct {
 	overdue     scheduler.CheckCache
 	jobEnv      *scheduler.Env
 	scheduler   *scheduler.Scheduler
+	health      *healthmonitor.Monitor
 	files       *filecache.Files
 	cluster     *cluster.Service
 	syncer      atomic.Pointer[syncer.Syncer] // the leader's jobs use the desk before the cluster has finished starting
@@ -121,6 +123,7 @@ func (s *site) startServices(ctx context.Context) error {
 	}
 	s.pager = s.newPager()
 	s.startLocalJobs()
+	s.startHealthMonitor()
 	return nil
 }
 

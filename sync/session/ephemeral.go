@@ -11,6 +11,8 @@ type Ephemeral struct {
 	Signal uint64          `cbor:"5,keyasint"` // interpreted by the application
 	// Person is who works on the device, if several people can. Earlier releases ignore it.
 	Person record.ID `cbor:"6,keyasint,omitzero"`
+	// Health is a node's encoded health sample, in a message without a record. Earlier releases neither read nor relay it.
+	Health string `cbor:"7,keyasint,omitempty"`
 }
 
 // EphemeralQueue carries ephemeral messages to and from one peer. It is called from the session's goroutine.

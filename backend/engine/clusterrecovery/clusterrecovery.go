@@ -21,6 +21,8 @@ const (
 	// how far verified backups reach, each a Coverage as JSON; a set, because two nodes may back up at once
 	FieldCovered   = "covered"
 	FieldRecipient = "recipient" // the public key that backups are encrypted to, in base64; the recovery key decrypts them
+	// the SHA-256 of the token that reads the nodes' metrics, in hexadecimal
+	FieldMetricsToken = "metrics_token"
 )
 
 // ClusterID is the id of that record, the same in every cluster.
@@ -73,6 +75,7 @@ func Kinds() []record.Kind {
 			{Name: FieldAuthority, Label: "Encrypted authority key", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldRecipient, Label: "Backup encryption key", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldCovered, Label: "Covered by backups", Rule: record.RuleSet, Type: record.TypeText},
+			{Name: FieldMetricsToken, Label: "Metrics token", Rule: record.RuleRegister, Type: record.TypeText},
 		},
 	}}
 }

@@ -48,6 +48,7 @@ const above = (ticket: string): Screenshot[] => [
   { name: 'revoke', show: opened('/sync?tab=devices', /^Revoke /) },
   { name: 'sites', show: opened('/sync?tab=devices', /^Edit name and sites of /) },
   { name: 'nodes', show: showPath('/sync?tab=members') },
+  { name: 'node health', show: showPath('/sync?tab=health') },
   {
     name: 'chip',
     show: showPath('/my-work', async (page) => {

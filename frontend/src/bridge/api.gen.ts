@@ -2278,6 +2278,57 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/health": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the health of all nodes */
+        get: operations["node-health"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/health/token": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Create or replace the metrics token */
+        post: operations["create-metrics-token"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/health/token/revoke": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Revoke the metrics token */
+        post: operations["revoke-metrics-token"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/history": {
         parameters: {
             query?: never;
@@ -8503,6 +8554,38 @@ export interface components {
             pending: boolean;
             team?: components["schemas"]["Ref"];
         };
+        HealthCheck: {
+            /** @description only if the check is failing */
+            advice?: string;
+            incident?: components["schemas"]["Ref"];
+            label: string;
+            name: string;
+            /** @description only if the check is failing */
+            problem?: string;
+            /** @enum {string} */
+            state: "ok" | "failing" | "unknown";
+            /** @description what was measured, as display text */
+            value: string;
+        };
+        HealthReport: {
+            /**
+             * Format: int64
+             * @description the time since asOf
+             */
+            ageSeconds: number;
+            /**
+             * Format: date-time
+             * @description when the newest report of a node arrived; absent if none ever has
+             */
+            asOf?: string;
+            /** @description the checks of the whole cluster */
+            checks: components["schemas"]["HealthCheck"][];
+            /** @description there is a metrics token */
+            hasToken: boolean;
+            nodes: components["schemas"]["NodeHealth"][];
+            /** @description no node has reported for a minute, so this is the last known health */
+            stale: boolean;
+        };
         HeatMap: {
             /** @description all 25, in rows from the most likely */
             cells: components["schemas"]["Exposure"][];
@@ -9553,6 +9636,10 @@ export interface components {
             timed: boolean;
             unit: string;
         };
+        MetricsToken: {
+            /** @description shown only once, and valid when the edit is committed; empty after a revocation */
+            token: string;
+        };
         MinuteInputBody: {
             /** Format: uuid */
             change: string;
@@ -9637,6 +9724,16 @@ export interface components {
         NodeAddressRequest: {
             /** @description host:port */
             address: string;
+        };
+        NodeHealth: {
+            /** @description the same checks, in the same order, for every node */
+            checks: components["schemas"]["HealthCheck"][];
+            id: string;
+            leader: boolean;
+            name: string;
+            /** Format: date-time */
+            reportedAt?: string;
+            version: string;
         };
         None: Record<string, never>;
         Notification: {
@@ -12907,6 +13004,8 @@ export type GroupRun = components['schemas']['GroupRun'];
 export type HandOverInputBody = components['schemas']['HandOverInputBody'];
 export type HandoverList = components['schemas']['HandoverList'];
 export type HandoverView = components['schemas']['HandoverView'];
+export type HealthCheck = components['schemas']['HealthCheck'];
+export type HealthReport = components['schemas']['HealthReport'];
 export type HeatMap = components['schemas']['HeatMap'];
 export type HeldRole = components['schemas']['HeldRole'];
 export type HeldToken = components['schemas']['HeldToken'];
@@ -13000,6 +13099,7 @@ export type MergedTicket = components['schemas']['MergedTicket'];
 export type Meta = components['schemas']['Meta'];
 export type MetricList = components['schemas']['MetricList'];
 export type MetricView = components['schemas']['MetricView'];
+export type MetricsToken = components['schemas']['MetricsToken'];
 export type MinuteInputBody = components['schemas']['MinuteInputBody'];
 export type MonthEvent = components['schemas']['MonthEvent'];
 export type MoveInputBody = components['schemas']['MoveInputBody'];
@@ -13013,6 +13113,7 @@ export type NetworkDevice = components['schemas']['NetworkDevice'];
 export type NetworkLink = components['schemas']['NetworkLink'];
 export type NetworkMap = components['schemas']['NetworkMap'];
 export type NodeAddressRequest = components['schemas']['NodeAddressRequest'];
+export type NodeHealth = components['schemas']['NodeHealth'];
 export type None = components['schemas']['None'];
 export type Notification = components['schemas']['Notification'];
 export type Notifications = components['schemas']['Notifications'];
@@ -18042,6 +18143,93 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["AttentionList"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "node-health": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HealthReport"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "create-metrics-token": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MetricsToken"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "revoke-metrics-token": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MetricsToken"];
                 };
             };
             /** @description An error, with a code and a message for users */

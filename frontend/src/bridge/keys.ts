@@ -80,6 +80,7 @@ export const keys = {
   devices: ['sync', 'devices'] as const,
   members: ['sync', 'members'] as const,
   clusterHealth: ['sync', 'care'] as const,
+  nodeHealth: ['sync', 'health'] as const,
   renumbered: ['sync', 'renumbered'] as const,
   invites: ['sync', 'invites'] as const,
   incompleteBundles: ['sync', 'bundles'] as const,

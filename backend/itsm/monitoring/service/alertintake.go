@@ -74,6 +74,14 @@ func RecordSignals(ctx context.Context, env *scheduler.Env, origin *record.State
 	return err
 }
 
+// ClearAlert clears a firing alert as of now, for a caller that has the alert but not the signal that raised it.
+func ClearAlert(ctx context.Context, env *scheduler.Env, state *record.State) error {
+	_, err := env.Paced.Append(ctx, record.Draft{
+		Space: state.Space, Action: actionAlert, Mutations: []record.Mutation{clearMutation(state, env.Now())},
+	})
+	return err
+}
+
 // currentMatcher returns the matcher that classifies incoming alerts, using the committed alert rules and the names of active assets and
 // services. It reloads only the parts that have changed since the last call.
 func (in *alertIntake) currentMatcher(env *scheduler.Env) (*alert.Matcher, error) {

@@ -16,26 +16,35 @@ import { InitialSync } from './InitialSync';
 import { Conflicts } from './Conflicts';
 import { Devices, ClusterMembers } from './Devices';
 import { Invites } from './Invites';
+import { NodeHealth } from './NodeHealth';
 import { SyncOverview } from './SyncOverview';
 import classes from './sync.module.css';
 import { PendingEdits } from './PendingEdits';
 import { Updates } from './Updates';
 
-const tabs = ['overview', 'waiting', 'decisions', 'devices', 'members', 'invites', 'updates'] as const;
+const tabs = ['overview', 'waiting', 'decisions', 'devices', 'members', 'health', 'invites', 'updates'] as const;
 type SyncTab = (typeof tabs)[number];
 
-/** The tabs on offer. The overview and the updates concern the device's own computer, so a browser session lacks them. */
-const offeredTabs = () => tabs.filter((tab) => (tab !== 'overview' && tab !== 'updates') || !inBrowserSession());
+/**
+ * The tabs on offer. The overview and the updates concern the device's own computer, so a browser session lacks them.
+ * The nodes' health is for those who may manage the cluster.
+ */
+const offeredTabs = (mayManage: boolean) =>
+  tabs.filter(
+    (tab) => ((tab !== 'overview' && tab !== 'updates') || !inBrowserSession()) && (tab !== 'health' || mayManage),
+  );
 
 /** Returns the tab that the text names, defaulting to the overview or, in a browser session, to the conflicts. */
-function readSyncTab(text: string): SyncTab {
-  return offeredTabs().find((tab) => tab === text) ?? (inBrowserSession() ? 'decisions' : 'overview');
+function readSyncTab(text: string, mayManage: boolean): SyncTab {
+  return offeredTabs(mayManage).find((tab) => tab === text) ?? (inBrowserSession() ? 'decisions' : 'overview');
 }
 
 /** The sync screen: the current status, and tabs for peers, pending edits, conflicts, devices, nodes and invites. The URL names the tab. */
 export function SyncScreen({ search, setSearch }: ScreenProps) {
   const t = useText();
-  const tab = readSyncTab(firstParam(search['tab']));
+  const me = useQuery(queries.me()).data;
+  const mayManage = me !== undefined && (me.person === null || me.may['cluster.manage'] === true);
+  const tab = readSyncTab(firstParam(search['tab']), mayManage);
   const onTab = (next: SyncTab) => {
     setSearch(next === 'overview' ? {} : { tab: next });
   };
@@ -63,11 +72,11 @@ export function SyncScreen({ search, setSearch }: ScreenProps) {
             <Tabs
               value={tab}
               onChange={(next) => {
-                onTab(readSyncTab(next ?? ''));
+                onTab(readSyncTab(next ?? '', mayManage));
               }}
             >
               <Tabs.List mb="md" aria-label={t.sync.tabs}>
-                {offeredTabs().map((name) => (
+                {offeredTabs(mayManage).map((name) => (
                   <Tabs.Tab key={name} value={name}>
                     {t.sync[name]}
                     {(counts[name] ?? 0) > 0 ? ` (${String(counts[name])})` : ''}
@@ -89,6 +98,7 @@ export function SyncScreen({ search, setSearch }: ScreenProps) {
               <Tabs.Panel value="members">
                 <ClusterMembers />
               </Tabs.Panel>
+              {mayManage && <Tabs.Panel value="health">{tab === 'health' && <NodeHealth />}</Tabs.Panel>}
               <Tabs.Panel value="invites">
                 <Invites />
               </Tabs.Panel>

@@ -3820,6 +3820,28 @@ export interface Messages {
     serviceForms: string;
     serviceFormsHint: string;
   };
+  nodeHealth: {
+    cluster: string;
+    nodes: string;
+    check: string;
+    leader: (values: { name: string }) => string;
+    version: string;
+    lastReport: string;
+    never: string;
+    hint: string;
+    problems: string;
+    failing: (values: { value: string }) => string;
+    stale: string;
+    noReport: string;
+    metrics: string;
+    metricsHint: string;
+    token: string;
+    createToken: string;
+    replaceToken: string;
+    revokeToken: string;
+    tokenEnds: string;
+    shownOnce: string;
+  };
   notifications: {
     title: string;
     hint: string;
@@ -5379,6 +5401,7 @@ export interface Messages {
     waiting: string;
     decisions: string;
     devices: string;
+    health: string;
     members: string;
     invites: string;
     updates: string;

@@ -1,0 +1,138 @@
+import { IconAlertTriangle, IconCircleCheck, IconHelpCircle } from '@tabler/icons-react';
+import { useQuery } from '@tanstack/react-query';
+import type { HealthCheck, HealthReport } from '@/bridge/api.gen';
+import { loaderOf } from '@/bridge/http';
+import { keys } from '@/bridge/keys';
+import { RecordLink } from '@/records/links';
+import { useText } from '@/state/language';
+import { ToneBadge } from '@/ui/badges';
+import { Section } from '@/ui/page';
+import { RelativeTime } from '@/ui/RelativeTime';
+import { Loaded } from '@/ui/states';
+import classes from './clusterHealth.module.css';
+import { MetricsToken } from './MetricsToken';
+
+/** Samples are not records, so no change event announces them. */
+const refreshMilliseconds = 5000;
+
+/** Shows the health of the cluster and of each node as this device last heard of it, and manages the metrics token. */
+export function NodeHealth() {
+  const t = useText();
+  const query = useQuery({
+    queryKey: keys.nodeHealth,
+    queryFn: loaderOf('/health', {}),
+    refetchInterval: refreshMilliseconds,
+  });
+  return (
+    <Loaded query={query}>
+      {(report) => (
+        <>
+          <Problems report={report} />
+          <Section title={t.nodeHealth.nodes} hint={t.nodeHealth.hint}>
+            <NodeTable report={report} />
+          </Section>
+          <Section title={t.nodeHealth.cluster}>
+            <dl className={classes.facts}>
+              {report.checks.map((check) => (
+                <div key={check.name} className={classes.fact}>
+                  <dt>{check.label}</dt>
+                  <dd>
+                    <Result check={check} stale={report.stale} />
+                  </dd>
+                </div>
+              ))}
+            </dl>
+          </Section>
+          <MetricsToken exists={report.hasToken} />
+        </>
+      )}
+    </Loaded>
+  );
+}
+
+/** Says how old a stale report is, and lists the failing checks with their advice and incidents. */
+function Problems({ report }: { report: HealthReport }) {
+  const t = useText();
+  const failing = [...report.nodes, { id: 'cluster', checks: report.checks }].flatMap(({ id, checks }) =>
+    checks.filter((check) => check.state === 'failing').map((check) => ({ key: `${id} ${check.name}`, check })),
+  );
+  if (failing.length === 0 && !report.stale) return null;
+  return (
+    <section className={classes.faults} aria-label={t.nodeHealth.problems}>
+      <ul>
+        {report.stale && (
+          <li>
+            <IconHelpCircle size={16} aria-hidden />
+            <span>
+              {report.asOf === undefined ? t.nodeHealth.noReport : t.nodeHealth.stale}{' '}
+              <RelativeTime at={report.asOf} timed />
+            </span>
+          </li>
+        )}
+        {failing.map(({ key, check }) => (
+          <li key={key}>
+            <IconAlertTriangle size={16} aria-hidden />
+            <span>
+              <strong>{check.problem}</strong>
+              <br />
+              {check.advice}
+            </span>
+            {check.incident !== undefined && check.incident !== null && (
+              <RecordLink record={check.incident}>{check.incident.number}</RecordLink>
+            )}
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+/** Compares the nodes, with a column for each node and a row for each check. */
+function NodeTable({ report: { nodes, stale } }: { report: HealthReport }) {
+  const t = useText();
+  return (
+    <table className={`${classes.table ?? ''} ${classes.comparison ?? ''}`} aria-label={t.nodeHealth.nodes}>
+      <thead>
+        <tr>
+          <th scope="col">{t.nodeHealth.check}</th>
+          {nodes.map(({ id, name, leader }) => (
+            <th key={id} scope="col">
+              {leader ? t.nodeHealth.leader({ name }) : name}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {nodes[0]?.checks.map(({ name, label }, row) => (
+          <tr key={name}>
+            <th scope="row">{label}</th>
+            {nodes.map(({ id, checks }) => (
+              <td key={id}>{checks[row] !== undefined && <Result check={checks[row]} stale={stale} />}</td>
+            ))}
+          </tr>
+        ))}
+        <tr>
+          <th scope="row">{t.nodeHealth.version}</th>
+          {nodes.map(({ id, version }) => (
+            <td key={id}>{version}</td>
+          ))}
+        </tr>
+        <tr>
+          <th scope="row">{t.nodeHealth.lastReport}</th>
+          {nodes.map(({ id, reportedAt }) => (
+            <td key={id}>{reportedAt === undefined ? t.nodeHealth.never : <RelativeTime at={reportedAt} timed />}</td>
+          ))}
+        </tr>
+      </tbody>
+    </table>
+  );
+}
+
+/** Shows what a check has measured. A stale pass is grey, because it says nothing about the present. */
+function Result({ check: { state, value }, stale }: { check: HealthCheck; stale: boolean }) {
+  const t = useText();
+  if (state === 'failing')
+    return <ToneBadge tone="bad" icon={IconAlertTriangle} label={t.nodeHealth.failing({ value })} wrap />;
+  if (state === 'unknown') return <ToneBadge tone="idle" icon={IconHelpCircle} label={value} wrap />;
+  return <ToneBadge tone={stale ? 'idle' : 'good'} icon={IconCircleCheck} label={value} wrap />;
+}
