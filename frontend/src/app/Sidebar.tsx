@@ -59,7 +59,7 @@ export function Sidebar({ collapsed, toggle }: { collapsed: boolean; toggle: (()
   return (
     <nav className={classes.sidebar} aria-label={t.frame.navigation}>
       <Link to="/my-work" className={classes.brand ?? ''}>
-        <img src="/holdfast.svg" alt="" width={24} height={24} />
+        <img src="/holdfast.svg" alt={collapsed ? t.frame.product : ''} width={24} height={24} />
         {!collapsed && <span>{t.frame.product}</span>}
       </Link>
       <div className={classes.upper}>
