@@ -4,7 +4,8 @@ const waitMaxMs = 100;
 /** Resolves once the browser has painted what was just rendered. Work that nobody waits for belongs after it. */
 export function afterPaint(): Promise<void> {
   return new Promise((resolve) => {
-    requestAnimationFrame(() => setTimeout(resolve));
+    // The first frame is still being rasterised when its own tasks end, so wait for the second.
+    requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(resolve)));
     setTimeout(resolve, waitMaxMs);
   });
 }

@@ -62,6 +62,7 @@ import { SendAndSetStatus } from './SendAndSetStatus';
 import { TicketConversation } from './TicketConversation';
 import { Survey } from './Survey';
 import { connectionQueries } from '@/bridge/connections';
+import { afterPaint } from '@/lib/afterPaint';
 import { IconButton } from '@/ui/buttons';
 
 /** The control to activate when a ticket is opened from a list. */
@@ -139,7 +140,13 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
 
   useEffect(() => {
     setWindowTitle(`${number} ${ticket.title} · Holdfast`);
-    rememberOpened({ id: ticket.id, kind: ticket.kind, title: ticket.title, number });
+    let isShown = true;
+    void afterPaint().then(() => {
+      if (isShown) rememberOpened({ id: ticket.id, kind: ticket.kind, title: ticket.title, number });
+    });
+    return () => {
+      isShown = false;
+    };
   }, [ticket.id, ticket.kind, ticket.title, number]);
 
   const focusComposer = (next: ComposerKind) => {

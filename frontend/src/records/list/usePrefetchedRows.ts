@@ -10,7 +10,7 @@ import { useKindConfig } from '../kinds';
 export const PrerenderedScreensContext = createContext<readonly ScreenRoute[]>([]);
 
 /** How long a list must rest before its rows are prefetched, so that scrolling and filtering load nothing. */
-const restMs = 500;
+const restMs = 300;
 
 /**
  * Loads the pages' data for the visible rows of a list, one at a time, if their screen has `prefetch`. It leaves out restricted records, and
