@@ -139,6 +139,14 @@ require_packages() {
   [ "${#packages[@]}" -eq 0 ] || die "These packages are still missing after installation: ${packages[*]}"
 }
 
+# provide_rclone: puts conda-forge's rclone on the PATH if micromamba can install it. That of Debian 12 has no S3 server. Without one, the
+# test that needs it is reported as NOT CHECKED.
+provide_rclone() {
+  local prefix=${XDG_CACHE_HOME:-$HOME/.cache}/holdfast-tests/rclone
+  [ -x "$prefix/bin/rclone" ] || ! has micromamba || micromamba create -q -y -p "$prefix" --override-channels -c conda-forge rclone >&2
+  [ ! -x "$prefix/bin/rclone" ] || PATH=$prefix/bin:$PATH
+}
+
 # chromium_path: prints the path of the browser that the journeys use. The headless shell needs a third less processor time.
 chromium_path() {
   local name

@@ -158,6 +158,7 @@ stage_slow() {
   local whole marked slow background status
   whole=$(testplan without-race | grep -vxF ./app/scenario) && marked=$(testplan with-slow-tests) && slow=$(testplan slow-tests) || return 1
   export CGO_ENABLED=0
+  provide_rclone
   go_test -count=1 -run "$slow" $marked &
   background=$!
   go_test -count=1 $whole && go_test -count=1 -tags specimen ./backend/itsm/loan
