@@ -100,7 +100,7 @@ func Create(ctx context.Context, request Request) (Result, error) {
 			),
 		)
 	}
-	if _, err := os.Stat(request.File); !errors.Is(err, fs.ErrNotExist) {
+	if _, err := os.Stat(request.File); err == nil {
 		return Result{}, fault.New(
 			fault.Conflict, op,
 			i18n.T(
@@ -108,6 +108,8 @@ func Create(ctx context.Context, request Request) (Result, error) {
 				request.File,
 			),
 		)
+	} else if !errors.Is(err, fs.ErrNotExist) {
+		return Result{}, fileError(err, op, request.File)
 	}
 	trial, err := age.GenerateX25519Identity() // used only for the trial restore and never stored
 	if err != nil {

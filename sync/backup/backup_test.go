@@ -156,3 +156,16 @@ func corrupted(raw []byte) []byte {
 	bent[len(bent)*3/4] ^= 1
 	return bent
 }
+
+// A file stands in for the inaccessible folder, because permissions do not stop root.
+func TestAnInaccessibleFolderIsNotReportedAsAnExistingBackup(t *testing.T) {
+	folder := filepath.Join(t.TempDir(), "backups")
+	if err := os.WriteFile(folder, nil, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	public, _ := keyAndIdentity(t)
+	request := backup.Request{Store: openStore(t), Recipient: public, File: filepath.Join(folder, "new.age"), Scratch: t.TempDir()}
+	if _, err := backup.Create(t.Context(), request); err == nil || fault.Is(err, fault.Conflict) {
+		t.Errorf("got %v, want a file error", err)
+	}
+}
