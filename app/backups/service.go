@@ -11,6 +11,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/datafolder"
+	"holdfast/app/health"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/sync/backup"
@@ -75,7 +76,11 @@ func (s *Service) Status(ctx context.Context) (api.BackupStatus, error) {
 	return status, nil
 }
 
-const checkSchedule = "backup_schedule"
+// Health returns what a node tells the other devices about its schedule.
+func (s *Service) Health() health.Schedule {
+	current, _ := s.snapshot()
+	return health.Schedule{IsEnabled: current.isEnabled(), IsFailing: current.Problem != storedText{}}
+}
 
 // Checks returns a failed health check while the last run has left a problem.
 func (s *Service) Checks() []api.Check {
@@ -83,7 +88,7 @@ func (s *Service) Checks() []api.Check {
 	if current.Problem == (storedText{}) {
 		return nil
 	}
-	return []api.Check{{Name: checkSchedule, Count: current.Progress.Failures, Sentence: current.Problem.text()}}
+	return []api.Check{{Name: health.BackupSchedule, Count: current.Progress.Failures, Sentence: current.Problem.text()}}
 }
 
 // List returns the backups in the schedule's target.

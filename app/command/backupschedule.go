@@ -135,9 +135,14 @@ func printBackupStatus(w printer, status *api.BackupStatus, isServed bool) {
 			"last", keep.Last, "daily", keep.Daily, "weekly", keep.Weekly, "monthly", keep.Monthly,
 		))
 	}
+	zone, err := time.LoadLocation(status.Zone)
+	if err != nil {
+		zone = time.Local
+	}
 	if last := status.Last; last != nil {
 		w.println(i18n.T(
-			"backup.statusLast", "Last verified backup: {{.time}}, {{.file}}", "time", formatLocalTime(last.At), "file", last.File,
+			"backup.statusLast", "Last verified backup: {{.time}}, {{.file}}", "time", formatWithZone(last.At, w.locale, zone),
+			"file", last.File,
 		))
 		printDamagedAttachments(w, last.DamagedFiles)
 	}
@@ -147,7 +152,7 @@ func printBackupStatus(w printer, status *api.BackupStatus, isServed bool) {
 	case status.Running:
 		w.println(i18n.T("backup.statusRunning", "A backup is running."))
 	case status.Next != nil && status.Next.After(time.Now()):
-		w.println(i18n.T("backup.statusNext", "Next backup: {{.time}}", "time", formatLocalTime(*status.Next)))
+		w.println(i18n.T("backup.statusNext", "Next backup: {{.time}}", "time", formatWithZone(*status.Next, w.locale, zone)))
 	default:
 		w.println(i18n.T("backup.statusDue", "The next backup starts within a minute."))
 	}

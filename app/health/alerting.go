@@ -3,7 +3,7 @@ package health
 import "time"
 
 // How long a check must keep failing to raise its alert, and keep passing to clear it. A backup gets longer, because a computer that was
-// switched off first has to make up for the one that it missed.
+// switched off first has to make up for the one that it missed, and a failed one is retried.
 const (
 	RaiseAfter       = 5 * time.Minute
 	raiseBackupAfter = time.Hour
@@ -34,7 +34,7 @@ func (c *Check) Group() string {
 
 // RaiseDelay returns how long the check must keep failing before it raises an alert.
 func (c *Check) RaiseDelay() time.Duration {
-	if c.Name == Backup {
+	if c.Name == Backup || c.Name == BackupSchedule {
 		return raiseBackupAfter
 	}
 	return RaiseAfter

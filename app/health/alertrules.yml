@@ -58,6 +58,14 @@ groups:
         annotations:
           summary: Holdfast has had no verified backup for two days
           description: Create a backup, and check the backup schedule.
+      - alert: HoldfastBackupFailing
+        expr: holdfast_check_ok{check="backup_schedule"} == 0
+        for: 60m
+        labels:
+          severity: warning
+        annotations:
+          summary: Scheduled backups are failing on the Holdfast node {{ $labels.instance }}
+          description: Run "holdfast backups status" on the node.
       - alert: HoldfastMailDelayed
         expr: max by (job) (holdfast_mail_queue_oldest_age_seconds) >= 3600
         for: 5m

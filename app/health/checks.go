@@ -10,15 +10,16 @@ import (
 
 // The names of the checks. Metrics, scripts and alert rules depend on them, so they never change.
 const (
-	Reachable   = "reachable"
-	Quorum      = "quorum"
-	Replication = "replication"
-	Unsynced    = "unsynced"
-	DiskSpace   = "disk"
-	Database    = "database"
-	Certificate = "certificate"
-	Backup      = "backup"
-	Mail        = "mail"
+	Reachable      = "reachable"
+	Quorum         = "quorum"
+	Replication    = "replication"
+	Unsynced       = "unsynced"
+	DiskSpace      = "disk"
+	Database       = "database"
+	Certificate    = "certificate"
+	Backup         = "backup"
+	Mail           = "mail"
+	BackupSchedule = "backup_schedule"
 )
 
 // State is the result of a check.
@@ -114,6 +115,7 @@ func (r *Report) nodeChecks(node *Node) []Check {
 		diskCheck(node.Disk),
 		judged(Database, !node.IsDamaged, databaseText(node.IsDamaged)),
 		r.certificateCheck(node.Certificates),
+		judged(BackupSchedule, !node.Schedule.IsFailing, scheduleText(node.Schedule)),
 	}
 	for i := range checks {
 		if i > 0 && (!r.isCurrent(node) || checks[0].State == Failing) {

@@ -43,6 +43,9 @@ func TestWhichChecksRaiseAlerts(t *testing.T) {
 		}},
 		{"damage", "database b", func(_, b, _ *Node) { b.IsDamaged = true }},
 		{"certificate", "certificate a", func(a, _, _ *Node) { a.Certificates[GatewayCertificate] = start.Add(13 * day) }},
+		{"one of two schedules fails", "backup_schedule b", func(_, b, c *Node) {
+			b.Schedule, c.Schedule = Schedule{IsEnabled: true, IsFailing: true}, Schedule{IsEnabled: true}
+		}},
 		{"old backup", "backup", func(_, _, c *Node) { c.LastBackup = start.Add(-7 * day) }},
 		{"no backup", "backup", func(_, _, c *Node) { c.LastBackup = time.Time{} }},
 		{"no backup of a new cluster", "", func(a, b, c *Node) {

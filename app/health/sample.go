@@ -40,8 +40,15 @@ type Sample struct {
 	Mail     Backlog `json:"mail"`
 
 	LastBackup   time.Time            `json:"lastBackup,omitzero"`
+	Schedule     Schedule             `json:"backupSchedule,omitzero"`
 	Disk         Disk                 `json:"disk"`
 	Certificates map[string]time.Time `json:"certificates"` // when each expires
+}
+
+// Schedule is the state of a node's scheduled backups. It leaves out the reason for a failure, which names folders and servers.
+type Schedule struct {
+	IsEnabled bool `json:"enabled"`
+	IsFailing bool `json:"failing"`
 }
 
 // Backlog is work that waits, and for how long the oldest part of it has waited.

@@ -70,6 +70,12 @@ func (c *Check) Wording() (w Wording) {
 			"health.backupAdvice",
 			"No node has made a verified backup in the last seven days. Create one now, and check the backup schedule.",
 		)
+	case BackupSchedule:
+		w.Label = i18n.T("health.scheduleLabel", "Scheduled backups")
+		w.Problem = i18n.T("health.scheduleProblem", "Scheduled backups are failing on Holdfast node {{.node}}", "node", node)
+		w.Advice = i18n.T(
+			"health.scheduleAdvice", "Run “holdfast backups status” on the node for the cause. Fix it, then run “holdfast backups run”.",
+		)
 	case Mail:
 		w.Label = i18n.T("health.mailLabel", "Mail queue")
 		w.Problem = i18n.T("health.mailProblem", "Outgoing email is delayed in Holdfast")
@@ -127,6 +133,16 @@ func certificateText(name string, expiry time.Time) i18n.Text {
 	default:
 		return date
 	}
+}
+
+func scheduleText(schedule Schedule) i18n.Text {
+	switch {
+	case schedule.IsFailing:
+		return i18n.T("health.scheduleFailing", "Not completed")
+	case schedule.IsEnabled:
+		return i18n.T("health.scheduleEnabled", "Active")
+	}
+	return i18n.T("health.scheduleDisabled", "Not set up")
 }
 
 func backupText(age time.Duration) i18n.Text {

@@ -27,6 +27,7 @@ func (m *Monitor) measure() (*health.Sample, error) {
 	m.mu.Lock()
 	sample.Lag = m.lag.Measure(held, missing, now)
 	m.mu.Unlock()
+	sample.Schedule = m.BackupSchedule()
 	sample.Unsynced = m.unsyncedEdits(now)
 	sample.Mail, err = m.mailQueue(now)
 	return &sample, err

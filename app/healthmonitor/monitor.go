@@ -33,6 +33,8 @@ type Config struct {
 	Folder   string // the data folder
 	// GatewayExpiry returns when the gateway's certificate expires, or nil if there is none.
 	GatewayExpiry func() *time.Time
+	// BackupSchedule returns the state of this device's scheduled backups.
+	BackupSchedule func() health.Schedule
 }
 
 // Monitor knows the health of the cluster as this device sees it. It is safe for concurrent use.

@@ -15,7 +15,7 @@ func (s *site) startHealthMonitor() {
 	p := s.program
 	s.health = healthmonitor.New(healthmonitor.Config{
 		Cluster: cluster.Vitals{Service: s.cluster}, Env: s.jobEnv, Services: s.services, Folder: p.config.Data,
-		GatewayExpiry: p.gatewayExpiry.Load,
+		GatewayExpiry: p.gatewayExpiry.Load, BackupSchedule: s.backups.Health,
 	})
 	tick := time.Tick
 	if p.config.Timers != nil {

@@ -4,12 +4,14 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"testing"
 	"time"
 
+	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/app/cluster"
 	"holdfast/app/health"
@@ -86,6 +88,28 @@ func TestHealthCheckThatKeepsFailingOpensOneIncident(t *testing.T) {
 	if alerts, incidents := len(healthRecords(p, "alert")), len(healthRecords(p, "incident")); alerts != 2 || incidents != 1 {
 		t.Errorf("with a rule that opens no incident, there are %d alerts and %d incidents", alerts, incidents)
 	}
+}
+
+func TestHealthReportsAFailingBackupSchedule(t *testing.T) {
+	p, folder := apptest.New(t, apptest.Frozen()), t.TempDir()
+	apptest.Post[any](t, p, "/sync/recovery-key", apptest.Fields{})
+	token, metrics := createMetricsToken(t, p), healthmonitor.MetricsHandler(p.Health)
+	apptest.Call[any](t, p, http.MethodPut, "/backups/schedule", api.BackupScheduleRequest{
+		Schedule: api.BackupSchedule{Target: api.BackupTarget{Location: folder}, At: "02:00", EveryHours: 24},
+	})
+	if err := os.RemoveAll(folder); err != nil {
+		t.Fatal(err)
+	}
+	t.Log("the job returned:", p.RunJob(t.Context(), "scheduled-backup"))
+	p.WaitForText(t, "/health", "Scheduled backups are failing")
+	apptest.AssertContains(t, getWithBearer(metrics, "/metrics", token), `{check="backup_schedule"} 0`)
+	runHealthRounds(t, p, time.Hour)
+	p.RunJobs(t, "alert-correlation")
+	incidents := waittest.Len(t, "incidents", 1, func() []*record.State { return healthRecords(p, "incident") })
+	apptest.AssertContains(t, incidents[0].Text("title"), "Scheduled backups are failing")
+
+	apptest.Post[any](t, p, "/backups/disable", nil)
+	apptest.AssertContains(t, getWithBearer(metrics, "/metrics", token), `{check="backup_schedule"} 1`)
 }
 
 func TestHealthMetricsNeedTheirOwnToken(t *testing.T) {

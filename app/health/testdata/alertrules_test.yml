@@ -161,3 +161,17 @@ tests:
               summary: The gateway certificate of lyon-1 expires within 14 days
               description: Run "holdfast health" for the date and the remedy.
       - { alertname: HoldfastCertificateExpiring, eval_time: 16m }
+  - interval: 1m
+    input_series:
+      - series: holdfast_check_ok{job="holdfast",instance="lyon-1",check="backup_schedule"}
+        values: 1+0x7 0+0x62 1
+    alert_rule_test:
+      - { alertname: HoldfastBackupFailing, eval_time: 67m }
+      - alertname: HoldfastBackupFailing
+        eval_time: 68m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: holdfast, instance: lyon-1, check: backup_schedule }
+            exp_annotations:
+              summary: Scheduled backups are failing on the Holdfast node lyon-1
+              description: Run "holdfast backups status" on the node.
+      - { alertname: HoldfastBackupFailing, eval_time: 71m }
