@@ -48,12 +48,17 @@ func writeUpdates(w printer, list updateapi.SoftwareUpdates) {
 	}
 	if !list.KeysError.IsZero() {
 		w.println(list.KeysError)
+	} else if len(list.Keys) == 0 {
+		w.println(noTrustedKeys())
 	}
 	if len(list.Updates) == 0 {
 		w.println(i18n.T("update.none", "No updates have been added."))
 	}
 	for _, u := range list.Updates {
 		w.printIndented(withSubject(u.Version, u.Message))
+	}
+	if !list.RestartNeeded && slices.ContainsFunc(list.Updates, isInstallable) {
+		w.println(i18n.T("update.installHint", "To install the update, run “holdfast update install”."))
 	}
 }
 

@@ -60,6 +60,13 @@ func setKeyTrust(data, keyOrFile string, trusted bool) error {
 	return selfupdate.SetTrust(data, key, trusted)
 }
 
+func noTrustedKeys() i18n.Text {
+	return i18n.T(
+		"update.noKeys",
+		"This device trusts no signing key, so it installs no updates. Add your organisation's key with “holdfast update keys --trust”.",
+	)
+}
+
 func printTrustedKeys(e *environment) error {
 	keys, err := selfupdate.TrustedKeys(e.data)
 	if err != nil {
@@ -71,7 +78,7 @@ func printTrustedKeys(e *environment) error {
 	}
 	return e.print(map[string]any{"keys": rows}, func(w printer) {
 		if len(rows) == 0 {
-			w.println(i18n.T("update.noKeys", "This device trusts no signing key, so it installs no updates."))
+			w.println(noTrustedKeys())
 			return
 		}
 		w.println(i18n.T("update.trustedKeys", "This device installs updates that are signed with these keys:"))

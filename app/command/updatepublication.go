@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/attachment"
 	updateapi "holdfast/backend/itsm/update/httpapi"
@@ -30,7 +31,13 @@ func addUpdateCommand(e *environment) *cobra.Command {
 			if request.Manifest, err = readUpdateFile(args[0]); err != nil {
 				return err
 			}
-			if request.Signature, err = readUpdateFile(args[0] + ".minisig"); err != nil {
+			request.Signature, err = readUpdateFile(args[0] + ".minisig")
+			if errors.Is(err, fs.ErrNotExist) {
+				return fault.Wrap(err, fault.NotFound, opUpdate, i18n.T(
+					"update.noSignature", "{{.file}}.minisig is missing. Sign the manifest with: minisign -Sm {{.file}}", "file", args[0],
+				))
+			}
+			if err != nil {
 				return err
 			}
 			return e.withWritingClient(c.Context(), func(conn *client) error { return addUpdate(c.Context(), e, conn, args[0], request) })

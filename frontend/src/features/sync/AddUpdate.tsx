@@ -1,8 +1,8 @@
-import { Button, FileButton, Group, Progress, Stack } from '@mantine/core';
+import { Button, FileButton, Group, Input, Progress, Stack } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import { useEffect, useRef, useState } from 'react';
+import { describeError } from '@/state/toasts';
 import { useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
 import { findSignedManifest, type SignedManifest, uploadUpdate } from './updateUpload';
 
 /** Asks for the files of an update and uploads them. Closing it cancels the upload. */
@@ -24,7 +24,13 @@ export function AddUpdate({ close }: { close: () => void }) {
     <Stack>
       <p className="muted">{t.updates.addHint}</p>
       <Group>
-        <FileButton multiple onChange={setFiles}>
+        <FileButton
+          multiple
+          onChange={(chosen) => {
+            setFiles(chosen);
+            upload.reset();
+          }}
+        >
           {(props) => (
             <Button {...props} variant="default" disabled={upload.isPending} data-autofocus>
               {t.updates.chooseFiles}
@@ -40,13 +46,18 @@ export function AddUpdate({ close }: { close: () => void }) {
         </div>
       )}
       {files.length > 0 && signed === undefined && <p role="alert">{t.updates.manifestMissing}</p>}
+      {upload.isError && (
+        <Input.Error role="alert" size="md">
+          {describeError(upload.error).message}
+        </Input.Error>
+      )}
       {upload.isPending && <Progress value={percent} aria-label={t.updates.uploading} />}
       <Group>
         <Button
           loading={upload.isPending}
           disabled={signed === undefined}
           onClick={() => {
-            if (signed !== undefined) upload.mutate(signed, { onSuccess: close, onError: toastError });
+            if (signed !== undefined) upload.mutate(signed, { onSuccess: close });
           }}
         >
           {t.updates.verifyAndAdd}

@@ -1,9 +1,9 @@
-import { Button, Fieldset, Group, NativeSelect, SimpleGrid, Stack, Textarea, TextInput } from '@mantine/core';
+import { Button, Fieldset, Group, Input, NativeSelect, SimpleGrid, Stack, Textarea, TextInput } from '@mantine/core';
 import { type ChangeEvent, type SubmitEvent, useState } from 'react';
 import type { BackupStatus, BackupTarget } from '@/bridge/api.gen';
 import { put } from '@/bridge/http';
+import { describeError } from '@/state/toasts';
 import { useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
 
 const bucketScheme = 's3://';
 const intervals = [24, 12, 8, 6, 4, 3, 2, 1];
@@ -65,6 +65,7 @@ export function BackupScheduleForm({ status, onSaved, onCancel }: BackupSchedule
   const t = useText();
   const [values, setValues] = useState(() => initialValues(status));
   const [busy, setBusy] = useState(false);
+  const [failure, setFailure] = useState('');
   const field = (name: keyof Values) => ({
     label: t.backups.fields[name],
     value: values[name],
@@ -77,8 +78,11 @@ export function BackupScheduleForm({ status, onSaved, onCancel }: BackupSchedule
   const submit = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
     setBusy(true);
+    setFailure('');
     saveSchedule(values)
-      .then(onSaved, toastError)
+      .then(onSaved, (error: unknown) => {
+        setFailure(describeError(error).message);
+      })
       .finally(() => {
         setBusy(false);
       });
@@ -130,6 +134,11 @@ export function BackupScheduleForm({ status, onSaved, onCancel }: BackupSchedule
           </SimpleGrid>
         </Fieldset>
         <div className="muted">{t.backups.keepHint}</div>
+        {failure !== '' && (
+          <Input.Error role="alert" size="md">
+            {failure}
+          </Input.Error>
+        )}
       </Stack>
       <Group mt="lg">
         <Button type="submit" loading={busy}>

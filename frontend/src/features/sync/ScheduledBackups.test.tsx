@@ -1,4 +1,4 @@
-import { screen } from '@testing-library/react';
+import { screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, it, vi } from 'vitest';
 import { mockApi, renderWithProviders } from '@test/world';
@@ -30,4 +30,16 @@ it('asks for the secret again when the endpoint is edited', async () => {
   expect(screen.getByLabelText(/^Secret access key/)).not.toBeRequired();
   await userEvent.type(screen.getByLabelText(/^Endpoint/), 'x');
   expect(screen.getByLabelText(/^Secret access key/)).toBeRequired();
+});
+
+it('shows a failure in the dialog until the next attempt', async () => {
+  mockApi({ 'GET /backups/schedule': status });
+  await renderWithProviders(<ScheduledBackups isNode editing setEditing={() => {}} />);
+  const save = await screen.findByRole('button', { name: 'Save schedule' });
+  const dialog = within(screen.getByRole('dialog'));
+  await userEvent.click(save);
+  expect(await dialog.findByRole('alert')).not.toBeEmptyDOMElement();
+  mockApi({ 'GET /backups/schedule': status, 'PUT /backups/schedule': status });
+  await userEvent.click(save);
+  expect(dialog.queryByRole('alert')).toBeNull();
 });
