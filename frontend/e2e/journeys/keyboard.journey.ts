@@ -18,6 +18,21 @@ journey('typed text reaches the intended field', async ({ world }) => {
     await expect(ticket.title).toHaveText('VPN drops');
   });
 
+  await journey.step('Arrow keys move between Reply and Note without leaving the choice', async () => {
+    await page.getByRole('radio', { name: 'Reply' }).focus();
+    for (const [key, name] of [
+      ['ArrowRight', 'Note'],
+      ['ArrowRight', 'Side conversation'],
+      ['ArrowLeft', 'Note'],
+    ] as const) {
+      await page.keyboard.press(key);
+      await expect(page.getByRole('radio', { name, checked: true })).toBeFocused();
+    }
+    await page.getByRole('radiogroup').getByText('Reply').click();
+    await expect(page.getByRole('textbox', { name: 'Write to the requester…' })).toBeFocused();
+    await page.keyboard.press('Escape');
+  });
+
   await journey.step('A call from an unknown requester is logged by keyboard alone', async () => {
     await page.keyboard.press('c');
     await page.keyboard.type('Printer jams');

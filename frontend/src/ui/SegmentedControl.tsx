@@ -1,4 +1,4 @@
-import { type CSSProperties, type ReactNode, useId } from 'react';
+import { type CSSProperties, type ReactNode, useId, useRef } from 'react';
 import classes from './SegmentedControl.module.css';
 
 interface SegmentedControlProps<Value extends string> {
@@ -6,6 +6,10 @@ interface SegmentedControlProps<Value extends string> {
   data: readonly { value: Value; label: ReactNode }[];
   value: Value;
   onChange: (value: Value) => void;
+  /** is called instead of `onChange` when an arrow key moves the selection */
+  onArrowKey?: (value: Value) => void;
+  /** focuses the selected choice on mounting */
+  takesFocus?: boolean;
   size?: 'xs' | 'sm';
   style?: CSSProperties;
 }
@@ -15,21 +19,36 @@ export function SegmentedControl<Value extends string>({
   data,
   value,
   onChange,
+  onArrowKey = onChange,
+  takesFocus = false,
   size = 'sm',
   ...props
 }: SegmentedControlProps<Value>) {
   const name = useId();
+  const isByKey = useRef(false);
   return (
-    <div role="radiogroup" className={classes.group} data-size={size} {...props}>
+    <div
+      role="radiogroup"
+      className={classes.group}
+      data-size={size}
+      onKeyDownCapture={() => {
+        isByKey.current = true;
+      }}
+      onPointerDownCapture={() => {
+        isByKey.current = false;
+      }}
+      {...props}
+    >
       {data.map((choice) => (
         <label key={choice.value} className={classes.choice}>
           <input
             type="radio"
             name={name}
+            autoFocus={takesFocus && choice.value === value}
             value={choice.value}
             checked={choice.value === value}
             onChange={() => {
-              onChange(choice.value);
+              (isByKey.current ? onArrowKey : onChange)(choice.value);
             }}
           />
           <span>{choice.label}</span>

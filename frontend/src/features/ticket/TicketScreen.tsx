@@ -111,6 +111,7 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
   const mayEdit = useMay('ticket.edit') && !isReadOnly;
   const [writeSignal, setWriteSignal] = useState(0);
   const [kind, setKind] = useState(() => initialComposer(ticket.id));
+  const [isChoosingKind, setChoosingKind] = useState(false);
   const [composerKey, setComposerKey] = useState(0);
   const emailComposer = useEmailComposer(ticket, kind, {
     onRestored: (restoredKind) => {
@@ -119,6 +120,7 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
       setWriteSignal((n) => n + 1);
     },
     onSideClosed: () => {
+      setChoosingKind(false);
       setWriteSignal(0); // the empty composer that follows does not take the focus
     },
   });
@@ -296,10 +298,13 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
                 id={ticket.id}
                 kind={kind}
                 restrictedTo={ticket.restrictedTo}
-                onKind={(next) => {
-                  if (next === 'side') openSide(defaultSideDraft(ticket.id));
-                  else focusComposer(next);
+                onKind={(next, byArrowKey) => {
+                  if (next === 'side') emailComposer.selectSide(defaultSideDraft(ticket.id));
+                  setKind(next);
+                  setChoosingKind(byArrowKey);
+                  setWriteSignal((n) => (byArrowKey ? 0 : n + 1));
                 }}
+                focusesKind={isChoosingKind && writeSignal === 0}
                 saveEntry={sendEntry}
                 email={emailComposer.email}
                 allowsFiles

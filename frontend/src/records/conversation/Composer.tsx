@@ -73,7 +73,9 @@ interface ComposerProps {
   /** the team to which the record is restricted, if any */
   restrictedTo?: RecordView['restrictedTo'];
   /** omit this to hide the switch between reply and note */
-  onKind?: (kind: ComposerKind) => void;
+  onKind?: (kind: ComposerKind, byArrowKey: boolean) => void;
+  /** focuses the choice of the kind on mounting, so that the next arrow key still changes it */
+  focusesKind?: boolean;
   /** saves the entry; its item ID makes a retry idempotent */
   saveEntry: (
     kind: ComposerKind,
@@ -116,6 +118,7 @@ export function Composer({
   kind,
   restrictedTo,
   onKind,
+  focusesKind,
   saveEntry,
   email,
   allowsFiles,
@@ -207,8 +210,12 @@ export function Composer({
             size="xs"
             value={kind}
             onChange={(next) => {
-              onKind(kinds.find((one) => one === next) ?? 'reply');
+              onKind(next, false);
             }}
+            onArrowKey={(next) => {
+              onKind(next, true);
+            }}
+            takesFocus={focusesKind}
             aria-label={`${t.ticket.reply} / ${t.ticket.note}`}
             data={kinds.map((value) => ({ value, label: texts[value].name }))}
           />
