@@ -61,7 +61,6 @@ type Backlog struct {
 type Disk struct {
 	Free   int64 `json:"free"`
 	Size   int64 `json:"size"`
-	Data   int64 `json:"data"` // the database and the journal
 	IsFull bool  `json:"full"`
 }
 

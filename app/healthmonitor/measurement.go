@@ -18,7 +18,7 @@ func (m *Monitor) measure() (*health.Sample, error) {
 	}
 	now, stored := m.now(), m.Env.Store.Health()
 	sample.IsDamaged = sample.IsDamaged || stored.TablesDamaged
-	sample.Disk = health.Disk{Data: stored.DatabaseBytes + stored.JournalBytes, IsFull: stored.DiskFull}
+	sample.Disk = health.Disk{IsFull: stored.DiskFull}
 	sample.Disk.Free, sample.Disk.Size = diskSpace(m.Folder)
 	if expiry := m.GatewayExpiry(); expiry != nil {
 		sample.Certificates[health.GatewayCertificate] = *expiry

@@ -75,7 +75,6 @@ func (g gauges) addSample(s *health.Sample) {
 	g.add("oldest_unsynced_edit_age_seconds", "Age of the oldest edit that is not committed yet.", s.Unsynced.Age.Seconds())
 	g.add("mail_queue_messages", "Emails that are waiting to be sent.", float64(s.Mail.Count))
 	g.add("mail_queue_oldest_age_seconds", "Age of the oldest email that is waiting to be sent.", s.Mail.Age.Seconds())
-	g.add("database_bytes", "Size of the database and the journal.", float64(s.Disk.Data))
 	if s.Disk.Size > 0 {
 		g.add("disk_free_bytes", "Available space on the file system of the data folder.", float64(s.Disk.Free))
 		g.add("disk_size_bytes", "Size of the file system of the data folder.", float64(s.Disk.Size))

@@ -22,7 +22,6 @@ type Health struct {
 	Forks          int         // runs of edits received since Open that revealed a cloned or restored device; Quarantine lists the edits
 	Quarantined    int         // quarantined edits, including those already reissued
 	Pending        int
-	DatabaseBytes  int64
 	JournalBytes   int64
 	DiskFull       bool       // the database cannot be written, so nothing is committed or received until space is freed
 	Disk           DiskStatus // whether saves are refused too
@@ -94,8 +93,6 @@ func (s *Store) Health() Health {
 	defer s.mu.RUnlock()
 	h.Pending = s.pending.count
 	if !s.closed {
-		tables, values := s.db.Size()
-		h.DatabaseBytes = tables + values
 		h.Quarantined = s.countQuarantined()
 	}
 	return h
