@@ -25,6 +25,7 @@ const patterns = [
   /\bNewReason\(\s*"([a-z_]+)"/g,
   /\bfault\.Newf?\(\s*"([a-z_]+)"/g,
   /\bcheck[A-Z]\w*\s+= "([a-z_]+)"/g,
+  /\bBackupSchedule\s+= "([a-z_]+)"/g,
   /\bCheck\{{1,2}\s*Name:\s+"([a-z_]+)"/g,
   /^\t\t\{"([a-z_]+)", (?:health|setAside)/gm,
   /\bDevice(?:Revoked|Compromised)\s+= "([a-z_]+)"/g,
