@@ -121,8 +121,8 @@ func TestRunbooksNameCommandsThatExist(t *testing.T) {
 		r := &runbook{page: page.Name()}
 		for _, line := range r.commands(t) {
 			rest, _ := strings.CutPrefix(line, "holdfast ")
-			name, _, _ := strings.Cut(rest, " ")
-			help := mustRun(t, name, "--help")
+			command, _, _ := strings.Cut(rest, " --") // with its subcommand, which has its own flags
+			help := mustRun(t, append(strings.Fields(command), "--help")...)
 			for _, word := range strings.Fields(rest)[1:] {
 				if strings.HasPrefix(word, "--") && !strings.Contains(help, word+" ") {
 					t.Errorf("%s: %q: there is no flag %s", page.Name(), line, word)
