@@ -95,10 +95,10 @@ func (r *Router) describe() http.Handler {
 	return mux
 }
 
-// humaConfig returns huma's settings. If descriptionPath is empty, huma serves no description.
-func humaConfig(version, descriptionPath string) huma.Config {
+// humaConfig returns huma's settings. If openAPIPath is empty, huma serves no description.
+func humaConfig(version, openAPIPath string) huma.Config {
 	config := huma.DefaultConfig("Holdfast", version)
-	config.OpenAPIPath, config.DocsPath, config.SchemasPath = descriptionPath, "", ""
+	config.OpenAPIPath, config.DocsPath, config.SchemasPath = openAPIPath, "", ""
 	config.CreateHooks = nil // omit the "$schema" member from responses
 	config.Transformers = append(config.Transformers, convertHumaError, translateResponse)
 	config.Components.Schemas.RegisterTypeAlias(textType, reflect.TypeFor[string]())

@@ -59,7 +59,7 @@ func (a *App) AddOutdatedNode(t testing.TB) {
 	t.Helper()
 	invite := a.invite(t, "node")
 	node := openAs(t, t.TempDir(), program.Node, a.Clock, "0.2.0")
-	// Join goes on to wait for the node's first sync, which does not matter here.
+	// Join blocks until the node's first sync, which the test does not need, so it runs in the background.
 	joined := make(chan struct{})
 	go func() {
 		defer close(joined)

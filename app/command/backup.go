@@ -73,7 +73,8 @@ func (e *environment) restoreCommand() *cobra.Command {
 			"Restore the cluster from a backup into an empty data folder.\n\nThe folder becomes a new device: the first node of a new generation, with all data from the backup. Newer data on other devices is added when they sync.\nThe new folder is only encrypted if you add --encrypt, even if the original folder was encrypted.",
 		)),
 		Example: "  holdfast restore /mnt/backup/holdfast-monday.age --recovery-key key.txt\n" +
-			"  holdfast restore s3://backups/holdfast/NAME.age --recovery-key key.txt --endpoint https://s3.example.com --access-key ID --secret-key-file secret.txt",
+			"  holdfast restore s3://backups/holdfast/NAME.age --recovery-key key.txt " +
+			"--endpoint https://s3.example.com --access-key ID --secret-key-file secret.txt",
 		RunE: func(c *cobra.Command, args []string) error {
 			text, err := readRecoveryKey(key)
 			if err != nil {

@@ -2,7 +2,6 @@ package command
 
 import (
 	"fmt"
-	"regexp"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -41,14 +40,11 @@ func (e *environment) runbookCommand() *cobra.Command {
 	}
 }
 
-// guideLink matches a Markdown link to a page in another part of the manual, with an optional anchor.
-var guideLink = regexp.MustCompile(`\[([^\]]+)\]\(\.\./([a-z/-]+)\.md(?:#[^)]*)?\)`)
-
 // runbookPage returns a runbook as text for a terminal. For an unknown name, the error suggests the nearest one.
 func runbookPage(language, name string) (string, error) {
 	text, err := docs.Runbook(language, name)
 	if err == nil {
-		return guideLink.ReplaceAllString(text, "$1 (manual page $2)"), nil
+		return text, nil
 	}
 	message := i18n.T("command.unknownRunbook", "There is no runbook “{{.name}}”. Run “holdfast runbook” to list them.", "name", name)
 	if meant := finding.Nearest(name, docs.RunbookNames()); meant != "" {

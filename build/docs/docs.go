@@ -46,12 +46,17 @@ func IsRunbookTranslated(language, name string) bool {
 // runbookLink matches a Markdown link to another runbook, with an optional anchor.
 var runbookLink = regexp.MustCompile(`\[([^\]]+)\]\(([a-z-]+)\.md(?:#[^)]*)?\)`)
 
+// guideLink matches a Markdown link to a page in another part of the manual, with an optional anchor.
+var guideLink = regexp.MustCompile(`\[([^\]]+)\]\(\.\./([a-z/-]+)\.md(?:#[^)]*)?\)`)
+
 // Runbook returns a runbook for display where links cannot be followed, such as a terminal. Each link to another runbook is replaced by its
-// text and the command that shows that runbook. It is in the given language if it has been translated, and in English otherwise.
+// text and the command that shows that runbook, and any other link by its text and the page's name. The runbook is in the given language
+// if it has been translated, and in English otherwise.
 func Runbook(language, name string) (string, error) {
 	text, err := files.ReadFile(translatedRunbookFile(language, name+".md"))
 	if err != nil {
 		text, err = fs.ReadFile(Runbooks(), name+".md")
 	}
-	return runbookLink.ReplaceAllString(string(text), "$1 (holdfast runbook $2)"), err
+	page := guideLink.ReplaceAllString(string(text), "$1 (manual page $2)")
+	return runbookLink.ReplaceAllString(page, "$1 (holdfast runbook $2)"), err
 }

@@ -23,7 +23,10 @@ clean_up() {
 }
 trap clean_up EXIT
 
-dpkg_in_root() { PATH=$PATH:/usr/sbin:/sbin dpkg --root="$root" --force-depends,script-chrootless,unsafe-io --log=/dev/null "$@" >>"$work/dpkg.log" 2>&1; }
+dpkg_in_root() {
+  PATH=$PATH:/usr/sbin:/sbin dpkg --root="$root" --force-depends,script-chrootless,unsafe-io --log=/dev/null "$@" \
+    >>"$work/dpkg.log" 2>&1
+}
 
 install -d -m 755 "$work" "$root/var/lib/dpkg"
 build_node_package "$program" "$notices" "$work/tree" 0 "$work/node.deb" -Znone
