@@ -286,6 +286,26 @@ func TestColleagueWhoWasAddedOfflineIsTheAuthorOfTheirEdits(t *testing.T) {
 	})
 }
 
+func TestAnEditWaitsIfItsAuthorWasAddedAfterTheLeaderReadTheDevice(t *testing.T) {
+	anas, bens, cems := apptest.NewOffice(t)
+	anas.Promote(t, cems)
+	cems.CatchUpWith(t, anas)
+	bens.CatchUpWith(t, anas)
+	bens.GoOffline(t) // its store stands for the leader's earlier read
+	cems.GoOffline(t)
+	choosePIN(t, cems, ownerOf(cems), "")
+	choosePIN(t, cems, ownerOf(bens), issueCode(t, cems, cems, ownerOf(bens)))
+	edit := cems.Store().PendingOf(uuid.MustParse(cems.Create(t, "location", apptest.Fields{"title": "Crisis room"})))[0]
+	cems.GoOnline(t)
+	cems.WaitCommitted(t)
+	if anas.Desk().Decider().Ready(bens.Store(), edit) {
+		t.Error("the leader would decide Ben's edit against a device record that does not list him yet")
+	}
+	if !anas.Desk().Decider().Ready(anas.Store(), edit) {
+		t.Error("the edit still waits with the current device record")
+	}
+}
+
 func TestAddingAnOutsiderWarnsOfRestrictedRecords(t *testing.T) {
 	p := apptest.New(t)
 	ben := p.Create(t, "person", apptest.Fields{"title": "Ben"})

@@ -178,7 +178,13 @@ func (s Sharing) awaitsAuthor(device *record.State, e *record.Edit) bool {
 	addsAuthor := func(m record.Mutation) bool {
 		return m.Record == device.ID && m.Op == record.OpAdd && m.Field == identity.FieldPeople && m.Value.AsRef() == e.Author
 	}
-	return slices.ContainsFunc(s.desk.tentative(device.ID), func(other *record.Edit) bool {
+	isUndecided := slices.ContainsFunc(s.desk.tentative(device.ID), func(other *record.Edit) bool {
 		return other.Time < e.Time && slices.ContainsFunc(other.Mutations, addsAuthor)
 	})
+	if isUndecided {
+		return true
+	}
+	// That edit may have been committed since the leader read the device. Its next attempt then reads the current record.
+	current, err := s.desk.store.Committed(device.ID)
+	return err == nil && current != nil && slices.Contains(identity.PeopleOf(current), e.Author)
 }
