@@ -55,6 +55,7 @@ type Calendar struct {
 	rules      Rules
 	exceptions map[Date]Exception
 	instants   sync.Map // caches wallTime to time.Time, because time zone lookups dominate the cost
+	tables     sync.Map // caches the Unix time at which a period starts to its *openTimeTable
 }
 
 // wallTime is a time of day on a date, in the calendar's zone.

@@ -181,3 +181,18 @@ func TestNextDueMatchesEvaluate(t *testing.T) {
 		}
 	})
 }
+
+func TestOpenTimeIsTheSumOfTheOpenSpans(t *testing.T) {
+	all := calendars(t)
+	rapid.Check(t, func(t *rapid.T) {
+		c, from := drawCalendar(t, all), drawInstant("from").Draw(t, "from")
+		to := from.Add(time.Duration(rapid.IntRange(-3, 900).Draw(t, "days")*24+rapid.IntRange(0, 23).Draw(t, "hours")) * time.Hour)
+		var want time.Duration
+		for _, span := range c.SpansBetween(from, to) {
+			want += span.To.Sub(span.From)
+		}
+		if got := c.OpenBetween(from, to); got != want {
+			t.Fatalf("%s are open from %s to %s, want %s", got, from, to, want)
+		}
+	})
+}

@@ -2,7 +2,6 @@ package sla
 
 import (
 	"iter"
-	"slices"
 	"time"
 
 	"holdfast/backend/core/fault"
@@ -64,32 +63,19 @@ func (c *Calendar) NextOpen(t time.Time) (time.Time, error) {
 	return time.Time{}, neverDueError()
 }
 
-// openSpansBetween yields the open spans clipped to [from, to).
-func (c *Calendar) openSpansBetween(from, to time.Time) iter.Seq[Span] {
-	return func(yield func(Span) bool) {
-		if !from.Before(to) {
-			return
-		}
-		for span := range c.openSpans(from, nil) {
-			if !span.From.Before(to) || !yield(Span{span.From, minTime(span.To, to)}) {
-				return
-			}
-		}
-	}
-}
-
 // SpansBetween returns the open spans clipped to [from, to).
 func (c *Calendar) SpansBetween(from, to time.Time) []Span {
-	return slices.Collect(c.openSpansBetween(from, to))
-}
-
-// OpenBetween returns the open time in [from, to), or zero if to is not after from.
-func (c *Calendar) OpenBetween(from, to time.Time) time.Duration {
-	var total time.Duration
-	for span := range c.openSpansBetween(from, to) {
-		total += span.length()
+	if !from.Before(to) {
+		return nil
 	}
-	return total
+	var spans []Span
+	for span := range c.openSpans(from, nil) {
+		if !span.From.Before(to) {
+			break
+		}
+		spans = append(spans, Span{span.From, minTime(span.To, to)})
+	}
+	return spans
 }
 
 // neverDueError returns the error for a target that is not reached within horizonYears.
