@@ -19,6 +19,7 @@ func (m *stateMachine) ApplyBatch(logs []*raft.Log) []any {
 		n := batchLength(logs)
 		written := n > 1 && m.applyTogether(logs[:n])
 		for _, l := range logs[:n] {
+			m.countAppliedBytes(len(l.Data))
 			if written {
 				results = append(results, applyResult{applied: true})
 			} else {

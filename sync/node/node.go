@@ -140,6 +140,7 @@ func New(ctx context.Context, cfg Config) (*Node, error) {
 		n.raft.DeregisterObserver(observer)
 	})
 	n.running.Go(n.run)
+	n.running.Go(n.trimLog)
 	return n, nil
 }
 

@@ -110,7 +110,8 @@ func (n *Node) startRaft(ctx context.Context) error {
 	n.local = n.transport.LocalAddr()
 	n.machine = &stateMachine{
 		store: n.cfg.Store, log: n.cfg.Log, snapshots: snapshots, formats: n.cfg.Formats, lifetime: n.lifetime,
-		last: n.cfg.Store.RaftPosition(),
+		trimRequests: make(chan struct{}, 1),
+		last:         n.cfg.Store.RaftPosition(),
 	}
 	if n.storeBehindLog {
 		n.machine.setHalted(divergedError())

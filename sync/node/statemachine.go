@@ -30,6 +30,9 @@ type stateMachine struct {
 	// rejected counts, for each space, the consecutive entries that did not follow the local frontier.
 	rejected map[record.Space]int
 
+	untrimmedBytes int // applied since the last request on trimRequests
+	trimRequests   chan struct{}
+
 	mu     sync.Mutex
 	halted error // why entries are no longer applied, or nil
 }
