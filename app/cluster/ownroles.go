@@ -22,8 +22,9 @@ type roleCachingStore struct {
 	file   string
 	log    *slog.Logger
 
-	mu    sync.Mutex
-	saved []byte // what the file holds: the person's record with nothing but its name and roles
+	mu        sync.Mutex
+	saved     []byte        // what the file holds: the person's record with nothing but its name and roles
+	savedFrom *record.State // the last state that was found to match saved
 }
 
 // newRoleCachingStore wraps a store and loads the person's saved name and roles from file, which need not exist.
@@ -55,7 +56,7 @@ func (r *roleCachingStore) View(id record.ID) (*record.State, error) {
 		}
 		return known, nil
 	}
-	if state.Pending == 0 {
+	if state.Pending == 0 && state != r.savedFrom {
 		r.save(state)
 	}
 	return state, nil
@@ -70,11 +71,12 @@ func (r *roleCachingStore) save(state *record.State) {
 	}
 	raw := record.EncodeState(&bare)
 	if bytes.Equal(raw, r.saved) {
+		r.savedFrom = state
 		return
 	}
 	if err := diskfile.Replace(r.file, raw, 0o600); err != nil {
 		r.log.Warn("the roles of this device's user could not be saved for a database rebuild", "error", err)
 		return
 	}
-	r.saved = raw
+	r.saved, r.savedFrom = raw, state
 }

@@ -31,6 +31,7 @@ const (
 	baseLevelBytes         = 48 << 20
 	valueFileBytes         = 32 << 20
 	cacheBytes             = 16 << 20
+	blockBytes             = 16 << 10 // four times the default, because each block is compressed on its own
 	txnBytesMax            = 1 << 20
 	txnRowsMax             = 10_000
 	redoRowBytes           = 512 << 10
@@ -149,6 +150,7 @@ func databaseOptions(cfg *Config, folder string) badger.Options {
 		WithNumLevelZeroTables(compactionTables).
 		WithNumLevelZeroTablesStall(2 * compactionTables).
 		WithBaseLevelSize(baseLevelBytes).
+		WithBlockSize(blockBytes).
 		WithCompression(options.Snappy).
 		WithChecksumVerificationMode(options.OnTableRead).
 		WithVerifyValueChecksum(true).

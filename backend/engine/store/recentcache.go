@@ -3,8 +3,8 @@ package store
 import "holdfast/backend/engine/record"
 
 // recentCache holds the decoded states of the most recently committed records, which lists, the search index and the leader read
-// immediately. It also holds the current copies of recently read restricted records, which take a lookup in each space to find. It is
-// guarded by Store.mu.
+// immediately. It also holds two sorts of recently read records: restricted ones, which take a lookup in each space to find, and the
+// organisation's, such as the people whose roles every permission check reads. It is guarded by Store.mu.
 type recentCache struct {
 	newer, older map[record.ID]*record.State
 }
@@ -44,10 +44,10 @@ func (r *recentCache) addAll(committed map[record.ID]*workingRecord) {
 	}
 }
 
-// cacheCurrentCopy caches the current one of a restricted record's copies, which r read at revision. It does nothing for nil, for a
-// record that was never restricted, or if the store has changed since.
+// cacheCurrentCopy caches a record of the organisation, or the current one of a restricted record's copies, which r read at revision. It
+// does nothing for nil, for any other record, or if the store has changed since.
 func (s *Store) cacheCurrentCopy(r *reader, current *record.State, revision uint64) {
-	if current == nil || !current.MayHaveCopies() {
+	if current == nil || !current.MayHaveCopies() && current.Space != record.Organisation {
 		return
 	}
 	s.mu.Lock()
