@@ -122,7 +122,7 @@ func (se *Service) load(ctx context.Context) error {
 		return err
 	}
 	draft, err := se.repository.Head(branchDraft)
-	if err == nil {
+	if err == nil && draft != se.current.Load().Commit { // the active version has just been read
 		_, err = se.repository.ReadTree(ctx, draft)
 	}
 	return err

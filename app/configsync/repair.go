@@ -180,20 +180,34 @@ func (se *Service) salvageDraft(ctx context.Context, newest, published config.Ha
 // VerifyAndRepair reads everything reachable from both branches, and repairs the repository if something is damaged. It refreshes the
 // backup copies of intact branches.
 func (se *Service) VerifyAndRepair(ctx context.Context) error {
-	for _, branch := range []string{branchMain, branchDraft} {
-		head, err := se.intactHead(ctx, branch)
-		if err != nil {
+	intact, err := se.areBranchesIntact(ctx)
+	if err != nil {
+		return err
+	}
+	if !intact {
+		if err := se.repair(ctx); err != nil {
 			return err
 		}
-		if head == "" {
-			if err := se.repair(ctx); err != nil {
-				return err
-			}
-			return se.applyPublished(ctx)
-		}
-		se.backUpBranch(ctx, branch) // folders of older programs have no copies
+		return se.applyPublished(ctx)
 	}
+	// The folders of older programs have no copies.
+	se.backUpBranch(ctx, branchMain)
+	se.backUpBranch(ctx, branchDraft)
 	return nil
+}
+
+// areBranchesIntact verifies the published branch and the draft in one pass, because they share most of their objects.
+func (se *Service) areBranchesIntact(ctx context.Context) (bool, error) {
+	var heads []config.Hash
+	for _, branch := range []string{branchMain, branchDraft} {
+		head, err := se.repository.Head(branch)
+		if err != nil || head == "" {
+			return false, nil
+		}
+		heads = append(heads, head)
+	}
+	damaged, err := se.repository.CountDamaged(ctx, heads...)
+	return damaged == 0, err
 }
 
 // isDamage reports whether err means that part of the repository is corrupt or missing.
