@@ -100,6 +100,8 @@ func humaConfig(version, openAPIPath string) huma.Config {
 	config := huma.DefaultConfig("Holdfast", version)
 	config.OpenAPIPath, config.DocsPath, config.SchemasPath = openAPIPath, "", ""
 	config.CreateHooks = nil // omit the "$schema" member from responses
+	format := huma.Format{Marshal: huma.DefaultJSONFormat.Marshal, Unmarshal: unmarshalBody}
+	config.Formats = map[string]huma.Format{"application/json": format, "json": format}
 	config.Transformers = append(config.Transformers, convertHumaError, translateResponse)
 	config.Components.Schemas.RegisterTypeAlias(textType, reflect.TypeFor[string]())
 	return config

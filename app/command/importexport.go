@@ -129,7 +129,9 @@ func (e *environment) importFile(ctx context.Context, conn *client, path string,
 	if err := e.awaitCommit(ctx, conn); err != nil {
 		return err
 	}
-	awaitReportData(ctx, conn, line) // the program may end with this command, and its next start would have to do this
+	if !conn.running {
+		awaitReportData(ctx, conn, line) // the program ends with this command, and its next start would have to do this
+	}
 	if err := e.print(x, func(w printer) {
 		printPlan(w, x.Result, fetchKindLabels(ctx, e, conn), false)
 		printUnmappedColumns(w, x.Table)

@@ -208,8 +208,7 @@ func (im *Imports) evictOldest() bool {
 		return false
 	}
 	delete(im.jobs, oldest.view.ID)
-	// If removal fails, the file is encrypted and the next start deletes it.
-	_ = os.Remove(oldest.path)
+	oldest.removeUpload()
 	return true
 }
 
@@ -303,6 +302,7 @@ func (im *Imports) Cancel(id string) error {
 		j.cancel()
 	case "receiving", "planned":
 		j.view.State = "cancelled"
+		j.removeUpload()
 	}
 	return nil
 }
@@ -423,10 +423,17 @@ func (im *Imports) start(id, state string, from []string, work func(context.Cont
 	im.running.Go(func() {
 		defer cancel()
 		err := work(ctx, j)
-		im.update(j, func(view *api.Import) { applyOutcome(view, err) })
+		im.update(j, func(view *api.Import) {
+			if applyOutcome(view, err); view.State == "done" || view.State == "cancelled" {
+				j.removeUpload()
+			}
+		})
 	})
 	return nil
 }
+
+// removeUpload deletes the file of a job that cannot be continued. If that fails, the file is encrypted and the next start deletes it.
+func (j *job) removeUpload() { _ = os.Remove(j.path) }
 
 // applyOutcome ends a dry run or an import: as planned or done if err is nil, as cancelled if it is context.Canceled, and otherwise as
 // failed. The work itself must not set the state, because clients stop polling at the first final state that they see.

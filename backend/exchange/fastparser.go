@@ -129,12 +129,15 @@ func (p *fastParser) originMember(name string, o *origin) uint {
 	return 0
 }
 
-// parseListMap parses an object whose values are arrays.
+// parseListMap parses an object whose values are arrays or null.
 func parseListMap[T any](p *fastParser, read func() T) map[string][]T {
 	groups := map[string][]T{}
 	p.parseObject(func(name []byte) {
-		group := []T{}
-		p.parseArray(func() { group = append(group, read()) })
+		var group []T
+		if p.skipSpace(); !p.acceptLiteral("null") {
+			group = []T{}
+			p.parseArray(func() { group = append(group, read()) })
+		}
 		if _, twice := groups[string(name)]; twice {
 			p.failed = true
 		}

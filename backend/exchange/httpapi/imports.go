@@ -23,10 +23,15 @@ type beginImportInput struct{ Body api.ImportRequest }
 type chunkInput struct {
 	ImportPath
 	Number int `path:"number" minimum:"0"`
-	Body   struct {
-		Data []byte `json:"data" doc:"at most 256 KiB, base64" maxLength:"349528"`
-	}
+	Body   chunkInputBody
 }
+
+type chunkInputBody struct {
+	Data []byte `json:"data" doc:"at most 256 KiB, base64" maxLength:"349528"`
+}
+
+// SetData implements api.ChunkBody.
+func (b *chunkInputBody) SetData(data []byte) { b.Data = data }
 
 type planInput struct {
 	ImportPath
