@@ -42,7 +42,7 @@ func (b *benchmark) writeExport(name string) (err error) {
 			return err
 		}
 	}
-	return out.Flush()
+	return errors.Join(out.Flush(), file.Sync()) // otherwise the system would write the file during the measurement
 }
 
 type fields = map[string]any

@@ -25,14 +25,8 @@ const (
 
 // runHoldfast measures the life of a new site: tickets are imported, users work, the program restarts, and a second desktop joins.
 func runHoldfast(ctx context.Context, r *benchmark) error {
-	first, second, file := filepath.Join(r.folder, "first"), filepath.Join(r.folder, "second"), filepath.Join(r.folder, "tickets.jsonl")
-	if err := r.writeExport(file); err != nil {
-		return err
-	}
-	if err := r.command(ctx, "init", "--data", first, "--site", "LYO", "--name", "Lyon", "--person", "Ana"); err != nil {
-		return err
-	}
-	d, err := r.startDesktop(ctx, first)
+	first, second := filepath.Join(r.folder, "first"), filepath.Join(r.folder, "second")
+	d, file, err := r.prepareImport(ctx, first)
 	if err != nil {
 		return err
 	}
@@ -50,6 +44,19 @@ func runHoldfast(ctx context.Context, r *benchmark) error {
 	time.Sleep(3 * time.Second) // Let the background work of the start finish.
 	r.record(measurement{holdfast, memoryIdle, memoryMB(d.process.Process.Pid, "VmRSS"), "MB", "of a start, resident"})
 	return errors.Join(r.measureFirstSyncAndMerge(ctx, d, first, second), d.close())
+}
+
+// prepareImport starts the desktop of a new site in the folder data, and writes the tickets to a file beside it.
+func (b *benchmark) prepareImport(ctx context.Context, data string) (d *desktop, file string, err error) {
+	file = data + ".jsonl"
+	if err := b.writeExport(file); err != nil {
+		return nil, "", err
+	}
+	if err := b.command(ctx, "init", "--data", data, "--site", "LYO", "--name", "Lyon", "--person", "Ana"); err != nil {
+		return nil, "", err
+	}
+	d, err = b.startDesktop(ctx, data)
+	return d, file, err
 }
 
 // command runs one of the program's commands.
@@ -119,7 +126,9 @@ func (b *benchmark) measureImportAndIdle(ctx context.Context, d *desktop, data, 
 			fmt.Sprintf("up to the end of the import; without mapped files at most %.0f", anonymousMB),
 		},
 	)
-	return b.measureIdle(ctx, d)
+	err = b.measureIdle(ctx, d)
+	b.record(measurement{holdfast, diskAfterImport, diskMB(data), "MB", "the whole data folder of the running program"})
+	return err
 }
 
 // measureIdle records the idle program's processor use over 10 seconds, after letting it settle for 20.

@@ -50,7 +50,7 @@ var contestants = []struct {
 	name string
 	run  func(context.Context, *benchmark) error
 }{
-	{"sqlite", runSQLite}, {"holdfast", runHoldfast}, {"pouchdb", runPouchDB}, {"fossil", runFossil},
+	{"sqlite", runSQLite}, {"holdfast", runHoldfast}, {"pouchdb", runPouchDB}, {"fossil", runFossil}, {"tenfold", runTenfoldImport},
 }
 
 var errNotInstalled = errors.New("it is not installed")

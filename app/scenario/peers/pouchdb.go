@@ -11,6 +11,9 @@ import (
 	"strings"
 )
 
+// pouchdb is the name under which the script reports its measurements.
+const pouchdb = "pouchdb"
+
 //go:embed pouchdb.mjs
 var pouchdbScript string
 

@@ -97,6 +97,6 @@ await replica.bulkDocs(
   ]),
 );
 await meet();
-say('merging what two did apart', now() - begun, 'ms', `${keys.length} tickets, joined by the application`);
+say('merging offline edits', now() - begun, 'ms', `${keys.length} tickets, joined by the application`);
 if (!(await read(remote)).every((doc) => doc.location === 'Cellar' && doc.caller_name === 'Eva')) throw new Error('merging lost a change');
 process.exit(0);

@@ -96,6 +96,7 @@ func runSQLite(ctx context.Context, r *benchmark) error {
 	if err != nil {
 		return err
 	}
+	r.record(measurement{sqlite, diskAfterImport, diskMB(file), "MB", "closed, without its write-ahead log"})
 	begun := time.Now()
 	if s, err = openShell(ctx, file); err != nil {
 		return err
