@@ -3,6 +3,8 @@ package importtests_test
 import (
 	"net/http"
 	"net/http/httptest"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -36,4 +38,21 @@ func TestUploadChunksAreValidated(t *testing.T) {
 			t.Errorf("%s: the answer is %d %s", name, answer.Code, answer.Body)
 		}
 	}
+}
+
+func TestAnUploadIsDeletedOnceItsImportHasEnded(t *testing.T) {
+	p := apptest.New(t)
+	requireUploads := func(want int) {
+		t.Helper()
+		if files, err := os.ReadDir(filepath.Join(p.Folder, "incoming")); err != nil || len(files) != want {
+			t.Fatalf("%d uploads are stored, want %d: %v", len(files), want, err)
+		}
+	}
+	const table = "Number,Short description,Caller\nINC0010001,Printer jams,Ana\n"
+	imported, cancelled := p.PlanImport(t, table), p.PlanImport(t, table)
+	requireUploads(2)
+	p.RunImport(t, imported.ID)
+	requireUploads(1)
+	apptest.Post[api.Import](t, p, "/imports/"+cancelled.ID+"/cancel", nil)
+	requireUploads(0)
 }
