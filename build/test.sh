@@ -167,7 +167,7 @@ stage_slow() {
 }
 
 # Scenarios spend most of their time waiting for elections and timeouts, so six run at once. With -v, the log has their durations.
-stage_scenarios() { CGO_ENABLED=0 go test -vet=off -v -count=1 -timeout 24m ./app/scenario -processes 6; }
+stage_scenarios() { CGO_ENABLED=0 go test -vet=off -v -count=1 -timeout 24m ./app/scenario -processes 6 -memory-folder "$(fast_temp_dir)"; }
 
 # fast_temp_dir: prints /dev/shm if it has 4 GiB free, or else the usual temporary directory. On a real disk, tests that simulate power
 # loss would spend much of their time in fsync.

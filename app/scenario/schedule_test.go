@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -12,7 +13,13 @@ import (
 	"time"
 )
 
-var processCount = flag.Int("processes", 0, "run each scenario in its own process, the longest first, and this many at a time")
+var (
+	processCount = flag.Int("processes", 0, "run each scenario in its own process, the longest first, and this many at a time")
+	memoryFolder = flag.String("memory-folder", "", "with -processes: a folder in memory for the scenarios that are not in onRealDisk")
+)
+
+// onRealDisk matches the scenarios that kill programs at arbitrary moments. The latency of a real disk lets a kill hit a write.
+var onRealDisk = regexp.MustCompile(`Kill|Storm|CutOff`)
 
 // longScenarios start first, in this order, so that the run does not end with a few of them waiting on an idle machine. The list affects
 // only the order. The log of the stage "scenarios" has the current durations.
@@ -115,6 +122,9 @@ func runScenario(name string, environment []string) bool {
 		"-processes=0", "-test.run=^" + name + "$", "-test.parallel=1", "-test.v=false",
 	})...)
 	test.Env = environment
+	if *memoryFolder != "" && !onRealDisk.MatchString(name) {
+		test.Env = append(slices.Clip(environment), "TMPDIR="+*memoryFolder)
+	}
 	began := time.Now()
 	out, err := test.CombinedOutput()
 	if err != nil {
