@@ -131,6 +131,11 @@ func openAs(t testing.TB, folder string, role program.Role, clock *Clock, versio
 	return app
 }
 
+// Wrap adds the helpers to a program that the test opens and closes itself. The result has no Clock.
+func Wrap(p *program.Program) *App {
+	return &App{Program: p, Folder: p.DataFolder(), handler: p.Handler()}
+}
+
 // createSite sets up a new site on the device, lets other devices join it, and waits until its first records are committed.
 func (a *App) createSite(t testing.TB, site api.SiteOptions) {
 	t.Helper()

@@ -66,6 +66,8 @@ type Config struct {
 	// These ask the program to close the site, and with it the Service, so they must return without waiting. Restart opens it again,
 	// which repairs what can be repaired. StandDown opens it again after a recovery has left this node behind. Wipe erases its data.
 	Restart, StandDown, Wipe func()
+	// Tick is like time.Tick, and times the daily maintenance.
+	Tick func(time.Duration) <-chan time.Time
 }
 
 // Configuration is the configuration repository, whose health is reported with the cluster's.

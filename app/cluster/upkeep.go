@@ -17,8 +17,7 @@ const (
 // runDailyMaintenance maintains the store, and verifies and repairs the configuration repository, at the start and then once a day.
 // Each later run also checks the database's tables. Failures are only logged.
 func (s *Service) runDailyMaintenance(ctx context.Context) {
-	tick := time.NewTicker(maintenanceInterval)
-	defer tick.Stop()
+	ticks := s.config.Tick(maintenanceInterval)
 	for {
 		if err := s.replica.MaintainStore(ctx, s.config.Prefs.Get().KeepLogDays); err != nil && ctx.Err() == nil {
 			s.log.Warn("store maintenance failed; it is retried tomorrow", "error", err)
@@ -29,7 +28,7 @@ func (s *Service) runDailyMaintenance(ctx context.Context) {
 		select {
 		case <-ctx.Done():
 			return
-		case <-tick.C: // the start has read the tables already
+		case <-ticks: // the start has read the tables already
 			if err := s.replica.Store.CheckTables(); err != nil {
 				s.log.Warn("the database check failed; it is retried tomorrow", "error", err)
 			}

@@ -17,13 +17,9 @@ func (s *site) startHealthMonitor() {
 		Cluster: cluster.Vitals{Service: s.cluster}, Env: s.jobEnv, Services: s.services, Folder: p.config.Data,
 		GatewayExpiry: p.gatewayExpiry.Load, BackupSchedule: s.backups.Health,
 	})
-	tick := time.Tick
-	if p.config.Timers != nil {
-		tick = p.config.Timers.Tick
-	}
 	ctx, cancel := context.WithCancel(context.Background())
 	var running sync.WaitGroup
-	running.Go(func() { s.health.Run(ctx, tick(health.Interval)) })
+	running.Go(func() { s.health.Run(ctx, p.config.tick(health.Interval)) })
 	s.onClose(func() error {
 		cancel()
 		running.Wait()

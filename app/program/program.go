@@ -115,6 +115,14 @@ func withDefaults(c Config) Config {
 	return c
 }
 
+// tick is time.Tick on the timers of the background jobs.
+func (c Config) tick(interval time.Duration) <-chan time.Time {
+	if c.Timers != nil {
+		return c.Timers.Tick(interval)
+	}
+	return time.Tick(interval)
+}
+
 // Open opens the data folder, creating it if necessary, and starts the site's services if the device has a site. With c.Ask, a folder
 // that stays locked is not an error; see Unlock. The caller must call Close.
 func Open(ctx context.Context, c Config) (*Program, error) {
