@@ -25,7 +25,7 @@ type Sample struct {
 const (
 	goroutineSlack = 2
 	openFileSlack  = 1
-	fileSlack      = 2
+	fileSlack      = 4 // some files appear once and late, such as the snapshots of lists and reports
 	maxSegments    = 50
 	heapPerEdit    = 8 << 10
 	diskPerEdit    = 8 << 10
