@@ -87,6 +87,8 @@ func (s *Service) reconcileMembers(ctx context.Context) bool {
 		member, isMember := findMember(members, device)
 		switch {
 		case address == "":
+		case !isMember && s.replica.isBeingRevoked(state.ID):
+			again = true // the revocation may still be refused
 		case !isMember:
 			again = true
 			s.warnOnError(ctx, "a node could not be added to the cluster yet", s.node.Join(ctx, device, address))
@@ -99,6 +101,13 @@ func (s *Service) reconcileMembers(ctx context.Context) bool {
 		}
 	}
 	return again
+}
+
+// isBeingRevoked reports whether a device is revoked at least tentatively. Admin.Remove can take a node out of the Raft cluster before its
+// revocation is committed, and it must not be added again meanwhile.
+func (r *Replica) isBeingRevoked(device record.ID) bool {
+	state, err := r.Store.View(device)
+	return err == nil && state != nil && len(state.Shown(identity.FieldRevoked)) > 0
 }
 
 // removeRevokedMembers removes revoked nodes from the Raft cluster, so that they neither vote nor count towards the quorum. This node

@@ -16,6 +16,9 @@ func TestARemovedNodeRejoins(t *testing.T) {
 	id := get[api.SyncStatus](t, lost, "/sync").Device.ID
 	lost.running.kill(t)
 	leads, _ = changeMembers(t, leads, others[1:], "--remove", id)
+	if members := get[api.Members](t, leads, "/sync/members").Members; len(members) != 2 {
+		t.Errorf("after the removal, the members are %+v", members)
+	}
 	lost.start(t)
 	await(t, "it says what to do", syncTimeout, func() bool {
 		return strings.Contains(mustRun(t, "status", "--data", lost.folder), "run holdfast rejoin with an invitation for a node") &&
