@@ -173,19 +173,20 @@ function CheckSummary({ checks }: { checks: CareFacts['checks'] }) {
   return <>{problemCount === 0 ? t.clusterHealth.healthy : t.clusterHealth.problemCount({ count: problemCount })}</>;
 }
 
-/** Says how many nodes respond and which is the leader. Nodes whose health is unknown count as responding. */
+/** Says how many nodes respond and which is the leader. Only the leader checks every node. */
 function NodeSummary({ members }: { members: Members | undefined }) {
   const t = useText();
   const all = members?.members ?? [];
   if (members === undefined) return null;
   if (all.length === 0) return <>{t.clusterHealth.standalone}</>;
   const leader = all.find((member) => member.leader)?.name;
+  const reachable = all.filter((member) => member.healthy).length;
+  const unknown = all.filter((member) => member.unknown === true).length;
   return (
     <>
-      {t.clusterHealth.reachable({
-        reachable: all.filter((member) => member.healthy || member.unknown === true).length,
-        total: all.length,
-      })}
+      {unknown > 0
+        ? t.clusterHealth.partlyChecked({ reachable, unknown })
+        : t.clusterHealth.reachable({ reachable, total: all.length })}
       {members.seen === true ? (
         <span className="muted"> · {t.clusterHealth.seenOnly}</span>
       ) : (

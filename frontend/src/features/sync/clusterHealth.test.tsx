@@ -57,6 +57,15 @@ describe('cluster health', () => {
     expect(screen.queryByRole('region', { name: 'Needs attention' })).toBeNull();
   });
 
+  it('does not count a node of unknown health as reachable', async () => {
+    mockApi({
+      'GET /sync/care': facts(),
+      'GET /sync/members': { members: members.members.map((member) => ({ ...member, unknown: !member.healthy })) },
+    });
+    await renderWithProviders(<ClusterHealth openTab={() => {}} />);
+    expect(await screen.findByText(/1 reachable, 1 not checked by this device/)).toBeVisible();
+  });
+
   it('shows each failed check with one message and one button, in German', async () => {
     const go = vi.fn();
     mockApi({

@@ -814,6 +814,7 @@ export interface Messages {
     hint: string;
     nodes: string;
     reachable: (values: { reachable: number; total: number }) => string;
+    partlyChecked: (values: { reachable: number; unknown: number }) => string;
     leader: (values: { name: string }) => string;
     noLeader: string;
     standalone: string;
