@@ -11,6 +11,7 @@ import (
 	"os"
 	"path/filepath"
 	"sync"
+	"sync/atomic"
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
@@ -27,7 +28,13 @@ type Installer struct {
 	Data    string // the data folder
 	Version string // of the running program
 
-	mu sync.Mutex // held while files are replaced
+	mu        sync.Mutex   // held while files are replaced
+	installed atomic.Value // the version that this installer last put in place
+}
+
+// AwaitsRestart reports whether this installer has put a version in place that runs from the next start.
+func (i *Installer) AwaitsRestart(version string) bool {
+	return i.installed.Load() == version && i.NeedsRestart()
 }
 
 // Result says what was done, and what the user must do next.
@@ -92,6 +99,7 @@ func (i *Installer) Install(ctx context.Context, u update.Update, open func(upda
 	if err := i.replaceWith(ctx, staged, u.Version); err != nil {
 		return Result{}, err
 	}
+	i.installed.Store(u.Version)
 	return Result{Version: u.Version, Replaced: true, File: i.path, Message: i18n.T(
 		"update.installed", "Holdfast {{.version}} is installed. Restart Holdfast to use it. It copies your data before opening it.",
 		"version", u.Version,

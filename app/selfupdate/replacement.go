@@ -104,6 +104,7 @@ func (i *Installer) Revert(ctx context.Context) (Result, error) {
 	if err := i.swap(i.previousPath(), filepath.Join(staging, filepath.Base(i.path))); err != nil {
 		return Result{}, writeError(err, i.path)
 	}
+	i.installed.Store(version)
 	return Result{Version: version, Replaced: true, File: i.path, Message: i18n.T(
 		"update.reverted", "Holdfast {{.version}} is installed again. Restart Holdfast to use it.", "version", version,
 	)}, nil

@@ -62,7 +62,11 @@ func (h routes) list(_ context.Context, r *api.ReadContext, _ *api.None) (Softwa
 	}
 	for _, state := range r.Cache.Find(update.Kind, nil) {
 		if u, valid := readUpdate(r, state); valid {
-			list.Updates = append(list.Updates, describe(r, state, u, device))
+			view := describe(r, state, u, device)
+			if view.Status == Ready && h.installer.AwaitsRestart(u.Version) {
+				view.Status, view.Message = update.Installed, i18n.T("update.awaitsRestart", "This version runs once you restart Holdfast.")
+			}
+			list.Updates = append(list.Updates, view)
 		}
 	}
 	slices.SortFunc(list.Updates, func(a, b SoftwareUpdate) int {

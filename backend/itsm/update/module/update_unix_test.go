@@ -108,8 +108,10 @@ func TestUpdateIsInstalledOnlyWhereItsKeyIsTrusted(t *testing.T) {
 	ben.AssertRefused(t, "/updates", ana.upload(t, "1.2.0", "x", "x"), "forbidden")
 	apptest.Post[httpapi.UpdateResult](t, ben, added+"/install", nil)
 	assertProgram(t, program, "1.1.0")
+	apptest.AssertContains(t, ben.Body(t, "/updates"), `"status":"installed"`, "once you restart")
 	ben.AssertRefused(t, added+"/install", nil, "Restart Holdfast first")
 	apptest.Post[httpapi.UpdateResult](t, ben, "/updates/revert", nil)
+	apptest.AssertContains(t, ben.Body(t, "/updates"), `"status":"ready"`)
 	ben.AssertRefused(t, "/updates/revert", nil, "No previous program")
 
 	apptest.Post[api.RecordView](t, ana.App, added+"/withdraw", nil)
