@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"syscall"
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
@@ -80,6 +81,13 @@ func (f folder) Delete(_ context.Context, name string) error {
 
 // explain wraps a file system error in a fault, and returns nil for nil. It avoids the codes that describe the data folder's disk.
 func (f folder) explain(err error) error {
+	if errors.Is(err, syscall.EROFS) {
+		return fault.Wrap(err, fault.Unavailable, op, i18n.T(
+			"backup.targetReadOnly",
+			"The folder {{.folder}} is read-only for Holdfast. Check how its drive is mounted. For the systemd service, add the folder to ReadWritePaths with “systemctl edit holdfast”, and restart the service.",
+			"folder", string(f),
+		))
+	}
 	switch diskfile.Code(err) {
 	case fault.NotFound:
 		return fault.Wrap(err, fault.NotFound, op, i18n.T(

@@ -101,6 +101,9 @@ func (e *environment) restoreCommand() *cobra.Command {
 					"command.restoreNumbers",
 					"Numbers assigned after the backup will be reused. Newer tickets that sync from other devices get new numbers.",
 				))
+				w.println(i18n.T(
+					"backup.scheduleNotRestored", "Backup schedules are not restored. Set one up with “holdfast backups schedule”.",
+				))
 				printRecoveryCode(w, done.Recovery)
 			})
 		},

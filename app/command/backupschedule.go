@@ -135,10 +135,7 @@ func printBackupStatus(w printer, status *api.BackupStatus, isServed bool) {
 			"last", keep.Last, "daily", keep.Daily, "weekly", keep.Weekly, "monthly", keep.Monthly,
 		))
 	}
-	zone, err := time.LoadLocation(status.Zone)
-	if err != nil {
-		zone = time.Local
-	}
+	zone := scheduleZone(status)
 	if last := status.Last; last != nil {
 		w.println(i18n.T(
 			"backup.statusLast", "Last verified backup: {{.time}}, {{.file}}", "time", formatWithZone(last.At, w.locale, zone),
@@ -158,6 +155,14 @@ func printBackupStatus(w printer, status *api.BackupStatus, isServed bool) {
 	}
 }
 
+// scheduleZone returns the site's time zone, or UTC if this program does not know it.
+func scheduleZone(status *api.BackupStatus) *time.Location {
+	if zone, err := time.LoadLocation(status.Zone); err == nil {
+		return zone
+	}
+	return time.UTC
+}
+
 // listBackupsCommand builds "holdfast backups list".
 func listBackupsCommand(e *environment) *cobra.Command {
 	var bucket s3Flags
@@ -169,35 +174,45 @@ func listBackupsCommand(e *environment) *cobra.Command {
 			"List the scheduled backups in a folder or in s3://BUCKET/PREFIX, newest first. This needs no data folder.\nWithout TARGET, list those in the target of this device's schedule.",
 		)),
 		RunE: func(c *cobra.Command, args []string) error {
-			list, err := fetchStoredBackups(c.Context(), e, bucket, args)
+			list, zone, err := fetchStoredBackups(c.Context(), e, bucket, args)
 			if err != nil {
 				return err
 			}
-			return e.print(list, func(w printer) { printStoredBackups(w, list.Backups) })
+			return e.print(list, func(w printer) { printStoredBackups(w, list.Backups, zone) })
 		},
 	}
 	addS3Flags(e, c, &bucket)
 	return c
 }
 
-// fetchStoredBackups lists the target that args names, or else that of the device's schedule.
-func fetchStoredBackups(ctx context.Context, e *environment, bucket s3Flags, args []string) (list api.StoredBackups, err error) {
+// fetchStoredBackups lists the target that args names, or else that of the device's schedule. zone is the site's time zone. A named target
+// is listed without opening a site, so its zone is UTC, as in the file names.
+func fetchStoredBackups(
+	ctx context.Context, e *environment, bucket s3Flags, args []string,
+) (list api.StoredBackups, zone *time.Location, err error) {
 	if len(args) == 0 && bucket != (s3Flags{}) {
-		return list, errNotABucket
+		return list, nil, errNotABucket
 	}
 	if len(args) == 0 {
-		err = e.withClient(ctx, func(conn *client) error { return conn.call(ctx, http.MethodGet, "/backups", nil, &list) })
-		return list, err
+		var status api.BackupStatus
+		err = e.withClient(ctx, func(conn *client) error {
+			if err := conn.call(ctx, http.MethodGet, "/backups/schedule", nil, &status); err != nil {
+				return err
+			}
+			return conn.call(ctx, http.MethodGet, "/backups", nil, &list)
+		})
+		return list, scheduleZone(&status), err
 	}
 	target, err := bucket.target(args[0])
 	if err != nil {
-		return list, err
+		return list, nil, err
 	}
-	return backups.ListTarget(ctx, target)
+	list, err = backups.ListTarget(ctx, target)
+	return list, time.UTC, err
 }
 
 // printStoredBackups prints a table of backups.
-func printStoredBackups(w printer, list []api.StoredBackup) {
+func printStoredBackups(w printer, list []api.StoredBackup, zone *time.Location) {
 	if len(list) == 0 {
 		w.println(i18n.T("backup.listEmpty", "The target contains no scheduled backups. Subfolders are not searched."))
 		return
@@ -208,7 +223,8 @@ func printStoredBackups(w printer, list []api.StoredBackup) {
 		i18n.T("backup.columnLocation", "Location"),
 	))
 	for _, b := range list {
-		fmt.Fprintf(table, "%s\t%s\t%s\t%s\n", formatLocalTime(b.At), w.megabytes(b.Bytes), w.text(yesNo(b.Verified)), b.Location)
+		created := formatWithZone(b.At, w.locale, zone)
+		fmt.Fprintf(table, "%s\t%s\t%s\t%s\n", created, w.megabytes(b.Bytes), w.text(yesNo(b.Verified)), b.Location)
 	}
 	table.Flush()
 }

@@ -158,14 +158,17 @@ func TestBackupsInABucketAreVerifiedThereAndRestoredWithoutTheDataFolder(t *test
 			t.Errorf("after a failure, the bucket holds %+v", list)
 		}
 	}
+	zone := apptest.Get[api.BackupStatus](t, p, "/backups/schedule").Zone
 	p.Stop(t)
 	expectOutput(t, command.ExitDone, "1 most recent, 0 daily", "backups", "schedule", "--at", "03:00", "--data", p.DataFolder())
 	server.Intercept(nil)
+	expectOutput(t, command.ExitDone, " "+zone+" ", "backups", "list", "--data", p.DataFolder())
 
 	secretFile, fresh := filepath.Join(t.TempDir(), "secret"), filepath.Join(t.TempDir(), "restored")
 	must(t, os.WriteFile(secretFile, []byte(s3Secret+"\n"), 0o600))
 	flags := []string{"--data", fresh, "--endpoint", server.URL, "--access-key", "id", "--secret-key-file", secretFile}
 	expectOutput(t, command.ExitDone, good, append([]string{"backups", "list", target.Location}, flags...)...)
-	expectOutput(t, command.ExitDone, "", append([]string{"restore", good, "--recovery-key", key, "--anyway"}, flags...)...)
+	restore := []string{"restore", good, "--recovery-key", key, "--anyway"}
+	expectOutput(t, command.ExitDone, "schedules are not restored", append(restore, flags...)...)
 	expectOutput(t, command.ExitDone, "Printer jams", "list", "incident", "--data", fresh)
 }

@@ -97,9 +97,9 @@ func printHealth(w printer, report *healthmonitor.HealthReport) {
 	}
 	printHealthChecks(w, i18n.T("health.cluster", "Cluster"), report.Checks)
 	for _, node := range report.Nodes {
-		heading := i18n.T("health.nodeHeading", "Node {{.node}}", "node", node.Name)
+		heading := i18n.Verbatim(node.Name)
 		if node.Leader {
-			heading = i18n.T("health.leaderHeading", "Node {{.node}} (leader)", "node", node.Name)
+			heading = i18n.T("health.leaderHeading", "{{.node}} (leader)", "node", node.Name)
 		}
 		fmt.Fprintln(w)
 		printHealthChecks(w, heading, node.Checks)

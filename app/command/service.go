@@ -147,7 +147,13 @@ func serviceSecretsCommand(e *environment) *cobra.Command {
 				if err := conn.call(c.Context(), http.MethodGet, "/setup/secrets", nil, &secrets); err != nil {
 					return err
 				}
-				return e.print(secrets, func(w printer) { printStoredSecrets(w, secrets) })
+				return e.print(secrets, func(w printer) {
+					if confirm && secrets == (api.Secrets{}) {
+						w.println(i18n.T("daemon.secretsDeleted", "The recovery key and code are no longer stored on this node. Keep your copy safe."))
+						return
+					}
+					printStoredSecrets(w, secrets)
+				})
 			})
 		},
 	}

@@ -91,6 +91,7 @@ func TestServicesFormAClusterUnattended(t *testing.T) {
 
 	t.Setenv("HOLDFAST_NODE_SETTINGS", first)
 	expectOutput(t, command.ExitDone, "cluster Works", "status")
+	waittest.Contains(t, "the heading of a node", "\nSecond", func() string { return expectOutput(t, command.ExitDone, "", "health") })
 	expectOutput(t, command.ExitDone, "token=", "service", "status", "--urls")
 	stored := expectOutput(t, command.ExitDone, "recoveryKey", "service", "secrets", "--json")
 	var secrets api.Secrets
@@ -108,7 +109,8 @@ func TestServicesFormAClusterUnattended(t *testing.T) {
 	journal, stop = startService(t, first)
 	waittest.Contains(t, "the journal after a restart", "Holdfast is ready", journal)
 	expectOutput(t, command.ExitDone, secrets.RecoveryKey, "service", "secrets")
-	expectOutput(t, command.ExitDone, "No recovery key", "service", "secrets", "--delete")
+	expectOutput(t, command.ExitDone, "no longer stored", "service", "secrets", "--delete")
+	expectOutput(t, command.ExitDone, "No recovery key", "service", "secrets")
 	stop()
 
 	must(t, os.RemoveAll(firstData))

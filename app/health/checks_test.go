@@ -114,3 +114,11 @@ func FuzzParseSample(f *testing.F) {
 		}
 	})
 }
+
+func TestARestoredNodeAsksForANewBackupSchedule(t *testing.T) {
+	check := Evaluate([]Node{{ID: "restored", Joined: start, Observation: Observation{At: start}}}).backupCheck()
+	advice := check.Wording().Advice.String()
+	if check.State != Failing || check.Value.String() != "None by the current nodes" || !strings.Contains(advice, "needs a new schedule") {
+		t.Errorf("the check is %s with %q and the advice %q", check.State, check.Value, advice)
+	}
+}

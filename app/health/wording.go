@@ -22,43 +22,43 @@ func (c *Check) Wording() (w Wording) {
 	switch c.Name {
 	case Reachable:
 		w.Label = i18n.T("health.reachableLabel", "Reachable")
-		w.Problem = i18n.T("health.reachableProblem", "Holdfast node {{.node}} is unreachable", "node", node)
+		w.Problem = i18n.T("health.reachableProblem", "Holdfast node “{{.node}}” is unreachable", "node", node)
 		w.Advice = i18n.T(
 			"health.reachableAdvice",
 			"Check that the node is running and that the other nodes can reach it. If it is permanently lost, follow “holdfast runbook lost-node”.",
 		)
 	case Quorum:
 		w.Label = i18n.T("health.quorumLabel", "Quorum")
-		w.Problem = i18n.T("health.quorumProblem", "Holdfast node {{.node}} has lost the quorum", "node", node)
+		w.Problem = i18n.T("health.quorumProblem", "Holdfast node “{{.node}}” has lost the quorum", "node", node)
 		w.Advice = i18n.T(
 			"health.quorumAdvice",
 			"Without a majority of the nodes, edits are saved but not committed. Start the missing nodes or repair the network. If they are permanently lost, follow “holdfast runbook lost-majority”.",
 		)
 	case Replication:
 		w.Label = i18n.T("health.replicationLabel", "Replication lag")
-		w.Problem = i18n.T("health.replicationProblem", "Holdfast node {{.node}} is behind the other nodes", "node", node)
+		w.Problem = i18n.T("health.replicationProblem", "Holdfast node “{{.node}}” is behind the other nodes", "node", node)
 		w.Advice = i18n.T("health.replicationAdvice", "Check the node's disk, load and network connection.")
 	case Unsynced:
 		w.Label = i18n.T("health.unsyncedLabel", "Unsynced edits")
-		w.Problem = i18n.T("health.unsyncedProblem", "Edits on Holdfast node {{.node}} are not being committed", "node", node)
+		w.Problem = i18n.T("health.unsyncedProblem", "Edits on Holdfast node “{{.node}}” are not being committed", "node", node)
 		w.Advice = i18n.T(
 			"health.unsyncedAdvice",
 			"Run “holdfast status” on the node. The edits may be waiting for a leader, for an upgrade of the nodes, or for an earlier edit.",
 		)
 	case DiskSpace:
 		w.Label = i18n.T("health.diskSpaceLabel", "Disk space")
-		w.Problem = i18n.T("health.diskSpaceProblem", "Holdfast node {{.node}} is low on disk space", "node", node)
+		w.Problem = i18n.T("health.diskSpaceProblem", "Holdfast node “{{.node}}” is low on disk space", "node", node)
 		w.Advice = i18n.T("health.diskSpaceAdvice", "Free some space or enlarge the disk. A node with a full disk stops syncing.")
 	case Database:
 		w.Label = i18n.T("health.databaseLabel", "Database")
-		w.Problem = i18n.T("health.databaseProblem", "The database of Holdfast node {{.node}} is not usable", "node", node)
+		w.Problem = i18n.T("health.databaseProblem", "The database of Holdfast node “{{.node}}” is not usable", "node", node)
 		w.Advice = i18n.T(
 			"health.databaseAdvice",
 			"Run “holdfast status” on the node for the cause. If its data is damaged, follow “holdfast runbook damaged-node”.",
 		)
 	case Certificate:
 		w.Label = i18n.T("health.certificateLabel", "Next certificate expiry")
-		w.Problem = i18n.T("health.certificateProblem", "A certificate of Holdfast node {{.node}} needs renewal", "node", node)
+		w.Problem = i18n.T("health.certificateProblem", "A certificate of Holdfast node “{{.node}}” needs renewal", "node", node)
 		w.Advice = i18n.T(
 			"health.certificateAdvice",
 			"For the gateway, replace the certificate file and restart the node. A device certificate renews itself; the node's log says why that fails.",
@@ -68,11 +68,11 @@ func (c *Check) Wording() (w Wording) {
 		w.Problem = i18n.T("health.backupProblem", "Holdfast has no recent backup")
 		w.Advice = i18n.T(
 			"health.backupAdvice",
-			"No node has made a verified backup in the last seven days. Create one now, and check the backup schedule.",
+			"No current node has made a verified backup in the last seven days. Create one now, and check the backup schedule. A restored or replaced node needs a new schedule.",
 		)
 	case BackupSchedule:
 		w.Label = i18n.T("health.scheduleLabel", "Scheduled backups")
-		w.Problem = i18n.T("health.scheduleProblem", "Scheduled backups are failing on Holdfast node {{.node}}", "node", node)
+		w.Problem = i18n.T("health.scheduleProblem", "Scheduled backups are failing on Holdfast node “{{.node}}”", "node", node)
 		w.Advice = i18n.T(
 			"health.scheduleAdvice", "Run “holdfast backups status” on the node for the cause. Fix it, then run “holdfast backups run”.",
 		)
@@ -85,8 +85,9 @@ func (c *Check) Wording() (w Wording) {
 }
 
 var (
-	unknownText  = i18n.T("health.unknown", "Unknown")
-	noBackupText = i18n.T("health.noBackup", "Never")
+	unknownText = i18n.T("health.unknown", "Unknown")
+	// Backups of lost nodes do not count, not even a restored one, because their schedules were lost with them.
+	noBackupText = i18n.T("health.noBackup", "None by the current nodes")
 )
 
 func yesNo(is bool) i18n.Text {

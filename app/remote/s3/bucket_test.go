@@ -82,6 +82,15 @@ func TestPartsAreRetriedAndAFailedUploadIsAborted(t *testing.T) {
 	}
 }
 
+func TestAnUntrustedCertificateNamesTheFlag(t *testing.T) {
+	server := httptest.NewTLSServer(http.NotFoundHandler())
+	defer server.Close()
+	_, err := bucketAt(t, server.URL).sendOnce(t.Context(), request{method: http.MethodGet})
+	if !strings.Contains(fault.MessageOf(err).String(), "--ca-file") {
+		t.Errorf("got %v", err)
+	}
+}
+
 func TestASilentServerTimesOut(t *testing.T) {
 	server := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }))
 	defer server.Close()

@@ -1,7 +1,9 @@
 package s3
 
 import (
+	"crypto/x509"
 	"encoding/xml"
+	"errors"
 	"net/http"
 	"strconv"
 	"strings"
@@ -52,6 +54,13 @@ func adviceFor(status int, code string) (fault.Code, i18n.Text) {
 
 // networkFault explains a failed connection and names the endpoint.
 func (b *Bucket) networkFault(err error) error {
+	if _, isUntrusted := errors.AsType[x509.UnknownAuthorityError](err); isUntrusted {
+		return fault.Wrap(err, fault.Unavailable, op, i18n.T(
+			"backup.s3Untrusted",
+			"The certificate of {{.endpoint}} is not trusted. If the server is your own, enter its private CA certificate in the schedule, or pass it with --ca-file.",
+			"endpoint", b.config.Endpoint,
+		))
+	}
 	err = remote.NetworkFault(err)
 	return fault.Wrap(err, fault.Unavailable, op, i18n.Join(": ", i18n.Verbatim(b.config.Endpoint), fault.MessageOf(err)))
 }
