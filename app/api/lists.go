@@ -356,9 +356,13 @@ func (se *Services) facetLabel(kind, facet, key string) string {
 		return label
 	}
 	// A list can mix the kinds of one table, and only one of them may have this state or choice.
+	table := se.Tables.For(kind)
 	for i := range se.Kinds {
 		other := se.Kinds[i].Name
-		if label := se.Label(other, facet, key); label != key && se.Tables.For(other) == se.Tables.For(kind) {
+		if table == nil || !table.Holds(other) {
+			continue
+		}
+		if label := se.Label(other, facet, key); label != key {
 			return label
 		}
 	}
