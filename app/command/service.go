@@ -149,7 +149,9 @@ func serviceSecretsCommand(e *environment) *cobra.Command {
 				}
 				return e.print(secrets, func(w printer) {
 					if confirm && secrets == (api.Secrets{}) {
-						w.println(i18n.T("daemon.secretsDeleted", "The recovery key and code are no longer stored on this node. Keep your copy safe."))
+						w.println(i18n.T(
+							"daemon.secretsDeleted", "The recovery key and code are no longer stored on this node. Keep your copy safe.",
+						))
 						return
 					}
 					printStoredSecrets(w, secrets)

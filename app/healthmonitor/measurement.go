@@ -19,7 +19,9 @@ func (m *Monitor) measure() (*health.Sample, error) {
 	now, stored := m.now(), m.Env.Store.Health()
 	sample.IsDamaged = sample.IsDamaged || stored.TablesDamaged
 	sample.Disk = health.Disk{IsFull: stored.DiskFull}
-	sample.Disk.Free, sample.Disk.Size = diskSpace(m.Folder)
+	if free, size, err := store.DiskSpace(m.Folder); err == nil { // otherwise both stay zero, which means unknown
+		sample.Disk.Free, sample.Disk.Size = int64(free), int64(size)
+	}
 	if expiry := m.GatewayExpiry(); expiry != nil {
 		sample.Certificates[health.GatewayCertificate] = *expiry
 	}

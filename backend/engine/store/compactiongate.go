@@ -88,7 +88,7 @@ func (g *compactionGate) closeUnlessPaused(db *badger.DB) error {
 // hasRoomForTable reports whether the folder's disk has compactionReserveBytes free and accepts a new file, which it does not once it
 // has run out of inodes. Like Badger, it uses the real disk instead of Config.Files. Other errors do not mean that the disk is full.
 func hasRoomForTable(folder string) bool {
-	if free, err := freeBytes(folder); err == nil && free < compactionReserveBytes {
+	if free, _, err := DiskSpace(folder); err == nil && free < compactionReserveBytes {
 		return false
 	}
 	probe, err := os.OpenFile(filepath.Join(folder, probeName), os.O_WRONLY|os.O_CREATE, fileMode)

@@ -69,4 +69,7 @@ func (Disk) MkdirAll(name string, perm fs.FileMode) error { return os.MkdirAll(n
 func (Disk) SyncFolder(name string) error { return diskfile.SyncFolder(name) }
 
 // FreeBytes returns the space available to this user on the disk that holds name.
-func (Disk) FreeBytes(name string) (uint64, error) { return freeBytes(name) }
+func (Disk) FreeBytes(name string) (uint64, error) {
+	free, _, err := DiskSpace(name)
+	return free, err
+}
