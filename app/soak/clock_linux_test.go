@@ -13,8 +13,8 @@ type fastClock struct{ offset atomic.Int64 }
 
 func (c *fastClock) now() time.Time { return time.Now().Round(0).Add(time.Duration(c.offset.Load())) }
 
-// skip moves the clock forward. It ignores a negative duration.
-func (c *fastClock) skip(d time.Duration) { c.offset.Add(int64(max(d, 0))) }
+// advance moves the clock forward. It ignores a negative duration.
+func (c *fastClock) advance(d time.Duration) { c.offset.Add(int64(max(d, 0))) }
 
 // jobTimers implements scheduler.Timers on a fastClock. Like time.Ticker, it drops the ticks that were skipped.
 type jobTimers struct {

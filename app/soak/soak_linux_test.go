@@ -66,7 +66,7 @@ func (s *site) runDay(t *testing.T, began time.Time, day int) {
 			offline.GoOnline(t)
 		}
 		elapsed := time.Duration(round+1) * (24 * time.Hour / time.Duration(rounds))
-		s.clock.skip(began.Add(elapsed).Sub(s.clock.now()))
+		s.clock.advance(began.Add(elapsed).Sub(s.clock.now()))
 		for i, desktop := range s.desktops {
 			if round == 0 || i%2 == 0 { // the others keep their stream for as long as they run
 				desktop.reopenStream(t)

@@ -56,7 +56,7 @@ func (s *site) exchangeMail(t *testing.T, round int) {
 	title := s.newTitle("Scanner fails")
 	s.imap.Deliver(t, integrationtest.Message(fmt.Sprintf("requester%d@kestrel.example", round%50), "Subject: "+title, "It beeps."))
 	waittest.Equal(t, "the number of unread mails", 0, func() int { return s.imap.Unread(t) })
-	s.clock.skip(time.Minute) // outgoing mail is held back for batching
+	s.clock.advance(time.Minute) // outgoing mail is held back for batching
 	waittest.True(t, "the receipt for "+title, func() bool {
 		for _, sent := range s.smtp.Take(t) {
 			_, subject, _ := strings.Cut(sent.Subject, "] ")
@@ -74,7 +74,7 @@ func (s *site) raiseAlert(t *testing.T, node *device) {
 	title := s.newTitle("Disk full")
 	s.postAlert(t, node, title, "open")
 	s.postAlert(t, node, title, "open")
-	s.clock.skip(time.Second)
+	s.clock.advance(time.Second)
 	node.WaitForText(t, "/records?kind=incident&limit=200&fields=title", title)
 	s.postAlert(t, node, title, "clear")
 }
@@ -92,12 +92,12 @@ func (s *site) postAlert(t *testing.T, node *device, title, state string) {
 
 // waitForBackup waits until the schedule has made the backup that is due, if any.
 func (s *site) waitForBackup(t *testing.T) {
-	s.clock.skip(time.Minute)
+	s.clock.advance(time.Minute)
 	waittest.For(t, "the scheduled backup", func() (string, bool) {
 		status := apptest.Get[api.BackupStatus](t, s.nodes[0].App, "/backups/schedule")
 		isDone := status.Next != nil && status.Next.After(s.clock.now()) && status.Last != nil
 		if !isDone && !status.Running {
-			s.clock.skip(time.Second) // the schedule is only checked once a minute
+			s.clock.advance(time.Second) // the schedule is only checked once a minute
 		}
 		return fmt.Sprintf("running %t, next %v, problem %v", status.Running, status.Next, status.Problem), isDone
 	})

@@ -19,13 +19,18 @@ var mappedKinds = []string{identity.Person, identity.Team, identity.Site, identi
 // mayBeMapped reports, without parsing it, whether a line of an export may be a person, team, site, location or category. Only those
 // can match an existing record under another id.
 func mayBeMapped(raw []byte) bool {
-	for found := true; found; {
-		_, raw, found = bytes.Cut(raw, []byte(`kind":"`)) // searching for a text that starts with a quote is slow in JSON
-		if kind, _, _ := bytes.Cut(raw, []byte(`"`)); slices.Contains(mappedKinds, string(kind)) {
+	for {
+		// The name's opening quote is checked separately, because searching JSON for a text that starts with a quote is slow.
+		before, rest, found := bytes.Cut(raw, []byte(`kind":"`))
+		if !found {
+			return false
+		}
+		kind, _, _ := bytes.Cut(rest, []byte(`"`))
+		if bytes.HasSuffix(before, []byte(`"`)) && slices.Contains(mappedKinds, string(kind)) {
 			return true
 		}
+		raw = rest
 	}
-	return false
 }
 
 // findEquivalent returns the one existing record that a line also describes: a site by its code, a person by address, login or name,
