@@ -5,7 +5,7 @@
 quick_stages() {
   cat <<'TABLE'
 quick-shape     3 compute  formatting, imports, line widths and translations
-quick-frontend  6 compute  the frontend's types and Oxlint, and Prettier on its changed files
+quick-frontend  6 compute  the frontend's types, Oxlint and Oxfmt
 quick-go       10 alone    the affected Go tests
 quick-vitest    6 alone    the affected unit tests of the frontend
 TABLE
@@ -33,12 +33,8 @@ stage_quick_shape() {
 }
 
 stage_quick_frontend() {
-  local files
   changed_files | grep -E '^(frontend|build/locales)/' >/dev/null || return 0
-  mapfile -t files < <(changed_frontend '\.(tsx?|m?js|css|html|json)$'; changed_locales /interface/)
-  npm_script types && cd frontend && npm exec --no -- oxlint || return 1
-  [ ${#files[@]} -gt 0 ] || return 0
-  npm exec --no -- prettier --check "${files[@]}"
+  stage_types && stage_frontend_lint
 }
 
 stage_quick_go() {

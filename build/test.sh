@@ -25,7 +25,7 @@ old-releases  12 compute  the released programs build, so that the scenarios can
 lint          15 compute  staticcheck
 vet           12 compute  go vet, without and with the window
 released      15 compute  data of released programs still opens, and scripts written for them still work (../shared/released)
-frontend-lint  8 compute  the frontend passes Oxlint and Prettier
+frontend-lint  8 compute  the frontend passes Oxlint and Oxfmt
 shape          5 compute  imports, line widths, package rules and translations (build/tools), and the tools' own tests
 advisories     8 compute  the program reaches no library with a published vulnerability (NOT CHECKED without a network)
 specimen       8 compute  the program builds with the example area, which the journeys use

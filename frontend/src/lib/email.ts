@@ -1,6 +1,14 @@
 /** What is wrong with a typed email address. */
 export type EmailProblem =
-  'noAt' | 'several' | 'space' | 'noLocalPart' | 'localPart' | 'noDomain' | 'domainEnding' | 'domain' | 'tooLong';
+  | 'noAt'
+  | 'several'
+  | 'space'
+  | 'noLocalPart'
+  | 'localPart'
+  | 'noDomain'
+  | 'domainEnding'
+  | 'domain'
+  | 'tooLong';
 
 /** An address with the name that came with it, if any. With a problem, `address` is the part of the text that should have been one. */
 export interface ParsedEmail {

@@ -29,7 +29,15 @@ export interface RouteTarget {
 
 /** The parts of the sidebar. `top` and `bottom` have no heading and are always visible. */
 export type NavGroup =
-  'top' | 'serviceDesk' | 'changes' | 'assets' | 'operations' | 'organisation' | 'administration' | 'more' | 'bottom';
+  | 'top'
+  | 'serviceDesk'
+  | 'changes'
+  | 'assets'
+  | 'operations'
+  | 'organisation'
+  | 'administration'
+  | 'more'
+  | 'bottom';
 
 /** A sidebar entry. It is also reachable from the command palette and by "g" followed by a letter. */
 export interface NavEntry extends RouteTarget {

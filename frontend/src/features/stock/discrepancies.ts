@@ -5,7 +5,8 @@ export type Outcome = 'elsewhere' | 'retired' | 'missing';
 
 /** A difference between what a stock-take found and what the asset records say. */
 export type Discrepancy =
-  { key: string; outcome: Outcome; asset: CountedAsset } | { key: string; outcome: 'unknown'; code: UnknownCode };
+  | { key: string; outcome: Outcome; asset: CountedAsset }
+  | { key: string; outcome: 'unknown'; code: UnknownCode };
 
 const outcomes: readonly Outcome[] = ['elsewhere', 'retired', 'missing'];
 

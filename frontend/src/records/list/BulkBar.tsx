@@ -98,8 +98,8 @@ export function BulkBar(props: BulkProps) {
       // The toast of an irreversible edit has no Undo button.
       if (changed > 0) toastWithUndo(labels.bulkDone({ count: changed }), result);
       if (refused > 0) toast({ tone: 'bad', message: labels.bulkFailed({ count: refused }) });
-      if (changed > 0 && restricts)
-        clear(); // the user may no longer be able to read the selected records
+      // After restricting them, the user may no longer be able to read the selected records.
+      if (changed > 0 && restricts) clear();
       else if (changed > 0) await props.onEdited();
     } catch (error) {
       toastError(error);
