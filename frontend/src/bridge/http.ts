@@ -212,8 +212,12 @@ const quickRoutes = [
   '/tickets',
 ];
 
-/** Reports whether a route is a quick one, or lies below one. */
-const isQuick = (route: string) => quickRoutes.some((quick) => route === quick || route.startsWith(`${quick}/`));
+/** The status that the frame reads again after every edit. These routes are quick too, but some below them wait for the network. */
+const statusRoutes = ['/connections', '/sign-in', '/sync', '/team-removals', '/updates'];
+
+/** Reports whether a route is a status route or a quick one, or lies below a quick one. */
+const isQuick = (route: string) =>
+  statusRoutes.includes(route) || quickRoutes.some((quick) => route === quick || route.startsWith(`${quick}/`));
 
 let readInBatch: ((path: string) => Promise<unknown>) | undefined;
 
