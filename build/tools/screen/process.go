@@ -20,7 +20,7 @@ import (
 const (
 	displayTimeout = 15 * time.Second
 	exitTimeout    = 15 * time.Second
-	pollInterval   = 50 * time.Millisecond
+	pollInterval   = 10 * time.Millisecond
 )
 
 // display is a private Xvfb server.

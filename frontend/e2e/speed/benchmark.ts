@@ -11,6 +11,7 @@ const tickets = 100_000;
 const rounds = 5;
 
 const { binary, out } = readEnvironment();
+const desktop = join(dirname(binary), 'holdfast-desktop');
 const device = Device.desktop(binary, 'speed-site', out);
 
 // Creating the site takes about a minute, so it is kept for the next run.
@@ -71,9 +72,8 @@ test('WebKitGTK', () => withWebKit((tab) => measure('WebKitGTK', tab)));
  * `screen` tool beside `binary`.
  */
 async function startWindow(): Promise<number> {
-  const [screen, desktop] = [join(dirname(binary), 'screen'), join(dirname(binary), 'holdfast-desktop')];
   const report = await runCommand(
-    screen,
+    join(dirname(binary), 'screen'),
     '-program',
     desktop,
     '--',
@@ -87,6 +87,10 @@ async function startWindow(): Promise<number> {
 
 test('Window', async () => {
   await device.kill();
+  // Another build of the program rebuilds the search index, and a window that is closed at once would never finish that.
+  const upgraded = await Device.desktop(desktop, 'speed-site', out).start();
+  await upgraded.call('GET', '/search?q=printer&complete=true');
+  await upgraded.kill();
   await startWindow(); // This start recovers from the kill.
   const times: number[] = [];
   for (let round = 0; round < rounds; round++) times.push(await startWindow());
