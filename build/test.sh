@@ -94,8 +94,16 @@ stage_lint() {
 # Without a network the vulnerability databases are unreachable. The stage then passes and is reported as NOT CHECKED.
 stage_advisories() {
   mkdir -p "$bin" && go -C build/tools build -o "$bin/govulncheck" golang.org/x/vuln/cmd/govulncheck &&
-    CGO_ENABLED=0 run_allowing_offline "fetching vulnerabilities" "$bin/govulncheck" ./... &&
+    CGO_ENABLED=0 run_allowing_offline "fetching vulnerabilities" check_go_vulnerabilities &&
     run_allowing_offline "audit endpoint returned an error" npm --prefix frontend audit --package-lock-only --audit-level=high
+}
+# check_go_vulnerabilities: analyses the calls, which is slow, only if an imported package has a vulnerability (status 3).
+check_go_vulnerabilities() {
+  local status
+  "$bin/govulncheck" -scan=package ./...
+  status=$?
+  [ $status -eq 3 ] || return $status
+  "$bin/govulncheck" ./...
 }
 # run_allowing_offline TEXT COMMAND…: returns the command's status, but succeeds with a note if the output of a failure contains TEXT.
 run_allowing_offline() {
@@ -125,7 +133,8 @@ stage_interface() { build_frontend && [ -s frontend/dist/index.html ]; }
 testplan() { go -C build/tools run ./testplan -root "$top" "$@"; }
 
 # At the default GOGC, the tests and the compiler spend a sixth of their time collecting garbage. go vet runs in its own stage.
-go_test() { TMPDIR=$(fast_temp_dir) GOGC=300 go test -vet=off -timeout 24m "$@"; }
+# Tests open many databases, so freed memory is soon needed again; with madvdontneed=0 the kernel takes it back only when it runs short.
+go_test() { TMPDIR=$(fast_temp_dir) GOGC=300 GODEBUG=madvdontneed=0 go test -vet=off -timeout 24m "$@"; }
 
 race_packages() {
   local all without
@@ -193,7 +202,7 @@ stage_specimen() { build_frontend && CGO_ENABLED=0 go build -tags specimen -ldfl
 stage_journeys() {
   build_static && stage_specimen && cd frontend &&
     HOLDFAST_BINARY="$bin/holdfast" HOLDFAST_SPECIMEN="$bin/holdfast-specimen" HOLDFAST_CHROMIUM="$(chromium_path)" \
-      HOLDFAST_OUT="$out/journeys" TMPDIR=$(fast_temp_dir) npm run --silent e2e
+      HOLDFAST_OUT="$out/journeys" TMPDIR=$(fast_temp_dir) GOGC=300 npm run --silent e2e
 }
 
 stage_readme() {

@@ -77,6 +77,7 @@ func runHoldfastWith(t *testing.T, prefix []string, args ...string) commandResul
 	words := slices.Concat(prefix, args)
 	c := exec.CommandContext(ctx, words[0], words[1:]...)
 	c.SysProcAttr = ownProcessGroup()
+	c.Env = append(os.Environ(), "GOGC=400") // A short command would spend a third of its time collecting a tiny heap.
 	var stdout, stderr bytes.Buffer
 	c.Stdout, c.Stderr = &stdout, &stderr
 	c.Cancel = func() error { return c.Process.Signal(syscall.SIGQUIT) } // This makes it dump its stacks.

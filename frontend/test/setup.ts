@@ -58,6 +58,7 @@ class ResizeObserverStub implements ResizeObserver {
 }
 globalThis.ResizeObserver = ResizeObserverStub;
 Element.prototype.scrollIntoView = () => {};
+window.scrollTo = () => {};
 
 // jsdom has no Blob.arrayBuffer.
 if (!('arrayBuffer' in Blob.prototype)) {

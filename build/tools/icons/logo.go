@@ -32,6 +32,8 @@ const (
 	cornerRadius = 112.0 // of the rounded square
 )
 
+var strokes = logoStrokes()
+
 // logoStrokes returns the strokes in painting order: the bollard, then two turns of rope. Each turn has a teal outline that separates it
 // from the bollard.
 func logoStrokes() []stroke {
@@ -57,7 +59,7 @@ func encodeSVG() []byte {
 	side := canvasSize - 2*margin
 	fmt.Fprintf(&out, "  <rect x=\"%g\" y=\"%g\" width=\"%g\" height=\"%g\" rx=\"%g\" fill=\"%s\"/>\n",
 		margin, margin, side, side, cornerRadius, teal)
-	for _, s := range logoStrokes() {
+	for _, s := range strokes {
 		fmt.Fprintf(
 			&out,
 			"  <polyline fill=\"none\" stroke=\"%s\" stroke-width=\"%g\" stroke-linecap=\"round\" stroke-linejoin=\"round\" points=\"",
@@ -105,7 +107,7 @@ func colourAt(p point) (c rgb, inside bool) {
 		return rgb{}, false
 	}
 	c = teal
-	for _, s := range logoStrokes() {
+	for _, s := range strokes {
 		if s.covers(p) {
 			c = s.colour
 		}
@@ -116,8 +118,8 @@ func colourAt(p point) (c rgb, inside bool) {
 // isInRoundedSquare reports whether a point lies inside the rounded square that forms the logo's background.
 func isInRoundedSquare(p point) bool {
 	low, high := margin+cornerRadius, canvasSize-margin-cornerRadius
-	dx := math.Max(math.Max(low-p.x, p.x-high), 0)
-	dy := math.Max(math.Max(low-p.y, p.y-high), 0)
+	dx := max(low-p.x, p.x-high, 0)
+	dy := max(low-p.y, p.y-high, 0)
 	return math.Hypot(dx, dy) <= cornerRadius
 }
 
@@ -135,6 +137,6 @@ func (s stroke) covers(p point) bool {
 func distanceToSegment(p, a, b point) float64 {
 	dx, dy := b.x-a.x, b.y-a.y
 	along := ((p.x-a.x)*dx + (p.y-a.y)*dy) / (dx*dx + dy*dy)
-	along = math.Min(math.Max(along, 0), 1)
+	along = min(max(along, 0), 1)
 	return math.Hypot(p.x-a.x-along*dx, p.y-a.y-along*dy)
 }

@@ -2,7 +2,7 @@
 //
 //	//holdfast:slow     above a test: it runs only in the stage "slow", without the race detector.
 //	//holdfast:slow     above a package clause: the same for every test of the package.
-//	//holdfast:serial   above a package clause: neither its tests nor their subject start goroutines, so the race detector is left out.
+//	//holdfast:serial   above a package clause: neither it nor its tests start goroutines, so the race detector is left out.
 //
 // The commands print one item a line:
 //
