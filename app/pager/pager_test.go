@@ -15,6 +15,7 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/integration/channel"
+	"holdfast/backend/itsm/integration/outbound"
 	"holdfast/backend/itsm/people/paging"
 )
 
@@ -137,7 +138,9 @@ func TestEmergencySenderPagesOnceAndTheReturningLeaderRepeatsNothing(t *testing.
 	for _, id := range incidents[:2] {
 		waittest.Equal(t, "the assignee", person, func() record.ID { return ben.Record(t, id).Ref("assignee") })
 	}
-	node.Clock.Advance(time.Minute) // past the leader's hold
+	waittest.True(t, "the sender to see the leader", func() bool { return !ben.Cluster().Syncer().IsLeaderless() })
+	// A jump of a whole minute could look to the sender like a leader that has stalled, and it would rightly take over.
+	node.Clock.Advance(outbound.ReturnHold + time.Second)
 	entries := waitForLog(report("After the outage"), 1)
 	if texts := sms.Received(); len(texts) != 4 || entries[0].Device == ben.Services().Device {
 		t.Errorf("want three messages from the sender and one from the leader, got %+v and %+v", texts, entries)
