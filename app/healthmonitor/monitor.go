@@ -46,8 +46,9 @@ type Monitor struct {
 	isUnsaved    bool
 	lag          health.LagMeter
 
-	roundMu sync.Mutex
-	streaks health.Streaks
+	roundMu  sync.Mutex
+	streaks  health.Streaks
+	failures health.Failures
 }
 
 // New returns a monitor that receives samples and answers the routes of APIModule. It sends and raises nothing until Run is called.
@@ -112,11 +113,28 @@ func (m *Monitor) RunRound(ctx context.Context) error {
 		return err
 	}
 	m.Cluster.Publish(string(encoded))
+	m.logChanges(report)
 	m.streaks.NextRound(m.now())
 	if !m.Cluster.IsMember() || own.Disk.IsFull {
 		return nil
 	}
 	return m.updateAlerts(ctx, report, own.IsLeader)
+}
+
+// logChanges logs each check that has begun to fail or passes again. The caller holds roundMu.
+func (m *Monitor) logChanges(report *health.Report) {
+	for _, check := range m.failures.Update(report) {
+		log := m.Env.Log
+		if check.Node != nil {
+			log = log.With("node", check.Node.Name)
+		}
+		// The check is named in the message, because the log file leaves out text attributes.
+		if check.State == health.Failing {
+			log.Warn("the health check " + check.Name + " is failing")
+		} else {
+			log.Info("the health check " + check.Name + " passes again")
+		}
+	}
 }
 
 // evaluate returns the health of the cluster. A node first measures itself, and also returns that sample; other devices return nil.
