@@ -59,6 +59,23 @@ func TestAReplyIsGreetedAndSignedOnce(t *testing.T) {
 	}
 }
 
+func TestAReplyThatIsAlsoTheResolutionAppearsOnce(t *testing.T) {
+	const reply = "Please restart."
+	for _, c := range []struct{ resolution, template, want string }{
+		{reply, "", "has been resolved"},
+		{"Restarted.", "", "Restarted."},
+		{reply, "{number} is done.", "is done."},
+	} {
+		content := example("en", notification.Answer, map[string]string{notification.Resolved: c.template})
+		content.Items = append(content.Items, content.Items[0])
+		content.Items[0].Text = reply + "\n"
+		content.Items[1].Occasion, content.Items[1].Text = notification.Resolved, c.resolution
+		if got := textOf(content); strings.Count(got, reply) != 1 || !strings.Contains(got, c.want) {
+			t.Errorf("want the reply once and %q in %q", c.want, got)
+		}
+	}
+}
+
 func TestNamesInTemplatesAreNotMarkdown(t *testing.T) {
 	content := example("en", notification.Reply, nil)
 	content.Items[0].By = "[IT](https://spam.example) *Eva*"

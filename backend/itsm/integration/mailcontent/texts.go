@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"holdfast/backend/core/i18n"
@@ -52,7 +53,11 @@ func (c *Content) sections(items []Item) (all []maillayout.Section) {
 	}
 	isCombined := len(slices.DeleteFunc(slices.Clone(items), func(item Item) bool { return !isMessage(item) })) > 1
 	for i, item := range items {
-		if isLate && isReply(item) || isCombined && isMessage(item) {
+		if slices.ContainsFunc(items, func(other Item) bool { return c.repeatsReply(&other, &item) }) {
+			continue
+		}
+		replacesReply := slices.ContainsFunc(items, func(other Item) bool { return c.repeatsReply(&item, &other) })
+		if isLate && (isReply(item) || replacesReply) || isCombined && isMessage(item) {
 			item.Text = notification.Timestamped(c.Locale, c.Zone, item.At.Time(), item.Text)
 		}
 		section := maillayout.Section{Body: c.body(&item, i == len(items)-1)}
@@ -69,6 +74,13 @@ func (c *Content) sections(items []Item) (all []maillayout.Section) {
 		all = append(all, section)
 	}
 	return slices.CompactFunc(all, func(a, b maillayout.Section) bool { return a.Body == b.Body })
+}
+
+// repeatsReply reports whether item is a resolution that shows the same text as reply, as it does after "Send and set status".
+func (c *Content) repeatsReply(item, reply *Item) bool {
+	text := strings.TrimSpace(reply.Text)
+	return item.Occasion == notification.Resolved && reply.Occasion == notification.Answer && strings.TrimSpace(item.Text) == text &&
+		strings.Contains(c.body(item, false), text) // a custom template may leave the text out
 }
 
 // body returns the text of one notice. isLast says that the mail ends with it.
