@@ -90,8 +90,8 @@ test('Window', async () => {
   // Another build of the program rebuilds the search index, and a window that is closed at once would never finish that.
   const upgraded = await Device.desktop(desktop, 'speed-site', out).start();
   await upgraded.call('GET', '/search?q=printer&complete=true');
-  await upgraded.kill();
-  await startWindow(); // This start recovers from the kill.
+  await upgraded.stop();
+  await startWindow(); // This start fills the system's caches.
   const times: number[] = [];
   for (let round = 0; round < rounds; round++) times.push(await startWindow());
   process.stdout.write(`${JSON.stringify({ browser: 'window', screen: 'start', ms: median(times) })}\n`);

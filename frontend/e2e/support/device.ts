@@ -52,6 +52,12 @@ export class Device {
     return this;
   }
 
+  /** Ends the process in an orderly way if it is running. */
+  async stop(): Promise<void> {
+    await this.process?.stop();
+    this.process = null;
+  }
+
   /** Kills the process if it is running. */
   async kill(): Promise<void> {
     const { process } = this;

@@ -60,6 +60,12 @@ export class HoldfastProcess {
     }
   }
 
+  /** Asks the process to quit, and waits until it has saved its state. */
+  async stop(): Promise<void> {
+    this.child.kill('SIGTERM');
+    await this.ended;
+  }
+
   /** Kills the process without warning, like a power cut. */
   async kill(): Promise<void> {
     this.child.kill('SIGKILL');
