@@ -327,7 +327,7 @@ function CardFace({ row, hasAssignees }: CardFaceProps) {
       </span>
       <span className={classes.cardFoot}>
         {person === null ? (
-          hasAssignees && <span className="faint">{t.tickets.unassignedCell}</span>
+          hasAssignees && <span className="faint ellipsis">{t.tickets.unassignedCell}</span>
         ) : (
           <span className={classes.cardPerson}>
             <Initials name={person.title} size={18} />

@@ -1,6 +1,6 @@
 import { Button, Menu } from '@mantine/core';
 import { IconChevronDown } from '@tabler/icons-react';
-import { useState } from 'react';
+import { useLayoutEffect, useRef, useState } from 'react';
 import type { RecordView, Transition } from '@/bridge/api.gen';
 import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
@@ -28,6 +28,11 @@ export function StatusControl({ record, status, next: available, edits, open, se
   const t = useText();
   const [chosen, setChosen] = useState<Transition | null>(null);
   const transitions = useTransitions(record.id);
+  const button = useRef<HTMLButtonElement>(null);
+  // A shortcut can open the menu while its button is scrolled out of view, which would hide the menu too.
+  useLayoutEffect(() => {
+    if (open) button.current?.scrollIntoView({ block: 'nearest' });
+  }, [open]);
   const move = (next: Transition) => {
     if (needsTransitionForm(next)) setChosen(next);
     else
@@ -50,6 +55,7 @@ export function StatusControl({ record, status, next: available, edits, open, se
       <Menu opened={open} onChange={setOpen} width="target" position="bottom-start">
         <Menu.Target>
           <Button
+            ref={button}
             variant="default"
             fullWidth
             justify="space-between"

@@ -1,8 +1,11 @@
-import { Combobox, InputBase, ScrollArea, useCombobox } from '@mantine/core';
+import { Combobox, InputBase, useCombobox } from '@mantine/core';
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react';
 import { useText } from '@/state/language';
 import { OptionLabel } from './OptionLabel';
 import { hasExactLabel, findUnambiguousMatch, findSoleOptionMatch, type Option } from './pickerOptions';
+
+/** The least width in pixels of a list whose options have details, such as a person's team and email address. */
+const detailedListWidth = 280;
 
 /** An extra option that acts on the typed text when no option matches, for example by creating a record. */
 export interface FallbackAction {
@@ -192,6 +195,7 @@ export function Picker(props: SearchedPickerProps) {
         if (option !== undefined) choose(option);
       }}
       width="target"
+      position="bottom-end"
       middlewares={{ flip: true, shift: true }}
     >
       <Combobox.Target withAriaAttributes={false} withKeyboardNavigation={false}>
@@ -245,24 +249,31 @@ export function Picker(props: SearchedPickerProps) {
           onKeyDown={onKeyDown}
         />
       </Combobox.Target>
-      <Combobox.Dropdown>
-        <Combobox.Options id={`${id}-list`} aria-label={label}>
-          <ScrollArea.Autosize mah={260} type="scroll" scrollbarSize="var(--combobox-padding)" offsetScrollbars="y">
-            {opened &&
-              offered.map((option, i) => (
-                <Combobox.Option
-                  key={option.value}
-                  id={`${id}-${String(i)}`}
-                  value={option.value}
-                  selected={i === highlighted}
-                  aria-selected={option.value === value}
-                  aria-label={option.label}
-                  aria-description={option.detail}
-                >
-                  <OptionLabel option={option} />
-                </Combobox.Option>
-              ))}
-          </ScrollArea.Autosize>
+      <Combobox.Dropdown miw={offered.some(({ detail }) => detail !== undefined) ? detailedListWidth : 0}>
+        <Combobox.Options
+          id={`${id}-list`}
+          aria-label={label}
+          tabIndex={-1}
+          mah={260}
+          style={{ overflowY: 'auto' }}
+          onMouseDown={(event) => {
+            event.preventDefault(); // dragging the scrollbar must leave the focus in the input
+          }}
+        >
+          {opened &&
+            offered.map((option, i) => (
+              <Combobox.Option
+                key={option.value}
+                id={`${id}-${String(i)}`}
+                value={option.value}
+                selected={i === highlighted}
+                aria-selected={option.value === value}
+                aria-label={option.label}
+                aria-description={option.detail}
+              >
+                <OptionLabel option={option} />
+              </Combobox.Option>
+            ))}
           {offered.length === 0 && settled && (
             <Combobox.Empty>{query === '' ? t.common.typeToSearch : t.common.nothingFound}</Combobox.Empty>
           )}
