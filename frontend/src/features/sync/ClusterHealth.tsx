@@ -13,6 +13,7 @@ import { BackupDialog } from './BackupDialog';
 import classes from './clusterHealth.module.css';
 import { Fact } from './Fact';
 import { FailedChecks } from './FailedChecks';
+import { HealthProblems, nodeHealthQuery } from './HealthProblems';
 import { RecoveryKey } from './RecoveryKey';
 import { ScheduledBackups } from './ScheduledBackups';
 
@@ -25,13 +26,19 @@ interface ClusterHealthProps {
 }
 
 /**
- * Shows the failed health checks of this device and its site, the state of disaster recovery (nodes, past recoveries, recovery key and last
+ * Shows the failed health checks of this device and the nodes, the state of disaster recovery (nodes, past recoveries, recovery key and last
  * backup), and any renumbered records. Users who may manage the cluster can start a backup and create or replace the recovery key.
  */
 export function ClusterHealth({ openTab, children }: ClusterHealthProps) {
   const t = useText();
   const health = useQuery(queries.clusterHealth());
   const members = useQuery(queries.members());
+  // The device of a standalone site is its only node, and its own checks cover that.
+  const hasOtherNodes = (members.data?.members ?? []).length > (health.data?.node === true ? 1 : 0);
+  const report = useQuery({ ...nodeHealthQuery, enabled: hasOtherNodes && health.data?.mayManage === true }).data;
+  const nodeProblems = (report?.nodes ?? [])
+    .flatMap(({ checks }) => checks)
+    .filter(({ state }) => state === 'failing').length;
   const navigate = useNavigate();
   const asksForBackup = useRouterState({ select: ({ location }) => location.searchStr.includes('open=backup') });
   const [open, setOpen] = useState<HealthDialog>(asksForBackup ? 'backup' : null);
@@ -45,6 +52,7 @@ export function ClusterHealth({ openTab, children }: ClusterHealthProps) {
         open={setOpen}
         recheck={() => void health.refetch()}
       />
+      {report !== undefined && nodeProblems > 0 && <HealthProblems report={{ ...report, checks: [] }} />}
       {children}
       <Section title={t.clusterHealth.title} hint={t.clusterHealth.hint}>
         <Loaded query={health} lines={4}>
@@ -58,7 +66,7 @@ export function ClusterHealth({ openTab, children }: ClusterHealthProps) {
                   </Button>
                 }
               >
-                <CheckSummary checks={facts.checks} />
+                <CheckSummary checks={facts.checks} nodeProblems={nodeProblems} />
               </Fact>
               <Fact
                 name={t.clusterHealth.nodes}
@@ -165,11 +173,11 @@ export function ClusterHealth({ openTab, children }: ClusterHealthProps) {
  * Shows the number of failed health checks, or that all is well. It adds one if this device is revoked, inactive or left out of a cluster
  * recovery, because `checks` does not cover those states.
  */
-function CheckSummary({ checks }: { checks: CareFacts['checks'] }) {
+function CheckSummary({ checks, nodeProblems }: { checks: CareFacts['checks']; nodeProblems: number }) {
   const t = useText();
   const { data } = useQuery(queries.sync());
   const isExcluded = data?.leftBehind === true || data?.shutOut === true || data?.inactive === true;
-  const problemCount = (checks ?? []).filter((check) => !check.ok).length + (isExcluded ? 1 : 0);
+  const problemCount = (checks ?? []).filter((check) => !check.ok).length + nodeProblems + (isExcluded ? 1 : 0);
   return <>{problemCount === 0 ? t.clusterHealth.healthy : t.clusterHealth.problemCount({ count: problemCount })}</>;
 }
 

@@ -1,33 +1,24 @@
 import { IconAlertTriangle, IconCircleCheck, IconHelpCircle } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import type { HealthCheck, HealthReport } from '@/bridge/api.gen';
-import { loaderOf } from '@/bridge/http';
-import { keys } from '@/bridge/keys';
-import { RecordLink } from '@/records/links';
 import { useText } from '@/state/language';
 import { ToneBadge } from '@/ui/badges';
 import { Section } from '@/ui/page';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { Loaded } from '@/ui/states';
 import classes from './clusterHealth.module.css';
+import { HealthProblems, nodeHealthQuery } from './HealthProblems';
 import { MetricsToken } from './MetricsToken';
-
-/** Samples are not records, so no change event announces them. */
-const refreshMilliseconds = 5000;
 
 /** Shows the health of the cluster and of each node as this device last heard of it, and manages the metrics token. */
 export function NodeHealth() {
   const t = useText();
-  const query = useQuery({
-    queryKey: keys.nodeHealth,
-    queryFn: loaderOf('/health', {}),
-    refetchInterval: refreshMilliseconds,
-  });
+  const query = useQuery(nodeHealthQuery);
   return (
     <Loaded query={query}>
       {(report) => (
         <>
-          <Problems report={report} />
+          <HealthProblems report={report} />
           <Section title={t.nodeHealth.nodes} hint={t.nodeHealth.hint}>
             <NodeTable report={report} />
           </Section>
@@ -47,43 +38,6 @@ export function NodeHealth() {
         </>
       )}
     </Loaded>
-  );
-}
-
-/** Says how old a stale report is, and lists the failing checks with their advice and incidents. */
-function Problems({ report }: { report: HealthReport }) {
-  const t = useText();
-  const failing = [...report.nodes, { id: 'cluster', checks: report.checks }].flatMap(({ id, checks }) =>
-    checks.filter((check) => check.state === 'failing').map((check) => ({ key: `${id} ${check.name}`, check })),
-  );
-  if (failing.length === 0 && !report.stale) return null;
-  return (
-    <section className={classes.faults} aria-label={t.nodeHealth.problems}>
-      <ul>
-        {report.stale && (
-          <li>
-            <IconHelpCircle size={16} aria-hidden />
-            <span>
-              {report.asOf === undefined ? t.nodeHealth.noReport : t.nodeHealth.stale}{' '}
-              <RelativeTime at={report.asOf} timed />
-            </span>
-          </li>
-        )}
-        {failing.map(({ key, check }) => (
-          <li key={key}>
-            <IconAlertTriangle size={16} aria-hidden />
-            <span>
-              <strong>{check.problem}</strong>
-              <br />
-              {check.advice}
-            </span>
-            {check.incident !== undefined && check.incident !== null && (
-              <RecordLink record={check.incident}>{check.incident.number}</RecordLink>
-            )}
-          </li>
-        ))}
-      </ul>
-    </section>
   );
 }
 

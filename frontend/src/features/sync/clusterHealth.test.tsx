@@ -57,6 +57,18 @@ describe('cluster health', () => {
     expect(screen.queryByRole('region', { name: 'Needs attention' })).toBeNull();
   });
 
+  it('shows a node that the leader cannot reach, although this device has no problem of its own', async () => {
+    const lost = { name: 'reachable', state: 'failing', problem: 'N2 is unreachable', advice: 'Start it.' };
+    mockApi({
+      'GET /sync/care': facts({ node: false }),
+      'GET /sync/members': members,
+      'GET /health': { stale: false, checks: [], nodes: [{ id: 'n2', checks: [lost] }] },
+    });
+    await renderWithProviders(<ClusterHealth openTab={() => {}} />);
+    expect(await screen.findByRole('region', { name: 'Failing checks' })).toHaveTextContent('N2 is unreachable');
+    expect(screen.getByText('1 warning needs attention. See above.')).toBeVisible();
+  });
+
   it('does not count a node of unknown health as reachable', async () => {
     mockApi({
       'GET /sync/care': facts(),
