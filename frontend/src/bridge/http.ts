@@ -182,7 +182,7 @@ let userHeader: Record<string, string> = {};
 
 /** Names the person whom this page shows in all further requests, so that the program refuses them once somebody else has signed in. */
 export function setExpectedUser(person: string): void {
-  userHeader = { 'Holdfast-User': person };
+  userHeader = person === '' ? {} : { 'Holdfast-User': person };
 }
 
 /** The routes that respond within milliseconds on a large site. Any other read is sent alone, because it would delay a whole batch. */
@@ -246,8 +246,8 @@ function addressOf(baseUrl: string, route: string, params: object | undefined): 
   });
 }
 
-/** Sends a request and returns the parsed response body. Keepalive is dropped for a body that is too large for it. */
-async function call<T>(
+/** Sends a request without checking its types, and returns the parsed response body. Keepalive is dropped for a body that is too large. */
+export async function call<T>(
   method: Method,
   route: string,
   options: UntypedOptions = {},

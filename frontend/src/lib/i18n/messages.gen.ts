@@ -4141,6 +4141,43 @@ export interface Messages {
     };
     next: string;
   };
+  phone: {
+    myWork: string;
+    outbox: string;
+    offline: string;
+    offlineHint: string;
+    neverSynced: string;
+    lastSync: (values: { time: string }) => string;
+    failedCount: (values: { count: number }) => string;
+    waitingCount: (values: { count: number }) => string;
+    syncNow: string;
+    syncing: string;
+    outboxEmpty: string;
+    notApplied: string;
+    syncConflict: string;
+    parkedHint: string;
+    tentative: string;
+    drafts: string;
+    discard: string;
+    discardQuestion: string;
+    writeFailed: string;
+    screenFailed: string;
+    syncFailed: (values: { reason: string }) => string;
+    sessionExpired: string;
+    pairAgain: string;
+    updateReady: string;
+    update: string;
+    notPersistent: string;
+    notPersistentHint: string;
+    requestPersistence: string;
+    notOnPhone: string;
+    notOnPhoneHint: string;
+    offlineStart: {
+      installing: string;
+      ready: string;
+      failed: string;
+    };
+  };
   picker: {
     unresolved: (values: { text: string }) => string;
     addPerson: (values: { name: string }) => string;

@@ -1,6 +1,6 @@
 import { DEFAULT_THEME } from '@mantine/core';
 import { expect, it } from 'vitest';
-import { cssVariables } from './theme';
+import { cssVariables } from './baseTheme';
 import { colors } from './tokens';
 
 it.each(['light', 'dark'] as const)('sets a disabled button off from every surface in the %s theme', (scheme) => {

@@ -1,0 +1,34 @@
+import { createStore, useStore } from '@/lib/store';
+import { database, writeFailed } from './database';
+
+/** A text that was typed but not submitted, with the path of its screen. */
+export interface Draft {
+  key: string;
+  text: string;
+  screen: string;
+}
+
+export const drafts = createStore<readonly Draft[]>([]);
+
+/** Returns the path of the screen that is open. */
+export const currentScreen = (): string => location.hash.slice(1) || '/';
+
+/** Reads the drafts from the database. */
+export async function loadDrafts(): Promise<void> {
+  drafts.set(await (await database()).getAll('drafts'));
+}
+
+/** Saves a draft at once, because a phone may close the app without warning. An empty text deletes it. */
+export function saveDraft(key: string, text: string): void {
+  const draft = { key, text, screen: currentScreen() };
+  drafts.set((all) => [...all.filter((other) => other.key !== key), ...(text === '' ? [] : [draft])]);
+  database()
+    .then(async (db) => (text === '' ? db.delete('drafts', key) : db.put('drafts', draft)))
+    .catch(() => writeFailed.set(true));
+}
+
+/** Like `useState('')`, but the text survives a restart. The outbox lists drafts, so store only what a person can read. */
+export function useDraft(key: string): [text: string, setText: (text: string) => void] {
+  const text = useStore(drafts).find((draft) => draft.key === key)?.text ?? '';
+  return [text, (next) => saveDraft(key, next)];
+}

@@ -1,0 +1,117 @@
+import { useEffect, useState } from 'react';
+import type { BodyOf, Route } from '@/bridge/http';
+import { newId } from '@/lib/ids';
+import { useStore } from '@/lib/store';
+import { database, stored, type StoredAction, type Transaction, write, writeFailed } from './database';
+import { currentScreen, drafts } from './drafts';
+
+type NameIn<R> = R extends `/phone/actions/${infer Name}` ? Name : never;
+
+export type ActionName = NameIn<Route<'post'>>;
+
+export type ActionInput<Name extends ActionName> =
+  BodyOf<Extract<Route<'post'>, `/phone/actions/${Name}`>> extends { input: infer Input } ? Input : never;
+
+/** An action with its typed input. With several names, it is a union that `name` discriminates. */
+export type Action<Name extends ActionName = ActionName> = {
+  [N in Name]: Omit<StoredAction, 'name' | 'input'> & { name: N; input: ActionInput<N> };
+}[Name];
+
+interface NewAction<Name extends ActionName> extends Pick<
+  StoredAction,
+  'record' | 'label' | 'subject' | 'text' | 'isUrgent'
+> {
+  input: Omit<ActionInput<Name>, 'file'>;
+  /** Its description becomes `input.file`. */
+  file?: File;
+  /** The keys of the drafts that the action replaces. */
+  drafts?: readonly string[];
+}
+
+/** Returns the current time by the node's clock. Use it for times in an action's input. */
+export const nodeTime = (): Date => new Date(Date.now() + (stored.get().session?.clockOffsetMs ?? 0));
+
+/** Returns a file's content, and the description by which the node verifies its upload. */
+async function readFile(file: File) {
+  const bytes = await file.arrayBuffer();
+  const hash = new Uint8Array(await crypto.subtle.digest('SHA-256', bytes));
+  const sha256 = Array.from(hash, (byte) => byte.toString(16).padStart(2, '0')).join('');
+  return { bytes, description: { name: file.name, media: file.type, size: bytes.byteLength, sha256 } };
+}
+
+/** Stores an action with its file, and deletes its drafts, in one transaction. */
+async function store<Name extends ActionName>(name: Name, { file, drafts: replaced = [], ...action }: NewAction<Name>) {
+  const [id, screen] = [newId(), currentScreen()];
+  const content = file && (await readFile(file));
+  const input = { ...action.input, ...(content && { file: content.description }) };
+  await write(async (transaction) => {
+    const actions = transaction.objectStore('actions');
+    // The order must hold even if the phone's clock is set back.
+    const unsent = (await actions.getAll()).filter(({ state }) => state === 'unsent');
+    const at = new Date(
+      Math.max(nodeTime().getTime(), ...unsent.map((earlier) => Date.parse(earlier.at) + 1)),
+    ).toISOString();
+    await actions.add({ ...action, id, at, name, input, screen, fileName: file?.name, state: 'unsent' });
+    if (content)
+      await transaction.objectStore('files').add({ media: content.description.media, bytes: content.bytes }, id);
+    await Promise.all(replaced.map((key) => transaction.objectStore('drafts').delete(key)));
+  });
+  writeFailed.set(false);
+  drafts.set((all) => all.filter(({ key }) => !replaced.includes(key)));
+}
+
+const storing = new Map<string, Promise<boolean>>();
+
+/**
+ * Puts an action into the outbox, and resolves to true once it is on disk. If it resolves to false, the app shows why, and the caller must
+ * keep its form open. A double tap stores the action once.
+ */
+export function enqueue<Name extends ActionName>(name: Name, action: NewAction<Name>): Promise<boolean> {
+  const key = JSON.stringify([name, action, action.file?.name, action.file?.size]);
+  const result =
+    storing.get(key) ??
+    store(name, action)
+      .then(() => true)
+      .catch(() => {
+        writeFailed.set(true);
+        return false;
+      })
+      .finally(() => storing.delete(key));
+  storing.set(key, result);
+  return result;
+}
+
+/** Reports whether an action was not applied, so that the person must look at it. */
+export const hasFailed = ({ state }: StoredAction): boolean => state === 'refused' || state === 'parked';
+
+/** Returns the actions with these names whose effect is not in the datasets yet, oldest first. Screens show them on top of the data. */
+export function useUnsent<Name extends ActionName>(...names: Name[]): Action<Name>[] {
+  const wanted: readonly string[] = names;
+  const isUnsent = (action: StoredAction) =>
+    wanted.includes(action.name) && !hasFailed(action) && action.isInData !== true;
+  return useStore(stored).actions.filter(isUnsent) as Action<Name>[];
+}
+
+/** Returns a temporary address of an action's file, once it has been read. */
+export function useActionFile(id: string): string | undefined {
+  const [address, setAddress] = useState<string>();
+  useEffect(() => {
+    const created = database()
+      .then((db) => db.get('files', id))
+      .then((file) => file && URL.createObjectURL(new Blob([file.bytes], { type: file.media })));
+    void created.then(setAddress);
+    return () => void created.then((unused) => unused && URL.revokeObjectURL(unused));
+  }, [id]);
+  return address;
+}
+
+/** Changes an action's state, unless it has been discarded meanwhile. */
+export const updateAction = (id: string, update: Pick<StoredAction, 'state' | 'reason' | 'isInData'>): Promise<void> =>
+  write(async (transaction) => {
+    const action = await transaction.objectStore('actions').get(id);
+    if (action !== undefined) await transaction.objectStore('actions').put({ ...action, ...update });
+  });
+
+/** Deletes an action and its file. */
+export const deleteAction = (transaction: Transaction, id: string): Promise<unknown> =>
+  Promise.all([transaction.objectStore('actions').delete(id), transaction.objectStore('files').delete(id)]);

@@ -1,0 +1,95 @@
+import { ApiError, setExpectedUser } from '@/bridge/http';
+import { phoneApi } from '@/bridge/phone';
+import { createStore } from '@/lib/store';
+import { loadStored, stored, type StoredDataset, write } from './database';
+import { sendOutbox } from './delivery';
+import { deleteAction } from './outbox';
+import { syncPictures } from './pictures';
+import { wipe } from './wipe';
+
+/** The result of the last attempt to sync. `unknown` lasts until the first attempt has ended. */
+export interface Connection {
+  state: 'unknown' | 'online' | 'offline' | 'failed' | 'signedOut' | 'revoked';
+  /** The node's explanation, if it gave one. */
+  reason?: string;
+}
+
+export const connection = createStore<Connection>({ state: 'unknown' });
+export const isSyncing = createStore(false);
+
+/** A smaller difference between the clocks cannot be told from the network's delay. */
+const clockToleranceMs = 20_000;
+
+/** Asks the node whose phone this is. The node refuses a session of anybody but the person whose work the phone already holds. */
+async function refreshSession(): Promise<void> {
+  const before = stored.get().session;
+  setExpectedUser(before?.person.id ?? '');
+  const asked = Date.now();
+  const { person, zone, language, now } = await phoneApi.session();
+  setExpectedUser(person.id);
+  const difference = Date.parse(now) - Date.now();
+  const measured = Math.abs(difference) < clockToleranceMs ? 0 : difference;
+  const wasSuspended = Date.now() - asked > clockToleranceMs;
+  const clockOffsetMs = wasSuspended ? (before?.clockOffsetMs ?? 0) : measured;
+  await write((transaction) =>
+    transaction.objectStore('session').put({ ...before, person, zone, language, clockOffsetMs }, 'current'),
+  );
+}
+
+/** Downloads a dataset. It returns none if it is unchanged, or if the node's release does not have it. */
+async function downloadIfChanged(name: string): Promise<StoredDataset[]> {
+  try {
+    const { version, data } = await phoneApi.dataset(
+      name,
+      stored.get().datasets.find((held) => held.name === name)?.version,
+    );
+    return data === undefined ? [] : [{ name, version, data }];
+  } catch (error) {
+    if (error instanceof ApiError && error.code === 'not_found') return [];
+    throw error;
+  }
+}
+
+/** Replaces the datasets and, in the same transaction, retires the actions whose effect they include. */
+async function refreshDatasets(names: readonly string[]): Promise<void> {
+  const changed = (await Promise.all(names.map(downloadIfChanged))).flat();
+  await write(async (transaction) => {
+    const session = await transaction.objectStore('session').get('current');
+    if (session === undefined) return; // the phone was unpaired meanwhile
+    await transaction.objectStore('session').put({ ...session, syncedAt: new Date().toISOString() }, 'current');
+    for (const dataset of changed) await transaction.objectStore('datasets').put(dataset);
+    for (const action of await transaction.objectStore('actions').getAll()) {
+      if (action.state === 'committed') await deleteAction(transaction, action.id);
+      if (action.state === 'tentative') await transaction.objectStore('actions').put({ ...action, isInData: true });
+    }
+  });
+}
+
+/** Says what a failed request means for the connection. */
+function connectionAfter(error: unknown): Connection {
+  if (!(error instanceof ApiError) || error.status === 0 || error.code.startsWith('http_')) return { state: 'offline' };
+  if (error.code === 'phone_revoked') return { state: 'revoked', reason: error.sentence };
+  return { state: error.status === 401 ? 'signedOut' : 'failed', reason: error.sentence };
+}
+
+const hasUnsent = () => stored.get().actions.some(({ state }) => state === 'unsent');
+
+/**
+ * Sends the outbox and then downloads the named datasets. Nothing is downloaded while an action's fate is unknown, because the screens
+ * could then show it twice. A revoked phone is wiped.
+ */
+export async function syncOnce(datasets: readonly string[]): Promise<void> {
+  try {
+    await loadStored(); // another tab may have written
+    await refreshSession();
+    await sendOutbox();
+    await refreshDatasets(datasets);
+    connection.set({ state: 'online' });
+    await syncPictures(hasUnsent);
+  } catch (error) {
+    const result = connectionAfter(error);
+    if (result.state === 'revoked') await wipe();
+    // The notice of a revocation stays until the phone is paired again.
+    connection.set((before) => (before.state === 'revoked' && stored.get().session === undefined ? before : result));
+  }
+}

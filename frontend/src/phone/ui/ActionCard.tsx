@@ -1,0 +1,74 @@
+import { Button, CopyButton } from '@mantine/core';
+import { useText } from '@/state/language';
+import { RelativeTime } from '@/ui/RelativeTime';
+import { type StoredAction, write } from '../database';
+import { deleteAction, hasFailed, updateAction, useActionFile } from '../outbox';
+import { Buttons, Card, Notice, TypedText } from './layout';
+
+/** Shows an action with everything that was typed. One that failed can be copied, tried again or discarded. */
+export function ActionCard({ action }: { action: StoredAction }) {
+  const t = useText();
+  const { id, state, text = '', fileName } = action;
+  return (
+    <Card>
+      <p>
+        <b>{action.label}</b> · <RelativeTime at={action.at} timed />
+      </p>
+      <p className="muted">{action.subject}</p>
+      {text !== '' && <TypedText>{text}</TypedText>}
+      {fileName !== undefined && <p>{fileName}</p>}
+      {state === 'tentative' && <p className="muted">{t.phone.tentative}</p>}
+      {hasFailed(action) && (
+        <>
+          <Notice tone="bad">
+            <b>{state === 'parked' ? t.phone.syncConflict : t.phone.notApplied}</b>
+            <p>{action.reason}</p>
+            {state === 'parked' && <p>{t.phone.parkedHint}</p>}
+          </Notice>
+          <Buttons>
+            {state === 'refused' && (
+              <Button onClick={() => void updateAction(id, { state: 'unsent', isInData: false })}>
+                {t.common.retry}
+              </Button>
+            )}
+            {text !== '' && <CopyText text={text} />}
+            {fileName !== undefined && <SaveFile id={id} name={fileName} />}
+            <Discard discard={() => void write((transaction) => deleteAction(transaction, id))} />
+          </Buttons>
+        </>
+      )}
+    </Card>
+  );
+}
+
+export function CopyText({ text }: { text: string }) {
+  const t = useText();
+  return (
+    <CopyButton value={text}>
+      {({ copied, copy }) => (
+        <Button variant="default" onClick={copy}>
+          {copied ? t.common.copied : t.common.copy}
+        </Button>
+      )}
+    </CopyButton>
+  );
+}
+
+function SaveFile({ id, name }: { id: string; name: string }) {
+  const t = useText();
+  return (
+    <Button variant="default" component="a" href={useActionFile(id)} download={name}>
+      {t.common.download}
+    </Button>
+  );
+}
+
+/** Asks in the system's own dialog, which a double tap cannot confirm by accident. */
+export function Discard({ discard }: { discard: () => void }) {
+  const t = useText();
+  return (
+    <Button variant="default" onClick={() => confirm(t.phone.discardQuestion) && discard()}>
+      {t.phone.discard}
+    </Button>
+  );
+}

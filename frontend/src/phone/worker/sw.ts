@@ -1,0 +1,23 @@
+/// <reference lib="webworker" />
+import { cleanupOutdatedCaches, precacheAndRoute } from 'workbox-precaching';
+import { pictureCacheName, picturePathPattern } from '../pictureCache';
+
+declare const self: ServiceWorkerGlobalScope;
+
+// Messaging apps and QR readers append tracking parameters to links.
+precacheAndRoute(self.__WB_MANIFEST, { ignoreURLParametersMatching: [/./] });
+cleanupOutdatedCaches();
+
+self.addEventListener('activate', (event) => event.waitUntil(self.clients.claim()));
+
+self.addEventListener('message', (event) => {
+  if ((event.data as { type?: string } | null)?.type === 'SKIP_WAITING') void self.skipWaiting();
+});
+
+self.addEventListener('fetch', (event) => {
+  const { pathname } = new URL(event.request.url);
+  if (!picturePathPattern.test(pathname)) return;
+  const [, , , , id = '', , item = ''] = pathname.split('/');
+  const cached = caches.match(pathname, { cacheName: pictureCacheName });
+  event.respondWith(cached.then((picture) => picture ?? self.fetch(`/api/v1/phone/pictures/${id}/${item}`)));
+});

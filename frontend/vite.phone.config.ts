@@ -1,0 +1,43 @@
+import { fileURLToPath } from 'node:url';
+import react from '@vitejs/plugin-react';
+import { defineConfig } from 'vite';
+import { VitePWA } from 'vite-plugin-pwa';
+import { onlyUsedMessages } from './dev/usedMessages';
+import { colors } from './src/ui/tokens';
+
+const source = fileURLToPath(new URL('./src', import.meta.url));
+
+// The phone app is built apart from the desktop's frontend, so that its service worker stores only the code that a phone runs.
+export default defineConfig({
+  root: `${source}/phone`,
+  base: '/phone/',
+  plugins: [
+    onlyUsedMessages(),
+    react(),
+    VitePWA({
+      strategies: 'injectManifest',
+      srcDir: 'worker',
+      filename: 'sw.ts',
+      injectRegister: false,
+      injectManifest: { globPatterns: ['**/*.{html,js,css,wasm}'], rollupFormat: 'iife' },
+      manifest: {
+        id: '/phone/',
+        name: 'Holdfast',
+        short_name: 'Holdfast',
+        display: 'standalone',
+        theme_color: colors.accent.light,
+        background_color: colors.canvas.light,
+        icons: [192, 512].map((size) => ({ src: `icon-${size}.png`, sizes: `${size}x${size}`, type: 'image/png' })),
+      },
+    }),
+  ],
+  resolve: { alias: { '@': source } },
+  json: { stringify: true, namedExports: false },
+  build: {
+    outDir: '../../dist/phone',
+    emptyOutDir: true,
+    target: 'es2022',
+    cssCodeSplit: false,
+    chunkSizeWarningLimit: 1000,
+  },
+});
