@@ -13,6 +13,9 @@ const (
 	FieldConfirmedAt    = "contact_confirmed_at"
 )
 
+// FieldPhoneArticles holds the ids of the knowledge articles that a person keeps on their phones.
+const FieldPhoneArticles = "phone_articles"
+
 // confirmMonths is how long a confirmation of contact details is valid.
 const confirmMonths = 6
 
@@ -22,7 +25,7 @@ func ContactStale(person *record.State, now time.Time) bool {
 }
 
 // TouchesOnlyOwnContact reports whether the mutations only set the author's own emergency contact, paging channels, language, notification
-// preferences, signature or subscription to status mail, or edit their own absences. Everyone may do that.
+// preferences, signature or subscription to status mail, or edit their own absences or phone articles. Everyone may do that.
 func TouchesOnlyOwnContact(author record.ID, mutations []record.Mutation) bool {
 	fields := []string{
 		FieldEmergencyPhone, FieldConfirmedAt, FieldLanguage, FieldNotificationPreferences, FieldStatusMail, FieldPageChannels,
@@ -30,7 +33,7 @@ func TouchesOnlyOwnContact(author record.ID, mutations []record.Mutation) bool {
 	}
 	return len(mutations) > 0 && !slices.ContainsFunc(mutations, func(m record.Mutation) bool {
 		isContact := m.Op == record.OpSet && slices.Contains(fields, m.Field)
-		isAbsence := (m.Op == record.OpAdd || m.Op == record.OpRemove) && m.Field == FieldAbsences
-		return m.Record != author || len(m.With) > 0 || !isContact && !isAbsence
+		isOwnSet := (m.Op == record.OpAdd || m.Op == record.OpRemove) && (m.Field == FieldAbsences || m.Field == FieldPhoneArticles)
+		return m.Record != author || len(m.With) > 0 || !isContact && !isOwnSet
 	})
 }

@@ -140,6 +140,7 @@ func Kinds() []record.Kind {
 			{Name: FieldActive, Label: "Active", Rule: record.RuleRegister, Type: record.TypeFlag, Filter: true},
 			{Name: FieldDeputy, Label: "Deputy", Rule: record.RuleRegister, Type: record.TypeRef, Target: Person},
 			{Name: FieldAbsences, Label: "Absences", Rule: record.RuleSet, Type: record.TypeText},
+			{Name: FieldPhoneArticles, Label: "Articles on the phone", Rule: record.RuleSet, Type: record.TypeText, Hidden: true},
 			{Name: FieldEmergencyPhone, Label: "Emergency phone", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldConfirmedAt, Label: "Contact details confirmed", Rule: record.RuleRegister, Type: record.TypeInstant},
 		}, slices.Concat(contactFields(), subscriptionFields(), employmentFields())...)},
