@@ -1,7 +1,8 @@
 import { Button } from '@mantine/core';
 import { IconMapPin, IconPhone } from '@tabler/icons-react';
 import type { JobView } from '@/bridge/api.gen';
-import { followExternalLink, phoneLink } from '@/records/externalLinks';
+import { phoneLink } from '@/lib/phoneNumbers';
+import { followExternalLink } from '@/records/externalLinks';
 import { useText } from '@/state/language';
 import classes from './jobs.module.css';
 

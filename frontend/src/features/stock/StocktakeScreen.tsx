@@ -15,7 +15,7 @@ import { Page } from '@/ui/page';
 import { LoadedRecord } from '@/records/LoadedRecord';
 import { Empty } from '@/ui/states';
 import { useToastWithUndo } from '@/records/useUndo';
-import { Camera } from './Camera';
+import { Camera } from '@/ui/inputs/Camera';
 import { AssetSummary, DiscrepancyRow } from './DiscrepancyRow';
 import { LastScan } from './LastScan';
 import { NewDevice } from './NewDevice';

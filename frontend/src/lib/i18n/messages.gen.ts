@@ -4178,6 +4178,10 @@ export interface Messages {
       failed: string;
     };
   };
+  phoneStock: {
+    cameraFailed: string;
+    submitCode: string;
+  };
   picker: {
     unresolved: (values: { text: string }) => string;
     addPerson: (values: { name: string }) => string;

@@ -4,8 +4,7 @@ import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { useText } from '@/state/language';
 import { toast } from '@/state/toasts';
 import { IconButton } from '@/ui/buttons';
-import { readCodes } from './labelReader';
-import classes from './stock.module.css';
+import classes from './Camera.module.css';
 
 const scanIntervalMs = 200;
 /** A label stays in view for a while, so repeated reads within this time count once. */
@@ -53,7 +52,7 @@ interface CameraScannerProps {
 /**
  * Shows the rear camera's picture and reports each label that it reads, once while the label stays in view. Unmounting releases the camera.
  */
-function CameraScanner({ onCode, onFailed }: CameraScannerProps) {
+export function CameraScanner({ onCode, onFailed }: CameraScannerProps) {
   const t = useText();
   const video = useRef<HTMLVideoElement>(null);
   const lastSeenAt = useRef(new Map<string, number>());
@@ -70,6 +69,7 @@ function CameraScanner({ onCode, onFailed }: CameraScannerProps) {
     let timer: ReturnType<typeof setTimeout> | undefined;
     const canvas = document.createElement('canvas');
     const scanFrame = async () => {
+      const { readCodes } = await import('./labelReader');
       const videoElement = video.current;
       if (ended || videoElement === null) return;
       if (videoElement.readyState >= HTMLMediaElement.HAVE_CURRENT_DATA)
