@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"context"
-	"slices"
 	"strings"
 	"time"
 
@@ -24,7 +23,7 @@ func (a Admin) Devices(context.Context) ([]api.Device, error) {
 	if err != nil {
 		return nil, err
 	}
-	devices, behind := make([]api.Device, 0, len(rows)), a.replica.leftBehindGenerations()
+	devices, behind, lastSeen := make([]api.Device, 0, len(rows)), a.replica.leftBehindGenerations(), a.lastExchanges()
 	for _, row := range rows {
 		state, err := a.replica.Store.View(row.ID)
 		if err != nil {
@@ -39,7 +38,7 @@ func (a Admin) Devices(context.Context) ([]api.Device, error) {
 			Revoked:   revocationText(state.Shown(identity.FieldRevoked).AsText()),
 			RevokedAs: state.Shown(identity.FieldRevokedAs).AsText(), Wipe: state.Shown(identity.FieldWipe).AsFlag(),
 			Cloned: state.Shown(identity.FieldCopied).AsFlag(), Person: a.replica.PersonRef(state.Shown(identity.FieldPerson).AsRef()),
-			LastSeen: a.lastSeen(record.DeviceID(row.ID)), LeftBehind: behind[record.DeviceID(row.ID)],
+			LastSeen: lastSeen[record.DeviceID(row.ID)], LeftBehind: behind[record.DeviceID(row.ID)],
 			ClockOffset: int(state.Shown(identity.FieldClockSkew).AsInteger()),
 			Version:     a.versionOf(state),
 		}
@@ -101,14 +100,15 @@ func (r *Replica) PersonRef(id record.ID) *api.Ref {
 	return &api.Ref{ID: id.String(), Title: row.Title, Kind: identity.Person}
 }
 
-// lastSeen returns when a device last synced with this one, or nil.
-func (a Admin) lastSeen(device record.DeviceID) *time.Time {
-	peers := a.Status().Peers
-	at := slices.IndexFunc(peers, func(p api.Peer) bool { return p.Device == device.String() })
-	if at < 0 {
-		return nil
+// lastExchanges returns when each device last synced with this one, including those that have left the cluster.
+func (a Admin) lastExchanges() map[record.DeviceID]*time.Time {
+	times := map[record.DeviceID]*time.Time{}
+	for _, peer := range a.syncer.Status().Peers {
+		if !peer.LastExchange.IsZero() {
+			times[peer.Device] = &peer.LastExchange
+		}
 	}
-	return peers[at].LastExchange
+	return times
 }
 
 // Revoke saves the edit that revokes a device; it takes effect when committed, and for a provisional device at once. It fails for this

@@ -193,7 +193,10 @@ func (s *Service) Status() api.SyncStatus {
 		}
 	}
 	for i := range status.Peers {
-		view.Peers = append(view.Peers, s.peerView(&status.Peers[i]))
+		// A former node that reappears is shown while it hands over its edits.
+		if peer := &status.Peers[i]; peer.Connected || !s.replica.IsExcluded(peer.Device) {
+			view.Peers = append(view.Peers, s.peerView(peer))
+		}
 	}
 	return view
 }

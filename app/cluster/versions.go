@@ -11,7 +11,6 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/engine/store"
 	"holdfast/sync/enrol"
 	"holdfast/sync/syncer"
 )
@@ -126,14 +125,15 @@ func (s *Service) olderNodeChecks(peers []syncer.PeerStatus) []api.Check {
 	return nil
 }
 
-// HasNodeBefore reports whether a known, unrevoked node, reachable or not, last ran a version before a release such as "0.3.0". own is this
+// HasNodeBefore reports whether a current node, reachable or not, last ran a version before a release such as "0.3.0". own is this
 // program's version: in a development build, a node that reports no version does not count as older.
-func HasNodeBefore(release, own string, running *syncer.Syncer, records *store.Store) bool {
+func (r *Replica) HasNodeBefore(release, own string, running *syncer.Syncer) bool {
+	former := r.formerNodes()
 	for _, peer := range running.Status().Peers {
-		if peer.Role != enrol.Node {
+		if peer.Role != enrol.Node || former[peer.Device] {
 			continue
 		}
-		device, err := records.View(identity.DeviceRecord(peer.Device))
+		device, err := r.Store.View(identity.DeviceRecord(peer.Device))
 		if err == nil && device != nil && len(device.Shown(identity.FieldRevoked)) == 0 &&
 			isBeforeRelease(cmp.Or(running.VersionOf(peer.Device), device.Text(identity.FieldVersion)), release, own) {
 			return true

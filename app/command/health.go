@@ -121,7 +121,7 @@ func printHealthChecks(w printer, heading i18n.Text, checks []healthmonitor.Heal
 	defer table.Flush()
 	for _, check := range checks {
 		result := "-"
-		if check.State != health.Unknown {
+		if check.State != health.Unknown && !check.Unused {
 			result = w.text(checkResultLabel(check.State == health.OK))
 		}
 		fmt.Fprintf(table, "  %s\t%s\t%s\n", w.text(check.Label), result, w.text(check.Value))

@@ -80,6 +80,7 @@ func findUpdates(ctx context.Context, conn *client, version string) ([]updateapi
 // installUpdateCommand builds "holdfast update install".
 func installUpdateCommand(e *environment) *cobra.Command {
 	var version string
+	var anyway bool
 	c := &cobra.Command{
 		Use: "install", Args: noArgs,
 		Short: e.text(i18n.T("update.installShort", "Verify an update and install it, or save its package for you to install")),
@@ -90,9 +91,12 @@ func installUpdateCommand(e *environment) *cobra.Command {
 					return err
 				}
 				// If none can be installed, the refusal of the highest says why.
-				chosen := found[max(0, slices.IndexFunc(found, isInstallable))]
+				chosen := found[max(0, slices.IndexFunc(found, func(u updateapi.SoftwareUpdate) bool {
+					return isInstallable(u) || anyway && u.Status == updateapi.Waiting
+				}))]
+				path := fmt.Sprintf("/updates/%s/install?anyway=%t", chosen.ID, anyway)
 				var result selfupdate.Result
-				if err := conn.call(c.Context(), http.MethodPost, "/updates/"+chosen.ID+"/install", nil, &result); err != nil {
+				if err := conn.call(c.Context(), http.MethodPost, path, nil, &result); err != nil {
 					return errorAbout(chosen.Version, err)
 				}
 				return printUpdateResult(e, result)
@@ -100,6 +104,7 @@ func installUpdateCommand(e *environment) *cobra.Command {
 		},
 	}
 	c.Flags().StringVar(&version, "version", "", e.text(i18n.T("update.installVersionFlag", "version to install instead of the highest")))
+	c.Flags().BoolVar(&anyway, "anyway", false, e.text(i18n.T("update.anywayFlag", "install even if a sync node runs an older version")))
 	return c
 }
 

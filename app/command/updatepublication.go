@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"time"
 
 	"github.com/google/uuid"
 	"github.com/spf13/cobra"
@@ -51,6 +52,7 @@ func addUpdate(ctx context.Context, e *environment, conn *client, manifestPath s
 	if err := conn.call(ctx, http.MethodPost, "/updates/verify", request, &verified); err != nil {
 		return errorAbout(manifestPath, err)
 	}
+	defer discardUploads(ctx, conn, request.Uploads)
 	for _, p := range verified.Packages {
 		path, id := filepath.Join(filepath.Dir(manifestPath), p.File), uuid.NewString()
 		if _, err := os.Stat(path); errors.Is(err, fs.ErrNotExist) {
@@ -60,10 +62,10 @@ func addUpdate(ctx context.Context, e *environment, conn *client, manifestPath s
 			))
 			continue
 		}
+		request.Uploads[p.Target] = id
 		if err := uploadPackage(ctx, conn, id, path); err != nil {
 			return err
 		}
-		request.Uploads[p.Target] = id
 	}
 	if err := conn.call(ctx, http.MethodPost, "/updates", request, &verified); err != nil {
 		return err
@@ -74,6 +76,15 @@ func addUpdate(ctx context.Context, e *environment, conn *client, manifestPath s
 			"version", verified.Version,
 		))
 	})
+}
+
+// discardUploads deletes the uploads that have not become packages, even after an interrupt. Those that it cannot delete expire.
+func discardUploads(ctx context.Context, conn *client, uploads map[string]string) {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 5*time.Second)
+	defer cancel()
+	for _, id := range uploads {
+		_ = conn.call(ctx, http.MethodPost, "/updates/uploads/"+id+"/cancel", nil, nil)
+	}
 }
 
 // uploadPackage sends a file in chunks.

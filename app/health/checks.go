@@ -52,6 +52,8 @@ type Check struct {
 	Value i18n.Text // what was measured, in a few words
 	// IsAdvisory marks a failure that is shown, but opens no incident.
 	IsAdvisory bool
+	// IsUnused marks a check that passes only because its feature is not set up.
+	IsUnused bool
 }
 
 // Report is the health of a cluster as of its newest observation. On a device that is offline, it is thus the last known health.
@@ -89,6 +91,28 @@ func Evaluate(nodes []Node) *Report {
 // IsStale reports whether no node has reported recently.
 func (r *Report) IsStale(now time.Time) bool { return now.Sub(r.AsOf).Abs() >= StaleAfter }
 
+// ExpireIfStale withdraws what a stale report claims about the present: no check passes, no node leads, and the last backup keeps ageing.
+// No further check fails, because this device cannot tell whether the nodes are lost or it is offline itself.
+func (r *Report) ExpireIfStale(now time.Time) {
+	if !r.IsStale(now) {
+		return
+	}
+	r.Leader = nil
+	for i := range r.Checks {
+		check := &r.Checks[i]
+		if check.Name == Backup && !r.LastBackup.IsZero() {
+			check.Value = backupText(max(0, now.Sub(r.LastBackup)))
+		}
+		if check.State != OK {
+			continue
+		}
+		check.State, check.Value = Unknown, lastKnownText(check.Value)
+		if check.Name == Reachable || check.Name == Quorum {
+			check.Value = unknownText
+		}
+	}
+}
+
 // isCurrent reports whether a node was still reporting at the time of the report.
 func (r *Report) isCurrent(node *Node) bool {
 	return !node.At.IsZero() && r.AsOf.Sub(node.At) < StaleAfter
@@ -115,7 +139,7 @@ func (r *Report) nodeChecks(node *Node) []Check {
 		diskCheck(node.Disk),
 		judged(Database, !node.IsDamaged, databaseText(node.IsDamaged)),
 		r.certificateCheck(node.Certificates),
-		judged(BackupSchedule, !node.Schedule.IsFailing, scheduleText(node.Schedule)),
+		scheduleCheck(node.Schedule),
 	}
 	for i := range checks {
 		if i > 0 && (!r.isCurrent(node) || checks[0].State == Failing) {
@@ -140,6 +164,13 @@ func (r *Report) reachabilityCheck(node *Node) Check {
 		return judged(Reachable, isCurrent, yesNo(isCurrent))
 	}
 	return unknown(Reachable)
+}
+
+// scheduleCheck judges a node's scheduled backups. A node without a schedule passes, because another node may make the backups.
+func scheduleCheck(schedule Schedule) Check {
+	check := judged(BackupSchedule, !schedule.IsFailing, scheduleText(schedule))
+	check.IsUnused = schedule == Schedule{}
+	return check
 }
 
 // diskCheck judges the free space of a node's disk.

@@ -122,3 +122,27 @@ func TestARestoredNodeAsksForANewBackupSchedule(t *testing.T) {
 		t.Errorf("the check is %s with %q and the advice %q", check.State, check.Value, advice)
 	}
 }
+
+func TestAStaleReportClaimsNothingAboutThePresent(t *testing.T) {
+	report := Evaluate(healthyNodes())
+	if report.ExpireIfStale(start.Add(Interval)); report.Leader == nil || report.Checks[0].State != OK {
+		t.Fatal("a current report has expired")
+	}
+	if report.ExpireIfStale(start.Add(3 * day)); report.Leader != nil {
+		t.Error("a silent node still leads")
+	}
+	values := map[string]string{Reachable: "Unknown", Quorum: "Unknown", Backup: "Last known: 9 days old", Database: "Last known: Intact"}
+	for _, check := range report.Checks {
+		if want, isListed := values[check.Name]; check.State != Unknown || isListed && check.Value.String() != want {
+			t.Errorf("%s is %s with %q", check.Series(), check.State, check.Value)
+		}
+	}
+}
+
+func TestOnlyAMissingScheduleIsUnused(t *testing.T) {
+	for schedule, want := range map[Schedule]bool{{}: true, {IsEnabled: true}: false, {IsFailing: true}: false} {
+		if got := scheduleCheck(schedule).IsUnused; got != want {
+			t.Errorf("%+v: unused is %t", schedule, got)
+		}
+	}
+}

@@ -149,3 +149,7 @@ func scheduleText(schedule Schedule) i18n.Text {
 func backupText(age time.Duration) i18n.Text {
 	return i18n.T("health.backupAge", "{{.age}} old", "age", age)
 }
+
+func lastKnownText(value i18n.Text) i18n.Text {
+	return i18n.T("health.lastKnown", "Last known: {{.value}}", "value", value)
+}

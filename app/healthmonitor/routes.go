@@ -40,6 +40,7 @@ type HealthCheck struct {
 	Label    i18n.Text    `json:"label"`
 	State    health.State `json:"state" enum:"ok,failing,unknown"`
 	Value    i18n.Text    `json:"value" doc:"what was measured, as display text"`
+	Unused   bool         `json:"unused,omitempty" doc:"the feature that it checks is not set up"`
 	Problem  i18n.Text    `json:"problem,omitzero" doc:"only if the check is failing"`
 	Advice   i18n.Text    `json:"advice,omitzero" doc:"only if the check is failing"`
 	Incident *api.Ref     `json:"incident,omitempty"`
@@ -78,6 +79,7 @@ func getHealth(ctx context.Context, r *api.ReadContext, _ *api.None) (HealthRepo
 	if err != nil {
 		return HealthReport{}, err
 	}
+	report.ExpireIfStale(m.now())
 	firing, checks := firingAlerts(r.Cache), map[*health.Node][]HealthCheck{}
 	for _, check := range report.Checks {
 		checks[check.Node] = append(checks[check.Node], checkView(r, &check, firing[seriesOf(&check)]))
@@ -100,7 +102,7 @@ func getHealth(ctx context.Context, r *api.ReadContext, _ *api.None) (HealthRepo
 // checkView converts a check to its API form. firing is its alert, or nil.
 func checkView(r *api.ReadContext, check *health.Check, firing *record.State) HealthCheck {
 	wording := check.Wording()
-	view := HealthCheck{Name: check.Name, Label: wording.Label, State: check.State, Value: check.Value}
+	view := HealthCheck{Name: check.Name, Label: wording.Label, State: check.State, Value: check.Value, Unused: check.IsUnused}
 	if check.State == health.Failing {
 		view.Problem, view.Advice = wording.Problem, wording.Advice
 	}

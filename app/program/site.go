@@ -248,7 +248,7 @@ func (s *site) isLeaderless() bool {
 // hasOutdatedNode reports whether a node's release predates provisional approvals. It is false until syncing has started.
 func (s *site) hasOutdatedNode() bool {
 	running := s.syncer.Load()
-	return running != nil && cluster.HasNodeBefore("0.3.0", s.program.config.Version, running, s.store)
+	return running != nil && s.replica.HasNodeBefore("0.3.0", s.program.config.Version, running)
 }
 
 // startProjection fills the lists and the search index, and keeps them current. It also creates the report cache and the scheduler's

@@ -174,9 +174,10 @@ func TestHealthReachesALaptopAndSurvivesItsRestart(t *testing.T) {
 	node.Clock.Advance(time.Hour)
 	laptop = node.OpenFolder(t, laptop.Folder)
 	laptop.AwaitLists(t.Context())
-	if got := report(); !got.Stale || got.AgeSeconds != 3600 || len(got.Nodes) != 1 || got.Nodes[0].Checks[0].State != health.OK {
+	if got := report(); !got.Stale || got.AgeSeconds != 3600 || len(got.Nodes) != 1 || got.Nodes[0].Checks[0].State != health.Unknown {
 		t.Errorf("an hour later, the laptop shows %+v", got)
 	}
+	apptest.AssertContains(t, laptop.Body(t, "/health"), "Last known: Intact")
 }
 
 //holdfast:slow

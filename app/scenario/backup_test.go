@@ -78,6 +78,18 @@ func TestYesterdaysBackupIsRestored(t *testing.T) {
 		}
 	}
 	checkDenseNumbers(t, c.a, siteCode)
+	awaitOnlyCurrentNodesAsPeers(t, c.a)
+}
+
+// awaitOnlyCurrentNodesAsPeers waits until a device lists no removed or former node among its peers.
+func awaitOnlyCurrentNodesAsPeers(t *testing.T, d *device) {
+	t.Helper()
+	await(t, d.name+" lists only current nodes", syncTimeout, func() bool {
+		members := get[api.Members](t, d, "/sync/members").Members
+		return len(members) == 3 && !slices.ContainsFunc(get[api.SyncStatus](t, d, "/sync").Peers, func(p api.Peer) bool {
+			return p.Role == "node" && !slices.ContainsFunc(members, func(m api.Member) bool { return m.ID == p.Device })
+		})
+	})
 }
 
 // TestALostNodeIsReplaced follows the runbook after the leader's machine is destroyed.
@@ -110,6 +122,7 @@ func TestALostNodeIsReplaced(t *testing.T) {
 	everyone := append(slices.Clone(others), book.devices["NODE2"], c.a, c.b)
 	during := c.b.create(t, map[string]any{"title": "After the loss"}).ID
 	awaitConverged(t, everyone...)
+	awaitOnlyCurrentNodesAsPeers(t, c.a)
 	for _, d := range everyone {
 		if !d.hasRecord(id) || !d.hasRecord(during) {
 			t.Errorf("%s lost a ticket", d.name)

@@ -30,7 +30,7 @@ func (s Signed) Verify(keys []minisign.PublicKey) error {
 	if !slices.ContainsFunc(keys, func(key minisign.PublicKey) bool { return key.ID() == signature.KeyID }) {
 		return fault.New(fault.Invalid, op, i18n.T(
 			"update.unknownKey",
-			"This device does not trust the signing key {{.key}}. Ask your administrator whether the update is genuine.",
+			"This device does not trust the signing key {{.key}}. If it is your organisation's key, run “holdfast update keys --trust FILE” on this device with its public key file. Never trust a key only because it came with an update.",
 			"key", KeyID(signature.KeyID),
 		))
 	}

@@ -5728,6 +5728,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/updates/uploads/{id}/cancel": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Discard the upload of a package */
+        post: operations["cancel-update-upload"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/updates/verify": {
         parameters: {
             query?: never;
@@ -8564,6 +8581,8 @@ export interface components {
             problem?: string;
             /** @enum {string} */
             state: "ok" | "failing" | "unknown";
+            /** @description the feature that it checks is not set up */
+            unused?: boolean;
             /** @description what was measured, as display text */
             value: string;
         };
@@ -11820,7 +11839,7 @@ export interface components {
             /** @description those that were added */
             packages: components["schemas"]["UpdatePackage"][];
             /** @enum {string} */
-            status: "ready" | "downloading" | "available" | "untrusted" | "withdrawn" | "installed" | "older" | "unsuitable";
+            status: "ready" | "downloading" | "available" | "waiting" | "untrusted" | "withdrawn" | "installed" | "older" | "unsuitable";
             version: string;
         };
         SoftwareUpdates: {
@@ -25612,6 +25631,37 @@ export interface operations {
             };
         };
     };
+    "cancel-update-upload": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Upload"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "verify-update": {
         parameters: {
             query?: never;
@@ -25678,7 +25728,10 @@ export interface operations {
     };
     "install-update": {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description install it even if a node runs an older version */
+                anyway?: boolean;
+            };
             header?: never;
             path: {
                 id: string;

@@ -4,11 +4,15 @@ import { loaderOf } from './http';
 import { keys } from './keys';
 
 const downloadPollMs = 3000;
+const nodeUpgradePollMs = 15_000;
 
-/** The software updates as this device sees them. No event announces a package's arrival, so it polls during a download. */
+/** The software updates as this device sees them. It polls while it waits for a package or for the nodes' upgrade. */
 export const updatesQuery = queryOptions<SoftwareUpdates>({
   queryKey: [...keys.listOf('software_update'), 'status'],
   queryFn: loaderOf('/updates', {}),
-  refetchInterval: (query) =>
-    query.state.data?.updates.some(({ status }) => status === 'downloading') === true ? downloadPollMs : false,
+  refetchInterval: (query) => {
+    const statuses = new Set(query.state.data?.updates.map(({ status }) => status));
+    if (statuses.has('downloading')) return downloadPollMs;
+    return statuses.has('waiting') ? nodeUpgradePollMs : false;
+  },
 });

@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
-import { formatClockTime } from '@/lib/time';
+import { formatClockTime, parseInstant } from '@/lib/time';
+import { wallClock } from '@/lib/zone';
 import { useNow } from './clock';
 import { useLanguage, useText } from './language';
 
@@ -12,6 +13,24 @@ export function useOutageSentence(): string | undefined {
   const outage = useQuery(queries.sync()).data?.outage;
   if (outage === undefined) return undefined;
   return t.frame.outage.cause[outage.cause]({ time: formatClockTime(new Date(outage.since), now, language) });
+}
+
+/**
+ * Returns a function that rewrites the start of an outage or a pause, in a message about the sync status, in the system's time format.
+ * The program does not know that format, and writes 24-hour times.
+ */
+export function useLocalisedSyncTime(): (message: string) => string {
+  const language = useLanguage();
+  const now = useNow();
+  const status = useQuery(queries.sync()).data;
+  const outage = useOutageSentence();
+  const since = parseInstant(status?.since);
+  return (message) => {
+    if (status?.outage !== undefined && outage !== undefined && message.includes(status.outage.sentence))
+      return message.replace(status.outage.sentence, outage);
+    if (since === null || message !== status?.sentence) return message;
+    return message.replace(wallClock(since).toISOString().slice(11, 16), formatClockTime(since, now, language));
+  };
 }
 
 /** Reports whether this device is known to have no working leader. */

@@ -59,6 +59,8 @@ export const theme = createTheme({
     Modal: Modal.extend({
       defaultProps: { transitionProps, overlayProps: { backgroundOpacity: 0.35 } },
     }),
+    // A header element would be a second banner landmark.
+    ModalHeader: { defaultProps: { component: 'div' } },
     Tabs: Tabs.extend({ defaultProps: { keepMounted: false } }),
   },
 });

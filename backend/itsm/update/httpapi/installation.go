@@ -7,6 +7,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/app/selfupdate"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/itsm/update"
 )
 
@@ -37,14 +38,28 @@ func (h routes) download(ctx context.Context, r *api.ReadContext, in *api.ByID) 
 	return UpdatePackage(p), r.Files.Fetch(p.Hash())
 }
 
+type installInput struct {
+	api.ByID
+	Anyway bool `query:"anyway" doc:"install it even if a node runs an older version"`
+}
+
 // install needs no permission, because the route is local and installs only what a trusted key has signed.
 // If the package is not complete, it requests it and fails.
-func (h routes) install(ctx context.Context, r *api.ReadContext, in *api.ByID) (UpdateResult, error) {
+func (h routes) install(ctx context.Context, r *api.ReadContext, in *installInput) (UpdateResult, error) {
 	u, err := findUpdate(ctx, r, in.ID)
 	if err != nil {
 		return UpdateResult{}, err
 	}
+	devices, err := r.Sync.Devices(ctx)
+	if err != nil {
+		return UpdateResult{}, err
+	}
 	result, err := h.installer.Install(ctx, u, func(p update.Package) (io.ReadCloser, error) {
+		if nodes := nodesToAwait(devices, r.Device.String(), u.Version); len(nodes) > 0 && !in.Anyway {
+			return nil, fault.New(fault.Conflict, op, i18n.Join(" ", waitingMessage(nodes), i18n.T(
+				"update.anywayHint", "If they have been upgraded or you cannot wait, run “holdfast update install --anyway”.",
+			)))
+		}
 		if err := r.Files.Fetch(p.Hash()); err != nil {
 			return nil, err
 		}

@@ -32,7 +32,7 @@ type SoftwareUpdate struct {
 	Notes    string          `json:"notes,omitempty" doc:"only of a verified update that is not withdrawn"`
 	AddedBy  *api.Ref        `json:"addedBy,omitempty"`
 	Added    time.Time       `json:"added"`
-	Status   update.Status   `json:"status" enum:"ready,downloading,available,untrusted,withdrawn,installed,older,unsuitable"`
+	Status   update.Status   `json:"status" enum:"ready,downloading,available,waiting,untrusted,withdrawn,installed,older,unsuitable"`
 	Message  i18n.Text       `json:"message" doc:"explains the status"`
 	Packages []UpdatePackage `json:"packages" doc:"those that were added"`
 }
@@ -46,8 +46,11 @@ const (
 	Downloading update.Status = "downloading"
 )
 
+// Waiting replaces Ready and update.Available on a desktop while a node runs an older version.
+const Waiting update.Status = "waiting"
+
 // list responds even if the keys cannot be read, in which case it trusts none.
-func (h routes) list(_ context.Context, r *api.ReadContext, _ *api.None) (SoftwareUpdates, error) {
+func (h routes) list(ctx context.Context, r *api.ReadContext, _ *api.None) (SoftwareUpdates, error) {
 	device, err := h.installer.Device()
 	list := SoftwareUpdates{
 		Version: cmp.Or(update.VersionNumber(device.Version), device.Version), Target: device.Target,
@@ -72,7 +75,25 @@ func (h routes) list(_ context.Context, r *api.ReadContext, _ *api.None) (Softwa
 	slices.SortFunc(list.Updates, func(a, b SoftwareUpdate) int {
 		return cmp.Or(update.CompareVersions(b.Version, a.Version), b.Added.Compare(a.Added))
 	})
-	return list, nil
+	return list, markWaiting(ctx, r, list.Updates)
+}
+
+// markWaiting gives the status Waiting to the offered updates that the nodes do not run yet.
+func markWaiting(ctx context.Context, r *api.ReadContext, updates []SoftwareUpdate) error {
+	for i := range updates {
+		u := &updates[i]
+		if u.Status != Ready && u.Status != update.Available {
+			continue
+		}
+		devices, err := r.Sync.Devices(ctx)
+		if err != nil {
+			return err
+		}
+		if nodes := nodesToAwait(devices, r.Device.String(), u.Version); len(nodes) > 0 {
+			u.Status, u.Message = Waiting, waitingMessage(nodes)
+		}
+	}
+	return nil
 }
 
 // readUpdate is update.Read, except that a tentative edit from a peer, which no leader has checked, cannot hide a committed withdrawal.

@@ -21,7 +21,7 @@ func Module(installer *selfupdate.Installer) api.Module {
 		Routes: routes{installer}.register,
 		Classes: api.RouteClasses{api.LocalOnly: {
 			"list-updates", "verify-update", "upload-update", "add-update", "withdraw-update", "download-update", "install-update",
-			"revert-update",
+			"revert-update", "cancel-update-upload",
 		}},
 		Kinds: map[string]api.Presenter{update.Kind: {
 			CreatedByArea: true, HiddenFromSearch: true, HiddenFromActivity: true, Validate: api.RequireUpgradedNodes,
@@ -38,6 +38,10 @@ func (h routes) register(router *api.Router, s *api.Server) {
 	api.HandleChunk(
 		router, http.MethodPut, "/updates/uploads/{id}", "upload-update", "Upload the next chunk of a package",
 		api.WithReadContext(s, uploadChunk),
+	)
+	api.Handle(
+		router, post, "/updates/uploads/{id}/cancel", "cancel-update-upload", "Discard the upload of a package",
+		api.WithReadContext(s, cancelUpload),
 	)
 	api.Handle(router, post, "/updates", "add-update", "Add an update with its uploaded packages", api.WithReadContext(s, h.add))
 	api.Handle(router, post, "/updates/{id}/withdraw", "withdraw-update", "Withdraw an update", api.WithReadContext(s, withdraw))

@@ -76,6 +76,15 @@ func uploadChunk(ctx context.Context, r *api.ReadContext, in *chunkInput) (api.U
 	return api.Upload{Item: in.ID, Received: received}, err
 }
 
+// cancelUpload discards what was uploaded of a package.
+func cancelUpload(_ context.Context, r *api.ReadContext, in *api.ByID) (api.Upload, error) {
+	id, err := api.ParseID(in.ID)
+	if err := cmp.Or(api.CheckPermission(r.Services, policy.ConfigPublish), err); err != nil {
+		return api.Upload{}, err
+	}
+	return api.Upload{Item: in.ID}, r.Files.AbandonUpload(id)
+}
+
 // add saves an update once its signature and all uploads are verified. For a known manifest, it adds the missing packages and replaces
 // the signature.
 func (h routes) add(ctx context.Context, r *api.ReadContext, in *api.Body[UpdateRequest]) (VerifiedUpdate, error) {

@@ -100,6 +100,7 @@ func TestUpdateIsInstalledOnlyWhereItsKeyIsTrusted(t *testing.T) {
 	ben.WaitForText(t, "/updates", `"status":"untrusted"`)
 	apptest.AssertOmits(t, ben.Body(t, "/updates"), "Faster search")
 	ben.AssertRefused(t, added+"/install", nil, "does not trust")
+	apptest.AssertContains(t, ben.Body(t, "/updates"), "holdfast update keys --trust")
 	assertProgram(t, program, "1.0.0")
 
 	must(t, selfupdate.SetTrust(ben.Folder, ana.public, true))
@@ -127,6 +128,36 @@ func TestUpdateIsInstalledOnlyWhereItsKeyIsTrusted(t *testing.T) {
 	})
 	if !fault.Is(err, fault.Forbidden) {
 		t.Errorf("reporting the version of somebody else's device: %v", err)
+	}
+}
+
+func TestLaptopWaitsForTheNodesUnlessToldOtherwise(t *testing.T) {
+	node := newPublisher(t, selfupdate.Static, apptest.Joinable())
+	ben := node.AddDesktop(t, "Ben")
+	must(t, selfupdate.SetTrust(ben.Folder, node.public, true))
+	program, added := installOld(t, ben, selfupdate.Static), node.add(t, "1.1.0", script("1.1.0"))
+	ben.WaitForText(t, "/updates", `"status":"ready"`)
+	for _, step := range [][2]string{{"1.0.0", "waiting"}, {"1.1.0", "ready"}, {"1.0.0", "waiting"}} {
+		must(t, service.ReportVersion(t.Context(), node.Desk(), node.Services().Device, step[0]))
+		ben.WaitForText(t, "/updates", `"status":"`+step[1]+`"`)
+	}
+	apptest.AssertContains(t, node.Body(t, "/updates"), `"status":"ready"`)
+	ben.GoOffline(t)
+	ben.AssertRefused(t, added+"/install", nil, "--anyway")
+	assertProgram(t, program, "1.0.0")
+	apptest.Post[httpapi.UpdateResult](t, ben, added+"/install?anyway=true", nil)
+	assertProgram(t, program, "1.1.0")
+}
+
+func TestCancelledUploadIsDeleted(t *testing.T) {
+	p := newPublisher(t, selfupdate.Static)
+	id := p.upload(t, "1.1.0", "whole", "who").Uploads[p.Installer().Target()]
+	path := filepath.Join(p.Folder, "store", "blobs", "partial", "up-"+id)
+	_, err := os.Stat(path)
+	must(t, err)
+	apptest.Post[api.Upload](t, p.App, "/updates/uploads/"+id+"/cancel", nil)
+	if _, err := os.Stat(path); !os.IsNotExist(err) {
+		t.Errorf("the upload is still there: %v", err)
 	}
 }
 

@@ -2,7 +2,7 @@ import { Button } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate, useRouterState } from '@tanstack/react-router';
 import { type ReactNode, useState } from 'react';
-import type { ClusterHealth as CareFacts, Members } from '@/bridge/api.gen';
+import type { ClusterHealth as CareFacts, HealthReport, Members } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { RelativeTime } from '@/ui/RelativeTime';
@@ -13,7 +13,8 @@ import { BackupDialog } from './BackupDialog';
 import classes from './clusterHealth.module.css';
 import { Fact } from './Fact';
 import { FailedChecks } from './FailedChecks';
-import { HealthProblems, nodeHealthQuery } from './HealthProblems';
+import { HealthProblems } from './HealthProblems';
+import { nodeHealthQuery, withReportedHealth } from './healthReport';
 import { RecoveryKey } from './RecoveryKey';
 import { ScheduledBackups } from './ScheduledBackups';
 
@@ -36,7 +37,7 @@ export function ClusterHealth({ openTab, children }: ClusterHealthProps) {
   // The device of a standalone site is its only node, and its own checks cover that.
   const hasOtherNodes = (members.data?.members ?? []).length > (health.data?.node === true ? 1 : 0);
   const report = useQuery({ ...nodeHealthQuery, enabled: hasOtherNodes && health.data?.mayManage === true }).data;
-  const nodeProblems = (report?.nodes ?? [])
+  const nodeProblems = (hasOtherNodes ? (report?.nodes ?? []) : [])
     .flatMap(({ checks }) => checks)
     .filter(({ state }) => state === 'failing').length;
   const navigate = useNavigate();
@@ -82,7 +83,7 @@ export function ClusterHealth({ openTab, children }: ClusterHealthProps) {
                   </Button>
                 }
               >
-                <NodeSummary members={members.data} />
+                <NodeSummary members={members.data} report={report} />
               </Fact>
               <Fact name={t.clusterHealth.recoveries}>
                 <RecoveryHistory recoveries={facts.recoveries} />
@@ -182,9 +183,9 @@ function CheckSummary({ checks, nodeProblems }: { checks: CareFacts['checks']; n
 }
 
 /** Says how many nodes respond and which is the leader. Only the leader checks every node. */
-function NodeSummary({ members }: { members: Members | undefined }) {
+function NodeSummary({ members, report }: { members: Members | undefined; report: HealthReport | undefined }) {
   const t = useText();
-  const all = members?.members ?? [];
+  const all = (members?.members ?? []).map((member) => withReportedHealth(member, report));
   if (members === undefined) return null;
   if (all.length === 0) return <>{t.clusterHealth.standalone}</>;
   const leader = all.find((member) => member.leader)?.name;

@@ -3,7 +3,7 @@ import { IconClockExclamation, IconAlertTriangle, IconCircleCheck, IconCrown } f
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
-import type { Device, Member } from '@/bridge/api.gen';
+import type { Device, HealthReport, Member } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { inBrowserSession } from '@/lib/browserSession';
@@ -21,6 +21,7 @@ import { RevokeDevice } from './RevokeDevice';
 import { MemberAddressDialog, DeviceSitesDialog } from './DeviceDialogs';
 import { DevicePeopleDialog } from './DevicePeople';
 import { RejoinNode } from './RejoinNode';
+import { withReportedHealth } from './healthReport';
 import classes from './sync.module.css';
 
 /** The number of devices per page. */
@@ -351,7 +352,7 @@ function RevokedBadge({ device, mayRevoke }: { device: Device; mayRevoke: boolea
 }
 
 /** Lists the members of the Raft cluster, with actions to promote, readdress or remove them. */
-export function ClusterMembers() {
+export function ClusterMembers({ report }: { report?: HealthReport | undefined }) {
   const t = useText();
   const client = useQueryClient();
   const query = useQuery(queries.members());
@@ -394,7 +395,7 @@ export function ClusterMembers() {
                   {members.map((member) => (
                     <MemberRow
                       key={member.id}
-                      member={member}
+                      member={withReportedHealth(member, report)}
                       readOnly={seen === true}
                       promote={() => {
                         changeMember(member, 'promote');

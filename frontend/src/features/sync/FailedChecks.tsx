@@ -6,6 +6,7 @@ import { errorMessage } from '@/lib/i18n';
 import { type Remedy, remedyOf } from '@/lib/i18n/faults';
 import { createStore, useStore } from '@/lib/store';
 import { useText } from '@/state/language';
+import { useLocalisedSyncTime } from '@/state/outage';
 import { toast, toastError } from '@/state/toasts';
 import classes from './clusterHealth.module.css';
 
@@ -29,6 +30,7 @@ const acknowledgedStore = createStore<readonly string[]>([]);
 export function FailedChecks({ checks, mayManage, mayCreateKey, openTab, open, recheck }: FailedChecksProps) {
   const t = useText();
   const navigate = useNavigate();
+  const localiseTime = useLocalisedSyncTime();
   const acknowledged = useStore(acknowledgedStore);
   const failed = checks.filter((check) => !check.ok && !acknowledged.includes(check.sentence));
   if (failed.length === 0) return null;
@@ -79,7 +81,7 @@ export function FailedChecks({ checks, mayManage, mayCreateKey, openTab, open, r
     <section aria-label={t.clusterHealth.needsAttention} className={classes.faults}>
       <ul>
         {failed.map((check, i) => {
-          const sentence = errorMessage(t, check.name, check.sentence);
+          const sentence = localiseTime(errorMessage(t, check.name, check.sentence));
           const remedy = permittedRemedy(check);
           const label = remedy === 'again' ? t.clusterHealth.checkAgain : t.errorActions[remedy];
           return (

@@ -1,29 +1,15 @@
 import { IconAlertTriangle, IconHelpCircle } from '@tabler/icons-react';
-import { queryOptions } from '@tanstack/react-query';
 import type { HealthReport } from '@/bridge/api.gen';
-import { loaderOf } from '@/bridge/http';
-import { keys } from '@/bridge/keys';
 import { RecordLink } from '@/records/links';
 import { useText } from '@/state/language';
 import { RelativeTime } from '@/ui/RelativeTime';
 import classes from './clusterHealth.module.css';
-
-/** Samples are not records, so no change event announces them. */
-const refreshMilliseconds = 5000;
-
-/** The health of all nodes, which only those who manage the cluster may read. */
-export const nodeHealthQuery = queryOptions({
-  queryKey: keys.nodeHealth,
-  queryFn: loaderOf('/health', {}),
-  refetchInterval: refreshMilliseconds,
-});
+import { failingChecks } from './healthReport';
 
 /** Says how old a stale report is, and lists the failing checks with their advice and incidents. */
 export function HealthProblems({ report }: { report: HealthReport }) {
   const t = useText();
-  const failing = [...report.nodes, { id: 'cluster', checks: report.checks }].flatMap(({ id, checks }) =>
-    checks.filter((check) => check.state === 'failing').map((check) => ({ key: `${id} ${check.name}`, check })),
-  );
+  const failing = failingChecks(report);
   if (failing.length === 0 && !report.stale) return null;
   return (
     <section className={classes.faults} aria-label={t.nodeHealth.problems}>

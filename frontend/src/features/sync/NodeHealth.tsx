@@ -1,4 +1,4 @@
-import { IconAlertTriangle, IconCircleCheck, IconHelpCircle } from '@tabler/icons-react';
+import { IconAlertTriangle, IconCircleCheck, IconCircleMinus, IconHelpCircle } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import type { HealthCheck, HealthReport } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
@@ -7,7 +7,8 @@ import { Section } from '@/ui/page';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { Loaded } from '@/ui/states';
 import classes from './clusterHealth.module.css';
-import { HealthProblems, nodeHealthQuery } from './HealthProblems';
+import { HealthProblems } from './HealthProblems';
+import { nodeHealthQuery } from './healthReport';
 import { MetricsToken } from './MetricsToken';
 
 /** Shows the health of the cluster and of each node as this device last heard of it, and manages the metrics token. */
@@ -28,7 +29,7 @@ export function NodeHealth() {
                 <div key={check.name} className={classes.fact}>
                   <dt>{check.label}</dt>
                   <dd>
-                    <Result check={check} stale={report.stale} />
+                    <Result check={check} />
                   </dd>
                 </div>
               ))}
@@ -42,7 +43,7 @@ export function NodeHealth() {
 }
 
 /** Compares the nodes, with a column for each node and a row for each check. */
-function NodeTable({ report: { nodes, stale } }: { report: HealthReport }) {
+function NodeTable({ report: { nodes } }: { report: HealthReport }) {
   const t = useText();
   return (
     <table className={`${classes.table ?? ''} ${classes.comparison ?? ''}`} aria-label={t.nodeHealth.nodes}>
@@ -61,7 +62,7 @@ function NodeTable({ report: { nodes, stale } }: { report: HealthReport }) {
           <tr key={name}>
             <th scope="row">{label}</th>
             {nodes.map(({ id, checks }) => (
-              <td key={id}>{checks[row] !== undefined && <Result check={checks[row]} stale={stale} />}</td>
+              <td key={id}>{checks[row] !== undefined && <Result check={checks[row]} />}</td>
             ))}
           </tr>
         ))}
@@ -82,11 +83,12 @@ function NodeTable({ report: { nodes, stale } }: { report: HealthReport }) {
   );
 }
 
-/** Shows what a check has measured. A stale pass is grey, because it says nothing about the present. */
-function Result({ check: { state, value }, stale }: { check: HealthCheck; stale: boolean }) {
+/** Shows what a check has measured. */
+function Result({ check: { state, value, unused } }: { check: HealthCheck }) {
   const t = useText();
   if (state === 'failing')
     return <ToneBadge tone="bad" icon={IconAlertTriangle} label={t.nodeHealth.failing({ value })} wrap />;
   if (state === 'unknown') return <ToneBadge tone="idle" icon={IconHelpCircle} label={value} wrap />;
-  return <ToneBadge tone={stale ? 'idle' : 'good'} icon={IconCircleCheck} label={value} wrap />;
+  if (unused === true) return <ToneBadge tone="idle" icon={IconCircleMinus} label={value} wrap />;
+  return <ToneBadge tone="good" icon={IconCircleCheck} label={value} wrap />;
 }

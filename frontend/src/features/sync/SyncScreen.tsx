@@ -9,12 +9,14 @@ import { firstParam } from '@/lib/search';
 import type { ScreenProps } from '@/records/feature';
 import { errorMessage } from '@/lib/i18n';
 import { useText } from '@/state/language';
+import { useLocalisedSyncTime } from '@/state/outage';
 import { toastError } from '@/state/toasts';
 import { Page } from '@/ui/page';
 import { Loaded } from '@/ui/states';
 import { InitialSync } from './InitialSync';
 import { Conflicts } from './Conflicts';
 import { Devices, ClusterMembers } from './Devices';
+import { failingChecks, nodeHealthQuery } from './healthReport';
 import { Invites } from './Invites';
 import { NodeHealth } from './NodeHealth';
 import { SyncOverview } from './SyncOverview';
@@ -49,9 +51,11 @@ export function SyncScreen({ search, setSearch }: ScreenProps) {
     setSearch(next === 'overview' ? {} : { tab: next });
   };
   const query = useQuery(queries.sync());
+  const report = useQuery({ ...nodeHealthQuery, enabled: mayManage }).data;
   const counts: Partial<Record<SyncTab, number>> = {
     waiting: query.data?.waiting ?? 0,
     decisions: query.data?.decisions ?? 0,
+    health: report === undefined ? 0 : failingChecks(report).length,
   };
   return (
     <Page title={t.sync.title}>
@@ -96,7 +100,7 @@ export function SyncScreen({ search, setSearch }: ScreenProps) {
                 <Devices ownDeviceId={status.device.id} />
               </Tabs.Panel>
               <Tabs.Panel value="members">
-                <ClusterMembers />
+                <ClusterMembers report={report} />
               </Tabs.Panel>
               {mayManage && <Tabs.Panel value="health">{tab === 'health' && <NodeHealth />}</Tabs.Panel>}
               <Tabs.Panel value="invites">
@@ -118,6 +122,7 @@ export function SyncScreen({ search, setSearch }: ScreenProps) {
 function StatusLine({ status, openConflicts }: { status: SyncStatus; openConflicts: (() => void) | undefined }) {
   const t = useText();
   const client = useQueryClient();
+  const localiseTime = useLocalisedSyncTime();
   const paused = status.state === 'paused';
   const toggle = () => {
     (paused ? api.resume() : api.pause()).then((next) => {
@@ -137,7 +142,7 @@ function StatusLine({ status, openConflicts }: { status: SyncStatus; openConflic
         <p className={classes.state} role="status">
           {inBrowserSession()
             ? t.browserAccess.servedBy({ node: status.device.name })
-            : errorMessage(t, status.state, status.sentence)}
+            : localiseTime(errorMessage(t, status.state, status.sentence))}
         </p>
         {status.decisions > 0 && openConflicts !== undefined && (
           <Button size="compact-sm" mt={4} onClick={openConflicts}>

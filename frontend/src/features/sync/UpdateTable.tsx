@@ -1,5 +1,5 @@
 import { Button, Group } from '@mantine/core';
-import { IconAlertTriangle, IconBan, IconCircleCheck, IconDownload, IconHistory } from '@tabler/icons-react';
+import { IconAlertTriangle, IconBan, IconCircleCheck, IconClock, IconDownload, IconHistory } from '@tabler/icons-react';
 import type { SoftwareUpdate, SoftwareUpdates, UpdateResult } from '@/bridge/api.gen';
 import { post } from '@/bridge/http';
 import { useText } from '@/state/language';
@@ -12,6 +12,7 @@ const badges = {
   ready: { tone: 'good', icon: IconCircleCheck },
   downloading: { tone: 'busy', icon: IconDownload },
   available: { tone: 'busy', icon: IconDownload },
+  waiting: { tone: 'idle', icon: IconClock },
   untrusted: { tone: 'bad', icon: IconAlertTriangle },
   withdrawn: { tone: 'risk', icon: IconBan },
   installed: { tone: 'idle', icon: IconCircleCheck },
@@ -97,6 +98,16 @@ function Actions({ update, list, mayManage, isBusy, run, onInstalled }: UpdateTa
         >
           {(list.packaged ? t.updates.savePackage : t.updates.install)({ version: update.version })}
         </Button>
+      )}
+      {update.status === 'waiting' && !list.restartNeeded && (
+        <ConfirmButton
+          label={t.updates.installAnyway}
+          objectName={update.version}
+          message={t.updates.installAnywayHint}
+          onConfirm={() => {
+            run(() => post('/updates/{id}/install', { path, query: { anyway: true } }).then(onInstalled));
+          }}
+        />
       )}
       {mayManage && update.status !== 'withdrawn' && (
         <ConfirmButton

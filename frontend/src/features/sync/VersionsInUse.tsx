@@ -6,12 +6,13 @@ import { Section } from '@/ui/page';
 import { Loaded } from '@/ui/states';
 import classes from './sync.module.css';
 
-/** Groups the devices that are not revoked by version number, the highest first. An unknown version is empty. */
+/** Groups the devices that still belong to the cluster by version number, the highest first. An unknown version is empty. */
 function groupByVersion(devices: readonly Device[]): [string, Device[]][] {
   const groups = new Map<string, Device[]>();
   for (const device of devices) {
     const version = device.version?.split('+')[0] ?? '';
-    if ((device.revoked ?? '') === '') groups.set(version, [...(groups.get(version) ?? []), device]);
+    if ((device.revoked ?? '') === '' && device.leftBehind === undefined)
+      groups.set(version, [...(groups.get(version) ?? []), device]);
   }
   return [...groups].toSorted(([a], [b]) => b.localeCompare(a, 'en', { numeric: true }));
 }

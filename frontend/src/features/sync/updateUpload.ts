@@ -34,17 +34,23 @@ export async function uploadUpdate(
   );
   const total = chosen.reduce((sum, { file }) => sum + file.size, 0);
   let finished = 0;
-  for (const { file, id } of chosen) {
-    for (let offset = 0; offset < file.size; offset += chunkBytes) {
-      await put('/updates/uploads/{id}', {
-        path: { id },
-        body: { offset, data: await readChunk(file, offset) },
-        signal,
-      });
-      onProgress(Math.round((100 * (finished + offset)) / total));
+  try {
+    for (const { file, id } of chosen) {
+      for (let offset = 0; offset < file.size; offset += chunkBytes) {
+        // A chunk is never aborted, because it could then arrive after its upload was discarded.
+        signal.throwIfAborted();
+        await put('/updates/uploads/{id}', {
+          path: { id },
+          body: { offset, data: await readChunk(file, offset) },
+        });
+        onProgress(Math.round((100 * (finished + offset)) / total));
+      }
+      finished += file.size;
     }
-    finished += file.size;
+    const uploads = Object.fromEntries(chosen.map(({ target, id }) => [target, id]));
+    await post('/updates', { body: { ...body, uploads }, signal });
+  } catch (error) {
+    await Promise.allSettled(chosen.map(({ id }) => post('/updates/uploads/{id}/cancel', { path: { id } })));
+    throw error;
   }
-  const uploads = Object.fromEntries(chosen.map(({ target, id }) => [target, id]));
-  await post('/updates', { body: { ...body, uploads }, signal });
 }

@@ -5953,6 +5953,7 @@ export interface Messages {
       installed: string;
       older: string;
       unsuitable: string;
+      waiting: string;
     };
     download: (values: { version: string }) => string;
     install: (values: { version: string }) => string;
@@ -5966,6 +5967,8 @@ export interface Messages {
     manifestMissing: string;
     uploading: string;
     verifyAndAdd: string;
+    installAnyway: string;
+    installAnywayHint: string;
   };
   visits: {
     today: string;

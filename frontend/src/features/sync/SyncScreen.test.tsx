@@ -1,0 +1,94 @@
+import { screen, waitFor, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { afterEach, expect, it, vi } from 'vitest';
+import { mockApi, renderWithProviders } from '@test/world';
+import { SyncScreen } from './SyncScreen';
+import { uploadUpdate } from './updateUpload';
+
+const status = { state: 'up_to_date', sentence: 'Up to date.', device: { id: 'own' }, cluster: {}, peers: [] };
+const node = (id: string, state: string) => ({
+  id,
+  name: id,
+  checks: [
+    { name: 'reachable', label: 'Reachable', state, value: state },
+    { name: 'backup_schedule', label: 'Scheduled backups', state: 'ok', value: 'Not set up', unused: true },
+  ],
+});
+
+async function openTab(tab: string, responses: Record<string, unknown> = {}) {
+  mockApi({
+    'GET /me': { person: null, may: {} },
+    'GET /sync': status,
+    'GET /sync/care': { recoveries: [], recoveryKey: null, mayManage: true, node: false, backupFile: '', checks: [] },
+    'GET /sync/members': {
+      seen: true,
+      members: [
+        { id: 'N1', healthy: true },
+        { id: 'N2', unknown: true },
+        { id: 'N3', unknown: true },
+      ],
+    },
+    'GET /health': { stale: false, checks: [], nodes: [node('N1', 'ok'), node('N2', 'ok'), node('N3', 'failing')] },
+    ...responses,
+  });
+  await renderWithProviders(<SyncScreen params={{}} search={{ tab }} setSearch={() => {}} />);
+}
+
+afterEach(() => {
+  vi.unstubAllGlobals();
+  vi.restoreAllMocks();
+});
+
+it('counts a dead node in the overview and on the Health tab', async () => {
+  await openTab('overview');
+  expect(await screen.findByText(/2 of 3 nodes reachable/)).toBeVisible();
+  expect(screen.getByRole('tab', { name: 'Health (1)' })).toBeVisible();
+});
+
+it('shows no tick for backups that are not set up', async () => {
+  await openTab('health');
+  const row = await screen.findByRole('row', { name: /^Scheduled backups/ });
+  expect(row.querySelectorAll('.tabler-icon-circle-minus')).toHaveLength(3);
+});
+
+it.each(['Offline since 07:26.', 'No leader since 07:26.'])(
+  'shows “%s” in the system’s time format',
+  async (sentence) => {
+    vi.spyOn(navigator, 'languages', 'get').mockReturnValue(['en-US']);
+    const since = new Date(2026, 2, 10, 7, 26).toISOString();
+    const outage = { cause: 'no_leader', since, sentence: 'No leader since 07:26.' };
+    await openTab('health', { 'GET /sync': { ...status, sentence, since, outage } });
+    expect(await screen.findByText(/since .*7:26.AM/)).toBeVisible();
+  },
+);
+
+it('leaves former nodes out of the versions, and installs ahead of the nodes after a confirmation', async () => {
+  await openTab('updates', {
+    'GET /updates': {
+      version: '1.0.0',
+      target: 'linux',
+      keys: [],
+      updates: [{ id: 'u', version: '1.1.0', status: 'waiting', packages: [] }],
+    },
+    'GET /sync/devices': {
+      devices: [{ name: 'Former', leftBehind: '2-1' }, { name: 'Removed', revoked: 'Lost' }, { name: 'Current' }],
+    },
+    'POST /updates/u/install': { replaced: true, message: 'Installed.' },
+  });
+  expect(await screen.findByRole('table', { name: 'Versions in use' })).toHaveTextContent(/1 deviceCurrent$/);
+  await userEvent.click(screen.getByRole('button', { name: /^Install anyway/ }));
+  await userEvent.click(screen.getByRole('button', { name: /^Install anyway/ }));
+  await waitFor(() => {
+    expect(screen.getByRole('dialog')).toHaveTextContent('Installed.');
+  });
+  expect(within(screen.getByRole('dialog')).queryByRole('banner')).toBeNull();
+});
+
+it('discards the packages of an update whose upload fails', async () => {
+  const requests = mockApi({ 'POST /updates/verify': { packages: [{ target: 'linux', file: 'holdfast' }] } });
+  const file = new File(['content'], 'holdfast');
+  await expect(
+    uploadUpdate({ manifest: file, signature: file }, [file], () => {}, new AbortController().signal),
+  ).rejects.toThrow('No answer for PUT');
+  expect(requests[2]?.path).toBe(`${requests[1]?.path ?? ''}/cancel`);
+});
