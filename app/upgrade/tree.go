@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 
 	"holdfast/backend/core/diskfile"
+	"holdfast/backend/engine/store"
 )
 
 // copyTree copies a folder durably, and does nothing if it does not exist. It uses no hard links, because Badger truncates a table file
@@ -26,7 +27,7 @@ func copyTree(ctx context.Context, from, to string) error {
 		switch {
 		case entry.IsDir():
 			err = copyTree(ctx, source, target)
-		case entry.Name() != "LOCK": // Windows does not allow reading it
+		case isCopied(source):
 			err = copyFile(source, target)
 		}
 		if err != nil {
@@ -36,13 +37,18 @@ func copyTree(ctx context.Context, from, to string) error {
 	return diskfile.SyncFolder(to)
 }
 
-// treeBytes returns the total length of the files below a folder. Whatever cannot be read counts as empty.
+// isCopied reports whether a file belongs in a copy. Windows does not allow reading a lock file.
+func isCopied(path string) bool {
+	return filepath.Base(path) != "LOCK" && !store.IsUnfinishedUpload(path)
+}
+
+// treeBytes returns the total length of the files that copyTree would copy. Whatever cannot be read counts as empty.
 func treeBytes(folder string) (bytes int64) {
 	entries, _ := os.ReadDir(folder)
 	for _, entry := range entries {
 		if entry.IsDir() {
 			bytes += treeBytes(filepath.Join(folder, entry.Name()))
-		} else if info, err := entry.Info(); err == nil {
+		} else if info, err := entry.Info(); err == nil && isCopied(filepath.Join(folder, entry.Name())) {
 			bytes += info.Size()
 		}
 	}

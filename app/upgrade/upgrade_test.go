@@ -86,3 +86,15 @@ func TestInterruptedRollbackIsCompleted(t *testing.T) {
 		expectParts(t, filepath.Join(data, "aside"), "after")
 	}
 }
+
+func TestUnfinishedUploadsAreNotCopied(t *testing.T) {
+	data, partial := upgradedFolder(t), filepath.Join("store", "blobs", "partial")
+	must(t, os.MkdirAll(filepath.Join(data, partial), 0o700))
+	for _, name := range []string{"up-1", "requested-download"} {
+		must(t, os.WriteFile(filepath.Join(data, partial, name), nil, 0o600))
+	}
+	must(t, Prepare(t.Context(), data, "1.0.0", time.Now()))
+	if copied, err := os.ReadDir(filepath.Join(data, Folder, copyName, partial)); len(copied) != 1 || copied[0].Name() == "up-1" {
+		t.Errorf("the copy holds %v: %v", copied, err)
+	}
+}

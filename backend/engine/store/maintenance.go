@@ -160,9 +160,10 @@ func editIDOfCommit(row []byte) (record.EditID, error) {
 const valueFilesMax = 8
 
 // CollectGarbage reclaims disk space from Badger's value log. It needs some free space itself and fails as disk_full without it. Call it
-// about once a day, while idle. It also deletes the files of handed-over edits that no node has fetched within uploadMarkRetention.
+// about once a day, while idle. It also deletes abandoned uploads, and the files of handed-over edits that no node has fetched within
+// uploadMarkRetention.
 func (s *Store) CollectGarbage(ctx context.Context) error {
-	if err := s.blobs.endOverdueUploads(ctx); err != nil {
+	if err := errors.Join(s.blobs.dropOldUploads(), s.blobs.endOverdueUploads(ctx)); err != nil {
 		return err
 	}
 	r, err := s.reader()

@@ -7,7 +7,10 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"strings"
 	"time"
+
+	"github.com/google/uuid"
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -32,6 +35,11 @@ func (b *Blobs) uploadPaths() ([]string, error) {
 	return filepath.Glob(filepath.Join(b.folder, partialName, uploadPrefix+"*"))
 }
 
+// IsUnfinishedUpload reports whether a file below a store's folder is an upload that no record refers to yet.
+func IsUnfinishedUpload(path string) bool {
+	return filepath.Base(filepath.Dir(path)) == partialName && strings.HasPrefix(filepath.Base(path), uploadPrefix)
+}
+
 // dropOldUploads deletes the uploads that have been inactive for uploadRetention.
 func (b *Blobs) dropOldUploads() error {
 	names, err := b.uploadPaths()
@@ -41,10 +49,12 @@ func (b *Blobs) dropOldUploads() error {
 	for _, name := range names {
 		info, err := os.Stat(name)
 		if err == nil && b.store.cfg.Wall().Sub(info.ModTime()) > uploadRetention {
-			err = os.Remove(name)
+			if id, invalid := uuid.Parse(strings.TrimPrefix(filepath.Base(name), uploadPrefix)); invalid == nil {
+				err = b.AbandonUpload(id)
+			}
 		}
-		if err != nil {
-			return folderFault(err, "store.Open", b.folder)
+		if err != nil && !errors.Is(err, os.ErrNotExist) { // an upload may have finished in the meantime
+			return folderFault(err, "store.Blobs.Abandon", b.folder)
 		}
 	}
 	return nil

@@ -159,6 +159,23 @@ func TestUploadsAreBoundedAndForgotten(t *testing.T) {
 	}
 }
 
+func TestAbandonedUploadExpiresWithoutARestart(t *testing.T) {
+	s := openStore(t, configIn(t.TempDir(), newSigner("A")))
+	b, abandoned, active := s.Blobs(), newID(), newID()
+	for _, id := range []record.ID{abandoned, active} {
+		_, err := b.AppendUpload(t.Context(), id, 0, []byte("x"))
+		must(t, err)
+	}
+	long := time.Now().Add(-2 * uploadRetention)
+	must(t, os.Chtimes(b.uploadPath(abandoned), long, long))
+	must(t, s.CollectGarbage(t.Context()))
+	left, err := b.uploadPaths()
+	must(t, err)
+	if len(left) != 1 || !IsUnfinishedUpload(left[0]) || b.UploadedBytes(abandoned) != 0 || b.UploadedBytes(active) != 1 {
+		t.Errorf("the uploads that are left: %v", left)
+	}
+}
+
 func TestAFullDiskTakesNoFile(t *testing.T) { plainAndEncrypted(t, fullDiskTakesNoFile) }
 
 func fullDiskTakesNoFile(t *testing.T, key []byte) {
