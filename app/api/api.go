@@ -7,6 +7,7 @@ import (
 	"context"
 	"log/slog"
 	"net/http"
+	"sync"
 
 	"github.com/danielgtaylor/huma/v2"
 
@@ -31,6 +32,9 @@ type Config struct {
 type Server struct {
 	program Program
 	log     *slog.Logger
+
+	phoneLocks    sync.Map   // a mutex for each person, held while an action of theirs is looked up and saved
+	phonePictures sync.Mutex // held while a picture is decoded, which can take hundreds of megabytes
 }
 
 // The handlers that are not about records are grouped by subject.
@@ -38,6 +42,7 @@ type (
 	attachmentRoutes struct{ *Server }
 	configRoutes     struct{ *Server }
 	deviceRoutes     struct{ *Server }
+	phoneRoutes      struct{ *Server }
 	syncRoutes       struct{ *Server }
 )
 
@@ -48,6 +53,7 @@ func New(c Config) http.Handler {
 	router := newRouter(s, c.Version, c.Modules)
 	s.register(router)
 	registerBatch(router)
+	registerPhone(router)
 	for _, module := range c.Modules {
 		if module.Routes != nil {
 			module.Routes(router, s)

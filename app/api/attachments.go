@@ -261,13 +261,9 @@ func (s attachmentRoutes) attach(ctx context.Context, in *attachInput) (*Body[At
 	}
 	var want record.Hash
 	if in.Body.SHA256 != "" {
-		raw, err := hex.DecodeString(in.Body.SHA256)
-		if err != nil || len(raw) != sha256.Size {
-			return nil, fault.New(
-				fault.Invalid, op, i18n.T("api.attachmentHash", "The SHA-256 hash of the content must have 64 hexadecimal digits."),
-			)
+		if want, err = parseContentHash(op, in.Body.SHA256); err != nil {
+			return nil, err
 		}
-		want = record.Hash(raw)
 	}
 	if f.Blob, err = v.Files.FinishUpload(ctx, item, f.Size, want); err != nil {
 		return nil, err
@@ -276,6 +272,17 @@ func (s attachmentRoutes) attach(ctx context.Context, in *attachInput) (*Body[At
 		return nil, err
 	}
 	return Respond(attachmentList(v, state), nil)
+}
+
+// parseContentHash parses the hexadecimal SHA-256 hash of a file.
+func parseContentHash(op, text string) (record.Hash, error) {
+	raw, err := hex.DecodeString(text)
+	if err != nil || len(raw) != sha256.Size {
+		return record.Hash{}, fault.New(
+			fault.Invalid, op, i18n.T("api.attachmentHash", "The SHA-256 hash of the content must have 64 hexadecimal digits."),
+		)
+	}
+	return record.Hash(raw), nil
 }
 
 // cancelUpload discards the chunks received for an unfinished upload.
@@ -326,12 +333,17 @@ func (s attachmentRoutes) attachmentContent(ctx context.Context, in *ByItem) (*h
 	}
 	return &huma.StreamResponse{Body: func(c huma.Context) {
 		defer content.Close()
-		r, w := humago.Unwrap(c)
-		if err := serveAttachment(w, r, &f, content); err != nil {
-			// No content was sent yet. Aborting the response is the only way left to signal the error.
-			panic(http.ErrAbortHandler)
-		}
+		streamAttachment(c, &f, content)
 	}}, nil
+}
+
+// streamAttachment writes a file as the response of an operation.
+func streamAttachment(c huma.Context, f *attachment.File, content io.ReadSeeker) {
+	r, w := humago.Unwrap(c)
+	if err := serveAttachment(w, r, f, content); err != nil {
+		// No content was sent yet. Aborting the response is the only way left to signal the error.
+		panic(http.ErrAbortHandler)
+	}
 }
 
 // sniffBytes is the number of leading bytes used to detect a file's media type.

@@ -82,6 +82,9 @@ type Presenter struct {
 	// DisplayAs maps a text field that stores the keys or ids of another field of the kind to that field, and is displayed like it.
 	DisplayAs map[string]string
 
+	// PhoneFields names the fields that the phone app's action "set" may edit. Naming the status field allows the action "transition".
+	PhoneFields []string
+
 	// ExportedByTitle says that exports refer to the records by title although they have numbers.
 	ExportedByTitle bool
 	// HiddenFromActivity leaves the records out of the history of recent edits.

@@ -51,6 +51,8 @@ type Program interface {
 	// Locked returns the reason why the encrypted data folder needs Unlock, or "" if it is open.
 	Locked() fault.Code
 	Unlock(ctx context.Context, with UnlockOptions) error
+	// AwaitLists blocks until the lists show every edit that is saved now, or until ctx ends.
+	AwaitLists(ctx context.Context)
 	// Changes reports updates to records, sync status and configuration until ctx is cancelled.
 	Changes(ctx context.Context) <-chan ChangeEvent
 }
@@ -127,6 +129,8 @@ type Services struct {
 	Caches     *sync.Map // see SiteCache
 
 	locale i18n.Locale // the language of placeholders' titles and of the labels in kept notes
+
+	actionTiming *actionTiming // set while an action from a phone is handled
 
 	unfiltered *Services // what these services were filtered from; nil if they are unfiltered themselves
 }

@@ -18,13 +18,16 @@ const (
 	Local   Channel = iota
 	Browser         // a person who signed in at a node's gateway
 	Token           // a script with an API token, at a node's gateway
+	Phone           // a person's paired phone, at a node's gateway
 )
 
 // Principal is who makes a request. The host that authenticated the request sets it with WithPrincipal.
 type Principal struct {
 	Person  record.ID
 	Channel Channel
-	// Scope limits a request with an API token. It is ignored for other channels, and nil means the zero Scope.
+	// Phone is the id of a paired phone's sign-in method.
+	Phone record.ID
+	// Scope limits a request with an API token; for a phone only Restricted counts. Other channels ignore it, and nil means the zero Scope.
 	Scope *Scope
 }
 

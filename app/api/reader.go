@@ -53,19 +53,16 @@ func (se *Services) forRequest(ctx context.Context, op string) (*Services, error
 			desk.PersonInactive, op, i18n.T("api.principalInactive", "Your account is inactive. Contact an administrator."),
 		)
 	}
-	scope := principal.tokenScope()
-	if scope == nil {
-		own := se.As(principal.Person)
-		if records := own.Desk.Records(); principal.Channel == Browser { // the node's site says nothing about where the person works
-			own.Actor.Site = records.SiteOf(cmp.Or(records.Get(principal.Person), &record.State{}), se.Actor.Site)
-		}
-		return own, nil
+	member := principal.Person
+	if (principal.Channel == Token || principal.Channel == Phone) && (principal.Scope == nil || !principal.Scope.Restricted) {
+		member = record.ID{}
 	}
-	member := record.ID{}
-	if scope.Restricted {
-		member = principal.Person
+	own := se.filtered(principal.Person, visibility.For(se.all().Store, member), cmp.Or(principal.tokenScope(), &Scope{}))
+	if principal.Channel == Browser || principal.Channel == Phone { // the node's site says nothing about where the person works
+		records := own.Desk.Records()
+		own.Actor.Site = records.SiteOf(cmp.Or(records.Get(principal.Person), &record.State{}), se.Actor.Site)
 	}
-	return se.filtered(principal.Person, visibility.For(se.Store, member), scope), nil
+	return own, nil
 }
 
 // filtered returns a copy of the unfiltered services that acts for a person, and shows only what filter and scope.Kinds allow.

@@ -25,12 +25,15 @@ const (
 	ForToken                           // also for API tokens that are limited to some record types
 )
 
+// PhoneOnly is the class of the routes below PhoneBase. Only phones may call them, and phones may call no others.
+const PhoneOnly RouteClass = -1
+
 // RouteClasses lists operation ids by class.
 type RouteClasses map[RouteClass][]string
 
 // routeClassNames are the values of the extension "x-access" in the OpenAPI description.
 var routeClassNames = map[RouteClass]string{
-	LocalOnly: "local", ForBrowser: "browser", ForUnscopedToken: "unscoped-token", ForToken: "token",
+	LocalOnly: "local", ForBrowser: "browser", ForUnscopedToken: "unscoped-token", ForToken: "token", PhoneOnly: "phone",
 }
 
 // CodeLocalOnly means that an operation concerns the device's own computer and cannot be called from a browser at its gateway.
@@ -84,6 +87,10 @@ func (s *Server) admit(r *http.Request, rule routeRule) error {
 	principal, _ := PrincipalFrom(r.Context())
 	scope := principal.tokenScope()
 	switch {
+	case principal.Channel == Phone && rule.class != PhoneOnly:
+		return errNotOnPhone()
+	case principal.Channel != Phone && rule.class == PhoneOnly:
+		return fault.New(fault.NotFound, op, i18n.T("api.phoneOnly", "This operation is available only to a paired phone."))
 	case principal.Channel == Local && rule.export == "":
 		return nil
 	case scope != nil && rule.class < ForUnscopedToken:

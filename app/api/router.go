@@ -4,6 +4,7 @@ import (
 	"context"
 	"net/http"
 	"reflect"
+	"strings"
 	"sync"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -76,6 +77,9 @@ func (r *Router) add(operation huma.Operation, addTo func(huma.API)) {
 		refineSchemas(single.OpenAPI())
 		return compiledRoute{Handler: mux, readsJSON: readsJSON(operationsOf(single.OpenAPI())[0])}
 	})}
+	if strings.HasPrefix(operation.Path, PhoneBase) {
+		r.rules.classes[operation.OperationID] = PhoneOnly
+	}
 	pattern := operation.Method + " " + operation.Path
 	r.routes, r.byPattern[pattern] = append(r.routes, added), added
 	r.mount(pattern, r.rules.of(operation.OperationID), func(w http.ResponseWriter, request *http.Request) {

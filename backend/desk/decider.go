@@ -44,7 +44,17 @@ func (d *Decider) decide(
 	case step != nil:
 		return step.outcome, step.states, nil
 	}
-	if edit = edit.WithoutRoutingNotes(); edit.Space.IsRestricted() {
+	edit = edit.WithoutRoutingNotes()
+	return record.DecideOnce(committed, edit, received, func() (*record.Outcome, map[record.ID]*record.State, error) {
+		return d.decideOrdinary(committed, edit, received)
+	})
+}
+
+// decideOrdinary decides an edit that is neither an offline admission nor a step of a restriction.
+func (d *Decider) decideOrdinary(
+	committed record.Reader, edit *record.Edit, received clock.Stamp,
+) (*record.Outcome, map[record.ID]*record.State, error) {
+	if edit.Space.IsRestricted() {
 		reserved, reason, err := d.withReservations(committed, edit)
 		if err != nil || reason != nil {
 			return record.RefusedOutcome(edit, received, reason), nil, err

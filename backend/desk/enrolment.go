@@ -275,3 +275,6 @@ func (d Cluster) setRevocation(ctx context.Context, actor Actor, device record.D
 	}})
 	return err
 }
+
+// IsLeaderless reports whether this device has no working leader.
+func (d Cluster) IsLeaderless() bool { return d.isLeaderless() }

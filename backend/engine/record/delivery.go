@@ -110,9 +110,14 @@ func (d Delivery) ReceiptID() ID {
 // AddReceipt adds the record that marks this delivery as done to the outcome o, whatever its result, and to states, which it returns. It
 // also sets o.Edit to the id of the delivered edit e.
 func (d Delivery) AddReceipt(e *Edit, o *Outcome, states map[ID]*State) map[ID]*State {
-	origin := Origin{Edit: e.ID, At: o.Effective}
-	receipt := &State{ID: d.ReceiptID(), Kind: kindHolder, Space: e.Space, Created: origin, Changed: origin, Fields: map[string]Field{}}
 	o.Edit = e.ID
+	return addReceipt(d.ReceiptID(), e, o, states)
+}
+
+// addReceipt adds an empty internal record that e creates to the outcome o and to states, which it returns.
+func addReceipt(id ID, e *Edit, o *Outcome, states map[ID]*State) map[ID]*State {
+	origin := Origin{Edit: e.ID, At: o.Effective}
+	receipt := &State{ID: id, Kind: kindHolder, Space: e.Space, Created: origin, Changed: origin, Fields: map[string]Field{}}
 	o.Writes = append(o.Writes, Write{Record: receipt.ID, Kind: receipt.Kind, Space: receipt.Space, Created: &origin, Changed: &origin})
 	if states == nil {
 		states = map[ID]*State{}

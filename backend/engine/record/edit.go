@@ -72,6 +72,9 @@ type Draft struct {
 	// Follows is the position, counted from 1, of an earlier draft of the same save whose only mutation restricts this draft's record.
 	// That draft has no id yet, so the store adds the AfterNote that names it.
 	Follows int
+	// Client is set if the draft is saved for a client action. The edit then gets Time instead of the store's time.
+	Client *ClientAction
+	Time   clock.Stamp
 }
 
 // Header is the part of an edit that is hashed into its incarnation's chain and signed.

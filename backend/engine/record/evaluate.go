@@ -81,9 +81,10 @@ func NoOpOutcome(e *Edit, received clock.Stamp) *Outcome {
 	return v.buildOutcome(Applied, nil)
 }
 
-// isSystemNoOp reports whether e is a system edit and its outcome has no effect.
-func (o *Outcome) isSystemNoOp(e *Edit) bool {
-	return o.Result == Applied && len(o.Writes) == 0 && len(o.Settles) == 0 && o.Redacts == nil && e.Author == (ID{})
+// leavesNoHistory reports whether e is a system edit or comes from a client action, and its outcome has no effect.
+func (o *Outcome) leavesNoHistory(e *Edit) bool {
+	return o.Result == Applied && len(o.Writes) == 0 && len(o.Settles) == 0 && o.Redacts == nil &&
+		(e.Author == (ID{}) || e.ID.HoldsClientActions())
 }
 
 // evaluation holds the state for deciding one edit.

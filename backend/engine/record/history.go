@@ -8,9 +8,10 @@ import (
 
 // Changes returns the history rows that an edit adds, by record: one for each mutation and each field set by a transition, then one for
 // each field that the leader changed as a consequence. before returns a record's previous state, or nil. o is nil for a tentative edit.
-// A parked or poison edit yields one row without a field, plus rows for the kept comments. A system edit without effect yields none.
+// A parked or poison edit yields one row without a field, plus rows for the kept comments. A system edit or client action without effect
+// yields none.
 func Changes(e *Edit, o *Outcome, before func(ID) *State) map[ID][]Change {
-	if o != nil && o.isSystemNoOp(e) {
+	if o != nil && o.leavesNoHistory(e) {
 		return nil
 	}
 	switch delivery, delivered := DeliveryIn(e.Mutations); {

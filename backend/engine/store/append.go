@@ -152,6 +152,7 @@ func (s *Store) appendGroup(group []*appendRequest) {
 	var saves []save
 	for _, r := range group {
 		if err := s.sealDrafts(r, staged); err != nil {
+			clear(s.actionTails)
 			r.done <- appendResult{err: err}
 			continue
 		}
@@ -167,6 +168,7 @@ func (s *Store) appendGroup(group []*appendRequest) {
 		}
 	})
 	if err != nil {
+		clear(s.actionTails)
 		s.failSaves(sealed, published, err)
 		return
 	}
@@ -206,7 +208,7 @@ func (s *Store) sealDrafts(r *appendRequest, staged map[record.Space]ownTail) er
 	updated := maps.Clone(staged)
 	remaining := map[record.Space]int{}
 	for i := range r.drafts {
-		if !r.drafts[i].IsTransfer() {
+		if !r.drafts[i].IsTransfer() && r.drafts[i].Client == nil {
 			remaining[r.drafts[i].Space]++
 		}
 	}
@@ -217,21 +219,21 @@ func (s *Store) sealDrafts(r *appendRequest, staged map[record.Space]ownTail) er
 		if err := s.checkNotRetired(d.Space); err != nil {
 			return err
 		}
-		// A transfer is an incarnation of its own, so that it can be resubmitted after a recovery whichever other edits were erased.
-		standsAlone := d.IsTransfer()
-		tail, err := s.ownTailIn(d.Space, updated)
-		if err == nil && (standsAlone || batches[d.Space] == nil && s.blocksTransferIn(r.drafts, d.Space, tail.Incarnation)) {
-			tail, err = s.newOwnTail()
-		}
-		if err != nil {
-			return fault.Wrap(
-				err, fault.Internal, "store.Append",
-				i18n.T("store.noRandom", "The system's random number generator failed. Nothing was saved."),
-			)
-		}
-		if standsAlone {
-			_, err = s.sealDraft(r, i, tail, &unsignedBatch{}, true)
-		} else {
+		var err error
+		switch {
+		case d.Client != nil:
+			err = s.sealClientAction(r, i)
+		case d.IsTransfer():
+			err = s.sealTransfer(r, i)
+		default:
+			var tail ownTail
+			tail, err = s.ownTailIn(d.Space, updated)
+			if err == nil && batches[d.Space] == nil && s.blocksTransferIn(r.drafts, d.Space, tail.Incarnation) {
+				tail, err = s.newOwnTail()
+			}
+			if err != nil {
+				return errNoRandom(err)
+			}
 			if batches[d.Space] == nil {
 				batches[d.Space] = &unsignedBatch{}
 			}
@@ -256,6 +258,24 @@ func (s *Store) sealDrafts(r *appendRequest, staged map[record.Space]ownTail) er
 	return nil
 }
 
+// sealTransfer seals r.drafts[at] as an incarnation of its own, so that the transfer can be resubmitted after a recovery whichever other
+// edits were erased.
+func (s *Store) sealTransfer(r *appendRequest, at int) error {
+	tail, err := s.newOwnTail()
+	if err != nil {
+		return errNoRandom(err)
+	}
+	_, err = s.sealDraft(r, at, tail, &unsignedBatch{}, true)
+	return err
+}
+
+// errNoRandom returns the error of a save for which no random bytes could be read.
+func errNoRandom(cause error) error {
+	return fault.Wrap(
+		cause, fault.Internal, "store.Append", i18n.T("store.noRandom", "The system's random number generator failed. Nothing was saved."),
+	)
+}
+
 // unsignedBatch counts the edits and bytes sealed since the last signature.
 type unsignedBatch struct{ edits, bytes int }
 
@@ -267,9 +287,12 @@ func (s *Store) sealDraft(r *appendRequest, at int, tail ownTail, b *unsignedBat
 		Format: record.FormatVersion, ID: record.EditID{Incarnation: tail.Incarnation, Sequence: tail.Sequence + 1}, Previous: tail.Hash,
 		Author: d.Author, Space: d.Space, Action: d.Action, MaySkip: d.MaySkip,
 	}
-	if r.reissue != nil {
+	switch {
+	case r.reissue != nil:
 		h.Time = r.reissue[at].time
-	} else {
+	case d.Client != nil:
+		h.Time = d.Time
+	default:
 		h.Time = s.now()
 	}
 	p := record.Payload{Salt: make([]byte, saltBytes), Mutations: d.Mutations, Blobs: d.Blobs}
@@ -280,10 +303,7 @@ func (s *Store) sealDraft(r *appendRequest, at int, tail ownTail, b *unsignedBat
 		p.Mutations = append(slices.Clip(p.Mutations), record.AfterNote(r.drafts[earlier].Mutations[0].Record, r.ids[earlier]))
 	}
 	if _, err := io.ReadFull(s.cfg.Random, p.Salt); err != nil {
-		return tail, fault.Wrap(
-			err, fault.Internal, "store.Append",
-			i18n.T("store.noRandom", "The system's random number generator failed. Nothing was saved."),
-		)
+		return tail, errNoRandom(err)
 	}
 	sealed, err := record.Seal(h, p)
 	if err != nil {

@@ -91,6 +91,7 @@ func (s *Store) dropEndedIncarnations() {
 	defer s.mu.Unlock()
 	if s.needsNewIncarnations {
 		s.ownTails, s.needsNewIncarnations = map[record.Space]ownTail{}, false
+		clear(s.actionTails)
 	}
 }
 

@@ -83,6 +83,8 @@ type Store struct {
 	// The fields below belong to the appender goroutine.
 	journal  *journal
 	ownTails map[record.Space]ownTail
+	// actionTails are the ends of the incarnations for client actions. Only the appender uses them, and they end with the process.
+	actionTails map[actionChain]actionTail
 }
 
 // ownTail identifies the last edit of this device's current incarnation in a space.

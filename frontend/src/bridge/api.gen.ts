@@ -3183,6 +3183,91 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/phone/actions/set": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Set a field from a phone */
+        post: operations["phone-action-set"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/actions/transition": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Change a record's status from a phone */
+        post: operations["phone-action-transition"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/pictures/{id}/{item}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Download an attached picture, scaled down if it is large */
+        get: operations["phone-picture"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/session": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the phone's person and the node's time */
+        get: operations["phone-session"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/uploads/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /** Upload the next chunk of an action's file */
+        put: operations["phone-upload"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/places": {
         parameters: {
             query?: never;
@@ -10097,6 +10182,94 @@ export interface components {
             shared?: boolean;
             text: string;
         };
+        PhoneActionRequestPhoneSetInput: {
+            /**
+             * Format: date-time
+             * @description when the person acted
+             */
+            at: string;
+            /** Format: uuid */
+            id: string;
+            input: components["schemas"]["PhoneSetInput"];
+            /**
+             * Format: uuid
+             * @description the record that the action edits or creates
+             */
+            record: string;
+        };
+        PhoneActionRequestPhoneTransitionInput: {
+            /**
+             * Format: date-time
+             * @description when the person acted
+             */
+            at: string;
+            /** Format: uuid */
+            id: string;
+            input: components["schemas"]["PhoneTransitionInput"];
+            /**
+             * Format: uuid
+             * @description the record that the action edits or creates
+             */
+            record: string;
+        };
+        PhoneActionResult: {
+            /** @description why it was parked */
+            detail?: string;
+            /**
+             * @description repeat the action while it is tentative
+             * @enum {string}
+             */
+            state: "tentative" | "committed" | "parked";
+        };
+        PhoneSession: {
+            /** @description the person's language, or else the organisation's */
+            language: string;
+            /**
+             * Format: date-time
+             * @description the node's time, by which the phone corrects its own
+             */
+            now: string;
+            person: components["schemas"]["NamedID"];
+            /** @description the IANA time zone of the person's site */
+            zone: string;
+        };
+        PhoneSetInput: {
+            field: string;
+            saw: components["schemas"]["SeenValue"];
+            /** @description null clears the field */
+            value?: unknown;
+        };
+        PhoneTransitionInput: {
+            /** @description the status that the author saw */
+            from: string;
+            /** @description the edits that the author saw in the status and in those fields */
+            seen?: string[];
+            /** @description the record's sight value; a decision is parked if the record has changed since */
+            sight?: string;
+            to: string;
+            /** @description the fields set together with it */
+            with?: {
+                [key: string]: unknown;
+            };
+        };
+        PhoneUpload: {
+            /**
+             * Format: int64
+             * @description bytes received so far; resume at this offset
+             */
+            received: number;
+        };
+        PhoneUploadInputBody: {
+            /** @description at most 256 KiB, base64 */
+            data: string;
+            /** Format: int64 */
+            offset: number;
+            /**
+             * Format: int64
+             * @description of the whole file
+             */
+            size: number;
+        };
         PlanFinding: {
             about?: components["schemas"]["Ref"];
             /** @description the finding prevents the plan from being approved for use */
@@ -11535,6 +11708,12 @@ export interface components {
             recoveryCode?: string;
             /** @description recovers the cluster when its nodes are lost */
             recoveryKey?: string;
+        };
+        SeenValue: {
+            /** @description the edits behind the field's value in the phone's data */
+            seen?: string[];
+            /** @description the value shown, which may come from the author's own unsent action */
+            value?: unknown;
         };
         SendNoticeInputBody: {
             text: string;
@@ -13168,6 +13347,14 @@ export type PeriodTimesInputBody = components['schemas']['PeriodTimesInputBody']
 export type PersonAccess = components['schemas']['PersonAccess'];
 export type PersonalData = components['schemas']['PersonalData'];
 export type PersonalDataMatch = components['schemas']['PersonalDataMatch'];
+export type PhoneActionRequestPhoneSetInput = components['schemas']['PhoneActionRequestPhoneSetInput'];
+export type PhoneActionRequestPhoneTransitionInput = components['schemas']['PhoneActionRequestPhoneTransitionInput'];
+export type PhoneActionResult = components['schemas']['PhoneActionResult'];
+export type PhoneSession = components['schemas']['PhoneSession'];
+export type PhoneSetInput = components['schemas']['PhoneSetInput'];
+export type PhoneTransitionInput = components['schemas']['PhoneTransitionInput'];
+export type PhoneUpload = components['schemas']['PhoneUpload'];
+export type PhoneUploadInputBody = components['schemas']['PhoneUploadInputBody'];
 export type PlanFinding = components['schemas']['PlanFinding'];
 export type PlanInputBody = components['schemas']['PlanInputBody'];
 export type PlanReadiness = components['schemas']['PlanReadiness'];
@@ -13290,6 +13477,7 @@ export type ScheduledChange = components['schemas']['ScheduledChange'];
 export type SearchHit = components['schemas']['SearchHit'];
 export type SearchResult = components['schemas']['SearchResult'];
 export type Secrets = components['schemas']['Secrets'];
+export type SeenValue = components['schemas']['SeenValue'];
 export type SendNoticeInputBody = components['schemas']['SendNoticeInputBody'];
 export type ServiceCost = components['schemas']['ServiceCost'];
 export type ServiceRecovery = components['schemas']['ServiceRecovery'];
@@ -20030,6 +20218,168 @@ export interface operations {
                 };
                 content: {
                     "text/html": unknown;
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "phone-action-set": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PhoneActionRequestPhoneSetInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneActionResult"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "phone-action-transition": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PhoneActionRequestPhoneTransitionInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneActionResult"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "phone-picture": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+                item: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Download an attached picture, scaled down if it is large */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/octet-stream": unknown;
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "phone-session": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneSession"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "phone-upload": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PhoneUploadInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneUpload"];
                 };
             };
             /** @description An error, with a code and a message for users */
