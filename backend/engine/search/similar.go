@@ -10,6 +10,9 @@ import (
 // maxSimilarWords is the number of distinct words of a text that a search for similar records uses.
 const maxSimilarWords = 48
 
+// minSharedWords is the number of words that a similar record must have in common with the text. A single one is often a coincidence.
+const minSharedWords = 2
+
 // titleWeight is how much more a word counts in a title than in the rest of a document.
 const titleWeight = 2
 
@@ -18,6 +21,7 @@ type similarPart struct {
 	part
 	eligible []bool    // by document: it is current, of a wanted kind and not hidden
 	scores   []float32 // by document
+	shared   []uint8   // by document: the number of words that it has in common with the text
 	postings []uint32  // of the current word, in eligible documents
 	raw      []byte    // a buffer for reading them
 }
@@ -77,7 +81,9 @@ func eligibleParts(all []part, q Request) (parts []*similarPart, documents int) 
 				documents++
 			}
 		}
-		parts = append(parts, &similarPart{part: p, eligible: eligible, scores: make([]float32, len(eligible))})
+		parts = append(parts, &similarPart{
+			part: p, eligible: eligible, scores: make([]float32, len(eligible)), shared: make([]uint8, len(eligible)),
+		})
 	}
 	return parts, documents
 }
@@ -100,6 +106,7 @@ func (p *similarPart) load(word string) error {
 // add raises the scores of the documents that have the loaded word.
 func (p *similarPart) add(weight float32) {
 	for _, posting := range p.postings {
+		p.shared[posting>>classBits]++
 		if posting&classMask == inTitle {
 			p.scores[posting>>classBits] += weight * titleWeight
 		} else {
@@ -117,7 +124,7 @@ func bestSimilar(parts []*similarPart, total float32, limit int) (hits []Hit) {
 	for _, p := range parts {
 		table := p.documents()
 		for doc, score := range slices.Backward(p.scores) {
-			if score > 0 {
+			if p.shared[doc] >= minSharedWords {
 				top.add(scoredHit{table.ids[doc], uint32(score / total * scoreScale), table.infos[doc].changed})
 			}
 		}

@@ -163,3 +163,12 @@ func (a *accuracy) count(actual, commonest string, suggestion routing.Suggestion
 	add(&a.shownRight, suggestion.IsConfident && suggestion.Value == actual)
 	add(&a.commonestRightShown, suggestion.IsConfident && commonest == actual)
 }
+
+func TestOneSharedWordSuggestsNothing(t *testing.T) {
+	earlier := slices.Repeat([]pastTicket{{"title": "Laptop screen broken", "team": "desk"}}, 10)
+	for title, want := range map[string]int{"Chair broken": 0, "Broken": 0, "Screen broken": 1} {
+		if got := evaluate(t, earlier, []pastTicket{{"title": title, "team": "desk"}}, []string{"team"})["team"]; got.shown != want {
+			t.Errorf("%q has %d suggestions, want %d", title, got.shown, want)
+		}
+	}
+}
