@@ -30,6 +30,26 @@ type category struct {
 	Offers     []offer
 }
 
+// serviceText returns a field of a service, in the visitor's language if it is still the starter pack's text.
+func (v *visit) serviceText(service *record.State, field string) string {
+	return v.Locale.Term(strings.TrimSpace(service.Text(field)))
+}
+
+// formsOf returns the request forms of a service, with their unchanged starter texts in the visitor's language.
+func (v catalogueVisit) formsOf(service *record.State) []catalogapi.RequestForm {
+	forms, term := catalogapi.FormsOf(v.services, service), v.Locale.Term
+	for i, f := range forms {
+		forms[i].Label, forms[i].Description = term(f.Label), term(f.Description)
+		for j, q := range f.Questions {
+			f.Questions[j].Label, f.Questions[j].Hint = term(q.Label), term(q.Hint)
+			for k, choice := range q.Choices {
+				q.Choices[k].Label = term(choice.Label)
+			}
+		}
+	}
+	return forms
+}
+
 // offers returns the services that have request forms, those with the most forms first.
 func (v catalogueVisit) offers() (offers []offer) {
 	general := map[string]bool{}
@@ -38,10 +58,10 @@ func (v catalogueVisit) offers() (offers []offer) {
 	}
 	for _, service := range v.records.Find(catalog.Service, nil) {
 		o := offer{
-			ID: service.ID, Title: service.Text(catalog.FieldTitle), Icon: catalog.IconOf(service),
-			Summary: excerpt(service.Text(catalog.FieldDescription)), Category: strings.TrimSpace(service.Text(catalog.FieldCategory)),
+			ID: service.ID, Title: v.serviceText(service, catalog.FieldTitle), Icon: catalog.IconOf(service),
+			Summary: excerpt(v.serviceText(service, catalog.FieldDescription)), Category: v.serviceText(service, catalog.FieldCategory),
 		}
-		for _, f := range catalogapi.FormsOf(v.services, service) {
+		for _, f := range v.formsOf(service) {
 			if general[f.Key] {
 				o.Forms = append(o.Forms, f)
 			} else {

@@ -3,6 +3,8 @@ package portal
 import (
 	"cmp"
 	"fmt"
+	"slices"
+	"strings"
 
 	"github.com/google/uuid"
 
@@ -85,6 +87,23 @@ func (v *visit) earlierResolutions(t thread) (all []message, err error) {
 		}
 	}
 	return all, err
+}
+
+// omitRepeatedResolutions clears the text of the service desk's replies that the page also shows as the current or an earlier resolution,
+// as it would after "Send and set status". Such a reply keeps the files that its text does not embed.
+func omitRepeatedResolutions(messages []message, current string) {
+	resolutions := []string{strings.TrimSpace(current)}
+	for _, m := range messages {
+		if m.IsResolution {
+			resolutions = append(resolutions, strings.TrimSpace(m.Text))
+		}
+	}
+	for i, m := range messages {
+		if m.Side == fromDesk && !m.IsResolution && m.ID != m.RecordID && slices.Contains(resolutions, strings.TrimSpace(m.Text)) {
+			isEmbedded := func(file attachment.File) bool { return strings.Contains(m.Text, file.ID.String()) }
+			messages[i].Text, messages[i].Files = "", slices.DeleteFunc(slices.Clone(m.Files), isEmbedded)
+		}
+	}
 }
 
 // messageOn builds a message of a record with the author and time in origin. One without a named author is attributed to the portal.

@@ -29,7 +29,7 @@ func (q question) HasPricedChoices() bool {
 // redirects to it instead.
 func (v catalogueVisit) orderPage() error {
 	service := cmp.Or(v.requestedRecord(), &record.State{})
-	forms := catalogapi.FormsOf(v.services, service)
+	forms := v.formsOf(service)
 	at := slices.IndexFunc(forms, func(f catalogapi.RequestForm) bool { return f.Key == v.r.PathValue("form") })
 	if at < 0 {
 		return errPageNotFound
@@ -74,7 +74,7 @@ func (v catalogueVisit) orderPage() error {
 	}
 	return v.render("order", chosen.Label, map[string]any{
 		"Description": chosen.Description, "Questions": questions, "Checked": checked, "Confidential": v.isRestrictedByDefault(chosen.Key),
-		"Service": service.Text(catalog.FieldTitle), "Icon": catalog.IconOf(service), "Summary": summaryQuestion(&chosen),
+		"Service": v.serviceText(service, catalog.FieldTitle), "Icon": catalog.IconOf(service), "Summary": summaryQuestion(&chosen),
 	})
 }
 

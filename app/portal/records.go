@@ -124,5 +124,6 @@ func (v *visit) recordPage() error {
 	if slices.ContainsFunc(page.Messages, func(m message) bool { return m.ID.String() == v.FormValue("reply") }) {
 		v.NoticeInPage = true
 	}
+	omitRepeatedResolutions(page.Messages, page.Resolution)
 	return v.render("record", page.Title, page)
 }

@@ -73,7 +73,7 @@ func (v statusVisit) serviceChoices(person *record.State) (choices []serviceChoi
 	r, chosen := v.services.NewReadContext(), person.Refs(identity.FieldStatusServices)
 	for _, service := range continuityapi.ServicesInUse(r) {
 		if subscribed := slices.Contains(chosen, service.ID); subscribed || continuityapi.IsLive(r, service.ID) {
-			choices = append(choices, serviceChoice{service.ID, service.Text(trait.FieldTitle), subscribed})
+			choices = append(choices, serviceChoice{service.ID, v.serviceText(service, trait.FieldTitle), subscribed})
 		}
 	}
 	v.records.Fail(r.Cache.Err())

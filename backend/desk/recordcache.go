@@ -136,6 +136,16 @@ func (c *RecordCache) SiteOf(person *record.State, fallback string) string {
 	return cmp.Or(c.SiteNamed(person.Text(identity.FieldSite)), person.Space.Site(), fallback)
 }
 
+// FirstSite returns the site that was set up first, or nil. It ignores the earlier creation dates that sample data and imports claim.
+func (c *RecordCache) FirstSite() (first *record.State) {
+	for _, site := range c.Find(identity.Site, nil) {
+		if first == nil || site.Created.At < first.Created.At {
+			first = site
+		}
+	}
+	return first
+}
+
 // SiteNamed returns the code of the site with a name or code, ignoring case, or "".
 func (c *RecordCache) SiteNamed(name string) string {
 	for _, site := range c.Find(identity.Site, nil) {

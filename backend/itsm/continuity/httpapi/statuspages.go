@@ -137,7 +137,8 @@ func (b *StatusBoard) render(d api.Document, localizer api.Localizer) {
 	)
 	for _, status := range b.Services {
 		row := []string{
-			status.Service.Title, extentLabels[status.Extent].sign + " " + localizer.Text(extentLabels[status.Extent].word),
+			localizer.Term(status.Service.Title),
+			extentLabels[status.Extent].sign + " " + localizer.Text(extentLabels[status.Extent].word),
 			localizer.Percent(status.Availability),
 		}
 		services.Rows = append(services.Rows, row)

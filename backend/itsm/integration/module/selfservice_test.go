@@ -14,6 +14,9 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/app/remote/remotetest"
+	"holdfast/backend/core/clock"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/record"
 	governanceapi "holdfast/backend/itsm/governance/httpapi"
 	"holdfast/backend/itsm/integration/integrationtest"
 )
@@ -237,4 +240,54 @@ func TestThePortalClosesTicketsAndRecordsAcknowledgementsWithoutQuorum(t *testin
 	browser.open("sign-in/directory", "login=user1&password="+remotetest.Password, "Policies to acknowledge")
 	browser.open("records/"+incident.ID.String()+"/solved", "go", "We have closed your ticket", "Submit rating")
 	browser.open("policies/"+policy, "version="+hiddenValue(t, browser.open("policies/"+policy, ""), "version"), "Acknowledged")
+}
+
+func TestThePortalShowsAReplyThatIsAlsoTheResolutionOnce(t *testing.T) {
+	o, signIn := newPortalSite(t)
+	eva := signIn("eva@k.example")
+	eva.open("report", "title=Scanner&text=It+jams")
+	o.WaitCommitted(t)
+	id := o.Services().RecordByNumber("INC-LYO-00001").ID.String()
+	o.Comment(t, id, "replies", "New roller")
+	o.Edit(t, id, apptest.Fields{"op": "transition", "to": "resolved", "with": apptest.Fields{
+		"resolution_code": "solved", "resolution_text": "New roller", "service": o.CreateLiveService(t, "Scanning"),
+	}})
+	o.WaitCommitted(t)
+	resolved := eva.open("records/"+id, "", "Yes, solved")
+	reopened := eva.open("records/"+id, "solved=no&text=Still+jams", "Earlier resolution")
+	for _, page := range []string{resolved, reopened} {
+		if strings.Count(page, "New roller") != 1 {
+			t.Errorf("want the answer once in %s", page)
+		}
+	}
+}
+
+func TestThePortalTranslatesStarterForms(t *testing.T) {
+	o, signIn := newPortalSite(t)
+	service := o.CreateLiveService(t, "Computers")
+	o.WaitCommitted(t)
+	eva := signIn("eva@k.example")
+	eva.open("order?language=de", "", "Laptop anfordern")
+	eva.open("order/"+service+"/laptop?language=de", "", "Laptop anfordern", "Grund der Anfrage", "Ersatzgerät")
+}
+
+func TestABackdatedSiteDoesNotBecomeTheDefaultSite(t *testing.T) {
+	o, signIn := newPortalSite(t)
+	draft, id, err := o.Desk().CreationDraft(o.Actor(), desk.Creation{
+		Kind: "site", Fields: map[string]record.Value{"title": record.Text("Berlin"), "code": record.Text("BER")},
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i := range draft.Mutations {
+		draft.Mutations[i].On = clock.At(o.Services().Now().AddDate(-1, 0, 0))
+	}
+	if _, err := o.Desk().Store().Append(t.Context(), draft); err != nil {
+		t.Fatal(err)
+	}
+	o.Settle(t)
+	if o.Desk().Records().Find("site", nil)[0].ID != id {
+		t.Fatal("the new site is not backdated")
+	}
+	signIn("eva@k.example").open("report", "title=Scanner", "INC-LYO-")
 }

@@ -22,7 +22,7 @@ google-workspace:
     - Teamablagen mit Berechtigungen je Gruppe
 site-network:
   title: Standortnetz
-  category: Netzwerk und Konnektivität
+  category: Netzwerk und Verbindungen
   description: |
     LAN und WLAN eines Standorts mit Anbindung an die anderen Standorte und das Internet. Kritische Standorte haben eine Backup-Leitung.
   features: |
@@ -31,7 +31,7 @@ site-network:
     - Zwei Leitungen mit automatischem Failover an kritischen Standorten
 vpn:
   title: Fernzugriff (VPN)
-  category: Netzwerk und Konnektivität
+  category: Netzwerk und Verbindungen
   description: |
     Verschlüsselter Zugriff auf interne Dienste von unterwegs, mit Zwei-Faktor-Authentifizierung.
   features: |
@@ -140,7 +140,7 @@ phones:
     - Fernsperrung und Fernlöschung bei Verlust
 accounts:
   title: Konten und Passwörter
-  category: Zugang
+  category: Zugriff
   description: |
     Ihr Benutzerkonto und seine Berechtigungen für Anwendungen, Teamordner und gemeinsame Postfächer.
 
