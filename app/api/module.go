@@ -93,6 +93,8 @@ type Presenter struct {
 	HiddenFromSearch bool
 	// PreferredByNumber ranks the records before equally good hits when somebody searches for a bare number.
 	PreferredByNumber bool
+	// SearchStatus returns the label that a search hit shows as its status, for a kind without a workflow.
+	SearchStatus func(v *Services, state *record.State) string
 
 	// Validate refuses entered values that only lists or reports can check, such as a query. Unlike a desk guard, it runs only on the
 	// device on which a person saves them or imports them from a table, and never on the leader.

@@ -156,6 +156,8 @@ func searchHitView(v *Services, hit search.Hit, text string) (SearchHit, bool) {
 		view.Formerly = slices.DeleteFunc(document.Names, func(name string) bool { return name == row.Number || name == row.Provisional })
 		if status := cmp.Or(state.Shown("status").AsText(), state.Shown("stage").AsText()); status != "" {
 			view.Status = v.Label(row.Kind, "status", status)
+		} else if statusOf := v.presenter(row.Kind).SearchStatus; statusOf != nil {
+			view.Status = statusOf(v, state)
 		}
 	}
 	return view, true

@@ -83,6 +83,8 @@ type KindRules struct {
 	Cascade func(d *Desk, actor Actor, state *record.State, mutations []record.Mutation) ([]record.Draft, error)
 	// Due returns the deadline that lists show and sort by, or zero.
 	Due func(d *Desk, state *record.State) clock.Stamp
+	// IsDone reports whether a record of a kind without a workflow needs no more work, which ranks it lower in a search.
+	IsDone func(state *record.State) bool
 	// Timer proposes the system edits that time brings about.
 	Timer *Timer
 	// KeepOpenField names a flag that exempts a resolved record from closing automatically.

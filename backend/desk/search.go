@@ -52,8 +52,11 @@ func (d *Desk) SearchDocument(state *record.State) search.Document {
 	return document
 }
 
-// isDone reports whether a record needs no more work, because it is resolved, closed, moved or merged.
+// isDone reports whether a record needs no more work, because it is resolved, closed, moved or merged, or by its kind's rule.
 func isDone(d *Desk, state *record.State) bool {
+	if rule := d.RulesOf(state.Kind).IsDone; rule != nil {
+		return rule(state)
+	}
 	phase := d.PhaseOf(state)
 	return IsFinalPhaseName(phase) || phase == PhaseMoved || phase == PhaseMerged
 }

@@ -3,6 +3,7 @@ package httpapi
 
 import (
 	"holdfast/app/api"
+	"holdfast/backend/itsm/continuity/outage"
 	"holdfast/backend/itsm/continuity/plan"
 )
 
@@ -13,6 +14,7 @@ func Module() api.Module {
 		Classes: routeClasses,
 		Delays:  listDelays,
 		Kinds: map[string]api.Presenter{
+			outage.Kind:    {SearchStatus: outageStatus},
 			plan.KindEvent: {PDF: eventPDF},
 			plan.KindPlan:  {PDFSection: printPlan},
 		},

@@ -142,3 +142,14 @@ func alertedOutages(r *api.ReadContext, from time.Time) (known []knownOutage) {
 	}
 	return known
 }
+
+// outageStatus returns the term for an outage's present state: ended, planned, or its extent while it lasts.
+func outageStatus(v *api.Services, state *record.State) string {
+	switch period := outage.FromRecord(state); {
+	case period.HasEnded(v.Now()):
+		return "Ended"
+	case period.IsOngoing(v.Now()):
+		return v.Label(outage.Kind, outage.FieldExtent, period.Extent)
+	}
+	return "Planned"
+}

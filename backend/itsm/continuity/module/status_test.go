@@ -125,3 +125,21 @@ func TestThePackHasEverybodyToCall(t *testing.T) {
 		apptest.AssertOmits(t, pack, "192.0.2.9:7400") // the record's address is not where the device listens
 	}
 }
+
+func TestSearchRanksEndedOutagesBelowOpenTickets(t *testing.T) {
+	p := apptest.New(t, apptest.Frozen())
+	p.CreateIncident(t, apptest.Fields{"title": "Intranet is slow"})
+	start := p.Clock.Now()
+	p.Clock.Advance(time.Hour)
+	p.Create(t, "outage", apptest.Fields{"title": "Intranet is down"})
+	p.Create(t, "outage", apptest.Fields{"title": "Intranet failed", "start": start, "end": start.Add(time.Minute)})
+	const path = "/search?q=intranet"
+	p.WaitForText(t, path, "Ended")
+	var statuses []string
+	for _, hit := range apptest.Get[api.SearchResult](t, p, path).Hits {
+		statuses = append(statuses, hit.Status)
+	}
+	if want := []string{"Unavailable", "New", "Ended"}; !slices.Equal(statuses, want) {
+		t.Errorf("got %v, want %v", statuses, want)
+	}
+}

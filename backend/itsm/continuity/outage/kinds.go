@@ -71,6 +71,9 @@ func FromRecord(state *record.State) Outage {
 	return o
 }
 
+// HasEnd reports whether an outage's end is recorded, be it past or planned.
+func HasEnd(state *record.State) bool { return !state.Time(trait.FieldEnd).IsZero() }
+
 // clockSkew keeps a just-reported time from looking like the future on a device whose clock is slightly behind.
 const clockSkew = time.Minute
 

@@ -19,6 +19,7 @@ func Module() desk.Module {
 		Rules: map[string]desk.KindRules{
 			plan.KindPlan:  {Objection: planObjection},
 			plan.KindEvent: {Cascade: cascadeEventStatus, Family: eventRecords, Permission: eventPermission},
+			outage.Kind:    {IsDone: outage.HasEnd},
 			major.Kind:     {Cascade: cascadeMajorFlag},
 		},
 		Guards: []desk.Guard{{Stage: desk.AuthorsDevice, Check: refuseCycles}},

@@ -7,6 +7,7 @@ import { placeholderIn } from '@/bridge/http';
 import { queries } from '@/bridge/queries';
 import { parseEmail } from '@/lib/email';
 import { formatDay } from '@/lib/absences';
+import { dayOf } from '@/lib/days';
 import { useStore } from '@/lib/store';
 import { useLanguage, useText } from '@/state/language';
 import { recentlyOpened } from '@/state/recent';
@@ -91,11 +92,15 @@ export function useOptions(target: Target, typed: string, agentsOnly = false): O
       ),
       settled,
     };
+  const hitDetail = ({ status = '', changedAt, placeholder }: SearchHit) =>
+    placeholder === true
+      ? ''
+      : [t.term(status), formatDay(dayOf(new Date(changedAt)), language)].filter(Boolean).join(' · ');
   const hasTargetKind = (record: { kind: string }) => several.length === 0 || several.includes(record.kind);
   const options =
     q === ''
       ? recent.filter(hasTargetKind).map((record) => toOption({ ...record, provisional: '' }))
-      : (found.data?.hits ?? []).filter(hasTargetKind).map((hit) => toOption(hit, t.term(hit.status ?? '')));
+      : (found.data?.hits ?? []).filter(hasTargetKind).map((hit) => toOption(hit, hitDetail(hit)));
   return { options, settled };
 }
 
