@@ -29,10 +29,12 @@ journey('visits planned offline reach the technician, and the time that both log
   await expect(visit('Blaise Pascal', /Projector flickers, 10:00.+11:00/)).toBeVisible();
 
   // The same without dragging, and with the keyboard.
+  const today = await page.getByRole('textbox', { name: 'Date' }).inputValue();
   await unplanned.getByRole('button', { name: /Door reader/ }).click();
   const form = page.getByRole('dialog');
   await form.getByRole('combobox', { name: 'Technician' }).click();
   await page.getByRole('option', { name: 'Blaise Pascal' }).click();
+  await form.getByRole('textbox', { name: 'Date' }).fill(today); // just before midnight, the form proposes tomorrow
   await form.getByLabel('Start').fill('10:45');
   await expect(form.getByRole('alert')).toContainText('Projector flickers');
   await form.getByRole('button', { name: 'Plan visit' }).click();

@@ -4,14 +4,14 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { type SubmitEvent, useState } from 'react';
 import type { DispatchJob } from '@/bridge/api.gen';
 import { formatIsoDay, fromLocalInput, toLocalInput } from '@/lib/time';
+import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import { numberOf, RecordLink } from '@/records/links';
 import { DateInput } from '@/ui/inputs/DateInput';
 import { MinutesInput } from '@/ui/inputs/NumberInputs';
-import { daySlot, formatSlot, minuteMs, overlappingJobs, overlaps, type Plan, slotOf } from './slots';
+import { daySlot, formatSlot, minuteMs, overlappingJobs, overlaps, type Plan, proposedStart, slotOf } from './slots';
 import { boardQuery, type SavePlan } from './usePlanning';
 
-const usualStart = '09:00';
 const usualMinutes = 60;
 
 interface PlanFormProps {
@@ -30,9 +30,11 @@ export function PlanForm({ job, day, team, mayPlan, savePlan, close }: PlanFormP
   const language = useLanguage();
   const saved = slotOf(job);
   const savedStart = saved === null ? '' : toLocalInput(new Date(saved.start));
+  const proposed = proposedStart(day, useNow());
+  const initialStart = saved !== null && overlaps(saved, daySlot(day)) ? savedStart : proposed;
   const [technician, setTechnician] = useState(job.assignee?.id ?? null);
-  const [date, setDate] = useState(saved !== null && overlaps(saved, daySlot(day)) ? savedStart.slice(0, 10) : day);
-  const [time, setTime] = useState(savedStart.slice(11) || usualStart);
+  const [date, setDate] = useState(initialStart.slice(0, 10));
+  const [time, setTime] = useState(initialStart.slice(11));
   const [minutes, setMinutes] = useState<number | null>(
     saved === null ? usualMinutes : Math.round((saved.end - saved.start) / minuteMs),
   );

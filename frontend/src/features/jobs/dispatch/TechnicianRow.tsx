@@ -129,7 +129,13 @@ interface VisitBarProps extends Pick<TechnicianRowProps, 'day' | 'planner' | 'mo
 }
 
 /** One planned visit. Its name has everything for which a short bar has no room. */
-function VisitBar({ bar: { job, slot, lane, isOverlapping }, day, planner, timeAt, moveByKey }: VisitBarProps) {
+function VisitBar({
+  bar: { job, slot, lane, isOverlapping, hasTitleBeside },
+  day,
+  planner,
+  timeAt,
+  moveByKey,
+}: VisitBarProps) {
   const t = useText();
   const language = useLanguage();
   const name = [
@@ -150,6 +156,7 @@ function VisitBar({ bar: { job, slot, lane, isOverlapping }, day, planner, timeA
       aria-label={name}
       aria-describedby="dispatch-hint"
       data-overlapping={isOverlapping}
+      data-title-beside={hasTitleBeside}
       data-finished={isFinished(job)}
       onKeyDown={(event) => {
         moveByKey(job, event);
@@ -160,7 +167,7 @@ function VisitBar({ bar: { job, slot, lane, isOverlapping }, day, planner, timeA
       {isFinished(job) && <IconCircleCheck size={13} aria-hidden />}
       {job.conflicts > 0 && <IconGitMerge size={13} aria-hidden />}
       {job.pending && <PendingDot />}
-      {job.title}
+      <span className={classes.title}>{job.title}</span>
     </UnstyledButton>
   );
 }

@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from 'vitest';
 import type { DispatchJob } from '@/bridge/api.gen';
 import { adoptZone } from '@/lib/zone';
-import { daySlot, hourMs, hoursOf, layOutVisits, positionIn, snapSlot } from './slots';
+import { daySlot, hourMs, hoursOf, layOutVisits, positionIn, proposedStart, snapSlot } from './slots';
 
 afterEach(() => {
   adoptZone(undefined);
@@ -42,13 +42,30 @@ it('snaps to quarters of an hour and keeps a visit on the day', () => {
   expect(start('2026-11-30T20:00:00Z')).toEqual(new Date('2026-11-30T23:15:00Z'));
 });
 
-it('stacks and marks overlapping visits, but not adjacent or finished ones', () => {
+it('stacks short visits to make room for their titles, and marks overlapping ones, but not adjacent or finished ones', () => {
   const bars = layOutVisits([
     job('a', '09:00', '10:00'),
     job('b', '09:30', '11:00'),
     job('c', '11:00', '12:00'),
     job('d', '11:00', '12:00', 'resolved'),
   ]);
-  expect(bars.map(({ lane }) => lane)).toEqual([0, 1, 0, 1]);
+  expect(bars.map(({ lane }) => lane)).toEqual([0, 1, 2, 3]);
   expect(bars.map(({ isOverlapping }) => isOverlapping)).toEqual([true, true, false, false]);
+});
+
+it('reuses a lane after a long visit, or after the title of a short one', () => {
+  const bars = layOutVisits([job('a', '08:00', '10:00'), job('b', '10:00', '11:00'), job('c', '13:00', '14:00')]);
+  expect(bars.map(({ lane }) => lane)).toEqual([0, 0, 0]);
+  expect(bars.map(({ hasTitleBeside }) => hasTitleBeside)).toEqual([false, true, true]);
+});
+
+it.each([
+  ['2026-12-01', '06:00', '2026-12-01T09:00'],
+  ['2026-12-01', '13:05', '2026-12-01T14:15'],
+  ['2026-12-01', '22:50', '2026-12-02T00:00'],
+  ['2026-12-02', '13:05', '2026-12-02T09:00'],
+  ['2026-11-30', '13:05', '2026-12-01T14:15'],
+])('proposes no past time for %s at %s UTC', (day, now, want) => {
+  adoptZone('Europe/Paris');
+  expect(proposedStart(day, new Date(at(now)))).toBe(want);
 });

@@ -1,6 +1,6 @@
 import type { DispatchJob } from '@/bridge/api.gen';
 import { plusDays, startOfDay } from '@/lib/days';
-import { timeOfDay } from '@/lib/time';
+import { timeOfDay, toLocalInput } from '@/lib/time';
 import { siteFormat } from '@/lib/zone';
 
 /** A period in Unix milliseconds. Its end is not part of it. */
@@ -56,11 +56,23 @@ export function snapSlot(day: Slot, at: number, length: number): Slot {
   return { start, end: start + length };
 }
 
+/** Returns the local date and time to propose for a new visit: 09:00 on the day, or the next step from now if that has passed. */
+export function proposedStart(day: string, now: Date): string {
+  const usual = `${day}T09:00`;
+  const next = toLocalInput(new Date((Math.floor(now.getTime() / stepMs) + 1) * stepMs));
+  return usual > next ? usual : next;
+}
+
+/** The room for a title beside its bar, as in the style sheet. */
+const titleMs = 2 * hourMs;
+
 export interface Bar {
   job: DispatchJob;
   slot: Slot;
   lane: number;
   isOverlapping: boolean;
+  /** the bar is too short for its title, which follows it instead */
+  hasTitleBeside: boolean;
 }
 
 /** Stacks a technician's visits in as few lanes as possible, so that none hides another. The jobs must be sorted by start. */
@@ -71,9 +83,11 @@ export function layOutVisits(jobs: readonly DispatchJob[]): Bar[] {
     if (slot === null) return [];
     const free = laneEnds.findIndex((end) => end <= slot.start);
     const lane = free < 0 ? laneEnds.length : free;
+    const isOverlapping = !isFinished(job) && overlappingJobs(jobs, slot, job.id).length > 0;
+    const hasTitleBeside = slot.end - slot.start < titleMs;
     // A very short visit is drawn wider than it is, so that it can be selected.
-    laneEnds[lane] = Math.max(slot.end, slot.start + 2 * stepMs);
-    return { job, slot, lane, isOverlapping: !isFinished(job) && overlappingJobs(jobs, slot, job.id).length > 0 };
+    laneEnds[lane] = Math.max(slot.end, slot.start + 2 * stepMs) + (hasTitleBeside ? titleMs : 0);
+    return { job, slot, lane, isOverlapping, hasTitleBeside };
   });
 }
 
