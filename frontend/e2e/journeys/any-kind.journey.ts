@@ -75,7 +75,11 @@ journey('a kind without its own screens is listed, created, found, linked and im
   // On a board, which the list opens with once it is saved so.
   await frame.goTo('Loans');
   await page.getByRole('button', { name: 'Layout: List' }).click();
-  await page.getByRole('menuitemradio', { name: 'Status' }).first().click();
+  await page
+    .getByRole('group', { name: /^Board/ })
+    .getByRole('menuitemradio', { name: 'Status' })
+    .first()
+    .click();
   const out = page.getByRole('region', { name: /^Loans: On loan/ });
   await expect(out.getByRole('link', { name: /Tripod/ })).toBeVisible();
   await page.getByRole('button', { name: 'Save view…' }).click();

@@ -83,6 +83,7 @@ journey('a screenshot pasted into a reply is sent with it, but the attachment of
   await add('Attach files', 'wrong.txt');
   await page.getByRole('button', { name: 'Remove wrong.txt' }).click();
   const sent = page.getByRole('list', { name: 'Sent with this reply' }).getByRole('listitem');
+  await expect(sent.locator('img')).toHaveJSProperty('naturalWidth', 40);
   await expect(sent).toHaveText([/^Screenshot.*shown in the text$/, /^guide\.txt/]);
   await expect(page.getByRole('button', { name: 'Send passwords.txt with this reply' })).toHaveCount(0);
   await page.getByRole('button', { name: 'Send reply' }).click();

@@ -26,3 +26,47 @@ journey(
     await expect.poll(() => card.evaluate((link) => link.scrollWidth - link.clientWidth)).toBe(0);
   },
 );
+
+journey('forms open with their buttons in view, and one Escape closes a dialog', async ({ world }) => {
+  const { page, device } = await world.site('A', { starter: true });
+  const { id } = await device.incident({ title: 'Screen flickers' });
+  const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
+  const dialog = page.getByRole('dialog');
+  const choose = async (field: string, option: string) => {
+    await page.getByRole('combobox', { name: field }).fill(option);
+    await page.getByRole('option', { name: new RegExp(`^${option}`) }).click();
+  };
+  await navigateInApp(page, `/tickets/${id}`);
+  await button(/^Merge/).click();
+  await expect(dialog.getByRole('combobox')).toBeFocused();
+  await page.keyboard.press('Escape');
+  await expect(dialog).toBeHidden();
+  await page.keyboard.press('m');
+  await expect(dialog.getByRole('listitem').first().getByRole('button')).toHaveCSS('outline-offset', '-2px');
+  await page.keyboard.press('Escape');
+  await expect(dialog).toBeHidden();
+  await page.keyboard.press('l');
+  await expect(button('Link')).toBeInViewport({ ratio: 1 });
+  await page.keyboard.press('Escape');
+  await button('Log time').click();
+  await expect(button('Save entry')).toBeInViewport({ ratio: 1 });
+
+  await navigateInApp(page, '/tickets?view=open');
+  await button('Layout: List').click();
+  await expect(page.getByText('List: Group by')).toBeInViewport();
+  await page.keyboard.press('Escape');
+  await page.getByRole('grid').press('x');
+  await page.getByRole('toolbar', { name: 'Actions' }).getByRole('button', { name: /^Edit/ }).click();
+  await choose('Field', 'Status');
+  await choose('Status', 'Resolved');
+  await dialog.getByRole('status').waitFor();
+  await page.setViewportSize({ width: 1280, height: 600 }); // the dialog scrolls, as it does with many tickets
+  await expect(dialog.locator('[type=submit]')).toBeInViewport({ ratio: 1 });
+  await page.setViewportSize({ width: 1280, height: 800 });
+
+  await navigateInApp(page, '/tickets/new?kind=request');
+  await choose('Service', 'Computers');
+  const forms = page.getByRole('note').filter({ hasText: 'Request a laptop' });
+  const bottom = await forms.evaluate((note) => note.getBoundingClientRect().bottom);
+  expect((await page.locator('[type=submit]').boundingBox())?.y).toBeGreaterThan(bottom);
+});

@@ -159,9 +159,8 @@ export function Initials({ name, size = 20 }: { name: string; size?: number }) {
       className={classes.avatar}
       style={{ width: size, height: size, fontSize: Math.round(size * 0.42) }}
       aria-hidden
-    >
-      {initialsOf(name)}
-    </span>
+      data-initials={initialsOf(name)}
+    />
   );
 }
 

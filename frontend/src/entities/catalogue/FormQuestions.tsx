@@ -82,7 +82,7 @@ function Question({ question, answer, onAnswer, error }: QuestionProps) {
     cost === undefined ? label : `${label} (${formatCost(cost)})`;
   const common = {
     label: labelWithPrice(t.term(question.label), question.cost),
-    description: question.hint,
+    description: question.hint && t.term(question.hint),
     withAsterisk: question.required,
     error,
   };

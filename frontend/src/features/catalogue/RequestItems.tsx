@@ -197,7 +197,7 @@ function RequestFormPage({
           send();
         }}
       >
-        {form.description !== undefined && <p className="muted">{form.description}</p>}
+        {form.description !== undefined && <p className="muted">{t.term(form.description)}</p>}
         <FieldInput
           spec={{
             ...resolveFieldSpec(t, meta, 'request', { name: 'caller', label: '', type: 'ref' }),

@@ -100,7 +100,7 @@ function Version({ commit, before, shown, compare, reverted }: VersionProps) {
         type="button"
         className={classes.commitFacts}
         aria-pressed={shown}
-        aria-label={`${t.config.showChanges}: ${commit.message}`}
+        title={t.config.showChanges}
         onClick={() => {
           compare({ from: before, to: commit.hash });
         }}

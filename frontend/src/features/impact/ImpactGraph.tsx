@@ -189,12 +189,14 @@ function GroupBox({ box, open }: { box: GraphBox; open: () => void }) {
   const typeLabel = useNodeTypeLabel();
   const [node] = box.nodes;
   const names = box.nodes.map((member) => member.record.title);
+  const title = truncateToWidth(t.impact.group({ count: box.nodes.length, type: typeLabel(node) }), maxTitleWidth);
+  const subtitle = truncateToWidth(names.join(', '), maxSubtitleWidth, 12);
   return (
     <g
       role="button"
       tabIndex={0}
       className={classes.box}
-      aria-label={t.impact.expandGroup({ count: box.nodes.length })}
+      aria-label={`${t.impact.expandGroup({ count: box.nodes.length })}: ${title} ${subtitle}`}
       onClick={open}
       onKeyDown={(event) => {
         if (event.key !== 'Enter' && event.key !== ' ') return;
@@ -205,11 +207,11 @@ function GroupBox({ box, open }: { box: GraphBox; open: () => void }) {
       <title>{t.impact.expandGroup({ count: box.nodes.length })}</title>
       <BoxFrame node={node} height={heightOf(box)} />
       <text x={10} y={18} fill="var(--hf-text)" fontWeight={600}>
-        {truncateToWidth(t.impact.group({ count: box.nodes.length, type: typeLabel(node) }), maxTitleWidth)}
+        {title}
       </text>
       <NodeTypeIcon node={node} />
       <text x={30} y={37} fill="var(--hf-muted)" fontSize={12}>
-        {truncateToWidth(names.join(', '), maxSubtitleWidth, 12)}
+        {subtitle}
       </text>
     </g>
   );

@@ -192,6 +192,7 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
 
   // True for a restored draft that has not been edited. Its title is selected, and typing over it starts a new ticket.
   const untouched = useRef(restored);
+  const [isReplaced, setReplaced] = useState(false);
   const titleSelected = useRef(false);
   useEffect(() => {
     if (!restored || titleSelected.current) return;
@@ -200,6 +201,7 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
   }, [restored]);
   const startNewDraft = (newTitle: string) => {
     untouched.current = false;
+    setReplaced(true);
     stashTicketDraft(kind, draft.id);
     setDraft({ ...emptyTicketDraft, id: newId(), values: { title: newTitle } });
   };
@@ -362,7 +364,7 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
             setValue(restrictionField, team);
           }}
         />
-        {restored && draft.id !== '' && (
+        {restored && !isReplaced && draft.id !== '' && (
           <span className={classes.restored}>
             {t.newTicket.restored}{' '}
             <TextButton

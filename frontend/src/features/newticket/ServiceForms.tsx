@@ -3,6 +3,8 @@ import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
+import { reveal } from '@/ui/reveal';
+import classes from './newticket.module.css';
 
 /**
  * Offers the request forms of the chosen service in place of a free-text request. `service` is an id, or empty. A form continues
@@ -24,7 +26,14 @@ export function ServiceForms({ service, onOpen }: { service: string; onOpen: () 
     );
   if (forms === undefined || forms.length === 0) return null;
   return (
-    <Alert role="note" variant="light" title={t.newTicket.serviceForms}>
+    <Alert
+      key={service}
+      ref={reveal}
+      className={classes.serviceForms ?? ''}
+      role="note"
+      variant="light"
+      title={t.newTicket.serviceForms}
+    >
       <Group gap="md">
         {forms.map((form) => (
           <Link

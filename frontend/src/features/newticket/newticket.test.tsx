@@ -119,10 +119,11 @@ describe('a new ticket', () => {
     const title = await screen.findByRole('textbox', { name: /What happened\?/ });
     await userEvent.keyboard('VPN drops');
     expect(title).toHaveValue('VPN drops');
-    expect(screen.getByText('Draft “Printer jams” saved.')).toBeVisible();
+    expect(screen.getByText('You have another draft: “Printer jams”.')).toBeVisible();
+    expect(screen.queryByText('Draft restored.')).toBeNull();
     await userEvent.click(screen.getByRole('button', { name: 'Resume draft' }));
     expect(await screen.findByRole('textbox', { name: /What happened\?/ })).toHaveValue('Printer jams');
-    expect(screen.getByText('Draft “VPN drops” saved.')).toBeVisible();
+    expect(screen.getByText('You have another draft: “VPN drops”.')).toBeVisible();
   });
 
   it('suggests similar tickets', async () => {

@@ -100,7 +100,7 @@ describe('the attachments of a record', () => {
     expect(within(rows[1] as HTMLElement).queryByRole('button')).toBeNull();
     expect(rows[2]).toHaveTextContent(/not stored on this device/);
     expect(within(rows[2] as HTMLElement).queryByRole('progressbar')).toBeNull();
-    expect(within(rows[2] as HTMLElement).getByRole('button', { name: 'Download old.zip now' })).toBeVisible();
+    expect(within(rows[2] as HTMLElement).getByRole('button', { name: 'Download now: old.zip' })).toBeVisible();
   });
 
   it('previews images but no other files', async () => {
@@ -125,7 +125,7 @@ describe('the attachments of a record', () => {
       [`POST ${path}/f1/fetch`]: { attachments: [makeAttachment({ state: 'coming' })] },
     });
     await renderWithProviders(<Attachments id="r1" />);
-    await userEvent.click(await screen.findByRole('button', { name: 'Download photo.png now' }));
+    await userEvent.click(await screen.findByRole('button', { name: 'Download now: photo.png' }));
     expect(await screen.findByText(/downloading/)).toBeVisible();
     expect(requests.some((one) => one.path === `${path}/f1/fetch`)).toBe(true);
   });

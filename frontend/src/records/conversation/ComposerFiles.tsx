@@ -29,9 +29,13 @@ export function ComposerFiles({ kind, files }: { kind: ComposerKind; files: Draf
         <div>
           <span className={classes.composerHint}>{heading}</span>
           <ul className={classes.files} aria-label={heading}>
-            {files.included.map(({ item, name, size, state, inline, internal }) => (
+            {files.included.map(({ item, name, size, state, inline, internal, pictureUrl }) => (
               <li key={item}>
-                <IconPaperclip size={14} stroke={1.5} aria-hidden />
+                {pictureUrl === undefined ? (
+                  <IconPaperclip size={14} stroke={1.5} aria-hidden />
+                ) : (
+                  <img src={pictureUrl} alt="" />
+                )}
                 <span>{name}</span>
                 <span className={classes.composerHint}>
                   {formatFileSize(size, language)}

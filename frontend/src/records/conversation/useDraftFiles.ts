@@ -1,5 +1,6 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { type RefObject, useEffect, useRef } from 'react';
+import { api } from '@/bridge/api';
 import { queries } from '@/bridge/queries';
 import { newId } from '@/lib/ids';
 import { insertPicture, isPicture, picturePath } from '@/lib/pictures';
@@ -30,6 +31,8 @@ export interface IncludedFile extends OfferedFile {
   state: 'attached' | 'uploading' | 'failed';
   /** the text embeds it as an image */
   inline: boolean;
+  /** the address of its content, if it is a picture that has been uploaded */
+  pictureUrl: string | undefined;
 }
 
 export interface DraftFiles {
@@ -142,6 +145,10 @@ export function useDraftFiles<D extends Draft>({
     size,
     state: stateOf(item),
     inline: isEmbedded(item),
+    pictureUrl:
+      attachments?.some((file) => file.item === item && file.picture) === true
+        ? api.attachmentUrl(id, item)
+        : undefined,
     internal: isInternal(item),
   }));
   const internalDrafts = JSON.stringify([draftsOf(`${id}/note`), kind === 'side' ? [] : draftsOf(`${id}/side`)]);

@@ -1,4 +1,4 @@
-import { Button, Menu } from '@mantine/core';
+import { Button, Group, Menu } from '@mantine/core';
 import { IconCalendar, IconLayoutGrid, IconLayoutKanban, IconList } from '@tabler/icons-react';
 import type { KindDetail } from '@/bridge/api.gen';
 import type { RecordQuery } from '@/lib/recordQuery';
@@ -52,6 +52,18 @@ export function LayoutSwitch({ kind, cards, query, onQuery }: LayoutSwitchProps)
       {label}
     </Menu.RadioItem>
   );
+  const column = (
+    label: string,
+    names: readonly string[],
+    chosen: string | undefined,
+    queryFor: (name: string) => RecordQuery,
+  ) =>
+    names.length > 0 && (
+      <div role="group" aria-label={label}>
+        <Menu.Label>{label}</Menu.Label>
+        {names.map((name) => item(filterName(t, kind, name), name === chosen, queryFor(name)))}
+      </div>
+    );
   return (
     <Menu position="bottom-end">
       <Menu.Target>
@@ -64,29 +76,29 @@ export function LayoutSwitch({ kind, cards, query, onQuery }: LayoutSwitchProps)
           {t.records[current]}
         </Button>
       </Menu.Target>
-      <Menu.Dropdown mah="70vh" style={{ overflow: 'auto' }}>
+      <Menu.Dropdown mah="70vh" maw="95vw" style={{ overflow: 'auto' }}>
         {item(t.records.list, current === 'list' && query.group === undefined, plain)}
         {cards && item(t.records.cards, current === 'cards', { ...plain, as: 'cards' })}
-        {fields.length > 0 && <Menu.Label>{`${t.records.board}: ${t.records.columnsBy}`}</Menu.Label>}
-        {fields.map((field) =>
-          item(filterName(t, kind, field), current === 'board' && (query.by ?? fields[0]) === field, {
-            ...plain,
-            as: 'board',
-            by: field,
-          }),
-        )}
-        {dates.length > 0 && <Menu.Label>{`${t.records.calendar}: ${t.records.daysBy}`}</Menu.Label>}
-        {dates.map((date) =>
-          item(filterName(t, kind, date), current === 'calendar' && (query.by ?? dates[0]) === date, {
-            ...plain,
-            as: 'calendar',
-            by: date,
-          }),
-        )}
-        {fields.length > 0 && <Menu.Label>{`${t.records.list}: ${t.records.groupBy}`}</Menu.Label>}
-        {fields.map((field) =>
-          item(filterName(t, kind, field), current === 'list' && query.group === field, { ...plain, group: field }),
-        )}
+        <Group align="flex-start" gap={4}>
+          {column(
+            `${t.records.list}: ${t.records.groupBy}`,
+            fields,
+            current === 'list' ? query.group : undefined,
+            (group) => ({ ...plain, group }),
+          )}
+          {column(
+            `${t.records.board}: ${t.records.columnsBy}`,
+            fields,
+            current === 'board' ? (query.by ?? fields[0]) : undefined,
+            (by) => ({ ...plain, as: 'board', by }),
+          )}
+          {column(
+            `${t.records.calendar}: ${t.records.daysBy}`,
+            dates,
+            current === 'calendar' ? (query.by ?? dates[0]) : undefined,
+            (by) => ({ ...plain, as: 'calendar', by }),
+          )}
+        </Group>
       </Menu.Dropdown>
     </Menu>
   );

@@ -30,6 +30,7 @@ import { ExportButton } from './ExportButton';
 import { usePrefetchedRows } from './usePrefetchedRows';
 import { useColumns } from './useColumns';
 import { useListSelection } from './useListState';
+import { useSteadyRows } from './useSteadyRows';
 
 const headerHeight = 31;
 
@@ -65,13 +66,16 @@ export function RecordTable(props: ListLayoutProps) {
   const request = recordRequest(query);
   const { sort: _sort, group: _group, ...chosenBy } = request;
   const pages = usePagedRecords(kinds, { ...request, fields }, shown.first, shown.last);
-  const { rowAt, groups } = pages;
+  const { rowAt, groups, total, hold, release } = useSteadyRows(list, pages);
+  const holdIfLoaded = () => {
+    const { queryKey } = queries.recordPage(kinds, { ...request, fields }, 0, pageRows);
+    if (client.getQueryState(queryKey)?.fetchStatus === 'idle') hold();
+  };
   const grouped = query.group === undefined ? '' : filterName(t, kind, query.group);
   const drawn = useMemo(
     () => (grouped === '' ? seen : [groupColumn(t, language, grouped, groups), ...seen]),
     [t, language, seen, grouped, groups],
   );
-  const total = pages.total ?? 0;
   const selection = useListSelection(list, rowAt, pages.total);
   const rows = useVirtualRows({ scroller, count: total, size, headerHeight, shown, setShown });
   const hasRows = total > 0;
@@ -258,7 +262,11 @@ export function RecordTable(props: ListLayoutProps) {
           aria-multiselectable
           aria-activedescendant={rowId(cursor)}
           onKeyDown={onKeyDown}
+          onKeyDownCapture={release}
+          onPointerMove={holdIfLoaded}
+          onPointerLeave={release}
           onScroll={(e) => {
+            release();
             rememberPosition(list, { scroll: e.currentTarget.scrollTop });
             rows.onScroll();
           }}

@@ -93,6 +93,7 @@ export function Views({ kinds, kind, start, query, onQuery, onView, views, curre
   const remove = async (view: SavedView) => {
     if (await edits.remove(view.id)) onView(resetQuery(query, start));
   };
+  const shownName = changed ? `${name} · ${t.records.view.changed}` : name;
   return (
     <>
       <Menu position="bottom-start">
@@ -102,9 +103,9 @@ export function Views({ kinds, kind, start, query, onQuery, onView, views, curre
             color="gray"
             size="compact-sm"
             rightSection={<IconChevronDown size={14} stroke={1.5} aria-hidden />}
-            aria-label={`${t.tickets.viewLabel}: ${name}`}
+            aria-label={`${t.tickets.viewLabel}: ${shownName}`}
           >
-            {changed ? `${name} · ${t.records.view.changed}` : name}
+            {shownName}
           </Button>
         </Menu.Target>
         <Menu.Dropdown mah="70vh" style={{ overflow: 'auto' }}>

@@ -103,7 +103,7 @@ export function MacroButton({ record }: { record: RecordView }) {
         }}
         title={t.macros.open}
       >
-        <p className="muted" style={{ marginTop: 0 }}>
+        <p className="muted" style={{ marginBottom: 8 }}>
           {t.macros.hint}
         </p>
         <MacroList macros={macros} busy={busy} choose={(macro) => void run(macro)} />

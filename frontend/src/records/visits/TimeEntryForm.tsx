@@ -10,6 +10,7 @@ import { useDraft } from '@/state/drafts';
 import { useText } from '@/state/language';
 import { DateInput } from '@/ui/inputs/DateInput';
 import type { EntryValues } from './useTimeEntries';
+import { reveal } from '@/ui/reveal';
 
 const maxMinutes = 24 * 60;
 
@@ -66,7 +67,7 @@ export function TimeEntryForm({ draftKey, entry, autoFocus, save, close }: TimeE
   return (
     // Escape bubbles up from the fields.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
-    <form onSubmit={(event) => void submit(event)} onKeyDown={closeOnEscape}>
+    <form ref={autoFocus ? reveal : undefined} onSubmit={(event) => void submit(event)} onKeyDown={closeOnEscape}>
       <Stack gap="xs" my="xs">
         <Group grow align="flex-start" gap="xs">
           <TextInput

@@ -90,6 +90,8 @@ export function Picker(props: SearchedPickerProps) {
   const id = useId();
   const combobox = useCombobox({ defaultOpened: open });
   const opened = combobox.dropdownOpened;
+  const [isUntouched, setUntouched] = useState(open);
+  if (isUntouched && !opened) setUntouched(false);
   const [active, setActive] = useState(-1);
   const [pendingAction, setPendingAction] = useState<'take' | 'leave' | null>(null);
   const [focused, setFocused] = useState(false);
@@ -162,6 +164,8 @@ export function Picker(props: SearchedPickerProps) {
       document.getElementById(`${id}-${String(highlighted)}`)?.scrollIntoView({ block: 'nearest' });
   }, [opened, highlighted, id]);
 
+  // The user did not ask for a list that opened by itself, so Escape also closes the dialog or form around it.
+  const passesEscape = isUntouched && onClose === undefined && typed === null && active < 0;
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.nativeEvent.isComposing) return;
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
@@ -174,6 +178,7 @@ export function Picker(props: SearchedPickerProps) {
       }
     } else if (event.key === 'Escape' && (opened || onClose !== undefined)) {
       combobox.closeDropdown();
+      if (passesEscape) return;
       onClose?.();
     } else if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) {
       // Ctrl+Enter submits the form, so resolve the typed text and let the event bubble.
@@ -209,7 +214,7 @@ export function Picker(props: SearchedPickerProps) {
           aria-controls={opened ? `${id}-list` : undefined}
           aria-required={required}
           aria-activedescendant={opened && highlighted >= 0 ? `${id}-${String(highlighted)}` : undefined}
-          data-mantine-stop-propagation={opened || undefined}
+          data-mantine-stop-propagation={(opened && !passesEscape) || undefined}
           data-field={name}
           data-left-open={query !== '' || undefined}
           data-settling={pendingAction !== null || undefined}

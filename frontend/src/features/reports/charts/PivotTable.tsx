@@ -78,7 +78,7 @@ export function PivotTable({ report, down, across, shaded, size }: PivotTablePro
             cell={previous.cell}
             at={[x + 1, 2 * y + 1]}
             className={classes.basis}
-            aria-label={`${label}, ${t.charts.previousPeriod}: ${describe(previous)}`}
+            aria-label={`${label}, ${t.charts.previousPeriod}: ${t.charts.was({ value: describe(previous) })}`}
           >
             {t.charts.was({ value: withBasis(previous) })}
           </CellLink>

@@ -116,7 +116,7 @@ export function SeriesChart({ report, category, split, type, size }: SeriesChart
                   key={group.key}
                   cell={group.cell}
                   at={[0, i]}
-                  aria-label={`${group.label}: ${describe(group)}`}
+                  aria-label={second === undefined ? `${group.label}: ${describe(group)}` : undefined}
                 >
                   <span className={classes.rowLabel}>{group.label}</span>
                   <ValueText value={group} />

@@ -18,8 +18,8 @@ export function useChartText() {
     describe: (value: Value) =>
       [
         value.missing ?? withBasis(value),
-        value.met !== undefined && (value.met ? t.charts.targetMet : t.charts.targetMissed),
         value.previous?.change != null && t.charts.changeOf({ change: number(value.previous.changeText) }),
+        value.met !== undefined && (value.met ? t.charts.targetMet : t.charts.targetMissed),
       ]
         .filter(Boolean)
         .join(', '),
