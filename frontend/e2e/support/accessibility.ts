@@ -3,8 +3,9 @@ import axe from 'axe-core';
 import { expect } from './world';
 
 const levels = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
-/** This rule mistakes the value inside a button for the label next to it. */
-const falsePositiveRule = 'label-content-name-mismatch';
+/** Options and cards are named by their title. The rule would take the details below it for a part of the label. */
+const labelledControls = ':not([role="option"], li > a[data-row-link])';
+const labelRule = 'label-content-name-mismatch';
 /** The screen and its overlays. The frame around them only needs checking once. */
 const contentSelectors = ['main', '[data-portal]'];
 
@@ -21,7 +22,7 @@ export async function accessibilityViolations(page: Page, whole: boolean): Promi
 type ColorScheme = 'light' | 'dark';
 
 const checks: Record<ColorScheme, axe.RunOptions> = {
-  light: { runOnly: { type: 'tag', values: levels }, rules: { [falsePositiveRule]: { enabled: false } } },
+  light: { runOnly: { type: 'tag', values: levels }, rules: { [labelRule]: { enabled: true } } },
   dark: { runOnly: { type: 'rule', values: ['color-contrast'] } },
 };
 
@@ -58,8 +59,9 @@ async function setColorScheme(page: Page, colorScheme: ColorScheme): Promise<voi
 
 function runAxe(page: Page, parts: string[], options: axe.RunOptions): Promise<string[]> {
   return page.evaluate(
-    async ([include, wanted]) => {
+    async ([include, wanted, narrowedRule]) => {
       const { axe: engine } = globalThis as unknown as { axe: typeof axe };
+      engine.configure({ rules: [narrowedRule] });
       const { violations: all } = await engine.run(
         { include: include.map((part) => [part]) },
         { ...wanted, resultTypes: ['violations'], preload: false },
@@ -71,6 +73,6 @@ function runAxe(page: Page, parts: string[], options: axe.RunOptions): Promise<s
         ),
       );
     },
-    [parts, options] as const,
+    [parts, options, { id: labelRule, selector: labelledControls }] as const,
   );
 }
