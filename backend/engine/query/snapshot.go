@@ -146,7 +146,7 @@ func (t *Table) restore(r *blockReader) {
 		if r.err != nil {
 			return
 		}
-		if !t.isValidRow(row) {
+		if len(row) < headerBytes {
 			r.err = errDamaged
 			return
 		}
@@ -160,26 +160,48 @@ func (t *Table) restore(r *blockReader) {
 			t.index[t.rows.at(at).id()] = at
 		}
 	})
-	for at := range uint32(count) {
-		t.indexRow(at, true)
-	}
+	isValid := t.indexRestoredRows(count)
 	indexing.Wait()
-	if len(t.index) != count {
-		r.err = errDamaged // a record occurs twice
+	if !isValid || len(t.index) != count {
+		r.err = errDamaged // a row is malformed, or a record occurs twice
 	}
 }
 
-// isValidRow reports whether a row read from a snapshot is well formed for this table.
-func (t *Table) isValidRow(row packedRow) bool {
-	if len(row) < headerBytes {
-		return false
+// indexRestoredRows does for the first count rows what indexRow does for one, and reports whether all of them are well formed.
+func (t *Table) indexRestoredRows(count int) bool {
+	builders := make([][]bitmapBuilder, len(t.facets))
+	for facet := range builders {
+		builders[facet] = make([]bitmapBuilder, len(t.facets[facet].bitmaps))
+		for code, bitmap := range t.facets[facet].bitmaps {
+			builders[facet][code].bitmap = bitmap
+		}
 	}
+	for at := range uint32(count) {
+		facets, isValid := t.restoredFacets(*t.rows.at(at))
+		if !isValid || !t.indexRestoredFacets(builders, facets, at, count) {
+			return false
+		}
+		t.live.Add(at)
+	}
+	for _, ofFacet := range builders {
+		for code := range ofFacet {
+			ofFacet[code].finish()
+		}
+	}
+	for i := range t.orders {
+		t.orders[i].invalidate()
+	}
+	return true
+}
+
+// restoredFacets returns the packed facets of a row read from a snapshot, and reports whether everything before them is well formed.
+func (t *Table) restoredFacets(row packedRow) (string, bool) {
 	u := decoder{rest: string(row[headerBytes:])}
 	for range 3 {
 		u.readUint32() // pending, conflicts, parked
 	}
 	if int(u.readUint32()) >= len(t.kinds.keys) || int(u.readUint32()) >= len(t.spaces.keys) {
-		return false
+		return "", false
 	}
 	for range 3 {
 		u.readString()
@@ -187,14 +209,44 @@ func (t *Table) isValidRow(row packedRow) bool {
 	for range t.spec.StampColumns {
 		u.readUint64()
 	}
-	for i := range t.facets {
-		for n := u.readUint32(); n > 0 && !u.malformed; n-- {
-			if int(u.readUint32()) >= len(t.facets[i].keys) {
+	return u.rest, !u.malformed
+}
+
+// indexRestoredFacets adds the row with the number at to the builders of its keys and to its team's tallies, and reports whether its
+// packed facets are well formed.
+func (t *Table) indexRestoredFacets(builders [][]bitmapBuilder, facets string, at uint32, rowCount int) bool {
+	var teams []uint32
+	rest := facets
+	for facet, keys := range builders {
+		// Most facets have one key, whose code fits into one byte.
+		if len(rest) >= 2 && rest[0] == 1 && int(rest[1]) < min(len(keys), 0x80) && facet != t.teamFacet {
+			keys[rest[1]].add(at, rowCount)
+			rest = rest[2:]
+			continue
+		}
+		u := decoder{rest: rest}
+		for range u.readUint32() {
+			code := u.readUint32()
+			if u.malformed || int(code) >= len(keys) {
 				return false
 			}
+			keys[code].add(at, rowCount)
+			if facet == t.teamFacet && t.facets[facet].keys[code] != None {
+				teams = append(teams, code)
+			}
 		}
+		if u.malformed {
+			return false
+		}
+		rest = u.rest
 	}
-	return !u.malformed && u.rest == ""
+	if rest != "" {
+		return false
+	}
+	for _, team := range teams {
+		t.tallyRestricted(team, facets, 1)
+	}
+	return true
 }
 
 // restore replaces the dictionary with the keys in a snapshot. A duplicate key marks the snapshot as damaged.
