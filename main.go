@@ -53,6 +53,7 @@ func setCrashOutput(file *os.File) error { return debug.SetCrashOutput(file, deb
 func runWindow(ctx context.Context, w command.WindowOptions) error {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
+	go heap.DelayGC(ctx)
 	backend := newWindowBackend(w)
 	ended := make(chan error, 1)
 	go func() {

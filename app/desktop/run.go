@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
+	goruntime "runtime"
 	"sync"
 	"sync/atomic"
 	"syscall"
@@ -60,6 +61,8 @@ func Run(ctx context.Context, o Options) (err error) {
 	}
 	h := newHost(ctx, o)
 	defer h.stop()
+	h.restoreEnv = sync.OnceFunc(skipGraphicsProbes(goruntime.GOOS))
+	defer h.restoreEnv()
 	defer func() {
 		if cause := recover(); cause != nil {
 			err = noWindow(op, i18n.T("desktop.windowFailed", "The window could not be opened."), fmt.Errorf("panic: %v", cause))
@@ -89,6 +92,8 @@ type host struct {
 	handed  chan struct{} // closed when the page has saved what was typed
 	once    struct{ started, loaded, shown, handed sync.Once }
 	running sync.WaitGroup
+
+	restoreEnv func() // see skipGraphicsProbes
 }
 
 // newHost creates the host, which manages the desktop window's lifecycle, and the Window whose methods the frontend calls. It does not
@@ -155,6 +160,7 @@ func (h *host) onStartup(wailsCtx context.Context) {
 // readyScript in the page.
 func (h *host) onDomReady(context.Context) {
 	<-h.started
+	h.restoreEnv()
 	if !h.awaitOpened() {
 		return
 	}

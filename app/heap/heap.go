@@ -5,6 +5,7 @@ package heap
 import (
 	"context"
 	"os"
+	"runtime"
 	"runtime/debug"
 	"runtime/metrics"
 	"time"
@@ -33,6 +34,21 @@ func gcPercent(live, allocated uint64) int {
 		return defaultPercent
 	}
 	return int(max(garbage*100/live, 10))
+}
+
+// startBallastBytes postpones the first collections of a start, until about as much has been allocated.
+const startBallastBytes = garbageMax
+
+// DelayGC makes collections rare for the first sampleInterval, or until ctx ends. A start mostly allocates what stays in use, so collecting
+// at each doubling of the heap frees little. The collector counts the ballast as live, but its pages are never touched. Unlike a higher GC
+// percentage, it allows only a fixed amount of additional garbage, however large the site is.
+func DelayGC(ctx context.Context) {
+	ballast := make([]byte, startBallastBytes)
+	select {
+	case <-ctx.Done():
+	case <-time.After(sampleInterval):
+	}
+	runtime.KeepAlive(ballast)
 }
 
 // TuneGC periodically sets the GC percentage to limit the garbage of a large heap, until ctx ends. After a sharp cut it returns freed
