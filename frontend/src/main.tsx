@@ -5,9 +5,12 @@ import './ui/global.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { App } from './app/App';
+import { prefetchStartQueries } from './app/startQueries';
 import { startBatchingReads } from './bridge/http';
+import { newQueryClient } from './bridge/queryClient';
 import { inBrowserSession } from './lib/browserSession';
 import { holdEarlyDrops } from './records/attachments/useFileDrop';
+import { preloadCoreComponents } from './records/lazyComponents';
 import { startPersonalStorage } from './state/personalStorage';
 import { printInLightTheme } from './state/print';
 import { typeAheadAtStartup } from './state/typeAhead';
@@ -21,8 +24,16 @@ holdEarlyDrops();
 restoreZoom();
 printInLightTheme();
 if (location.pathname === '/tickets/new') typeAheadAtStartup('new-ticket');
-createRoot(root).render(
-  <StrictMode>
-    <App />
-  </StrictMode>,
-);
+if (!['/', '/my-work'].includes(location.pathname)) void preloadCoreComponents();
+
+const client = newQueryClient();
+const render = () => {
+  createRoot(root).render(
+    <StrictMode>
+      <App client={client} />
+    </StrictMode>,
+  );
+};
+// In a browser session, a request may wait for the sign-in that the application shows.
+if (inBrowserSession()) render();
+else void prefetchStartQueries(client).then(render);

@@ -1,8 +1,7 @@
 import { MantineProvider } from '@mantine/core';
-import { QueryClientProvider, queryOptions, useQuery, useQueryClient } from '@tanstack/react-query';
+import { type QueryClient, QueryClientProvider, useQuery, useQueryClient } from '@tanstack/react-query';
 import { RouterProvider } from '@tanstack/react-router';
 import { use, useEffect, useMemo, useState } from 'react';
-import { newQueryClient } from '@/bridge/queryClient';
 import type { Setup } from '@/bridge/api.gen';
 import { browserFeed, windowFeed } from '@/bridge/events';
 import { keys } from '@/bridge/keys';
@@ -10,18 +9,18 @@ import { queries } from '@/bridge/queries';
 import { mayFollowErasure, refetchOnChange } from '@/bridge/refetch';
 import { setWindowTitle, setWindowTheme, inWindow, reportRendered } from '@/bridge/window';
 import { inBrowserSession } from '@/lib/browserSession';
-import { FirstRun } from '@/features/setup/FirstRun';
 import { Unlock } from '@/features/setup/Unlock';
 import { RecoverySecrets } from '@/features/setup/RecoverySecrets';
 import { loadTranslations, needsTranslations, textsIn } from '@/lib/i18n';
 import { useStore } from '@/lib/store';
 import { adoptZone, displayZone } from '@/lib/zone';
 import { connected } from '@/state/connection';
-import { fetchDrafts, flushDraftsOnExit } from '@/state/draftSync';
+import { flushDraftsOnExit } from '@/state/draftSync';
 import { LanguageContext } from '@/state/language';
 import { languageOf, cachePrefs, usePrefs } from '@/state/prefs';
 import { fetchOpened, recentlyOpened } from '@/state/recent';
 import { KindsContext } from '@/records/kinds';
+import { lazyComponents } from '@/records/lazyComponents';
 import { WindowTitleContext } from '@/ui/page';
 import { ErrorState } from '@/ui/states';
 import { cssVariables } from '@/ui/baseTheme';
@@ -30,12 +29,14 @@ import { kindConfigs } from './features';
 import { newRouter } from './routes';
 import { SignInGate } from './SignInGate';
 import { SessionLock } from './SessionLock';
+import { deviceStateQuery } from './startQueries';
 import { Toasts } from './Toasts';
 import { useResponseLanguage } from './useResponseLanguage';
 
-/** The root component, which creates the query client and provides it to the themed application. */
-export function App() {
-  const [client] = useState(newQueryClient);
+const { FirstRun } = lazyComponents(() => import('@/features/setup/FirstRun'));
+
+/** The root component, which provides the query client to the themed application. */
+export function App({ client }: { client: QueryClient }) {
   return (
     <QueryClientProvider client={client}>
       <ThemedApp />
@@ -91,16 +92,6 @@ function ThemedApp() {
 /** How many frames to wait for the first heading before reporting the rendered text anyway, and how many characters to report. */
 const framesMax = 300;
 const renderedMax = 2000;
-
-/** Loads this device's drafts and recently opened records, and reloads them when the window regains the focus. */
-const deviceStateQuery = queryOptions({
-  queryKey: keys.kept,
-  queryFn: async ({ signal }) => {
-    await Promise.all([fetchDrafts(signal), fetchOpened(signal).catch(() => undefined)]);
-    return true;
-  },
-  refetchOnWindowFocus: 'always',
-});
 
 /**
  * Shows the unlock, first-run or recovery secrets screen until the device is ready, then the app. It also loads the drafts and saves them

@@ -11,7 +11,7 @@ import { useText } from '@/state/language';
 import { type Shortcut, handleKey, useShortcuts } from '@/state/shortcuts';
 import { scaledMedia, zoomBy, zoomLevel, zoomShortcuts } from '@/state/zoom';
 import { mayCreate, useAllKinds } from '@/records/kinds';
-import { preloadComponents } from '@/records/lazyComponents';
+import { preloadComponents, preloadCoreComponents } from '@/records/lazyComponents';
 import { useUndo } from '@/records/useUndo';
 import classes from './frame.module.css';
 import { useSlaNotifications } from './slaNotifications';
@@ -108,9 +108,11 @@ export function Frame() {
 /** How long the first screen has the processor to itself. */
 const preloadDelayMs = 500;
 
-/** Loads the other screens' code soon after the start. */
+/** Loads the code of the core screens once the first screen is painted, and that of the others soon after. */
 function usePreloadedFeatures(): void {
   useEffect(() => {
+    // The time limit of `afterPaint` could end before the first paint on a slow computer.
+    requestAnimationFrame(() => requestAnimationFrame(() => void preloadCoreComponents()));
     const timer = setTimeout(() => void preloadComponents(), preloadDelayMs);
     return () => {
       clearTimeout(timer);

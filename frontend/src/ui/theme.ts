@@ -9,12 +9,9 @@ import {
   Menu,
   mergeThemeOverrides,
   Modal,
-  MultiSelect,
   Popover,
   Select,
   Switch,
-  Tabs,
-  TagsInput,
   Tooltip,
 } from '@mantine/core';
 import { baseTheme } from './baseTheme';
@@ -61,7 +58,7 @@ export const theme = createTheme({
     }),
     // A header element would be a second banner landmark.
     ModalHeader: { defaultProps: { component: 'div' } },
-    Tabs: Tabs.extend({ defaultProps: { keepMounted: false } }),
+    Tabs: { defaultProps: { keepMounted: false } },
   },
 });
 
@@ -72,8 +69,9 @@ export function localisedTheme(words: { close: string; clear: string }): Mantine
     components: {
       Modal: Modal.extend({ defaultProps: { closeButtonProps: { 'aria-label': words.close } } }),
       Select: Select.extend({ defaultProps: { clearButtonProps } }),
-      MultiSelect: MultiSelect.extend({ defaultProps: { clearButtonProps } }),
-      TagsInput: TagsInput.extend({ defaultProps: { clearButtonProps } }),
+      // Their `extend` functions would add these components to the script that the start waits for.
+      MultiSelect: { defaultProps: { clearButtonProps } },
+      TagsInput: { defaultProps: { clearButtonProps } },
     },
   });
 }

@@ -7,12 +7,17 @@ import { Property } from '@/records/fields/Property';
 import { MetricTable } from '@/entities/reports/MetricTable';
 import { Section } from '@/ui/page';
 import { fieldNamed } from '@/records/page/RecordPage';
-import { type Grade, gradeAt, grades, type Onsets, withGrade } from './impactGrades';
+import {
+  type Grade,
+  gradeAt,
+  grades,
+  impactFields,
+  impactTypes,
+  onsetNames,
+  type Onsets,
+  withGrade,
+} from './impactGrades';
 import classes from './impactGrid.module.css';
-
-const impactTypes = ['money', 'safety', 'law', 'reputation'] as const;
-const onsetNames = ['serious', 'unbearable'] as const;
-export const impactFields = impactTypes.flatMap((impactType) => onsetNames.map((onset) => `${impactType}_${onset}`));
 
 /**
  * Edits how severe each type of impact is after each duration of an outage, saving each choice at once. It also shows the financial loss

@@ -3,7 +3,7 @@ import { ContinuityNav } from '@/entities/continuity/ContinuityNav';
 import { type Feature, type KindConfig, listEntry, standardRoutes } from '@/records/feature';
 import { lazyComponents } from '@/records/lazyComponents';
 import { recordScreens } from '@/records/page/screens';
-import { impactFields } from './ImpactGrid';
+import { impactFields } from './impactGrades';
 
 const { ContactsScreen, EmergencyPackScreen, ImpactAnalysis, OfflineScreen, OverviewScreen } = lazyComponents(
   () => import('./components'),

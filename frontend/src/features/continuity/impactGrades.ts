@@ -1,3 +1,7 @@
+export const impactTypes = ['money', 'safety', 'law', 'reputation'] as const;
+export const onsetNames = ['serious', 'unbearable'] as const;
+export const impactFields = impactTypes.flatMap((impactType) => onsetNames.map((onset) => `${impactType}_${onset}`));
+
 export const grades = ['slight', 'serious', 'unbearable'] as const;
 export type Grade = (typeof grades)[number];
 

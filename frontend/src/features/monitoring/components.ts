@@ -1,4 +1,5 @@
 export { ChecksScreen, CheckResults } from './Checks';
 export { MonitoringNav } from './MonitoringNav';
-export { OnCallScreen } from './OnCall';
+export { OnCallScreen, RotaShifts } from './OnCall';
+export { RotationOrder } from './RotationOrder';
 export { SourceSetup } from './SourceSetup';

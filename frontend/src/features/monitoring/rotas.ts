@@ -1,9 +1,9 @@
 import { IconPhoneCall, IconReplace } from '@tabler/icons-react';
 import { siteZone } from '@/lib/zone';
 import { standardRoutes, type KindConfig } from '@/records/feature';
-import { RotaShifts } from './OnCall';
-import { RotationOrder } from './RotationOrder';
-import { MonitoringNav } from './MonitoringNav';
+import { lazyComponents } from '@/records/lazyComponents';
+
+const { RotaShifts, RotationOrder, MonitoringNav } = lazyComponents(() => import('./components'));
 
 export const rotas: KindConfig = {
   kind: 'rota',

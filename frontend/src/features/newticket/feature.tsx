@@ -1,6 +1,8 @@
 import { firstParam } from '@/lib/search';
 import type { Feature, ScreenProps } from '@/records/feature';
-import { NewTicketScreen } from './NewTicketScreen';
+import { lazyComponents } from '@/records/lazyComponents';
+
+const { NewTicketScreen } = lazyComponents(() => import('./components'), { core: true });
 
 export const newTicket: Feature = { screens: [{ path: '/tickets/new', show: NewTicket }] };
 

@@ -1,14 +1,27 @@
 import { firstParam } from '@/lib/search';
 import type { Feature, ScreenProps } from '@/records/feature';
-import { prefetchTicket } from './prefetch';
-import { type TicketFocus, TicketScreen } from './TicketScreen';
+import { lazyComponents } from '@/records/lazyComponents';
+import type { prefetchTicket } from './prefetch';
+import type { TicketFocus } from './TicketScreen';
+
+/** It arrives with the screen's code. A ticket that is opened earlier loads its data when it is shown. */
+let prefetch: typeof prefetchTicket | undefined;
+
+const { TicketScreen } = lazyComponents(
+  async () => {
+    const module = await import('./components');
+    prefetch = module.prefetchTicket;
+    return { TicketScreen: module.TicketScreen };
+  },
+  { core: true },
+);
 
 export const ticket: Feature = {
   screens: [
     {
       path: '/tickets/$id',
       show: TicketRoute,
-      prefetch: (client, { id = '' }) => prefetchTicket(client, id),
+      prefetch: async (client, { id = '' }) => prefetch?.(client, id),
       prerender: true,
     },
   ],

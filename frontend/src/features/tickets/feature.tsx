@@ -3,8 +3,10 @@ import type { Catalogue } from '@/lib/i18n';
 import { readTicketQuery, ticketParams } from '@/lib/ticketQuery';
 import { useText } from '@/state/language';
 import type { Feature, ScreenProps } from '@/records/feature';
+import { lazyComponents } from '@/records/lazyComponents';
 import { queues } from './queues';
-import { TicketsScreen } from './TicketsScreen';
+
+const { TicketsScreen } = lazyComponents(() => import('./components'), { core: true });
 
 const ticketsLabel = (t: Catalogue) => t.navigation.tickets;
 const requestsLabel = (t: Catalogue) => t.navigation.requests;

@@ -11,7 +11,7 @@ import { RelativeTime } from '@/ui/RelativeTime';
 import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import { PendingDot } from '@/ui/PendingDot';
-import { toggleTask } from '@/records/page/Tasks';
+import { toggleTask } from '@/records/page/toggleTask';
 import classes from './work.module.css';
 import { RestrictionBadge } from '@/records/restriction/RestrictionBadge';
 

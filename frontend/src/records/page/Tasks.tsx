@@ -1,6 +1,6 @@
 import { Button, Checkbox, TextInput } from '@mantine/core';
 import { IconArrowDown, IconArrowUp, IconPlus, IconClock } from '@tabler/icons-react';
-import { type QueryClient, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Fragment, type KeyboardEvent, useRef, useState } from 'react';
 import { api } from '@/bridge/api';
 import type { RecordView, TaskView } from '@/bridge/api.gen';
@@ -10,7 +10,7 @@ import { newId } from '@/lib/ids';
 import { formatDateOrTime, parseInstant } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { readDraft, unsentText, useDraft } from '@/state/drafts';
-import { saveEdit, useRecordEdits } from '@/state/edits';
+import { useRecordEdits } from '@/state/edits';
 import { useLanguage, useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { toastError } from '@/state/toasts';
@@ -21,26 +21,14 @@ import { RecordLink } from '../links';
 import { Section } from '@/ui/page';
 import { PendingDot } from '@/ui/PendingDot';
 import { IconButton } from '@/ui/buttons';
+import { failed, toggleTask } from './toggleTask';
 import classes from './Tasks.module.css';
 
 const task = 'task';
-const failed = 'failed';
 
 /** Reports whether a task's status is in the resolved or the closed phase. */
 export const isTaskFinished = ({ statusPhase }: TaskView): boolean =>
   statusPhase === 'closed' || statusPhase === 'resolved';
-
-/** Completes an open or failed task, and reopens any other. The task is fetched first, so that undo knows its previous state. */
-export async function toggleTask(client: QueryClient, taskView: Pick<TaskView, 'id' | 'status'>): Promise<void> {
-  try {
-    await client.fetchQuery(queries.detail(taskView.id));
-    const from = taskView.status ?? '';
-    const to = from === 'open' || from === failed ? 'done' : 'open';
-    await saveEdit(client, taskView.id, 'transition', [{ op: 'transition', to, from, with: {} }]);
-  } catch (error) {
-    toastError(error);
-  }
-}
 
 interface TasksProps {
   record: RecordView;

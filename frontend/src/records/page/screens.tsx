@@ -8,16 +8,16 @@ import type { Language, Message } from '@/lib/i18n';
 import { readRecordQuery, recordParams, standardListDefaults } from '@/lib/recordQuery';
 import { formatSearch } from '@/lib/search';
 import { useLanguage, useText } from '@/state/language';
-import { CreateForm } from '../form/CreateForm';
 import type { ScreenRoute, ScreenProps, KindConfig } from '../feature';
 import { mayCreate, type ResolvedKind, useKind, useRecordPath } from '../kinds';
 import { Page } from '@/ui/page';
 import { configuredColumns } from '../list/columns';
 import type { ListDefinition } from '../list/listDefinition';
-import { RecordsScreen } from '../list/RecordsScreen';
 import { Empty, Loaded } from '@/ui/states';
 import { formFields } from '../form/formFields';
-import { RecordScreen } from './RecordScreen';
+import { lazyComponents } from '../lazyComponents';
+
+const { CreateForm, RecordScreen, RecordsScreen } = lazyComponents(() => import('./components'), { core: true });
 
 interface ScreenOverrides {
   /** the list's title, if it differs from the kind's plural label */

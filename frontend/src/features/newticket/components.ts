@@ -1,0 +1,1 @@
+export { NewTicketScreen } from './NewTicketScreen';

@@ -1,0 +1,2 @@
+export { prefetchTicket } from './prefetch';
+export { TicketScreen } from './TicketScreen';

@@ -1,0 +1,3 @@
+export { CreateForm } from '../form/CreateForm';
+export { RecordsScreen } from '../list/RecordsScreen';
+export { RecordScreen } from './RecordScreen';
