@@ -15,6 +15,7 @@ import { startPersonalStorage } from './state/personalStorage';
 import { printInLightTheme } from './state/print';
 import { typeAheadAtStartup } from './state/typeAhead';
 import { restoreZoom } from './state/zoom';
+import { fontCode, fontText } from './ui/tokens';
 
 const root = document.getElementById('root');
 if (root === null) throw new Error('index.html has no element with the id "root"');
@@ -34,6 +35,8 @@ const render = () => {
     </StrictMode>,
   );
 };
+// Text that is laid out before its font has arrived makes WebKit search the system's fonts for each size and weight.
+const fonts = [fontText, fontCode].map((families) => document.fonts.load(`1em ${families}`));
 // In a browser session, a request may wait for the sign-in that the application shows.
 if (inBrowserSession()) render();
-else void prefetchStartQueries(client).then(render);
+else void Promise.allSettled([prefetchStartQueries(client), ...fonts]).then(render);
