@@ -20,7 +20,7 @@ const PhoneBase = Base + "/phone/"
 func registerPhone(router *Router) {
 	s := phoneRoutes{router.server}
 	Handle(router, http.MethodGet, "/phone/session", "phone-session", "Get the phone's person and the node's time", s.session)
-	Handle(router, http.MethodPut, "/phone/uploads/{id}", "phone-upload", "Upload the next chunk of an action's file", s.upload)
+	HandleChunk(router, http.MethodPut, "/phone/uploads/{id}", "phone-upload", "Upload the next chunk of an action's file", s.upload)
 	registerStream(
 		router, http.MethodGet, "/phone/pictures/{id}/{item}", "phone-picture", "Download an attached picture, scaled down if it is large",
 		attachment.OctetStream, s.picture,

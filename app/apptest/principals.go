@@ -1,6 +1,8 @@
 package apptest
 
 import (
+	"net/http"
+
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
@@ -18,7 +20,12 @@ func (a *App) WithToken(personID string, scope api.Scope) *App {
 
 // via returns a copy of a whose API requests are made by a principal.
 func (a *App) via(principal api.Principal) *App {
+	return a.Through(api.ServeAs(a.Handler(), principal))
+}
+
+// Through returns a copy of a whose API requests go to handler, such as an API with routes that only a test defines.
+func (a *App) Through(handler http.Handler) *App {
 	other := *a
-	other.handler = api.ServeAs(a.Handler(), principal)
+	other.handler = handler
 	return &other
 }

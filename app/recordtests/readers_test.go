@@ -106,6 +106,7 @@ func TestNoRouteRevealsARestrictedRecordToOutsiders(t *testing.T) {
 	for name, outsider := range map[string]*apptest.App{
 		"the device's own person":                   s.App,
 		"a person in a browser":                     s.InBrowser(s.olga),
+		"a member's phone":                          s.OnPhone(s.hanna).App,
 		"an outsider's token":                       s.WithToken(s.olga, api.Scope{Write: true, Restricted: true}),
 		"a member's token that does not cover them": s.WithToken(s.hanna, api.Scope{Write: true}),
 	} {
@@ -228,6 +229,13 @@ func TestEveryRouteHasAClass(t *testing.T) {
 			if route.Access == "" {
 				t.Errorf("%s is local only by default; list it in its module's Classes", route.OperationID)
 			}
+			if route.Access == "phone" {
+				for _, other := range []*apptest.App{s.App, inBrowser, script} {
+					apptest.AssertContains(t, other.Request(t, method, path, nil).Body.String(), "only to a paired phone")
+				}
+				continue
+			}
+			apptest.AssertContains(t, s.OnPhone(s.olga).Request(t, method, path, nil).Body.String(), "not available in the phone app")
 			if route.Access == "local" {
 				apptest.AssertContains(t, inBrowser.Request(t, method, path, nil).Body.String(), `"code":"local_only"`)
 			}
@@ -239,6 +247,7 @@ func TestEveryRouteHasAClass(t *testing.T) {
 	apptest.AssertOmits(t, inBrowser.Body(t, "/setup"), s.DataFolder())
 	apptest.AssertContains(t, inBrowser.Body(t, "/setup"), "Olga")
 	s.Set(t, s.olga, "active", false)
+	apptest.AssertContains(t, s.OnPhone(s.olga).Body(t, "/phone/session"), "Your account is inactive")
 	for _, path := range []string{"/me", "/drafts", "/events", "/manual"} {
 		for _, refused := range []*apptest.App{inBrowser, s.InBrowser(uuid.NewString()), s.InBrowser(uuid.Nil.String())} {
 			if status, body := refused.Fetch(t, path); status != http.StatusForbidden {
