@@ -23,6 +23,15 @@ func SetPageHeaders(head http.Header) {
 	head.Set("Referrer-Policy", "no-referrer")
 }
 
+// SetCacheControl lets browsers keep a built file for good if it is in assets/, where names contain a hash of the content.
+func SetCacheControl(head http.Header, name string) {
+	if strings.HasPrefix(name, "assets/") {
+		head.Set("Cache-Control", "public, max-age=31536000, immutable")
+	} else {
+		head.Set("Cache-Control", "no-cache")
+	}
+}
+
 // Interface serves the API below api.Base and the interface's files elsewhere. A path that is not a file is a client-side route and
 // gets index.html.
 func Interface(operations http.Handler, files fs.FS) http.Handler {
@@ -40,11 +49,7 @@ func Interface(operations http.Handler, files fs.FS) http.Handler {
 			r.URL.Path = "/"
 			name = ""
 		}
-		if strings.HasPrefix(name, "assets/") {
-			head.Set("Cache-Control", "public, max-age=31536000, immutable")
-		} else {
-			head.Set("Cache-Control", "no-cache")
-		}
+		SetCacheControl(head, name)
 		static.ServeHTTP(w, r)
 	})
 }

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"net/http"
 	"slices"
-	"strings"
 
 	"github.com/go-webauthn/webauthn/protocol"
 	"github.com/go-webauthn/webauthn/webauthn"
@@ -19,9 +18,6 @@ import (
 	"holdfast/backend/itsm/integration/connection"
 	integrationservice "holdfast/backend/itsm/integration/service"
 )
-
-// passkeyNameRunesMax limits the name that a person gives a passkey.
-const passkeyNameRunesMax = 100
 
 var errPasskeyRefused = refusal{i18n.T(
 	"workspace.passkeyRefused", "This passkey was not accepted. It may have been removed. Try again, or choose another sign-in method.",
@@ -166,8 +162,7 @@ func (v *visit) finishRegistration() error {
 	if err != nil {
 		return err
 	}
-	name := []rune(strings.TrimSpace(v.r.URL.Query().Get("name")))
-	method, err := v.useLink(token, connection.MethodPasskey, string(name[:min(len(name), passkeyNameRunesMax)]), string(stored))
+	method, err := v.useLink(token, connection.MethodPasskey, shortenName(v.r.URL.Query().Get("name")), string(stored))
 	if err != nil {
 		return err
 	}

@@ -2,6 +2,8 @@ package workspace
 
 import (
 	"net/http"
+	"strings"
+	"time"
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
@@ -17,17 +19,34 @@ var errLinkInvalid = refusal{i18n.T(
 	"This setup link has expired, has been used, or has not reached the server yet. Try again shortly, or ask for a new one.",
 )}
 
-// openLink returns the committed setup link with a token, and its person. It waits for a link that was made a moment ago.
-func (v *visit) openLink(token string) (link, person *record.State, err error) {
+// nameRunesMax limits the name that a person gives a passkey or a phone.
+const nameRunesMax = 100
+
+// shortenName trims a name and cuts it to nameRunesMax.
+func shortenName(typed string) string {
+	name := []rune(strings.TrimSpace(typed))
+	return string(name[:min(len(name), nameRunesMax)])
+}
+
+// committedLink returns the committed link that a token opens, or nil. It waits for a link that was made a moment ago.
+func (v *visit) committedLink(token string, opens func(string, *record.State, time.Time) bool) *record.State {
 	id := connection.TokenRecord(token)
-	if connection.OpensLink(token, v.records.Desk().Records().Get(id), v.now) {
+	if opens(token, v.records.Desk().Records().Get(id), v.now) {
 		var pending []record.EditID
 		for _, edit := range v.node.Store.PendingOf(id) {
 			pending = append(pending, edit.ID)
 		}
 		v.await(pending)
 	}
-	if link = v.records.Get(id); !connection.OpensLink(token, link, v.now) {
+	if link := v.records.Get(id); opens(token, link, v.now) {
+		return link
+	}
+	return nil
+}
+
+// openLink returns the committed setup link with a token, and its person.
+func (v *visit) openLink(token string) (link, person *record.State, err error) {
+	if link = v.committedLink(token, connection.OpensLink); link == nil {
 		return nil, nil, errLinkInvalid
 	}
 	if person = v.records.Get(link.Ref(identity.FieldPerson)); !integrationservice.MayUseBrowser(v.records.Desk(), person) {
@@ -58,17 +77,22 @@ func (v *visit) linkProviderAccount() error {
 	return v.redirectToProvider()
 }
 
-// useLink turns a setup link into a sign-in method, and returns it once it is committed. The edit builds on the unused link, so the leader
-// discards it if another node was faster.
+// credentialMutations turn a link into a sign-in method. They build on the unused link, so the leader discards their edit if another node
+// was faster.
+func credentialMutations(link *record.State, methodType, name, credential string) []record.Mutation {
+	return []record.Mutation{
+		link.SetMutation(connection.FieldMethodType, record.Text(methodType)),
+		link.SetMutation(connection.FieldCredential, record.Text(credential)), link.SetMutation(trait.FieldTitle, record.Text(name)),
+	}
+}
+
+// useLink turns a setup link into a sign-in method, and returns it once it is committed.
 func (v *visit) useLink(token, methodType, name, credential string) (*record.State, error) {
 	link, _, err := v.openLink(token)
 	if err != nil {
 		return nil, err
 	}
-	err = v.save(desk.SystemDraft(link.Space, desk.ActionUpsert, []record.Mutation{
-		link.SetMutation(connection.FieldMethodType, record.Text(methodType)),
-		link.SetMutation(connection.FieldCredential, record.Text(credential)), link.SetMutation(trait.FieldTitle, record.Text(name)),
-	}))
+	err = v.save(desk.SystemDraft(link.Space, desk.ActionUpsert, credentialMutations(link, methodType, name, credential)))
 	if err != nil {
 		return nil, err
 	}

@@ -35,10 +35,17 @@ type testSite struct {
 func newSite(t *testing.T) *testSite {
 	apptest.Parallel(t)
 	ldap := remotetest.StartLDAP(t, 4)
-	s := &testSite{App: apptest.New(t, apptest.Frozen()), t: t}
+	s := serveSite(t, apptest.New(t, apptest.Frozen()))
 	s.directory = integrationtest.Connect(t, s.App, "directory", apptest.Fields{
 		"url": "ldap://" + ldap.Address, "account": remotetest.Reader, "search_base": remotetest.Base,
 	})
+	return s
+}
+
+// serveSite starts a node's gateway, without a directory.
+func serveSite(t *testing.T, node *apptest.App) *testSite {
+	s := &testSite{App: node, t: t}
+	long := &fstest.MapFile{Data: []byte(strings.Repeat("worth compressing ", 100))}
 	certificate, key := remotetest.Certificate()
 	file := filepath.Join(t.TempDir(), "gateway.pem")
 	if err := os.WriteFile(file, []byte(certificate+key), 0o600); err != nil {
@@ -46,6 +53,7 @@ func newSite(t *testing.T) *testSite {
 	}
 	s.workspace = workspace.New(workspace.Config{Node: s.Connector, Operations: s.Handler(), Files: fstest.MapFS{
 		"index.html": {Data: []byte("<head></head>The interface")}, "assets/app.js": {Data: []byte("code")},
+		"phone/index.html": long, "phone/sw.js": long, "phone/manifest.webmanifest": long, "phone/assets/reader.wasm": long,
 	}})
 	server, err := gateway.Serve(gateway.Config{
 		Address: "127.0.0.1:0", Certificate: file, Secret: []byte("test"), Log: slog.New(slog.DiscardHandler), Workspace: s.workspace,

@@ -26,19 +26,22 @@ type site struct {
 	now      time.Time
 }
 
-// currentSite returns nil unless this is a running node and browser access is on.
+// currentSite returns nil unless this is a running node and browser access is set up. It may be paused.
 func (ws *Workspace) currentSite() *site {
 	node, err := ws.Node()
 	if err != nil {
 		return nil
 	}
 	records := node.Services.Desk.CommittedRecords()
-	settings := integrationservice.ActiveBrowserAccess(records)
+	settings := integrationservice.ConfiguredBrowserAccess(records)
 	if settings == nil {
 		return nil
 	}
 	return &site{node: node, records: records, settings: settings, now: node.Services.Now()}
 }
+
+// isOn reports whether browser access is set up and not paused. s may be nil.
+func (s *site) isOn() bool { return s != nil && connection.IsActive(s.settings) }
 
 // visit is the context of one request.
 type visit struct {
@@ -52,16 +55,14 @@ type visit struct {
 
 type visitKey struct{}
 
-// newVisit returns the context of a request, or nil if browser access is off.
+// newVisit returns the context of a request. Its site and origin are nil if currentSite is.
 func (ws *Workspace) newVisit(w http.ResponseWriter, r *http.Request) *visit {
-	s := ws.currentSite()
-	if s == nil {
-		return nil
+	v := &visit{site: ws.currentSite(), workspace: ws, w: w, r: r}
+	v.locale = cmp.Or(i18n.For(r.Header.Get("Accept-Language")), i18n.For("en"))
+	if v.site != nil {
+		v.origin = connection.BrowserOrigin(v.settings.Text(connection.FieldURL))
 	}
-	return &visit{
-		site: s, workspace: ws, w: w, r: r, origin: connection.BrowserOrigin(s.settings.Text(connection.FieldURL)),
-		locale: cmp.Or(i18n.For(r.Header.Get("Accept-Language")), i18n.For("en")),
-	}
+	return v
 }
 
 // peer returns the IP address at the other end of the connection.
@@ -117,9 +118,13 @@ func (v *visit) cookieName(name string) string {
 }
 
 // setCookie sets a cookie that lasts until the browser closes. An empty value deletes it.
-func (v *visit) setCookie(name, value string) {
+func (v *visit) setCookie(name, value string) { v.setCookieFor(name, value, 0) }
+
+// setCookieFor is like setCookie, but with a lifetime other than zero the cookie survives a restart of the browser.
+func (v *visit) setCookieFor(name, value string, lifetime time.Duration) {
 	cookie := &http.Cookie{
 		Name: v.cookieName(name), Value: value, Path: "/", HttpOnly: true, Secure: v.origin.Scheme == "https",
+		MaxAge:   int(lifetime.Seconds()),
 		SameSite: http.SameSiteLaxMode, // Strict would withhold it after a link in a mail, and from the OIDC callback
 	}
 	if value == "" {

@@ -1,5 +1,5 @@
 // Package workspace serves the full interface at a node's gateway, to agents and approvers who sign in with OIDC, a directory password or a
-// passkey. The manual calls this browser access. DESIGN.md explains what sign-in trusts.
+// passkey. The manual calls this browser access. It also pairs phones and serves the phone app. DESIGN.md explains what sign-in trusts.
 package workspace
 
 import (
@@ -54,13 +54,17 @@ func (ws *Workspace) Close() { ws.close() }
 // Serve answers a request and returns true, or leaves it to the gateway's other endpoints: browser access is off, the request has an API
 // token, it is for "/" and comes from a visitor of the portal, or it is for neither a page nor a file of the frontend.
 func (ws *Workspace) Serve(w http.ResponseWriter, r *http.Request) bool {
-	isAPI := strings.HasPrefix(r.URL.Path+"/", api.Base+"/")
+	isAPI, isPhone := isBelow(r, api.Base+"/"), isBelow(r, phoneAPIPath)
 	if isAPI && r.Header.Get("Authorization") != "" {
 		return false
 	}
 	v := ws.newVisit(w, r)
 	switch {
-	case v == nil, r.URL.Path == "/" && connector.ActivePortal(v.records) != nil && v.session() == nil:
+	case isPhone && v.site == nil: // a 401 from the endpoint for scripts would tell the person to pair again
+		v.refuse(http.StatusServiceUnavailable, "unavailable", unavailable)
+	case !isPhone && !v.isOn(): // a revoked phone is wiped even while browser access is paused
+		return false
+	case r.URL.Path == "/" && connector.ActivePortal(v.records) != nil && v.session() == nil:
 		return false
 	case !v.isEncrypted():
 		v.refuse(http.StatusForbidden, "https_required", i18n.T(
@@ -72,15 +76,20 @@ func (ws *Workspace) Serve(w http.ResponseWriter, r *http.Request) bool {
 		v.redirect(v.origin.String() + r.URL.RequestURI()) // cookies and passkeys belong to the configured host name
 	case !v.isOwnOrigin(isAPI):
 		v.refuse(http.StatusForbidden, "wrong_origin", i18n.T("browser.wrongOrigin", "A request from another website was blocked."))
+	case isPhone, isBelow(r, connection.PhonePath):
+		v.servePhone()
 	case isAPI:
 		v.serveAPI()
-	case strings.HasPrefix(r.URL.Path+"/", connection.SignInPath):
+	case isBelow(r, connection.SignInPath):
 		ws.pages.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), visitKey{}, v)))
 	default:
 		return v.serveInterface()
 	}
 	return true
 }
+
+// isBelow reports whether a request is for a folder, whose path ends in a slash, or for anything in it.
+func isBelow(r *http.Request, folder string) bool { return strings.HasPrefix(r.URL.Path+"/", folder) }
 
 // isNavigation reports whether a browser is opening a page.
 func isNavigation(r *http.Request) bool {
@@ -151,7 +160,7 @@ func (ws *Workspace) cancelWhenSignedOut(ctx context.Context, cancel context.Can
 		case <-ctx.Done():
 			return
 		case <-ticker.C:
-			if s := ws.currentSite(); s == nil || ws.validSession(s, token) == nil {
+			if s := ws.currentSite(); !s.isOn() || ws.validSession(s, token) == nil {
 				cancel()
 			}
 		}

@@ -1,10 +1,8 @@
-import { execFile } from 'node:child_process';
-import { join } from 'node:path';
-import { promisify } from 'node:util';
 import type { Browser, Page } from '@playwright/test';
 import { Frame } from '../pages/frame';
 import { TicketPage } from '../pages/ticket';
 import { accessibilityViolations } from '../support/accessibility';
+import { createCertificate } from '../support/certificate';
 import type { Device } from '../support/device';
 import { startProvider } from '../support/provider';
 import { expect, journey, type World } from '../support/world';
@@ -17,9 +15,7 @@ const secret = 'shared with the provider';
 
 /** Starts Ada's site with a gateway that uses HTTPS. Its origin has a host name, because passkeys do not work with an IP address. */
 async function siteWithGateway(world: World) {
-  const file = join(world.folder, 'gateway.pem');
-  const request = 'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 1 -subj /CN=localhost'.split(' ');
-  await promisify(execFile)('openssl', [...request, '-keyout', file, '-out', file]);
+  const file = await createCertificate(world.folder);
   const desktop = await world.site('A', {}, (one) => one.openGateway(file));
   return { ...desktop, origin: `https://localhost:${new URL(desktop.device.portal).port}` };
 }

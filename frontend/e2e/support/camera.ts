@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import type { Page } from '@playwright/test';
+import { prepareZXingModule as prepareReader, readBarcodes } from 'zxing-wasm/reader';
 import { prepareZXingModule, writeBarcode } from 'zxing-wasm/writer';
 
 /** Replaces the page's camera with a video of a tilted QR code. */
@@ -18,4 +19,13 @@ export async function mockCameraWithQrCode(page: Page, code: string): Promise<vo
     setInterval(() => surface?.drawImage(label, 240, 60, 200, 200), 100);
     navigator.mediaDevices.getUserMedia = () => Promise.resolve(canvas.captureStream());
   }, svg);
+}
+
+/** Returns the text of the QR code in a picture. */
+export async function readQrCode(picture: Uint8Array): Promise<string> {
+  const decoder = await readFile(createRequire(import.meta.url).resolve('zxing-wasm/reader/zxing_reader.wasm'));
+  prepareReader({ overrides: { wasmBinary: new Uint8Array(decoder).buffer } });
+  const [code] = await readBarcodes(picture);
+  if (code === undefined) throw new Error('The picture has no readable code');
+  return code.text;
 }

@@ -19,6 +19,7 @@ export interface Desktop {
 export class World {
   private readonly devices: Device[] = [];
   private readonly complaints: string[] = [];
+  private readonly cleanUps: (() => unknown)[] = [];
 
   private constructor(
     private readonly browser: Browser,
@@ -35,9 +36,11 @@ export class World {
     return this.open(await this.keep(Device.desktop(this.program, name, this.folder)).start(variables));
   }
 
-  /** Starts a node that bootstraps a cluster. */
-  async node(): Promise<Device> {
-    return this.keep(Device.node(this.program, 'Node', this.folder, await freeAddress())).start();
+  /** Starts a node that bootstraps a cluster. With the path of a certificate, it runs a gateway. */
+  async node(certificate?: string): Promise<Device> {
+    const node = this.keep(Device.node(this.program, 'Node', this.folder, await freeAddress()));
+    if (certificate !== undefined) await node.openGateway(certificate);
+    return node.start();
   }
 
   /** Starts a desktop that has joined the node's cluster. The first person to join is the administrator. */
@@ -57,8 +60,8 @@ export class World {
   }
 
   /** Starts a node and the desktops of Ada, the administrator, and Blaise. */
-  async office(): Promise<{ node: Device; a: Desktop; b: Desktop }> {
-    const node = await this.node();
+  async office(certificate?: string): Promise<{ node: Device; a: Desktop; b: Desktop }> {
+    const node = await this.node(certificate);
     // Ada must join first to become the administrator; her window loads while Blaise joins.
     const first = await this.startJoined('A', node, 'Ada Lovelace');
     const [a, b] = await Promise.all([this.open(first), this.joined('B', node, 'Blaise Pascal')]);
@@ -73,16 +76,27 @@ export class World {
       ...options,
     });
     const page = await context.newPage();
-    page.on('console', (message) => {
-      if (message.type() === 'error') this.complaints.push(`${device.name}: ${message.text()} (${page.url()})`);
-    });
-    page.on('pageerror', (error) => {
-      this.complaints.push(`${device.name}: ${error.message} (${page.url()})`);
-    });
+    this.watch(device.name, page);
     await page.goto(device.address);
     // The load event fires before the application has started and listens to keys.
     await page.getByRole('heading', { level: 1 }).first().waitFor();
     return { device, page, frame: new Frame(page) };
+  }
+
+  /** Collects the errors that a page throws, and those that it logs unless they are `expected`. */
+  watch(name: string, page: Page, expected?: RegExp): void {
+    page.on('console', (message) => {
+      if (message.type() === 'error' && expected?.test(message.text()) !== true)
+        this.complaints.push(`${name}: ${message.text()} (${page.url()})`);
+    });
+    page.on('pageerror', (error) => {
+      this.complaints.push(`${name}: ${error.message} (${page.url()})`);
+    });
+  }
+
+  /** Runs a function when the journey ends, before its folder is removed. */
+  onClose(cleanUp: () => unknown): void {
+    this.cleanUps.push(cleanUp);
   }
 
   /** Returns and clears the script, style and request errors that the windows have logged. */
@@ -91,6 +105,7 @@ export class World {
   }
 
   async close(): Promise<void> {
+    for (const cleanUp of this.cleanUps) await cleanUp();
     await Promise.all(this.browser.contexts().map((context) => context.close()));
     await Promise.all(this.devices.map((device) => device.kill()));
     await rm(this.folder, { recursive: true, force: true, maxRetries: 5 });

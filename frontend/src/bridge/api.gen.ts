@@ -3115,6 +3115,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/people/{id}/pairing-link": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Create a single-use link with which a person pairs a phone */
+        post: operations["create-pairing-link"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/people/{id}/setup-link": {
         parameters: {
             query?: never;
@@ -3217,6 +3234,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/phone/data/pairing": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get this phone's name and the end of its session */
+        get: operations["phone-data-pairing"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/phone/pictures/{id}/{item}": {
         parameters: {
             query?: never;
@@ -3261,6 +3295,23 @@ export interface paths {
         get?: never;
         /** Upload the next chunk of an action's file */
         put: operations["phone-upload"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phones": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the paired phones */
+        get: operations["list-phones"];
+        put?: never;
         post?: never;
         delete?: never;
         options?: never;
@@ -10038,6 +10089,37 @@ export interface components {
         PagingSteps: {
             steps: components["schemas"]["PagingStep"][] | null;
         };
+        PairedPhone: {
+            /**
+             * Format: date-time
+             * @description the end of its session; omitted while it may not sync for another reason
+             */
+            expires?: string;
+            id: string;
+            /** @description who created the pairing link; omitted if the person did */
+            issuer?: components["schemas"]["Ref"];
+            name: string;
+            /** Format: date-time */
+            paired: string;
+            person?: components["schemas"]["Ref"];
+        };
+        PairedPhones: {
+            /**
+             * @description why the caller cannot pair a phone
+             * @enum {string}
+             */
+            missing?: "browserAccess" | "phones" | "role";
+            phones: components["schemas"]["PairedPhone"][];
+        };
+        PairingLink: {
+            /** @description the id that the phone will have */
+            phone: string;
+            /** @description a picture of the URL, as a data URL */
+            qrCode: string;
+            /** Format: date-time */
+            until: string;
+            url: string;
+        };
         PaperNumberIssuer: {
             device: components["schemas"]["Ref"];
             person?: components["schemas"]["Ref"];
@@ -10220,6 +10302,16 @@ export interface components {
              * @enum {string}
              */
             state: "tentative" | "committed" | "parked";
+        };
+        PhoneDataPhonePairing: {
+            /** @description absent if the phone already has this version */
+            data?: components["schemas"]["PhonePairing"];
+            version: string;
+        };
+        PhonePairing: {
+            /** Format: date-time */
+            expires?: string;
+            name: string;
         };
         PhoneSession: {
             /** @description the person's language, or else the organisation's */
@@ -11879,7 +11971,7 @@ export interface components {
             id: string;
             name: string;
             /** @enum {string} */
-            type: "passkey" | "account" | "link";
+            type: "passkey" | "account" | "link" | "pairingLink";
         };
         SignInMethods: {
             /** @description the sign-in page; omitted if browser access is off or not open to the person */
@@ -13333,6 +13425,9 @@ export type PagingChannel = components['schemas']['PagingChannel'];
 export type PagingOrder = components['schemas']['PagingOrder'];
 export type PagingStep = components['schemas']['PagingStep'];
 export type PagingSteps = components['schemas']['PagingSteps'];
+export type PairedPhone = components['schemas']['PairedPhone'];
+export type PairedPhones = components['schemas']['PairedPhones'];
+export type PairingLink = components['schemas']['PairingLink'];
 export type PaperNumberIssuer = components['schemas']['PaperNumberIssuer'];
 export type ParkedEdit = components['schemas']['ParkedEdit'];
 export type PastSLACompliance = components['schemas']['PastSLACompliance'];
@@ -13350,6 +13445,8 @@ export type PersonalDataMatch = components['schemas']['PersonalDataMatch'];
 export type PhoneActionRequestPhoneSetInput = components['schemas']['PhoneActionRequestPhoneSetInput'];
 export type PhoneActionRequestPhoneTransitionInput = components['schemas']['PhoneActionRequestPhoneTransitionInput'];
 export type PhoneActionResult = components['schemas']['PhoneActionResult'];
+export type PhoneDataPhonePairing = components['schemas']['PhoneDataPhonePairing'];
+export type PhonePairing = components['schemas']['PhonePairing'];
 export type PhoneSession = components['schemas']['PhoneSession'];
 export type PhoneSetInput = components['schemas']['PhoneSetInput'];
 export type PhoneTransitionInput = components['schemas']['PhoneTransitionInput'];
@@ -20089,6 +20186,37 @@ export interface operations {
             };
         };
     };
+    "create-pairing-link": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PairingLink"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "create-setup-link": {
         parameters: {
             query?: never;
@@ -20297,6 +20425,38 @@ export interface operations {
             };
         };
     };
+    "phone-data-pairing": {
+        parameters: {
+            query?: {
+                /** @description the version that the phone has */
+                known?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneDataPhonePairing"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "phone-picture": {
         parameters: {
             query?: never;
@@ -20380,6 +20540,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["PhoneUpload"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "list-phones": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PairedPhones"];
                 };
             };
             /** @description An error, with a code and a message for users */

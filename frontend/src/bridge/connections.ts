@@ -11,6 +11,7 @@ export const connectionQueries = {
   /** The unassigned incidents whose paging was stopped, and who stopped it. */
   pageAnswers: () => liveQuery('/pages/answers', {}),
   signInMethods: (id: string) => liveQuery('/people/{id}/sign-in-methods', { path: { id } }),
+  phones: () => liveQuery('/phones', {}),
   onCall: () => liveQuery('/on-call', {}, () => true),
 };
 
@@ -26,6 +27,7 @@ export const connectionApi = {
   finishGoogleConsent: (id: string, address: string) =>
     post('/connections/{id}/google-consent/finish', { path: { id }, body: { address } }),
   createSetupLink: (id: string) => post('/people/{id}/setup-link', { path: { id } }),
+  createPairingLink: (id: string) => post('/people/{id}/pairing-link', { path: { id } }),
   setRotaOrder: (id: string, members: readonly string[]) =>
     put('/on-call/{id}/order', { path: { id }, body: { members } }),
   saveNotificationSettings: (body: BodyOf<'/notifications/wishes', 'put'>) => put('/notifications/wishes', { body }),

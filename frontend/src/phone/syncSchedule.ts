@@ -24,9 +24,8 @@ function scheduleNext(): void {
 }
 
 /** Runs a task while no tab is syncing. */
-export const withoutSync = async (task: () => Promise<void>): Promise<void> => {
+export const withoutSync = async <T>(task: () => Promise<T>): Promise<T> =>
   await navigator.locks.request('holdfast-phone-sync', task);
-};
 
 /** Syncs after any sync that is running, and resolves when that is done. `connection` has the result. */
 export function syncNow(): Promise<void> {

@@ -20,6 +20,11 @@ const (
 	FieldIdleMinutes  = "idle_minutes"
 	FieldSessionHours = "session_hours"
 	FieldProxies      = "tls_proxies" // the IP addresses or CIDR ranges of the reverse proxies that terminate TLS
+
+	FieldPhones          = "allow_phones"
+	FieldPhoneDays       = "phone_session_days"
+	FieldPhoneRestricted = "phone_restricted"
+	FieldPhonePush       = "phone_push"
 )
 
 // SignInPath is the URL path below which a gateway serves the sign-in pages for agents.
@@ -44,6 +49,10 @@ func browserAccessFields() []record.Definition {
 		{Name: FieldIdleMinutes, Label: "Idle timeout (minutes)", Rule: record.RuleRegister, Type: record.TypeInteger},
 		{Name: FieldSessionHours, Label: "Maximum session length (hours)", Rule: record.RuleRegister, Type: record.TypeInteger},
 		{Name: FieldProxies, Label: "TLS proxy addresses", Rule: record.RuleSet, Type: record.TypeText},
+		{Name: FieldPhones, Label: "Allow phones", Rule: record.RuleRegister, Type: record.TypeFlag},
+		{Name: FieldPhoneDays, Label: "Phone session length (days)", Rule: record.RuleRegister, Type: record.TypeInteger},
+		{Name: FieldPhoneRestricted, Label: "Allow restricted records on phones", Rule: record.RuleRegister, Type: record.TypeFlag},
+		{Name: FieldPhonePush, Label: "Allow Web Push", Rule: record.RuleRegister, Type: record.TypeFlag},
 	}
 }
 
@@ -110,6 +119,10 @@ func ValidateBrowserSetting(field string, value record.Value) i18n.Text {
 	case FieldIdleMinutes:
 		if number < idleMinutesMin || number > idleMinutesMax {
 			return i18n.T("integration.browserIdle", "The idle timeout must be between 5 and 1,440 minutes.")
+		}
+	case FieldPhoneDays:
+		if number < 1 || number > phoneDaysMax {
+			return i18n.T("integration.phoneSession", "The phone session length must be between 1 and 365 days.")
 		}
 	case FieldSessionHours:
 		if number < 1 || number > sessionHoursMax {

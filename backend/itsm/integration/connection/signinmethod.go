@@ -10,8 +10,8 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// KindSignInMethod is one way in which a person signs in to browser access. People create it only as a setup link, which a node turns into
-// a passkey or an OIDC account when the link is used. A link therefore works once in the whole cluster.
+// KindSignInMethod is one way in which a person signs in to browser access. People create it only as a link, which a node turns into
+// a passkey, an OIDC account or a phone when the link is used. A link therefore works once in the whole cluster.
 const KindSignInMethod = "sign_in_method"
 
 // Fields of a sign-in method, besides its title and identity.FieldPerson.
@@ -19,19 +19,20 @@ const (
 	FieldLinkHash   = "link_hash"
 	FieldLinkUntil  = "link_until"
 	FieldMethodType = "method_type" // empty for a link that has not been used
-	FieldCredential = "credential"  // a passkey's public data as JSON, or an OIDC issuer and subject
+	FieldCredential = "credential"  // a passkey's public data as JSON, an OIDC issuer and subject, or the hash of a phone's secret
 )
 
 // Values of FieldMethodType.
 const (
 	MethodPasskey = "passkey"
 	MethodAccount = "account"
+	MethodPhone   = "phone"
 )
 
 // SetupLinkLifetime is how long a setup link is valid.
 const SetupLinkLifetime = 24 * time.Hour
 
-// signInMethodKind defines the record kind of passkeys, linked OIDC accounts and setup links.
+// signInMethodKind defines the record kind of passkeys, linked OIDC accounts, phones and their links.
 func signInMethodKind() record.Kind {
 	return trait.Compose(record.Kind{
 		Name: KindSignInMethod, Label: "Sign-in method", Shared: true, Title: trait.FieldTitle, Fields: []record.Definition{
@@ -55,7 +56,7 @@ func HashLinkToken(token string) record.Value {
 	return record.Named(map[string]record.Value{"sha256": record.Bytes(hash[:])})
 }
 
-// IsOpenLink reports whether a record, which may be nil, is a setup link that has not been used or removed and has not expired.
+// IsOpenLink reports whether a record, which may be nil, is a link that has not been used or removed and has not expired.
 func IsOpenLink(method *record.State, now time.Time) bool {
 	return method != nil && method.Kind == KindSignInMethod && !method.Archived && method.Text(FieldMethodType) == "" &&
 		now.Before(method.Time(FieldLinkUntil))

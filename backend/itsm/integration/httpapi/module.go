@@ -32,6 +32,7 @@ func register(router *api.Router, server *api.Server) {
 	s.registerAlertLog(router)
 	s.registerMailFiles(router)
 	s.registerSignInMethods(router)
+	s.registerPhonePairing(router)
 	s.registerMailDesign(router)
 	s.registerSignature(router)
 }
@@ -43,6 +44,6 @@ var routeClasses = api.RouteClasses{
 		"preview-mail", "send-test-mail", "test-mail", "convert-logo", "signature", "set-signature",
 		"alert-log", "list-channels", "list-connections", "paging-order", "save-channel", "set-paging-order", "set-secret",
 		"test-channel", "traffic", "list-sign-in-methods", "create-setup-link", "group-mappings", "set-group-mappings",
-		"test-mailbox", "mailbox-test", "start-google-consent", "finish-google-consent",
+		"test-mailbox", "mailbox-test", "start-google-consent", "finish-google-consent", "list-phones", "create-pairing-link",
 	},
 }

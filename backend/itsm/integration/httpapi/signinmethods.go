@@ -26,10 +26,10 @@ type SignInMethods struct {
 	Methods []SignInMethod `json:"methods"`
 }
 
-// SignInMethod is a passkey, a linked OIDC account or an open setup link. Archiving its record removes it.
+// SignInMethod is a passkey, a linked OIDC account or an open setup or pairing link. Archiving its record removes it.
 type SignInMethod struct {
 	ID      string    `json:"id"`
-	Type    string    `json:"type" enum:"passkey,account,link"`
+	Type    string    `json:"type" enum:"passkey,account,link,pairingLink"`
 	Name    string    `json:"name"`
 	Created time.Time `json:"created"`
 	Creator *api.Ref  `json:"creator,omitempty" doc:"who created the setup link"`
@@ -63,7 +63,7 @@ func signInAddress(r *api.ReadContext, person *record.State) string {
 	return connection.BrowserOrigin(access.Text(connection.FieldURL)).String() + connection.SignInPath
 }
 
-// listSignInMethods returns a person's sign-in methods without expired links. They hold no secrets and are on every device.
+// listSignInMethods returns a person's sign-in methods without phones and expired links. They hold no secrets and are on every device.
 func listSignInMethods(ctx context.Context, r *api.ReadContext, in *api.ByID) (SignInMethods, error) {
 	person, err := r.Find(ctx, identity.Person, in.ID)
 	if err != nil {
@@ -77,15 +77,18 @@ func listSignInMethods(ctx context.Context, r *api.ReadContext, in *api.ByID) (S
 		}
 		if connection.IsOpenLink(method, r.AsOf) {
 			view.Type = "link"
+			if connection.IsPairingLink(method) {
+				view.Type = "pairingLink"
+			}
 		}
-		if view.Type != "" {
+		if view.Type != "" && !connection.IsPhone(method) {
 			list.Methods = append(list.Methods, view)
 		}
 	}
 	return list, nil
 }
 
-// createSetupLink saves the hash of a new setup link and returns the link. The desk checks who may create one for whom.
+// createSetupLink saves the hash of a new setup link and returns the link.
 func createSetupLink(ctx context.Context, r *api.ReadContext, in *api.ByID) (SetupLink, error) {
 	person, err := r.Find(ctx, identity.Person, in.ID)
 	if err != nil {
@@ -97,14 +100,21 @@ func createSetupLink(ctx context.Context, r *api.ReadContext, in *api.ByID) (Set
 			"integration.noBrowserAccess", "Set up browser access under Integrations, and give this person an agent or approver role.",
 		))
 	}
+	until := r.AsOf.Add(connection.SetupLinkLifetime)
+	token, err := saveLink(ctx, r, person.ID, until, connection.HashLinkToken)
+	return SetupLink{URL: address + "setup/" + token, Until: until}, err
+}
+
+// saveLink creates the record of a setup or pairing link and returns its token. The desk checks who may create one for whom.
+func saveLink(ctx context.Context, r *api.ReadContext, person record.ID, until time.Time, hash func(string) record.Value) (string, error) {
 	id, err := uuid.NewV7()
 	if err != nil {
-		return SetupLink{}, err
+		return "", err
 	}
-	token, until := connection.FormatToken(id, rand.Text()), r.AsOf.Add(connection.SetupLinkLifetime)
+	token := connection.FormatToken(id, rand.Text())
 	_, err = r.Desk.Create(ctx, r.Actor, desk.Creation{ID: id, Kind: connection.KindSignInMethod, Fields: map[string]record.Value{
-		identity.FieldPerson: record.Ref(person.ID), connection.FieldLinkHash: connection.HashLinkToken(token),
+		identity.FieldPerson: record.Ref(person), connection.FieldLinkHash: hash(token),
 		connection.FieldLinkUntil: record.Instant(clock.At(until)),
 	}})
-	return SetupLink{URL: address + "setup/" + token, Until: until}, err
+	return token, err
 }

@@ -23,6 +23,16 @@ func ActiveBrowserAccess(records *desk.RecordCache) *record.State {
 	})...)
 }
 
+// ConfiguredBrowserAccess is like ActiveBrowserAccess, but falls back to settings that are paused.
+func ConfiguredBrowserAccess(records *desk.RecordCache) *record.State {
+	if active := ActiveBrowserAccess(records); active != nil {
+		return active
+	}
+	return cmp.Or(slices.DeleteFunc(records.Find(connection.KindBrowserAccess, nil), func(access *record.State) bool {
+		return connection.BrowserOrigin(access.Text(connection.FieldURL)) == nil
+	})...)
+}
+
 // MayUseBrowser reports whether a person, who may be nil, is active and has an agent or approver role.
 func MayUseBrowser(d *desk.Desk, person *record.State) bool {
 	return person != nil && person.Kind == identity.Person && identity.IsActive(person) && hasAgentOrApproverRole(d.Rulebook(), person)
@@ -79,7 +89,7 @@ func IsSafeToMatch(records *desk.RecordCache, person *record.State) bool {
 	})
 }
 
-// SignInMethods returns a person's passkeys, linked accounts and setup links, oldest first.
+// SignInMethods returns a person's passkeys, linked accounts, phones and links, oldest first.
 func SignInMethods(records *desk.RecordCache, person record.ID) []*record.State {
 	return slices.DeleteFunc(records.Referring(connection.KindSignInMethod, identity.FieldPerson, person), func(method *record.State) bool {
 		return method.Ref(identity.FieldPerson) != person // the query tables include tentative edits

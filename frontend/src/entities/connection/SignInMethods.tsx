@@ -86,7 +86,8 @@ function MethodLine({ method }: { method: SignInMethod }) {
   const messages = useText().browserAccess;
   const client = useQueryClient();
   const type = messages.types[method.type];
-  const issuedBy = method.type === 'link' ? messages.linkCreatedBy : messages.createdBy;
+  const isLink = method.type === 'link' || method.type === 'pairingLink';
+  const issuedBy = isLink ? messages.linkCreatedBy : messages.createdBy;
   return (
     <li>
       <div className={shared.wide}>
@@ -100,7 +101,7 @@ function MethodLine({ method }: { method: SignInMethod }) {
       <ConfirmButton
         danger
         label={messages.remove}
-        message={method.type === 'link' ? messages.removeLinkWarning : messages.removeWarning}
+        message={isLink ? messages.removeLinkWarning : messages.removeWarning}
         objectName={method.name === '' ? type : method.name}
         onConfirm={() => void saveEdit(client, method.id, 'archive', [{ op: 'archive' }])}
       />

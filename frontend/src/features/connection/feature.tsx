@@ -64,6 +64,8 @@ const portals: KindConfig = {
   list,
 };
 
+const phoneFields = ['allow_phones', 'phone_session_days', 'phone_restricted', 'phone_push'];
+
 const browserAccess: KindConfig = {
   kind: 'browser_access',
   icon: IconBrowser,
@@ -78,6 +80,7 @@ const browserAccess: KindConfig = {
     'idle_minutes',
     'session_hours',
     'tls_proxies',
+    ...phoneFields,
   ],
   initial: { title: 'Holdfast', idle_minutes: 30, session_hours: 10 },
   alwaysShownFields: [
@@ -87,6 +90,7 @@ const browserAccess: KindConfig = {
     'idle_minutes',
     'session_hours',
     'tls_proxies',
+    ...phoneFields,
     'paused',
   ],
   topSections: [ConnectionStatus, SecretInput],

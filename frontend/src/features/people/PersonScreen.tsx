@@ -12,6 +12,7 @@ import { useText } from '@/state/language';
 import { choicesOf, useMay, useMeta } from '@/state/metadata';
 import { CreateForm } from '@/records/form/CreateForm';
 import { LongText } from '@/records/fields/LongText';
+import { Phones } from '@/entities/connection/Phones';
 import { SignInMethods } from '@/entities/connection/SignInMethods';
 import { AssignedAssets } from '@/entities/handover/AssignedAssets';
 import { useKind } from '@/records/kinds';
@@ -85,6 +86,7 @@ function PersonPage({ kind, record }: { kind: PeopleKind; record: RecordView }) 
           {kind !== 'site' && <RelatedTickets kind={kind} id={record.id} />}
           {roles !== undefined && <Roles field={roles} edits={edits} />}
           {kind === 'person' && <SignInMethods person={record.id} />}
+          {kind === 'person' && <Phones person={record.id} />}
           {kind === 'person' && <PersonAccess id={record.id} />}
         </>
       )}

@@ -5,6 +5,7 @@ import { Link } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
 import { api } from '@/bridge/api';
 import { queries } from '@/bridge/queries';
+import { OwnPhones } from '@/entities/connection/Phones';
 import { inBrowserSession } from '@/lib/browserSession';
 import { errorMessage, languages } from '@/lib/i18n';
 import { useText } from '@/state/language';
@@ -35,6 +36,7 @@ export function SettingsScreen() {
       <Notifications />
       <Signature />
       <PagingChannels />
+      <OwnPhones />
       {isLocal && <FilePolicy />}
       {isLocal && <NearbyDiscovery />}
       <RelatedLinks />

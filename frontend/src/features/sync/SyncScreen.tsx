@@ -4,6 +4,7 @@ import { api } from '@/bridge/api';
 import type { SyncStatus } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
+import { Phones } from '@/entities/connection/Phones';
 import { inBrowserSession } from '@/lib/browserSession';
 import { firstParam } from '@/lib/search';
 import type { ScreenProps } from '@/records/feature';
@@ -98,6 +99,7 @@ export function SyncScreen({ search, setSearch }: ScreenProps) {
               </Tabs.Panel>
               <Tabs.Panel value="devices">
                 <Devices ownDeviceId={status.device.id} />
+                <Phones />
               </Tabs.Panel>
               <Tabs.Panel value="members">
                 <ClusterMembers report={report} />

@@ -349,6 +349,7 @@ export interface Messages {
       passkey: string;
       account: string;
       link: string;
+      pairingLink: string;
     };
     createdBy: (values: { person: string }) => string;
     addPasskey: string;
@@ -372,6 +373,10 @@ export interface Messages {
       portal_directory: string;
       oidc_issuer: string;
       tls_proxies: string;
+      allow_phones: string;
+      phone_session_days: string;
+      phone_restricted: string;
+      phone_push: string;
     };
     exportHint: string;
     linkCreatedBy: (values: { person: string }) => string;
@@ -3934,6 +3939,31 @@ export interface Messages {
     notificationsBlocked: string;
     title: string;
   };
+  pairedPhones: {
+    title: string;
+    hint: string;
+    pair: string;
+    find: string;
+    pairedAt: (values: { time: string }) => string;
+    issuedBy: (values: { person: string }) => string;
+    validUntil: (values: { date: string }) => string;
+    expired: string;
+    noAccess: string;
+    revoke: string;
+    revokeWarning: string;
+    missing: {
+      browserAccess: string;
+      phones: string;
+      role: string;
+    };
+    openIntegrations: string;
+    scan: string;
+    qrCode: string;
+    codeHint: (values: { time: string }) => string;
+    codeExpired: string;
+    newCode: string;
+    paired: (values: { name: string }) => string;
+  };
   palette: {
     title: string;
     placeholder: string;
@@ -4177,6 +4207,31 @@ export interface Messages {
       ready: string;
       failed: string;
     };
+  };
+  phonePairing: {
+    title: string;
+    instructions: string;
+    installFirst: string;
+    scan: string;
+    stopCamera: string;
+    cameraFailed: string;
+    paste: string;
+    openLink: string;
+    notALink: (values: { server: string }) => string;
+    signsInAs: (values: { person: string }) => string;
+    workIsKept: string;
+    name: string;
+    pair: string;
+    otherCode: string;
+    unreachable: string;
+    firstSyncFailed: string;
+    revoked: string;
+    thisPhone: string;
+    signedInAs: (values: { person: string }) => string;
+    validUntil: (values: { time: string }) => string;
+    unpair: string;
+    unpairQuestion: string;
+    unpairUnsent: (values: { count: number }) => string;
   };
   phoneStock: {
     cameraFailed: string;
