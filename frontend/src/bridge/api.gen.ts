@@ -3200,6 +3200,74 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/phone/actions/article-choice": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Add an article to your phone, or remove it */
+        post: operations["phone-action-article-choice"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/actions/asset-location": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Correct the location of an asset */
+        post: operations["phone-action-asset-location"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/actions/plan-start": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Activate a plan or start an exercise */
+        post: operations["phone-action-plan-start"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/actions/plan-step": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Start, complete, skip, reopen or comment on a step */
+        post: operations["phone-action-plan-step"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/phone/actions/set": {
         parameters: {
             query?: never;
@@ -3211,6 +3279,57 @@ export interface paths {
         put?: never;
         /** Set a field from a phone */
         post: operations["phone-action-set"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/actions/stocktake-code": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Add an unknown code to a stocktake, or remove it */
+        post: operations["phone-action-stocktake-code"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/actions/stocktake-scan": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Record an asset as seen in a stocktake */
+        post: operations["phone-action-stocktake-scan"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/actions/stocktake-start": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Start or join a stocktake */
+        post: operations["phone-action-stocktake-start"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3234,6 +3353,74 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/phone/data/article-titles": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the titles of the published articles */
+        get: operations["phone-data-article-titles"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/data/articles": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get your chosen articles and those linked with your work */
+        get: operations["phone-data-articles"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/data/assets": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the assets of your site, work and stocktakes */
+        get: operations["phone-data-assets"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/data/events": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the continuity events in progress */
+        get: operations["phone-data-events"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/phone/data/pairing": {
         parameters: {
             query?: never;
@@ -3243,6 +3430,40 @@ export interface paths {
         };
         /** Get this phone's name and the end of its session */
         get: operations["phone-data-pairing"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/data/plans": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the continuity plans with their instructions and contacts */
+        get: operations["phone-data-plans"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/data/stocktakes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List your open stocktakes and those of your site */
+        get: operations["phone-data-stocktakes"];
         put?: never;
         post?: never;
         delete?: never;
@@ -10264,6 +10485,66 @@ export interface components {
             shared?: boolean;
             text: string;
         };
+        PhoneActionRequestPhoneActivation: {
+            /**
+             * Format: date-time
+             * @description when the person acted
+             */
+            at: string;
+            /** Format: uuid */
+            id: string;
+            input: components["schemas"]["PhoneActivation"];
+            /**
+             * Format: uuid
+             * @description the record that the action edits or creates
+             */
+            record: string;
+        };
+        PhoneActionRequestPhoneArticleChoice: {
+            /**
+             * Format: date-time
+             * @description when the person acted
+             */
+            at: string;
+            /** Format: uuid */
+            id: string;
+            input: components["schemas"]["PhoneArticleChoice"];
+            /**
+             * Format: uuid
+             * @description the record that the action edits or creates
+             */
+            record: string;
+        };
+        PhoneActionRequestPhoneLocationUpdate: {
+            /**
+             * Format: date-time
+             * @description when the person acted
+             */
+            at: string;
+            /** Format: uuid */
+            id: string;
+            input: components["schemas"]["PhoneLocationUpdate"];
+            /**
+             * Format: uuid
+             * @description the record that the action edits or creates
+             */
+            record: string;
+        };
+        PhoneActionRequestPhoneRoundStart: {
+            /**
+             * Format: date-time
+             * @description when the person acted
+             */
+            at: string;
+            /** Format: uuid */
+            id: string;
+            input: components["schemas"]["PhoneRoundStart"];
+            /**
+             * Format: uuid
+             * @description the record that the action edits or creates
+             */
+            record: string;
+        };
         PhoneActionRequestPhoneSetInput: {
             /**
              * Format: date-time
@@ -10273,6 +10554,36 @@ export interface components {
             /** Format: uuid */
             id: string;
             input: components["schemas"]["PhoneSetInput"];
+            /**
+             * Format: uuid
+             * @description the record that the action edits or creates
+             */
+            record: string;
+        };
+        PhoneActionRequestPhoneSighting: {
+            /**
+             * Format: date-time
+             * @description when the person acted
+             */
+            at: string;
+            /** Format: uuid */
+            id: string;
+            input: components["schemas"]["PhoneSighting"];
+            /**
+             * Format: uuid
+             * @description the record that the action edits or creates
+             */
+            record: string;
+        };
+        PhoneActionRequestPhoneStepUpdate: {
+            /**
+             * Format: date-time
+             * @description when the person acted
+             */
+            at: string;
+            /** Format: uuid */
+            id: string;
+            input: components["schemas"]["PhoneStepUpdate"];
             /**
              * Format: uuid
              * @description the record that the action edits or creates
@@ -10294,6 +10605,21 @@ export interface components {
              */
             record: string;
         };
+        PhoneActionRequestPhoneUnknownCode: {
+            /**
+             * Format: date-time
+             * @description when the person acted
+             */
+            at: string;
+            /** Format: uuid */
+            id: string;
+            input: components["schemas"]["PhoneUnknownCode"];
+            /**
+             * Format: uuid
+             * @description the record that the action edits or creates
+             */
+            record: string;
+        };
         PhoneActionResult: {
             /** @description why it was parked */
             detail?: string;
@@ -10303,15 +10629,231 @@ export interface components {
              */
             state: "tentative" | "committed" | "parked";
         };
+        PhoneActivation: {
+            /** @enum {string} */
+            occasion: "exercise" | "real";
+            /** Format: uuid */
+            plan: string;
+            /** @description the steps that the phone showed, which may since have been edited */
+            steps: components["schemas"]["PhoneStep"][] | null;
+        };
+        PhoneArticle: {
+            /** @description sanitised */
+            html: string;
+            /** @description for an asset: the icon of its class, such as laptop */
+            icon?: string;
+            id: string;
+            kind: string;
+            /** @description it is linked with the person's open work */
+            linked: boolean;
+            number?: string;
+            /** @description the record is restricted, and the reader may know only its kind and number */
+            placeholder?: boolean;
+            provisional?: string;
+            status?: string;
+            statusLabel?: string;
+            statusPhase?: string;
+            title: string;
+        };
+        PhoneArticleChoice: {
+            /** Format: uuid */
+            article: string;
+            keep: boolean;
+        };
+        PhoneArticleTitles: {
+            /** @description in alphabetical order */
+            titles: components["schemas"]["Ref"][];
+            /**
+             * Format: int64
+             * @description counts the articles beyond the limit too
+             */
+            total: number;
+        };
+        PhoneArticles: {
+            articles: components["schemas"]["PhoneArticle"][];
+            /** @description the ids of the articles that the person has chosen */
+            chosen: string[];
+            /**
+             * Format: int64
+             * @description the number of articles beyond the limits
+             */
+            omitted: number;
+        };
+        PhoneAssetList: {
+            /** @description sorted by id */
+            assets: components["schemas"]["PhoneListedAsset"][];
+            /** @description by key */
+            statuses: {
+                [key: string]: components["schemas"]["PhoneAssetStatus"];
+            };
+            /**
+             * Format: int64
+             * @description counts the assets beyond the limit too
+             */
+            total: number;
+        };
+        PhoneAssetStatus: {
+            label: string;
+            phase: string;
+        };
+        PhoneDataPhoneArticleTitles: {
+            /** @description absent if the phone already has this version */
+            data?: components["schemas"]["PhoneArticleTitles"];
+            version: string;
+        };
+        PhoneDataPhoneArticles: {
+            /** @description absent if the phone already has this version */
+            data?: components["schemas"]["PhoneArticles"];
+            version: string;
+        };
+        PhoneDataPhoneAssetList: {
+            /** @description absent if the phone already has this version */
+            data?: components["schemas"]["PhoneAssetList"];
+            version: string;
+        };
+        PhoneDataPhoneEvents: {
+            /** @description absent if the phone already has this version */
+            data?: components["schemas"]["PhoneEvents"];
+            version: string;
+        };
         PhoneDataPhonePairing: {
             /** @description absent if the phone already has this version */
             data?: components["schemas"]["PhonePairing"];
             version: string;
         };
+        PhoneDataPhonePlans: {
+            /** @description absent if the phone already has this version */
+            data?: components["schemas"]["PhonePlans"];
+            version: string;
+        };
+        PhoneDataPhoneStocktakes: {
+            /** @description absent if the phone already has this version */
+            data?: components["schemas"]["PhoneStocktakes"];
+            version: string;
+        };
+        PhoneEvent: {
+            /** @description sanitised HTML */
+            briefing: string;
+            /**
+             * Format: date-time
+             * @description when the plan was activated
+             */
+            declared: string;
+            /**
+             * Format: int64
+             * @description how long a step may be ready before it passes to the deputy
+             */
+            deputyMinutes: number;
+            /**
+             * Format: int64
+             * @description the number of timeline entries that are left out
+             */
+            olderLines: number;
+            plan: string;
+            /** @description the begun, done and skipped entries that have not been undone, oldest first */
+            progress: components["schemas"]["TimelineLine"][];
+            real: boolean;
+            /** @description their ids; several if people started the event separately while offline */
+            records: string[];
+            /** @description in dependency order */
+            steps: components["schemas"]["PhoneStep"][];
+            /** @description the newest entries, oldest first */
+            timeline: components["schemas"]["TimelineLine"][];
+            title: string;
+        };
+        PhoneEvents: {
+            events: components["schemas"]["PhoneEvent"][];
+            /**
+             * Format: int64
+             * @description the number of events beyond the limit
+             */
+            omitted: number;
+        };
+        PhoneInstructions: {
+            /** @description the ids of the roles to call */
+            contacts?: string[];
+            /** @description sanitised */
+            html?: string;
+            /** @description its path */
+            runbook?: string;
+        };
+        PhoneListedAsset: {
+            id: string;
+            lent?: boolean;
+            location?: string;
+            model?: string;
+            number: string;
+            serial?: string;
+            status: string;
+            tag?: string;
+            title: string;
+            user?: string;
+            /**
+             * Format: date-time
+             * @description the last day of the warranty
+             */
+            warranty?: string;
+        };
+        PhoneLocationUpdate: {
+            /** @description the location that the phone showed */
+            from: string;
+            to: string;
+        };
         PhonePairing: {
             /** Format: date-time */
             expires?: string;
             name: string;
+        };
+        PhonePlan: {
+            /** @description sanitised HTML */
+            briefing: string;
+            /**
+             * Format: int64
+             * @description how long a step may be ready before it passes to the deputy
+             */
+            deputyMinutes: number;
+            /** @description for an asset: the icon of its class, such as laptop */
+            icon?: string;
+            id: string;
+            kind: string;
+            number?: string;
+            /** @description the record is restricted, and the reader may know only its kind and number */
+            placeholder?: boolean;
+            provisional?: string;
+            status?: string;
+            statusLabel?: string;
+            statusPhase?: string;
+            /** @description in dependency order */
+            steps: components["schemas"]["PhoneStep"][];
+            title: string;
+        };
+        PhonePlans: {
+            /** @description the call tree */
+            contacts: components["schemas"]["RoleContact"][];
+            /** @description by step key, also for the events in progress */
+            instructions: {
+                [key: string]: components["schemas"]["PhoneInstructions"];
+            };
+            /** @description the person may activate plans and record progress */
+            mayTakePart: boolean;
+            /**
+             * Format: int64
+             * @description the number of plans beyond the limit
+             */
+            omitted: number;
+            plans: components["schemas"]["PhonePlan"][];
+            /** @description those that a step names */
+            runbooks: components["schemas"]["Runbook"][];
+        };
+        PhoneRound: {
+            /** Format: date-time */
+            begun: string;
+            id: string;
+            mine: boolean;
+            open: boolean;
+        };
+        PhoneRoundStart: {
+            place: string;
         };
         PhoneSession: {
             /** @description the person's language, or else the organisation's */
@@ -10331,6 +10873,57 @@ export interface components {
             /** @description null clears the field */
             value?: unknown;
         };
+        PhoneSighting: {
+            /** Format: uuid */
+            round: string;
+        };
+        PhoneStep: {
+            /** @description the keys of the steps on which it depends */
+            after?: string[];
+            /** @description the options of a decision */
+            answers?: string[];
+            /** @description the included plan that it comes from */
+            from?: string;
+            key: string;
+            /** Format: int64 */
+            minutes: number;
+            onlyIf?: components["schemas"]["PhoneStepCondition"][];
+            /** @description the ids of the services that it recovers */
+            restores?: string[];
+            /** Format: uuid */
+            role?: string;
+            title: string;
+        };
+        PhoneStepCondition: {
+            answer: string;
+            /** @description the decision's key */
+            decision: string;
+        };
+        PhoneStepUpdate: {
+            answer?: string;
+            /** @description the step's key; optional for a note */
+            step?: string;
+            text?: string;
+            /** @description when reopening: the ids of the step's entries that the person saw */
+            undoes?: string[];
+            /** @enum {string} */
+            what: "begun" | "done" | "skipped" | "reopened" | "noted";
+        };
+        PhoneStocktake: {
+            place: string;
+            /** @description earliest first */
+            rounds: components["schemas"]["PhoneRound"][];
+            /** @description the ids of the scanned assets */
+            seen: string[];
+            unknown: components["schemas"]["UnknownCode"][];
+        };
+        PhoneStocktakes: {
+            /** @description older open stocktakes are left out */
+            hasMore: boolean;
+            /** @description the person may start a stocktake and record scans */
+            mayCount: boolean;
+            stocktakes: components["schemas"]["PhoneStocktake"][];
+        };
         PhoneTransitionInput: {
             /** @description the status that the author saw */
             from: string;
@@ -10343,6 +10936,11 @@ export interface components {
             with?: {
                 [key: string]: unknown;
             };
+        };
+        PhoneUnknownCode: {
+            code: string;
+            /** @description removes the code instead */
+            misread?: boolean;
         };
         PhoneUpload: {
             /**
@@ -13442,14 +14040,50 @@ export type PeriodTimesInputBody = components['schemas']['PeriodTimesInputBody']
 export type PersonAccess = components['schemas']['PersonAccess'];
 export type PersonalData = components['schemas']['PersonalData'];
 export type PersonalDataMatch = components['schemas']['PersonalDataMatch'];
+export type PhoneActionRequestPhoneActivation = components['schemas']['PhoneActionRequestPhoneActivation'];
+export type PhoneActionRequestPhoneArticleChoice = components['schemas']['PhoneActionRequestPhoneArticleChoice'];
+export type PhoneActionRequestPhoneLocationUpdate = components['schemas']['PhoneActionRequestPhoneLocationUpdate'];
+export type PhoneActionRequestPhoneRoundStart = components['schemas']['PhoneActionRequestPhoneRoundStart'];
 export type PhoneActionRequestPhoneSetInput = components['schemas']['PhoneActionRequestPhoneSetInput'];
+export type PhoneActionRequestPhoneSighting = components['schemas']['PhoneActionRequestPhoneSighting'];
+export type PhoneActionRequestPhoneStepUpdate = components['schemas']['PhoneActionRequestPhoneStepUpdate'];
 export type PhoneActionRequestPhoneTransitionInput = components['schemas']['PhoneActionRequestPhoneTransitionInput'];
+export type PhoneActionRequestPhoneUnknownCode = components['schemas']['PhoneActionRequestPhoneUnknownCode'];
 export type PhoneActionResult = components['schemas']['PhoneActionResult'];
+export type PhoneActivation = components['schemas']['PhoneActivation'];
+export type PhoneArticle = components['schemas']['PhoneArticle'];
+export type PhoneArticleChoice = components['schemas']['PhoneArticleChoice'];
+export type PhoneArticleTitles = components['schemas']['PhoneArticleTitles'];
+export type PhoneArticles = components['schemas']['PhoneArticles'];
+export type PhoneAssetList = components['schemas']['PhoneAssetList'];
+export type PhoneAssetStatus = components['schemas']['PhoneAssetStatus'];
+export type PhoneDataPhoneArticleTitles = components['schemas']['PhoneDataPhoneArticleTitles'];
+export type PhoneDataPhoneArticles = components['schemas']['PhoneDataPhoneArticles'];
+export type PhoneDataPhoneAssetList = components['schemas']['PhoneDataPhoneAssetList'];
+export type PhoneDataPhoneEvents = components['schemas']['PhoneDataPhoneEvents'];
 export type PhoneDataPhonePairing = components['schemas']['PhoneDataPhonePairing'];
+export type PhoneDataPhonePlans = components['schemas']['PhoneDataPhonePlans'];
+export type PhoneDataPhoneStocktakes = components['schemas']['PhoneDataPhoneStocktakes'];
+export type PhoneEvent = components['schemas']['PhoneEvent'];
+export type PhoneEvents = components['schemas']['PhoneEvents'];
+export type PhoneInstructions = components['schemas']['PhoneInstructions'];
+export type PhoneListedAsset = components['schemas']['PhoneListedAsset'];
+export type PhoneLocationUpdate = components['schemas']['PhoneLocationUpdate'];
 export type PhonePairing = components['schemas']['PhonePairing'];
+export type PhonePlan = components['schemas']['PhonePlan'];
+export type PhonePlans = components['schemas']['PhonePlans'];
+export type PhoneRound = components['schemas']['PhoneRound'];
+export type PhoneRoundStart = components['schemas']['PhoneRoundStart'];
 export type PhoneSession = components['schemas']['PhoneSession'];
 export type PhoneSetInput = components['schemas']['PhoneSetInput'];
+export type PhoneSighting = components['schemas']['PhoneSighting'];
+export type PhoneStep = components['schemas']['PhoneStep'];
+export type PhoneStepCondition = components['schemas']['PhoneStepCondition'];
+export type PhoneStepUpdate = components['schemas']['PhoneStepUpdate'];
+export type PhoneStocktake = components['schemas']['PhoneStocktake'];
+export type PhoneStocktakes = components['schemas']['PhoneStocktakes'];
 export type PhoneTransitionInput = components['schemas']['PhoneTransitionInput'];
+export type PhoneUnknownCode = components['schemas']['PhoneUnknownCode'];
 export type PhoneUpload = components['schemas']['PhoneUpload'];
 export type PhoneUploadInputBody = components['schemas']['PhoneUploadInputBody'];
 export type PlanFinding = components['schemas']['PlanFinding'];
@@ -20359,6 +20993,138 @@ export interface operations {
             };
         };
     };
+    "phone-action-article-choice": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PhoneActionRequestPhoneArticleChoice"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneActionResult"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "phone-action-asset-location": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PhoneActionRequestPhoneLocationUpdate"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneActionResult"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "phone-action-plan-start": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PhoneActionRequestPhoneActivation"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneActionResult"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "phone-action-plan-step": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PhoneActionRequestPhoneStepUpdate"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneActionResult"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "phone-action-set": {
         parameters: {
             query?: never;
@@ -20369,6 +21135,105 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["PhoneActionRequestPhoneSetInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneActionResult"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "phone-action-stocktake-code": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PhoneActionRequestPhoneUnknownCode"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneActionResult"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "phone-action-stocktake-scan": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PhoneActionRequestPhoneSighting"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneActionResult"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "phone-action-stocktake-start": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PhoneActionRequestPhoneRoundStart"];
             };
         };
         responses: {
@@ -20425,6 +21290,134 @@ export interface operations {
             };
         };
     };
+    "phone-data-article-titles": {
+        parameters: {
+            query?: {
+                /** @description the version that the phone has */
+                known?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneDataPhoneArticleTitles"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "phone-data-articles": {
+        parameters: {
+            query?: {
+                /** @description the version that the phone has */
+                known?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneDataPhoneArticles"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "phone-data-assets": {
+        parameters: {
+            query?: {
+                /** @description the version that the phone has */
+                known?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneDataPhoneAssetList"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "phone-data-events": {
+        parameters: {
+            query?: {
+                /** @description the version that the phone has */
+                known?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneDataPhoneEvents"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "phone-data-pairing": {
         parameters: {
             query?: {
@@ -20444,6 +21437,70 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["PhoneDataPhonePairing"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "phone-data-plans": {
+        parameters: {
+            query?: {
+                /** @description the version that the phone has */
+                known?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneDataPhonePlans"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "phone-data-stocktakes": {
+        parameters: {
+            query?: {
+                /** @description the version that the phone has */
+                known?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneDataPhoneStocktakes"];
                 };
             };
             /** @description An error, with a code and a message for users */

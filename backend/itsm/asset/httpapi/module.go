@@ -4,8 +4,10 @@ package httpapi
 import (
 	"holdfast/app/api"
 	"holdfast/backend/engine/policy"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/asset/assetmodel"
+	"holdfast/backend/itsm/asset/stocktake"
 )
 
 // Module returns what the asset area adds to the API.
@@ -16,6 +18,7 @@ func Module() api.Module {
 		Exports: map[string]string{"export-values": policy.ListExport, "export-stocktake": policy.ListExport},
 		Kinds: map[string]api.Presenter{
 			asset.Asset:      {IconField: asset.FieldClass, UserField: asset.FieldUser},
+			stocktake.Round:  {PhoneFields: []string{trait.FieldStatus}},
 			assetmodel.Model: {Validate: api.RequireUpgradedNodes},
 		},
 		Fields: map[string]api.FieldOptions{
@@ -41,6 +44,7 @@ func register(router *api.Router, server *api.Server) {
 	s.registerReceipts(router)
 	s.registerStocktake(router)
 	s.registerSupplies(router)
+	registerPhone(router)
 }
 
 // routeClasses says who may call each of these routes.

@@ -129,19 +129,22 @@ func loadTally(v *api.Services, round *record.State) (*stocktakeTally, error) {
 	if round.Kind != stocktake.Round {
 		return nil, fault.New(fault.Invalid, "api.stocktake", i18n.T("asset.notAStocktake", "This record is not a stocktake."))
 	}
+	records := v.Desk.Records()
+	candidates := records.Find(stocktake.Round, nil)
+	return newTally(v, round, candidates), records.Err()
+}
+
+// newTally combines a round with those of the candidates that belong to the same stock-take.
+func newTally(v *api.Services, round *record.State, candidates []*record.State) *stocktakeTally {
 	c := &stocktakeTally{
 		Services: v, place: round.Shown(stocktake.FieldLocation).AsText(), counterByRound: map[record.ID]string{},
 		found: map[record.ID][]string{},
 	}
 	states := map[record.ID]*record.State{round.ID: round}
 	roundInfos := []stocktake.RoundInfo{stocktake.RoundInfoOf(round)}
-	for _, id := range v.Tables.For(stocktake.Round).Matching(nil) {
-		state, err := v.Store.View(id)
-		if err != nil {
-			return nil, err
-		}
-		if state != nil && !state.Archived && id != round.ID {
-			states[id], roundInfos = state, append(roundInfos, stocktake.RoundInfoOf(state))
+	for _, state := range candidates {
+		if state.ID != round.ID {
+			states[state.ID], roundInfos = state, append(roundInfos, stocktake.RoundInfoOf(state))
 		}
 	}
 	for _, info := range stocktake.RelatedRounds(round.ID, roundInfos) {
@@ -152,7 +155,7 @@ func loadTally(v *api.Services, round *record.State) (*stocktakeTally, error) {
 		}
 		c.resolveUnknownCodes(state)
 	}
-	return c, nil
+	return c
 }
 
 // resolveUnknownCodes looks up a round's unknown codes again, since the assets may have synced from another device in the meantime. It
@@ -262,19 +265,27 @@ func countedAssetView(v *api.Services, id record.ID, by []string) CountedAsset {
 	if !listed {
 		return view
 	}
-	firstValue := func(field string) string {
-		if keys := table.Values(&row, field); len(keys) > 0 && keys[0] != query.None {
-			return keys[0]
-		}
-		return ""
-	}
-	view.Tag, view.Location, view.Pending = firstValue(asset.FieldTag), firstValue(asset.FieldLocation), row.Pending
-	if user, err := api.ParseID(firstValue(asset.FieldUser)); err == nil {
-		if who := v.Ref(user); who != nil {
-			view.User = who.Title
-		}
-	}
+	view.Tag, view.Location = firstValue(table, &row, asset.FieldTag), firstValue(table, &row, asset.FieldLocation)
+	view.User, view.Pending = userName(v, table, &row), row.Pending
 	return view
+}
+
+// firstValue returns a row's value in a field, or "".
+func firstValue(table *query.Table, row *query.Row, field string) string {
+	if keys := table.Values(row, field); len(keys) > 0 && keys[0] != query.None {
+		return keys[0]
+	}
+	return ""
+}
+
+// userName returns the name of an asset's user, or "".
+func userName(v *api.Services, table *query.Table, row *query.Row) string {
+	if user, err := api.ParseID(firstValue(table, row, asset.FieldUser)); err == nil {
+		if who := v.Ref(user); who != nil {
+			return who.Title
+		}
+	}
+	return ""
 }
 
 // getStocktake returns the combined result of all rounds of the stock-take to which a round belongs, with up to maxAssetsPerOutcome
@@ -320,7 +331,7 @@ func (t *stocktakeTally) view(maxAssets int) Stocktake {
 		switch device := countedAssetView(t.Services, id, nil); {
 		// a duplicate record of an asset that was seen; the data quality list reports it
 		case device.Tag != "" && labels[strings.ToLower(device.Tag)]:
-		case isLent(t.Services, &device, id):
+		case isLent(t.Services, device.Status, id):
 			view.Lent.Assets = append(view.Lent.Assets, device)
 		default:
 			view.Expected++
@@ -338,16 +349,20 @@ func (t *stocktakeTally) view(maxAssets int) Stocktake {
 }
 
 // isLent reports whether an asset is in use and has a date on which it is due back.
-func isLent(v *api.Services, device *CountedAsset, id record.ID) bool {
+func isLent(v *api.Services, status string, id record.ID) bool {
 	table := v.Tables.For(asset.Asset)
 	row, listed := table.Row(id)
-	return listed && device.Status == asset.InUse && table.Date(&row, asset.FieldLentUntil) != 0
+	return listed && status == asset.InUse && table.Date(&row, asset.FieldLentUntil) != 0
 }
 
 // isRoundOpen reports whether a round, which is one person's count at a location, has not been marked as finished.
 func isRoundOpen(v *api.Services, round *record.State) bool {
 	return round.Shown(trait.FieldStatus).AsText() != stocktake.Finished
 }
+
+var invalidScanMessage = i18n.T(
+	"asset.invalidScan", "Enter a code of up to {{.max}} characters, or the ID of an asset.", "max", stocktake.MaxCodeLength,
+)
 
 // scanAsset records a scanned code or a chosen asset in the user's own round of a stock-take, starting that round if necessary.
 func (s routes) scanAsset(ctx context.Context, in *scanInput) (*api.Body[ScanResult], error) {
@@ -358,12 +373,7 @@ func (s routes) scanAsset(ctx context.Context, in *scanInput) (*api.Body[ScanRes
 	}
 	code := stocktake.CleanCode(in.Body.Code)
 	if len([]rune(code)) > stocktake.MaxCodeLength || (code == "") == (in.Body.Asset == "") {
-		return nil, fault.New(
-			fault.Invalid, op,
-			i18n.T(
-				"asset.invalidScan", "Enter a code of up to {{.max}} characters, or the ID of an asset.", "max", stocktake.MaxCodeLength,
-			),
-		)
+		return nil, fault.New(fault.Invalid, op, invalidScanMessage)
 	}
 	c, err := loadTally(v, state)
 	if err != nil {
@@ -433,13 +443,16 @@ func (t *stocktakeTally) recordScan(ctx context.Context, round record.ID, code s
 		}
 		device := countedAssetView(t.Services, seen, by)
 		scanned.Asset, scanned.Again, scanned.Outcome = &device, was, t.outcome(&device)
-		intent = desk.Intent{
-			Record: seen, Mutations: []record.Mutation{{Op: record.OpAdd, Field: asset.FieldSeenIn, Value: record.Ref(round)}},
-		}
+		intent = sightingIntent(seen, round)
 	}
 	if scanned.Again {
 		return scanned, nil
 	}
 	_, err := t.Desk.Edit(ctx, t.Actor, intent)
 	return scanned, err
+}
+
+// sightingIntent returns the edit that records an asset as seen in a round.
+func sightingIntent(seen, round record.ID) desk.Intent {
+	return desk.Intent{Record: seen, Mutations: []record.Mutation{{Op: record.OpAdd, Field: asset.FieldSeenIn, Value: record.Ref(round)}}}
 }

@@ -37,6 +37,7 @@ func register(router *api.Router, server *api.Server) {
 	s.registerPlans(router)
 	s.registerReadiness(router)
 	s.registerServiceStatus(router)
+	registerPhone(router)
 }
 
 // routeClasses says who may call each of these routes.

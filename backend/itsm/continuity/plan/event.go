@@ -16,6 +16,11 @@ import (
 // defaultAcknowledgeTimeout applies if a plan does not say when a step passes to the deputy.
 const defaultAcknowledgeTimeout = 15 * time.Minute
 
+// AcknowledgeTimeoutOf returns how long a step of a plan or an event may be ready before it passes to the deputy.
+func AcknowledgeTimeoutOf(state *record.State) time.Duration {
+	return cmp.Or(time.Duration(boundedMinutes(state.Shown(FieldAcknowledgeMinutes)))*time.Minute, defaultAcknowledgeTimeout)
+}
+
 // Event is one activation of a plan. People who cannot reach each other may each activate the plan, so an event can consist of several
 // records.
 type Event struct {
@@ -90,10 +95,8 @@ func EventOf(states []*record.State) *Event {
 	first := states[0]
 	e := &Event{
 		Records: states, Declared: first.Created.When().Time(), Ended: EndOf(states), RTO: boundedMinutes(first.Shown(bia.FieldRTO)),
-		AcknowledgeTimeout: cmp.Or(
-			time.Duration(boundedMinutes(first.Shown(FieldAcknowledgeMinutes)))*time.Minute, defaultAcknowledgeTimeout,
-		),
-		Services: map[record.ID]bia.Objective{},
+		AcknowledgeTimeout: AcknowledgeTimeoutOf(first),
+		Services:           map[record.ID]bia.Objective{},
 	}
 	e.Start = e.Declared
 	known := map[string]bool{}
@@ -120,8 +123,8 @@ func EventOf(states []*record.State) *Event {
 	return e
 }
 
-// progressEntries returns, by step key, the begun, done and skipped entries that have not been undone.
-func (e *Event) progressEntries() map[string][]TimelineEntry {
+// ProgressEntries returns, by step key, the begun, done and skipped entries that have not been undone.
+func (e *Event) ProgressEntries() map[string][]TimelineEntry {
 	undone := map[record.ID]bool{}
 	for _, entry := range e.Timeline {
 		for _, id := range entry.Undoes {
@@ -139,7 +142,7 @@ func (e *Event) progressEntries() map[string][]TimelineEntry {
 
 // PrepareEntry returns why a new timeline entry is refused, or "": its time is before the event or in the future, its note is empty, its
 // step is unknown, or it completes a decision without a valid answer. It clears an answer that does not apply. An entry that reopens a step
-// is made to list the entries that it undoes, so that concurrent entries by others survive.
+// is made to list the entries that it undoes, unless its author has listed them, so that concurrent entries by others survive.
 func (e *Event) PrepareEntry(entry *TimelineEntry, now time.Time) i18n.Text {
 	at := slices.IndexFunc(e.Steps, func(s Step) bool { return s.Key == entry.Step })
 	switch {
@@ -157,8 +160,8 @@ func (e *Event) PrepareEntry(entry *TimelineEntry, now time.Time) i18n.Text {
 	case !slices.Contains(e.Steps[at].Answers, entry.Answer):
 		return i18n.T("continuity.answerRequired", "This step is a decision. Choose one of its answers.")
 	}
-	if entry.Action == Reopened {
-		for _, seen := range e.progressEntries()[entry.Step] {
+	if entry.Action == Reopened && entry.Undoes == nil {
+		for _, seen := range e.ProgressEntries()[entry.Step] {
 			entry.Undoes = append(entry.Undoes, seen.ID)
 		}
 	}

@@ -90,7 +90,7 @@ func (f *Forecast) IdlePeople(roles map[record.ID]Role) []record.ID {
 // decision counts with its longest branch.
 func (e *Event) Forecast(roles map[record.ID]Role, now time.Time) *Forecast {
 	f := &Forecast{Steps: make([]Progress, len(e.Steps)), Start: e.Start, End: e.Start, RestoredAt: map[record.ID]time.Time{}}
-	entries, byKey := e.progressEntries(), map[string]*Progress{}
+	entries, byKey := e.ProgressEntries(), map[string]*Progress{}
 	f.workStart = e.workStart(entries)
 	for i := range e.Steps {
 		p := &f.Steps[i]

@@ -42,12 +42,24 @@ func StartEvent(
 		}
 	}
 	steps, _ := plan.ExpandSteps(records, planRecord)
+	event, err := EventCreation(records, planRecord, steps, occasion, start)
+	if err != nil {
+		return nil, err
+	}
+	return d.Create(ctx, actor, event)
+}
+
+// EventCreation returns the intent to create an event that carries out these steps of a plan. It fails with fault.Invalid if there are
+// none.
+func EventCreation(
+	records *desk.RecordCache, planRecord *record.State, steps []plan.Step, occasion string, start time.Time,
+) (desk.Creation, error) {
 	services, objectives := plan.RestoredServices(steps), RecoveryObjectives(records)
 	if records.Err() != nil {
-		return nil, records.Err()
+		return desk.Creation{}, records.Err()
 	}
 	if len(steps) == 0 {
-		return nil, fault.New(fault.Invalid, "desk.StartEvent", plan.NoStepsMessage)
+		return desk.Creation{}, fault.New(fault.Invalid, "desk.StartEvent", plan.NoStepsMessage)
 	}
 	event := desk.Creation{
 		Kind: plan.KindEvent, Items: map[string][]record.Value{plan.FieldStepSnapshot: plan.EncodeSteps(steps)},
@@ -63,7 +75,7 @@ func StartEvent(
 	for _, service := range services {
 		event.Items[plan.FieldObjectives] = append(event.Items[plan.FieldObjectives], plan.EncodeObjective(service, objectives[service]))
 	}
-	return d.Create(ctx, actor, event)
+	return event, nil
 }
 
 // AddTimelineEntry adds an entry to the timeline of an event. That also works after the event has ended, because work done on paper is

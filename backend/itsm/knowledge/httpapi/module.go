@@ -19,6 +19,7 @@ func register(router *api.Router, server *api.Server) {
 	s.registerArticles(router)
 	s.registerFeedback(router)
 	s.registerSuggestions(router)
+	registerPhone(router)
 }
 
 // routeClasses says who may call each of these routes.

@@ -17,7 +17,8 @@ import { GanttChart } from './GanttChart';
 import { afterStart, EventClock } from './EventClock';
 import { ServiceRecoveryTable } from './Objectives';
 import classes from './plan.module.css';
-import { StepCard, StepBadges } from './StepCard';
+import { StepBadges } from '@/entities/continuity/StepBadges';
+import { StepCard } from './StepCard';
 import { Timeline } from './Timeline';
 
 /** A briefing of this many characters or more starts collapsed, so that it does not push the first step off the screen. */

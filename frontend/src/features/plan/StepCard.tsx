@@ -1,14 +1,4 @@
 import { Button, Group, Kbd, TextInput } from '@mantine/core';
-import {
-  IconArrowsExchange,
-  IconCheck,
-  IconCircle,
-  IconCircleHalf2,
-  IconClock,
-  IconGitMerge,
-  IconHourglass,
-  IconMinus,
-} from '@tabler/icons-react';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { RecoveryStep, StepUpdateRequest } from '@/bridge/api.gen';
@@ -22,8 +12,8 @@ import { toastError } from '@/state/toasts';
 import { ContactLine } from '@/entities/continuity/ContactLine';
 import { RefInput } from '@/records/fields/RefInput';
 import { Html } from '@/records/Html';
-import { ToneBadge } from '@/ui/badges';
-import { isRepeatedClick } from '@/records/workflow/useTransitions';
+import { StepBadges } from '@/entities/continuity/StepBadges';
+import { isRepeatedClick } from '@/lib/clicks';
 import { isOpen } from './GanttChart';
 import classes from './plan.module.css';
 
@@ -183,33 +173,6 @@ function Instructions({ step }: { step: RecoveryStep }) {
           </div>
         ),
       )}
-    </>
-  );
-}
-
-const statusBadges = {
-  waiting: { tone: 'idle', icon: IconHourglass },
-  ready: { tone: 'accent', icon: IconCircle },
-  begun: { tone: 'busy', icon: IconCircleHalf2 },
-  done: { tone: 'good', icon: IconCheck },
-  left_out: { tone: 'idle', icon: IconMinus },
-} as const;
-
-/** Shows a step's status and any warnings: late, passed to the deputy, or decided differently by several people. */
-export function StepBadges({ step }: { step: RecoveryStep }) {
-  const t = useText();
-  return (
-    <>
-      <ToneBadge {...statusBadges[step.standing]} label={t.plans.stepStatuses[step.standing]} />
-      {step.late > 0 && (
-        <ToneBadge
-          tone="bad"
-          icon={IconClock}
-          label={t.plans.lateBy({ duration: formatDurationMinutes(t, step.late) })}
-        />
-      )}
-      {step.toDeputy && <ToneBadge tone="risk" icon={IconArrowsExchange} label={t.plans.toDeputy} wrap />}
-      {step.given.length > 1 && <ToneBadge tone="risk" icon={IconGitMerge} label={t.plans.disputed} wrap />}
     </>
   );
 }

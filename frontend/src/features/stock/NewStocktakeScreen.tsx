@@ -9,7 +9,7 @@ import { updateCachedRecord } from '@/state/edits';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { Page } from '@/ui/page';
-import { listLocations } from './locations';
+import { listLocations } from '@/entities/stock/locations';
 import classes from './stock.module.css';
 
 /** Asks for a location, suggesting those where assets are recorded, then creates a stock-take for it and opens it. */

@@ -17,7 +17,7 @@ import { Empty } from '@/ui/states';
 import { useToastWithUndo } from '@/records/useUndo';
 import { Camera } from '@/ui/inputs/Camera';
 import { AssetSummary, DiscrepancyRow } from './DiscrepancyRow';
-import { LastScan } from './LastScan';
+import { LastScan } from '@/entities/stock/LastScan';
 import { NewDevice } from './NewDevice';
 import { ExportStocktake } from './ExportStocktake';
 import { ConfirmedAssets } from './ConfirmedAssets';

@@ -4208,6 +4208,19 @@ export interface Messages {
       failed: string;
     };
   };
+  phoneArticles: {
+    title: string;
+    choose: string;
+    chooseHint: string;
+    searchTitles: string;
+    empty: string;
+    linked: string;
+    keep: string;
+    remove: string;
+    awaitsSync: string;
+    omitted: (values: { count: number }) => string;
+    titlesCut: (values: { shown: number; total: number }) => string;
+  };
   phonePairing: {
     title: string;
     instructions: string;
@@ -4233,9 +4246,30 @@ export interface Messages {
     unpairQuestion: string;
     unpairUnsent: (values: { count: number }) => string;
   };
+  phonePlans: {
+    call: (values: { name: string; number: string }) => string;
+    contact: (values: { role: string }) => string;
+    unconfirmed: string;
+    openSteps: (values: { open: number; total: number }) => string;
+    startQuestion: {
+      exercise: (values: { title: string }) => string;
+      real: (values: { title: string }) => string;
+    };
+    allDone: string;
+    notActive: string;
+    olderLines: (values: { count: number }) => string;
+    eventsOmitted: (values: { count: number }) => string;
+    plansOmitted: (values: { count: number }) => string;
+  };
   phoneStock: {
     cameraFailed: string;
     submitCode: string;
+    scan: string;
+    counted: (values: { count: number; title: string }) => string;
+    noSuchAsset: (values: { code: string }) => string;
+    assetsCut: (values: { shown: number; total: number }) => string;
+    stocktakesCut: string;
+    completeQuestion: string;
   };
   picker: {
     unresolved: (values: { text: string }) => string;

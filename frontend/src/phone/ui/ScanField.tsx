@@ -4,12 +4,13 @@ import { useState } from 'react';
 import { cleanCode, maxCodeLength } from '@/lib/labelCodes';
 import { useText } from '@/state/language';
 import { CameraScanner } from '@/ui/inputs/Camera';
+import { currentScreen, useDraft } from '../drafts';
 
 /** Reads labels with the rear camera, one after another until it is stopped, or takes a typed code. It must not be inside a form. */
 export function ScanField({ onScan }: { onScan: (code: string) => void }) {
   const t = useText();
   const [camera, setCamera] = useState<'off' | 'on' | 'failed'>('off');
-  const [typed, setTyped] = useState('');
+  const [typed, setTyped] = useDraft(`${currentScreen()}/code`);
   const isOn = camera === 'on';
   const report = (read: string) => {
     const code = cleanCode(read);

@@ -1,10 +1,11 @@
 import { type Icon, IconChevronRight, IconCloudUp } from '@tabler/icons-react';
-import { type ReactNode, useId } from 'react';
+import { type ReactNode, useId, useMemo } from 'react';
 import { Link } from 'wouter';
 import { useText } from '@/state/language';
 import { ToneBadge } from '@/ui/badges';
 import type { Tone } from '@/ui/tokens';
 import classes from './layout.module.css';
+import { adaptHtml } from './renderedHtml';
 
 interface Parent {
   children?: ReactNode;
@@ -61,9 +62,11 @@ export const Notice = ({ tone, children }: Parent & { tone: Tone }) => (
 export const TypedText = ({ children }: Parent) => <p className={classes.typed}>{children}</p>;
 
 /** Markdown that the node has rendered and sanitised. */
-export const RenderedText = ({ html }: { html: string }) => (
-  <div className={classes.rendered} dangerouslySetInnerHTML={{ __html: html }} />
-);
+export function RenderedText({ html }: { html: string }) {
+  const t = useText();
+  const content = useMemo(() => ({ __html: adaptHtml(html, t.common.task) }), [html, t]);
+  return <div dir="auto" className={classes.rendered} dangerouslySetInnerHTML={content} />;
+}
 
 /** Marks something that is still in the outbox. */
 export function UnsentBadge() {

@@ -11,7 +11,8 @@ import { PendingDot } from '@/ui/PendingDot';
 import classes from './StateButtons.module.css';
 import { needsTransitionForm, TransitionForm } from './TransitionForm';
 import { useStateLabel } from './useStateLabel';
-import { isRepeatedClick, useTransitions } from './useTransitions';
+import { isRepeatedClick } from '@/lib/clicks';
+import { useTransitions } from './useTransitions';
 
 /** Retiring takes a record out of use, so it needs confirmation and is never the primary button. */
 const retired = 'retired';

@@ -7,7 +7,8 @@ import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { StatusBadge } from '@/ui/badges';
 import { needsTransitionForm, TransitionForm } from './TransitionForm';
-import { isRepeatedClick, useTransitions } from './useTransitions';
+import { isRepeatedClick } from '@/lib/clicks';
+import { useTransitions } from './useTransitions';
 import classes from './status.module.css';
 
 interface StatusControlProps {

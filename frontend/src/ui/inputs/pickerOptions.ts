@@ -15,7 +15,8 @@ export const hasExactLabel = (option: Option, typed: string): boolean => normali
 const combiningMarks = /\p{M}/gu;
 const expandUmlauts = (text: string) =>
   text.replaceAll('ß', 'ss').replaceAll('ä', 'ae').replaceAll('ö', 'oe').replaceAll('ü', 'ue');
-const stripAccents = (text: string) => text.replaceAll('ß', 'ss').normalize('NFD').replace(combiningMarks, '');
+export const stripAccents = (text: string): string =>
+  text.replaceAll('ß', 'ss').normalize('NFD').replace(combiningMarks, '');
 
 /**
  * Reports whether the text is the option's label without accents or with expanded umlauts: "Jorg Weiss" or "Joerg Weiss" for "Jörg Weiß".

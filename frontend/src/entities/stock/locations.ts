@@ -11,7 +11,7 @@ const roomSeparator = /\s*[,/>·–]\s*/;
 /**
  * Returns the locations available for a stock-take with their asset counts, including whole buildings that appear only through their rooms.
  */
-export function listLocations(locations: readonly FacetCount[]): StockLocation[] {
+export function listLocations(locations: readonly Pick<FacetCount, 'key' | 'count'>[]): StockLocation[] {
   const places = new Map<string, number>();
   for (const { key, count } of locations) {
     if (key === '-' || key === '') continue;

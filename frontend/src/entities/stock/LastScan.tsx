@@ -2,7 +2,7 @@ import { IconArrowsShuffle, IconCircleCheck, IconHelpCircle, IconRecycle } from 
 import type { ScanResult } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { ToneBadge } from '@/ui/badges';
-import classes from './stock.module.css';
+import classes from './LastScan.module.css';
 
 const outcomeBadges = {
   found: { tone: 'good', icon: IconCircleCheck },
@@ -11,8 +11,10 @@ const outcomeBadges = {
   unknown: { tone: 'bad', icon: IconHelpCircle },
 } as const;
 
+export type ShownScan = Pick<ScanResult, 'outcome' | 'code' | 'again'> & { asset: { title: string } | null };
+
 /** Shows the result of the last scan, large enough to read at arm's length. */
-export function LastScan({ scanned }: { scanned: ScanResult | null }) {
+export function LastScan({ scanned }: { scanned: ShownScan | null }) {
   const t = useText();
   return (
     <div role="status" className={classes.last}>

@@ -1,0 +1,98 @@
+package module_test
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/google/uuid"
+
+	"holdfast/app/api"
+	"holdfast/app/apptest"
+	assetapi "holdfast/backend/itsm/asset/httpapi"
+)
+
+func TestPhoneScansJoinTheDesktopsStocktake(t *testing.T) {
+	p := apptest.New(t, apptest.Frozen())
+	create := func(tag, location string) string {
+		return p.Create(t, "asset", apptest.Fields{"name": tag, "class": "laptop", "asset_tag": tag, "location": location})
+	}
+	here, misplaced, contested := create("A-1", "Hall"), create("A-2", "Cellar"), create("A-3", "Store")
+	create("A-4", "Hall")
+	create("A-5", "Hall")
+	p.Set(t, misplaced, "location", "Store")
+	p.Set(t, contested, "location", "Workshop") // after the phone's last sync
+	desktop, round := p.Create(t, "stocktake", apptest.Fields{"location": "Hall"}), uuid.NewString()
+	p.Clock.Advance(time.Minute)
+	phone := p.OnPhone(p.Actor().Person.String())
+	for _, action := range []apptest.PhoneAction{
+		phone.Do(t, "stocktake-start", round, apptest.Fields{"place": "hall"}),
+		phone.Do(t, "stocktake-scan", here, apptest.Fields{"round": round}),
+		phone.Do(t, "stocktake-scan", misplaced, apptest.Fields{"round": round}),
+		phone.Do(t, "asset-location", misplaced, apptest.Fields{"from": "Store", "to": "Hall"}),
+		phone.Do(t, "asset-location", contested, apptest.Fields{"from": "Store", "to": "Attic"}),
+		phone.Do(t, "stocktake-code", round, apptest.Fields{"code": "a-4"}), // an asset that the phone did not hold
+		phone.Do(t, "stocktake-code", round, apptest.Fields{"code": "X-8"}),
+		phone.Do(t, "stocktake-code", round, apptest.Fields{"code": "X-9"}),
+		phone.Do(t, "stocktake-code", round, apptest.Fields{"code": "X-8", "misread": true}),
+	} {
+		if result := phone.Send(t, action); result.State != api.PhoneCommitted {
+			t.Errorf("repeated, %+v is %+v", action, result)
+		}
+	}
+
+	view := apptest.Get[assetapi.Stocktake](t, p, "/records/"+desktop+"/stocktake")
+	if !slices.Equal(titles(view.Found), []string{"A-1", "A-2", "A-4"}) || !slices.Equal(titles(view.Missing), []string{"A-5"}) ||
+		len(view.Rounds) != 2 || len(view.Unknown) != 1 || view.Unknown[0].Code != "X-9" {
+		t.Errorf("the desktop shows %+v", view)
+	}
+	for id, want := range map[string]int{misplaced: 1, contested: 2} {
+		if values := p.Record(t, id).Fields["location"].Values; len(values) != want {
+			t.Errorf("the location has %d concurrent values, want %d", len(values), want)
+		}
+	}
+	open := apptest.PhoneData[assetapi.PhoneStocktakes](t, phone, "stocktakes").Stocktakes
+	if len(open) != 1 || len(open[0].Seen) != 3 {
+		t.Errorf("the phone shows %+v", open)
+	}
+	blank := phone.NewAction("stocktake-code", round, apptest.Fields{"code": " \n"})
+	phone.AssertRefused(t, blank.Path(), blank, "Enter a code")
+
+	for _, id := range []string{desktop, round} {
+		phone.Send(t, phone.Do(t, "transition", id, apptest.Fields{"from": "going_on", "to": "finished"}))
+	}
+	if open = apptest.PhoneData[assetapi.PhoneStocktakes](t, phone, "stocktakes").Stocktakes; len(open) != 0 {
+		t.Errorf("a completed stocktake stays on the phone: %+v", open)
+	}
+}
+
+func TestPhoneHoldsOnlyUnrestrictedAssetsOfItsSiteAndWork(t *testing.T) {
+	p := apptest.New(t)
+	me, team := p.Actor().Person, p.CreateTeam(t, "Security", p)
+	p.Create(t, "site", apptest.Fields{"title": "Berlin", "code": "BER"})
+	p.WaitCommitted(t)
+	create := func(site, name string, fields apptest.Fields) string {
+		fields["name"], fields["class"], fields["location"] = name, "laptop", "Hall"
+		return apptest.Post[api.RecordView](t, p, "/records/asset", apptest.Fields{"site": site, "fields": fields}).ID
+	}
+	create("", "local-laptop", apptest.Fields{"serial": "SN-1", "warranty_until": "2030-05-01T12:00:00Z"})
+	create("BER", "distant-laptop", apptest.Fields{})
+	secret := create("", "secret-laptop", apptest.Fields{"restricted_to": team})
+	ticket := p.CreateIncident(t, apptest.Fields{"title": "Broken", "assignee": me})
+	for _, id := range []string{secret, create("BER", "visiting-laptop", apptest.Fields{})} {
+		apptest.Post[any](t, p, "/records/"+ticket+"/links", apptest.Fields{"as": "relates_to", "to": id})
+	}
+	round := p.Create(t, "stocktake", apptest.Fields{"location": "Hall"})
+	p.Create(t, "stocktake", apptest.Fields{"location": "secret-room", "restricted_to": team})
+	apptest.Post[any](t, p, "/records/"+round+"/scans", apptest.Fields{"asset": secret})
+	p.Settle(t)
+
+	phone := p.OnPhone(me.String())
+	data := phone.Body(t, "/phone/data/assets") + phone.Body(t, "/phone/data/stocktakes")
+	apptest.AssertContains(t, data, "local-laptop", "SN-1", "2030-05-01", "visiting-laptop", `"total":2`)
+	apptest.AssertOmits(t, data, "distant-laptop", "secret-", secret)
+	scan := phone.NewAction("stocktake-scan", secret, apptest.Fields{"round": round})
+	phone.AssertRefused(t, scan.Path(), scan, "restricted")
+	allowed := p.OnPhoneAs(api.Principal{Person: me, Phone: uuid.New(), Scope: &api.Scope{Restricted: true}})
+	apptest.AssertContains(t, allowed.Body(t, "/phone/data/assets"), "secret-laptop")
+}

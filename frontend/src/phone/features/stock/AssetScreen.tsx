@@ -1,0 +1,48 @@
+import { useParams } from 'wouter';
+import { storedDateToDay } from '@/lib/dateOnly';
+import { formatIsoDay } from '@/lib/time';
+import { useLanguage, useText } from '@/state/language';
+import { StatusBadge } from '@/ui/badges';
+import { Inline, Rows } from '../../ui/layout';
+import { PlainRow } from '../../ui/LongList';
+import { NotOnPhone, Screen } from '../../ui/Screen';
+import { useAssets } from './useStock';
+
+/** Shows what identifies an asset, where it belongs and who uses it. */
+export function AssetScreen() {
+  const t = useText();
+  const language = useLanguage();
+  const { id } = useParams<{ id: string }>();
+  const { assets, statuses } = useAssets();
+  const asset = assets.find((other) => other.id === id);
+  if (asset === undefined) return <NotOnPhone back="/scan" />;
+  const status = statuses[asset.status];
+  const facts = {
+    User: asset.user,
+    Location: asset.location,
+    Model: asset.model,
+    'Asset tag': asset.tag,
+    'Serial number': asset.serial,
+    'Warranty until': asset.warranty && formatIsoDay(storedDateToDay(new Date(asset.warranty)), language),
+  };
+  return (
+    <Screen title={asset.title} back="/scan">
+      <Inline>
+        <span className="muted">{asset.number}</span>
+        {status !== undefined && <StatusBadge status={asset.status} {...status} />}
+        {asset.lent === true && t.stock.onLoan}
+      </Inline>
+      <Rows>
+        {Object.entries(facts).map(
+          ([label, value]) =>
+            value !== undefined && (
+              <PlainRow key={label}>
+                <span className="muted">{t.term(label)}</span>
+                <b>{value}</b>
+              </PlainRow>
+            ),
+        )}
+      </Rows>
+    </Screen>
+  );
+}

@@ -1,0 +1,77 @@
+import { Button } from '@mantine/core';
+import type { PhoneListedAsset, PhoneStocktake, UnknownCode } from '@/bridge/api.gen';
+import { isRepeatedClick } from '@/lib/clicks';
+import { useText } from '@/state/language';
+import { enqueue } from '../../outbox';
+import { Section } from '../../ui/layout';
+import { LongList, PlainRow } from '../../ui/LongList';
+import type { Finding } from './tally';
+
+interface FindingsProps {
+  stocktake: PhoneStocktake;
+  findings: Record<Finding, PhoneListedAsset[]>;
+  /** Absent while the person is not counting, and then nothing can be corrected. */
+  markFound: ((asset: PhoneListedAsset) => void) | undefined;
+}
+
+/** Lists a stock-take's discrepancies, loans and confirmed assets, in the desktop's order. */
+export function Findings({ stocktake: { place, unknown }, findings, markFound }: FindingsProps) {
+  const t = useText();
+  const move = ({ id, title, location = '' }: PhoneListedAsset) =>
+    void enqueue('asset-location', {
+      record: id,
+      label: t.stock.updateLocation,
+      subject: title,
+      text: place,
+      input: { from: location, to: place },
+    });
+  const remove = ({ code, round }: UnknownCode) =>
+    void enqueue('stocktake-code', {
+      record: round,
+      label: t.stock.misread({ code }),
+      subject: place,
+      input: { code, misread: true },
+    });
+  // A corrected row disappears, so the second tap of a double tap would hit the next one.
+  const button = (label: string, correct: () => void) =>
+    markFound && (
+      <Button variant="default" maw="48%" onClick={(click) => isRepeatedClick(click) || correct()}>
+        {label}
+      </Button>
+    );
+  const section = (finding: Finding, label = '', correct?: (asset: PhoneListedAsset) => void) =>
+    findings[finding].length > 0 && (
+      <Section title={t.phoneStock.counted({ title: t.stock[finding], count: findings[finding].length })}>
+        <LongList items={findings[finding]}>
+          {(asset) => (
+            <PlainRow key={asset.id} button={correct && button(label, () => correct(asset))}>
+              <b>{asset.title}</b>
+              <span className="muted">
+                {[asset.tag, asset.location ?? t.stock.noLocation, asset.user].filter(Boolean).join(' · ')}
+              </span>
+            </PlainRow>
+          )}
+        </LongList>
+      </Section>
+    );
+  return (
+    <>
+      {section('elsewhere', t.stock.updateLocation, move)}
+      {section('retired')}
+      {unknown.length > 0 && (
+        <Section title={t.phoneStock.counted({ title: t.stock.unknown, count: unknown.length })}>
+          <LongList items={unknown}>
+            {(scanned) => (
+              <PlainRow key={scanned.code} button={button(t.common.remove, () => remove(scanned))}>
+                <b>{scanned.code}</b>
+              </PlainRow>
+            )}
+          </LongList>
+        </Section>
+      )}
+      {section('missing', t.stock.markFound, markFound)}
+      {section('onLoan')}
+      {section('found')}
+    </>
+  );
+}

@@ -1,0 +1,47 @@
+import { Button, TextInput, UnstyledButton } from '@mantine/core';
+import { useMemo } from 'react';
+import { listLocations } from '@/entities/stock/locations';
+import { useText } from '@/state/language';
+import { useDataset } from '../../datasets';
+import { useDraft } from '../../drafts';
+import { LongList } from '../../ui/LongList';
+import { Screen } from '../../ui/Screen';
+import { useStartRound } from './useStock';
+
+const draftKey = 'stocktake/location';
+
+/** Asks for a location, suggesting those where assets are recorded, and starts a stock-take there. */
+export function NewStocktakeScreen() {
+  const t = useText();
+  const assets = useDataset('assets')?.assets;
+  const locations = useMemo(
+    () => listLocations((assets ?? []).map(({ location = '' }) => ({ key: location, count: 1 }))),
+    [assets],
+  );
+  const [typed, setTyped] = useDraft(draftKey);
+  const place = typed.trim();
+  const startRound = useStartRound();
+  return (
+    <Screen title={t.stock.startStocktake} back="/scan">
+      <TextInput
+        label={t.stock.where}
+        description={t.stock.whereHint}
+        maxLength={200}
+        value={typed}
+        onChange={(event) => setTyped(event.currentTarget.value)}
+      />
+      <Button disabled={place === ''} onClick={() => void startRound(place, [draftKey])}>
+        {t.stock.begin}
+      </Button>
+      <LongList items={locations.filter(({ name }) => name.toLowerCase().includes(place.toLowerCase()))}>
+        {({ name, devices }) => (
+          <li key={name}>
+            <UnstyledButton w="100%" mih={56} p="sm" onClick={() => setTyped(name)}>
+              <b>{name}</b> <span className="muted">{t.stock.devicesThere({ count: devices })}</span>
+            </UnstyledButton>
+          </li>
+        )}
+      </LongList>
+    </Screen>
+  );
+}

@@ -1,0 +1,48 @@
+import { expect, test } from 'vitest';
+import { type StockAction, tally, withUnsent } from './tally';
+
+const stocktake = {
+  place: 'Building 1',
+  rounds: [{ id: 'theirs', begun: '2026-03-01T09:00:00Z', open: true, mine: false }],
+  seen: ['here', 'next door', 'old'],
+  unknown: [{ code: 'X-1', round: 'theirs', by: 'Ben' }],
+};
+
+test('assets are classified as on the desktop', () => {
+  const assets = [
+    { id: 'here', tag: 'A-1', location: 'building  1, room 14' },
+    { id: 'duplicate', tag: 'a-1' },
+    { id: 'unseen' },
+    { id: 'next door', location: 'Building 12' },
+    { id: 'old', status: 'retired' },
+    { id: 'ordered', status: 'ordered' },
+    { id: 'lent', lent: true },
+  ].map((asset) => ({ title: '', number: '', status: 'in_use', location: 'Building 1', ...asset }));
+  const open = { label: '', phase: 'open' };
+  const statuses = { in_use: open, ordered: open, retired: { label: '', phase: 'closed' } };
+  expect(tally(stocktake, { assets, statuses, total: assets.length })).toMatchObject({
+    findings: {
+      found: [{ id: 'here' }],
+      elsewhere: [{ id: 'next door' }],
+      retired: [{ id: 'old' }],
+      missing: [{ id: 'unseen' }],
+      onLoan: [{ id: 'lent' }],
+    },
+    progress: { seen: 1, total: 2 },
+  });
+});
+
+test('an unsent round joins a stocktake of the same week, but not an older one', () => {
+  const actionsOn = (at: string): StockAction[] => {
+    const common = { id: '', at, label: '', subject: '', screen: '', state: 'unsent' } as const;
+    return [
+      { ...common, name: 'stocktake-start', record: 'mine', input: { place: 'building 1' } },
+      { ...common, name: 'stocktake-scan', record: 'unseen', input: { round: 'mine' } },
+      { ...common, name: 'stocktake-code', record: 'theirs', input: { code: 'X-1', misread: true } },
+    ];
+  };
+  expect(withUnsent([stocktake], actionsOn('2026-03-07'))).toMatchObject([
+    { seen: ['here', 'next door', 'old', 'unseen'], unknown: [] },
+  ]);
+  expect(withUnsent([stocktake], actionsOn('2026-03-09')).map(({ seen }) => seen.length)).toEqual([1, 3]);
+});

@@ -1,0 +1,80 @@
+// These rules repeat those of the desktop's stock-take (stocktakeTally in Go) for display, because a scan needs its answer offline.
+import type { PhoneAssetList, PhoneListedAsset, PhoneStocktake } from '@/bridge/api.gen';
+import type { Action } from '../../outbox';
+
+export const stockActions = ['stocktake-start', 'stocktake-scan', 'stocktake-code', 'transition'] as const;
+export type StockAction = Action<(typeof stockActions)[number]>;
+
+const maxRoundGapMs = 7 * 24 * 3_600_000;
+
+const normalise = (location: string) => location.trim().replace(/\s+/g, ' ').toLowerCase();
+
+/** "Building 1, room 14" is within "Building 1", but "Building 12" is not. */
+function isWithin(location: string | undefined, place: string): boolean {
+  const [inner, outer] = [normalise(location ?? ''), normalise(place)];
+  return outer !== '' && inner.startsWith(outer) && !/^[\p{L}\p{Nd}]/u.test(inner.slice(outer.length));
+}
+
+export const findByRound = (stocktakes: readonly PhoneStocktake[], round: string): PhoneStocktake | undefined =>
+  stocktakes.find(({ rounds }) => rounds.some(({ id }) => id === round));
+
+/** Returns the stock-takes as they will be once the unsent actions have arrived. */
+export function withUnsent(downloaded: readonly PhoneStocktake[], unsent: readonly StockAction[]): PhoneStocktake[] {
+  const stocktakes = structuredClone([...downloaded]);
+  for (const { name, record, input, at } of unsent) {
+    const stocktake = findByRound(stocktakes, name === 'stocktake-scan' ? input.round : record);
+    if (stocktake === undefined) {
+      if (name === 'stocktake-start') addRound(stocktakes, record, input.place, at);
+    } else if (name === 'stocktake-scan') {
+      stocktake.seen.push(record);
+    } else if (name === 'stocktake-code') {
+      stocktake.unknown = stocktake.unknown.filter(({ code }) => code !== input.code);
+      if (input.misread !== true) stocktake.unknown.push({ code: input.code, round: record, by: '' });
+    } else if (name === 'transition') {
+      for (const round of stocktake.rounds) if (round.id === record) round.open = input.to !== 'finished';
+    }
+  }
+  return stocktakes;
+}
+
+/** Adds the person's round to a recent stock-take of the same location, or else as a new one. */
+function addRound(stocktakes: PhoneStocktake[], id: string, place: string, begun: string): void {
+  const round = { id, begun, open: true, mine: true };
+  const joined = stocktakes.find(
+    (other) =>
+      normalise(other.place) === normalise(place) &&
+      other.rounds.some((earlier) => Date.parse(begun) - Date.parse(earlier.begun) <= maxRoundGapMs),
+  );
+  if (joined === undefined) stocktakes.unshift({ place, rounds: [round], seen: [], unknown: [] });
+  else joined.rounds.push(round);
+}
+
+/** Classifies an asset that was seen at a place. */
+export function outcomeOf(asset: PhoneListedAsset, place: string, { statuses }: PhoneAssetList) {
+  if (statuses[asset.status]?.phase === 'closed') return 'retired';
+  return isWithin(asset.location, place) ? 'found' : 'elsewhere';
+}
+
+export type Finding = 'found' | 'elsewhere' | 'retired' | 'missing' | 'onLoan';
+
+/** Compares a stock-take with the assets. Neither an asset on loan nor a duplicate record of a scanned tag is missing. */
+export function tally({ place, seen }: PhoneStocktake, list: PhoneAssetList) {
+  const findings: Record<Finding, PhoneListedAsset[]> = {
+    found: [],
+    elsewhere: [],
+    retired: [],
+    missing: [],
+    onLoan: [],
+  };
+  const seenIds = new Set(seen);
+  const seenTags = new Set(list.assets.filter(({ id }) => seenIds.has(id)).map(({ tag }) => tag?.toLowerCase()));
+  const isExpected = ({ status, location }: PhoneListedAsset) =>
+    list.statuses[status]?.phase === 'open' && status !== 'ordered' && isWithin(location, place);
+  for (const asset of list.assets) {
+    if (seenIds.has(asset.id)) findings[outcomeOf(asset, place, list)].push(asset);
+    else if (isExpected(asset) && !seenTags.has(asset.tag?.toLowerCase() ?? ''))
+      findings[asset.lent === true ? 'onLoan' : 'missing'].push(asset);
+  }
+  const confirmed = findings.found.filter(isExpected).length;
+  return { findings, progress: { seen: confirmed, total: confirmed + findings.missing.length } };
+}

@@ -1,0 +1,51 @@
+import { useMemo, useState } from 'react';
+import { useLocation } from 'wouter';
+import type { PhoneAssetList, PhoneStocktake } from '@/bridge/api.gen';
+import { newId } from '@/lib/ids';
+import { useText } from '@/state/language';
+import { useDataset } from '../../datasets';
+import { enqueue, useUnsent } from '../../outbox';
+import { stockActions, withUnsent } from './tally';
+
+const noAssets: PhoneAssetList = { assets: [], statuses: {}, total: 0 };
+const collator = new Intl.Collator(undefined, { numeric: true });
+
+/** Returns the assets by location and name, including the corrections that are still in the outbox. */
+export function useAssets(): PhoneAssetList {
+  const list = useDataset('assets') ?? noAssets;
+  const sorted = useMemo(
+    () =>
+      list.assets.toSorted(
+        (a, b) => collator.compare(a.location ?? '', b.location ?? '') || collator.compare(a.title, b.title),
+      ),
+    [list],
+  );
+  const moved = new Map(useUnsent('asset-location').map(({ record, input }) => [record, input.to]));
+  return {
+    ...list,
+    assets: sorted.map((asset) => (moved.has(asset.id) ? { ...asset, location: moved.get(asset.id) } : asset)),
+  };
+}
+
+/** Returns the stock-takes, including what is still in the outbox. */
+export const useStocktakes = (): PhoneStocktake[] =>
+  withUnsent(useDataset('stocktakes')?.stocktakes ?? [], useUnsent(...stockActions));
+
+/** Returns a function that starts the person's round at a location and opens it. */
+export function useStartRound(): (place: string, drafts?: string[]) => Promise<void> {
+  const t = useText();
+  const [, navigate] = useLocation();
+  const [record] = useState(newId);
+  return async (place, drafts) => {
+    if (
+      await enqueue('stocktake-start', {
+        record,
+        label: t.stock.startStocktake,
+        subject: place,
+        input: { place },
+        drafts,
+      })
+    )
+      navigate(`/scan/stocktakes/${record}`, { replace: true });
+  };
+}

@@ -1,0 +1,30 @@
+const screenOfKind: Readonly<Record<string, string>> = {
+  incident: '/jobs',
+  request: '/jobs',
+  task: '/jobs',
+  asset: '/assets',
+  article: '/articles',
+  plan: '/plans',
+  continuity_event: '/plans/events',
+};
+
+/** Parses HTML without loading its pictures. */
+export const parseHtml = (html: string): HTMLElement => new DOMParser().parseFromString(html, 'text/html').body;
+
+/**
+ * Adapts sanitised HTML to an installed app, which has no Back button. Links to records open the app's screens, web links open in the
+ * browser, and links that only a desktop can follow become text. Task list checkboxes get an accessible name.
+ */
+export function adaptHtml(html: string, checkboxLabel: string): string {
+  const body = parseHtml(html);
+  for (const link of body.querySelectorAll('a')) {
+    const href = link.getAttribute('href') ?? '';
+    const { record, kind = '' } = link.dataset;
+    const screen = screenOfKind[kind];
+    if (record !== undefined && screen !== undefined) link.setAttribute('href', `#${screen}/${record}`);
+    else if (/^https?:/i.test(href)) Object.assign(link, { target: '_blank', rel: 'noreferrer' });
+    else if (!/^(tel|mailto):/i.test(href)) link.replaceWith(...link.childNodes);
+  }
+  for (const checkbox of body.querySelectorAll('input')) checkbox.setAttribute('aria-label', checkboxLabel);
+  return body.innerHTML;
+}
