@@ -3234,6 +3234,125 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/phone/actions/book-part": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Take a visit's part from stock, or return it */
+        post: operations["phone-action-book-part"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/actions/delete-time-entry": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Delete a time entry */
+        post: operations["phone-action-delete-time-entry"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/actions/edit-parts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Add or remove a visit's free-text parts */
+        post: operations["phone-action-edit-parts"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/actions/link-asset": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Link a scanned asset to a job */
+        post: operations["phone-action-link-asset"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/actions/log-time": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Create a time entry */
+        post: operations["phone-action-log-time"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/actions/note": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Add an internal note to a job */
+        post: operations["phone-action-note"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/actions/photo": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Attach a photo to a job */
+        post: operations["phone-action-photo"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/phone/actions/plan-start": {
         parameters: {
             query?: never;
@@ -3268,6 +3387,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/phone/actions/reply": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Reply to a ticket's requester and the other participants */
+        post: operations["phone-action-reply"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/phone/actions/set": {
         parameters: {
             query?: never;
@@ -3279,6 +3415,40 @@ export interface paths {
         put?: never;
         /** Set a field from a phone */
         post: operations["phone-action-set"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/actions/signature": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Attach a customer's signature to a job */
+        post: operations["phone-action-signature"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/actions/start-visit": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Create a visit with its departure or arrival */
+        post: operations["phone-action-start-visit"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3421,6 +3591,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/phone/data/jobs": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the person's tickets and tasks with their visits */
+        get: operations["phone-data-jobs"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/phone/data/pairing": {
         parameters: {
             query?: never;
@@ -3430,6 +3617,23 @@ export interface paths {
         };
         /** Get this phone's name and the end of its session */
         get: operations["phone-data-pairing"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/data/parts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the consumables that can be used on a visit */
+        get: operations["phone-data-parts"];
         put?: never;
         post?: never;
         delete?: never;
@@ -10515,6 +10719,66 @@ export interface components {
              */
             record: string;
         };
+        PhoneActionRequestPhoneAssetLinkInput: {
+            /**
+             * Format: date-time
+             * @description when the person acted
+             */
+            at: string;
+            /** Format: uuid */
+            id: string;
+            input: components["schemas"]["PhoneAssetLinkInput"];
+            /**
+             * Format: uuid
+             * @description the record that the action edits or creates
+             */
+            record: string;
+        };
+        PhoneActionRequestPhoneBookingInput: {
+            /**
+             * Format: date-time
+             * @description when the person acted
+             */
+            at: string;
+            /** Format: uuid */
+            id: string;
+            input: components["schemas"]["PhoneBookingInput"];
+            /**
+             * Format: uuid
+             * @description the record that the action edits or creates
+             */
+            record: string;
+        };
+        PhoneActionRequestPhoneCommentInput: {
+            /**
+             * Format: date-time
+             * @description when the person acted
+             */
+            at: string;
+            /** Format: uuid */
+            id: string;
+            input: components["schemas"]["PhoneCommentInput"];
+            /**
+             * Format: uuid
+             * @description the record that the action edits or creates
+             */
+            record: string;
+        };
+        PhoneActionRequestPhoneDeletionInput: {
+            /**
+             * Format: date-time
+             * @description when the person acted
+             */
+            at: string;
+            /** Format: uuid */
+            id: string;
+            input: components["schemas"]["PhoneDeletionInput"];
+            /**
+             * Format: uuid
+             * @description the record that the action edits or creates
+             */
+            record: string;
+        };
         PhoneActionRequestPhoneLocationUpdate: {
             /**
              * Format: date-time
@@ -10524,6 +10788,36 @@ export interface components {
             /** Format: uuid */
             id: string;
             input: components["schemas"]["PhoneLocationUpdate"];
+            /**
+             * Format: uuid
+             * @description the record that the action edits or creates
+             */
+            record: string;
+        };
+        PhoneActionRequestPhonePartsInput: {
+            /**
+             * Format: date-time
+             * @description when the person acted
+             */
+            at: string;
+            /** Format: uuid */
+            id: string;
+            input: components["schemas"]["PhonePartsInput"];
+            /**
+             * Format: uuid
+             * @description the record that the action edits or creates
+             */
+            record: string;
+        };
+        PhoneActionRequestPhonePhotoInput: {
+            /**
+             * Format: date-time
+             * @description when the person acted
+             */
+            at: string;
+            /** Format: uuid */
+            id: string;
+            input: components["schemas"]["PhonePhotoInput"];
             /**
              * Format: uuid
              * @description the record that the action edits or creates
@@ -10575,6 +10869,21 @@ export interface components {
              */
             record: string;
         };
+        PhoneActionRequestPhoneSignatureInput: {
+            /**
+             * Format: date-time
+             * @description when the person acted
+             */
+            at: string;
+            /** Format: uuid */
+            id: string;
+            input: components["schemas"]["PhoneSignatureInput"];
+            /**
+             * Format: uuid
+             * @description the record that the action edits or creates
+             */
+            record: string;
+        };
         PhoneActionRequestPhoneStepUpdate: {
             /**
              * Format: date-time
@@ -10584,6 +10893,21 @@ export interface components {
             /** Format: uuid */
             id: string;
             input: components["schemas"]["PhoneStepUpdate"];
+            /**
+             * Format: uuid
+             * @description the record that the action edits or creates
+             */
+            record: string;
+        };
+        PhoneActionRequestPhoneTimeEntryInput: {
+            /**
+             * Format: date-time
+             * @description when the person acted
+             */
+            at: string;
+            /** Format: uuid */
+            id: string;
+            input: components["schemas"]["PhoneTimeEntryInput"];
             /**
              * Format: uuid
              * @description the record that the action edits or creates
@@ -10614,6 +10938,21 @@ export interface components {
             /** Format: uuid */
             id: string;
             input: components["schemas"]["PhoneUnknownCode"];
+            /**
+             * Format: uuid
+             * @description the record that the action edits or creates
+             */
+            record: string;
+        };
+        PhoneActionRequestPhoneVisitInput: {
+            /**
+             * Format: date-time
+             * @description when the person acted
+             */
+            at: string;
+            /** Format: uuid */
+            id: string;
+            input: components["schemas"]["PhoneVisitInput"];
             /**
              * Format: uuid
              * @description the record that the action edits or creates
@@ -10679,6 +11018,12 @@ export interface components {
              */
             omitted: number;
         };
+        PhoneAssetLinkInput: {
+            /** @description the asset that the phone showed for the code */
+            asset?: string;
+            /** @description as scanned or typed */
+            code: string;
+        };
         PhoneAssetList: {
             /** @description sorted by id */
             assets: components["schemas"]["PhoneListedAsset"][];
@@ -10695,6 +11040,27 @@ export interface components {
         PhoneAssetStatus: {
             label: string;
             phase: string;
+        };
+        PhoneBookingInput: {
+            /** Format: uuid */
+            supply: string;
+            /**
+             * Format: int64
+             * @description the pieces taken from stock; negative for a return
+             */
+            used: number;
+        };
+        PhoneComment: {
+            /** Format: date-time */
+            at: string;
+            by: components["schemas"]["Ref"] | null;
+            html: string;
+            item: string;
+            /** @enum {string} */
+            kind: "reply" | "note";
+        };
+        PhoneCommentInput: {
+            text: string;
         };
         PhoneDataPhoneArticleTitles: {
             /** @description absent if the phone already has this version */
@@ -10716,9 +11082,19 @@ export interface components {
             data?: components["schemas"]["PhoneEvents"];
             version: string;
         };
+        PhoneDataPhoneJobs: {
+            /** @description absent if the phone already has this version */
+            data?: components["schemas"]["PhoneJobs"];
+            version: string;
+        };
         PhoneDataPhonePairing: {
             /** @description absent if the phone already has this version */
             data?: components["schemas"]["PhonePairing"];
+            version: string;
+        };
+        PhoneDataPhoneParts: {
+            /** @description absent if the phone already has this version */
+            data?: components["schemas"]["PhoneParts"];
             version: string;
         };
         PhoneDataPhonePlans: {
@@ -10731,6 +11107,7 @@ export interface components {
             data?: components["schemas"]["PhoneStocktakes"];
             version: string;
         };
+        PhoneDeletionInput: Record<string, never>;
         PhoneEvent: {
             /** @description sanitised HTML */
             briefing: string;
@@ -10769,6 +11146,27 @@ export interface components {
              */
             omitted: number;
         };
+        PhoneFile: {
+            media: string;
+            name: string;
+            /** @description the hexadecimal hash of the content */
+            sha256: string;
+            /** Format: int64 */
+            size: number;
+        };
+        PhoneFormField: {
+            choices?: components["schemas"]["Choice"][];
+            /** @description for an instant: it is a date without a time */
+            day?: boolean;
+            default?: components["schemas"]["FieldValue"];
+            label: string;
+            name: string;
+            required: boolean;
+            /** @description the field is shown only if one of these conditions is true */
+            shownWhen?: components["schemas"]["ShownWhen"][];
+            /** @enum {string} */
+            type: "text" | "markdown" | "choice" | "ref" | "instant" | "integer" | "flag" | "money" | "entry" | "link";
+        };
         PhoneInstructions: {
             /** @description the ids of the roles to call */
             contacts?: string[];
@@ -10776,6 +11174,124 @@ export interface components {
             html?: string;
             /** @description its path */
             runbook?: string;
+        };
+        PhoneJob: {
+            /** @description the record that a task belongs to */
+            about?: components["schemas"]["RecordSummary"];
+            /** @description the description of the record that a task belongs to */
+            aboutHtml?: string;
+            /** @description the site's address */
+            address: string;
+            /** @description the user is its assignee */
+            assigned: boolean;
+            contact: components["schemas"]["Contact"] | null;
+            /** @description oldest first */
+            conversation: components["schemas"]["PhoneComment"][];
+            descriptionHtml: string;
+            devices: components["schemas"]["PhoneJobAsset"][];
+            /** Format: date-time */
+            due: string | null;
+            /**
+             * Format: date-time
+             * @description the planned end of the visit
+             */
+            end: string | null;
+            /** @description the user's own time entries */
+            entries: components["schemas"]["TimeEntry"][];
+            /** @description the fields that the phone can edit, and those with a sync conflict */
+            fields: components["schemas"]["FieldView"][];
+            files: components["schemas"]["PhoneJobFile"][];
+            /** @description for an asset: the icon of its class, such as laptop */
+            icon?: string;
+            id: string;
+            kind: string;
+            number?: string;
+            /**
+             * Format: int64
+             * @description the number of replies and notes that are left out
+             */
+            olderEntries: number;
+            /** @description it has edits that are not synced yet */
+            pending: boolean;
+            /** @description the ticket's location, such as a building or a room */
+            place: string;
+            /** @description the record is restricted, and the reader may know only its kind and number */
+            placeholder?: boolean;
+            priority?: components["schemas"]["Choice"];
+            provisional?: string;
+            /** @description the names of those to whom a reply is mailed */
+            replyTo?: string[];
+            signatures: components["schemas"]["PhoneSignature"][];
+            /**
+             * Format: date-time
+             * @description the planned arrival
+             */
+            start: string | null;
+            status?: string;
+            /** @description set if a reply starts work */
+            statusAfterReply?: string;
+            statusLabel?: string;
+            statusPhase?: string;
+            statuses: components["schemas"]["PhoneJobStatus"][];
+            title: string;
+            /** @description the user's newest visit */
+            visit: components["schemas"]["VisitView"] | null;
+            visits: components["schemas"]["PhoneVisit"][];
+        };
+        PhoneJobAsset: {
+            /**
+             * Format: date-time
+             * @description when that ticket was created
+             */
+            at: string | null;
+            device: components["schemas"]["RecordSummary"];
+            /** @description the most recent other ticket about the asset */
+            last: components["schemas"]["RecordSummary"] | null;
+            /** @description the job names no asset, but its requester uses this one */
+            presumed?: boolean;
+            /** @description that ticket's resolution */
+            resolution: string;
+            resolutionHtml: string;
+        };
+        PhoneJobFile: {
+            item: string;
+            name: string;
+            /** @description its path, if the phone should store it */
+            picture?: string;
+        };
+        PhoneJobStatus: {
+            key: string;
+            label: string;
+            next: components["schemas"]["PhoneJobTransition"][];
+            phase: string;
+        };
+        PhoneJobTransition: {
+            label: string;
+            optional?: string[];
+            /** @description why the user may not take it */
+            refusal?: string;
+            required?: string[];
+            /**
+             * Format: int64
+             * @description the number of open tasks, if it ends the work
+             */
+            tasks?: number;
+            to: string;
+        };
+        PhoneJobs: {
+            /** @description by kind and name, the fields that transitions ask for */
+            formFields: {
+                [key: string]: {
+                    [key: string]: components["schemas"]["PhoneFormField"];
+                };
+            };
+            /** @description sorted by time and location */
+            jobs: components["schemas"]["PhoneJob"][];
+            /**
+             * Format: int64
+             * @description the number of unfinished jobs beyond the limit
+             */
+            omitted: number;
         };
         PhoneListedAsset: {
             id: string;
@@ -10803,6 +11319,23 @@ export interface components {
             /** Format: date-time */
             expires?: string;
             name: string;
+        };
+        PhoneParts: {
+            /**
+             * Format: int64
+             * @description the number of consumables beyond the limit
+             */
+            omitted: number;
+            supplies: components["schemas"]["SupplyView"][];
+        };
+        PhonePartsInput: {
+            /** @description such as 2.5 × Cable */
+            add: string[] | null;
+            /** @description entries as the author saw them; one whose quantity has changed since stays */
+            remove: string[] | null;
+        };
+        PhonePhotoInput: {
+            file: components["schemas"]["PhoneFile"];
         };
         PhonePlan: {
             /** @description sanitised HTML */
@@ -10877,6 +11410,19 @@ export interface components {
             /** Format: uuid */
             round: string;
         };
+        PhoneSignature: {
+            /** Format: date-time */
+            at: string;
+            picture: string;
+            signer: string;
+            visits: components["schemas"]["StatementLine"][];
+        };
+        PhoneSignatureInput: {
+            file: components["schemas"]["PhoneFile"];
+            signer: string;
+            /** @description the visits as the customer saw them */
+            visits: components["schemas"]["StatementLine"][] | null;
+        };
         PhoneStep: {
             /** @description the keys of the steps on which it depends */
             after?: string[];
@@ -10924,6 +11470,15 @@ export interface components {
             mayCount: boolean;
             stocktakes: components["schemas"]["PhoneStocktake"][];
         };
+        PhoneTimeEntryInput: {
+            /** Format: date */
+            day: string;
+            /** Format: uuid */
+            job: string;
+            /** Format: int64 */
+            minutes: number;
+            note: string;
+        };
         PhoneTransitionInput: {
             /** @description the status that the author saw */
             from: string;
@@ -10959,6 +11514,49 @@ export interface components {
              * @description of the whole file
              */
             size: number;
+        };
+        PhoneVisit: {
+            /** Format: date-time */
+            arrived: string | null;
+            /** @description what was done */
+            done: string;
+            fields: components["schemas"]["FieldView"][];
+            /** @description the consumables from which parts were booked */
+            fromStock: string[];
+            id: string;
+            /** Format: date-time */
+            left: string | null;
+            mine: boolean;
+            /** @description the times are out of order */
+            misordered?: boolean;
+            /** @description such as 2 × Toner 26X */
+            parts: string[];
+            /** @description it has edits that are not synced yet */
+            pending: boolean;
+            /** Format: date-time */
+            setOff: string | null;
+            technician: components["schemas"]["Ref"] | null;
+            /**
+             * Format: int64
+             * @description minutes
+             */
+            travel: number;
+            /**
+             * Format: int64
+             * @description minutes
+             */
+            work: number;
+        };
+        PhoneVisitInput: {
+            /** Format: uuid */
+            job: string;
+            /** @enum {string} */
+            step: "set_off_at" | "arrived_at";
+            /**
+             * Format: date-time
+             * @description stored as it is, because a customer may have signed for it
+             */
+            time: string;
         };
         PlanFinding: {
             about?: components["schemas"]["Ref"];
@@ -12771,6 +13369,18 @@ export interface components {
             required: string[];
             to: string;
         };
+        StatementLine: {
+            /** Format: date-time */
+            arrived?: string;
+            done?: string;
+            /** Format: date-time */
+            left?: string;
+            parts?: string[];
+            /** Format: date-time */
+            setOff?: string;
+            technician: string;
+            visit: string;
+        };
         Status: {
             /** @description the progress of this device's first sync, while it runs */
             arriving?: components["schemas"]["InitialSyncProgress"];
@@ -14042,34 +14652,61 @@ export type PersonalData = components['schemas']['PersonalData'];
 export type PersonalDataMatch = components['schemas']['PersonalDataMatch'];
 export type PhoneActionRequestPhoneActivation = components['schemas']['PhoneActionRequestPhoneActivation'];
 export type PhoneActionRequestPhoneArticleChoice = components['schemas']['PhoneActionRequestPhoneArticleChoice'];
+export type PhoneActionRequestPhoneAssetLinkInput = components['schemas']['PhoneActionRequestPhoneAssetLinkInput'];
+export type PhoneActionRequestPhoneBookingInput = components['schemas']['PhoneActionRequestPhoneBookingInput'];
+export type PhoneActionRequestPhoneCommentInput = components['schemas']['PhoneActionRequestPhoneCommentInput'];
+export type PhoneActionRequestPhoneDeletionInput = components['schemas']['PhoneActionRequestPhoneDeletionInput'];
 export type PhoneActionRequestPhoneLocationUpdate = components['schemas']['PhoneActionRequestPhoneLocationUpdate'];
+export type PhoneActionRequestPhonePartsInput = components['schemas']['PhoneActionRequestPhonePartsInput'];
+export type PhoneActionRequestPhonePhotoInput = components['schemas']['PhoneActionRequestPhonePhotoInput'];
 export type PhoneActionRequestPhoneRoundStart = components['schemas']['PhoneActionRequestPhoneRoundStart'];
 export type PhoneActionRequestPhoneSetInput = components['schemas']['PhoneActionRequestPhoneSetInput'];
 export type PhoneActionRequestPhoneSighting = components['schemas']['PhoneActionRequestPhoneSighting'];
+export type PhoneActionRequestPhoneSignatureInput = components['schemas']['PhoneActionRequestPhoneSignatureInput'];
 export type PhoneActionRequestPhoneStepUpdate = components['schemas']['PhoneActionRequestPhoneStepUpdate'];
+export type PhoneActionRequestPhoneTimeEntryInput = components['schemas']['PhoneActionRequestPhoneTimeEntryInput'];
 export type PhoneActionRequestPhoneTransitionInput = components['schemas']['PhoneActionRequestPhoneTransitionInput'];
 export type PhoneActionRequestPhoneUnknownCode = components['schemas']['PhoneActionRequestPhoneUnknownCode'];
+export type PhoneActionRequestPhoneVisitInput = components['schemas']['PhoneActionRequestPhoneVisitInput'];
 export type PhoneActionResult = components['schemas']['PhoneActionResult'];
 export type PhoneActivation = components['schemas']['PhoneActivation'];
 export type PhoneArticle = components['schemas']['PhoneArticle'];
 export type PhoneArticleChoice = components['schemas']['PhoneArticleChoice'];
 export type PhoneArticleTitles = components['schemas']['PhoneArticleTitles'];
 export type PhoneArticles = components['schemas']['PhoneArticles'];
+export type PhoneAssetLinkInput = components['schemas']['PhoneAssetLinkInput'];
 export type PhoneAssetList = components['schemas']['PhoneAssetList'];
 export type PhoneAssetStatus = components['schemas']['PhoneAssetStatus'];
+export type PhoneBookingInput = components['schemas']['PhoneBookingInput'];
+export type PhoneComment = components['schemas']['PhoneComment'];
+export type PhoneCommentInput = components['schemas']['PhoneCommentInput'];
 export type PhoneDataPhoneArticleTitles = components['schemas']['PhoneDataPhoneArticleTitles'];
 export type PhoneDataPhoneArticles = components['schemas']['PhoneDataPhoneArticles'];
 export type PhoneDataPhoneAssetList = components['schemas']['PhoneDataPhoneAssetList'];
 export type PhoneDataPhoneEvents = components['schemas']['PhoneDataPhoneEvents'];
+export type PhoneDataPhoneJobs = components['schemas']['PhoneDataPhoneJobs'];
 export type PhoneDataPhonePairing = components['schemas']['PhoneDataPhonePairing'];
+export type PhoneDataPhoneParts = components['schemas']['PhoneDataPhoneParts'];
 export type PhoneDataPhonePlans = components['schemas']['PhoneDataPhonePlans'];
 export type PhoneDataPhoneStocktakes = components['schemas']['PhoneDataPhoneStocktakes'];
+export type PhoneDeletionInput = components['schemas']['PhoneDeletionInput'];
 export type PhoneEvent = components['schemas']['PhoneEvent'];
 export type PhoneEvents = components['schemas']['PhoneEvents'];
+export type PhoneFile = components['schemas']['PhoneFile'];
+export type PhoneFormField = components['schemas']['PhoneFormField'];
 export type PhoneInstructions = components['schemas']['PhoneInstructions'];
+export type PhoneJob = components['schemas']['PhoneJob'];
+export type PhoneJobAsset = components['schemas']['PhoneJobAsset'];
+export type PhoneJobFile = components['schemas']['PhoneJobFile'];
+export type PhoneJobStatus = components['schemas']['PhoneJobStatus'];
+export type PhoneJobTransition = components['schemas']['PhoneJobTransition'];
+export type PhoneJobs = components['schemas']['PhoneJobs'];
 export type PhoneListedAsset = components['schemas']['PhoneListedAsset'];
 export type PhoneLocationUpdate = components['schemas']['PhoneLocationUpdate'];
 export type PhonePairing = components['schemas']['PhonePairing'];
+export type PhoneParts = components['schemas']['PhoneParts'];
+export type PhonePartsInput = components['schemas']['PhonePartsInput'];
+export type PhonePhotoInput = components['schemas']['PhonePhotoInput'];
 export type PhonePlan = components['schemas']['PhonePlan'];
 export type PhonePlans = components['schemas']['PhonePlans'];
 export type PhoneRound = components['schemas']['PhoneRound'];
@@ -14077,15 +14714,20 @@ export type PhoneRoundStart = components['schemas']['PhoneRoundStart'];
 export type PhoneSession = components['schemas']['PhoneSession'];
 export type PhoneSetInput = components['schemas']['PhoneSetInput'];
 export type PhoneSighting = components['schemas']['PhoneSighting'];
+export type PhoneSignature = components['schemas']['PhoneSignature'];
+export type PhoneSignatureInput = components['schemas']['PhoneSignatureInput'];
 export type PhoneStep = components['schemas']['PhoneStep'];
 export type PhoneStepCondition = components['schemas']['PhoneStepCondition'];
 export type PhoneStepUpdate = components['schemas']['PhoneStepUpdate'];
 export type PhoneStocktake = components['schemas']['PhoneStocktake'];
 export type PhoneStocktakes = components['schemas']['PhoneStocktakes'];
+export type PhoneTimeEntryInput = components['schemas']['PhoneTimeEntryInput'];
 export type PhoneTransitionInput = components['schemas']['PhoneTransitionInput'];
 export type PhoneUnknownCode = components['schemas']['PhoneUnknownCode'];
 export type PhoneUpload = components['schemas']['PhoneUpload'];
 export type PhoneUploadInputBody = components['schemas']['PhoneUploadInputBody'];
+export type PhoneVisit = components['schemas']['PhoneVisit'];
+export type PhoneVisitInput = components['schemas']['PhoneVisitInput'];
 export type PlanFinding = components['schemas']['PlanFinding'];
 export type PlanInputBody = components['schemas']['PlanInputBody'];
 export type PlanReadiness = components['schemas']['PlanReadiness'];
@@ -14242,6 +14884,7 @@ export type StartEventInputBody = components['schemas']['StartEventInputBody'];
 export type StarterUpdates = components['schemas']['StarterUpdates'];
 export type StateDetail = components['schemas']['StateDetail'];
 export type StateTransition = components['schemas']['StateTransition'];
+export type StatementLine = components['schemas']['StatementLine'];
 export type Status = components['schemas']['Status'];
 export type StatusBoard = components['schemas']['StatusBoard'];
 export type StatusView = components['schemas']['StatusView'];
@@ -21059,6 +21702,237 @@ export interface operations {
             };
         };
     };
+    "phone-action-book-part": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PhoneActionRequestPhoneBookingInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneActionResult"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "phone-action-delete-time-entry": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PhoneActionRequestPhoneDeletionInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneActionResult"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "phone-action-edit-parts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PhoneActionRequestPhonePartsInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneActionResult"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "phone-action-link-asset": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PhoneActionRequestPhoneAssetLinkInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneActionResult"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "phone-action-log-time": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PhoneActionRequestPhoneTimeEntryInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneActionResult"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "phone-action-note": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PhoneActionRequestPhoneCommentInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneActionResult"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "phone-action-photo": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PhoneActionRequestPhonePhotoInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneActionResult"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "phone-action-plan-start": {
         parameters: {
             query?: never;
@@ -21125,6 +21999,39 @@ export interface operations {
             };
         };
     };
+    "phone-action-reply": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PhoneActionRequestPhoneCommentInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneActionResult"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "phone-action-set": {
         parameters: {
             query?: never;
@@ -21135,6 +22042,72 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["PhoneActionRequestPhoneSetInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneActionResult"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "phone-action-signature": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PhoneActionRequestPhoneSignatureInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneActionResult"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "phone-action-start-visit": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PhoneActionRequestPhoneVisitInput"];
             };
         };
         responses: {
@@ -21418,6 +22391,38 @@ export interface operations {
             };
         };
     };
+    "phone-data-jobs": {
+        parameters: {
+            query?: {
+                /** @description the version that the phone has */
+                known?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneDataPhoneJobs"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "phone-data-pairing": {
         parameters: {
             query?: {
@@ -21437,6 +22442,38 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["PhoneDataPhonePairing"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "phone-data-parts": {
+        parameters: {
+            query?: {
+                /** @description the version that the phone has */
+                known?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneDataPhoneParts"];
                 };
             };
             /** @description An error, with a code and a message for users */

@@ -6,6 +6,8 @@ export interface Draft {
   key: string;
   text: string;
   screen: string;
+  /** What the author saw when they began to type, if the text will replace a value. */
+  baseline?: unknown;
 }
 
 export const drafts = createStore<readonly Draft[]>([]);
@@ -19,8 +21,8 @@ export async function loadDrafts(): Promise<void> {
 }
 
 /** Saves a draft at once, because a phone may close the app without warning. An empty text deletes it. */
-export function saveDraft(key: string, text: string): void {
-  const draft = { key, text, screen: currentScreen() };
+export function saveDraft(key: string, text: string, baseline?: unknown): void {
+  const draft = { key, text, screen: currentScreen(), baseline };
   drafts.set((all) => [...all.filter((other) => other.key !== key), ...(text === '' ? [] : [draft])]);
   database()
     .then(async (db) => (text === '' ? db.delete('drafts', key) : db.put('drafts', draft)))

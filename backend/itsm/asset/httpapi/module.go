@@ -45,6 +45,7 @@ func register(router *api.Router, server *api.Server) {
 	s.registerStocktake(router)
 	s.registerSupplies(router)
 	registerPhone(router)
+	s.registerPhoneJobs(router)
 }
 
 // routeClasses says who may call each of these routes.

@@ -105,14 +105,11 @@ func (s routes) bookSupply(ctx context.Context, in *bookInput) (*api.Body[Supply
 	if err != nil {
 		return nil, err
 	}
-	if state.Kind != supply.Supply || in.Body.Amount == 0 {
-		return nil, fault.New(
-			fault.Invalid, op, i18n.T("asset.invalidStockMovement", "Choose a consumable and enter the quantity to add or withdraw."),
-		)
+	movement, err := stockIntent(state, in.Body.Amount)
+	if err != nil {
+		return nil, err
 	}
-	intents := []desk.Intent{{
-		Record: state.ID, Mutations: []record.Mutation{{Op: record.OpCount, Field: supply.FieldQuantity, Delta: in.Body.Amount}},
-	}}
+	intents := []desk.Intent{movement}
 	var issues []record.Draft
 	r := v.NewReadContext()
 	if in.Body.For != "" {
@@ -144,6 +141,16 @@ func (s routes) bookSupply(ctx context.Context, in *bookInput) (*api.Body[Supply
 		return nil, err
 	}
 	return api.Respond(supplyView(v, state), nil)
+}
+
+// stockIntent returns the edit that adds a positive or negative amount to a supply's stock.
+func stockIntent(state *record.State, amount int64) (desk.Intent, error) {
+	if state.Kind != supply.Supply || amount == 0 {
+		message := i18n.T("asset.invalidStockMovement", "Choose a consumable and enter the quantity to add or withdraw.")
+		return desk.Intent{}, fault.New(fault.Invalid, "api.bookSupply", message)
+	}
+	count := record.Mutation{Op: record.OpCount, Field: supply.FieldQuantity, Delta: amount}
+	return desk.Intent{Record: state.ID, Mutations: []record.Mutation{count}}, nil
 }
 
 // saveMovement saves the edits and the new records of a stock movement together, or nothing if one is refused.

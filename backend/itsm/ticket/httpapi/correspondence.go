@@ -206,7 +206,7 @@ func (e *outgoingEmail) reply() ([]record.Mutation, error) {
 	}
 	// An outdated leader mails every reply to the requesters and the watchers, and to nobody else.
 	if plan.IsDefault && (len(plan.Watchers)+len(plan.Cc)+len(plan.Bcc) == 0 || e.records.Desk().HasOutdatedNode()) {
-		return []record.Mutation{e.entry(trait.FieldReplies, map[string]record.Value{trait.ItemText: record.Text(e.request.Text)})}, nil
+		return e.ordinaryReply(), nil
 	}
 	e.header, e.unwatch = plan.Header, plan.Unwatch
 	values, err := e.outgoingValues("")
@@ -217,6 +217,11 @@ func (e *outgoingEmail) reply() ([]record.Mutation, error) {
 		values[ticket.ItemAudience] = ticket.EncodeAudience(e.ticket.ID, plan.Audience)
 	}
 	return append([]record.Mutation{e.entry(trait.FieldReplies, values)}, e.watcherRemovals(e.ticket)...), nil
+}
+
+// ordinaryReply returns the mutation that adds a reply without chosen recipients.
+func (e *outgoingEmail) ordinaryReply() []record.Mutation {
+	return []record.Mutation{e.entry(trait.FieldReplies, map[string]record.Value{trait.ItemText: record.Text(e.request.Text)})}
 }
 
 // watcherRemovals returns the mutations that remove from a ticket the watchers whom the author took off the recipients.

@@ -6,18 +6,25 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/itsm/ticket/visit"
+	"holdfast/backend/service/task"
 )
 
 // Module returns what the ticket area adds to the API.
 func Module() api.Module {
 	presenter := api.Presenter{
 		PreferredByNumber: true, ChoiceKinds: map[string]string{ticket.FieldCategory: ticket.Category}, PDFSection: printTimeSpent,
+		PhoneFields: phoneTicketFields,
 	}
 	return api.Module{
 		Routes:  register,
 		Classes: routeClasses,
 		Delays:  listDelays,
-		Kinds:   map[string]api.Presenter{ticket.Incident: presenter, ticket.Request: presenter},
+		Kinds: map[string]api.Presenter{
+			ticket.Incident: presenter,
+			ticket.Request:  presenter,
+			task.Task:       {PhoneFields: []string{trait.FieldStatus}},
+			visit.Visit:     {PhoneFields: phoneVisitFields},
+		},
 		Fields: map[string]api.FieldOptions{
 			ticket.FieldChannel:     api.Internal,
 			ticket.FieldDueReason:   api.Internal,
@@ -42,6 +49,7 @@ func register(router *api.Router, server *api.Server) {
 	s.registerDispatch(router)
 	s.registerHandover(router)
 	s.registerChildTickets(router)
+	s.registerPhone(router)
 	s.registerSiteMoves(router)
 	s.registerSLANotices(router)
 	s.registerSLAPreview(router)

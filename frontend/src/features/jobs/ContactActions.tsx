@@ -3,14 +3,9 @@ import { IconMapPin, IconPhone } from '@tabler/icons-react';
 import type { JobView } from '@/bridge/api.gen';
 import { phoneLink } from '@/lib/phoneNumbers';
 import { followExternalLink } from '@/records/externalLinks';
+import { formatAddress, mapLink } from '@/records/visits/location';
 import { useText } from '@/state/language';
 import classes from './jobs.module.css';
-
-const mapSearchUrl = 'https://www.openstreetmap.org/search?query=';
-
-/** Formats a job's location and address on one line. */
-export const formatLocation = ({ place, address }: Pick<JobView, 'place' | 'address'>): string =>
-  [place, address.replace(/\s*\n\s*/g, ', ')].filter(Boolean).join(' · ');
 
 /** Buttons that call the job's contact and show its address on a map. */
 export function ContactActions({ job, short = false }: { job: JobView; /** Shows only the icons. */ short?: boolean }) {
@@ -32,9 +27,9 @@ export function ContactActions({ job, short = false }: { job: JobView; /** Shows
       ? []
       : [
           {
-            href: mapSearchUrl + encodeURIComponent(address.replace(/\s*\n\s*/g, ', ')),
-            label: t.visits.map({ address: address.replace(/\s*\n\s*/g, ', ') }),
-            words: address.replace(/\s*\n\s*/g, ', '),
+            href: mapLink(address),
+            label: t.visits.map({ address: formatAddress(address) }),
+            words: formatAddress(address),
             icon: IconMapPin,
           },
         ]),

@@ -11,8 +11,9 @@ import { Page, Section } from '@/ui/page';
 import { PendingDot } from '@/ui/PendingDot';
 import { Empty, Loaded } from '@/ui/states';
 import classes from './jobs.module.css';
-import { ContactActions, formatLocation } from './ContactActions';
-import { isLate, formatVisitProgress, formatJobTime } from './jobTime';
+import { ContactActions } from './ContactActions';
+import { formatLocation } from '@/records/visits/location';
+import { isLate, formatVisitProgress, formatJobTime } from '@/records/visits/jobTime';
 
 /** Lists a technician's jobs for today, followed by their other jobs, laid out for a small touch screen. */
 export function DayScreen() {

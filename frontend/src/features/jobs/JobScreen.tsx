@@ -26,7 +26,7 @@ import { Photos } from './Photos';
 import { ContactActions } from './ContactActions';
 import { Signatures, SignDialog } from './CustomerSignature';
 import { VisitTimes } from './VisitTimes';
-import { formatVisitProgress, formatJobTime } from './jobTime';
+import { formatVisitProgress, formatJobTime } from '@/records/visits/jobTime';
 import { RestrictButton } from '@/records/restriction/RestrictButton';
 import { RestrictionBadge } from '@/records/restriction/RestrictionBadge';
 

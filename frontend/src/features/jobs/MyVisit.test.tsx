@@ -6,7 +6,7 @@ import type { RecordDetail, SupplyView, VisitView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { newQueryClient } from '@/bridge/queryClient';
 import { MyVisit } from './MyVisit';
-import { addTextPart } from './parts';
+import { addTextPart } from '@/records/visits/parts';
 
 afterEach(() => {
   vi.unstubAllGlobals();

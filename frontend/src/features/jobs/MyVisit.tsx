@@ -4,7 +4,7 @@ import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { type FormEvent, useRef, useState } from 'react';
 import type { FieldView, RecordDetail, SupplyView, VisitView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
-import { formatNumber, parseNumber } from '@/lib/numbers';
+import { formatNumber } from '@/lib/numbers';
 import { asList } from '@/state/mutations';
 import { useRecordEdits } from '@/state/edits';
 import { useLanguage, useText } from '@/state/language';
@@ -14,7 +14,15 @@ import { ParsedInput } from '@/ui/inputs/ParsedInput';
 import { Section } from '@/ui/page';
 import { IconButton } from '@/ui/buttons';
 import classes from './jobs.module.css';
-import { addTextPart, bookingOf, onePiece, quantityDecimals } from './parts';
+import {
+  addTextPart,
+  bookingOf,
+  findSupply,
+  onePiece,
+  parseQuantity,
+  quantityDecimals,
+  supplyLabel,
+} from '@/records/visits/parts';
 
 /** Edits the work notes and the parts used on the current user's visit. */
 export function MyVisit({ visit }: { visit: VisitView | null }) {
@@ -58,21 +66,12 @@ function VisitNotes({ record }: { record: RecordDetail }) {
   );
 }
 
-/** Labels a supply with its store, because two stores may stock the same item. */
-const supplyLabel = ({ title, store }: SupplyView): string => (store === '' ? title : `${title} · ${store}`);
-
 interface PartsProps {
   visit: string;
   field: FieldView;
   /** The ids of the supplies from which parts were booked. */
   bookedSupplyIds: readonly string[];
   save: ReturnType<typeof useRecordEdits>['save'];
-}
-
-/** Parses a quantity into thousandths. Returns null unless it is above zero and below one billion. */
-function parseQuantity(typed: string, language: string): number | null {
-  const quantity = parseNumber(typed, language, quantityDecimals);
-  return quantity !== null && quantity > 0 && quantity < 1e9 * onePiece ? quantity : null;
 }
 
 /**
@@ -97,9 +96,7 @@ function Parts({ visit, field, bookedSupplyIds, save }: PartsProps) {
     if (part === '' || amount === null || isAdding.current) return;
     isAdding.current = true;
     const count = amount / onePiece;
-    const supply =
-      supplies.find((candidate) => supplyLabel(candidate) === part) ??
-      supplies.find((candidate) => candidate.title === part);
+    const supply = findSupply(supplies, part);
     const added =
       supply !== undefined && Number.isInteger(count)
         ? book(supply, -count)

@@ -9,10 +9,9 @@ import { useNow } from '@/state/clock';
 import { useDraft } from '@/state/drafts';
 import { useText } from '@/state/language';
 import { DateInput } from '@/ui/inputs/DateInput';
+import { maxLoggedMinutes } from './steps';
 import type { EntryValues } from './useTimeEntries';
 import { reveal } from '@/ui/reveal';
-
-const maxMinutes = 24 * 60;
 
 interface Draft {
   duration: string;
@@ -47,7 +46,7 @@ export function TimeEntryForm({ draftKey, entry, autoFocus, save, close }: TimeE
   const [isChecked, setChecked] = useState(false);
   const durationInput = useRef<HTMLInputElement>(null);
   const minutes = parseMinutes(draft.duration) ?? 0;
-  const isValid = minutes >= 1 && minutes <= maxMinutes;
+  const isValid = minutes >= 1 && minutes <= maxLoggedMinutes;
   const isInFuture = draft.day > today && draft.day !== before.day;
   const finish = () => {
     dropDraft();

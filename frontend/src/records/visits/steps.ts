@@ -5,6 +5,9 @@ import { formatDurationMinutes } from '@/lib/time';
 /** The timestamp fields of a visit, which a button sets to the current time. */
 export type VisitStep = 'set_off_at' | 'arrived_at' | 'left_at';
 
+/** One time entry holds at most a day. */
+export const maxLoggedMinutes = 24 * 60;
+
 /** Returns a technician's next step. After a visit has ended, that is the start of a new one. */
 export function nextStep(visit: VisitView | null): VisitStep {
   if (visit === null || visit.left !== null) return 'set_off_at';

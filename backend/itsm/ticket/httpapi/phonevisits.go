@@ -1,0 +1,102 @@
+package httpapi
+
+import (
+	"context"
+	"slices"
+
+	"holdfast/app/api"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/ticket/visit"
+)
+
+// PhoneVisitInput is the input of the action "start-visit".
+type PhoneVisitInput struct {
+	Job  string `json:"job" format:"uuid"`
+	Step string `json:"step" enum:"set_off_at,arrived_at"`
+	Time string `json:"time" format:"date-time" doc:"stored as it is, because a customer may have signed for it"`
+}
+
+func (s routes) startVisitFromPhone(ctx context.Context, v *api.Services, action api.PhoneAction, in *PhoneVisitInput) error {
+	return s.createVisit(ctx, v, desk.Creation{ID: action.Record, Action: "start_visit"}, in.Job, map[string]any{in.Step: in.Time})
+}
+
+// PhoneTimeEntryInput is the input of the action "log-time".
+type PhoneTimeEntryInput struct {
+	Job     string `json:"job" format:"uuid"`
+	Minutes int64  `json:"minutes"`
+	Day     string `json:"day" format:"date"`
+	Note    string `json:"note"`
+}
+
+func (s routes) logTimeFromPhone(ctx context.Context, v *api.Services, action api.PhoneAction, in *PhoneTimeEntryInput) error {
+	values := map[string]any{visit.FieldLogged: float64(in.Minutes), visit.FieldLeft: in.Day, visit.FieldWorkDone: in.Note}
+	return s.createVisit(ctx, v, desk.Creation{ID: action.Record}, in.Job, values)
+}
+
+// createVisit completes a creation as the actor's visit for a job, at the job's site and with further JSON values, and saves it.
+func (s routes) createVisit(ctx context.Context, v *api.Services, c desk.Creation, jobID string, values map[string]any) error {
+	job, err := LoadJob(ctx, s.Server, jobID)
+	if err != nil {
+		return err
+	}
+	kind, _ := v.Kinds.Kind(visit.Visit)
+	pairs, err := v.ParseFieldValues(kind, values)
+	if err != nil {
+		return err
+	}
+	c.Kind, c.Site = visit.Visit, job.Space.Site()
+	c.Fields = map[string]record.Value{
+		visit.FieldTitle: job.Shown(trait.FieldTitle), visit.FieldFor: record.Ref(job.ID),
+		visit.FieldTechnician: record.Ref(v.Actor.Person),
+	}
+	for _, pair := range pairs {
+		c.Fields[pair.Field] = pair.Value
+	}
+	_, err = v.Desk.Create(ctx, v.Actor, c)
+	return err
+}
+
+// PhoneDeletionInput is the input of the action "delete-time-entry".
+type PhoneDeletionInput struct{}
+
+func (s routes) deleteTimeEntryFromPhone(ctx context.Context, v *api.Services, action api.PhoneAction, _ *PhoneDeletionInput) error {
+	state, err := LoadVisit(ctx, s.Server, action.Record)
+	if err != nil || state.Archived {
+		return err
+	}
+	if entry := visit.Read(state); !entry.IsTimeEntry() || entry.Technician != v.Actor.Person {
+		return fault.New(fault.Invalid, opPhoneJob, i18n.T("visit.notOwnEntry", "On a phone you can delete only your own time entries."))
+	}
+	_, err = v.Edit(ctx, state.ID, "archive", record.Mutation{Op: record.OpArchive})
+	return err
+}
+
+// PhonePartsInput is the input of the action "edit-parts".
+type PhonePartsInput struct {
+	Remove []string `json:"remove" doc:"entries as the author saw them; one whose quantity has changed since stays"`
+	Add    []string `json:"add" doc:"such as 2.5 × Cable"`
+}
+
+func (s routes) editPartsFromPhone(ctx context.Context, v *api.Services, action api.PhoneAction, in *PhonePartsInput) error {
+	state, err := LoadVisit(ctx, s.Server, action.Record)
+	if err != nil {
+		return err
+	}
+	var mutations []record.Mutation
+	for _, part := range visit.Read(state).Parts {
+		if slices.Contains(in.Remove, part) {
+			mutations = append(mutations, record.Mutation{Op: record.OpRemove, Field: visit.FieldParts, Value: record.Text(part)})
+		}
+	}
+	for _, part := range in.Add {
+		mutations = append(mutations, record.Mutation{Op: record.OpAdd, Field: visit.FieldParts, Value: record.Text(part)})
+	}
+	if len(mutations) > 0 {
+		_, err = v.Edit(ctx, state.ID, "edit", mutations...)
+	}
+	return err
+}

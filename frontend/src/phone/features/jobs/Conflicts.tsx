@@ -1,0 +1,44 @@
+import type { FieldView } from '@/bridge/api.gen';
+import { storedDateToDay } from '@/lib/dateOnly';
+import { fieldLabel } from '@/lib/i18n';
+import { formatDateTime, formatIsoDay } from '@/lib/time';
+import { authorOf } from '@/records/authorOf';
+import { useLanguage, useText } from '@/state/language';
+import { Notice, TypedText } from '../../ui/layout';
+import type { JobProps } from './job';
+
+/** Shows every field of a job and its visits that has a sync conflict. */
+export const Conflicts = ({ job }: JobProps) =>
+  [job, ...job.visits].flatMap(({ id, fields }) =>
+    fields
+      .filter(({ conflicts }) => conflicts.length > 0)
+      .map((field) => <Conflict key={id + field.name} field={field} />),
+  );
+
+function Conflict({ field }: { field: FieldView }) {
+  const t = useText();
+  const language = useLanguage();
+  const format = (display = '') => {
+    if (display === '') return t.ticket.emptyValue;
+    if (field.day === true) return formatIsoDay(storedDateToDay(new Date(display)), language);
+    if (field.type === 'instant') return formatDateTime(new Date(display), language);
+    if (field.type === 'flag') return display === 'true' ? t.common.yes : t.common.no;
+    return field.type === 'choice' ? t.term(display) : display;
+  };
+  return (
+    <Notice tone="risk">
+      <b>{t.ticket.conflictTitle({ field: fieldLabel(t, field.label) })}</b>
+      {[field, ...field.conflicts].map(({ display, by }, index) => (
+        <div key={index}>
+          <p className="muted">
+            {index === 0 ? t.ticket.currentValue : t.ticket.conflictingValue} · {authorOf(t, by)}
+          </p>
+          <TypedText>
+            <b>{format(display)}</b>
+          </TypedText>
+        </div>
+      ))}
+      <p>{t.phoneJobs.conflictHint}</p>
+    </Notice>
+  );
+}

@@ -1,0 +1,50 @@
+import type { PhoneJob } from '@/bridge/api.gen';
+import { dayOf } from '@/lib/days';
+import { formatLocation } from '@/records/visits/location';
+import { useNow } from '@/state/clock';
+import { useText } from '@/state/language';
+import { useDataset } from '../../datasets';
+import { Row, Rows, Section } from '../../ui/layout';
+import { listOf } from './job';
+import { JobFacts } from './JobFacts';
+import { useJobs } from './useJobs';
+
+/** Lists today's jobs, the user's other tickets and tasks, and those that were finished last. */
+export function JobLists() {
+  const t = useText();
+  const day = dayOf(useNow());
+  const jobs = useJobs();
+  const data = useDataset('jobs');
+  if (data === undefined) return null;
+  const jobsIn = (list: ReturnType<typeof listOf>) => jobs.filter((job) => listOf(job, day) === list);
+  const [today, others, finished] = [jobsIn('today'), jobsIn('others'), jobsIn('finished')];
+  return (
+    <>
+      <Section title={t.visits.today}>
+        {today.length === 0 ? <p>{t.visits.nothing}</p> : <JobRows jobs={today} />}
+      </Section>
+      {others.length > 0 && (
+        <Section title={t.visits.others}>
+          <JobRows jobs={others} />
+        </Section>
+      )}
+      {data.omitted > 0 && <p>{t.phoneJobs.omitted({ count: data.omitted })}</p>}
+      {finished.length > 0 && (
+        <Section title={t.phoneJobs.recentlyFinished}>
+          <JobRows jobs={finished} />
+        </Section>
+      )}
+    </>
+  );
+}
+
+const JobRows = ({ jobs }: { jobs: readonly PhoneJob[] }) => (
+  <Rows>
+    {jobs.map((job) => (
+      <Row key={job.id} href={`/jobs/${job.id}`} title={job.title}>
+        <span>{[job.contact?.name, formatLocation(job)].filter(Boolean).join(' · ')}</span>
+        <JobFacts job={job} />
+      </Row>
+    ))}
+  </Rows>
+);

@@ -1,0 +1,114 @@
+import { Button } from '@mantine/core';
+import { Link, useParams } from 'wouter';
+import { useText } from '@/state/language';
+import { Buttons, Notice, RenderedText, Section } from '../../ui/layout';
+import { NotOnPhone, Screen } from '../../ui/Screen';
+import { Assets, ScanScreen } from './Assets';
+import { Conflicts } from './Conflicts';
+import { Contact } from './Contact';
+import { Conversation } from './Conversation';
+import { EditableText } from './EditableText';
+import { currentVisit, type JobProps, subjectOf } from './job';
+import { JobFacts } from './JobFacts';
+import classes from './jobs.module.css';
+import { Parts } from './Parts';
+import { Photos } from './Photos';
+import { Signatures } from './Signatures';
+import { SignScreen } from './SignScreen';
+import { StatusScreen } from './StatusScreen';
+import { TimeEntries } from './TimeEntries';
+import { useJobs } from './useJobs';
+import { VisitSteps } from './VisitSteps';
+import { VisitTimes } from './VisitTimes';
+
+/** Shows a ticket or task in three tabs, or one of the screens below it. */
+export function JobScreen() {
+  const t = useText();
+  const { id, view } = useParams();
+  const job = useJobs().find((candidate) => candidate.id === id);
+  if (job === undefined) return <NotOnPhone />;
+  if (view === 'scan') return <ScanScreen job={job} />;
+  if (view === 'sign') return <SignScreen job={job} />;
+  if (view === 'status') return <StatusScreen job={job} />;
+  const path = `/jobs/${job.id}`;
+  const details = { href: path, label: t.common.details, Content: Details };
+  const tabs = [
+    details,
+    { href: `${path}/visit`, label: t.phoneJobs.visit, Content: Visit },
+    { href: `${path}/conversation`, label: t.ticket.conversation, Content: Conversation },
+  ];
+  const open = tabs.find(({ href }) => href === `${path}/${view ?? ''}`) ?? details;
+  return (
+    <Screen title={job.title} back="/">
+      <JobFacts job={job} />
+      {!job.assigned && <Notice tone="risk">{t.phoneJobs.reassigned}</Notice>}
+      <Conflicts job={job} />
+      <Buttons>
+        <VisitSteps job={job} />
+        <Button variant="default" component={Link} href={`${path}/status`}>
+          {t.ticket.changeStatus}
+        </Button>
+      </Buttons>
+      <nav className={classes.tabs} aria-label={t.phoneJobs.sections}>
+        {tabs.map((tab) => (
+          <Link key={tab.href} href={tab.href} replace aria-current={tab === open ? 'page' : undefined}>
+            {tab.label}
+          </Link>
+        ))}
+      </nav>
+      <open.Content job={job} />
+    </Screen>
+  );
+}
+
+function Details({ job }: JobProps) {
+  const t = useText();
+  return (
+    <>
+      {job.descriptionHtml !== '' && (
+        <Section title={t.ticket.description}>
+          <RenderedText html={job.descriptionHtml} />
+        </Section>
+      )}
+      {job.about && (
+        <Section title={subjectOf(job.about)}>
+          <RenderedText html={job.aboutHtml ?? ''} />
+        </Section>
+      )}
+      <Contact job={job} />
+      <Assets job={job} />
+      {job.files.length > 0 && <Photos job={job} />}
+    </>
+  );
+}
+
+function Visit({ job }: JobProps) {
+  const t = useText();
+  const visit = currentVisit(job);
+  return (
+    <>
+      <VisitTimes job={job} />
+      {visit === undefined ? (
+        <p>{t.visits.beginFirst}</p>
+      ) : (
+        <>
+          <Section title={t.visits.done}>
+            <EditableText
+              key={visit.id}
+              job={job}
+              record={visit}
+              field="work_done"
+              label={t.visits.done}
+              editLabel={t.visits.writeDone}
+              isLong
+            />
+          </Section>
+          <Parts job={job} visit={visit} />
+        </>
+      )}
+      <Photos job={job} />
+      {job.visits.length > 0 && <Signatures job={job} />}
+      <TimeEntries job={job} />
+    </>
+  );
+}
