@@ -91,7 +91,7 @@ func (c *Connector) runAsLeader(ctx context.Context) {
 	defer cancel()
 	for _, task := range []func(context.Context) error{
 		jobs.reconcileJobs, c.reencryptSecrets, leavers.createChecklists, c.recordSchedules, c.pageOnCall, dispatch.dispatchNewCommits,
-		c.issueReports, c.sendExampleMails, c.testMailboxes,
+		c.issueReports, c.sendExampleMails, c.testMailboxes, c.createPushKey,
 		c.whenChanged(c.applyAccessRules, governance.KindGrant, governance.KindCampaign, identity.Person),
 		c.whenChanged(c.rerouteApprovals, identity.Person, identity.Team, catalog.Service, asset.Asset, governance.KindRight),
 		c.whenChanged(c.unassignOutsiders, identity.Person, identity.Team),

@@ -94,19 +94,23 @@ type round struct {
 	// Channels and their senders count once they are committed. Tickets and their logs count at once.
 	committed, records *desk.RecordCache
 	active             []channel.Config
-	senders            map[record.ID][]*record.State // by channel
+	senders            map[record.ID][]*record.State // by channel or phone
+	pushAccess         *record.State                 // the settings of browser access if this device may push pages, or nil
 }
 
 // RunOnce starts sending all due pages and updates, and fetching replies, without waiting for either. It sends nothing unless this device
-// is the leader or a sender of a channel, or if records cannot be read, which is its only error. It must not run concurrently with itself
-// or with Run.
+// is the leader, a sender of a channel or a node that pushes to phones, or if records cannot be read, which is its only error. It must not
+// run concurrently with itself or with Run.
 func (p *Pager) RunOnce(ctx context.Context) error {
 	r := &round{now: p.Services.Now(), device: p.device, committed: p.desk.CommittedRecords(), records: p.desk.Records()}
 	r.active, r.senders = channel.Active(r.committed.Find(channel.Kind, nil)), map[record.ID][]*record.State{}
 	for _, c := range r.active {
 		r.senders[c.ID] = integrationservice.SendersOf(r.committed, c)
 	}
-	hasDuty := slices.ContainsFunc(r.active, func(c channel.Config) bool { return p.IsNode || r.isSender(c.ID) })
+	if p.IsNode {
+		r.pushAccess = integrationservice.PushAccess(r.committed)
+	}
+	hasDuty := r.pushAccess != nil || slices.ContainsFunc(r.active, func(c channel.Config) bool { return p.IsNode || r.isSender(c.ID) })
 	p.watch.noticeSleep(time.Now(), r.now)
 	if !hasDuty {
 		return r.committed.Err()
@@ -116,10 +120,12 @@ func (p *Pager) RunOnce(ctx context.Context) error {
 	if r.situation, isNewRole = p.watch.observe(r.contact, r.now); isNewRole {
 		p.seen = nil
 	}
-	if !r.contact.IsLeader && !slices.ContainsFunc(r.active, func(c channel.Config) bool { return r.isSender(c.ID) }) {
+	isSender := r.pushAccess != nil || slices.ContainsFunc(r.active, func(c channel.Config) bool { return r.isSender(c.ID) })
+	if !r.contact.IsLeader && !isSender {
 		return r.committed.Err()
 	}
 	pages := integrationservice.PageCandidates(r.records, r.active, r.now)
+	r.addPhones(pages)
 	all := slices.Concat(pages, integrationservice.UpdateCandidates(r.records, r.active, r.now))
 	attempts := p.dueAttempts(r, append(all, p.fallbackMails(r)...))
 	if err := cmp.Or(r.committed.Err(), r.records.Err()); err != nil {
@@ -167,9 +173,12 @@ func (p *Pager) logOf(records *desk.RecordCache, ticket *record.State) []paging.
 	})
 }
 
-// config returns the settings of the active notification channel with the id. It panics for any other id.
+// config returns the settings of the active notification channel with the id. Any other id in a route is a phone's.
 func (r *round) config(id record.ID) channel.Config {
-	return r.active[slices.IndexFunc(r.active, func(c channel.Config) bool { return c.ID == id })]
+	if at := slices.IndexFunc(r.active, func(c channel.Config) bool { return c.ID == id }); at >= 0 {
+		return r.active[at]
+	}
+	return channel.Config{ID: id, Type: channel.WebPush}
 }
 
 // isSender reports whether this device is an emergency sender of the channel with the id, or has its modem.

@@ -63,7 +63,12 @@ func (p *Pager) startSending(ctx context.Context, r *round, attempts []outbound.
 	}
 	for l, batch := range batches {
 		state := r.committed.Get(l.channel)
-		p.startLane(l, func() { p.sendBatch(ctx, state, batch) })
+		if r.config(l.channel).Type == channel.WebPush { // a page has one route to each phone
+			incident := r.records.Get(batch[0].Candidate.Ticket)
+			p.startLane(l, func() { p.push(ctx, &batch[0], r.pushAccess, state, incident) })
+		} else {
+			p.startLane(l, func() { p.sendBatch(ctx, state, batch) })
+		}
 	}
 }
 

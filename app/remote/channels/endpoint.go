@@ -94,7 +94,12 @@ func (e endpoint) do(ctx context.Context, r request) ([]byte, error) {
 	if response.StatusCode/100 == 2 {
 		return body, nil
 	}
-	return nil, &remote.Rejection{
+	return nil, e.rejection(response, body)
+}
+
+// rejection returns the error for a response whose status is not 2xx.
+func (e endpoint) rejection(response *http.Response, body []byte) error {
+	return &remote.Rejection{
 		Response:   join(" ", strconv.Itoa(response.StatusCode), e.excerpt(body)),
 		Permanent:  response.StatusCode == http.StatusRequestEntityTooLarge,
 		RetryAfter: retryafter.Parse(response.Header, time.Now(), retryAfterMax),

@@ -6,6 +6,14 @@ import { promisify } from 'node:util';
 export async function createCertificate(folder: string): Promise<string> {
   const file = join(folder, 'gateway.pem');
   const request = 'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 1 -subj /CN=localhost'.split(' ');
-  await promisify(execFile)('openssl', [...request, '-keyout', file, '-out', file]);
+  await promisify(execFile)('openssl', [
+    ...request,
+    '-addext',
+    'subjectAltName=DNS:localhost,IP:127.0.0.1',
+    '-keyout',
+    file,
+    '-out',
+    file,
+  ]);
   return file;
 }

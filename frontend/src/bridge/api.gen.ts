@@ -3200,6 +3200,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/phone/actions/acknowledge": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Acknowledge an on-call page */
+        post: operations["phone-action-acknowledge"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/phone/actions/article-choice": {
         parameters: {
             query?: never;
@@ -3523,6 +3540,40 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/phone/actions/vote": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Approve or reject a record */
+        post: operations["phone-action-vote"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/data/approvals": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the approvals that await your decision */
+        get: operations["phone-data-approvals"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/phone/data/article-titles": {
         parameters: {
             query?: never;
@@ -3608,6 +3659,40 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/phone/data/on-call": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the on-call shifts with phone numbers */
+        get: operations["phone-data-on-call"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/data/pages": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List your open on-call pages */
+        get: operations["phone-data-pages"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/phone/data/pairing": {
         parameters: {
             query?: never;
@@ -3659,6 +3744,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/phone/data/push": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the phone's push notification status */
+        get: operations["phone-data-push"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/phone/data/stocktakes": {
         parameters: {
             query?: never;
@@ -3687,6 +3789,40 @@ export interface paths {
         get: operations["phone-picture"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/push": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /** Save or remove the phone's push subscription */
+        put: operations["set-phone-push"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/push/test": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Send a test notification to the phone */
+        post: operations["test-phone-push"];
         delete?: never;
         options?: never;
         head?: never;
@@ -6589,6 +6725,15 @@ export interface components {
             answers: {
                 [key: string]: string;
             };
+        };
+        ApprovalFact: {
+            label: string;
+            value: string;
+        };
+        ApprovalFile: {
+            name: string;
+            /** @description the path of its content, if it is a picture */
+            picture?: string;
         };
         ApprovalGroup: {
             /** @description the group's votes are not binding */
@@ -10365,6 +10510,11 @@ export interface components {
             overlaps: components["schemas"]["ShiftView"][];
             rotas: components["schemas"]["RotaView"][];
         };
+        OnCallContact: {
+            id: string;
+            name: string;
+            phone?: string;
+        };
         OpenMajor: {
             major: components["schemas"]["RecordSummary"];
             /** @description no status update has been posted yet; the first is due on acceptance */
@@ -10689,6 +10839,25 @@ export interface components {
             shared?: boolean;
             text: string;
         };
+        PhoneAcknowledgement: {
+            /** @description the id of the page that was shown */
+            page: string;
+        };
+        PhoneActionRequestPhoneAcknowledgement: {
+            /**
+             * Format: date-time
+             * @description when the person acted
+             */
+            at: string;
+            /** Format: uuid */
+            id: string;
+            input: components["schemas"]["PhoneAcknowledgement"];
+            /**
+             * Format: uuid
+             * @description the record that the action edits or creates
+             */
+            record: string;
+        };
         PhoneActionRequestPhoneActivation: {
             /**
              * Format: date-time
@@ -10959,6 +11128,21 @@ export interface components {
              */
             record: string;
         };
+        PhoneActionRequestPhoneVote: {
+            /**
+             * Format: date-time
+             * @description when the person acted
+             */
+            at: string;
+            /** Format: uuid */
+            id: string;
+            input: components["schemas"]["PhoneVote"];
+            /**
+             * Format: uuid
+             * @description the record that the action edits or creates
+             */
+            record: string;
+        };
         PhoneActionResult: {
             /** @description why it was parked */
             detail?: string;
@@ -10975,6 +11159,29 @@ export interface components {
             plan: string;
             /** @description the steps that the phone showed, which may since have been edited */
             steps: components["schemas"]["PhoneStep"][] | null;
+        };
+        PhoneApproval: {
+            approval: components["schemas"]["ApprovalView"];
+            /** @description present if the record is a change */
+            change?: components["schemas"]["ChangeSummary"];
+            /** @description the total price of a request from a form */
+            cost?: string;
+            facts: components["schemas"]["ApprovalFact"][];
+            files: components["schemas"]["ApprovalFile"][];
+            record: components["schemas"]["Ref"];
+            requester?: string;
+            /** @description send it back with the vote */
+            seen: components["schemas"]["SeenApproval"];
+            /** @description such as a form's answers or a change's plans; the values are sanitised HTML */
+            texts: components["schemas"]["ApprovalFact"][];
+        };
+        PhoneApprovals: {
+            approvals: components["schemas"]["PhoneApproval"][];
+            /**
+             * Format: int64
+             * @description the number of further pending approvals
+             */
+            omitted: number;
         };
         PhoneArticle: {
             /** @description sanitised */
@@ -11062,6 +11269,11 @@ export interface components {
         PhoneCommentInput: {
             text: string;
         };
+        PhoneDataPhoneApprovals: {
+            /** @description absent if the phone already has this version */
+            data?: components["schemas"]["PhoneApprovals"];
+            version: string;
+        };
         PhoneDataPhoneArticleTitles: {
             /** @description absent if the phone already has this version */
             data?: components["schemas"]["PhoneArticleTitles"];
@@ -11087,6 +11299,16 @@ export interface components {
             data?: components["schemas"]["PhoneJobs"];
             version: string;
         };
+        PhoneDataPhoneOnCall: {
+            /** @description absent if the phone already has this version */
+            data?: components["schemas"]["PhoneOnCall"];
+            version: string;
+        };
+        PhoneDataPhonePages: {
+            /** @description absent if the phone already has this version */
+            data?: components["schemas"]["PhonePages"];
+            version: string;
+        };
         PhoneDataPhonePairing: {
             /** @description absent if the phone already has this version */
             data?: components["schemas"]["PhonePairing"];
@@ -11100,6 +11322,11 @@ export interface components {
         PhoneDataPhonePlans: {
             /** @description absent if the phone already has this version */
             data?: components["schemas"]["PhonePlans"];
+            version: string;
+        };
+        PhoneDataPhonePush: {
+            /** @description absent if the phone already has this version */
+            data?: components["schemas"]["PhonePush"];
             version: string;
         };
         PhoneDataPhoneStocktakes: {
@@ -11315,6 +11542,41 @@ export interface components {
             from: string;
             to: string;
         };
+        PhoneOnCall: {
+            rotas: components["schemas"]["PhoneRota"][];
+            /**
+             * Format: date-time
+             * @description shifts that begin later are not listed
+             */
+            until: string;
+        };
+        PhonePage: {
+            /**
+             * Format: date-time
+             * @description when the user was last paged for the incident
+             */
+            at: string;
+            /** @description sanitised */
+            descriptionHtml: string;
+            /** @description the name of the person who was paged before */
+            escalatedFrom?: string;
+            /** @description the same on every device, before and after the leader has recorded the page */
+            id: string;
+            priority: string;
+            priorityLabel: string;
+            record: components["schemas"]["Ref"];
+            requester?: string;
+            requesterPhone?: string;
+            service?: string;
+        };
+        PhonePages: {
+            /**
+             * Format: int64
+             * @description the number of further open pages
+             */
+            omitted: number;
+            pages: components["schemas"]["PhonePage"][];
+        };
         PhonePairing: {
             /** Format: date-time */
             expires?: string;
@@ -11378,6 +11640,29 @@ export interface components {
             /** @description those that a step names */
             runbooks: components["schemas"]["Runbook"][];
         };
+        PhonePush: {
+            /** @description the organisation allows Web Push */
+            allowed: boolean;
+            /** @description of the phone's subscription; absent if it has none */
+            endpoint?: string;
+            /** @description the push service has ended the subscription, and the phone should make a new one */
+            expired?: boolean;
+            /** @description the key to subscribe with, in base64url; absent until this node has it */
+            publicKey?: string;
+        };
+        PhonePushSubscription: {
+            auth?: string;
+            /** @description omit it to turn push notifications off */
+            endpoint?: string;
+            p256dh?: string;
+        };
+        PhoneRota: {
+            /** @description who is paged after all members */
+            fallback?: components["schemas"]["OnCallContact"];
+            id: string;
+            shifts: components["schemas"]["PhoneShift"][];
+            title: string;
+        };
         PhoneRound: {
             /** Format: date-time */
             begun: string;
@@ -11405,6 +11690,13 @@ export interface components {
             saw: components["schemas"]["SeenValue"];
             /** @description null clears the field */
             value?: unknown;
+        };
+        PhoneShift: {
+            /** Format: date-time */
+            end: string;
+            person: components["schemas"]["OnCallContact"];
+            /** Format: date-time */
+            start: string;
         };
         PhoneSighting: {
             /** Format: uuid */
@@ -11557,6 +11849,12 @@ export interface components {
              * @description stored as it is, because a customer may have signed for it
              */
             time: string;
+        };
+        PhoneVote: {
+            approve: boolean;
+            /** @description required for a rejection */
+            comment?: string;
+            seen: components["schemas"]["SeenApproval"];
         };
         PlanFinding: {
             about?: components["schemas"]["Ref"];
@@ -12997,6 +13295,15 @@ export interface components {
             /** @description recovers the cluster when its nodes are lost */
             recoveryKey?: string;
         };
+        SeenApproval: {
+            /** @description the user was told that their vote alone decides */
+            alone?: boolean;
+            round: string;
+            /** @description the approver for whom the user votes */
+            seat: string;
+            /** @description of the fields under approval, if the leader had not started the round yet */
+            version?: string;
+        };
         SeenValue: {
             /** @description the edits behind the field's value in the phone's data */
             seen?: string[];
@@ -14271,6 +14578,8 @@ export type AlertLogLine = components['schemas']['AlertLogLine'];
 export type AlertView = components['schemas']['AlertView'];
 export type AnswerPrice = components['schemas']['AnswerPrice'];
 export type AnswersInputBody = components['schemas']['AnswersInputBody'];
+export type ApprovalFact = components['schemas']['ApprovalFact'];
+export type ApprovalFile = components['schemas']['ApprovalFile'];
 export type ApprovalGroup = components['schemas']['ApprovalGroup'];
 export type ApprovalView = components['schemas']['ApprovalView'];
 export type ArticleFeedback = components['schemas']['ArticleFeedback'];
@@ -14618,6 +14927,7 @@ export type Notifications = components['schemas']['Notifications'];
 export type NumberLookup = components['schemas']['NumberLookup'];
 export type ObjectiveConflict = components['schemas']['ObjectiveConflict'];
 export type OnCall = components['schemas']['OnCall'];
+export type OnCallContact = components['schemas']['OnCallContact'];
 export type OpenMajor = components['schemas']['OpenMajor'];
 export type OpenPage = components['schemas']['OpenPage'];
 export type Outage = components['schemas']['Outage'];
@@ -14650,6 +14960,8 @@ export type PeriodTimesInputBody = components['schemas']['PeriodTimesInputBody']
 export type PersonAccess = components['schemas']['PersonAccess'];
 export type PersonalData = components['schemas']['PersonalData'];
 export type PersonalDataMatch = components['schemas']['PersonalDataMatch'];
+export type PhoneAcknowledgement = components['schemas']['PhoneAcknowledgement'];
+export type PhoneActionRequestPhoneAcknowledgement = components['schemas']['PhoneActionRequestPhoneAcknowledgement'];
 export type PhoneActionRequestPhoneActivation = components['schemas']['PhoneActionRequestPhoneActivation'];
 export type PhoneActionRequestPhoneArticleChoice = components['schemas']['PhoneActionRequestPhoneArticleChoice'];
 export type PhoneActionRequestPhoneAssetLinkInput = components['schemas']['PhoneActionRequestPhoneAssetLinkInput'];
@@ -14668,8 +14980,11 @@ export type PhoneActionRequestPhoneTimeEntryInput = components['schemas']['Phone
 export type PhoneActionRequestPhoneTransitionInput = components['schemas']['PhoneActionRequestPhoneTransitionInput'];
 export type PhoneActionRequestPhoneUnknownCode = components['schemas']['PhoneActionRequestPhoneUnknownCode'];
 export type PhoneActionRequestPhoneVisitInput = components['schemas']['PhoneActionRequestPhoneVisitInput'];
+export type PhoneActionRequestPhoneVote = components['schemas']['PhoneActionRequestPhoneVote'];
 export type PhoneActionResult = components['schemas']['PhoneActionResult'];
 export type PhoneActivation = components['schemas']['PhoneActivation'];
+export type PhoneApproval = components['schemas']['PhoneApproval'];
+export type PhoneApprovals = components['schemas']['PhoneApprovals'];
 export type PhoneArticle = components['schemas']['PhoneArticle'];
 export type PhoneArticleChoice = components['schemas']['PhoneArticleChoice'];
 export type PhoneArticleTitles = components['schemas']['PhoneArticleTitles'];
@@ -14680,14 +14995,18 @@ export type PhoneAssetStatus = components['schemas']['PhoneAssetStatus'];
 export type PhoneBookingInput = components['schemas']['PhoneBookingInput'];
 export type PhoneComment = components['schemas']['PhoneComment'];
 export type PhoneCommentInput = components['schemas']['PhoneCommentInput'];
+export type PhoneDataPhoneApprovals = components['schemas']['PhoneDataPhoneApprovals'];
 export type PhoneDataPhoneArticleTitles = components['schemas']['PhoneDataPhoneArticleTitles'];
 export type PhoneDataPhoneArticles = components['schemas']['PhoneDataPhoneArticles'];
 export type PhoneDataPhoneAssetList = components['schemas']['PhoneDataPhoneAssetList'];
 export type PhoneDataPhoneEvents = components['schemas']['PhoneDataPhoneEvents'];
 export type PhoneDataPhoneJobs = components['schemas']['PhoneDataPhoneJobs'];
+export type PhoneDataPhoneOnCall = components['schemas']['PhoneDataPhoneOnCall'];
+export type PhoneDataPhonePages = components['schemas']['PhoneDataPhonePages'];
 export type PhoneDataPhonePairing = components['schemas']['PhoneDataPhonePairing'];
 export type PhoneDataPhoneParts = components['schemas']['PhoneDataPhoneParts'];
 export type PhoneDataPhonePlans = components['schemas']['PhoneDataPhonePlans'];
+export type PhoneDataPhonePush = components['schemas']['PhoneDataPhonePush'];
 export type PhoneDataPhoneStocktakes = components['schemas']['PhoneDataPhoneStocktakes'];
 export type PhoneDeletionInput = components['schemas']['PhoneDeletionInput'];
 export type PhoneEvent = components['schemas']['PhoneEvent'];
@@ -14703,16 +15022,23 @@ export type PhoneJobTransition = components['schemas']['PhoneJobTransition'];
 export type PhoneJobs = components['schemas']['PhoneJobs'];
 export type PhoneListedAsset = components['schemas']['PhoneListedAsset'];
 export type PhoneLocationUpdate = components['schemas']['PhoneLocationUpdate'];
+export type PhoneOnCall = components['schemas']['PhoneOnCall'];
+export type PhonePage = components['schemas']['PhonePage'];
+export type PhonePages = components['schemas']['PhonePages'];
 export type PhonePairing = components['schemas']['PhonePairing'];
 export type PhoneParts = components['schemas']['PhoneParts'];
 export type PhonePartsInput = components['schemas']['PhonePartsInput'];
 export type PhonePhotoInput = components['schemas']['PhonePhotoInput'];
 export type PhonePlan = components['schemas']['PhonePlan'];
 export type PhonePlans = components['schemas']['PhonePlans'];
+export type PhonePush = components['schemas']['PhonePush'];
+export type PhonePushSubscription = components['schemas']['PhonePushSubscription'];
+export type PhoneRota = components['schemas']['PhoneRota'];
 export type PhoneRound = components['schemas']['PhoneRound'];
 export type PhoneRoundStart = components['schemas']['PhoneRoundStart'];
 export type PhoneSession = components['schemas']['PhoneSession'];
 export type PhoneSetInput = components['schemas']['PhoneSetInput'];
+export type PhoneShift = components['schemas']['PhoneShift'];
 export type PhoneSighting = components['schemas']['PhoneSighting'];
 export type PhoneSignature = components['schemas']['PhoneSignature'];
 export type PhoneSignatureInput = components['schemas']['PhoneSignatureInput'];
@@ -14728,6 +15054,7 @@ export type PhoneUpload = components['schemas']['PhoneUpload'];
 export type PhoneUploadInputBody = components['schemas']['PhoneUploadInputBody'];
 export type PhoneVisit = components['schemas']['PhoneVisit'];
 export type PhoneVisitInput = components['schemas']['PhoneVisitInput'];
+export type PhoneVote = components['schemas']['PhoneVote'];
 export type PlanFinding = components['schemas']['PlanFinding'];
 export type PlanInputBody = components['schemas']['PlanInputBody'];
 export type PlanReadiness = components['schemas']['PlanReadiness'];
@@ -14850,6 +15177,7 @@ export type ScheduledChange = components['schemas']['ScheduledChange'];
 export type SearchHit = components['schemas']['SearchHit'];
 export type SearchResult = components['schemas']['SearchResult'];
 export type Secrets = components['schemas']['Secrets'];
+export type SeenApproval = components['schemas']['SeenApproval'];
 export type SeenValue = components['schemas']['SeenValue'];
 export type SendNoticeInputBody = components['schemas']['SendNoticeInputBody'];
 export type ServiceCost = components['schemas']['ServiceCost'];
@@ -21636,6 +21964,39 @@ export interface operations {
             };
         };
     };
+    "phone-action-acknowledge": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PhoneActionRequestPhoneAcknowledgement"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneActionResult"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "phone-action-article-choice": {
         parameters: {
             query?: never;
@@ -22263,6 +22624,71 @@ export interface operations {
             };
         };
     };
+    "phone-action-vote": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PhoneActionRequestPhoneVote"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneActionResult"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "phone-data-approvals": {
+        parameters: {
+            query?: {
+                /** @description the version that the phone has */
+                known?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneDataPhoneApprovals"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "phone-data-article-titles": {
         parameters: {
             query?: {
@@ -22423,6 +22849,70 @@ export interface operations {
             };
         };
     };
+    "phone-data-on-call": {
+        parameters: {
+            query?: {
+                /** @description the version that the phone has */
+                known?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneDataPhoneOnCall"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "phone-data-pages": {
+        parameters: {
+            query?: {
+                /** @description the version that the phone has */
+                known?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneDataPhonePages"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "phone-data-pairing": {
         parameters: {
             query?: {
@@ -22519,6 +23009,38 @@ export interface operations {
             };
         };
     };
+    "phone-data-push": {
+        parameters: {
+            query?: {
+                /** @description the version that the phone has */
+                known?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneDataPhonePush"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "phone-data-stocktakes": {
         parameters: {
             query?: {
@@ -22570,6 +23092,68 @@ export interface operations {
                 };
                 content: {
                     "application/octet-stream": unknown;
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "set-phone-push": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PhonePushSubscription"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhonePush"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "test-phone-push": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhonePush"];
                 };
             };
             /** @description An error, with a code and a message for users */

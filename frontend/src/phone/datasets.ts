@@ -11,8 +11,14 @@ export type Dataset<Name extends DatasetName> =
   ResponseOf<Extract<Route<'get'>, `/phone/data/${Name}`>> extends { data?: infer Data } ? NonNullable<Data> : never;
 
 /** Returns a dataset as it was last downloaded, or undefined if it never was. */
-export function useDataset<Name extends DatasetName>(name: Name): Dataset<Name> | undefined {
-  return useStore(stored).datasets.find((dataset) => dataset.name === name)?.data as Dataset<Name> | undefined;
+export const useDataset = <Name extends DatasetName>(name: Name) => datasetOf(useStore(stored), name);
+
+/** Like `useDataset`, for code outside a component. */
+export function datasetOf<Name extends DatasetName>(
+  state: ReturnType<typeof stored.get>,
+  name: Name,
+): Dataset<Name> | undefined {
+  return state.datasets.find((dataset) => dataset.name === name)?.data as Dataset<Name> | undefined;
 }
 
 /** Returns the session, or undefined while the phone is not paired. */

@@ -25,4 +25,6 @@ export interface PhoneFeature {
   HomeSection?: ComponentType;
   /** A section of More. */
   SettingsSection?: ComponentType;
+  /** Starts work that runs whichever screen is open. It is called once, before the first sync. */
+  start?: () => void;
 }

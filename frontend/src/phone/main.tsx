@@ -14,6 +14,7 @@ async function start(root: HTMLElement): Promise<void> {
   await Promise.all([loadStored(), loadDrafts()]).catch(() => writeFailed.set(true));
   await followSessionLocale();
   createRoot(root).render(<App />);
+  for (const feature of features) feature.start?.();
   startSyncing([...new Set(features.flatMap(({ datasets = [] }) => datasets))]);
   installApp();
 }

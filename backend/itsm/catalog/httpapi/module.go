@@ -1,4 +1,4 @@
-// Package httpapi serves the service catalogue, request forms and the service portfolio.
+// Package httpapi serves the service catalogue, request forms, the service portfolio and the phone app's approvals.
 package httpapi
 
 import (
@@ -24,6 +24,7 @@ func register(router *api.Router, server *api.Server) {
 	s.registerForms(router)
 	s.registerPortfolio(router)
 	s.registerServices(router)
+	registerPhoneApprovals(router)
 }
 
 // routeClasses says who may call each of these routes.

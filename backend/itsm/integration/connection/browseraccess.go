@@ -53,6 +53,7 @@ func browserAccessFields() []record.Definition {
 		{Name: FieldPhoneDays, Label: "Phone session length (days)", Rule: record.RuleRegister, Type: record.TypeInteger},
 		{Name: FieldPhoneRestricted, Label: "Allow restricted records on phones", Rule: record.RuleRegister, Type: record.TypeFlag},
 		{Name: FieldPhonePush, Label: "Allow Web Push", Rule: record.RuleRegister, Type: record.TypeFlag},
+		{Name: FieldPushHosts, Label: "Additional push services", Rule: record.RuleSet, Type: record.TypeText},
 	}
 }
 
@@ -115,6 +116,10 @@ func ValidateBrowserSetting(field string, value record.Value) i18n.Text {
 	case FieldProxies:
 		if network := parseProxy(value.AsText()); !network.IsValid() || network.Bits() == 0 {
 			return i18n.T("integration.browserProxy", "Enter the proxy's IP address or network, such as 10.0.0.5 or 10.0.0.0/28.")
+		}
+	case FieldPushHosts:
+		if !pushHostPattern.MatchString(value.AsText()) {
+			return i18n.T("webPush.invalidHost", "Enter the push service's host name, such as push.example.org or *.push.example.org.")
 		}
 	case FieldIdleMinutes:
 		if number < idleMinutesMin || number > idleMinutesMax {

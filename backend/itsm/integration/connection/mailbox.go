@@ -58,10 +58,14 @@ func RelayOf(mailbox *record.State) *record.State {
 	return &relay
 }
 
-// SecretHolders returns everything in a connection that may have a secret: the connection itself and, for a mailbox, its relay.
+// SecretHolders returns everything in a connection that may have a secret: the connection itself, a mailbox's relay, and the push key
+// of browser access.
 func SecretHolders(conn *record.State) []*record.State {
-	if conn.Kind == KindMailbox {
+	switch conn.Kind {
+	case KindMailbox:
 		return []*record.State{conn, RelayOf(conn)}
+	case KindBrowserAccess:
+		return []*record.State{conn, PushKeyOf(conn)}
 	}
 	return []*record.State{conn}
 }

@@ -45,6 +45,7 @@ func signInMethodKind() record.Kind {
 			{Name: FieldLinkUntil, Label: "Token valid until", Rule: record.RuleRegister, Type: record.TypeInstant},
 			{Name: FieldMethodType, Label: "Authentication", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldCredential, Label: "Credential", Rule: record.RuleRegister, Type: record.TypeText},
+			{Name: FieldPushSubscription, Label: "Push subscription", Rule: record.RuleRegister, Type: record.TypeEntry, Hidden: true},
 		},
 	}, trait.Privileged, trait.Internal)
 }

@@ -30,6 +30,7 @@ func register(router *api.Router, server *api.Server) {
 	s.registerGroupMappings(router)
 	s.registerChannels(router)
 	s.registerAlertLog(router)
+	s.registerPhonePush(router)
 	s.registerMailFiles(router)
 	s.registerSignInMethods(router)
 	s.registerPhonePairing(router)

@@ -23,6 +23,8 @@ type Candidate struct {
 	Due    time.Time
 	Routes []Route
 	IsPage bool
+	// IsReplaced says that the person has since been paged again for the same incident.
+	IsReplaced bool
 	// IsTentative says that, as far as this device knows, no leader has recorded the page or committed the update.
 	IsTentative bool
 	// Changed is when the record behind the alert was last edited.

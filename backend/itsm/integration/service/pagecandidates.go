@@ -32,6 +32,7 @@ func PageCandidates(records *desk.RecordCache, active []channel.Config, now time
 				continue
 			}
 			c := pageCandidate(records, page, routes, active)
+			c.IsReplaced = !isNewest
 			for j := range c.Routes {
 				c.Routes[j].IsSkipped = c.Routes[j].IsSkipped || !applies(routes[j])
 			}

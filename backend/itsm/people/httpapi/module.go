@@ -35,6 +35,7 @@ func register(router *api.Router, server *api.Server) {
 	s.registerOnCall(router)
 	s.registerPages(router)
 	s.registerAccess(router)
+	registerPhonePages(router)
 }
 
 // describeEntry returns the display text of a structured field value: an entry of the alert log or a rota's rotation order. It reports

@@ -48,14 +48,48 @@ func Acknowledge(ctx context.Context, d *desk.Desk, actor desk.Actor, incident r
 	}
 	// The claim is an edit of its own, so that the entry is committed even if the claim is parked. It comes first, or the leader would
 	// assign the incident in response to the entry.
+	var claim []record.Draft
 	var claimErr error
 	if mayAssign(d, actor.Person) {
-		if _, claimErr = d.Claim(ctx, actor, incident, record.ID{}); claimErr == nil {
-			_, claimErr = d.Transitions().StartWork(ctx, actor, incident)
+		claim, claimErr = d.EditDrafts(actor, desk.Intent{
+			Record: incident, Action: actionTake, StartsWork: true, Mutations: []record.Mutation{
+				{Op: record.OpClaim, Field: trait.FieldAssignee, Value: record.Ref(actor.Person), Base: record.Ref(record.ID{})},
+			},
+		})
+	}
+	_, err = d.Store().Append(ctx, append(claim, logged...)...)
+	return cmp.Or(err, claimErr)
+}
+
+// AcknowledgeShown is Acknowledge for a client that may have been offline since it showed the page with the id alert. It never stops a
+// later escalation. If the page is no longer open, it fails with fault.Conflict, unless the actor has answered it in another way.
+func AcknowledgeShown(ctx context.Context, d *desk.Desk, actor desk.Actor, incident *record.State, alert record.ID) error {
+	const op = "people.AcknowledgeShown"
+	records := d.Records()
+	pages, _ := unansweredPagesOf(records, incident, d.Now())
+	for _, page := range pages {
+		if notice := PageNotice(records, page); notice.AlertID() == alert {
+			return Acknowledge(ctx, d, actor, incident.ID)
 		}
 	}
-	_, err = d.Store().Append(ctx, logged...)
-	return cmp.Or(err, claimErr)
+	owner := incident.Ref(trait.FieldAssignee)
+	if _, answer := escalationOrAnswer(records, incident, d.Now()); answer != nil {
+		owner = answer.Person
+	}
+	switch {
+	case owner == actor.Person || records.Err() != nil:
+		return records.Err()
+	case owner != record.ID{}:
+		return fault.New(fault.Conflict, op, i18n.T(
+			"people.pageTakenByOther",
+			"{{.name}} took this incident before your acknowledgement arrived. Talk to them before you work on it.",
+			"name", d.NameOf(owner),
+		))
+	}
+	return fault.New(fault.Conflict, op, i18n.T(
+		"people.pageNoLongerOpen",
+		"This page was no longer open when your acknowledgement arrived, so the incident was not assigned to you.",
+	))
 }
 
 // mayAssign reports whether a person's roles allow assigning tickets.
@@ -64,7 +98,7 @@ func mayAssign(d *desk.Desk, person record.ID) bool {
 	return err == nil && may[policy.TicketAssign]
 }
 
-// actionTake is the action of the system edit that assigns an acknowledged incident. It is the one of Desk.Claim.
+// actionTake is the action of the edit that assigns an acknowledged incident. It is the one of Desk.Claim.
 const actionTake = "take"
 
 // isAssignmentObsolete reports whether an incident no longer awaits the assignee that a system edit gives it.

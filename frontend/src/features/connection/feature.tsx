@@ -91,6 +91,7 @@ const browserAccess: KindConfig = {
     'session_hours',
     'tls_proxies',
     ...phoneFields,
+    'push_hosts',
     'paused',
   ],
   topSections: [ConnectionStatus, SecretInput],

@@ -376,6 +376,7 @@ export interface Messages {
       allow_phones: string;
       phone_session_days: string;
       phone_restricted: string;
+      push_hosts: string;
       phone_push: string;
     };
     exportHint: string;
@@ -4208,6 +4209,19 @@ export interface Messages {
       failed: string;
     };
   };
+  phoneApprovals: {
+    omitted: (values: { count: number }) => string;
+    noLongerPending: string;
+    scheduleConflicts: (values: { count: number }) => string;
+    attachments: string;
+    fileOnDesktop: (values: { name: string }) => string;
+    requester: string;
+    due: string;
+    comment: string;
+    unsent: string;
+    changed: string;
+    review: string;
+  };
   phoneArticles: {
     title: string;
     choose: string;
@@ -4259,6 +4273,41 @@ export interface Messages {
     deleteEntryQuestion: string;
     noTransitions: string;
     desktopOnly: (values: { field: string }) => string;
+  };
+  phonePages: {
+    call: (values: { name: string }) => string;
+    escalatedFrom: (values: { name: string }) => string;
+    service: (values: { name: string }) => string;
+    requester: (values: { name: string }) => string;
+    unsent: string;
+    withheld: string;
+    hide: string;
+    knownUntil: (values: { time: string }) => string;
+    onCallUntil: (values: { time: string }) => string;
+    fallback: string;
+    upcoming: string;
+    you: (values: { name: string }) => string;
+    noNumber: string;
+    push: {
+      title: string;
+      on: string;
+      off: string;
+      doNotDisturb: string;
+      turnOn: string;
+      turnOff: string;
+      sendTest: string;
+      testSent: string;
+      broken: string;
+      needsConnection: string;
+      browserFailed: string;
+      unavailable: {
+        policy: string;
+        notInstalled: string;
+        unsupported: string;
+        denied: string;
+        notReady: string;
+      };
+    };
   };
   phonePairing: {
     title: string;

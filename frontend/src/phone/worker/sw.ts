@@ -1,12 +1,14 @@
 /// <reference lib="webworker" />
 import { cleanupOutdatedCaches, precacheAndRoute } from 'workbox-precaching';
 import { pictureCacheName, picturePathPattern } from '../pictureCache';
+import { listenForPush } from './push';
 
 declare const self: ServiceWorkerGlobalScope;
 
 // Messaging apps and QR readers append tracking parameters to links.
 precacheAndRoute(self.__WB_MANIFEST, { ignoreURLParametersMatching: [/./] });
 cleanupOutdatedCaches();
+listenForPush();
 
 self.addEventListener('activate', (event) => event.waitUntil(self.clients.claim()));
 
