@@ -91,12 +91,12 @@ func (m *Monitor) raise(ctx context.Context, records *desk.RecordCache, check *h
 	return monitoringservice.RecordSignals(ctx, m.Env, source, source.Space.Site(), []alert.Signal{signal})
 }
 
-// source returns the alert source, and creates it if necessary. It belongs to the oldest site, so that nodes which cannot reach each other
+// source returns the alert source, and creates it if necessary. It belongs to the first site, so that nodes which cannot reach each other
 // still choose the same one.
 func (m *Monitor) source(ctx context.Context, records *desk.RecordCache) (*record.State, error) {
 	site := m.Env.Site()
-	if oldest := cmp.Or(records.Find(identity.Site, nil)...); oldest != nil {
-		site = cmp.Or(oldest.Text(identity.FieldCode), site)
+	if first := records.FirstSite(); first != nil {
+		site = cmp.Or(first.Text(identity.FieldCode), site)
 	}
 	description := m.Env.Desk.Locale().Text(i18n.T(
 		"health.sourceDescription", "Holdfast reports the failing health checks of its own nodes through this source. It needs no token.",

@@ -21,6 +21,7 @@ import { formatClockTime, parseInstant } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { connected } from '@/state/connection';
 import { useLanguage, useText } from '@/state/language';
+import { useLocalisedSyncTime } from '@/state/outage';
 import classes from './frame.module.css';
 import { useToggleOffline } from './useOffline';
 
@@ -158,6 +159,7 @@ export function SyncChip() {
 /** The sync chip's popover: the status, the counts of tentative edits and conflicts, the reachable peers and the "work offline" switch. */
 function SyncSummary({ status, close }: { status: SyncStatus; close: () => void }) {
   const t = useText();
+  const localiseTime = useLocalisedSyncTime();
   const navigate = useNavigate();
   const toggle = useToggleOffline();
   const reachable = (status.peers ?? []).filter((peer) => peer.connected).map((peer) => peer.name);
@@ -172,7 +174,7 @@ function SyncSummary({ status, close }: { status: SyncStatus; close: () => void 
           ? t.browserAccess.servedBy({ node: status.device.name })
           : status.state === 'sharing' && hasNoPeers(status)
             ? t.frame.short.saving
-            : errorMessage(t, status.state, status.sentence)}
+            : errorMessage(t, status.state, localiseTime(status.sentence))}
       </p>
       <dl>
         <dt>{t.frame.short.waiting}</dt>

@@ -42,7 +42,7 @@ export function ContactActions({ job, short = false }: { job: JobView; /** Shows
       {...(href.startsWith('tel:') ? {} : { target: '_blank', rel: 'noreferrer' })}
       variant="default"
       className={(short ? classes.sign : classes.way) ?? ''}
-      aria-label={label}
+      aria-label={short || label.includes(words) ? label : `${label}: ${words}`}
       onClick={followExternalLink}
       {...(short ? {} : { justify: 'flex-start', leftSection: <Picture size={20} stroke={1.5} aria-hidden /> })}
     >
