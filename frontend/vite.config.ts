@@ -1,28 +1,12 @@
-import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
-import { defineConfig, type Plugin } from 'vite';
-
-/** Notes which files of npm packages are in the build: `build/tools/notices` collects their licences. */
-function noteBundled(): Plugin {
-  return {
-    name: 'holdfast-note-bundled',
-    apply: 'build',
-    generateBundle(_, bundle) {
-      const modules = Object.values(bundle).flatMap((file) => (file.type === 'chunk' ? file.moduleIds : []));
-      const files = modules
-        // What Vite and its bundler add of their own has no file.
-        .map((id) => id.replace(/^\0(?=(vite|rolldown)\/)/, 'node_modules/'))
-        .flatMap((id) => /node_modules\/[^?]+/.exec(id) ?? []);
-      writeFileSync(new URL('./node_modules/.holdfast-bundled', import.meta.url), `${files.sort().join('\n')}\n`);
-    },
-  };
-}
+import { defineConfig } from 'vite';
+import { noteBundled } from './dev/bundledFiles.ts';
 
 const source = fileURLToPath(new URL('./src', import.meta.url));
 
 export default defineConfig({
-  plugins: [react(), noteBundled()],
+  plugins: [react(), noteBundled('replace')],
   resolve: {
     alias: [
       { find: '@', replacement: source },

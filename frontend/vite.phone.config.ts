@@ -2,8 +2,9 @@ import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
 import { VitePWA } from 'vite-plugin-pwa';
-import { onlyUsedMessages } from './dev/usedMessages';
-import { colors } from './src/ui/tokens';
+import { noteBundled } from './dev/bundledFiles.ts';
+import { onlyUsedMessages } from './dev/usedMessages.ts';
+import { colors } from './src/ui/tokens.ts';
 
 const source = fileURLToPath(new URL('./src', import.meta.url));
 
@@ -14,12 +15,13 @@ export default defineConfig({
   plugins: [
     onlyUsedMessages(),
     react(),
+    noteBundled('append'),
     VitePWA({
       strategies: 'injectManifest',
       srcDir: 'worker',
       filename: 'sw.ts',
       injectRegister: false,
-      injectManifest: { globPatterns: ['**/*.{html,js,css,wasm}'], rollupFormat: 'iife' },
+      injectManifest: { globPatterns: ['**/*.{html,js,css,wasm}'], rollupFormat: 'iife', buildPlugins: { vite: [noteBundled('append')] } },
       manifest: {
         id: '/phone/',
         name: 'Holdfast',

@@ -14,6 +14,7 @@ import (
 var extraLicenceFolders = map[string][]string{
 	"github.com/klippa-app/go-pdfium": {"pdfium", "emscripten"},
 	"react-remove-scroll-bar":         {"react-remove-scroll-bar"},
+	"wouter":                          {"wouter"},
 	"zxing-wasm":                      {"zxing", "emscripten"},
 }
 
