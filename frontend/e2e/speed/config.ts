@@ -6,7 +6,7 @@ export default defineConfig({
   ...journeys,
   projects: [{}],
   testDir: '.',
-  testMatch: 'benchmark.ts',
+  testMatch: ['benchmark.ts', 'phoneStart.ts'],
   workers: 1,
   timeout: 900_000,
   reporter: 'list',
