@@ -10,7 +10,7 @@ export interface PushedPage {
   isWithheld?: boolean;
   /** In milliseconds, by the phone's clock. */
   receivedAt: number;
-  isAcknowledged?: boolean;
+  acknowledgedAt?: number;
 }
 
 /**

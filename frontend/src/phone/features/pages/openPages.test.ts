@@ -22,7 +22,8 @@ test('a pushed page stays until a later sync can know of it', () => {
   expect(isSuperseded(pushed, [downloaded], 500)).toBe(false);
   expect(isSuperseded(pushed, [downloaded], 1500)).toBe(true);
   expect(isSuperseded(pushed, [], 1500)).toBe(false);
-  expect(isSuperseded({ ...pushed, isAcknowledged: true }, [], 1500)).toBe(true);
+  expect(isSuperseded({ ...pushed, acknowledgedAt: 1200 }, [], 1500)).toBe(true);
+  expect(isSuperseded({ ...pushed, acknowledgedAt: 2000 }, [], 1500)).toBe(false);
   expect(isSuperseded(pushed, [], 60_000)).toBe(true);
   expect(isSuperseded({ ...pushed, isWithheld: true }, [], 60_000)).toBe(false);
 });

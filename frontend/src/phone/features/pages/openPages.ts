@@ -13,7 +13,8 @@ const withheldLifetimeMs = 24 * 3_600_000;
 
 /** Reports whether the pages that were downloaded at `syncedAt` make a pushed one obsolete. A withheld page is never downloaded. */
 export function isSuperseded(page: PushedPage, downloaded: readonly PhonePage[], syncedAt: number): boolean {
-  const isKnown = page.isAcknowledged === true || downloaded.some(({ record }) => record.id === page.incident);
+  if (page.acknowledgedAt !== undefined) return syncedAt > page.acknowledgedAt;
+  const isKnown = downloaded.some(({ record }) => record.id === page.incident);
   return syncedAt - page.receivedAt > (isKnown ? 0 : page.isWithheld ? withheldLifetimeMs : replicationMs);
 }
 

@@ -25,7 +25,7 @@ async function reload(): Promise<void> {
 /** Closes the notification of a page that the person has acknowledged or dismissed. An acknowledged one stays readable until the next sync. */
 export async function markAnswered({ incident, pushed }: ShownPage): Promise<void> {
   if (pushed)
-    await (pushed.isWithheld ? deletePushedPage(pushed) : savePushedPage({ ...pushed, isAcknowledged: true }));
+    await (pushed.isWithheld ? deletePushedPage(pushed) : savePushedPage({ ...pushed, acknowledgedAt: Date.now() }));
   await reload();
   if (!('PushManager' in window)) return;
   const registration = await navigator.serviceWorker.getRegistration();
