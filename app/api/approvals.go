@@ -233,12 +233,12 @@ func (s *Server) vote(ctx context.Context, in *voteInput) (*Body[RecordView], er
 	if state, err = v.Desk.Approvals().Vote(ctx, v.Actor, state.ID, ballot); err != nil {
 		return nil, err
 	}
-	return Respond(v.RecordView(state), dismissLateVotes(ctx, v, state))
+	return Respond(v.RecordView(state), DismissLateVotes(ctx, v, state))
 }
 
-// dismissLateVotes dismisses the actor's votes on a record that were parked because their round had closed. It runs after the actor has
+// DismissLateVotes dismisses the actor's votes on a record that were parked because their round had closed. It runs after the actor has
 // voted again. If the actor may not edit the record, the votes stay parked and that is not an error.
-func dismissLateVotes(ctx context.Context, v *Services, state *record.State) error {
+func DismissLateVotes(ctx context.Context, v *Services, state *record.State) error {
 	var lateVotes []record.EditID
 	_, err := parkedViews(ctx, v, func(p store.ParkedEdit) bool {
 		late := p.Outcome.Reason != nil && p.Outcome.Reason.Code == string(desk.RoundClosed)

@@ -82,7 +82,11 @@ func (s *Store) newOwnTail() (ownTail, error) {
 	if _, err := io.ReadFull(s.cfg.Random, raw[:]); err != nil {
 		return ownTail{}, err
 	}
-	return ownTail{Incarnation: record.Incarnation{Device: s.device, Number: binary.BigEndian.Uint64(raw[:])}}, nil
+	incarnation := record.Incarnation{Device: s.device, Number: binary.BigEndian.Uint64(raw[:])}
+	if incarnation.HoldsClientActions() { // the random number happens to begin with their mark
+		incarnation.Number >>= 1
+	}
+	return ownTail{Incarnation: incarnation}, nil
 }
 
 // dropEndedIncarnations forgets this device's incarnations if startNewIncarnations was called.

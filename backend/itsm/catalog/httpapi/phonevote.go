@@ -70,33 +70,14 @@ func voteFromPhone(ctx context.Context, v *api.Services, action api.PhoneAction,
 // saveBallot saves a vote in the current round, and dismisses the user's parked votes that it replaces. An approval that decides alone has
 // no place for a comment, which becomes an internal note.
 func saveBallot(ctx context.Context, v *api.Services, id record.ID, b desk.Ballot) error {
-	_, err := v.Desk.Approvals().Vote(ctx, v.Actor, id, b)
+	state, err := v.Desk.Approvals().Vote(ctx, v.Actor, id, b)
 	if err == nil && b.Alone && b.Yes && b.Reason != "" {
 		_, err = v.Desk.AddComment(ctx, v.Actor, id, trait.FieldNotes, markdown.Escape(b.Reason), record.ID{})
 	}
 	if err != nil {
 		return err
 	}
-	return dismissLateVotes(ctx, v, id)
-}
-
-// dismissLateVotes dismisses the user's votes on a record that were parked because their round had closed, if the user may edit it.
-func dismissLateVotes(ctx context.Context, v *api.Services, id record.ID) error {
-	parked, err := v.ParkedEdits(ctx, id)
-	var late []record.EditID
-	for _, p := range parked {
-		isOwn := p.By != nil && p.By.ID == v.Actor.Person.String()
-		if edit, err := record.ParseEditID(p.Edit); err == nil && isOwn && p.Reason.Code == string(desk.RoundClosed) {
-			late = append(late, edit)
-		}
-	}
-	if err != nil || len(late) == 0 {
-		return err
-	}
-	if _, err = v.Edit(ctx, id, "settle", record.Mutation{Op: record.OpSettle, Seen: late}); fault.Is(err, fault.Forbidden) {
-		return nil
-	}
-	return err
+	return api.DismissLateVotes(ctx, v, state)
 }
 
 // saveLateVote saves the edit that an offline laptop would have made in a round that has ended since. The leader parks it, unless it agrees
