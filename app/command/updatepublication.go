@@ -35,7 +35,7 @@ func addUpdateCommand(e *environment) *cobra.Command {
 			request.Signature, err = readUpdateFile(args[0] + ".minisig")
 			if errors.Is(err, fs.ErrNotExist) {
 				return fault.Wrap(err, fault.NotFound, opUpdate, i18n.T(
-					"update.noSignature", "{{.file}}.minisig is missing. Sign the manifest with: minisign -Sm {{.file}}", "file", args[0],
+					"update.noSignature", "{{.file}}.minisig is missing. Sign the manifest with: minisign -Sm {{.file}} -s KEY", "file", args[0],
 				))
 			}
 			if err != nil {

@@ -32,11 +32,19 @@ func (i *Installer) handOver(version string, p update.Package, content io.Reader
 	if err := writeVerified(file, 0o644, p, content); err != nil {
 		return Result{}, err
 	}
-	return Result{Version: version, File: file, Command: i.installCommand(file), Message: i18n.T(
+	message := i18n.T(
 		"update.handedOver",
 		"The verified package of Holdfast {{.version}} was saved as {{.file}}. Quit Holdfast, install the package, and start Holdfast again.",
 		"version", version, "file", file,
-	)}, nil
+	)
+	if i.kind == Node {
+		message = i18n.T(
+			"update.handedOverToService",
+			"The verified package of Holdfast {{.version}} was saved as {{.file}}. Installing it restarts the service.",
+			"version", version, "file", file,
+		)
+	}
+	return Result{Version: version, File: file, Command: i.installCommand(file), Message: message}, nil
 }
 
 // installCommand returns the command that installs a package, or "" if the user opens or copies the file instead.

@@ -115,7 +115,7 @@ beforeEach(() => {
     'POST /records/k1/links': () => (links = linked),
     'POST /records/k1/links/remove': () => (links = none),
     'POST /records/hazard': flood,
-    'GET /search': { hits: [{ ...pump, snippet: '', score: 1 }], took: '' },
+    'GET /search': { hits: [{ ...pump, changedAt: '2026-03-02T10:00:00Z', snippet: '', score: 1 }], took: '' },
   });
 });
 afterEach(() => {

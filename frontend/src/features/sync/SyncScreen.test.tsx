@@ -2,6 +2,7 @@ import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, it, vi } from 'vitest';
 import { mockApi, renderWithProviders } from '@test/world';
+import { SyncBadge } from './SyncBadge';
 import { SyncScreen } from './SyncScreen';
 import { uploadUpdate } from './updateUpload';
 
@@ -43,6 +44,16 @@ it('counts a dead node in the overview and on the Health tab', async () => {
   await openTab('overview');
   expect(await screen.findByText(/2 of 3 nodes reachable/)).toBeVisible();
   expect(screen.getByRole('tab', { name: 'Health (1)' })).toBeVisible();
+});
+
+it('warns an administrator of a dead node in the sidebar', async () => {
+  mockApi({
+    'GET /me': { person: { id: 'ada' }, may: { 'cluster.manage': true } },
+    'GET /sync': { ...status, peers: [{ name: 'N1' }] },
+    'GET /health': { stale: false, checks: [], nodes: [node('N1', 'ok'), node('N2', 'failing')] },
+  });
+  await renderWithProviders(<SyncBadge />);
+  expect(await screen.findByRole('img', { name: 'Failing checks' })).toBeVisible();
 });
 
 it('shows no tick for backups that are not set up', async () => {

@@ -1,9 +1,7 @@
 import { IconCloudNetwork, IconDeviceLaptop, IconDownload, IconMailOpened, IconServer2 } from '@tabler/icons-react';
-import { useQuery } from '@tanstack/react-query';
-import { queries } from '@/bridge/queries';
 import type { Feature } from '@/records/feature';
 import { lazyComponents } from '@/records/lazyComponents';
-import { NavCount } from '@/ui/NavCount';
+import { SyncBadge } from './SyncBadge';
 
 const { SyncScreen } = lazyComponents(() => import('./components'));
 
@@ -46,13 +44,8 @@ export const sync: Feature = {
       icon: IconCloudNetwork,
       group: 'bottom',
       key: 's',
-      badge: ConflictCount,
+      badge: SyncBadge,
     },
   ],
   screens: [{ path: '/sync', show: SyncScreen }],
 };
-
-/** The navigation badge: the number of sync conflicts that need a decision. */
-function ConflictCount() {
-  return <NavCount count={useQuery(queries.sync()).data?.decisions} />;
-}
