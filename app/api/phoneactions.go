@@ -82,6 +82,12 @@ func (s phoneRoutes) perform(ctx context.Context, sent PhoneAction, handle func(
 	}
 	action := record.ClientAction{ID: sent.ID, Author: v.Actor.Person, At: sent.At}
 	isNew, err := s.saveOnce(ctx, v, action, sent.Record, handle)
+	if fault.Is(err, desk.Restricted) { // the usual message would tell a member of the team to wait for a sync
+		err = fault.New(desk.Restricted, op, i18n.T(
+			"api.phoneRestricted",
+			"This record is restricted and is not available on this phone. If you are in its team, enter your text on a desktop. Otherwise, pass it on to that team.",
+		))
+	}
 	if err != nil {
 		return PhoneActionResult{}, err
 	}

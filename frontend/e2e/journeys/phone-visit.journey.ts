@@ -61,6 +61,9 @@ journey('a whole visit on an offline phone reaches the desktop exactly once', as
     await phone.waitUntilSynced();
     await phone.goOffline();
     await phone.page.reload();
+    await phone.open('/outbox');
+    await expect(section('Drafts')).toContainText(/Empty pages · Location.*Gate 3/);
+    await follow('Open');
     await tap('Save');
   });
 
@@ -94,7 +97,9 @@ journey('a whole visit on an offline phone reaches the desktop exactly once', as
     await expect(main().getByLabel('Departure')).toBeHidden();
     await tap('Describe the work performed');
     await input('Work performed').fill('Cleaned the drum');
-    await tap('Save');
+    await expect(section('Signature').getByRole('button')).toBeDisabled();
+    await main().getByRole('button', { name: 'Save', exact: true }).dblclick();
+    await expect(input('Work performed')).toBeHidden();
     await input('Quantity').fill('2');
     await input('Part').fill('ton');
     await tap('Toner 26X · Van (10 in stock)');
@@ -120,6 +125,9 @@ journey('a whole visit on an offline phone reaches the desktop exactly once', as
 
   await journey.step('get the signature and resolve', async () => {
     await tap('Finish and get signature');
+    const question = phone.page.waitForEvent('dialog').then((dialog) => dialog.dismiss().then(() => dialog.message()));
+    await tap('Sign');
+    expect(await question).toContain('No signature was drawn');
     const pad = main().locator('canvas');
     await pad.dragTo(pad, { sourcePosition: { x: 20, y: 120 }, targetPosition: { x: 250, y: 40 } });
     await expect(main().getByRole('article')).toContainText(/Cleaned the drum.*1 × Cable.*2 × Toner 26X/);

@@ -6,6 +6,8 @@ export interface Draft {
   key: string;
   text: string;
   screen: string;
+  /** The screen's heading and the input's label, by which the outbox names the draft. */
+  subject?: string;
   /** What the author saw when they began to type, if the text will replace a value. */
   baseline?: unknown;
 }
@@ -15,6 +17,13 @@ export const drafts = createStore<readonly Draft[]>([]);
 /** Returns the path of the screen that is open. */
 export const currentScreen = (): string => location.hash.slice(1) || '/';
 
+/** Names the screen and the input in which the person is typing. */
+function currentSubject(): string {
+  const input = document.activeElement;
+  const label = input instanceof HTMLInputElement || input instanceof HTMLTextAreaElement ? (input.labels?.[0]?.firstChild?.textContent ?? input.ariaLabel) : null;
+  return [document.querySelector('h1')?.textContent, label].filter(Boolean).join(' · ');
+}
+
 /** Reads the drafts from the database. */
 export async function loadDrafts(): Promise<void> {
   drafts.set(await (await database()).getAll('drafts'));
@@ -22,7 +31,7 @@ export async function loadDrafts(): Promise<void> {
 
 /** Saves a draft at once, because a phone may close the app without warning. An empty text deletes it. */
 export function saveDraft(key: string, text: string, baseline?: unknown): void {
-  const draft = { key, text, screen: currentScreen(), baseline };
+  const draft = { key, text, screen: currentScreen(), subject: currentSubject(), baseline };
   drafts.set((all) => [...all.filter((other) => other.key !== key), ...(text === '' ? [] : [draft])]);
   database()
     .then(async (db) => (text === '' ? db.delete('drafts', key) : db.put('drafts', draft)))

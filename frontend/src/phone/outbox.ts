@@ -4,6 +4,7 @@ import { newId } from '@/lib/ids';
 import { useStore } from '@/lib/store';
 import { database, stored, type StoredAction, type Transaction, write, writeFailed } from './database';
 import { currentScreen, drafts } from './drafts';
+import { shieldLastTap } from './tapShield';
 
 type NameIn<R> = R extends `/phone/actions/${infer Name}` ? Name : never;
 
@@ -67,6 +68,7 @@ const storing = new Map<string, Promise<boolean>>();
  * keep its form open. A double tap stores the action once.
  */
 export function enqueue<Name extends ActionName>(name: Name, action: NewAction<Name>): Promise<boolean> {
+  shieldLastTap();
   const key = JSON.stringify([name, action, action.file?.name, action.file?.size]);
   const result =
     storing.get(key) ??

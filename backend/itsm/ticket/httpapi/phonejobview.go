@@ -26,6 +26,7 @@ type PhoneJob struct {
 	JobView
 	End              *time.Time       `json:"end" doc:"the planned end of the visit"`
 	Assigned         bool             `json:"assigned" doc:"the user is its assignee"`
+	RestrictedTo     *api.Ref         `json:"restrictedTo,omitempty"`
 	Priority         *api.Choice      `json:"priority,omitempty"`
 	Description      string           `json:"descriptionHtml"`
 	AboutDescription string           `json:"aboutHtml,omitempty" doc:"the description of the record that a task belongs to"`
@@ -88,7 +89,7 @@ func phoneJob(v *api.Services, state *record.State, forms phoneForms) (PhoneJob,
 	}
 	records := v.Desk.Records()
 	job := PhoneJob{
-		JobView: visits.Job, Assigned: state.Ref(trait.FieldAssignee) == v.Actor.Person,
+		JobView: visits.Job, Assigned: state.Ref(trait.FieldAssignee) == v.Actor.Person, RestrictedTo: v.Ref(state.RestrictedTo()),
 		Description: v.Markdown.HTML(state.Text(trait.FieldDescription)), Devices: []PhoneJobAsset{},
 		Entries: slices.DeleteFunc(visits.Entries, func(entry TimeEntry) bool { return !entry.Mine }),
 	}

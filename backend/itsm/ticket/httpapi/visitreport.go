@@ -182,7 +182,7 @@ func printPhotos(v *api.Services, p *pdf.Document, state *record.State, visits *
 		}
 	}
 	if len(photos) > 0 {
-		p.Heading(localizer.Text(i18n.T("visit.photos", "Photos")))
+		p.Section(localizer.Text(i18n.T("visit.photos", "Photos")))
 		p.Pictures(photos)
 	}
 }
@@ -192,7 +192,7 @@ func printPhotos(v *api.Services, p *pdf.Document, state *record.State, visits *
 func printSignatures(v *api.Services, p *pdf.Document, state *record.State, visits *JobVisits, localizer api.Localizer) {
 	for i, signature := range visits.Signatures {
 		if i == 0 {
-			p.Heading(localizer.Text(i18n.T("visit.signature", "Signature")))
+			p.Section(localizer.Text(i18n.T("visit.signature", "Signature")))
 		}
 		id, err := api.ParseID(signature.Item)
 		file, there := attachment.Find(state, id)

@@ -281,7 +281,7 @@ func TestPhoneHasRestrictedJobsOnlyByPolicy(t *testing.T) {
 	}
 	c.phone = limited
 	apptest.AssertOmits(t, c.phone.Body(t, "/phone/data/jobs"), "Zebracorn", secret)
-	c.assertRefused("note", secret, apptest.Fields{"text": "Hello"}, "restricted")
+	c.assertRefused("note", secret, apptest.Fields{"text": "Hello"}, "restricted and is not available on this phone")
 	c.assertRefused("start-visit", uuid.NewString(), apptest.Fields{"job": secret, "step": "arrived_at", "time": phoneArrival}, "restricted")
 }
 

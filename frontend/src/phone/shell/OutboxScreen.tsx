@@ -43,9 +43,10 @@ export function OutboxScreen() {
       )}
       {unfinished.length > 0 && (
         <Section title={t.phone.drafts}>
-          {unfinished.map(({ key, text, screen }) => (
+          {unfinished.map(({ key, text, screen, subject }) => (
             <Card key={key}>
-              <TypedText>{text}</TypedText>
+              <b>{subject}</b>
+<TypedText>{text}</TypedText>
               <Buttons>
                 <Button variant="default" component={Link} href={screen}>
                   {t.common.open}

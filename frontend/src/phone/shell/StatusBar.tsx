@@ -30,11 +30,10 @@ export function StatusBar() {
           {syncedAt === null
             ? t.phone.neverSynced
             : t.phone.lastSync({ time: relativeTime(syncedAt, now < syncedAt ? syncedAt : now, language, true) })}
-        </span>
         <b aria-live="polite">
-          {failed > 0 && <div>{t.phone.failedCount({ count: failed })}</div>}
-          {waiting > 0 && <div>{t.phone.waitingCount({ count: waiting })}</div>}
-        </b>
+          {failed > 0 && <span>{t.phone.failedCount({ count: failed })}</span>}
+          {waiting > 0 && <span>{t.phone.waitingCount({ count: waiting })}</span>}
+        </b></span>
         <IconChevronRight size={16} aria-hidden />
       </Link>
     </header>

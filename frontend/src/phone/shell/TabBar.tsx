@@ -11,6 +11,13 @@ const tabs: readonly NavigationEntry[] = [
   { path: '/more', label: (t) => t.common.more, icon: IconMenu2 },
 ];
 
+/** Returns the path of the tab under which a screen is found. */
+function tabOf(screen: string): string {
+  const entry = [...tabs, ...navigation].find(({ path }) => `${screen}/`.startsWith(`${path}/`));
+  if (entry === undefined) return '/';
+  return tabs.includes(entry) ? entry.path : '/more';
+}
+
 /** The main navigation, at the bottom of the screen, where a thumb reaches it. */
 export function TabBar() {
   const t = useText();
@@ -18,7 +25,7 @@ export function TabBar() {
   return (
     <nav className={classes.tabs}>
       {tabs.map(({ path, label, icon: TabIcon }) => (
-        <Link key={path} href={path} aria-current={`${current}/`.startsWith(`${path}/`) ? 'page' : undefined}>
+        <Link key={path} href={path} aria-current={path === tabOf(current) ? 'page' : undefined}>
           <TabIcon size={24} aria-hidden />
           {label(t)}
         </Link>

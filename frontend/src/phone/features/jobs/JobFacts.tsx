@@ -1,4 +1,5 @@
 import { IconAlertTriangle, IconClockExclamation } from '@tabler/icons-react';
+import { RestrictionBadge } from '@/records/restriction/RestrictionBadge';
 import { formatJobTime, formatVisitProgress, isLate } from '@/records/visits/jobTime';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
@@ -16,6 +17,7 @@ export function JobFacts({ job }: JobProps) {
   return (
     <Inline>
       <span className="muted">{job.number ?? job.provisional}</span>
+      <RestrictionBadge team={job.restrictedTo} short />
       {start !== null && <b>{formatJobTime(t, job, now, language)}</b>}
       {due !== null && <span>{formatJobTime(t, { start: null, due }, now, language)}</span>}
       {statusPhase === 'open' && isLate(job, now) && (

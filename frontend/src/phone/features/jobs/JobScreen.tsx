@@ -1,5 +1,6 @@
 import { Button } from '@mantine/core';
 import { Link, useParams } from 'wouter';
+import { isVisitInProgress } from '@/records/visits/steps';
 import { useText } from '@/state/language';
 import { Buttons, Notice, RenderedText, Section } from '../../ui/layout';
 import { NotOnPhone, Screen } from '../../ui/Screen';
@@ -31,6 +32,7 @@ export function JobScreen() {
   if (view === 'sign') return <SignScreen job={job} />;
   if (view === 'status') return <StatusScreen job={job} />;
   const path = `/jobs/${job.id}`;
+  const isVisitOver = job.visit !== null && !isVisitInProgress(job.visit);
   const details = { href: path, label: t.common.details, Content: Details };
   const tabs = [
     details,
@@ -44,10 +46,11 @@ export function JobScreen() {
       {!job.assigned && <Notice tone="risk">{t.phoneJobs.reassigned}</Notice>}
       <Conflicts job={job} />
       <Buttons>
-        <VisitSteps job={job} />
-        <Button variant="default" component={Link} href={`${path}/status`}>
+        {!isVisitOver && <VisitSteps job={job} />}
+        <Button variant={isVisitOver ? 'filled' : 'default'} fullWidth={isVisitOver} component={Link} href={`${path}/status`}>
           {t.ticket.changeStatus}
         </Button>
+        {isVisitOver && <VisitSteps job={job} />}
       </Buttons>
       <nav className={classes.tabs} aria-label={t.phoneJobs.sections}>
         {tabs.map((tab) => (

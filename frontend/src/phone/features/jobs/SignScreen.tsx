@@ -24,7 +24,10 @@ export function SignScreen({ job }: JobProps) {
   const signer = typed.trim();
   const back = `/jobs/${job.id}/visit`;
   const sign = async () => {
-    const picture = (await pad.current?.picture()) ?? (await renderTypedSignature(signer));
+    const drawn = await pad.current?.picture();
+    // The name is filled in beforehand, so it does not show that the customer meant to sign with it.
+    if (drawn === undefined && !confirm(t.phoneJobs.signWithName({ name: signer }))) return;
+    const picture = drawn ?? (await renderTypedSignature(signer));
     const isStored = await enqueue('signature', {
       record: job.id,
       input: { signer, visits: visits.map(statementLineOf) },

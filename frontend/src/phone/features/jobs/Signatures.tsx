@@ -2,12 +2,14 @@ import { Button } from '@mantine/core';
 import { IconSignature } from '@tabler/icons-react';
 import type { ReactNode } from 'react';
 import { useLocation } from 'wouter';
+import { useStore } from '@/lib/store';
 import { nextStep } from '@/records/visits/steps';
 import { useText } from '@/state/language';
 import { RelativeTime } from '@/ui/RelativeTime';
+import { drafts } from '../../drafts';
 import { useUnsent } from '../../outbox';
 import { Card, Notice, Section } from '../../ui/layout';
-import type { JobProps } from './job';
+import { currentVisit, type JobProps } from './job';
 import { Picture, UnsentPicture } from './Picture';
 import { type StatementLine, statementMatches } from './statement';
 import { useTap } from './useTap';
@@ -20,6 +22,11 @@ export function Signatures({ job }: JobProps) {
   const [, navigate] = useLocation();
   const unsent = useUnsent('signature').filter(({ record }) => record === job.id);
   const isOnSite = nextStep(job.visit) === 'left_at';
+  const visit = currentVisit(job);
+  const typed = useStore(drafts);
+  const hasUnsavedWork = visit !== undefined && typed.some(
+    ({ key }) => key === `${job.id}/part` || key.startsWith(`${visit.id}/work_done`),
+  );
   const sign = async () => {
     if (!isOnSite || (await recordStep(t, job, 'left_at'))) navigate(`/jobs/${job.id}/sign`);
   };
@@ -35,7 +42,8 @@ export function Signatures({ job }: JobProps) {
           <UnsentPicture action={id} name={t.visits.signature({ name: input.signer })} />
         </Signature>
       ))}
-      <Button variant="default" leftSection={<IconSignature aria-hidden />} onClick={(click) => tap(click, sign)}>
+      {hasUnsavedWork && <p>{t.phoneJobs.saveBeforeSigning}</p>}
+      <Button disabled={hasUnsavedWork} variant="default" leftSection={<IconSignature aria-hidden />} onClick={(click) => tap(click, sign)}>
         {isOnSite ? t.visits.endAndSign : t.visits.sign}
       </Button>
     </Section>

@@ -49,7 +49,6 @@ export function ConfirmScreen() {
             <TextInput
               label={t.phonePairing.name}
               required
-              withAsterisk={false}
               maxLength={100}
               value={name}
               onChange={(event) => setName(event.currentTarget.value)}

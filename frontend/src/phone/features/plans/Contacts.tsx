@@ -32,17 +32,17 @@ export function CallTreeScreen() {
 /** Shows a role's holder, deputy and hotline, with buttons that call them. */
 export function RoleNumbers({ contact: { role, holder, deputy, hotline } }: { contact: RoleContact }) {
   const t = useText();
-  const person = (contact: EmergencyContact | undefined, position: string) =>
+  const person = (contact: EmergencyContact | undefined, ...position: string[]) =>
     contact && (
       <Numbers
         name={contact.person.title}
-        detail={contact.stale && contact.phone !== '' ? `${position} · ${t.phonePlans.unconfirmed}` : position}
+        detail={[...position, ...(contact.stale && contact.phone !== '' ? [t.phonePlans.unconfirmed] : [])].join(' · ')}
         typed={contact.phone}
       />
     );
   return (
     <>
-      {person(holder, t.continuity.holder)}
+      {person(holder)}
       {person(deputy, t.continuity.deputy)}
       {hotline !== '' && <Numbers name={role.title} detail={t.term('Hotline')} typed={hotline} />}
     </>
@@ -56,7 +56,7 @@ function Numbers({ name, detail, typed }: { name: string; detail: string; typed:
   return (
     <Stack gap={4}>
       <p>
-        {name} <span className="muted">· {detail}</span>
+        {name} {detail !== '' && <span className="muted">· {detail}</span>}
       </p>
       {typed !== (numbers[0]?.text ?? '') && <p>{typed}</p>}
       {numbers.map(({ text, href }, index) => (

@@ -1,6 +1,5 @@
 import { Button, Textarea } from '@mantine/core';
 import type { PhoneStepUpdate } from '@/bridge/api.gen';
-import { isRepeatedClick } from '@/lib/clicks';
 import { useText } from '@/state/language';
 import { useDataset } from '../../datasets';
 import { useDraft } from '../../drafts';
@@ -36,8 +35,7 @@ export function EntryForm({ event, step }: { event: ShownEvent; step?: StepProgr
       <Button
         key={update.what + label}
         variant={isPrimary ? 'filled' : 'default'}
-        onClick={(click) =>
-          isRepeatedClick(click) ||
+        onClick={() =>
           void enqueue('plan-step', { ...action, input: { ...update, step: step?.key, text } })
         }
       >

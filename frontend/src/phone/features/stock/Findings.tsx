@@ -1,6 +1,5 @@
 import { Button } from '@mantine/core';
 import type { PhoneListedAsset, PhoneStocktake, UnknownCode } from '@/bridge/api.gen';
-import { isRepeatedClick } from '@/lib/clicks';
 import { useText } from '@/state/language';
 import { enqueue } from '../../outbox';
 import { Section } from '../../ui/layout';
@@ -32,10 +31,9 @@ export function Findings({ stocktake: { place, unknown }, findings, markFound }:
       subject: place,
       input: { code, misread: true },
     });
-  // A corrected row disappears, so the second tap of a double tap would hit the next one.
   const button = (label: string, correct: () => void) =>
     markFound && (
-      <Button variant="default" maw="48%" onClick={(click) => isRepeatedClick(click) || correct()}>
+      <Button variant="default" maw="48%" onClick={correct}>
         {label}
       </Button>
     );
