@@ -89,7 +89,8 @@ func TestPhonesAreOffUntilAnAdministratorAllowsThem(t *testing.T) {
 	b.post(pairingStart, "{}", http.StatusServiceUnavailable, "phones_off")
 	apptest.AssertContains(t, s.Body(t, "/phones"), `"missing":"phones"`)
 	s.AssertRefused(t, "/people/"+manager+"/pairing-link", nil, "allow phones")
-	for field, value := range (apptest.Fields{"allow_phones": true, "phone_restricted": true, "phone_push": true, "phone_session_days": 90}) {
+	settings := apptest.Fields{"allow_phones": true, "phone_restricted": true, "phone_push": true, "phone_session_days": 90}
+	for field, value := range settings {
 		s.As(manager).AssertRefused(t, "/records/"+access+"/changes", set(field, value), "Administrator")
 	}
 	for _, days := range []int{0, 366} {
@@ -219,7 +220,8 @@ func TestRevokedPhoneIsToldToWipeWhateverElseIsWrong(t *testing.T) {
 	lost, id := s.pairedPhone()
 	kept, _ := s.pairedPhone()
 	before, archive := s.Record(t, id), apptest.Fields{"op": "archive"}
-	s.As(s.person("user2", "service-manager")).AssertRefused(t, "/records/"+id+"/changes", apptest.EditBody(archive), "Only an administrator")
+	manager := s.As(s.person("user2", "service-manager"))
+	manager.AssertRefused(t, "/records/"+id+"/changes", apptest.EditBody(archive), "Only an administrator")
 	s.As(s.agent).CommitEdit(t, id, archive)
 	lost.get(phoneSession, http.StatusGone, "phone_revoked")
 	s.expectPhones(1, 1)

@@ -1,6 +1,7 @@
+import type { TicketView } from '../../src/bridge/api.gen';
+import { accessibilityViolations } from '../support/accessibility';
 import { mockCameraWithQrCode, readQrCode } from '../support/camera';
 import { pairingLink, Phone, phoneOrigin, siteWithPhones } from '../support/phone';
-import { accessibilityViolations } from '../support/accessibility';
 import { expect, journey } from '../support/world';
 
 const stores = ['session', 'datasets', 'actions', 'files', 'drafts'];
@@ -10,6 +11,19 @@ journey('a phone is paired by QR code, keeps its outbox, and wipes itself when r
   const phone = await Phone.start(world, gateway);
   const tap = (name: string) => phone.page.getByRole('button', { name, exact: true }).tap();
   const expectText = (text: string) => expect(phone.page.locator('body')).toContainText(text);
+  const { person } = await device.call<{ person: { id: string } }>('GET', '/me');
+  const ticket = await device.incident({ title: 'Scanner jams', assignee: person.id });
+  const savedNotes = async () => {
+    const { conversation } = await device.call<TicketView>('GET', `/tickets/${ticket.id}`);
+    return conversation.filter(({ kind }) => kind === 'note').map(({ text }) => text);
+  };
+  const noteField = () => phone.page.getByRole('textbox', { name: 'Note' });
+  const addNote = async (text: string) => {
+    await phone.open(`/jobs/${ticket.id}/conversation`);
+    await noteField().fill(text);
+    await tap('Add note');
+    await expectText('1 in outbox');
+  };
 
   await frame.goTo('Settings');
   await desktop.getByRole('button', { name: 'Pair a phone' }).click();
@@ -50,6 +64,7 @@ journey('a phone is paired by QR code, keeps its outbox, and wipes itself when r
   await expectText('Signed in as Ada Lovelace');
   await expectText('Offline');
   await phone.expectAccessible();
+  await addNote('Cleaned the rollers');
   await phone.open();
 
   // Meanwhile the session has ended and the node has a new release.
@@ -59,6 +74,7 @@ journey('a phone is paired by QR code, keeps its outbox, and wipes itself when r
   await expectText('Your session has expired');
   await phone.page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
   await Promise.all([phone.page.waitForEvent('load'), tap('Update app')]);
+  await expectText('1 in outbox');
   await phone.page.getByRole('link', { name: 'Pair again' }).tap();
   await mockCameraWithQrCode(phone.page, await pairingLink(device));
   await tap('Scan QR code');
@@ -67,8 +83,11 @@ journey('a phone is paired by QR code, keeps its outbox, and wipes itself when r
   await tap('Pair phone');
   await phone.page.waitForURL(`${phoneOrigin}/phone/#/`);
   await phone.waitUntilSynced();
+  expect(await savedNotes()).toEqual(['Cleaned the rollers']);
 
   await phone.goOffline();
+  await addNote('Written after the theft');
+  await noteField().fill('A draft');
   await frame.goTo('Sync');
   await desktop.getByRole('tab', { name: 'Devices' }).click();
   const phones = desktop.getByRole('region', { name: 'Phones' });
@@ -89,6 +108,7 @@ journey('a phone is paired by QR code, keeps its outbox, and wipes itself when r
 
   await phone.pair(device);
   await phones.waitFor();
+  expect(await savedNotes()).toEqual(['Cleaned the rollers']);
   await phone.open('/more');
   phone.page.once('dialog', (question) => void question.accept());
   await tap('Unpair phone');

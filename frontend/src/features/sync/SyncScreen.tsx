@@ -1,4 +1,4 @@
-import { Button, Switch, Tabs } from '@mantine/core';
+import { Box, Button, Switch, Tabs } from '@mantine/core';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
 import type { SyncStatus } from '@/bridge/api.gen';
@@ -99,7 +99,9 @@ export function SyncScreen({ search, setSearch }: ScreenProps) {
               </Tabs.Panel>
               <Tabs.Panel value="devices">
                 <Devices ownDeviceId={status.device.id} />
-                <Phones />
+                <Box mt="xl">
+                  <Phones />
+                </Box>
               </Tabs.Panel>
               <Tabs.Panel value="members">
                 <ClusterMembers report={report} />
