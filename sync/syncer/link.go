@@ -3,6 +3,7 @@ package syncer
 import (
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	"holdfast/backend/core/fault"
@@ -139,13 +140,19 @@ func (s *Syncer) dialAndSync(ctx context.Context, l *link) (connected bool, err 
 }
 
 // dialReplacement dials an address at which another device than the expected peer answered. It accepts only a node, which may have
-// replaced a lost one. Otherwise it returns firstErr, the error of the first attempt.
+// replaced a lost one, and only if that node has no session or link of its own. Otherwise it returns firstErr, the first attempt's error.
 func (s *Syncer) dialReplacement(ctx context.Context, address string, firstErr error) (*transport.Conn, error) {
 	conn, err := s.cfg.Dialer.Dial(ctx, address, transport.Session, record.DeviceID{})
 	if err != nil {
 		return nil, firstErr
 	}
-	if conn.Peer().Role != enrol.Node {
+	// A second session would replace the first, whose link would then redial, and neither would last long enough for a snapshot.
+	s.mu.Lock()
+	found := conn.Peer().Device
+	isDialled := s.links[found] != nil && s.peers[found] != nil && slices.Contains(s.peers[found].Addresses, address)
+	isCovered := isDialled || s.sessions[found] != nil
+	s.mu.Unlock()
+	if conn.Peer().Role != enrol.Node || isCovered {
 		return nil, errors.Join(firstErr, conn.Close())
 	}
 	return conn, nil

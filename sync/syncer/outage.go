@@ -165,12 +165,13 @@ func (s *Syncer) announceLeaderLoss() {
 const decidableScanLimit = 200
 
 // hasDecidableEdit reports whether a working leader would decide any of the oldest decidableScanLimit tentative edits of each space. It
-// would not decide one that needs a missing record or a newer release, nor the later edits of the same incarnation.
+// would not decide one that needs a missing record or a newer release, one from a device that a restore has removed, or the later edits
+// of the same incarnation.
 func (s *Syncer) hasDecidableEdit() bool {
 	for _, space := range s.cfg.Store.Spaces() {
 		examined := map[record.Incarnation]bool{}
 		for _, edit := range s.cfg.Store.PendingAfter(space, store.PendingCursor{}, decidableScanLimit) {
-			if !examined[edit.ID.Incarnation] && record.Ready(s.cfg.Store, edit) {
+			if !examined[edit.ID.Incarnation] && s.cfg.Devices.KeyOf(edit.ID.Device) != nil && record.Ready(s.cfg.Store, edit) {
 				return true
 			}
 			examined[edit.ID.Incarnation] = true

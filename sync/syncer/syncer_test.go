@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"path/filepath"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -81,6 +82,7 @@ type testDevice struct {
 	meters      *meters
 	wall        clock.Wall // the syncer's clock; nil for the real time
 	onEphemeral func(session.Ephemeral)
+	sessions    atomic.Int64 // how many have started
 }
 
 // newTestDevice creates a device with a store. up starts it.
@@ -110,7 +112,7 @@ func (d *testDevice) up() *testDevice {
 	config := syncer.Config{
 		Store: d.store, Credentials: d.credentials, Dialer: dialer, Listener: d.listener.Protocol(transport.Session),
 		Addresses: d.listener.Addresses, Devices: d.roster, Random: func() float64 { return 0 }, Wall: d.wall,
-		OnEphemeral: d.onEphemeral,
+		OnEphemeral: d.onEphemeral, OnSessionStart: func(transport.Peer) { d.sessions.Add(1) },
 	}
 	if d.credentials.Identity().Role == enrol.Node {
 		d.node, err = node.New(ctx, node.Config{
