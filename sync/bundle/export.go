@@ -130,9 +130,9 @@ func (e *exporter) selectSpaces() ([]record.Space, error) {
 }
 
 // baseFrontier returns the frontier after which a space's commits are written: the lowest that the intended readers are known to hold, but
-// not beyond this device's own. A single named reader on an abandoned branch gets its own frontier, because it needs a snapshot. The result
-// is the empty frontier if a reader holds nothing, if nothing useful is known about any reader, or if the request is not for missing
-// commits only.
+// not beyond this device's own. A node gives a single named reader on an abandoned branch its own frontier, because it needs a snapshot.
+// The result is the empty frontier if a reader holds nothing, if nothing useful is known about any reader, or if the request is not for
+// missing commits only.
 func (e *exporter) baseFrontier(space record.Space) (record.Frontier, error) {
 	none := record.Frontier{Space: space}
 	if e.request.Commits == All || e.request.Commits == None {
@@ -160,7 +160,7 @@ func (e *exporter) baseFrontier(space record.Space) (record.Frontier, error) {
 		switch {
 		case at >= 0 && frontiers[at].Commit == 0, at < 0 && space.IsRestricted():
 			return none, nil // it has nothing yet
-		case at >= 0 && !e.request.For.IsZero() && e.cfg.isAbandoned(frontiers[at]):
+		case at >= 0 && !e.request.For.IsZero() && e.cfg.isAbandoned(frontiers[at]) && e.cfg.Credentials.Identity().Role == enrol.Node:
 			return frontiers[at], nil // it needs a snapshot, which only a node can provide
 		case at < 0 || frontiers[at].Generation != mine.Generation:
 			if e.request.For.IsZero() {

@@ -19,7 +19,7 @@ var (
 	)
 	readerAbandonedMessage = i18n.T(
 		"syncBundle.readerAbandoned",
-		"This device has committed edits that the recovered cluster does not have, so it accepts committed data only from a node. Sync with a node, or import a bundle that a node exported for this device. Pending edits were imported.",
+		"This device has committed edits that the recovered cluster does not have, so it accepts committed data only from a node. Sync with a node, or take a bundle from this device to a node, and import the bundle that the node then exports for this device. Pending edits were imported.",
 	)
 	unexplainedGenerationMessage = i18n.T(
 		"syncBundle.unexplainedGeneration",

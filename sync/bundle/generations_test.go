@@ -178,6 +178,35 @@ func TestABundleForADeviceThatARecoveryLeftBehind(t *testing.T) {
 	}
 }
 
+// Two desktops last met before a recovery, and have both caught up since.
+func TestADesktopsBundleIgnoresProgressFromBeforeARecovery(t *testing.T) {
+	w := newWorld(t)
+	old, next := w.add("old", enrol.Node, "LYO"), w.add("next", enrol.Node, "LYO")
+	writer, reader := w.add("writer", enrol.Desktop, "LYO"), w.add("reader", enrol.Desktop, "LYO")
+	carry := func(from, to *device, request bundle.ExportRequest) {
+		parts, _ := from.export(request)
+		to.read(parts...)
+	}
+	everything := bundle.ExportRequest{Commits: bundle.All}
+	old.commitEdits(3)
+	next.raft = false
+	carry(old, next, everything)
+	old.commitEdits(2)
+	carry(old, reader, everything)
+	carry(reader, writer, bundle.ExportRequest{Commits: bundle.None})
+	next.recoverCluster()
+	next.commitEdits(1)
+	carry(reader, next, bundle.ExportRequest{})
+	carry(next, reader, bundle.ExportRequest{For: reader.id()})
+	next.commitEdits(1)
+	carry(next, writer, everything)
+
+	carry(writer, reader, bundle.ExportRequest{For: reader.id()})
+	if got, want := reader.store.Frontier(org), next.store.Frontier(org); got != want {
+		t.Errorf("the reader is at %+v, want %+v", got, want)
+	}
+}
+
 // A node of the previous Raft cluster learns of the recovery from a bundle. It imports nothing while it is still a member, and all
 // tentative edits once it has stepped down.
 func TestABundleTellsANodeThatItWasReplaced(t *testing.T) {
