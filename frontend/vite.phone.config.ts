@@ -21,7 +21,11 @@ export default defineConfig({
       srcDir: 'worker',
       filename: 'sw.ts',
       injectRegister: false,
-      injectManifest: { globPatterns: ['**/*.{html,js,css,wasm}'], rollupFormat: 'iife', buildPlugins: { vite: [noteBundled('append')] } },
+      injectManifest: {
+        globPatterns: ['**/*.{html,js,css,wasm}'],
+        rollupFormat: 'iife',
+        buildPlugins: { vite: [noteBundled('append')] },
+      },
       manifest: {
         id: '/phone/',
         name: 'Holdfast',

@@ -40,7 +40,9 @@ func updateManifestCommand(e *environment) *cobra.Command {
 				return err
 			}
 			return e.print(manifest, func(w printer) {
-				w.println(i18n.T("update.manifestWritten", "The manifest was written. Sign it with: minisign -Sm {{.file}} -s KEY", "file", out))
+				w.println(i18n.T(
+					"update.manifestWritten", "The manifest was written. Sign it with: minisign -Sm {{.file}} -s KEY", "file", out,
+				))
 			})
 		},
 	}

@@ -12,8 +12,9 @@ export function noteBundled(mode: 'replace' | 'append'): Plugin {
         // What Vite and its bundler add of their own has no file.
         .map((id) => id.replace(/^\0(?=(vite|rolldown)\/)/, 'node_modules/'))
         .flatMap((id) => /node_modules\/[^?]+/.exec(id) ?? []);
-      writeFileSync(new URL('../node_modules/.holdfast-bundled', import.meta.url), `${files.sort().join('\n')}\n`, { flag: mode === 'append' ? 'a' : 'w' });
+      writeFileSync(new URL('../node_modules/.holdfast-bundled', import.meta.url), `${files.sort().join('\n')}\n`, {
+        flag: mode === 'append' ? 'a' : 'w',
+      });
     },
   };
 }
-

@@ -160,7 +160,7 @@ func (t *Table) restore(r *blockReader) {
 			t.index[t.rows.at(at).id()] = at
 		}
 	})
-	isValid := t.indexRestoredRows(count)
+	isValid := indexRestoredRows(t, count)
 	indexing.Wait()
 	if !isValid || len(t.index) != count {
 		r.err = errDamaged // a row is malformed, or a record occurs twice
@@ -168,7 +168,7 @@ func (t *Table) restore(r *blockReader) {
 }
 
 // indexRestoredRows does for the first count rows what indexRow does for one, and reports whether all of them are well formed.
-func (t *Table) indexRestoredRows(count int) bool {
+func indexRestoredRows(t *Table, count int) bool {
 	builders := make([][]bitmapBuilder, len(t.facets))
 	for facet := range builders {
 		builders[facet] = make([]bitmapBuilder, len(t.facets[facet].bitmaps))
@@ -177,8 +177,8 @@ func (t *Table) indexRestoredRows(count int) bool {
 		}
 	}
 	for at := range uint32(count) {
-		facets, isValid := t.restoredFacets(*t.rows.at(at))
-		if !isValid || !t.indexRestoredFacets(builders, facets, at, count) {
+		facets, isValid := restoredFacets(t, *t.rows.at(at))
+		if !isValid || !indexRestoredFacets(t, builders, facets, at, count) {
 			return false
 		}
 		t.live.Add(at)
@@ -195,7 +195,7 @@ func (t *Table) indexRestoredRows(count int) bool {
 }
 
 // restoredFacets returns the packed facets of a row read from a snapshot, and reports whether everything before them is well formed.
-func (t *Table) restoredFacets(row packedRow) (string, bool) {
+func restoredFacets(t *Table, row packedRow) (string, bool) {
 	u := decoder{rest: string(row[headerBytes:])}
 	for range 3 {
 		u.readUint32() // pending, conflicts, parked
@@ -214,7 +214,7 @@ func (t *Table) restoredFacets(row packedRow) (string, bool) {
 
 // indexRestoredFacets adds the row with the number at to the builders of its keys and to its team's tallies, and reports whether its
 // packed facets are well formed.
-func (t *Table) indexRestoredFacets(builders [][]bitmapBuilder, facets string, at uint32, rowCount int) bool {
+func indexRestoredFacets(t *Table, builders [][]bitmapBuilder, facets string, at uint32, rowCount int) bool {
 	var teams []uint32
 	rest := facets
 	for facet, keys := range builders {

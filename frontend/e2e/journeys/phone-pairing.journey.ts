@@ -1,3 +1,4 @@
+import { gzipSync } from 'node:zlib';
 import type { TicketView } from '../../src/bridge/api.gen';
 import { accessibilityViolations } from '../support/accessibility';
 import { mockCameraWithQrCode, readQrCode } from '../support/camera';
@@ -115,4 +116,19 @@ journey('a phone is paired by QR code, keeps its outbox, and wipes itself when r
   await expectText('Scan QR code');
   await phones.waitFor({ state: 'hidden' });
   expect(await phone.page.context().cookies()).toEqual([]);
+});
+
+journey('the first screen needs at most 300 kB of compressed script, translations included', async ({ world }) => {
+  const { device, gateway } = await siteWithPhones(world);
+  const phone = await Phone.start(world, gateway, { locale: 'de-DE' });
+  await phone.pair(device);
+  await phone.restart();
+  await expect(phone.page.getByRole('main')).toContainText('Heutige Einsätze');
+  const scripts = await phone.page.evaluate(() => {
+    const addresses = performance.getEntriesByType('resource').filter(({ name }) => name.endsWith('.js'));
+    return Promise.all(addresses.map(async ({ name }) => (await fetch(name)).text()));
+  });
+  expect(scripts.join('')).toContain('Postausgang');
+  const bytes = scripts.reduce((sum, script) => sum + gzipSync(script).length, 0);
+  expect(bytes).toBeLessThanOrEqual(300_000);
 });

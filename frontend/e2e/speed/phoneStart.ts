@@ -20,7 +20,11 @@ journey('Phone', async ({ world }) => {
   await desktop.goto('about:blank');
   const { person } = await device.call<{ person: { id: string } }>('GET', '/me');
   for (let job = 0; job < jobs; job++) {
-    const fields = { title: `Printer ${String(job)} jams`, description: 'The paper is stuck. '.repeat(50), assignee: person.id };
+    const fields = {
+      title: `Printer ${String(job)} jams`,
+      description: 'The paper is stuck. '.repeat(50),
+      assignee: person.id,
+    };
     await device.call('POST', '/records/incident', { fields });
   }
   const phone = await Phone.start(world, gateway, { locale: 'de-DE' });
@@ -33,7 +37,9 @@ journey('Phone', async ({ world }) => {
     await session.send('Emulation.setCPUThrottlingRate', { rate: 4 });
     await phone.page.addInitScript(markFirstJob);
     await phone.page.goto(`${phoneOrigin}/phone/`);
-    const marked = await phone.page.waitForFunction(() => performance.getEntriesByName('usable')[0]?.startTime, null, { polling: 500 });
+    const marked = await phone.page.waitForFunction(() => performance.getEntriesByName('usable')[0]?.startTime, null, {
+      polling: 500,
+    });
     times.push(Math.round(Number(await marked.jsonValue())));
   }
   const ms = times.toSorted((a, b) => a - b)[Math.floor(rounds / 2)];

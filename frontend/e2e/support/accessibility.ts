@@ -3,8 +3,11 @@ import axe from 'axe-core';
 import { expect } from './world';
 
 const levels = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
-/** Options and cards are named by their title. The rule would take the details below it for a part of the label. */
-const labelledControls = ':not([role="option"], li > a[data-row-link])';
+/**
+ * Options and cards are named by their title, and the rule would take the details below it for a part of the label. In a chart's row, it
+ * reads the label and the value as one word.
+ */
+const labelledControls = ':not([role="option"], li > a[data-row-link], a[data-x])';
 const labelRule = 'label-content-name-mismatch';
 /** The screen and its overlays. The frame around them only needs checking once. */
 const contentSelectors = ['main', '[data-portal]'];

@@ -144,10 +144,15 @@ export class Phone {
 
   /** Quits the browser, starts it again and opens a screen. The network stays as it is. */
   async restart(path = '/'): Promise<void> {
+    await this.relaunch();
+    await this.open(path);
+  }
+
+  /** Quits the browser, and starts it again with an empty page. */
+  async relaunch(): Promise<void> {
     await this.page.context().close();
     this.page = await this.launch();
     await this.page.context().setOffline(this.isOffline);
-    await this.open(path);
   }
 
   /** Makes the app sync, as it does when it comes to the foreground. */

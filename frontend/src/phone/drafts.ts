@@ -20,7 +20,10 @@ export const currentScreen = (): string => location.hash.slice(1) || '/';
 /** Names the screen and the input in which the person is typing. */
 function currentSubject(): string {
   const input = document.activeElement;
-  const label = input instanceof HTMLInputElement || input instanceof HTMLTextAreaElement ? (input.labels?.[0]?.firstChild?.textContent ?? input.ariaLabel) : null;
+  const label =
+    input instanceof HTMLInputElement || input instanceof HTMLTextAreaElement
+      ? (input.labels?.[0]?.firstChild?.textContent ?? input.ariaLabel)
+      : null;
   return [document.querySelector('h1')?.textContent, label].filter(Boolean).join(' · ');
 }
 

@@ -4268,6 +4268,8 @@ export interface Messages {
     photo: string;
     noPreview: (values: { name: string }) => string;
     signature: string;
+    signWithName: (values: { name: string }) => string;
+    saveBeforeSigning: string;
     signHere: string;
     deleteEntry: string;
     deleteEntryQuestion: string;

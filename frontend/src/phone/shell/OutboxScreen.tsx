@@ -46,7 +46,7 @@ export function OutboxScreen() {
           {unfinished.map(({ key, text, screen, subject }) => (
             <Card key={key}>
               <b>{subject}</b>
-<TypedText>{text}</TypedText>
+              <TypedText>{text}</TypedText>
               <Buttons>
                 <Button variant="default" component={Link} href={screen}>
                   {t.common.open}

@@ -30,10 +30,11 @@ export function StatusBar() {
           {syncedAt === null
             ? t.phone.neverSynced
             : t.phone.lastSync({ time: relativeTime(syncedAt, now < syncedAt ? syncedAt : now, language, true) })}
-        <b aria-live="polite">
-          {failed > 0 && <span>{t.phone.failedCount({ count: failed })}</span>}
-          {waiting > 0 && <span>{t.phone.waitingCount({ count: waiting })}</span>}
-        </b></span>
+          <b aria-live="polite">
+            {failed > 0 && <span>{t.phone.failedCount({ count: failed })}</span>}
+            {waiting > 0 && <span>{t.phone.waitingCount({ count: waiting })}</span>}
+          </b>
+        </span>
         <IconChevronRight size={16} aria-hidden />
       </Link>
     </header>

@@ -13,7 +13,13 @@ export const phoneTheme = mergeThemeOverrides(baseTheme, {
   fontSizes: { xs: '14px', sm: '16px', md: '16px', lg: '17px' },
   components: {
     ...Object.fromEntries(controls.map((name) => [name, large])),
-    Button: { ...large, styles: { root: { padding: '6px 16px', height: 'auto', minHeight: 50, alignContent: 'center' }, label: { whiteSpace: 'normal', lineHeight: 1.2 } } },
+    Button: {
+      ...large,
+      styles: {
+        root: { padding: '6px 16px', height: 'auto', minHeight: 50, alignContent: 'center' },
+        label: { whiteSpace: 'normal', lineHeight: 1.2 },
+      },
+    },
   },
 });
 

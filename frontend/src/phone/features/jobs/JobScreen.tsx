@@ -47,7 +47,12 @@ export function JobScreen() {
       <Conflicts job={job} />
       <Buttons>
         {!isVisitOver && <VisitSteps job={job} />}
-        <Button variant={isVisitOver ? 'filled' : 'default'} fullWidth={isVisitOver} component={Link} href={`${path}/status`}>
+        <Button
+          variant={isVisitOver ? 'filled' : 'default'}
+          fullWidth={isVisitOver}
+          component={Link}
+          href={`${path}/status`}
+        >
           {t.ticket.changeStatus}
         </Button>
         {isVisitOver && <VisitSteps job={job} />}

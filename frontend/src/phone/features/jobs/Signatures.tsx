@@ -24,9 +24,8 @@ export function Signatures({ job }: JobProps) {
   const isOnSite = nextStep(job.visit) === 'left_at';
   const visit = currentVisit(job);
   const typed = useStore(drafts);
-  const hasUnsavedWork = visit !== undefined && typed.some(
-    ({ key }) => key === `${job.id}/part` || key.startsWith(`${visit.id}/work_done`),
-  );
+  const hasUnsavedWork =
+    visit !== undefined && typed.some(({ key }) => key === `${job.id}/part` || key.startsWith(`${visit.id}/work_done`));
   const sign = async () => {
     if (!isOnSite || (await recordStep(t, job, 'left_at'))) navigate(`/jobs/${job.id}/sign`);
   };
@@ -43,7 +42,12 @@ export function Signatures({ job }: JobProps) {
         </Signature>
       ))}
       {hasUnsavedWork && <p>{t.phoneJobs.saveBeforeSigning}</p>}
-      <Button disabled={hasUnsavedWork} variant="default" leftSection={<IconSignature aria-hidden />} onClick={(click) => tap(click, sign)}>
+      <Button
+        disabled={hasUnsavedWork}
+        variant="default"
+        leftSection={<IconSignature aria-hidden />}
+        onClick={(click) => tap(click, sign)}
+      >
         {isOnSite ? t.visits.endAndSign : t.visits.sign}
       </Button>
     </Section>

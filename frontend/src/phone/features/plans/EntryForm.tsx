@@ -35,9 +35,7 @@ export function EntryForm({ event, step }: { event: ShownEvent; step?: StepProgr
       <Button
         key={update.what + label}
         variant={isPrimary ? 'filled' : 'default'}
-        onClick={() =>
-          void enqueue('plan-step', { ...action, input: { ...update, step: step?.key, text } })
-        }
+        onClick={() => void enqueue('plan-step', { ...action, input: { ...update, step: step?.key, text } })}
       >
         {label}
       </Button>
