@@ -11448,6 +11448,7 @@ export interface components {
             provisional?: string;
             /** @description the names of those to whom a reply is mailed */
             replyTo?: string[];
+            restrictedTo?: components["schemas"]["Ref"];
             signatures: components["schemas"]["PhoneSignature"][];
             /**
              * Format: date-time

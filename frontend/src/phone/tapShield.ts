@@ -2,7 +2,7 @@ const shieldMs = 600;
 const shieldSizePx = 72;
 
 let lastTap: MouseEvent | undefined;
-addEventListener('click', (click) => (lastTap = click.detail > 0 ? click : undefined), { capture: true });
+document.addEventListener('click', (click) => (lastTap = click.detail > 0 ? click : undefined), { capture: true });
 
 /**
  * Briefly covers the spot that has just been tapped. Saving an action changes the screen, so the second half of a double tap would hit
