@@ -45,7 +45,8 @@ type BulkEditResult struct {
 	Reasons   []BulkRejection `json:"reasons" doc:"why records were skipped, most frequent first"`
 	Edits     []RecordEditRef `json:"edits" doc:"the edits that were made, for undoing them"`
 
-	Fields []FieldEffect `json:"fields" doc:"what happens to each field of the records that change"`
+	Fields    []FieldEffect `json:"fields" doc:"what happens to each field of the records that change"`
+	OpenTasks int           `json:"openTasks,omitempty" doc:"the open tasks of the records that the edit resolves or closes"`
 }
 
 // FieldEffect counts what a bulk edit does to one field.
@@ -234,7 +235,7 @@ const maxRejectedShown = 20
 func (se *Services) BulkResult(result *desk.BulkResult) BulkEditResult {
 	view := BulkEditResult{
 		Changed: len(result.Changed), Unchanged: result.Unchanged, Refused: len(result.Refused), Reasons: []BulkRejection{},
-		Edits: []RecordEditRef{},
+		Edits: []RecordEditRef{}, OpenTasks: result.OpenTasks,
 	}
 	view.Fields = fieldEffects(se, result.Fields)
 	indexByReason := map[string]int{}

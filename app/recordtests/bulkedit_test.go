@@ -36,6 +36,25 @@ func TestBulkResolveFillsRequiredFieldsOnlyWhereEmpty(t *testing.T) {
 	}
 }
 
+func TestABulkPreviewCountsTheTasksThatStayOpen(t *testing.T) {
+	p := apptest.New(t)
+	var ids []string
+	for i := range 3 {
+		ids = append(ids, p.CreateIncident(t, apptest.Fields{}))
+		p.Create(t, "task", apptest.Fields{"title": "Order a cable", "task_for": ids[i]})
+	}
+	p.Settle(t)
+	for want, change := range map[int]apptest.Fields{
+		0: {"op": "transition", "to": "in_progress"},
+		2: {"op": "transition", "to": "cancelled", "with": apptest.Fields{"cancel_reason": "Duplicate"}},
+	} {
+		request := apptest.Fields{"records": ids[:2], "changes": []apptest.Fields{change}, "dry": true}
+		if plan := apptest.Post[api.BulkEditResult](t, p, "/records/changes", request); plan.Changed != 2 || plan.OpenTasks != want {
+			t.Errorf("%v: the preview is %+v, want %d open tasks", change, plan, want)
+		}
+	}
+}
+
 func TestAMacroReassignsTicketsThatAlreadyHaveItsStatus(t *testing.T) {
 	p := apptest.New(t)
 	id := p.CreateIncident(t, apptest.Fields{

@@ -21,6 +21,7 @@ type BulkResult struct {
 	Unchanged int // records that already had the values
 	Refused   []BulkRefusal
 	Fields    []FieldEffect // of the records in Changed
+	OpenTasks int           // of the records that the edit resolves or closes
 }
 
 // BulkEdited is a record with the edit that updated it.
@@ -53,6 +54,7 @@ func (d *Desk) BulkEdit(ctx context.Context, actor Actor, intents []Intent, dryR
 	result := &BulkResult{}
 	var drafts []record.Draft
 	var draftIndexes []int // for each entry of Changed, the index of its draft
+	var finished []string
 	for _, intent := range intents {
 		if err := ctx.Err(); err != nil {
 			return nil, fault.Wrap(
@@ -84,8 +86,15 @@ func (d *Desk) BulkEdit(ctx context.Context, actor Actor, intents []Intent, dryR
 				result.effectOn(state.Kind, trait.FieldAssignee, nil).Replaced++
 			}
 		}
+		if endsWork(d, state, mutations) {
+			finished = append(finished, state.ID.String())
+		}
 		draftIndexes = append(draftIndexes, len(drafts))
 		drafts = append(drafts, own...)
+	}
+	var err error
+	if result.OpenTasks, err = d.Checklists().countOpenTasksOfAll(finished); err != nil {
+		return nil, err
 	}
 	if dryRun || len(drafts) == 0 {
 		return result, nil
@@ -98,6 +107,18 @@ func (d *Desk) BulkEdit(ctx context.Context, actor Actor, intents []Intent, dryR
 		result.Changed[i].Edit = ids[index]
 	}
 	return result, nil
+}
+
+// endsWork reports whether one of the mutations resolves or closes a record.
+func endsWork(d *Desk, state *record.State, mutations []record.Mutation) bool {
+	machine, hasWorkflow := d.WorkflowOf(state)
+	return hasWorkflow && slices.ContainsFunc(mutations, func(m record.Mutation) bool {
+		if m.Op != record.OpTransition {
+			return false
+		}
+		phase := machine.Phase(m.Value.AsText())
+		return phase == workflow.Resolved || phase == workflow.Closed
+	})
 }
 
 // effectiveMutations drops the mutations that would change nothing, and bases the rest on the record's current values. Unless action is

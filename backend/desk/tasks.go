@@ -63,13 +63,26 @@ func (d Checklists) TasksWithMerged(parent record.ID) ([]*record.State, error) {
 // CountOpenTasks counts the open and paused tasks of a record, including those of the tickets merged into it; see TasksWithMerged.
 func (d Checklists) CountOpenTasks(parent record.ID) (int, error) {
 	tasks, err := d.TasksWithMerged(parent)
-	open := 0
+	return d.countOpen(tasks), err
+}
+
+// countOpenTasksOfAll counts the open and paused tasks of many records with one search. It leaves out those of merged tickets.
+func (d Checklists) countOpenTasksOfAll(parents []string) (int, error) {
+	if len(parents) == 0 {
+		return 0, nil
+	}
+	records := d.Records()
+	open := d.countOpen(records.Find(task.Task, map[string][]string{task.FieldFor: parents}))
+	return open, records.Err()
+}
+
+func (d Checklists) countOpen(tasks []*record.State) (open int) {
 	for _, state := range tasks {
 		if phase := d.PhaseOf(state); phase == string(workflow.Open) || phase == string(workflow.Paused) {
 			open++
 		}
 	}
-	return open, err
+	return open
 }
 
 // PlannedTasks returns the mutations that create the tasks in c.Tasks for the new record parent, to be saved in the edit that creates

@@ -218,10 +218,12 @@ journey('tickets are edited in bulk, with a preview and a single undo', async ({
   await page.keyboard.press('x');
   await page.getByRole('button', { name: 'Select all 12' }).click();
   await expect(list.selected).toHaveCount(12);
-  await page.getByRole('button', { name: 'Edit fields…' }).click();
   const dialog = page.getByRole('dialog');
-  await dialog.getByRole('combobox', { name: 'Field to edit' }).click();
-  await page.getByRole('option', { name: 'Status', exact: true }).click();
+  await page.keyboard.press('d');
+  await expect(dialog.getByRole('combobox', { name: 'Status' })).toHaveValue('Resolved / Fulfilled');
+  await dialog.getByRole('button', { name: 'Close' }).click();
+  await expect(dialog).toBeHidden();
+  await page.getByRole('button', { name: 'Change status…' }).click();
   await dialog.getByRole('combobox', { name: 'Status' }).click();
   await page.getByRole('option', { name: 'On hold' }).click();
   await dialog.getByRole('textbox', { name: 'Hold reason' }).fill('The electrician comes on Monday');

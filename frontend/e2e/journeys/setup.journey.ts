@@ -59,6 +59,7 @@ journey('a new site follows its checklist, and orders a starter service with a p
   await page.getByRole('button', { name: 'Submit request' }).click();
 
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Laptop for the trade fair');
+  await expect(page.getByRole('button', { name: /Channel/ })).toContainText('Phone');
   const saved = page.getByRole('region', { name: 'Description' });
   await expect(saved).toContainText(/Like this one:.*Standard laptop/s);
   await expect(saved.getByRole('img', { name: 'model.png' })).toHaveJSProperty('naturalWidth', 40);

@@ -7293,6 +7293,11 @@ export interface components {
             edits: components["schemas"]["RecordEditRef"][];
             /** @description what happens to each field of the records that change */
             fields: components["schemas"]["FieldEffect"][];
+            /**
+             * Format: int64
+             * @description the open tasks of the records that the edit resolves or closes
+             */
+            openTasks?: number;
             /** @description why records were skipped, most frequent first */
             reasons: components["schemas"]["BulkRejection"][];
             /** Format: int64 */

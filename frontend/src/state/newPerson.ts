@@ -10,6 +10,7 @@ export interface NewPerson {
   /** empty if only the address is known */
   name: string;
   email?: string;
+  phone?: string;
 }
 
 /** Reads a new person from what was typed into a picker: a name, an email address, or both. The address may be invalid. */
@@ -22,8 +23,13 @@ export function newPersonFrom(id: string, typed: string): NewPerson {
 }
 
 /** Creates a person. Repeating it with the same id creates no duplicate. */
-async function addPerson(client: QueryClient, { id, name, email = '' }: NewPerson): Promise<void> {
-  const fields = { title: name || email, active: true, ...(email === '' ? {} : { email }) };
+async function addPerson(client: QueryClient, { id, name, email = '', phone = '' }: NewPerson): Promise<void> {
+  const fields = {
+    title: name || email,
+    active: true,
+    ...(email === '' ? {} : { email }),
+    ...(phone.trim() === '' ? {} : { phone: phone.trim() }),
+  };
   await api.create('person', { id, action: 'create', fields });
   void client.invalidateQueries({ queryKey: keys.listOf('person') });
 }

@@ -15,6 +15,7 @@ import {
   IconEye,
   IconPencil,
   IconPlayerPause,
+  IconThumbUp,
   IconPoint,
   type Icon,
 } from '@tabler/icons-react';
@@ -63,7 +64,7 @@ const phaseStyles: Record<string, [Tone, Icon]> = {
   merged: ['idle', IconArrowMerge],
 };
 
-/** Styles for states that describe whether something is in use or was rejected, as opposed to the progress of work. */
+/** Styles for states that describe whether something is in use, approved or rejected, as opposed to the progress of work. */
 const usageStyles: Record<string, [Tone, Icon]> = {
   pipeline: ['idle', IconPencil],
   draft: ['idle', IconPencil],
@@ -71,6 +72,7 @@ const usageStyles: Record<string, [Tone, Icon]> = {
   live: ['good', IconBolt],
   published: ['good', IconBolt],
   retired: ['idle', IconArchive],
+  approved: ['busy', IconThumbUp],
   rejected: ['idle', IconCircleX],
 };
 

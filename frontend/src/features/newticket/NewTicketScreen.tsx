@@ -463,9 +463,8 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
         <ServiceForms
           service={text('service')}
           onOpen={() => {
-            // The form reads the draft, which lacks the values that came with the address.
-            const prefilled = { title: text('title'), service: text('service'), caller: values['caller'] ?? null };
-            setDraft({ ...draft, id: draft.id || newId(), values: { ...draft.values, ...prefilled }, names });
+            // The form reads the draft, which lacks the defaults and the values that came with the address.
+            setDraft({ ...draft, id: draft.id || newId(), values, names });
           }}
         />
       )}

@@ -1,3 +1,4 @@
+import { TextInput } from '@mantine/core';
 import type { FieldValue } from '@/bridge/api.gen';
 import type { Values } from '@/bridge/types';
 import { newId } from '@/lib/ids';
@@ -30,7 +31,7 @@ const freeTextValue = 'as written';
 
 /**
  * Picks a ticket's requester, whose name is `display`. An unknown name can become a `newcomer`, a person who is
- * created with the ticket and may have an email address, or free text if the user may not edit people.
+ * created with the ticket and may have contact details, or free text if the user may not edit people.
  */
 export function RequesterField({ spec, values, display, newcomer, error, onChange }: RequesterFieldProps) {
   const t = useText();
@@ -81,6 +82,17 @@ export function RequesterField({ spec, values, display, newcomer, error, onChang
             choose({ caller: newcomer.id, display: newcomer.name || email, newcomer: { ...newcomer, email } });
           }}
           required={newcomer.name === ''}
+        />
+      )}
+      {newcomer !== null && (
+        <TextInput
+          type="tel"
+          autoComplete="off"
+          label={t.newTicket.phoneOfNewPerson}
+          value={newcomer.phone ?? ''}
+          onChange={({ currentTarget: { value: phone } }) => {
+            choose({ caller: newcomer.id, display: display ?? '', newcomer: { ...newcomer, phone } });
+          }}
         />
       )}
     </>

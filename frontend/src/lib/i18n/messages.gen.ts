@@ -1714,6 +1714,7 @@ export interface Messages {
     planned: (values: { number: string; technician: string; time: string }) => string;
     removed: (values: { number: string }) => string;
     absent: (values: { date: string }) => string;
+    pastWarning: string;
     absentWarning: (values: { date: string; technician: string }) => string;
   };
   draftFiles: {
@@ -3825,6 +3826,7 @@ export interface Messages {
     missing: (values: { label: string }) => string;
     chooseService: string;
     serviceForms: string;
+    phoneOfNewPerson: string;
     serviceFormsHint: string;
   };
   nodeHealth: {
@@ -5269,6 +5271,7 @@ export interface Messages {
     openRow: string;
     first: string;
     last: string;
+    resolveSelected: string;
     editRow: string;
     assign: string;
     status: string;

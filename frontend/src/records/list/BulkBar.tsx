@@ -22,7 +22,17 @@ import { BulkReply } from './BulkReply';
 import type { ListLabels } from './listDefinition';
 import classes from './records.module.css';
 
-export type BulkDialog = 'assign' | 'tag' | 'change' | 'reply' | 'macro' | 'merge' | 'problem' | null;
+export type BulkDialog =
+  | 'assign'
+  | 'tag'
+  | 'change'
+  | 'status'
+  | 'resolve'
+  | 'reply'
+  | 'macro'
+  | 'merge'
+  | 'problem'
+  | null;
 
 interface BulkProps {
   ids: readonly string[];
@@ -75,6 +85,13 @@ export function BulkBar(props: BulkProps) {
       ? detail
       : [],
   );
+
+  const statusField = kind?.fields.find((field) => field.rule === 'state' && !field.readOnly)?.name;
+  const resolved = kind?.states.find(({ phase }) => phase === 'resolved')?.key ?? null;
+  const statusPreset =
+    statusField !== undefined && (dialog === 'status' || dialog === 'resolve')
+      ? { field: statusField, value: dialog === 'resolve' ? resolved : null }
+      : undefined;
 
   const run = async (
     action: string,
@@ -149,6 +166,7 @@ export function BulkBar(props: BulkProps) {
             </Button>
           )}
           {assigneeField !== undefined && dialogButton('assign', t.tickets.bulkAssign)}
+          {statusField !== undefined && dialogButton('status', t.ticket.changeStatus)}
           {hasTags && dialogButton('tag', t.tickets.bulkTag)}
           {kind !== undefined && dialogButton('change', t.records.bulkChange)}
           {kind?.traits.includes('discussed') === true && dialogButton('reply', t.records.bulkReply)}
@@ -237,13 +255,17 @@ export function BulkBar(props: BulkProps) {
       </Dialog>
       {kind !== undefined && (
         <Dialog
-          opened={dialog === 'change'}
+          opened={dialog === 'change' || statusPreset !== undefined}
           onClose={closeDialog}
-          title={labels.bulkPreview({ count: size, action: t.records.bulkChange })}
+          title={labels.bulkPreview({
+            count: size,
+            action: statusPreset ? t.ticket.changeStatus : t.records.bulkChange,
+          })}
         >
           <BulkEdit
             kind={kind}
             otherKinds={otherKinds}
+            preset={statusPreset}
             target={target}
             labels={labels}
             submit={(action, changes, restricts) => void run(action, changes, undefined, restricts)}

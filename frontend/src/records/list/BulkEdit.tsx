@@ -1,4 +1,4 @@
-import { Button, Group } from '@mantine/core';
+import { Alert, Button, Group } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { type SubmitEvent, useState } from 'react';
@@ -23,6 +23,8 @@ interface BulkEditProps {
   otherKinds: readonly KindDetail[];
   target: BulkTarget;
   labels: ListLabels;
+  /** limits the form to one field, and gives its initial value */
+  preset?: { field: string; value: FieldValue } | undefined;
   /** `restricts` says that the edit sets the restriction, or a category that restricts the records. */
   submit: (action: string, changes: readonly Mutation[], restricts: boolean) => void;
 }
@@ -56,11 +58,11 @@ function additionalRequiredFields(
  * A form that edits one field or the state of many records. It requests a dry run to preview how many will be updated and why others will
  * not, and passes the mutations to `submit` instead of saving them itself.
  */
-export function BulkEdit({ kind, otherKinds, target, labels, submit }: BulkEditProps) {
+export function BulkEdit({ kind, otherKinds, target, labels, preset, submit }: BulkEditProps) {
   const t = useText();
   const meta = useMeta();
-  const [name, setName] = useState<string | null>(null);
-  const [value, setValue] = useState<FieldValue>(null);
+  const [name, setName] = useState(preset?.field ?? null);
+  const [value, setValue] = useState(preset?.value ?? null);
   const [display, setDisplay] = useState('');
   const [extraValues, setExtraValues] = useState<Values>({});
   const kinds = [kind, ...otherKinds];
@@ -110,27 +112,29 @@ export function BulkEdit({ kind, otherKinds, target, labels, submit }: BulkEditP
   };
   return (
     <form onSubmit={send} style={{ display: 'grid', gap: 12 }}>
-      <FieldInput
-        spec={{
-          name: 'field',
-          label: t.records.bulkField,
-          type: 'choice',
-          rule: 'register',
-          choices: fields
-            .filter((one) => isBulkEditable(kind, one) || isOverride(one))
-            .map((one) => ({ key: one.name, label: fieldLabel(t, one.label) })),
-          target: '',
-          required: false,
-        }}
-        value={name}
-        onChange={(next) => {
-          setName(typeof next === 'string' ? next : null);
-          setValue(null);
-          setDisplay('');
-          setExtraValues({});
-        }}
-        autoFocus
-      />
+      {preset === undefined && (
+        <FieldInput
+          spec={{
+            name: 'field',
+            label: t.records.bulkField,
+            type: 'choice',
+            rule: 'register',
+            choices: fields
+              .filter((one) => isBulkEditable(kind, one) || isOverride(one))
+              .map((one) => ({ key: one.name, label: fieldLabel(t, one.label) })),
+            target: '',
+            required: false,
+          }}
+          value={name}
+          onChange={(next) => {
+            setName(typeof next === 'string' ? next : null);
+            setValue(null);
+            setDisplay('');
+            setExtraValues({});
+          }}
+          autoFocus
+        />
+      )}
       {field !== undefined && (
         <FieldInput
           key={field.name}
@@ -140,6 +144,7 @@ export function BulkEdit({ kind, otherKinds, target, labels, submit }: BulkEditP
           })}
           value={value}
           display={display}
+          autoFocus={preset?.value === null}
           onChange={(next, nextDisplay) => {
             setValue(next);
             setDisplay(nextDisplay ?? '');
@@ -229,6 +234,11 @@ export function BulkPreview({ plan, labels }: { plan: BulkEditResult; labels: Li
             <Effect key={`${effect.field} ${effect.display}`} effect={effect} />
           ))}
         </ul>
+      )}
+      {plan.openTasks !== undefined && (
+        <Alert variant="light" color="yellow" my="xs" title={t.tasks.stillOpen({ count: plan.openTasks })}>
+          {t.tasks.stillOpenHint}
+        </Alert>
       )}
       {plan.same > 0 && <div className="muted">{labels.bulkSame({ count: plan.same })}</div>}
       {plan.reasons.map((reason) => (

@@ -5,6 +5,7 @@ import { useNavigate } from '@tanstack/react-router';
 import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
 import type { FacetCount, RecordRow, Row } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
+import { isTicketKind } from '@/bridge/ticketKinds';
 import type { RecordFilter } from '@/bridge/types';
 import { type Catalogue, formatLocale, type Language } from '@/lib/i18n';
 import { nextSort, recordParams, recordRequest } from '@/lib/recordQuery';
@@ -184,7 +185,16 @@ export function RecordTable(props: ListLayoutProps) {
       label: t.shortcuts.status,
       group,
       run: () => {
-        open(active, cursor, 'status');
+        if (selection.selected.size > 0) setDialog('status');
+        else open(active, cursor, 'status');
+      },
+    },
+    {
+      keys: 'd',
+      label: t.shortcuts.resolveSelected,
+      group,
+      run: () => {
+        if (active !== undefined && isTicketKind(active.kind)) setDialog('resolve');
       },
     },
     { keys: 'Escape', label: t.common.clearSelection, group, run: clear },

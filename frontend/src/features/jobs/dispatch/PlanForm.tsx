@@ -24,13 +24,14 @@ interface PlanFormProps {
   close: () => void;
 }
 
-/** Plans, moves or removes a job's visit without dragging, and warns if the technician is absent or has another visit then. */
+/** Plans, moves or removes a job's visit without dragging, and warns of a past time, an absence or an overlapping visit. */
 export function PlanForm({ job, day, team, mayPlan, savePlan, close }: PlanFormProps) {
   const t = useText();
   const language = useLanguage();
   const saved = slotOf(job);
   const savedStart = saved === null ? '' : toLocalInput(new Date(saved.start));
-  const proposed = proposedStart(day, useNow());
+  const now = useNow();
+  const proposed = proposedStart(day, now);
   const initialStart = saved !== null && overlaps(saved, daySlot(day)) ? savedStart : proposed;
   const [technician, setTechnician] = useState(job.assignee?.id ?? null);
   const [date, setDate] = useState(initialStart.slice(0, 10));
@@ -96,6 +97,11 @@ export function PlanForm({ job, day, team, mayPlan, savePlan, close }: PlanFormP
             error={minutes === 0 ? t.dispatch.tooShort : undefined}
           />
         </Group>
+        {plan !== null && plan.start !== saved?.start && plan.end < now.getTime() && (
+          <Alert variant="light" color="yellow" icon={<IconAlertTriangle size={18} stroke={1.5} />}>
+            {t.dispatch.pastWarning}
+          </Alert>
+        )}
         {row?.absentUntil !== undefined && (
           <Alert variant="light" color="yellow" icon={<IconAlertTriangle size={18} stroke={1.5} />}>
             {t.dispatch.absentWarning({
