@@ -84,6 +84,14 @@ func TestAMailFileBecomesOneTicketWithoutAReceipt(t *testing.T) {
 	}
 }
 
+func TestTheDesksAddressInAMailFileIsNoWatcherBeforeAMailboxIsSetUp(t *testing.T) {
+	p := apptest.New(t)
+	id := addMailFiles(t, p, "created", mailWithLog("Subject: Printer\r\nCc: Ida <ida@kern.example>"))[0].Ticket.ID
+	if watchers := p.Record(t, id).Refs("watchers"); len(watchers) != 1 || p.Desk().NameOf(watchers[0]) != "Ida" {
+		t.Errorf("the watchers are %v, want only Ida", watchers)
+	}
+}
+
 func TestTwoOfflineDesktopsCreateOneTicketFromAMailFile(t *testing.T) {
 	ana, ben, cem := apptest.NewOffice(t)
 	forward := mailWithLog("Subject: Fwd: Printer\r\nCc: ida@kern.example")

@@ -102,10 +102,7 @@ func (f *MailFiles) routerFor(m *mail.Mail, original attachment.File) *mailRoute
 	}
 	r.Mailbox = cmp.Or(addressedMailbox(records, m), r.Mailbox)
 	r.Reaction = false // whoever adds a bounce or an automatic reply wants to work on it
-	r.Others = slices.DeleteFunc(slices.Clone(m.Others), func(one mail.Address) bool {
-		person := r.Book.ByAddress(one.Email)
-		return person != nil && person.ID == f.Actor.Person
-	})
+	r.Others = r.furtherRecipientsOfFile()
 	if r.From.Email == "" { // Exchange may name a colleague without an address
 		namesakes := slices.DeleteFunc(people, func(one *record.State) bool { return one.Text(identity.FieldTitle) != r.From.Name })
 		if len(namesakes) == 1 {
@@ -126,6 +123,20 @@ func (f *MailFiles) routerFor(m *mail.Mail, original attachment.File) *mailRoute
 		}, err
 	}
 	return r
+}
+
+// furtherRecipientsOfFile returns a mail file's recipients, except the one from whose inbox it was saved. That is the person who adds it
+// or, while no mailbox is set up, a first recipient who is not a known person, which is usually the service desk's shared address.
+func (r *mailRouter) furtherRecipientsOfFile() []mail.Address {
+	isUser := func(one mail.Address) bool {
+		person := r.Book.ByAddress(one.Email)
+		return person != nil && person.ID == r.addedBy
+	}
+	isInboxUnknown := len(r.Own) == 0 && !isUser(r.From) && !slices.ContainsFunc(r.Others, isUser)
+	if isInboxUnknown && len(r.Others) > 0 && r.Book.ByAddress(r.Others[0].Email) == nil {
+		return r.Others[1:]
+	}
+	return slices.DeleteFunc(slices.Clone(r.Others), isUser)
 }
 
 // addressedMailbox returns the mailbox in a mail's To or Cc whose rules apply to its file, or nil. One that restricts its tickets wins.
