@@ -162,7 +162,9 @@ func (e *exporter) baseFrontier(space record.Space) (record.Frontier, error) {
 			return none, nil // it has nothing yet
 		case at >= 0 && !e.request.For.IsZero() && e.cfg.isAbandoned(frontiers[at]) && e.cfg.Credentials.Identity().Role == enrol.Node:
 			return frontiers[at], nil // it needs a snapshot, which only a node can provide
-		case at < 0 || frontiers[at].Generation != mine.Generation:
+		case at >= 0 && frontiers[at].Generation != mine.Generation:
+			return none, nil // it may have joined this generation since, at any commit
+		case at < 0:
 			if e.request.For.IsZero() {
 				continue // nothing useful is known about it
 			}

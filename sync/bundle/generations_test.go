@@ -201,9 +201,13 @@ func TestADesktopsBundleIgnoresProgressFromBeforeARecovery(t *testing.T) {
 	next.commitEdits(1)
 	carry(next, writer, everything)
 
-	carry(writer, reader, bundle.ExportRequest{For: reader.id()})
-	if got, want := reader.store.Frontier(org), next.store.Frontier(org); got != want {
-		t.Errorf("the reader is at %+v, want %+v", got, want)
+	for _, request := range []bundle.ExportRequest{{For: reader.id()}, {}} {
+		next.commitEdits(1)
+		carry(next, writer, everything)
+		carry(writer, reader, request)
+		if got, want := reader.store.Frontier(org), next.store.Frontier(org); got != want {
+			t.Errorf("after a bundle for %v, the reader is at %+v, want %+v", request.For, got, want)
+		}
 	}
 }
 
