@@ -1,12 +1,27 @@
 import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
-import { defineConfig } from 'vite';
+import { defineConfig, type Plugin } from 'vite';
 import { VitePWA } from 'vite-plugin-pwa';
 import { noteBundled } from './dev/bundledFiles.ts';
 import { onlyUsedMessages } from './dev/usedMessages.ts';
 import { colors } from './src/ui/tokens.ts';
 
 const source = fileURLToPath(new URL('./src', import.meta.url));
+
+/** Builds one classic script. Chromium compiles such a script, unlike a module, when the service worker stores it and not at each start. */
+const classicScript: Plugin = {
+  name: 'holdfast-classic-script',
+  config: () => ({
+    build: {
+      modulePreload: false,
+      rolldownOptions: {
+        transform: { define: { 'import.meta': '{}' } }, // only Vite's preloading of chunks uses it
+        output: { format: 'iife', strict: true },
+      },
+    },
+  }),
+  transformIndexHtml: { order: 'post', handler: (html) => html.replace('type="module" crossorigin', 'defer') },
+};
 
 // The phone app is built apart from the desktop's frontend, so that its service worker stores only the code that a phone runs.
 export default defineConfig({
@@ -15,6 +30,7 @@ export default defineConfig({
   plugins: [
     onlyUsedMessages(),
     react(),
+    classicScript,
     noteBundled('append'),
     VitePWA({
       strategies: 'injectManifest',

@@ -12,7 +12,9 @@ export function filesByLanguage<T>(files: Record<string, T>): ReadonlyMap<Langua
   const grouped = new Map<Language, Record<string, T>>();
   for (const [path, content] of Object.entries(files)) {
     const [, language = '', name = ''] = /\/locales\/([^/]+)\/(?:.*\/)?([^/]+)\.json$/.exec(path) ?? [];
-    grouped.set(language, { ...grouped.get(language), [name]: content });
+    const group = grouped.get(language) ?? {};
+    group[name] = content;
+    grouped.set(language, group);
   }
   return grouped;
 }

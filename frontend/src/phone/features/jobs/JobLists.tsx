@@ -1,3 +1,4 @@
+import { useDeferredValue } from 'react';
 import type { PhoneJob } from '@/bridge/api.gen';
 import { dayOf } from '@/lib/days';
 import { formatLocation } from '@/records/visits/location';
@@ -38,13 +39,19 @@ export function JobLists() {
   );
 }
 
-const JobRows = ({ jobs }: { jobs: readonly PhoneJob[] }) => (
-  <Rows>
-    {jobs.map((job) => (
-      <Row key={job.id} href={`/jobs/${job.id}`} title={job.title}>
-        <span>{[job.contact?.name, formatLocation(job)].filter(Boolean).join(' · ')}</span>
-        <JobFacts job={job} />
-      </Row>
-    ))}
-  </Rows>
-);
+const rowsPerScreen = 6;
+
+/** Paints the first rows before it renders the others, because a long list would delay the start of the app. */
+function JobRows({ jobs }: { jobs: readonly PhoneJob[] }) {
+  const shown = useDeferredValue(Infinity, rowsPerScreen);
+  return (
+    <Rows>
+      {jobs.slice(0, shown).map((job) => (
+        <Row key={job.id} href={`/jobs/${job.id}`} title={job.title}>
+          <span>{[job.contact?.name, formatLocation(job)].filter(Boolean).join(' · ')}</span>
+          <JobFacts job={job} />
+        </Row>
+      ))}
+    </Rows>
+  );
+}
