@@ -2,7 +2,8 @@
 # Runs the performance benchmarks and prints one JSON line per measurement. ./build/bench.sh -only sync/node runs a subset, and
 # -list prints the measurements with their benchmarks. They are defined in build/tools/benchmarks/table.go.
 # ./build/bench.sh --peers compares the program with SQLite, PouchDB and Fossil on the same tickets; -tickets N sets their number.
-# ./build/bench.sh --interface compares opening screens with drawing their static HTML, in Chromium and WebKitGTK, and times the window's start.
+# ./build/bench.sh --interface compares opening screens with drawing their static HTML, in Chromium and WebKitGTK, and times
+#                              the start of the window and of the phone app.
 set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/machine.sh"
 require_toolchains
