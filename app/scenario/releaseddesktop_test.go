@@ -52,7 +52,8 @@ func TestAReleasedDesktopSyncsWithThisVersion(t *testing.T) {
 func syncReleasedDesktop(t *testing.T, program string) {
 	c := &cluster{}
 	node := &device{name: "N1", folder: filepath.Join(t.TempDir(), "data")}
-	node.args = []string{"node", "--listen", freeAddress(t), "--bootstrap", "--cluster", "Works", "--site", siteCode}
+	gateway := freeAddress(t)
+	node.args = []string{"node", "--listen", freeAddress(t), "--gateway", gateway, "--bootstrap", "--cluster", "Works", "--site", siteCode}
 	node.start(t)
 	c.nodes = []*device{node}
 	c.a = c.join(t, "A", "Ada Lovelace")
@@ -118,6 +119,7 @@ func syncReleasedDesktop(t *testing.T, program string) {
 	awaitConverged(t, node, c.a, old)
 	checkReadsNewMailFeatures(t, c.a, old, ticket.ID)
 	checkSyncsBesideNewReporting(t, c.a, old)
+	checkReceivesPhoneEdits(t, pairPhone(t, c.a, node, gateway), node, c.a, old)
 	checkFollowsNewErasures(t, c.a, old)
 	awaitConverged(t, node, c.a, old)
 	checkSyncsBesideASpareLaptop(t, node, c.a, old)
