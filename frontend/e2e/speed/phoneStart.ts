@@ -9,6 +9,8 @@ function markFirstJob(): void {
   const observer = new MutationObserver(() => {
     if (document.querySelector('main a[href*="/jobs/"]') === null) return;
     observer.disconnect();
+    // The benchmark listens to the console, because polling would slow the page down.
+    // oxlint-disable-next-line no-console
     requestAnimationFrame(() => setTimeout(() => console.info('usable', performance.mark('usable').startTime)));
   });
   observer.observe(document, { childList: true, subtree: true });

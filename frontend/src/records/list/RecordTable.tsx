@@ -15,7 +15,7 @@ import { useLanguage, useText } from '@/state/language';
 import { type Neighbours, positionIn, rememberNeighbours, rememberPosition } from '@/state/listMemory';
 import { pageRows, usePagedRecords } from '@/state/pages';
 import { usePrefs } from '@/state/prefs';
-import { useShortcuts } from '@/state/shortcuts';
+import { type Shortcut, useShortcuts } from '@/state/shortcuts';
 import { useRecordPath } from '@/records/kinds';
 import { ErrorState, LoadingLines } from '@/ui/states';
 import { rowHeight } from '@/ui/tokens';
@@ -123,6 +123,14 @@ export function RecordTable(props: ListLayoutProps) {
   const assigneeField = ['assignee', 'owner'].find((field) => pages.facets[field] !== undefined);
   const chosen = selection.selected.size > 0 ? [...selection.selected] : active === undefined ? [] : [active.id];
   const group = 'list';
+  const resolveShortcut: Shortcut = {
+    keys: 'd',
+    label: t.shortcuts.resolveSelected,
+    group,
+    run: () => {
+      if (chosen.length > 0) setDialog('resolve');
+    },
+  };
   useShortcuts([
     {
       keys: 'j',
@@ -189,14 +197,7 @@ export function RecordTable(props: ListLayoutProps) {
         else open(active, cursor, 'status');
       },
     },
-    {
-      keys: 'd',
-      label: t.shortcuts.resolveSelected,
-      group,
-      run: () => {
-        if (active !== undefined && isTicketKind(active.kind)) setDialog('resolve');
-      },
-    },
+    ...(kinds.every(isTicketKind) ? [resolveShortcut] : []),
     { keys: 'Escape', label: t.common.clearSelection, group, run: clear },
   ]);
 
