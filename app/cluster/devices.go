@@ -23,7 +23,7 @@ func (a Admin) Devices(context.Context) ([]api.Device, error) {
 	if err != nil {
 		return nil, err
 	}
-	devices, behind, lastSeen := make([]api.Device, 0, len(rows)), a.replica.leftBehindGenerations(), a.lastExchanges()
+	devices, lastSeen := make([]api.Device, 0, len(rows)), a.lastExchanges()
 	for _, row := range rows {
 		state, err := a.replica.Store.View(row.ID)
 		if err != nil {
@@ -38,7 +38,7 @@ func (a Admin) Devices(context.Context) ([]api.Device, error) {
 			Revoked:   revocationText(state.Shown(identity.FieldRevoked).AsText()),
 			RevokedAs: state.Shown(identity.FieldRevokedAs).AsText(), Wipe: state.Shown(identity.FieldWipe).AsFlag(),
 			Cloned: state.Shown(identity.FieldCopied).AsFlag(), Person: a.replica.PersonRef(state.Shown(identity.FieldPerson).AsRef()),
-			LastSeen: lastSeen[record.DeviceID(row.ID)], LeftBehind: behind[record.DeviceID(row.ID)],
+			LastSeen: lastSeen[record.DeviceID(row.ID)], LeftBehind: a.replica.leftBehindIn(record.DeviceID(row.ID)),
 			ClockOffset: int(state.Shown(identity.FieldClockSkew).AsInteger()),
 			Version:     a.versionOf(state),
 		}

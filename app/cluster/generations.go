@@ -114,27 +114,6 @@ func (s *Service) registerFounder(ctx context.Context) (again bool) {
 	return err != nil
 }
 
-// formerNodes returns the nodes that recoveries have left behind.
-func (r *Replica) formerNodes() map[record.DeviceID]bool { return FormerNodes(r.Generations) }
-
-// IsExcluded reports whether a device is revoked, is the desktop of an inactive person, or is a node that a recovery has left behind.
-func (r *Replica) IsExcluded(device record.DeviceID) bool {
-	return r.Roster.isRevoked(device) || r.formerNodes()[device]
-}
-
-// leftBehindGenerations maps each node that was left behind to the name of the first generation without it.
-func (r *Replica) leftBehindGenerations() map[record.DeviceID]string {
-	behind := map[record.DeviceID]string{}
-	for _, statement := range r.Generations.Lineage() {
-		for _, device := range statement.Former {
-			if behind[device] == "" {
-				behind[device] = generation.Name(statement.Generation)
-			}
-		}
-	}
-	return behind
-}
-
 // watchWithdrawnNumbers saves the numbers that a recovery withdrew as former numbers, so that search still finds the records by them.
 // It runs until ctx ends.
 func (r *Replica) watchWithdrawnNumbers(ctx context.Context) {
@@ -217,15 +196,4 @@ func (a Admin) RecoveryKey(ctx context.Context, keep bool) (string, error) {
 		return "", err
 	}
 	return key.Text(), a.replica.AwaitCommit(ctx, edit)
-}
-
-// FormerNodes returns the nodes that recoveries have left behind. They must never vote again under the same ids.
-func FormerNodes(history *generation.History) map[record.DeviceID]bool {
-	former := map[record.DeviceID]bool{}
-	for _, statement := range history.Lineage() {
-		for _, device := range statement.Former {
-			former[device] = true
-		}
-	}
-	return former
 }

@@ -31,9 +31,8 @@ func (h Handover) Progress() i18n.Text {
 
 // ReachesRecoveredCluster reports whether a session is open with a node that no recovery has left behind.
 func (h Handover) ReachesRecoveredCluster() bool {
-	former := h.replica.formerNodes()
 	return slices.ContainsFunc(h.syncer.Status().Peers, func(peer syncer.PeerStatus) bool {
-		return peer.Role == enrol.Node && peer.Connected && !former[peer.Device]
+		return peer.Role == enrol.Node && peer.Connected && !h.replica.isFormerNode(peer.Device)
 	})
 }
 
@@ -62,8 +61,7 @@ func (h Handover) IsComplete() bool {
 
 // IsCovered reports whether a connected node, other than one that a recovery has left behind, holds all of this node's data.
 func (h Handover) IsCovered() bool {
-	former := h.replica.formerNodes()
 	return slices.ContainsFunc(h.syncer.Status().Peers, func(peer syncer.PeerStatus) bool {
-		return peer.Role == enrol.Node && peer.Connected && peer.Covered && !former[peer.Device]
+		return peer.Role == enrol.Node && peer.Connected && peer.Covered && !h.replica.isFormerNode(peer.Device)
 	})
 }

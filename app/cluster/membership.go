@@ -183,7 +183,6 @@ func (r *Replica) admittedNodes() ([]*record.State, error) {
 	if err != nil {
 		return nil, err
 	}
-	former := r.formerNodes()
 	var nodes []*record.State
 	for _, row := range rows {
 		state, err := r.Store.Committed(row.ID)
@@ -191,7 +190,7 @@ func (r *Replica) admittedNodes() ([]*record.State, error) {
 			return nil, err
 		}
 		if state != nil && state.Shown(identity.FieldRole).AsText() == identity.RoleNode && len(state.Shown(identity.FieldRevoked)) == 0 &&
-			!former[record.DeviceID(row.ID)] {
+			!r.isFormerNode(record.DeviceID(row.ID)) {
 			nodes = append(nodes, state)
 		}
 	}

@@ -25,7 +25,7 @@ func (s *Service) startSyncer(ctx, serviceCtx context.Context) error {
 		MayHold: s.replica.MayHold, MembershipRevision: s.replica.MembershipRevision, Log: s.log,
 	}
 	config.Version, config.Paused = s.config.Version, config.Paused || s.replica.Store.ReadOnly()
-	config.Generations, config.AbandonedNodes = s.replica.Generations, s.replica.formerNodes
+	config.Generations, config.IsAbandoned = s.replica.Generations, s.replica.isFormerNode
 	if s.node != nil {
 		config.Raft, config.Generation, config.Witness = s.node, s.place.Generation, s.lostCommits.Witness
 	}

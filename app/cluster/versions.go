@@ -128,9 +128,8 @@ func (s *Service) olderNodeChecks(peers []syncer.PeerStatus) []api.Check {
 // HasNodeBefore reports whether a current node, reachable or not, last ran a version before a release such as "0.3.0". own is this
 // program's version: in a development build, a node that reports no version does not count as older.
 func (r *Replica) HasNodeBefore(release, own string, running *syncer.Syncer) bool {
-	former := r.formerNodes()
 	for _, peer := range running.Status().Peers {
-		if peer.Role != enrol.Node || former[peer.Device] {
+		if peer.Role != enrol.Node || r.isFormerNode(peer.Device) {
 			continue
 		}
 		device, err := r.Store.View(identity.DeviceRecord(peer.Device))

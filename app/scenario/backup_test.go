@@ -38,7 +38,11 @@ func TestYesterdaysBackupIsRestored(t *testing.T) {
 	})
 	expectFailure(t, "invalid", "backup", "--data", c.nodes[1].folder, filepath.Dir(file))
 	expectFailure(t, "not_found", "backup", "--data", c.nodes[1].folder, filepath.Join(filepath.Dir(file), "no disk", "monday.age"))
-	// This is committed after the backup, and then every node is lost. A has seen it and returns later.
+	// A node joins and a ticket is committed after the backup, and then every node is lost. A has seen both and returns later.
+	late := &device{name: "Late node", folder: filepath.Join(t.TempDir(), "data")}
+	late.args = []string{"node", "--listen", freeAddress(t), "--join", c.nodes[0].inviteOverAPI(t, "node"), "--device", late.name}
+	late.start(t)
+	c.nodes = append(c.nodes, late)
 	after := c.a.create(t, map[string]any{"title": "After the backup"}).ID
 	awaitConverged(t, c.allDevices()...)
 	for _, d := range c.allDevices() {
@@ -79,6 +83,9 @@ func TestYesterdaysBackupIsRestored(t *testing.T) {
 	}
 	checkDenseNumbers(t, c.a, siteCode)
 	awaitOnlyCurrentNodesAsPeers(t, c.a)
+	if members := get[api.Members](t, node, "/sync/members").Members; len(members) != 3 {
+		t.Errorf("the restored cluster has the members %+v", members)
+	}
 }
 
 // awaitOnlyCurrentNodesAsPeers waits until a device lists no removed or former node among its peers.

@@ -126,7 +126,7 @@ func deviceIDs(peers []*peer, count int) []record.DeviceID {
 func (s *Syncer) dialTargets() []record.DeviceID {
 	v := topology{
 		self: s.cfg.Credentials.Identity(), live: map[record.DeviceID]bool{}, dialled: map[record.DeviceID]bool{},
-		stalled: s.stalledNodes(),
+		stalled: s.stalledNodes(), abandoned: map[record.DeviceID]bool{},
 	}
 	if s.cfg.Raft != nil {
 		leader := s.cfg.Raft.Leader()
@@ -135,12 +135,12 @@ func (s *Syncer) dialTargets() []record.DeviceID {
 			s.addPeerAddresses(leader.Leader, enrol.Node, leader.Address)
 		}
 	}
-	if s.cfg.AbandonedNodes != nil {
-		v.abandoned = s.cfg.AbandonedNodes()
-	}
-	for device := range s.peers {
+	for device, p := range s.peers {
 		if !s.cfg.Credentials.Revoked(device) {
-			v.peers = append(v.peers, s.peers[device])
+			v.peers = append(v.peers, p)
+		}
+		if p.Role == enrol.Node && s.cfg.IsAbandoned != nil {
+			v.abandoned[device] = s.cfg.IsAbandoned(device)
 		}
 	}
 	for device, t := range s.sessions {

@@ -52,8 +52,8 @@ type Config struct {
 	Generations session.Generations
 	// Witness returns the session.Witness for a node's session with a desktop. It may be nil.
 	Witness func(record.DeviceID) session.Witness
-	// AbandonedNodes returns the nodes that recoveries of the cluster have left behind. It may be nil.
-	AbandonedNodes func() map[record.DeviceID]bool
+	// IsAbandoned reports whether a recovery of the cluster has left a node behind. It may be nil.
+	IsAbandoned func(record.DeviceID) bool
 	// SyncFirst returns the records of a space that a new device should get first. It may be nil.
 	SyncFirst func(record.Space) []record.ID
 	Paused    bool   // start paused
