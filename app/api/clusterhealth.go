@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"holdfast/backend/core/i18n"
@@ -122,7 +123,8 @@ func buildClusterHealth(ctx context.Context, v *Services) (ClusterHealth, error)
 	}
 	health := v.Store.Health()
 	if status := v.Sync.Status(); !status.Revoked { // a revoked device must neither be backed up nor recover the cluster
-		cluster.Checks = slices.Concat(cluster.Checks, cluster.recoveryChecks(v.Now()), members.checks(v.Device.String()))
+		recovery := cluster.recoveryChecks(v.Now(), SiteCache[ReportedBackup](v).Load())
+		cluster.Checks = slices.Concat(cluster.Checks, recovery, members.checks(v.Device.String()))
 		cluster.Checks = append(cluster.Checks, nodeContactChecks(&status, cluster.Checks)...)
 		cluster.Checks = append(cluster.Checks, v.Backups.Checks()...)
 	}
@@ -173,9 +175,12 @@ func newerVersionChecks(v *Services) []Check {
 // newerVersionScanLimit is the number of tentative edits examined per space, oldest first.
 const newerVersionScanLimit = 200
 
+// ReportedBackup is the SiteCache entry in which the health monitor keeps the time of the newest backup that any node has reported.
+type ReportedBackup struct{ atomic.Pointer[time.Time] }
+
 // recoveryChecks returns two health checks, passed or failed: that there is a recovery key, and that the newest backup is less than a week
-// old. It returns nil on a device that is not a node.
-func (c *ClusterHealth) recoveryChecks(now time.Time) []Check {
+// old. reported is the time of any node's newest backup, or nil. It returns nil on a device that is not a node.
+func (c *ClusterHealth) recoveryChecks(now time.Time, reported *time.Time) []Check {
 	if !c.Node {
 		return nil
 	}
@@ -188,13 +193,17 @@ func (c *ClusterHealth) recoveryChecks(now time.Time) []Check {
 			"There is no recovery key, so the cluster cannot be recovered if its nodes are lost. Create one and keep it on paper.",
 		)
 	}
-	if c.Backup == nil {
+	newest := reported
+	if c.Backup != nil && (newest == nil || c.Backup.At.After(*newest)) {
+		newest = &c.Backup.At
+	}
+	if newest == nil || newest.IsZero() {
 		return append(checks, Check{
 			Name:     checkBackup,
 			Sentence: i18n.T("api.checkNoBackup", "This device has never been backed up. Create a backup on another disk."),
 		})
 	}
-	age := Check{Name: checkBackupAge, Count: int(now.Sub(c.Backup.At).Hours() / 24)}
+	age := Check{Name: checkBackupAge, Count: int(now.Sub(*newest).Hours() / 24)}
 	if age.OK = age.Count < maxBackupAgeDays; age.OK {
 		age.Sentence = i18n.T("api.checkBackupRecent", "The last backup is less than a week old.")
 	} else {

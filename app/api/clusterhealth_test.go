@@ -22,6 +22,27 @@ func failedChecks(checks []Check) (names []string) {
 	return names
 }
 
+func TestAnotherNodesBackupCounts(t *testing.T) {
+	now := time.Date(2026, 3, 10, 9, 0, 0, 0, time.UTC)
+	recent, old := now.AddDate(0, 0, -1), now.AddDate(0, 0, -9)
+	for name, c := range map[string]struct {
+		own      *Backup
+		reported time.Time
+		want     []string
+	}{
+		"no node has one":          {nil, time.Time{}, []string{checkBackup}},
+		"only the other has one":   {nil, recent, nil},
+		"the other's is old":       {nil, old, []string{checkBackupAge}},
+		"the other's is the newer": {&Backup{At: old}, recent, nil},
+		"its own is the newer":     {&Backup{At: recent}, old, nil},
+	} {
+		node := ClusterHealth{Node: true, RecoveryKey: &now, Backup: c.own}
+		if got := failedChecks(node.recoveryChecks(now, &c.reported)); !slices.Equal(got, c.want) {
+			t.Errorf("%s: %v, want %v", name, got, c.want)
+		}
+	}
+}
+
 func TestHealthChecksReportProblems(t *testing.T) {
 	now := time.Date(2026, 3, 10, 9, 0, 0, 0, time.UTC)
 	before := func(days int) *Backup { return &Backup{At: now.AddDate(0, 0, -days)} }
@@ -34,7 +55,7 @@ func TestHealthChecksReportProblems(t *testing.T) {
 		"a node that is looked after":      {ClusterHealth{Node: true, RecoveryKey: &now, Backup: before(6)}, nil},
 		"a node with an old backup":        {ClusterHealth{Node: true, RecoveryKey: &now, Backup: before(7)}, []string{checkBackupAge}},
 	} {
-		if got := failedChecks(c.care.recoveryChecks(now)); !slices.Equal(got, c.want) {
+		if got := failedChecks(c.care.recoveryChecks(now, nil)); !slices.Equal(got, c.want) {
 			t.Errorf("%s: %v, want %v", name, got, c.want)
 		}
 	}

@@ -160,7 +160,9 @@ func (m *Monitor) evaluate() (report *health.Report, own *health.Sample, err err
 			nodes[i].Observation = health.Observation{Sample: *own, At: now}
 		}
 	}
-	return health.Evaluate(nodes), own, nil
+	report = health.Evaluate(nodes)
+	api.SiteCache[api.ReportedBackup](m.Services).Store(new(report.LastBackup))
+	return report, own, nil
 }
 
 // save writes the observations to the store's local metadata, if there are new ones. A failure is only logged.
