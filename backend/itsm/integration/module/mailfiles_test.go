@@ -86,9 +86,11 @@ func TestAMailFileBecomesOneTicketWithoutAReceipt(t *testing.T) {
 
 func TestTheDesksAddressInAMailFileIsNoWatcherBeforeAMailboxIsSetUp(t *testing.T) {
 	p := apptest.New(t)
-	id := addMailFiles(t, p, "created", mailWithLog("Subject: Printer\r\nCc: Ida <ida@kern.example>"))[0].Ticket.ID
-	if watchers := p.Record(t, id).Refs("watchers"); len(watchers) != 1 || p.Desk().NameOf(watchers[0]) != "Ida" {
-		t.Errorf("the watchers are %v, want only Ida", watchers)
+	for _, headers := range []string{"Subject: Printer", "Subject: Scanner\r\nTo: IT <help@works.example>"} {
+		id := addMailFiles(t, p, "created", mailWithLog(headers+"\r\nCc: Ida <ida@kern.example>"))[0].Ticket.ID
+		if watchers := p.Record(t, id).Refs("watchers"); len(watchers) != 1 || p.Desk().NameOf(watchers[0]) != "Ida" {
+			t.Errorf("with %q the watchers are %v, want only Ida", headers, watchers)
+		}
 	}
 }
 

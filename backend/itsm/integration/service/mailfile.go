@@ -126,14 +126,15 @@ func (f *MailFiles) routerFor(m *mail.Mail, original attachment.File) *mailRoute
 }
 
 // furtherRecipientsOfFile returns a mail file's recipients, except the one from whose inbox it was saved. That is the person who adds it
-// or, while no mailbox is set up, a first recipient who is not a known person, which is usually the service desk's shared address.
+// or, while no mailbox is set up, a first address in To that is not a known person, which is usually the service desk's shared address.
 func (r *mailRouter) furtherRecipientsOfFile() []mail.Address {
 	isUser := func(one mail.Address) bool {
 		person := r.Book.ByAddress(one.Email)
 		return person != nil && person.ID == r.addedBy
 	}
 	isInboxUnknown := len(r.Own) == 0 && !isUser(r.From) && !slices.ContainsFunc(r.Others, isUser)
-	if isInboxUnknown && len(r.Others) > 0 && r.Book.ByAddress(r.Others[0].Email) == nil {
+	hasTo := len(r.Others) > 0 && !correspondence.Includes(r.Cc, r.Others[0].Email)
+	if isInboxUnknown && hasTo && r.Book.ByAddress(r.Others[0].Email) == nil {
 		return r.Others[1:]
 	}
 	return slices.DeleteFunc(slices.Clone(r.Others), isUser)
