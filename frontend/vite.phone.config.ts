@@ -15,7 +15,8 @@ const classicScript: Plugin = {
     build: {
       modulePreload: false,
       rolldownOptions: {
-        transform: { define: { 'import.meta': '{}' } }, // only Vite's preloading of chunks uses it
+        // Only Vite's preloading of chunks uses these. The rest of import.meta must stay, because it carries the URLs of assets.
+        transform: { define: { 'import.meta.url': 'location.href', 'import.meta.resolve': 'undefined' } },
         output: { format: 'iife', strict: true },
       },
     },

@@ -43,7 +43,6 @@ journey('a phone is paired by QR code, keeps its outbox, and wipes itself when r
   await expect(dialog).toContainText('“Work phone” is now paired');
   await desktop.keyboard.press('Escape');
   await phone.goOnline();
-  await tap('Pair phone');
   await expectText('The browser may delete unsent work');
   await phone.waitUntilSynced();
 

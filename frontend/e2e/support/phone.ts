@@ -11,6 +11,8 @@ import { expect, journey, type World } from './world';
 /** The address of browser access. Each phone's browser resolves it to its own `PhoneNetwork`, and resolves no other name. */
 export const phoneOrigin = 'https://holdfast.test';
 
+const viewport = { width: 360, height: 740 };
+
 /** A device that runs a gateway with HTTPS. */
 export interface Gateway {
   device: Device;
@@ -98,7 +100,7 @@ export class Phone {
     const launch = async () => {
       const context = await chromium.launchPersistentContext(profile, {
         ...devices['Pixel 7'],
-        viewport: { width: 360, height: 740 },
+        viewport,
         deviceScaleFactor: 1,
         locale: 'en-GB',
         ...options,
@@ -196,10 +198,14 @@ export class Phone {
   /** Checks the current screen for WCAG violations in both colour schemes, and that it does not scroll sideways. */
   async expectAccessible(): Promise<void> {
     const isDark = await this.page.evaluate(() => matchMedia('(prefers-color-scheme: dark)').matches);
+    // The whole screen is shown, because axe takes a control that is partly scrolled under a bar for one that is too small.
+    const height = await this.page.evaluate(() => document.documentElement.scrollHeight);
+    await this.page.setViewportSize({ ...viewport, height });
     expect(await accessibilityViolations(this.page, true)).toEqual([]);
+    await this.page.setViewportSize(viewport);
     await this.page.emulateMedia({ colorScheme: isDark ? 'dark' : 'light' });
     expect(await this.page.evaluate(() => document.documentElement.scrollWidth), 'the width of the page').toBe(
-      this.page.viewportSize()?.width,
+      viewport.width,
     );
   }
 }

@@ -24,6 +24,11 @@ export function ConfirmScreen() {
   useEffect(() => {
     startPairing(token).then(setState, setError);
   }, [token]);
+  // If only the response was lost, the next sync gets a session, and the link turns out to be used by this phone.
+  const mayBePaired = hasSession && error !== undefined;
+  useEffect(() => {
+    if (mayBePaired) startPairing(token).then(setState, setError);
+  }, [token, mayBePaired]);
   const follow = (step: Promise<PairingState>) => {
     setError(undefined);
     setBusy(true);
