@@ -164,8 +164,9 @@ func TestCommandsWithAndWithoutARunningProgram(t *testing.T) {
 func runEachCommand(t *testing.T, folder string) map[string]int {
 	t.Helper()
 	status := statusOf(t, folder)
-	if !slices.Contains([]string{"up_to_date", "sharing"}, status.State) || !status.Embedded || len(status.Spaces) < 2 ||
-		!strings.HasSuffix(status.Sentence.String(), ".") {
+	// A background job may just have saved an edit.
+	ending, isHealthy := map[string]string{"up_to_date": ".", "sharing": "Syncing…"}[status.State]
+	if !isHealthy || !status.Embedded || len(status.Spaces) < 2 || !strings.HasSuffix(status.Sentence.String(), ending) {
 		t.Errorf("status says %+v", status.SyncStatus)
 	}
 	for _, space := range status.Spaces {

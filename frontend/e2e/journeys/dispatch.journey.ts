@@ -34,9 +34,11 @@ journey('visits planned offline reach the technician, and the time that both log
   const form = page.getByRole('dialog');
   await form.getByRole('combobox', { name: 'Technician' }).click();
   await page.getByRole('option', { name: 'Blaise Pascal' }).click();
-  await form.getByRole('textbox', { name: 'Date' }).fill(today); // just before midnight, the form proposes tomorrow
+  await form.getByRole('textbox', { name: 'Date' }).fill('2020-01-06');
+  await expect(form.getByRole('alert')).toContainText('already passed');
+  await form.getByRole('textbox', { name: 'Date' }).fill(today);
   await form.getByLabel('Start').fill('10:45');
-  await expect(form.getByRole('alert')).toContainText('Projector flickers');
+  await expect(form.getByRole('alert').filter({ hasText: 'Projector flickers' })).toBeVisible();
   await form.getByRole('button', { name: 'Plan visit' }).click();
   await expect(form).toBeHidden();
   await expect(visit('Blaise Pascal', /Overlaps another visit/)).toHaveCount(2);
