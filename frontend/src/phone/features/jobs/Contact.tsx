@@ -1,5 +1,6 @@
 import { Button } from '@mantine/core';
 import { IconMail, IconMapPin, IconPhone } from '@tabler/icons-react';
+import { Fragment } from 'react';
 import { isTicketKind } from '@/bridge/ticketKinds';
 import { phoneLink } from '@/lib/phoneNumbers';
 import { formatAddress, mapLink } from '@/records/visits/location';
@@ -36,7 +37,15 @@ export function Contact({ job }: JobProps) {
           leftSection={<Icon aria-hidden />}
           {...link}
         >
-          {text}
+          {/* A long email address wraps before its domain. */}
+          <span>
+            {text.split(/(?=@)/).map((part) => (
+              <Fragment key={part}>
+                <wbr />
+                {part}
+              </Fragment>
+            ))}
+          </span>
         </Button>
       ))}
       {isTicketKind(job.kind) ? (
