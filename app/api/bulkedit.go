@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/service/task"
 )
 
 // BulkSelection selects the records of a list. Its fields match the list's query parameters.
@@ -45,8 +46,9 @@ type BulkEditResult struct {
 	Reasons   []BulkRejection `json:"reasons" doc:"why records were skipped, most frequent first"`
 	Edits     []RecordEditRef `json:"edits" doc:"the edits that were made, for undoing them"`
 
-	Fields    []FieldEffect `json:"fields" doc:"what happens to each field of the records that change"`
-	OpenTasks int           `json:"openTasks,omitempty" doc:"the open tasks of the records that the edit resolves or closes"`
+	Fields        []FieldEffect `json:"fields" doc:"what happens to each field of the records that change"`
+	OpenTasks     int           `json:"openTasks,omitempty" doc:"the open tasks of the records that the edit resolves or closes"`
+	WithOpenTasks []Ref         `json:"withOpenTasks,omitempty" doc:"the records that have these tasks"`
 }
 
 // FieldEffect counts what a bulk edit does to one field.
@@ -235,7 +237,7 @@ const maxRejectedShown = 20
 func (se *Services) BulkResult(result *desk.BulkResult) BulkEditResult {
 	view := BulkEditResult{
 		Changed: len(result.Changed), Unchanged: result.Unchanged, Refused: len(result.Refused), Reasons: []BulkRejection{},
-		Edits: []RecordEditRef{}, OpenTasks: result.OpenTasks,
+		Edits: []RecordEditRef{}, OpenTasks: len(result.OpenTasks), WithOpenTasks: parentsOf(se, result.OpenTasks),
 	}
 	view.Fields = fieldEffects(se, result.Fields)
 	indexByReason := map[string]int{}
@@ -339,4 +341,16 @@ func (s *Server) undoBulkEdit(ctx context.Context, in *bulkUndoInput) (*Body[Bul
 	}
 	result.Refused = append(result.Refused, rejected...)
 	return Respond(v.BulkResult(result), nil)
+}
+
+// parentsOf returns the records that tasks belong to, each once.
+func parentsOf(se *Services, tasks []*record.State) (parents []Ref) {
+	isListed := map[record.ID]bool{}
+	for _, state := range tasks {
+		id := state.Ref(task.FieldFor)
+		if ref := se.Ref(id); ref != nil && !isListed[id] {
+			isListed[id], parents = true, append(parents, *ref)
+		}
+	}
+	return parents
 }

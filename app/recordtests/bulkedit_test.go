@@ -42,6 +42,7 @@ func TestABulkPreviewCountsTheTasksThatStayOpen(t *testing.T) {
 	for i := range 3 {
 		ids = append(ids, p.CreateIncident(t, apptest.Fields{}))
 		p.Create(t, "task", apptest.Fields{"title": "Order a cable", "task_for": ids[i]})
+		p.Create(t, "task", apptest.Fields{"title": "Fit the cable", "task_for": ids[i]})
 	}
 	p.Settle(t)
 	for want, change := range map[int]apptest.Fields{
@@ -49,8 +50,9 @@ func TestABulkPreviewCountsTheTasksThatStayOpen(t *testing.T) {
 		2: {"op": "transition", "to": "cancelled", "with": apptest.Fields{"cancel_reason": "Duplicate"}},
 	} {
 		request := apptest.Fields{"records": ids[:2], "changes": []apptest.Fields{change}, "dry": true}
-		if plan := apptest.Post[api.BulkEditResult](t, p, "/records/changes", request); plan.Changed != 2 || plan.OpenTasks != want {
-			t.Errorf("%v: the preview is %+v, want %d open tasks", change, plan, want)
+		plan := apptest.Post[api.BulkEditResult](t, p, "/records/changes", request)
+		if plan.Changed != 2 || len(plan.WithOpenTasks) != want || plan.OpenTasks != 2*want {
+			t.Errorf("%v: the preview is %+v, want %d tickets with two open tasks each", change, plan, want)
 		}
 	}
 }

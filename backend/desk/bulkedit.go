@@ -20,8 +20,8 @@ type BulkResult struct {
 	Changed   []BulkEdited
 	Unchanged int // records that already had the values
 	Refused   []BulkRefusal
-	Fields    []FieldEffect // of the records in Changed
-	OpenTasks int           // of the records that the edit resolves or closes
+	Fields    []FieldEffect   // of the records in Changed
+	OpenTasks []*record.State // of the records that the edit resolves or closes
 }
 
 // BulkEdited is a record with the edit that updated it.
@@ -93,7 +93,7 @@ func (d *Desk) BulkEdit(ctx context.Context, actor Actor, intents []Intent, dryR
 		drafts = append(drafts, own...)
 	}
 	var err error
-	if result.OpenTasks, err = d.Checklists().countOpenTasksOfAll(finished); err != nil {
+	if result.OpenTasks, err = d.Checklists().openTasksOfAll(finished); err != nil {
 		return nil, err
 	}
 	if dryRun || len(drafts) == 0 {

@@ -63,23 +63,23 @@ func (d Checklists) TasksWithMerged(parent record.ID) ([]*record.State, error) {
 // CountOpenTasks counts the open and paused tasks of a record, including those of the tickets merged into it; see TasksWithMerged.
 func (d Checklists) CountOpenTasks(parent record.ID) (int, error) {
 	tasks, err := d.TasksWithMerged(parent)
-	return d.countOpen(tasks), err
+	return len(d.onlyOpen(tasks)), err
 }
 
-// countOpenTasksOfAll counts the open and paused tasks of many records with one search. It leaves out those of merged tickets.
-func (d Checklists) countOpenTasksOfAll(parents []string) (int, error) {
+// openTasksOfAll returns the open and paused tasks of many records with one search. It leaves out those of merged tickets.
+func (d Checklists) openTasksOfAll(parents []string) ([]*record.State, error) {
 	if len(parents) == 0 {
-		return 0, nil
+		return nil, nil
 	}
 	records := d.Records()
-	open := d.countOpen(records.Find(task.Task, map[string][]string{task.FieldFor: parents}))
+	open := d.onlyOpen(records.Find(task.Task, map[string][]string{task.FieldFor: parents}))
 	return open, records.Err()
 }
 
-func (d Checklists) countOpen(tasks []*record.State) (open int) {
+func (d Checklists) onlyOpen(tasks []*record.State) (open []*record.State) {
 	for _, state := range tasks {
 		if phase := d.PhaseOf(state); phase == string(workflow.Open) || phase == string(workflow.Paused) {
-			open++
+			open = append(open, state)
 		}
 	}
 	return open

@@ -228,7 +228,7 @@ journey('tickets are edited in bulk, with a preview and a single undo', async ({
   await page.getByRole('option', { name: 'On hold' }).click();
   await dialog.getByRole('textbox', { name: 'Hold reason' }).fill('The electrician comes on Monday');
   await expect(dialog.getByRole('status')).toContainText('12 tickets will change');
-  await dialog.getByRole('button', { name: 'Apply edits' }).click();
+  await page.keyboard.press('Control+Enter');
   await expect(list.row('On hold')).toHaveCount(12);
   await page.keyboard.press('Escape');
   await page.keyboard.press('Control+z');

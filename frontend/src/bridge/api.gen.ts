@@ -7307,6 +7307,8 @@ export interface components {
              * @description records that already had the values
              */
             same: number;
+            /** @description the records that have these tasks */
+            withOpenTasks?: components["schemas"]["Ref"][];
         };
         BulkRejection: {
             code: string;

@@ -268,7 +268,7 @@ export function BulkBar(props: BulkProps) {
             preset={statusPreset}
             target={target}
             labels={labels}
-            submit={(action, changes, restricts) => void run(action, changes, undefined, restricts)}
+            submit={(action, changes, restricts) => run(action, changes, undefined, restricts)}
           />
         </Dialog>
       )}

@@ -3,7 +3,7 @@ import { useDebouncedValue } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { type SubmitEvent, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { FieldEffect, FieldMeta, FieldValue, KindDetail, BulkEditResult } from '@/bridge/api.gen';
+import type { FieldEffect, FieldMeta, FieldValue, KindDetail, BulkEditResult, Ref } from '@/bridge/api.gen';
 import type { BulkTarget, Mutation, Values } from '@/bridge/types';
 import { errorMessage, fieldLabel } from '@/lib/i18n';
 import { asList, rawText } from '@/state/mutations';
@@ -11,6 +11,7 @@ import { useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
 import { FieldInput } from '@/records/fields/FieldInput';
 import { resolveFieldSpec } from '@/records/fields/spec';
+import { useSubmission } from '@/records/fields/useSubmission';
 import type { ListLabels } from './listDefinition';
 import { type StatusChoice, statusChoices } from './sharedStatuses';
 import { CategoryWarning } from '@/records/restriction/CategoryWarning';
@@ -26,7 +27,7 @@ interface BulkEditProps {
   /** limits the form to one field, and gives its initial value */
   preset?: { field: string; value: FieldValue } | undefined;
   /** `restricts` says that the edit sets the restriction, or a category that restricts the records. */
-  submit: (action: string, changes: readonly Mutation[], restricts: boolean) => void;
+  submit: (action: string, changes: readonly Mutation[], restricts: boolean) => Promise<void>;
 }
 
 const typingMs = 300;
@@ -105,13 +106,20 @@ export function BulkEdit({ kind, otherKinds, target, labels, preset, submit }: B
     enabled: debouncedChanges !== '[]',
     gcTime: 0,
   });
+  const changesNothing =
+    changes.length === 0 || (plan.data?.changed === 0 && debouncedChanges === JSON.stringify(changes));
+  const submission = useSubmission(async () => {
+    if (!changesNothing)
+      await submit(isStatus ? 'transition' : 'edit', changes, isRestriction || categoryTeam !== undefined);
+  });
   const send = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
-    if (changes.length > 0)
-      submit(isStatus ? 'transition' : 'edit', changes, isRestriction || categoryTeam !== undefined);
+    submission.send();
   };
   return (
-    <form onSubmit={send} style={{ display: 'grid', gap: 12 }}>
+    // Ctrl+Enter works from every input inside.
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
+    <form onSubmit={send} onKeyDown={submission.onKey} style={{ display: 'grid', gap: 12 }}>
       {preset === undefined && (
         <FieldInput
           spec={{
@@ -170,7 +178,7 @@ export function BulkEdit({ kind, otherKinds, target, labels, preset, submit }: B
       <CategoryWarning team={categoryTeam} />
       {changes.length > 0 && plan.data !== undefined && <BulkPreview plan={plan.data} labels={labels} />}
       <Group gap={8}>
-        <Button type="submit" disabled={changes.length === 0 || plan.data?.changed === 0} loading={plan.isFetching}>
+        <Button type="submit" disabled={changesNothing} loading={plan.isFetching}>
           {t.records.bulkApply}
         </Button>
       </Group>
@@ -238,24 +246,31 @@ export function BulkPreview({ plan, labels }: { plan: BulkEditResult; labels: Li
       {plan.openTasks !== undefined && (
         <Alert variant="light" color="yellow" my="xs" title={t.tasks.stillOpen({ count: plan.openTasks })}>
           {t.tasks.stillOpenHint}
+          <RecordNames records={plan.withOpenTasks ?? []} />
         </Alert>
       )}
       {plan.same > 0 && <div className="muted">{labels.bulkSame({ count: plan.same })}</div>}
       {plan.reasons.map((reason) => (
         <div key={reason.sentence} className="muted">
           {t.records.bulkSkipped({ count: reason.count })}: {errorMessage(t, reason.code, reason.sentence)}
-          <ul style={{ margin: 0 }}>
-            {reason.records.slice(0, maxListedRecords).map((record) => (
-              <li key={record.id}>
-                {record.number} {record.title}
-              </li>
-            ))}
-            {reason.count > maxListedRecords && (
-              <li>{t.records.bulkOthers({ count: reason.count - maxListedRecords })}</li>
-            )}
-          </ul>{' '}
+          <RecordNames records={reason.records} count={reason.count} />{' '}
         </div>
       ))}
     </div>
+  );
+}
+
+/** Names the first few of `count` records. */
+function RecordNames({ records, count = records.length }: { records: readonly Ref[]; count?: number }) {
+  const t = useText();
+  return (
+    <ul style={{ margin: 0 }}>
+      {records.slice(0, maxListedRecords).map((record) => (
+        <li key={record.id}>
+          {record.number} {record.title}
+        </li>
+      ))}
+      {count > maxListedRecords && <li>{t.records.bulkOthers({ count: count - maxListedRecords })}</li>}
+    </ul>
   );
 }

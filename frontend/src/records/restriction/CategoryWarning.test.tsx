@@ -15,7 +15,7 @@ const category = { ...makeField('category', { type: 'choice' }), choices: [{ key
 const ticket = makeTicket({}, [category]);
 const macro = { key: 'escalate', label: 'Escalate', kinds: ['incident'], says: [], category: 'security' };
 const warning = 'Tickets in this category are restricted to HR.';
-const bulk = { target: { records: [ticket.id] }, labels: textsIn('en').records, submit: () => undefined };
+const bulk = { target: { records: [ticket.id] }, labels: textsIn('en').records, submit: () => Promise.resolve() };
 
 const mockSite = () =>
   mockApi({
