@@ -134,7 +134,7 @@ func (r *mailReader) receiveBatch(ctx context.Context, inbox remote.Inbox, mails
 		if err == nil {
 			written, received = append(written, ids...), append(received, key)
 			r.bookmark.Done(key)
-		} else if interrupted = r.postpone(key, err); interrupted != nil {
+		} else if interrupted = r.postpone(ctx, key, err); interrupted != nil {
 			break
 		}
 	}
@@ -184,10 +184,11 @@ func rootCause(err error) error {
 	return err
 }
 
-// postpone queues a message that failed for another try, unless the server asks for a pause. It returns nil if only this message is at
-// fault, and otherwise an error, which makes the messages behind it wait as well.
-func (r *mailReader) postpone(key remote.MessageKey, cause error) error {
-	if remote.Backoff(cause) > 0 {
+// postpone queues a message that failed for another try, after the newer ones. The message keeps its place if the server asks for a
+// pause or the job is being stopped. It returns nil if only this message is at fault, and otherwise an error, which makes the messages
+// behind it wait as well.
+func (r *mailReader) postpone(ctx context.Context, key remote.MessageKey, cause error) error {
+	if remote.Backoff(cause) > 0 || ctx.Err() != nil {
 		return cause
 	}
 	r.bookmark.Postpone(key)
