@@ -348,7 +348,10 @@ func parentsOf(se *Services, tasks []*record.State) (parents []Ref) {
 	isListed := map[record.ID]bool{}
 	for _, state := range tasks {
 		id := state.Ref(task.FieldFor)
-		if ref := se.Ref(id); ref != nil && !isListed[id] {
+		if isListed[id] {
+			continue
+		}
+		if ref := se.Ref(id); ref != nil {
 			isListed[id], parents = true, append(parents, *ref)
 		}
 	}

@@ -138,6 +138,7 @@ func (m *Monitor) logChanges(report *health.Report) {
 }
 
 // evaluate returns the health of the cluster. A node first measures itself, and also returns that sample; other devices return nil.
+// It also updates api.ReportedBackup.
 func (m *Monitor) evaluate() (report *health.Report, own *health.Sample, err error) {
 	nodes, err := m.Cluster.Nodes()
 	if err == nil && m.Cluster.Replica().IsNode() {
