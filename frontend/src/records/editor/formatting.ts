@@ -4,6 +4,8 @@ import { caretAt, type TextEdit, type TextRange } from './textBox';
 export type Format = 'bold' | 'italic' | 'heading' | 'link' | 'bullets' | 'numbers' | 'quote' | 'code';
 
 const listMarker = /^(?:[-*+]|\d+[.)]) /;
+/** A label may contain a pair of brackets, and an address a pair of parentheses. */
+const linkOrPicture = /!?\[((?:[^[\]]|\[[^[\]]*\])*)\]\(((?:[^()\n]|\([^()\n]*\))*)\)/g;
 
 /** Returns the selection without the spaces at its ends, or the word at the caret. A picture is never part of that word. */
 function wordsAt(text: string, { from, to }: TextRange): TextRange {
@@ -69,6 +71,25 @@ function togglePrefix(
   };
 }
 
+/** Replaces the links that the selection touches with their labels, or else their addresses. Returns undefined if there are none. */
+function unlink(text: string, selection: TextRange): TextEdit | undefined {
+  const touched = [...text.matchAll(linkOrPicture)].filter(
+    ({ 0: markdown, index }) =>
+      !markdown.startsWith('!') && index <= selection.to && selection.from <= index + markdown.length,
+  );
+  const [first] = touched;
+  const last = touched.at(-1);
+  if (first === undefined || last === undefined) return undefined;
+  const from = first.index;
+  const to = last.index + last[0].length;
+  const insert = text
+    .slice(from, to)
+    .replace(linkOrPicture, (markdown, label: string, address: string) =>
+      markdown.startsWith('!') ? markdown : label || (address === 'url' ? '' : address),
+    );
+  return { from, to, insert, selection: { from, to: from + insert.length } };
+}
+
 /** Makes a link of a label or an address, and selects the part that is still to be typed. */
 function link(text: string, { from, to }: TextRange): TextEdit {
   const words = text.slice(from, to);
@@ -88,7 +109,7 @@ export function formatEdit(format: Format, text: string, selection: TextRange): 
       text.slice(words.from, words.to).includes('\n')
         ? toggleMarks(text, selection, linesAt(text, words), '```\n', '\n```')
         : toggleMarks(text, selection, words, '`'),
-    link: () => link(text, words),
+    link: () => unlink(text, words) ?? link(text, words),
     heading: () => togglePrefix(text, selection, () => '## ', /^## /, /^#{1,6} /),
     quote: () => togglePrefix(text, selection, () => '> ', /^> ?/),
     bullets: () => togglePrefix(text, selection, () => '- ', /^[-*+] /, listMarker),
