@@ -11,12 +11,14 @@ import { startBatchingReads } from './bridge/http';
 import { newQueryClient } from './bridge/queryClient';
 import { acceptDateDigits, openCalendarsOnRequest } from './bridge/webKitDates';
 import { restoreDroppedFiles } from './bridge/webKitDrop';
+import { bindHistoryKeys } from './bridge/webKitHistory';
 import { restorePastedPictures } from './bridge/webKitPaste';
 import { bindUndoKeys } from './bridge/webKitUndo';
 import { inLinuxWindow, inWindow } from './bridge/window';
 import { inBrowserSession } from './lib/browserSession';
 import { holdEarlyDrops } from './records/attachments/useFileDrop';
 import { preloadCoreComponents } from './records/lazyComponents';
+import { showInputError } from './state/inputErrors';
 import { startPersonalStorage } from './state/personalStorage';
 import { printInLightTheme } from './state/print';
 import { typeAheadAtStartup } from './state/typeAhead';
@@ -30,10 +32,11 @@ holdEarlyDrops();
 if (inWindow()) refuseDroppedLinks();
 if (inLinuxWindow()) {
   openCalendarsOnRequest();
-  acceptDateDigits();
-  restorePastedPictures();
+  acceptDateDigits(showInputError);
+  restorePastedPictures(showInputError);
   restoreDroppedFiles();
   bindUndoKeys();
+  bindHistoryKeys();
 }
 restoreZoom();
 printInLightTheme();

@@ -946,6 +946,9 @@ export interface Messages {
     controlKey: string;
     clearSelection: string;
     pemHint: string;
+    textOnly: string;
+    impossibleDate: string;
+    cannotPasteFiles: string;
   };
   composerFiles: {
     addToReply: string;
@@ -1729,6 +1732,8 @@ export interface Messages {
     lost: string;
     addAgain: (values: { name: string }) => string;
     membersOnly: string;
+    onlyPictures: (values: { names: string }) => string;
+    copyLost: (values: { name: string }) => string;
   };
   durations: {
     minutes: (values: { count: number }) => string;
@@ -4182,6 +4187,7 @@ export interface Messages {
       services: string;
     };
     next: string;
+    endBeforeStart: string;
   };
   phone: {
     myWork: string;
