@@ -10,6 +10,8 @@ interface CommitInputProps {
   commit: (text: string) => boolean | undefined;
   placeholder?: string;
   error?: string;
+  /** The id of an error about the committed value. It marks the input as invalid. */
+  errorId?: string | undefined;
   /** In a multiline input, Enter starts a new line. A value that has line breaks always gets one. */
   type?: 'text' | 'multiline' | 'date' | 'time';
   /** Whether the label is shown above the input. Otherwise only screen readers get it. */
@@ -26,6 +28,7 @@ export function CommitInput({
   commit,
   placeholder,
   error,
+  errorId,
   type = 'text',
   visible = false,
 }: CommitInputProps) {
@@ -47,7 +50,8 @@ export function CommitInput({
     ...(visible ? { label } : { 'aria-label': label }),
     value: typed ?? value,
     placeholder,
-    error: rejected ? (error ?? defaultError) : undefined,
+    error: rejected ? (error ?? defaultError) : errorId !== undefined,
+    'aria-errormessage': errorId,
     'data-left-open': rejected || undefined,
     onChange: (event: ChangeEvent<HTMLInputElement | HTMLTextAreaElement>) => {
       setTyped(event.currentTarget.value);

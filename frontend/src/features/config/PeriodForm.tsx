@@ -11,7 +11,7 @@ import {
 } from '@mantine/core';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
-import { dayOf } from '@/lib/days';
+import { dayOf, isDay } from '@/lib/days';
 import { decodeTextFile } from '@/lib/textEncoding';
 import { useNow } from '@/state/clock';
 import { useText } from '@/state/language';
@@ -135,6 +135,13 @@ export function PeriodForm({ value, next, change }: PeriodFormProps) {
   );
 }
 
+/** Reports whether a range of valid dates does not end after its start. A date without a time includes the whole day. */
+function endsTooEarly(range: Mapping): boolean {
+  const [firstDay = '', start = '00:00'] = getString(range, 'from').split(/ +/);
+  const [lastDay = '', end = '24:00'] = getString(range, 'to').split(/ +/);
+  return isDay(firstDay) && isDay(lastDay) && lastDay + end.padStart(5, '0') <= firstDay + start.padStart(5, '0');
+}
+
 /**
  * Edits the time ranges of a period that does not recur; any edit removes the period's `calendar` key. Ranges imported from an iCalendar
  * file replace those with the same start.
@@ -164,6 +171,7 @@ function OneOffTimes({ value, change }: Omit<PeriodFormProps, 'next'>) {
               key={name}
               label={t.periods[name]}
               value={getString(time, name)}
+              error={name === 'to' && endsTooEarly(time) ? t.periods.endBeforeStart : undefined}
               commit={(text) => void edit((times) => replaceAt(times, at, { ...times[at], [name]: text }))}
             />
           ))}

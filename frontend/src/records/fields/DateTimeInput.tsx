@@ -1,5 +1,5 @@
-import { Group, TextInput } from '@mantine/core';
-import { useState } from 'react';
+import { Box, Group, TextInput } from '@mantine/core';
+import { type ReactNode, useState } from 'react';
 import type { FieldValue } from '@/bridge/api.gen';
 import { fromLocalInput, parseInstant, toLocalInput } from '@/lib/time';
 import { storedDateToInstant } from '@/lib/dateOnly';
@@ -35,27 +35,29 @@ export function DateTimeInput({ label, day, dateOnly = false, value, onChange }:
     if (dateOnly) onChange(isDay(nextDate) ? nextDate : null);
     else onChange(fromLocalInput(`${nextDate}T${nextClock === '' ? '00:00' : nextClock}`)?.toISOString() ?? null);
   };
-  return (
-    <Group gap={6} align="end">
-      <DateInput
-        {...day}
-        flex="1 1 128px"
-        value={date}
-        onChange={(next) => {
-          change(next, shown);
+  // Sharing the date's wrapper keeps both inputs level, whatever is shown above or below the date.
+  const withTime = (dateField: ReactNode) => (
+    <Group gap={6} align="start">
+      <Box flex="1 1 128px">{dateField}</Box>
+      <TextInput
+        type="time"
+        aria-label={t.common.timeOf({ label })}
+        flex="0 1 96px"
+        value={shown}
+        onChange={(e) => {
+          change(date, e.currentTarget.value);
         }}
       />
-      {!dateOnly && (
-        <TextInput
-          type="time"
-          aria-label={t.common.timeOf({ label })}
-          flex="0 1 96px"
-          value={shown}
-          onChange={(e) => {
-            change(date, e.currentTarget.value);
-          }}
-        />
-      )}
     </Group>
+  );
+  return (
+    <DateInput
+      {...day}
+      {...(!dateOnly && { inputContainer: withTime, styles: { wrapper: { marginTop: 0 } } })}
+      value={date}
+      onChange={(next) => {
+        change(next, shown);
+      }}
+    />
   );
 }

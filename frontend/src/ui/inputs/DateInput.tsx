@@ -23,7 +23,7 @@ export function DateInput({ value, onChange, ...input }: DateInputProps) {
   const spelledOut = navigator.language !== formatLocale(language) && isFullDay(value);
   const withSpelledOutDate = (field: ReactNode) => (
     <>
-      {field}
+      {input.inputContainer?.(field) ?? field}
       {spelledOut && (
         <Input.Description mt={4}>{formatCalendarDay(value, language, { dateStyle: 'long' })}</Input.Description>
       )}
