@@ -1,4 +1,4 @@
-import type { Route } from '@playwright/test';
+import type { Locator, Route } from '@playwright/test';
 import { TicketPage } from '../pages/ticket';
 import { TicketList } from '../pages/ticketList';
 import { accessibilityViolations } from '../support/accessibility';
@@ -14,6 +14,22 @@ async function copyPicture(): Promise<void> {
   await navigator.clipboard.write([
     new ClipboardItem({ 'image/png': await canvas.convertToBlob({ type: 'image/png' }) }),
   ]);
+}
+
+/** Drops or pastes a picture together with a text file, both with the given base name. */
+async function addMixedFiles(box: Locator, type: 'drop' | 'paste', name: string): Promise<void> {
+  await box.evaluate(
+    async (element, given) => {
+      const canvas = new OffscreenCanvas(40, 30);
+      canvas.getContext('2d');
+      const data = new DataTransfer();
+      data.items.add(new File([await canvas.convertToBlob()], `${given.name}.png`, { type: 'image/png' }));
+      data.items.add(new File(['log'], `${given.name}.txt`));
+      const init = { dataTransfer: data, clipboardData: data, bubbles: true, cancelable: true };
+      element.dispatchEvent(given.type === 'drop' ? new DragEvent('drop', init) : new ClipboardEvent('paste', init));
+    },
+    { type, name },
+  );
 }
 
 journey(
@@ -152,4 +168,52 @@ journey('a screenshot pasted into a reply is sent with it, but the attachment of
   await expect(sent).toHaveCount(0);
   await expect(attached.filter({ hasText: 'Screenshot' })).toHaveCount(1);
   await expect.poll(savedDrafts).not.toContain('"file/');
+
+  await journey.step('Of mixed files, the pictures go into the text and the others are attached', async () => {
+    await page.goto(new URL('/tickets/new?title=Scanner', page.url()).href);
+    const description = page.getByRole('textbox', { name: 'Description' });
+    for (const type of ['drop', 'paste'] as const) {
+      await addMixedFiles(description, type, type);
+      await expect(description.getByRole('img', { name: `${type}.png` })).toBeVisible();
+    }
+    await expect(page.getByRole('list', { name: 'Attached files' }).getByRole('listitem')).toHaveText([
+      /^drop.txt/,
+      /^paste.txt/,
+    ]);
+    for (const key of ['Control+a', 'Control+x']) await description.press(key);
+    await page.getByRole('button', { name: 'Remove: drop.txt' }).click();
+    await expect.poll(savedDrafts).not.toContain('drop.png');
+  });
+
+  await journey.step('In a low window, r reveals the whole reply box', async () => {
+    await list.open();
+    await list.openTicket('The login page shows an error');
+    await page.setViewportSize({ width: 800, height: 450 });
+    await box.evaluate((element) => {
+      element.closest('section')?.firstElementChild?.scrollIntoView({ block: 'end' });
+    });
+    await page.keyboard.press('r');
+    await expect(box).toBeInViewport({ ratio: 1 });
+    await expect(page.getByRole('button', { name: 'Send reply' })).toBeInViewport();
+  });
+
+  await journey.step('Copied pictures can be pasted after their draft has deleted them', async () => {
+    await box.press('Control+v');
+    await expect(box.getByRole('img', { name: 'drop.png' })).toBeVisible();
+    await box.press('Control+v');
+    await expect(sent).toHaveText([/^drop.png/, /^paste.png/, /^drop.png/, /^paste.png/]);
+    await box.press('Control+Enter');
+    await expect(reply.getByRole('img', { name: 'paste.png' }).last()).toHaveJSProperty('naturalWidth', 40);
+  });
+
+  await journey.step('A form without attachments takes the picture, and says why it refuses the rest', async () => {
+    await page.goto(new URL('/knowledge/new', page.url()).href);
+    const text = page.getByRole('textbox', { name: 'Text', exact: true });
+    await addMixedFiles(text, 'drop', 'steps');
+    await expect(text.getByRole('img', { name: 'steps.png' })).toBeVisible();
+    await expect(page.getByText('Attach steps.txt after saving.')).toBeVisible();
+    await text.press('Control+v');
+    await expect(page.getByText('The copied picture “paste.png” is no longer available.')).toBeVisible();
+    await expect(text).not.toContainText('draft:');
+  });
 });

@@ -1,7 +1,7 @@
 import { Button, Group, Loader } from '@mantine/core';
 import { IconAlertCircle, IconCircleCheck, IconInfoCircle } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
-import { Link, useNavigate } from '@tanstack/react-router';
+import { Link, useNavigate, useRouter } from '@tanstack/react-router';
 import { useEffect } from 'react';
 import type { MailFileResult } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
@@ -11,7 +11,7 @@ import { addMailFiles, mailFiles } from '@/state/mailFiles';
 import { toast } from '@/state/toasts';
 import { DropHint } from '@/records/attachments/DropHint';
 import { attachTargets } from '@/records/attachments/useDroppedFiles';
-import { takeEarlyDrops, useFileDrop } from '@/records/attachments/useFileDrop';
+import { isOverAttachZone, takeEarlyDrops, useFileDrop } from '@/records/attachments/useFileDrop';
 import { useRecordPath } from '@/records/kinds';
 import { numberOf } from '@/records/links';
 import { Dialog } from '@/ui/Dialog';
@@ -28,14 +28,20 @@ function dismissResults(): void {
 export function MailFiles() {
   const t = useText();
   const navigate = useNavigate();
+  const router = useRouter();
   const pathOf = useRecordPath();
   const { waiting, results } = useStore(mailFiles);
   const hint = useFileDrop({
-    isEnabled: useStore(attachTargets) === 0,
+    isEnabled: useStore(attachTargets).length === 0,
     // Pictures are meant for an editor.
-    hintFor: (_, types) =>
-      types.length > 0 && types.every((type) => type.startsWith('image/')) ? null : t.mailFiles.drop,
-    onFiles: (files) => void addMailFiles(files),
+    hintFor: (event, types) =>
+      isOverAttachZone(event) || (types.length > 0 && types.every((type) => type.startsWith('image/')))
+        ? null
+        : t.mailFiles.drop,
+    onFiles: (files, event) => {
+      if (isOverAttachZone(event)) toast({ tone: 'bad', message: t.common.textOnly });
+      else void addMailFiles(files);
+    },
     onFolder: () => {
       toast({ tone: 'bad', message: t.mailFiles.noFolder });
     },
@@ -44,6 +50,15 @@ export function MailFiles() {
     const files = takeEarlyDrops();
     if (files.length > 0) void addMailFiles(files);
   }, []);
+  useEffect(
+    () =>
+      router.subscribe('onBeforeNavigate', () => {
+        // While files are being read, the user has not seen the results yet.
+        const current = mailFiles.get();
+        if (current.waiting === 0 && current.results.length > 0) dismissResults();
+      }),
+    [router],
+  );
   const single = waiting === 0 && results.length === 1 ? results[0] : undefined;
   useEffect(() => {
     if (single?.ticket === undefined || single.outcome === 'failed') return;

@@ -47,9 +47,14 @@ export function draftPicturesIn(text: string): string[] {
   return [...new Set([...text.matchAll(draftPicture)].map(([, , item = '']) => item))];
 }
 
+/** Returns the text with the Markdown of each draft picture replaced. */
+export function replaceDraftPictures(text: string, replace: (name: string, item: string) => string): string {
+  return text.replace(draftPicture, (_, name: string, item: string) => replace(name, item));
+}
+
 /** Returns the text with its draft pictures pointing to the attachments of the same ids on a record. */
 export function withAttachedPictures(text: string, id: string): string {
-  return text.replace(draftPicture, (_, name: string, item: string) => `![${name}](${picturePath(id, item)})`);
+  return replaceDraftPictures(text, (name, item) => `![${name}](${picturePath(id, item)})`);
 }
 
 /** Returns the text without one of its draft pictures. */

@@ -27,8 +27,8 @@ export function withFileName(file: File, screenshot: string): NamedFile {
   };
 }
 
-/** The number of mounted components that attach dropped files. While there is none, the frame takes the files for emails. */
-export const attachTargets = createStore(0);
+/** The functions with which mounted components attach files. While there is none, the frame takes the files for emails. */
+export const attachTargets = createStore<readonly ((files: NamedFile[]) => void)[]>([]);
 
 /**
  * Passes files that are pasted or dropped anywhere in the window to `onFiles`, unless a paste into a text input also holds text or an
@@ -46,6 +46,9 @@ export function useDroppedFiles(
     latest.current = { screenshot, take: onFiles };
   });
   useEffect(() => {
+    const attach = (files: NamedFile[]) => {
+      latest.current.take(files);
+    };
     const onPaste = (event: ClipboardEvent) => {
       const files = [...(event.clipboardData?.files ?? [])];
       // If the clipboard holds both text and an image, a text input gets the text.
@@ -56,13 +59,13 @@ export function useDroppedFiles(
       )
         return;
       event.preventDefault();
-      latest.current.take(files.map((file) => withFileName(file, latest.current.screenshot)));
+      attach(files.map((file) => withFileName(file, latest.current.screenshot)));
     };
     window.addEventListener('paste', onPaste);
-    attachTargets.set((count) => count + 1);
+    attachTargets.set((all) => [...all, attach]);
     return () => {
       window.removeEventListener('paste', onPaste);
-      attachTargets.set((count) => count - 1);
+      attachTargets.set((all) => all.filter((other) => other !== attach));
     };
   }, []);
   return useFileDrop({

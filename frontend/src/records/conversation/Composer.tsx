@@ -12,7 +12,7 @@ import { dropUnusedDraftFiles } from '@/state/draftFiles';
 import { useDraft } from '@/state/drafts';
 import { updateCachedRecord } from '@/state/edits';
 import { useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
+import { toast, toastError } from '@/state/toasts';
 import { pushIrreversible, trackEdit } from '@/state/undo';
 import { IconButton, TextButton } from '@/ui/buttons';
 import { SegmentedControl } from '@/ui/SegmentedControl';
@@ -142,9 +142,13 @@ export function Composer({
   const [additions, setAdditions] = useState(0);
   const [showsPreview, setShowsPreview] = useState(false);
   const box = useRef<TextBox>(null);
+  const section = useRef<HTMLElement>(null);
   const focusesHeader = email?.focusesHeader === true;
   useEffect(() => {
-    if (focusSignal + additions > 0 && !focusesHeader) box.current?.focus();
+    if (focusSignal + additions === 0 || focusesHeader) return;
+    // Focusing reveals only the caret. It comes last, in case the composer is taller than the window.
+    section.current?.scrollIntoView({ block: 'nearest' });
+    box.current?.focus();
   }, [focusSignal, additions, focusesHeader]);
   const texts = textsFor(t);
   const kinds: ComposerKind[] = email === undefined ? ['reply', 'note'] : ['reply', 'note', 'side'];
@@ -202,9 +206,10 @@ export function Composer({
     setAdditions(additions + 1);
   };
   const takeFiles = (event: SyntheticEvent, transfer: DataTransfer) => {
-    if (!allowsFiles || transfer.files.length === 0) return;
+    if (transfer.files.length === 0) return;
     event.preventDefault();
-    files.add([...transfer.files], true);
+    if (allowsFiles) files.add([...transfer.files], true);
+    else toast({ tone: 'bad', message: t.common.textOnly });
   };
   const onKeyDown = (event: KeyboardEvent) => {
     if (cannedResponses.onKey(event) || mentionSuggestions.onKey(event)) return;
@@ -220,6 +225,7 @@ export function Composer({
     // The paper clip does the same for the keyboard.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
     <section
+      ref={section}
       className={classes.composer}
       data-attach-zone
       data-kind={kind}
@@ -276,7 +282,7 @@ export function Composer({
           boxRef={box}
           minRows={2}
           maxRows={10}
-          showsPictures
+          showsPictures={allowsFiles}
           label={texts[kind].placeholder}
           placeholder={texts[kind].placeholder}
           value={draft.text}

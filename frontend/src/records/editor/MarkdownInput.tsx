@@ -13,6 +13,7 @@ import { formatOnShortcut } from './FormattingToolbar';
 import { GrowingTextarea } from './GrowingTextarea';
 import type { InlinePictureEditor } from './InlinePictureEditor';
 import { caretAt, type TextBox, type TextBoxProps, type TextRange } from './textBox';
+import { useCopiedPictures } from './useCopiedPictures';
 
 interface MarkdownInputProps
   extends Omit<TextBoxProps, 'ref'>, Pick<DOMAttributes<HTMLElement>, 'onPaste' | 'onDragOver' | 'onDrop'> {
@@ -57,6 +58,7 @@ export function MarkdownInput({
   ...field
 }: MarkdownInputProps) {
   const attach = useHandover(boxRef, autoFocus);
+  const clipboardHandlers = useCopiedPictures(boxRef, showsPictures);
   const [loaded, setLoaded] = useState<{ Editor: typeof InlinePictureEditor; earlierText: string }>();
   const [isComposing, setComposing] = useState(false);
   const needsEditor = loaded === undefined && showsPictures && picturesIn(field.value).length > 0;
@@ -95,6 +97,7 @@ export function MarkdownInput({
       onCompositionEnd={() => {
         setComposing(false);
       }}
+      {...clipboardHandlers}
       onPaste={onPaste}
       onDragOver={onDragOver}
       onDrop={onDrop}

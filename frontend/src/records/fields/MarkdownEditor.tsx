@@ -12,7 +12,7 @@ import { MarkdownInput } from '../editor/MarkdownInput';
 import type { TextBox } from '../editor/textBox';
 import { Html } from '../Html';
 import classes from './MarkdownEditor.module.css';
-import { usePictureInput } from './usePictureInput';
+import { useFileInput } from './useFileInput';
 import { SegmentedControl } from '@/ui/SegmentedControl';
 
 export interface MarkdownEditorProps {
@@ -45,7 +45,7 @@ export function MarkdownEditor({
   const t = useText();
   const [mode, setMode] = useState<'write' | 'preview'>('write');
   const box = useRef<TextBox>(null);
-  const pictureInput = usePictureInput(box);
+  const fileInput = useFileInput(box, pictures);
   const draftPictures = draftPicturesIn(value);
   return (
     <div className={classes.editor}>
@@ -57,7 +57,7 @@ export function MarkdownEditor({
             value={value}
             onChange={onChange}
             showsPictures={pictures}
-            {...(pictures ? pictureInput.handlers : {})}
+            {...fileInput.handlers}
             minRows={minRows}
             maxRows={30}
             autoFocus={autoFocus}
@@ -97,7 +97,7 @@ export function MarkdownEditor({
           />
         )}
         <FormattingToolbar boxRef={box} disabled={mode === 'preview'} />
-        {pictures && <InsertPictureButton disabled={mode === 'preview'} onChoose={pictureInput.embed} />}
+        {pictures && <InsertPictureButton disabled={mode === 'preview'} onChoose={fileInput.embed} />}
         <span className={classes.hint}>{t.common.markdownHint}</span>
       </div>
     </div>
