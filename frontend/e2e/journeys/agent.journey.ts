@@ -190,6 +190,31 @@ journey('a ticket is created with attachments and answered with an article', asy
     await expect(new TicketPage(page).title).toHaveText('Printer jams');
   });
 
+  await journey.step(
+    'The palette prefers a name that starts with the query, and closes the list of emails',
+    async () => {
+      await dragFiles(page.getByRole('navigation').first(), 'drop', { 'empty.msg': '' });
+      await expect(page.getByRole('dialog', { name: 'Tickets from email files' })).toBeVisible();
+      await page.keyboard.press('Control+k');
+      await page.keyboard.type('Import');
+      await expect(page.getByRole('option', { name: /^(Import & export|New API import)/ })).toHaveText([
+        /^Import/,
+        /^New/,
+      ]);
+      await page.getByRole('option', { name: 'Import & export' }).first().click();
+      await expect(page.getByRole('dialog')).toHaveCount(0);
+    },
+  );
+
+  await journey.step('A time stays level with a date that has a message below it', async () => {
+    await page.goto(new URL('/changes/new', page.url()).href);
+    const inputs = page.getByLabel(/^Start(: time of day)?$/);
+    await inputs.first().fill('0026-12-24');
+    await expect(page.getByText('Enter the year with four digits')).toBeVisible();
+    const tops = await inputs.evaluateAll((all) => all.map((input) => input.getBoundingClientRect().top));
+    expect(tops).toEqual([tops[0], tops[0]]);
+  });
+
   await journey.step('Text typed while the page loads is kept, and suggestions move no field', async () => {
     let load = (): void => undefined;
     const typed = new Promise<void>((resolve) => {

@@ -364,7 +364,10 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
       (item) => item.group === t.palette.commands && typed.trim().includes(' ') && matches(item.title),
     ),
   ];
-  const others = commands.filter((item) => !named.includes(item));
+  const startsWithTyped = (item: Item) => item.title.toLowerCase().startsWith(typed.trim().toLowerCase());
+  const others = commands
+    .filter((item) => !named.includes(item))
+    .sort((a, b) => Number(startsWithTyped(b)) - Number(startsWithTyped(a)));
   return { items: [...pageActions, ...named, ...opened, ...found, ...all, ...others, ...create, ...manual], settled };
 }
 
