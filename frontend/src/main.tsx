@@ -41,7 +41,8 @@ if (inLinuxWindow()) {
 restoreZoom();
 printInLightTheme();
 if (location.pathname === '/tickets/new') typeAheadAtStartup('new-ticket');
-if (!['/', '/my-work'].includes(location.pathname)) void preloadCoreComponents();
+if (location.pathname === '/') history.replaceState(null, '', '/my-work'); // quicker than the router's redirect
+if (location.pathname !== '/my-work') void preloadCoreComponents();
 
 const client = newQueryClient();
 void prepareFirstScreen(client).then((router) => {

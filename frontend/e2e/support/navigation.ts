@@ -11,7 +11,7 @@ export async function waitForScreen(page: Page): Promise<void> {
 /** Waits like `waitForScreen`, and also until no loading skeleton stands in for content. */
 export async function waitForContent(page: Page): Promise<void> {
   await waitForScreen(page);
-  await expect(page.locator('.mantine-Skeleton-root')).toHaveCount(0);
+  await expect(page.locator('[data-skeleton]')).toHaveCount(0);
 }
 
 const linksIn = (page: Page, selector: string) =>

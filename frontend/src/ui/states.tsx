@@ -1,4 +1,4 @@
-import { Button, Kbd, Skeleton } from '@mantine/core';
+import { Button, Kbd } from '@mantine/core';
 import { IconAlertTriangle, IconPlugConnectedX, type Icon } from '@tabler/icons-react';
 import type { ReactNode } from 'react';
 import { inBrowserSession } from '@/lib/browserSession';
@@ -78,9 +78,9 @@ export function ErrorState({ error, retry, screen = false }: { error: unknown; r
 export function LoadingLines({ count = 6 }: { count?: number }) {
   const t = useText();
   return (
-    <div className={classes.lines} role="status" aria-label={t.common.loading}>
+    <div className={classes.lines} role="status" aria-label={t.common.loading} data-skeleton>
       {Array.from({ length: count }, (_, i) => (
-        <Skeleton key={i} height={14} width={`${String(88 - ((i * 17) % 40))}%`} radius={4} />
+        <div key={i} style={{ width: `${String(88 - ((i * 17) % 40))}%` }} />
       ))}
     </div>
   );

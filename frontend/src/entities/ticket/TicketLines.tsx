@@ -13,6 +13,7 @@ import { PriorityBadge, StatusBadge } from '@/ui/badges';
 import { PendingDot } from '@/ui/PendingDot';
 import classes from './TicketLines.module.css';
 import { RestrictionBadge } from '@/records/restriction/RestrictionBadge';
+import { useLikelyScreen } from '@/state/expectedScreen';
 
 /**
  * A compact list of ticket links with priority, number, title, status and due date. It navigates to a ticket itself;
@@ -32,6 +33,8 @@ export function TicketLines({
   const t = useText();
   const [cursor, setCursor] = useState(-1);
   const navigate = useNavigate();
+  const chosen = rows[cursor];
+  useLikelyScreen(chosen === undefined ? undefined : `/tickets/${chosen.id}`);
   const move = (by: number) => {
     setCursor((current) => Math.max(0, Math.min(rows.length - 1, current + by)));
   };
@@ -59,10 +62,9 @@ export function TicketLines({
             label: t.shortcuts.openRow,
             group: 'list',
             run: () => {
-              const row = rows[cursor];
-              if (row === undefined) return;
+              if (chosen === undefined) return;
               onOpen();
-              void navigate({ to: '/tickets/$id', params: { id: row.id } });
+              void navigate({ to: '/tickets/$id', params: { id: chosen.id } });
             },
           },
         ]

@@ -3,7 +3,6 @@ import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { RecordRow } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
-import type { BuiltInView } from '@/lib/recordQuery';
 import { parseInstant } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useText } from '@/state/language';
@@ -14,8 +13,7 @@ import { PendingDot } from '@/ui/PendingDot';
 import { toggleTask } from '@/records/page/toggleTask';
 import classes from './work.module.css';
 import { RestrictionBadge } from '@/records/restriction/RestrictionBadge';
-
-const maxShown = 12;
+import { openTasksQuery } from './workQueries';
 
 /** Lists the user's open tasks and their team's unassigned tasks, each with a checkbox that completes it. */
 export function MyTasks() {
@@ -23,15 +21,13 @@ export function MyTasks() {
   return (
     <>
       <OpenTasks view="mine" title={t.tasks.mine} hint={t.tasks.mineHint} />
-      <OpenTasks view="team" unassignedOnly title={t.tasks.team} hint={t.tasks.teamHint} />
+      <OpenTasks view="team" title={t.tasks.team} hint={t.tasks.teamHint} />
     </>
   );
 }
 
 interface OpenTasksProps {
-  view: BuiltInView;
-  /** Shows only unassigned tasks. */
-  unassignedOnly?: boolean;
+  view: 'mine' | 'team';
   title: string;
   hint: string;
 }
@@ -40,11 +36,9 @@ interface OpenTasksProps {
  * Lists the first 12 tasks of a view that have the status "open", by due date, with checkboxes to complete them and a
  * link to the full list. Renders nothing if there are none.
  */
-function OpenTasks({ view, unassignedOnly = false, title, hint }: OpenTasksProps) {
+function OpenTasks({ view, title, hint }: OpenTasksProps) {
   const t = useText();
-  const filter = unassignedOnly ? ['status:open', 'assignee:-'] : ['status:open'];
-  const request = { view, filter, sort: 'due_on', fields: ['due_on', 'task_for'] };
-  const { data } = useQuery(queries.recordPage(['task'], request, 0, maxShown));
+  const { data } = useQuery(openTasksQuery(view));
   if (data === undefined || data.rows.length === 0) return null;
   return (
     <Section

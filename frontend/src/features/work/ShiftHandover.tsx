@@ -5,7 +5,7 @@ import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { Dialog } from '@/ui/Dialog';
 
-const { ShiftNoteForm } = lazyComponents(() => import('./ShiftNoteForm'), { core: true });
+const { ShiftNoteForm } = lazyComponents(() => import('./components'), { core: true });
 
 /** Opens a form for a handover note to the next shift, prefilled with the tickets that need attention. */
 export function ShiftHandover() {

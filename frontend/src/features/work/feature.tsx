@@ -3,7 +3,8 @@ import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import type { Feature } from '@/records/feature';
 import { NavCount } from '@/ui/NavCount';
-import { prefetchWork, WorkScreen } from './WorkScreen';
+import { prefetchWork } from './workQueries';
+import { WorkScreen } from './WorkScreen';
 
 export const work: Feature = {
   navEntries: [

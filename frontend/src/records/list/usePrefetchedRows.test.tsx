@@ -3,6 +3,7 @@ import { renderHook } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
 import { keys } from '@/bridge/keys';
 import { newQueryClient } from '@/bridge/queryClient';
+import { expectedScreen } from '@/state/expectedScreen';
 import { genericKindConfig, KindsContext } from '../kinds';
 import { PrerenderedScreensContext, usePrefetchedRows } from './usePrefetchedRows';
 
@@ -10,7 +11,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-it('loads the rows at which a list rests, apart from cached and restricted ones', async () => {
+it('loads the rows at which a list and the pointer rest, apart from cached and restricted ones', async () => {
   vi.useFakeTimers();
   const client = newQueryClient();
   client.setQueryData(keys.detail('cached'), {});
@@ -39,6 +40,10 @@ it('loads the rows at which a list rests, apart from cached and restricted ones'
     undefined,
     { id: 'b' },
   ]);
+  await vi.advanceTimersByTimeAsync(200);
+  expectedScreen.set({ to: '/records/note/b' });
+  await vi.advanceTimersByTimeAsync(200);
+  expect(prefetch).not.toHaveBeenCalled();
   await vi.advanceTimersByTimeAsync(1000);
   expect(prefetch.mock.calls.map(([, params]) => params)).toEqual([{ id: 'a' }, { id: 'b' }]);
 });

@@ -3,6 +3,7 @@ import { createContext, use, useEffect } from 'react';
 import type { Row } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { inBrowserSession } from '@/lib/browserSession';
+import { expectedScreen } from '@/state/expectedScreen';
 import type { ScreenRoute } from '../feature';
 import { useKindConfig } from '../kinds';
 
@@ -23,17 +24,25 @@ export function usePrefetchedRows(kind: string, rows: readonly (Pick<Row, 'id' |
   const ids = rows.flatMap((row) => (row === undefined || row.restrictedTo !== undefined ? [] : [row.id])).join();
   useEffect(() => {
     if (prefetch === undefined || ids === '' || inBrowserSession()) return undefined;
-    let isStopped = false;
+    let timer: ReturnType<typeof setTimeout> | undefined;
     const run = async () => {
+      const startedBy = timer;
       for (const id of ids.split(',')) {
-        if (isStopped) return;
+        if (timer !== startedBy) return;
         if (client.getQueriesData({ queryKey: keys.record(id) }).length === 0) await prefetch(client, { id });
       }
     };
-    const timer = setTimeout(() => void run(), restMs);
-    return () => {
-      isStopped = true;
+    const runAfterRest = () => {
       clearTimeout(timer);
+      timer = setTimeout(() => void run(), restMs);
+    };
+    runAfterRest();
+    // The screen that the user is about to open comes first.
+    const unsubscribe = expectedScreen.subscribe(runAfterRest);
+    return () => {
+      unsubscribe();
+      clearTimeout(timer);
+      timer = undefined;
     };
   }, [client, prefetch, ids]);
 }

@@ -1,0 +1,21 @@
+import { screen } from '@testing-library/react';
+import { afterEach, expect, it, vi } from 'vitest';
+import { mockApi, renderWithProviders } from '@test/world';
+import { WorkScreen } from './WorkScreen';
+
+afterEach(() => {
+  vi.unstubAllGlobals();
+});
+
+it('draws the tickets together with a section above them that loads later', async () => {
+  const record = { id: 'r1', kind: 'incident', title: 'VPN', number: 'INC-1' };
+  mockApi({ 'GET /tickets': { rows: [], total: 0 }, 'GET /mentions': { mentions: [{ record, text: '' }] } });
+  const send = fetch;
+  vi.stubGlobal('fetch', async (address: string, init: RequestInit) => {
+    if (address.endsWith('/mentions')) await new Promise((resolve) => setTimeout(resolve, 100));
+    return send(address, init);
+  });
+  await renderWithProviders(<WorkScreen />);
+  await screen.findByRole('heading', { name: /Unassigned/ });
+  expect(screen.getByRole('link', { name: 'INC-1 VPN' })).toBeVisible();
+});

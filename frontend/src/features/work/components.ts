@@ -1,0 +1,3 @@
+export { RecentActivity } from './RecentActivity';
+export { Reminders } from './Reminders';
+export { ShiftNoteForm } from './ShiftNoteForm';
