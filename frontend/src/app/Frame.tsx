@@ -14,6 +14,7 @@ import { mayCreate, useAllKinds } from '@/records/kinds';
 import { preloadComponents, preloadCoreComponents } from '@/records/lazyComponents';
 import { useUndo } from '@/records/useUndo';
 import { Deferred } from '@/ui/Deferred';
+import { DropdownMenu } from '@/ui/dropdowns';
 import classes from './frame.module.css';
 import { useSlaNotifications } from './slaNotifications';
 import { DiskBanner } from './DiskBanner';
@@ -256,10 +257,11 @@ function NewMenu() {
   const navigate = useNavigate();
   const entries = useAllKinds().filter((kind) => kind.inNewMenu !== undefined && mayCreate(kind));
   return (
-    <Menu position="bottom-end" width={220}>
-      <Menu.Target>
-        <Button leftSection={<IconPlus size={16} stroke={1.5} aria-hidden />}>{t.frame.new}</Button>
-      </Menu.Target>
+    <DropdownMenu
+      position="bottom-end"
+      width={220}
+      button={<Button leftSection={<IconPlus size={16} stroke={1.5} aria-hidden />}>{t.frame.new}</Button>}
+    >
       <Menu.Dropdown>
         {entries.map(({ kind, texts, form }, i) => (
           <Menu.Item
@@ -272,6 +274,6 @@ function NewMenu() {
           </Menu.Item>
         ))}
       </Menu.Dropdown>
-    </Menu>
+    </DropdownMenu>
   );
 }

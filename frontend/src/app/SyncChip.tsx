@@ -22,6 +22,7 @@ import { useNow } from '@/state/clock';
 import { connected } from '@/state/connection';
 import { useLanguage, useText } from '@/state/language';
 import { useLocalisedSyncTime } from '@/state/outage';
+import { DropdownPanel } from '@/ui/dropdowns';
 import classes from './frame.module.css';
 import { useToggleOffline } from './useOffline';
 
@@ -128,20 +129,22 @@ export function SyncChip() {
   const appearance = chipAppearance(t, data, isConnected, since === null ? '' : formatClockTime(since, now, language));
   const ChipIcon = appearance.icon;
   return (
-    <Popover opened={open} onChange={setOpen} position="bottom-end" width={320} trapFocus returnFocus>
-      <Popover.Target>
+    <DropdownPanel
+      opened={open}
+      onChange={setOpen}
+      position="bottom-end"
+      width={320}
+      button={
         <UnstyledButton
           className={classes.chip ?? ''}
           data-tone={appearance.tone}
           aria-label={t.frame.chip.label({ state: appearance.label })}
-          onClick={() => {
-            setOpen(!open);
-          }}
         >
           <ChipIcon size={16} stroke={1.5} aria-hidden />
           <span>{appearance.label}</span>
         </UnstyledButton>
-      </Popover.Target>
+      }
+    >
       <Popover.Dropdown p="md">
         {data !== undefined && (
           <SyncSummary
@@ -152,7 +155,7 @@ export function SyncChip() {
           />
         )}
       </Popover.Dropdown>
-    </Popover>
+    </DropdownPanel>
   );
 }
 

@@ -7,6 +7,7 @@ import { inBrowserSession } from '@/lib/browserSession';
 import { useText } from '@/state/language';
 import { useMyself } from '@/state/metadata';
 import { Initials } from '@/ui/badges';
+import { DropdownMenu } from '@/ui/dropdowns';
 import classes from './frame.module.css';
 import { useLockCommands } from './useLockCommands';
 import { SessionMenuItems } from './SessionMenuItems';
@@ -20,8 +21,10 @@ export function UserMenu({ showShortcuts }: { showShortcuts: () => void }) {
   const lockCommands = useLockCommands();
   const name = me?.title ?? '';
   return (
-    <Menu position="bottom-end" width={240}>
-      <Menu.Target>
+    <DropdownMenu
+      position="bottom-end"
+      width={240}
+      button={
         <UnstyledButton className={classes.avatar ?? ''}>
           <Initials name={name === '' ? '?' : name} size={28} />
           <span className="srOnly">
@@ -29,7 +32,8 @@ export function UserMenu({ showShortcuts }: { showShortcuts: () => void }) {
             {name === '' ? '' : `: ${name}`}
           </span>
         </UnstyledButton>
-      </Menu.Target>
+      }
+    >
       <Menu.Dropdown>
         <Menu.Label>
           {name !== '' && <div>{t.frame.signedInAs({ person: name })}</div>}
@@ -53,6 +57,6 @@ export function UserMenu({ showShortcuts }: { showShortcuts: () => void }) {
         ))}
         {me !== null && <SessionMenuItems person={me.id} />}
       </Menu.Dropdown>
-    </Menu>
+    </DropdownMenu>
   );
 }

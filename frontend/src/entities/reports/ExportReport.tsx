@@ -4,6 +4,7 @@ import { saveDownloads } from '@/bridge/window';
 import { useText } from '@/state/language';
 import { toastDownload } from '@/records/downloadToast';
 import { toastError } from '@/state/toasts';
+import { DropdownMenu } from '@/ui/dropdowns';
 
 const formats = ['xlsx', 'csv'] as const;
 type Format = (typeof formats)[number];
@@ -22,12 +23,14 @@ export function ExportReport({ title, address }: { title: string; address: (form
       .catch(toastError);
   };
   return (
-    <Menu position="bottom-end">
-      <Menu.Target>
+    <DropdownMenu
+      position="bottom-end"
+      button={
         <Button variant="subtle" color="gray" leftSection={<IconTableExport size={16} stroke={1.5} aria-hidden />}>
           {t.records.export}
         </Button>
-      </Menu.Target>
+      }
+    >
       <Menu.Dropdown>
         {formats.map((format) => (
           <Menu.Item
@@ -40,6 +43,6 @@ export function ExportReport({ title, address }: { title: string; address: (form
           </Menu.Item>
         ))}
       </Menu.Dropdown>
-    </Menu>
+    </DropdownMenu>
   );
 }

@@ -6,6 +6,7 @@ import { decodeTextFile } from '@/lib/textEncoding';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import { useCreateAndOpen } from '@/entities/continuity/useCreateAndOpen';
+import { DropdownMenu } from '@/ui/dropdowns';
 
 const maxFileBytes = 500_000;
 
@@ -32,10 +33,7 @@ export function RunbookImport() {
       onChange={(file) => void importFile(file).catch(toastError)}
     >
       {(pickerProps) => (
-        <Menu position="bottom-end">
-          <Menu.Target>
-            <Button variant="default">{t.continuity.fromRunbook}</Button>
-          </Menu.Target>
+        <DropdownMenu position="bottom-end" button={<Button variant="default">{t.continuity.fromRunbook}</Button>}>
           <Menu.Dropdown mah="70vh" style={{ overflowY: 'auto' }}>
             <Menu.Item {...pickerProps}>{t.continuity.fromFile}</Menu.Item>
             <Menu.Divider />
@@ -50,7 +48,7 @@ export function RunbookImport() {
               </Menu.Item>
             ))}
           </Menu.Dropdown>
-        </Menu>
+        </DropdownMenu>
       )}
     </FileButton>
   );

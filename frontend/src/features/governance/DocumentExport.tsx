@@ -6,6 +6,7 @@ import { savePdf } from '@/records/pdf/savePdf';
 import { useLanguage, useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
 import { afterEdits } from '@/state/undo';
+import { DropdownMenu } from '@/ui/dropdowns';
 
 const formats = ['pdf', 'xlsx', 'csv'] as const;
 
@@ -17,12 +18,14 @@ export function DocumentExport({ title, address }: { title: string; address: (qu
   const [restricted, setRestricted] = useState(false);
   if (!mayExport) return null;
   return (
-    <Menu position="bottom-end">
-      <Menu.Target>
+    <DropdownMenu
+      position="bottom-end"
+      button={
         <Button variant="default" leftSection={<IconTableExport size={16} stroke={1.5} aria-hidden />}>
           {t.records.export}
         </Button>
-      </Menu.Target>
+      }
+    >
       <Menu.Dropdown>
         {formats.map((format) => (
           <Menu.Item
@@ -39,6 +42,6 @@ export function DocumentExport({ title, address }: { title: string; address: (qu
           {t.governance.packRestricted}
         </Menu.CheckboxItem>
       </Menu.Dropdown>
-    </Menu>
+    </DropdownMenu>
   );
 }

@@ -6,6 +6,7 @@ import { liveQuery } from '@/bridge/liveQuery';
 import type { ReportQuery } from '@/bridge/reports';
 import { useDraft } from '@/state/drafts';
 import { useLanguage, useText } from '@/state/language';
+import { DropdownMenu } from '@/ui/dropdowns';
 
 export type ServiceReportScope = Pick<ReportQuery, 'period' | 'from' | 'to' | 'where'>;
 
@@ -96,12 +97,14 @@ export function OwnerComment({ comment, onOpen }: OwnerCommentProps) {
           {draft === null ? byline && t.serviceReport.saved({ byline }) : t.serviceReport.unsaved}
         </Text>
         {others.length > 0 && (
-          <Menu position="bottom-end">
-            <Menu.Target>
+          <DropdownMenu
+            position="bottom-end"
+            button={
               <Button size="xs" variant="subtle" color="gray">
                 {t.serviceReport.otherComments}
               </Button>
-            </Menu.Target>
+            }
+          >
             <Menu.Dropdown mah={260} style={{ overflowY: 'auto' }}>
               {others.map((other) => (
                 <Menu.Item
@@ -114,7 +117,7 @@ export function OwnerComment({ comment, onOpen }: OwnerCommentProps) {
                 </Menu.Item>
               ))}
             </Menu.Dropdown>
-          </Menu>
+          </DropdownMenu>
         )}
       </Group>
     </>

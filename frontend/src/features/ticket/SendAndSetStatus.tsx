@@ -6,6 +6,7 @@ import { needsTransitionForm, TransitionForm } from '@/records/workflow/Transiti
 import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
 import { trackEdit } from '@/state/undo';
+import { DropdownMenu } from '@/ui/dropdowns';
 
 interface SendAndSetStatusProps {
   ticket: TicketView;
@@ -43,15 +44,10 @@ export function SendAndSetStatus({ ticket, edits, label, send, reply, disabled }
       {label}
     </Button>
   );
-  // The menu is mounted only once there is something to send, because it slows down the opening of a ticket.
-  const [hasMenu, setHasMenu] = useState(false);
-  if (!disabled && !hasMenu) setHasMenu(true);
   return (
     <>
-      {allowed.length > 0 && !hasMenu && button}
-      {allowed.length > 0 && hasMenu && (
-        <Menu position="top-start">
-          <Menu.Target>{button}</Menu.Target>
+      {allowed.length > 0 && (
+        <DropdownMenu position="top-start" button={button}>
           <Menu.Dropdown>
             {allowed.map((next) => (
               <Menu.Item
@@ -64,7 +60,7 @@ export function SendAndSetStatus({ ticket, edits, label, send, reply, disabled }
               </Menu.Item>
             ))}
           </Menu.Dropdown>
-        </Menu>
+        </DropdownMenu>
       )}
       {chosen !== null && (
         <TransitionForm

@@ -18,6 +18,7 @@ import { useAllKinds, useKind } from '@/records/kinds';
 import { MergeForm } from '@/records/page/MergeForm';
 import { ProblemForm } from '@/records/page/ProblemForm';
 import { useToastWithUndo } from '@/records/useUndo';
+import { DropdownMenu } from '@/ui/dropdowns';
 import { BulkEdit } from './BulkEdit';
 import { BulkMacro } from './BulkMacro';
 import { BulkReply } from './BulkReply';
@@ -191,8 +192,9 @@ export function BulkBar(props: BulkProps) {
           {kind !== undefined && dialogButton('change', t.records.bulkChange)}
           {More !== undefined && <More target={target} count={size} />}
           {menuItems().some(Boolean) && (
-            <Menu position="bottom-start">
-              <Menu.Target>
+            <DropdownMenu
+              position="bottom-start"
+              button={
                 <Button
                   variant="default"
                   size="compact-sm"
@@ -201,9 +203,10 @@ export function BulkBar(props: BulkProps) {
                 >
                   {t.common.more}
                 </Button>
-              </Menu.Target>
+              }
+            >
               <Menu.Dropdown>{menuItems()}</Menu.Dropdown>
-            </Menu>
+            </DropdownMenu>
           )}
           <IconButton size={26} aria-label={t.common.clearSelection} title={t.common.clearSelection} onClick={clear}>
             <IconX size={16} stroke={1.5} aria-hidden />

@@ -5,6 +5,7 @@ import type { Catalogue } from '@/lib/i18n';
 import { numericDate } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { TextButton } from '@/ui/buttons';
+import { DropdownPanel } from '@/ui/dropdowns';
 
 /** Relative date ranges in the API's filter syntax. */
 const presetRanges = {
@@ -63,8 +64,10 @@ export function DateFilter({ label, span, onChange, open = false }: DateFilterPr
     onChange(first === '' && last === '' ? '' : `${first}..${last}`);
   };
   return (
-    <Popover position="bottom-start" defaultOpened={open} trapFocus returnFocus>
-      <Popover.Target>
+    <DropdownPanel
+      position="bottom-start"
+      defaultOpened={open}
+      button={
         <Button
           variant={span === '' ? 'default' : 'light'}
           size="compact-sm"
@@ -73,7 +76,8 @@ export function DateFilter({ label, span, onChange, open = false }: DateFilterPr
         >
           {span === '' ? label : `${label}: ${formatDateRange(t, language, span)}`}
         </Button>
-      </Popover.Target>
+      }
+    >
       <Popover.Dropdown p={10}>
         <Stack gap={6} role="group" aria-label={label}>
           <Group gap={8} wrap="nowrap">
@@ -122,6 +126,6 @@ export function DateFilter({ label, span, onChange, open = false }: DateFilterPr
           )}
         </Stack>
       </Popover.Dropdown>
-    </Popover>
+    </DropdownPanel>
   );
 }

@@ -7,6 +7,7 @@ import { useLanguage, useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
 import { toastDownload } from '@/records/downloadToast';
 import { toastError } from '@/state/toasts';
+import { DropdownMenu } from '@/ui/dropdowns';
 import { useAllKinds } from '../kinds';
 import type { RecordColumn } from './columns';
 import { exportWords } from './exportWords';
@@ -55,12 +56,14 @@ export function ExportButton({ title, kinds, request, columns }: ExportButtonPro
       .catch(toastError);
   };
   return (
-    <Menu position="bottom-end">
-      <Menu.Target>
+    <DropdownMenu
+      position="bottom-end"
+      button={
         <Button variant="subtle" color="gray" leftSection={<IconTableExport size={16} stroke={1.5} aria-hidden />}>
           {t.records.export}
         </Button>
-      </Menu.Target>
+      }
+    >
       <Menu.Dropdown>
         {formats.map((format) => (
           <Menu.Item
@@ -73,6 +76,6 @@ export function ExportButton({ title, kinds, request, columns }: ExportButtonPro
           </Menu.Item>
         ))}
       </Menu.Dropdown>
-    </Menu>
+    </DropdownMenu>
   );
 }

@@ -7,6 +7,7 @@ import { isId } from '@/lib/ids';
 import { useLanguage, useText } from '@/state/language';
 import { useTitles } from '@/records/fields/RefInput';
 import { TextButton } from '@/ui/buttons';
+import { DropdownPanel } from '@/ui/dropdowns';
 import classes from './records.module.css';
 
 const minFacetsForSearch = 9;
@@ -60,8 +61,10 @@ export function FacetFilter({
   const shown = all.filter((facet) => facet.label.toLowerCase().includes(typed.toLowerCase()));
   const names = chosen.map((key) => all.find((facet) => facet.key === key)?.label ?? key).join(', ');
   return (
-    <Popover position="bottom-start" defaultOpened={open} trapFocus returnFocus>
-      <Popover.Target>
+    <DropdownPanel
+      position="bottom-start"
+      defaultOpened={open}
+      button={
         <Button
           variant={chosen.length > 0 ? 'light' : 'default'}
           size="compact-sm"
@@ -70,7 +73,8 @@ export function FacetFilter({
         >
           {names === '' ? label : `${label}: ${names}`}
         </Button>
-      </Popover.Target>
+      }
+    >
       <Popover.Dropdown p={8} w={260}>
         {all.length >= minFacetsForSearch && (
           <TextInput
@@ -113,6 +117,6 @@ export function FacetFilter({
           </TextButton>
         )}
       </Popover.Dropdown>
-    </Popover>
+    </DropdownPanel>
   );
 }

@@ -7,6 +7,7 @@ import { type Catalogue, fieldLabel, labelFromKey } from '@/lib/i18n';
 import { isFiltered, type RecordQuery, withFilter } from '@/lib/recordQuery';
 import { useText } from '@/state/language';
 import { SegmentedControl } from '@/ui/SegmentedControl';
+import { DropdownMenu } from '@/ui/dropdowns';
 import { describeEncodedText } from '../fields/encodedText';
 import { DateFilter } from './DateFilter';
 import { FacetFilter } from './FacetFilter';
@@ -176,8 +177,9 @@ export const FilterBar = memo(function FilterBar(props: FilterBarProps) {
         );
       })}
       {hidden.length > 0 && (
-        <Menu position="bottom-start">
-          <Menu.Target>
+        <DropdownMenu
+          position="bottom-start"
+          button={
             <Button
               variant="subtle"
               color="gray"
@@ -186,7 +188,8 @@ export const FilterBar = memo(function FilterBar(props: FilterBarProps) {
             >
               {t.common.addFilter}
             </Button>
-          </Menu.Target>
+          }
+        >
           <Menu.Dropdown mah="70vh" style={{ overflow: 'auto' }}>
             {hidden.map((field) => (
               <Menu.Item
@@ -199,7 +202,7 @@ export const FilterBar = memo(function FilterBar(props: FilterBarProps) {
               </Menu.Item>
             ))}
           </Menu.Dropdown>
-        </Menu>
+        </DropdownMenu>
       )}
       {isFiltered(query) && (
         <Button

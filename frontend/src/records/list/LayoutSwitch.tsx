@@ -3,6 +3,7 @@ import { IconCalendar, IconLayoutGrid, IconLayoutKanban, IconList } from '@table
 import type { KindDetail } from '@/bridge/api.gen';
 import type { RecordQuery } from '@/lib/recordQuery';
 import { useText } from '@/state/language';
+import { DropdownMenu } from '@/ui/dropdowns';
 import { filterName } from './FilterBar';
 
 /**
@@ -66,8 +67,9 @@ export function LayoutSwitch({ kind, cards, query, onQuery }: LayoutSwitchProps)
       </div>
     );
   return (
-    <Menu position="bottom-end">
-      <Menu.Target>
+    <DropdownMenu
+      position="bottom-end"
+      button={
         <Button
           variant="subtle"
           color="gray"
@@ -76,7 +78,8 @@ export function LayoutSwitch({ kind, cards, query, onQuery }: LayoutSwitchProps)
         >
           {t.records[current]}
         </Button>
-      </Menu.Target>
+      }
+    >
       <Menu.Dropdown mah="70vh" maw="95vw" style={{ overflow: 'auto' }}>
         {item(t.records.list, current === 'list' && query.group === undefined, plain)}
         {cards && item(t.records.cards, current === 'cards', { ...plain, as: 'cards' })}
@@ -101,6 +104,6 @@ export function LayoutSwitch({ kind, cards, query, onQuery }: LayoutSwitchProps)
           )}
         </Group>
       </Menu.Dropdown>
-    </Menu>
+    </DropdownMenu>
   );
 }

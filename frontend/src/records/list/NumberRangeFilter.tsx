@@ -5,6 +5,7 @@ import { type Catalogue, formatLocale } from '@/lib/i18n';
 import { moneyScale, parseAmount } from '@/lib/money';
 import { useLanguage, useText } from '@/state/language';
 import { TextButton } from '@/ui/buttons';
+import { DropdownPanel } from '@/ui/dropdowns';
 
 /** The API's filter value for records without a number. */
 const noValue = '-';
@@ -43,8 +44,10 @@ export function NumberRangeFilter({ label, span, onChange, open = false }: Numbe
   const t = useText();
   const language = useLanguage();
   return (
-    <Popover position="bottom-start" defaultOpened={open} trapFocus returnFocus>
-      <Popover.Target>
+    <DropdownPanel
+      position="bottom-start"
+      defaultOpened={open}
+      button={
         <Button
           variant={span === '' ? 'default' : 'light'}
           size="compact-sm"
@@ -53,11 +56,12 @@ export function NumberRangeFilter({ label, span, onChange, open = false }: Numbe
         >
           {span === '' ? label : `${label}: ${formatNumberRange(t, language, span)}`}
         </Button>
-      </Popover.Target>
+      }
+    >
       <Popover.Dropdown p={10}>
         <Bounds label={label} span={span} onChange={onChange} />
       </Popover.Dropdown>
-    </Popover>
+    </DropdownPanel>
   );
 }
 

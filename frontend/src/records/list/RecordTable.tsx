@@ -20,6 +20,7 @@ import { useRecordPath } from '@/records/kinds';
 import { ErrorState, LoadingLines } from '@/ui/states';
 import { rowHeight } from '@/ui/tokens';
 import { initialVisibleRange, useVirtualRows } from '@/ui/useVirtualRows';
+import { DropdownPanel } from '@/ui/dropdowns';
 import { BulkBar, type BulkDialog } from './BulkBar';
 import type { RecordColumn } from './columns';
 import { filterName } from './FilterBar';
@@ -370,12 +371,14 @@ interface ColumnChooserProps {
 function ColumnChooser({ columns, seen, onChange }: ColumnChooserProps) {
   const t = useText();
   return (
-    <Popover position="bottom-end" trapFocus returnFocus>
-      <Popover.Target>
+    <DropdownPanel
+      position="bottom-end"
+      button={
         <Button variant="subtle" color="gray" leftSection={<IconColumns3 size={16} stroke={1.5} aria-hidden />}>
           {t.common.columns}
         </Button>
-      </Popover.Target>
+      }
+    >
       <Popover.Dropdown p={10}>
         <div role="group" aria-label={t.common.columns} className={classes.chooser}>
           {columns
@@ -393,6 +396,6 @@ function ColumnChooser({ columns, seen, onChange }: ColumnChooserProps) {
             ))}
         </div>
       </Popover.Dropdown>
-    </Popover>
+    </DropdownPanel>
   );
 }

@@ -4,6 +4,7 @@ import { useState } from 'react';
 import { useText } from '@/state/language';
 import { RefInput, useTitles } from '@/records/fields/RefInput';
 import { TextButton } from '@/ui/buttons';
+import { DropdownPanel } from '@/ui/dropdowns';
 
 interface RefFilterProps {
   label: string;
@@ -22,20 +23,21 @@ export function RefFilter({ label, target, chosen, onChange, open = false }: Ref
   const titles = useTitles(chosen);
   const names = chosen.map((id) => titles.get(id) ?? id).join(', ');
   return (
-    <Popover position="bottom-start" opened={opened} onChange={setOpened} trapFocus returnFocus>
-      <Popover.Target>
+    <DropdownPanel
+      position="bottom-start"
+      opened={opened}
+      onChange={setOpened}
+      button={
         <Button
           variant={chosen.length > 0 ? 'light' : 'default'}
           size="compact-sm"
           rightSection={<IconChevronDown size={14} stroke={1.5} aria-hidden />}
           maw={260}
-          onClick={() => {
-            setOpened(!opened);
-          }}
         >
           {names === '' ? label : `${label}: ${names}`}
         </Button>
-      </Popover.Target>
+      }
+    >
       <Popover.Dropdown p={8} w={280}>
         <RefInput
           label={label}
@@ -59,6 +61,6 @@ export function RefFilter({ label, target, chosen, onChange, open = false }: Ref
           </TextButton>
         )}
       </Popover.Dropdown>
-    </Popover>
+    </DropdownPanel>
   );
 }

@@ -21,6 +21,7 @@ import { toast } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
 import { RefInput } from '@/records/fields/RefInput';
 import { SegmentedControl } from '@/ui/SegmentedControl';
+import { DropdownMenu } from '@/ui/dropdowns';
 
 /** Returns the label of a built-in view. */
 export function viewName(t: Catalogue, kind: KindDetail | undefined, view: BuiltInView): string {
@@ -96,8 +97,9 @@ export function Views({ kinds, kind, start, query, onQuery, onView, views, curre
   const shownName = changed ? `${name} · ${t.records.view.changed}` : name;
   return (
     <>
-      <Menu position="bottom-start">
-        <Menu.Target>
+      <DropdownMenu
+        position="bottom-start"
+        button={
           <Button
             variant="subtle"
             color="gray"
@@ -107,7 +109,8 @@ export function Views({ kinds, kind, start, query, onQuery, onView, views, curre
           >
             {shownName}
           </Button>
-        </Menu.Target>
+        }
+      >
         <Menu.Dropdown mah="70vh" style={{ overflow: 'auto' }}>
           {applicableViews(kind, start).map((view) => (
             <Menu.Item
@@ -175,7 +178,7 @@ export function Views({ kinds, kind, start, query, onQuery, onView, views, curre
             </>
           )}
         </Menu.Dropdown>
-      </Menu>
+      </DropdownMenu>
       {changed && maySave && (
         <Button size="compact-sm" variant="light" onClick={() => void save(currentView)}>
           {t.records.view.save}

@@ -7,6 +7,7 @@ import { siteZone } from '@/lib/zone';
 import { useLanguage, useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { IconButton } from '@/ui/buttons';
+import { DropdownMenu } from '@/ui/dropdowns';
 import { useKind } from '../kinds';
 import { numberOf } from '../links';
 import { savePdf } from './savePdf';
@@ -31,12 +32,14 @@ export function PdfMenu({ record }: { record: RecordView }) {
   ];
   useShortcuts(actions.map(({ label, run }) => ({ keys: '', label, group: 'ticket', run })));
   return (
-    <Menu position="bottom-end">
-      <Menu.Target>
+    <DropdownMenu
+      position="bottom-end"
+      button={
         <IconButton aria-label={t.pdf.title} title={t.pdf.title}>
           <IconPrinter size={18} stroke={1.5} />
         </IconButton>
-      </Menu.Target>
+      }
+    >
       <Menu.Dropdown>
         {actions.map(({ label, run }) => (
           <Menu.Item key={label} onClick={run}>
@@ -44,6 +47,6 @@ export function PdfMenu({ record }: { record: RecordView }) {
           </Menu.Item>
         ))}
       </Menu.Dropdown>
-    </Menu>
+    </DropdownMenu>
   );
 }

@@ -8,6 +8,7 @@ import { useShortcuts } from '@/state/shortcuts';
 import { StatusBadge } from '@/ui/badges';
 import { needsTransitionForm, TransitionForm } from './TransitionForm';
 import { isRepeatedClick } from '@/lib/clicks';
+import { DropdownMenu } from '@/ui/dropdowns';
 import { useStatusToast } from './useStatusToast';
 import { useTransitions } from './useTransitions';
 import classes from './status.module.css';
@@ -58,8 +59,12 @@ export function StatusControl({ record, status, next: available, edits, open, se
   );
   return (
     <>
-      <Menu opened={open} onChange={setOpen} width="target" position="bottom-start">
-        <Menu.Target>
+      <DropdownMenu
+        opened={open}
+        onChange={setOpen}
+        width="target"
+        position="bottom-start"
+        button={
           <Button
             ref={button}
             variant="default"
@@ -71,7 +76,8 @@ export function StatusControl({ record, status, next: available, edits, open, se
           >
             <StatusBadge status={status.key} label={status.label} phase={status.phase} />
           </Button>
-        </Menu.Target>
+        }
+      >
         <Menu.Dropdown>
           {available.map((next) => (
             <Menu.Item
@@ -88,7 +94,7 @@ export function StatusControl({ record, status, next: available, edits, open, se
             </Menu.Item>
           ))}
         </Menu.Dropdown>
-      </Menu>
+      </DropdownMenu>
       {chosen !== null && (
         // The form keeps its fields, but its warning follows the number of open tasks.
         <TransitionForm

@@ -1,6 +1,7 @@
 import { Button, Menu } from '@mantine/core';
 import { formatAmount, parseAmount } from '@/lib/money';
 import { useLanguage, useText } from '@/state/language';
+import { DropdownMenu } from '@/ui/dropdowns';
 import { CommitInput } from '../CommitInput';
 import { getString, type Mapping, withValue } from '../formValue';
 import classes from './builder.module.css';
@@ -78,12 +79,14 @@ export function TextWithAnswers({
   return (
     <div className={classes.withButton}>
       <TextSetting {...setting} />
-      <Menu position="bottom-end">
-        <Menu.Target>
+      <DropdownMenu
+        position="bottom-end"
+        button={
           <Button size="xs" variant="default" aria-label={`${t.formBuilder.insertAnswer}: ${label}`}>
             {t.formBuilder.insertAnswer}
           </Button>
-        </Menu.Target>
+        }
+      >
         <Menu.Dropdown>
           {[{ key: 'caller', label: t.editors.placeholder.caller }, ...questions].map((question, i) => (
             <Menu.Item
@@ -96,7 +99,7 @@ export function TextWithAnswers({
             </Menu.Item>
           ))}
         </Menu.Dropdown>
-      </Menu>
+      </DropdownMenu>
     </div>
   );
 }

@@ -4,6 +4,7 @@ import { useNavigate } from '@tanstack/react-router';
 import { explorerPath, toSearch } from '@/bridge/reports';
 import { useKind } from '@/records/kinds';
 import { useText } from '@/state/language';
+import { DropdownMenu } from '@/ui/dropdowns';
 import { reportTemplates } from './templates';
 
 /** A menu that starts a new report from a common question. Going back restores the previous report. */
@@ -14,12 +15,14 @@ export function TemplateMenu() {
     .flatMap(({ detail }) => detail?.fields ?? [])
     .find(({ name, type }) => name.startsWith('own_') && ['choice', 'ref', 'flag', 'text'].includes(type));
   return (
-    <Menu position="bottom-start">
-      <Menu.Target>
+    <DropdownMenu
+      position="bottom-start"
+      button={
         <Button variant="default" rightSection={<IconChevronDown size={14} stroke={1.5} aria-hidden />}>
           {messages.templates}
         </Button>
-      </Menu.Target>
+      }
+    >
       <Menu.Dropdown>
         {reportTemplates(customField?.name).map(([name, query]) => (
           <Menu.Item key={name} onClick={() => void navigate({ to: explorerPath, search: toSearch(query) })}>
@@ -27,6 +30,6 @@ export function TemplateMenu() {
           </Menu.Item>
         ))}
       </Menu.Dropdown>
-    </Menu>
+    </DropdownMenu>
   );
 }
