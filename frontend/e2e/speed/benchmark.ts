@@ -21,19 +21,34 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => device.kill());
 
-/** Returns the clicks that open each screen in turn. `row` selects a ticket, so that none is opened twice. */
-const clicks = (row: number): [string, Omit<Click, 'pointingMs'>][] => [
-  ['ticket list', { selector: 'nav a[href="/tickets"]', index: 0 }],
-  ['ticket', { selector: 'main [role="rowgroup"] [role="row"]', index: row }],
-  ['assets', { selector: 'nav a[href="/assets"]', index: 0 }],
+/** A hand rests on its target for about this long before it clicks. */
+const restMs = 200;
+
+const link = (path: string, pointingMs: number): Click => ({ selector: `nav a[href="${path}"]`, index: 0, pointingMs });
+const row = (index: number, pointingMs: number): Click => ({
+  selector: 'main [role="rowgroup"] [role="row"]',
+  index,
+  pointingMs,
+});
+
+const visits = [
+  { when: 'first', pointingMs: restMs },
+  { when: 'later', pointingMs: restMs },
+  { when: 'later', pointingMs: restMs },
+  { when: 'later, without pointing', pointingMs: 0 },
 ];
 
-/** The visits after each start. A hand rests on its target for about 200 ms before it clicks. */
-const visits = [
-  { when: 'first', pointingMs: 200 },
-  { when: 'later', pointingMs: 200 },
-  { when: 'later', pointingMs: 200 },
-  { when: 'later, without pointing', pointingMs: 0 },
+/** Returns the named clicks that follow a start. Each round opens other tickets. */
+const clicksOf = (round: number): [string, Click][] => [
+  ...visits.flatMap(({ when, pointingMs }, visit): [string, Click][] => [
+    [`ticket list, ${when}`, link('/tickets', pointingMs)],
+    [`ticket, ${when}`, row(round * visits.length + visit, pointingMs)],
+    [`assets, ${when}`, link('/assets', pointingMs)],
+  ]),
+  ...[1, 2, 3].flatMap((pages): [string, Click][] => [
+    ['ticket list, later', link('/tickets', restMs)],
+    ['ticket, not loaded ahead, without pointing', { ...row(10 + round, 0), scrollTop: pages * 1500 }],
+  ]),
 ];
 
 const median = (values: number[]) => values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? Number.NaN;
@@ -44,12 +59,8 @@ async function measure(browser: string, tab: Tab): Promise<void> {
   for (let round = 0; round < rounds; round++) {
     await tab.goto(device.address);
     await tab.evaluate(waitForStart, 1500);
-    for (const [visit, { when, pointingMs }] of visits.entries()) {
-      for (const [screen, click] of clicks(round * visits.length + visit)) {
-        const name = `${screen}, ${when}`;
-        samples.set(name, [...(samples.get(name) ?? []), await tab.evaluate(measureClick, { ...click, pointingMs })]);
-      }
-    }
+    for (const [name, click] of clicksOf(round))
+      samples.set(name, [...(samples.get(name) ?? []), await tab.evaluate(measureClick, click)]);
   }
   for (const [screen, taken] of samples) {
     const [ms = 0, staticMs = 0, requests] = (['interactive', 'static', 'requests'] as const).map((part) =>

@@ -11,13 +11,15 @@ export interface Click {
   index: number;
   /** how long the pointer rests on it before the click */
   pointingMs: number;
+  /** scrolls the list to this many pixels just before, so that it has had no time to load its rows' pages */
+  scrollTop?: number;
 }
 
 /**
  * Clicks an element and measures how long the screen takes until its content stops changing. It then draws the same screen from its HTML,
  * without scripts, and measures that. The function is sent to the browser as text, so it must not use anything outside itself.
  */
-export async function measureClick({ selector, index, pointingMs }: Click): Promise<Sample> {
+export async function measureClick({ selector, index, pointingMs, scrollTop }: Click): Promise<Sample> {
   const quietMs = 400;
   const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
   // A message that is posted from an animation frame arrives after that frame has been painted.
@@ -33,6 +35,11 @@ export async function measureClick({ selector, index, pointingMs }: Click): Prom
     });
   const root = document.getElementById('root');
   const main = document.querySelector('main');
+  if (scrollTop !== undefined) {
+    main?.querySelector('[role="grid"]')?.scrollTo({ top: scrollTop });
+    await painted();
+    await sleep(150);
+  }
   const target = document.querySelectorAll<HTMLElement>(selector)[index];
   if (root === null || main === null || target === undefined)
     throw new Error(`The page has no match number ${String(index)} of ${selector}`);
