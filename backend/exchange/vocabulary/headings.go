@@ -61,7 +61,7 @@ var personHeadings = indexSynonyms(map[string]string{
 // kind has.
 func Headings(kind, heading string) []string {
 	plain := Normalise(heading)
-	german := germanFields[plain]
+	german := germanFields()[plain]
 	switch kind {
 	case "incident", "request":
 		return append(listOrNil(ticketHeadings[plain]), german...)
@@ -70,13 +70,13 @@ func Headings(kind, heading string) []string {
 	case "asset":
 		return append(listOrNil(assetHeadings[plain]), german...)
 	case "supply":
-		return slices.Concat(listOrNil(supplyHeadings[plain]), german, otherFields[plain], listOrNil(ticketHeadings[plain]))
+		return slices.Concat(listOrNil(supplyHeadings[plain]), german, otherFields()[plain], listOrNil(ticketHeadings[plain]))
 	case "location":
 		if plain == "location name" {
 			return listOrNil("title")
 		}
 	}
-	return slices.Concat(listOrNil(governanceHeadings[kind][plain]), german, otherFields[plain], listOrNil(ticketHeadings[plain]))
+	return slices.Concat(listOrNil(governanceHeadings[kind][plain]), german, otherFields()[plain], listOrNil(ticketHeadings[plain]))
 }
 
 // listOrNil returns a slice that holds only field, or nil if field is empty.

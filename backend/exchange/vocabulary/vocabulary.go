@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 	"unicode"
 
 	"golang.org/x/text/unicode/norm"
@@ -43,15 +44,18 @@ func indexSynonyms(languages ...map[string]string) map[string]string {
 	return index
 }
 
-// indexAmbiguousSynonyms maps each synonym in the lists to all the keys that it may stand for.
-func indexAmbiguousSynonyms(lists map[string]string) map[string][]string {
-	index := map[string][]string{}
-	for _, meaning := range slices.Sorted(maps.Keys(lists)) {
-		for word := range strings.SplitSeq(lists[meaning], ",") {
-			index[Normalise(word)] = append(index[Normalise(word)], meaning)
+// indexAmbiguousSynonyms maps each synonym in the lists to all the keys that it may stand for. The lists are long, so the index is built
+// at its first use and not at every start.
+func indexAmbiguousSynonyms(lists map[string]string) func() map[string][]string {
+	return sync.OnceValue(func() map[string][]string {
+		index := map[string][]string{}
+		for _, meaning := range slices.Sorted(maps.Keys(lists)) {
+			for word := range strings.SplitSeq(lists[meaning], ",") {
+				index[Normalise(word)] = append(index[Normalise(word)], meaning)
+			}
 		}
-	}
-	return index
+		return index
+	})
 }
 
 // booleans are the words for yes and no.
