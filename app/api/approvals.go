@@ -68,6 +68,7 @@ type PendingApproval struct {
 // PendingApprovals lists the records that await the current user's approval.
 type PendingApprovals struct {
 	Records []PendingApproval `json:"records"`
+	Direct  []Ref             `json:"direct,omitempty" doc:"tickets without configured approvers, which you may approve with a transition"`
 }
 
 type voteInput struct {
@@ -120,13 +121,18 @@ func (s *Server) reassignApproval(ctx context.Context, in *reassignInput) (*Body
 	return Respond(v.RecordView(state), nil)
 }
 
-// listApprovals responds with the records that await the current user's vote, earliest deadline first.
+// listApprovals responds with the records that await the current user's vote, earliest deadline first, or their direct approval.
 func (s *Server) listApprovals(ctx context.Context, _ *struct{}) (*Body[PendingApprovals], error) {
 	v, err := s.Services(ctx, "api.approvals")
 	if err != nil {
 		return nil, err
 	}
-	return Respond(v.PendingApprovals())
+	pending, err := v.PendingApprovals()
+	if err != nil {
+		return nil, err
+	}
+	pending.Direct, err = v.directApprovals()
+	return Respond(pending, err)
 }
 
 // PendingApprovals returns the records that await the actor's vote or have been escalated to the actor, earliest deadline first.

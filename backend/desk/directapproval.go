@@ -33,14 +33,20 @@ func (d Approvals) DirectApprovalOf(state *record.State) *DirectApproval {
 	if direct.Approve.To == "" {
 		return nil
 	}
-	for _, role := range direct.Approve.Roles {
+	direct.People = d.DirectApprovers(direct.Approve)
+	return &direct
+}
+
+// DirectApprovers returns the active people who have one of the roles of an approving transition.
+func (d Approvals) DirectApprovers(approve workflow.Transition) (people []record.ID) {
+	for _, role := range approve.Roles {
 		for _, person := range d.Decider().peopleWithRole(d.Views(), role) {
-			if !slices.Contains(direct.People, person) {
-				direct.People = append(direct.People, person)
+			if !slices.Contains(people, person) {
+				people = append(people, person)
 			}
 		}
 	}
-	return &direct
+	return people
 }
 
 // requiredApprovalAfter returns the transitions that request and give an approval after a status. Both are zero if none is required.

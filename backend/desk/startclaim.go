@@ -28,8 +28,8 @@ func (d Transitions) withClaimOnStart(state *record.State, drafts []record.Draft
 	return slices.Insert(drafts, 1, claim) // undo looks for it directly after its cause
 }
 
-// startsOrResolves reports whether a draft moves a ticket to a working or resolved status. Reopening, approving and undoing do not count,
-// because they do not say who does the work.
+// startsOrResolves reports whether a draft starts work on a ticket, or moves it to a working or resolved status. Reopening, approving and
+// undoing do not count, because they do not say who does the work.
 func (d Transitions) startsOrResolves(state *record.State, draft *record.Draft) bool {
 	machine, hasWorkflow := d.WorkflowOf(state)
 	if !hasWorkflow || !d.RulesOf(state.Kind).IsTicket || draft.Action == ActionUndo {
@@ -42,7 +42,7 @@ func (d Transitions) startsOrResolves(state *record.State, draft *record.Draft) 
 	for _, m := range slices.Backward(draft.Mutations) {
 		if m.Op == record.OpTransition {
 			to := m.Value.AsText()
-			return to != from && (isWorkingStatus(machine, to) || machine.Phase(to) == workflow.Resolved)
+			return to != from && (draft.Action == ActionStartWork || isWorkingStatus(machine, to) || machine.Phase(to) == workflow.Resolved)
 		}
 	}
 	return false
@@ -64,8 +64,8 @@ func isClaimOnStart(action string, mutations []record.Mutation) bool {
 	return action == ActionStartWork && len(mutations) == 1 && mutations[0].Op == record.OpClaim
 }
 
-// isOutdatedClaim reports whether e is a claim on start for a ticket that has been assigned since, or that is neither being worked
-// on nor was resolved by the author of e.
+// isOutdatedClaim reports whether e is a claim on start for a ticket that has been assigned since, or that is neither being worked on nor
+// was resolved or submitted for approval by the author of e. An automatic assignment gives way if that author was the one to start work.
 func (d Transitions) isOutdatedClaim(r record.Reader, e *record.Edit) (bool, error) {
 	if !isClaimOnStart(e.Action, e.Mutations) {
 		return false, nil
@@ -78,8 +78,14 @@ func (d Transitions) isOutdatedClaim(r record.Reader, e *record.Edit) (bool, err
 	if !hasWorkflow {
 		return hasAssignee(state), err
 	}
-	resolvedByAuthor := slices.ContainsFunc(state.Fields[trait.FieldStatus].Values, func(status record.Held) bool {
-		return status.Author == e.Author && machine.Phase(status.Value.AsText()) == workflow.Resolved
+	startedByAuthor := slices.ContainsFunc(state.Fields[trait.FieldStatus].Values, func(held record.Held) bool {
+		status := held.Value.AsText()
+		_, _, awaitsApproval := machine.Decision(status)
+		return held.Author == e.Author && (awaitsApproval || isWorkingStatus(machine, status) || machine.Phase(status) == workflow.Resolved)
 	})
-	return hasAssignee(state) || !resolvedByAuthor && !isWorkingStatus(machine, state.Text(trait.FieldStatus)), err
+	if startedByAuthor {
+		_, isAutomatic := trait.AutomaticAssignment(state)
+		return hasAssignee(state) && !isAutomatic, err
+	}
+	return hasAssignee(state) || !isWorkingStatus(machine, state.Text(trait.FieldStatus)), err
 }

@@ -42,6 +42,15 @@ func (d Transitions) StartWork(ctx context.Context, actor Actor, id record.ID, o
 	return d.store.View(id)
 }
 
+// CanAccept reports whether a ticket is assigned to a person but still new, as after an automatic assignment, and StartWork would move it.
+func (d Transitions) CanAccept(state *record.State, person record.ID) (bool, error) {
+	if state.Shown(trait.FieldAssignee).AsRef() != person {
+		return false, nil
+	}
+	start, err := d.startDraft(state, state, person, false)
+	return start != nil, err
+}
+
 // WithStartOfWork returns the drafts, followed by the edit that moves the ticket out of its initial status if the first of them assigns or
 // answers it. That edit has the same author, so a system edit that is made in a person's name is followed by another one.
 func (d Transitions) WithStartOfWork(state *record.State, drafts []record.Draft) ([]record.Draft, error) {
@@ -79,7 +88,7 @@ func assignsOrAnswers(m *record.Mutation) bool {
 }
 
 // startDraft returns a person's edit that moves a ticket out of its initial status. state is the ticket as it is stored, and after as it
-// will be by then. It returns nil for any other record or status, if the person may not edit the ticket, if startStatus finds no status, or
+// will be by then. It returns nil for any other record or status, if the person may not edit the ticket, if there is no status to move to, or
 // while a node runs a release that would reopen a ticket which a colleague has resolved in the meantime.
 func (d Transitions) startDraft(state, after *record.State, person record.ID, onlyAssigned bool) (*record.Draft, error) {
 	machine, hasWorkflow := d.WorkflowOf(after)
@@ -88,6 +97,9 @@ func (d Transitions) startDraft(state, after *record.State, person record.ID, on
 	}
 	offered, err := d.OfferedTransitions(after, trait.FieldStatus, person)
 	status := startStatus(machine, offered, onlyAssigned)
+	if status == "" && !onlyAssigned {
+		status = approvalRequestStatus(d.Approvals().DirectApprovalOf(after), offered)
+	}
 	if err != nil || status == "" {
 		return nil, err
 	}
@@ -108,7 +120,7 @@ func (d Transitions) startDraft(state, after *record.State, person record.ID, on
 // first.
 func startStatus(machine *workflow.Machine, offered []OfferedTransition, onlyAssigned bool) string {
 	for _, step := range offered {
-		if !step.Allowed || len(step.Required) > 0 || len(step.Through) > 0 || machine.Phase(step.To) != workflow.Open {
+		if !isImmediate(step) || machine.Phase(step.To) != workflow.Open {
 			continue
 		}
 		if slices.Contains(machine.Required("", step.To), trait.FieldAssignee) || !onlyAssigned && isWorkingStatus(machine, step.To) {
@@ -116,6 +128,22 @@ func startStatus(machine *workflow.Machine, offered []OfferedTransition, onlyAss
 		}
 	}
 	return ""
+}
+
+// approvalRequestStatus returns the status in which a new ticket would await its direct approval, if it gets there without further input,
+// or else "". A request with a form has no direct approval, because the leader moves it on.
+func approvalRequestStatus(direct *DirectApproval, offered []OfferedTransition) string {
+	for _, step := range offered {
+		if direct != nil && step.To == direct.Request.To && isImmediate(step) {
+			return step.To
+		}
+	}
+	return ""
+}
+
+// isImmediate reports whether a transition is allowed, direct and needs no further input.
+func isImmediate(step OfferedTransition) bool {
+	return step.Allowed && len(step.Required) == 0 && len(step.Through) == 0
 }
 
 // isOutdatedStart reports whether e starts work on a ticket that has left its initial status since.

@@ -164,6 +164,11 @@ journey('an agent works through a queue, and an offline answer keeps a colleague
     await expect(b.page.getByText('First select “Request approval” in the status menu.')).toBeVisible();
     await expect(b.page.getByText('People you can ask: Ada Lovelace.')).toBeVisible();
     await offline.step('Request approval');
+    await navigateInApp(page, '/my-work');
+    await page
+      .getByRole('list', { name: 'Awaiting your approval' })
+      .getByRole('link', { name: 'Second monitor' })
+      .click();
     await expect(ticket.status).toHaveText('Awaiting approval');
     await expect(page.getByText('You may approve it yourself')).toBeVisible();
     await ticket.step('Approve');
@@ -189,6 +194,10 @@ journey('an agent works through a queue, and an offline answer keeps a colleague
     await device.waitForRecord(id);
     await navigateInApp(page, `/tickets/${id}`);
     await expect(ticket.title).toHaveText('Headset');
+    await page.getByRole('button', { name: 'Assign to me' }).click();
+    await expect(ticket.status).toHaveText('Awaiting approval');
+    await page.keyboard.press('Control+z');
+    await expect(ticket.status).toHaveText('New');
     await ticket.step('Request approval');
     await expect(ticket.status).toHaveText('Awaiting approval');
     await ticket.step('Approve');

@@ -10784,6 +10784,8 @@ export interface components {
             record: components["schemas"]["Ref"];
         };
         PendingApprovals: {
+            /** @description tickets without configured approvers, which you may approve with a transition */
+            direct?: components["schemas"]["Ref"][];
             records: components["schemas"]["PendingApproval"][];
         };
         PendingEdit: {
@@ -14206,6 +14208,8 @@ export interface components {
             /** @description it awaits approval, but no approvers are configured, so nobody was notified */
             approvalUnasked?: boolean;
             archived: boolean;
+            /** @description it is assigned to you but still new, and you can start work on it */
+            canAccept?: boolean;
             /** Format: date-time */
             changedAt: string;
             clocks: components["schemas"]["SLAClock"][];

@@ -214,7 +214,6 @@ export const queries = {
     queryOptions({
       queryKey: keys.approvals,
       queryFn: ({ signal }) => api.approvals(signal),
-      select: (response) => response.records,
     }),
   forms: (service: string) =>
     queryOptions({

@@ -126,6 +126,32 @@ func TestAnOfflineChoiceReplacesTheAutomaticAssignee(t *testing.T) {
 	apptest.AssertContains(t, ben.Body(t, "/conflicts"), `"total":0`)
 }
 
+func TestAnOfflineStartReplacesAnAutomaticAssigneeWhoHasNotAccepted(t *testing.T) {
+	ana, ben, _ := apptest.NewOffice(t)
+	team := ana.CreateTeam(t, "Desk", ana)
+	untouched, accepted := ana.CreateIncident(t, nil), ana.CreateIncident(t, nil)
+	ana.Set(t, team, identity.FieldAssignmentMethod, identity.AssignRoundRobin)
+	ben.CatchUpWith(t, ana)
+	ben.GoOffline(t)
+	ana.Clock.Advance(time.Minute)
+	for _, id := range []string{untouched, accepted} {
+		apptest.Post[any](t, ben, "/tickets/"+id+"/start?assignOnStart=true", nil)
+		ana.Set(t, id, "team", team)
+		ana.RunJobs(t, service.AssignmentJob)
+		apptest.AssertContains(t, ana.Body(t, "/tickets/"+id), `"canAccept":true`)
+	}
+	apptest.Post[any](t, ana, "/tickets/"+accepted+"/start", nil)
+	ana.WaitCommitted(t)
+	ben.GoOnline(t)
+	ben.WaitCommitted(t)
+	for id, want := range map[string]string{untouched: "Ben", accepted: ana.Desk().NameOf(ana.Actor().Person)} {
+		if got := assigneeOf(t, ana, id); got != want {
+			t.Errorf("assigned to %q, want %q", got, want)
+		}
+	}
+	apptest.AssertContains(t, ben.Body(t, "/conflicts"), `"total":0`)
+}
+
 func TestRestrictedTicketsGoOnlyToReadersAndSuggestNothingToOthers(t *testing.T) {
 	ana, ben, cem := apptest.NewOffice(t)
 	desk, hr := ana.CreateTeam(t, "Desk", ben, cem), ana.CreateTeam(t, "HR", ana, cem)

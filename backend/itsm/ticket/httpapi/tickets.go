@@ -44,6 +44,7 @@ type TicketView struct {
 	Cost           *FormCost               `json:"cost,omitempty" doc:"the total price of a request, while its description still matches its form"`
 	AnswerPrices   []AnswerPrice           `json:"answerPrices,omitempty" doc:"the prices that make up the cost"`
 	Correspondence *Correspondence         `json:"correspondence,omitempty"`
+	CanAccept      bool                    `json:"canAccept,omitempty" doc:"it is assigned to you but still new, and you can start work on it"`
 	// Approval is the current round. SinceDecided lists what changed after the last decision.
 	Approval       *api.ApprovalView    `json:"approval,omitempty" doc:"the approvers and their votes"`
 	Unasked        bool                 `json:"approvalUnasked,omitempty" doc:"it awaits approval, but no approvers are configured, so nobody was notified"`
@@ -196,6 +197,9 @@ func BuildTicketView(ctx context.Context, v *api.Services, state *record.State) 
 		return view, err
 	}
 	view.Next = v.TransitionViews(state.Kind, steps)
+	if view.CanAccept, err = v.Desk.Transitions().CanAccept(state, v.Actor.Person); err != nil {
+		return view, err
+	}
 	view.Approval, view.Unasked = v.ApprovalView(state), v.Desk.Approvals().IsUnasked(state)
 	view.DirectApproval = directApproval(v, state)
 	view.DirectDecision = v.Desk.Approvals().HasProvisionalDirectDecision(state)

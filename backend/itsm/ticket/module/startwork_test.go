@@ -10,14 +10,14 @@ import (
 	"holdfast/backend/itsm/desktest"
 )
 
-func TestStartingWorkMovesOnlyANewIncident(t *testing.T) {
+func TestStartingWorkMovesOnlyANewTicket(t *testing.T) {
 	h := desktest.New(t)
 	held := h.NewIncident().ID
 	desktest.Must(t, h.TryTransition(held, "on_hold", desktest.TextPair("hold_reason", "Waiting for a part")))
 	fields := desktest.TicketFields(map[string]record.Value{"service": record.Ref(h.NewService())})
 	h.Device = "a"
 	request := h.MustCreate(desktest.Admin, "request", fields)
-	for id, want := range map[record.ID]string{h.NewIncident().ID: "in_progress", held: "on_hold", request: "new"} {
+	for id, want := range map[record.ID]string{h.NewIncident().ID: "in_progress", held: "on_hold", request: "awaiting_approval"} {
 		_, err := h.Desk.Transitions().StartWork(t.Context(), desktest.Admin, id, desk.StartOptions{})
 		if got := h.Status(id); err != nil || got != want {
 			t.Errorf("the status is %s, want %s: %v", got, want, err)
@@ -148,5 +148,28 @@ func TestResolvingAssignsAnUnassignedTicketOnlyOnRequest(t *testing.T) {
 		apptest.Post[any](t, p, "/records/changes/undo", apptest.Fields{"edits": result.Edits})
 		requireAssignee(t, p, id, "")
 		p.RequireStatus(t, id, "new")
+	}
+}
+
+func TestAnsweringARequestWithoutAFormAsksItsApprovers(t *testing.T) {
+	p := apptest.New(t)
+	ben := p.Create(t, "person", apptest.Fields{"title": "Ben", "roles": []string{"technician"}})
+	eva := p.Create(t, "person", apptest.Fields{"title": "Eva", "roles": []string{"requester"}})
+	p.Settle(t)
+	var ids []string
+	for _, caller := range []string{eva, p.Actor().Person.String()} {
+		id := p.Create(t, "request", apptest.Fields{"title": "Second monitor", "caller": caller, "channel": "phone"})
+		p.WaitCommitted(t)
+		apptest.Post[any](t, p.As(ben), "/tickets/"+id+"/start?assignOnStart=true", nil)
+		requireAssignee(t, p, id, ben)
+		p.RequireStatus(t, id, "awaiting_approval")
+		ids = append(ids, id)
+	}
+	p.Settle(t)
+	if direct := apptest.Get[api.PendingApprovals](t, p, "/approvals").Direct; len(direct) != 1 || direct[0].ID != ids[0] {
+		t.Errorf("the administrator is asked for %v, want only Eva's request", direct)
+	}
+	if direct := apptest.Get[api.PendingApprovals](t, p.As(ben), "/approvals").Direct; len(direct) != 0 {
+		t.Errorf("an agent is asked for %v", direct)
 	}
 }

@@ -16,7 +16,8 @@ import { isWorkedOnElsewhere } from './redirect';
 
 /**
  * A button (shortcut t) that assigns the ticket to the current user, hidden if it is already theirs or is closed, moved or merged. If two
- * people take it while disconnected, the edit that is committed first wins. Taking a new ticket also starts work on it.
+ * people take it while disconnected, the edit that is committed first wins. Taking a new ticket also starts work on it. A new
+ * ticket that is already theirs, as after an automatic assignment, is accepted instead.
  */
 export function TakeButton({ ticket, field }: { ticket: TicketView; field: FieldView }) {
   const t = useText();
@@ -24,7 +25,9 @@ export function TakeButton({ ticket, field }: { ticket: TicketView; field: Field
   const client = useQueryClient();
   const steps = useTransitions(ticket.id);
   const closed = ticket.status.phase === 'closed' || isWorkedOnElsewhere(ticket);
-  const canTake = me !== null && field.value !== me.id && !closed;
+  const isAccepting = ticket.canAccept === true;
+  const canTake = me !== null && (field.value !== me.id || isAccepting) && !closed;
+  const label = isAccepting ? t.ticket.accept : t.ticket.assignToMe;
   const take = async () => {
     if (me === null) return;
     try {
@@ -32,7 +35,7 @@ export function TakeButton({ ticket, field }: { ticket: TicketView; field: Field
       await api.assignToMe(ticket.id, expected);
       const taken = await api.startWork(ticket.id);
       updateCachedRecord(client, taken);
-      const mutations: Mutation[] = [{ op: 'claim', field: field.name, value: me.id, expected }];
+      const mutations: Mutation[] = isAccepting ? [] : [{ op: 'claim', field: field.name, value: me.id, expected }];
       if (taken.status.key !== ticket.status.key)
         mutations.push({ op: 'transition', from: ticket.status.key, to: taken.status.key, with: {} });
       pushUndo({ action: 'take', done: [describeEdit(taken, mutations, ticket.fields)] });
@@ -43,10 +46,10 @@ export function TakeButton({ ticket, field }: { ticket: TicketView; field: Field
   const takeOnce = () => {
     steps.run(() => trackEdit(take()));
   };
-  useShortcuts(canTake ? [{ keys: 't', label: t.ticket.assignToMe, group: 'ticket', run: takeOnce }] : []);
+  useShortcuts(canTake ? [{ keys: 't', label, group: 'ticket', run: takeOnce }] : []);
   if (!canTake) return null;
   return (
-    <ButtonTooltip label={t.ticket.assignToMeHint}>
+    <ButtonTooltip label={isAccepting ? t.ticket.acceptHint : t.ticket.assignToMeHint}>
       <Button
         variant="light"
         size="compact-xs"
@@ -55,7 +58,7 @@ export function TakeButton({ ticket, field }: { ticket: TicketView; field: Field
           if (!isRepeatedClick(click)) takeOnce();
         }}
       >
-        {t.ticket.assignToMe}
+        {label}
       </Button>
     </ButtonTooltip>
   );

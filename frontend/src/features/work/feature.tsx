@@ -25,6 +25,6 @@ export const work: Feature = {
 function MyWorkCount() {
   const tickets = useQuery(queries.ticketCount({ view: 'mine' })).data ?? 0;
   const mentions = useQuery(queries.mentions()).data?.mentions ?? [];
-  const approvals = useQuery(queries.approvals()).data ?? [];
-  return <NavCount count={tickets + mentions.length + approvals.length} />;
+  const { records = [], direct = [] } = useQuery(queries.approvals()).data ?? {};
+  return <NavCount count={tickets + mentions.length + records.length + direct.length} />;
 }

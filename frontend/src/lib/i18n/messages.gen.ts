@@ -4877,6 +4877,7 @@ export interface Messages {
     approvalFirst: string;
     requestApprovalStep: (values: { request: string }) => string;
     approveYourself: (values: { approve: string }) => string;
+    openToDecide: string;
     askApprover: (values: { approve: string; roles: string }) => string;
     exampleApprovers: (values: { people: string }) => string;
     noTeamYet: string;
@@ -5881,6 +5882,8 @@ export interface Messages {
     title: string;
     editTitle: string;
     noTitle: string;
+    accept: string;
+    acceptHint: string;
     assignToMe: string;
     taken: string;
     assignToMeHint: string;

@@ -8,7 +8,6 @@ states:
   - key: awaiting_approval
     label: Wartet auf Genehmigung
     phase: open
-    required: [service]
   - key: approved
     label: Genehmigt
     phase: open

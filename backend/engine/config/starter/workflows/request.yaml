@@ -8,7 +8,6 @@ states:
   - key: awaiting_approval
     label: Awaiting approval
     phase: open
-    required: [service]
   - key: approved
     label: Approved
     phase: open

@@ -1,0 +1,48 @@
+package api
+
+import (
+	"bytes"
+	"slices"
+
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+)
+
+// directApprovalsMax limits how many tickets of one status are read for the list of direct approvals.
+const directApprovalsMax = 50
+
+// directApprovals returns the oldest tickets that await approval without configured approvers, and that the actor's roles may approve.
+// The actor's own requests are left out.
+func (se *Services) directApprovals() ([]Ref, error) {
+	var all []Ref
+	for _, kind := range se.Kinds {
+		machine, hasWorkflow := se.Desk.Workflow(kind.Name)
+		if !hasWorkflow || !kind.Has(trait.HasApprovals) || !se.Desk.RulesOf(kind.Name).IsTicket {
+			continue
+		}
+		for _, status := range machine.States() {
+			approve, _, asks := machine.Decision(status.Key)
+			if !asks {
+				continue
+			}
+			ids := se.Tables.For(kind.Name).Matching(map[string][]string{
+				trait.FieldStatus: {status.Key}, trait.FieldDeciders: {query.None},
+			})
+			if len(ids) == 0 || !slices.Contains(se.Desk.Approvals().DirectApprovers(approve), se.Actor.Person) {
+				continue
+			}
+			slices.SortFunc(ids, func(a, b record.ID) int { return bytes.Compare(a[:], b[:]) })
+			for _, id := range ids[:min(len(ids), directApprovalsMax)] {
+				state, err := se.Store.View(id)
+				if err != nil {
+					return nil, err
+				}
+				if state != nil && se.Desk.Approvals().IsUnasked(state) && state.Shown(trait.FieldCaller).AsRef() != se.Actor.Person {
+					all = append(all, *se.Ref(id))
+				}
+			}
+		}
+	}
+	return all, nil
+}
