@@ -101,3 +101,16 @@ journey('text that is typed while a configuration file is being saved is kept', 
   await configuration.save();
   expect((await a.device.call<{ text: string }>('GET', '/config/file?path=roles.yaml')).text).toBe(second);
 });
+
+journey('the letterhead is entered in a form', async ({ world }) => {
+  const { page, frame, device } = await world.site('A');
+  await frame.goTo('Configuration');
+  await page.getByRole('link', { name: /^Letterhead/ }).click();
+  await page.getByRole('textbox', { name: 'Organisation name' }).fill('Harbour Logistics');
+  await page.getByRole('textbox', { name: /^Address/ }).fill('Kai 3, Hamburg \n\n20457');
+  await new Configuration(page).save();
+  const path = 'paper/letterhead.yaml';
+  const { text } = await device.call<{ text: string }>('GET', `/config/file?path=${path}`);
+  const { value } = await device.call<{ value: unknown }>('POST', '/config/form', { path, text });
+  expect(value).toEqual({ organisation: 'Harbour Logistics', lines: ['Kai 3, Hamburg', '20457'] });
+});

@@ -19,6 +19,7 @@ import type { UpdateValue } from './formValue';
 import { withKeyLabels } from './keyLabels';
 import classes from './sla.module.css';
 import { WorkflowForm } from './WorkflowForm';
+import { LetterheadForm } from './LetterheadForm';
 import { MacroForm } from './MacroForm';
 import { BrandingForm } from './mail/BrandingForm';
 import { MailTemplatesForm } from './mail/MailTemplatesForm';
@@ -85,6 +86,10 @@ const forms: readonly FormDefinition[] = [
   {
     pathPattern: /^branding\/branding\.yaml$/,
     show: ({ form, change }) => <BrandingForm value={form.value} change={change} />,
+  },
+  {
+    pathPattern: /^paper\/letterhead\.yaml$/,
+    show: ({ form, change }) => <LetterheadForm value={form.value} change={change} />,
   },
   {
     pathPattern: /^mail\/wording\.yaml$/,

@@ -28,6 +28,10 @@ const labelsByFolder: Record<string, KeyLabels> = {
     ['title', t.formBuilder.requestTitle],
     ['questions', t.formBuilder.questions],
   ],
+  paper: (t) => [
+    ['organisation', t.mailDesign.branding.name],
+    ['lines', t.mailDesign.letterhead.lines],
+  ],
   templates: (t) => [['fields', t.recurring.fieldValues]],
 };
 

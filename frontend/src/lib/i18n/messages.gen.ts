@@ -3542,6 +3542,10 @@ export interface Messages {
       sent: (values: { address: string }) => string;
       failed: (values: { address: string }) => string;
     };
+    letterhead: {
+      hint: string;
+      lines: string;
+    };
     branding: {
       name: string;
       nameHint: string;
