@@ -21,6 +21,8 @@ journey(
     const walked: string[] = [];
     for await (const screen of crawlScreens(page)) {
       walked.push(screen);
+      const unmarkedTabs = page.locator('main header + nav:visible:not(:has([aria-current]))');
+      if ((await unmarkedTabs.count()) > 0) found.push(`${screen}: no tab is marked as current`);
       for (const size of sizes) {
         await page.setViewportSize(size);
         found.push(...(await unreachableControls(page)).map((what) => `${screen} at ${String(size.width)}: ${what}`));

@@ -1,14 +1,27 @@
-import { Link } from '@tanstack/react-router';
+import { Link, useLocation } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
 import classes from './area.module.css';
 import { Page } from './page';
 
+interface AreaNavProps {
+  label: string;
+  links: readonly { to: string; label: string }[];
+  /** Maps the path of a screen without a link of its own to the link that is marked while it is open. */
+  parents?: Readonly<Record<string, string>>;
+}
+
 /** A row of links between related screens, such as contracts, licences and suppliers. */
-export function AreaNav({ label, links }: { label: string; links: readonly { to: string; label: string }[] }) {
+export function AreaNav({ label, links, parents }: AreaNavProps) {
+  const parent = useLocation({ select: ({ pathname }) => parents?.[pathname] });
   return (
-    <nav className={classes.ways} aria-label={label}>
+    <nav className={classes.tabs} aria-label={label}>
       {links.map((link) => (
-        <Link key={link.to} to={link.to} activeOptions={{ exact: true, includeSearch: false }}>
+        <Link
+          key={link.to}
+          to={link.to}
+          aria-current={link.to === parent || undefined}
+          activeOptions={{ exact: true, includeSearch: false }}
+        >
           {link.label}
         </Link>
       ))}

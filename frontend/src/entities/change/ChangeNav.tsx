@@ -7,10 +7,10 @@ export function ChangeNav() {
   const t = useText();
   const changes = useKind('change');
   const others = [useKind('meeting'), useKind('release')];
-  const ways = [
+  const links = [
     { to: changes.list.to, label: changes.texts(t).plural },
     { to: '/changes/schedule', label: t.changes.toSchedule },
     ...others.map(({ list, texts }) => ({ to: list.to, label: texts(t).plural })),
   ];
-  return <AreaNav label={changes.texts(t).plural} links={ways} />;
+  return <AreaNav label={changes.texts(t).plural} links={links} />;
 }

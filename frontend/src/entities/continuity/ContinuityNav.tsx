@@ -13,11 +13,19 @@ const links = [
   ['cutOff', '/continuity/cut-off'],
 ] as const;
 
+const parents = {
+  '/continuity/steps': '/continuity/plans',
+};
+
 /** Navigates between the continuity screens. */
 export function ContinuityNav() {
   const t = useText();
   return (
-    <AreaNav label={t.continuity.title} links={links.map(([name, to]) => ({ to, label: t.continuity.tabs[name] }))} />
+    <AreaNav
+      label={t.continuity.title}
+      parents={parents}
+      links={links.map(([name, to]) => ({ to, label: t.continuity.tabs[name] }))}
+    />
   );
 }
 

@@ -10,6 +10,17 @@ export const paths = {
   privacy: '/governance/privacy',
 };
 
+const parents = {
+  '/governance/risks': paths.heatMap,
+  '/governance/alternatives': paths.heatMap,
+  '/governance/controls': paths.standing,
+  '/governance/evidence': paths.standing,
+  '/governance/findings': '/governance/audits',
+  '/governance/processing': paths.privacy,
+  '/governance/breaches': paths.privacy,
+  '/governance/retention': paths.privacy,
+};
+
 /** Navigates between the governance screens, from risks and controls to privacy. */
 export function GovernanceNav() {
   const t = useText();
@@ -25,6 +36,7 @@ export function GovernanceNav() {
   return (
     <AreaNav
       label={t.governance.title}
+      parents={parents}
       links={[
         { to: paths.heatMap, label: risks.texts(t).plural },
         { to: paths.standing, label: t.fields.controls },

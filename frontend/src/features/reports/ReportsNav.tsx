@@ -5,6 +5,14 @@ import { useKind } from '@/records/kinds';
 
 export { explorerPath };
 
+const parents = {
+  '/figures/measurements': '/figures/targets',
+  '/figures/budgets': '/figures/money',
+  '/figures/expenses': '/figures/money',
+  '/figures/rates': '/figures/money',
+  '/figures/hourly-rates': '/figures/money',
+};
+
 /** Navigates between the reporting screens, from dashboards to finance and the portfolio. */
 export function ReportsNav() {
   const t = useText();
@@ -18,6 +26,7 @@ export function ReportsNav() {
   return (
     <AreaNav
       label={t.reports.title}
+      parents={parents}
       links={[
         { to: '/figures', label: t.reports.dashboards },
         { to: explorerPath, label: t.reportBuilder.title },

@@ -9,6 +9,7 @@ import { rawText } from '@/state/mutations';
 import { newPersonFrom, useAddPerson } from '@/state/newPerson';
 import { toast } from '@/state/toasts';
 import { useMay } from '@/state/metadata';
+import { MoreFieldsButton } from '@/records/fields/MoreFieldsButton';
 import { FieldConflict } from '@/records/fields/ConflictCard';
 import { Property } from '@/records/fields/Property';
 import { RefValue } from '@/records/fields/RefValue';
@@ -29,7 +30,6 @@ import { isShownAsRestriction } from '@/records/restriction/restriction';
 import { TimeSpent } from '@/records/visits/TimeSpent';
 import { Priority } from '@/records/workflow/Priority';
 import { StatusControl } from '@/records/workflow/StatusControl';
-import { TextButton } from '@/ui/buttons';
 import { isCopy, isWorkedOnElsewhere } from './redirect';
 import classes from './ticket.module.css';
 import { SuggestedFields } from './SuggestedFields';
@@ -176,18 +176,7 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
         {mayChange && <SuggestedFields ticket={ticket} edits={edits} />}
         {pick(classificationFields).map(property)}
         {shown.map(property)}
-        {others.length > filled.length && (
-          <TextButton
-            neutral
-            aria-expanded={showEmptyFields}
-            onClick={() => {
-              setShowEmptyFields(!showEmptyFields);
-            }}
-            style={{ marginTop: 4, marginLeft: -8, alignSelf: 'flex-start' }}
-          >
-            {showEmptyFields ? t.ticket.fewer : t.ticket.more}
-          </TextButton>
-        )}
+        {others.length > filled.length && <MoreFieldsButton expanded={showEmptyFields} onChange={setShowEmptyFields} />}
       </div>
       <div id={sectionIds.tasks}>
         <Tasks record={ticket} merged={(ticket.merged ?? []).map((source) => source.id)} mayEdit={mayChange} />

@@ -18,6 +18,7 @@ import { pushIrreversible } from '@/state/undo';
 import { TextButton } from '@/ui/buttons';
 import classes from './CreateForm.module.css';
 import { useDraftAttachments } from '../attachments/useDraftAttachments';
+import { MoreFieldsButton } from '../fields/MoreFieldsButton';
 import { fieldHelp } from '../fields/fieldHelp';
 import { isFieldApplicable } from '../fields/fieldConditions';
 import { FieldInput } from '../fields/FieldInput';
@@ -285,17 +286,7 @@ export function CreateForm({
       })}
       {more.length > 0 && (
         <div className={classes.wide}>
-          <Button
-            variant="subtle"
-            color="gray"
-            size="compact-sm"
-            aria-expanded={expanded}
-            onClick={() => {
-              setExpanded(!expanded);
-            }}
-          >
-            {expanded ? t.ticket.fewer : t.ticket.more}
-          </Button>
+          <MoreFieldsButton expanded={expanded} onChange={setExpanded} />
         </div>
       )}
       <NewRestriction

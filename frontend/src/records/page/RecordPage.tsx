@@ -71,7 +71,7 @@ export function RecordPage({
   const navigate = useNavigate();
   const edits = useRecordEdits(record.id);
   const number = numberOf(record);
-  const { detail } = useKind(record.kind);
+  const { detail, texts } = useKind(record.kind);
   const title = fieldNamed(record, detail?.title ?? 'title');
   const mayEdit = detail?.may.edit !== false;
   const lastListUrl = lastAddressOf(back.to);
@@ -88,13 +88,17 @@ export function RecordPage({
         <IconButton aria-label={t.common.back} onClick={goBack}>
           <IconArrowLeft size={18} stroke={1.5} />
         </IconButton>
-        <span className="num muted">{number}</span>
+        {number === '' ? (
+          <span className="muted">{texts(t).singular}</span>
+        ) : (
+          <span className="num muted">{number}</span>
+        )}
         {record.pending > 0 && <PendingDot />}
         {record.archived && <span className="muted">{t.common.archived}</span>}
         <RestrictionBadge team={record.restrictedTo} />
         <span className={classes.topRight}>
           <span className="faint">
-            <RelativeTime at={record.changedAt} />
+            {t.tickets.changed} <RelativeTime at={record.changedAt} />
           </span>
           {mayEdit && isArchivable && (
             <Button

@@ -8,6 +8,7 @@ import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
 import { rawText } from '@/state/mutations';
+import { MoreFieldsButton } from '../fields/MoreFieldsButton';
 import { FieldConflict } from '../fields/ConflictCard';
 import { Property } from '../fields/Property';
 import { RefValue } from '../fields/RefValue';
@@ -69,18 +70,7 @@ export function RecordSidebar({
         <Group title={t.record.facts}>
           {details.map(property)}
           {expanded && more.map(property)}
-          {more.length > 0 && (
-            <TextButton
-              neutral
-              aria-expanded={expanded}
-              onClick={() => {
-                setExpanded(!expanded);
-              }}
-              style={{ marginTop: 4, marginLeft: -8 }}
-            >
-              {expanded ? t.ticket.fewer : t.ticket.more}
-            </TextButton>
-          )}
+          {more.length > 0 && <MoreFieldsButton expanded={expanded} onChange={setExpanded} />}
         </Group>
       )}
     </>

@@ -1,6 +1,7 @@
 import { Alert, Button, Checkbox, Group, Stack, TextInput } from '@mantine/core';
 import { useState } from 'react';
 import type { FieldValue } from '@/bridge/api.gen';
+import { MoreFieldsButton } from '@/records/fields/MoreFieldsButton';
 import { CertificateEditor, certificateField } from '@/records/fields/CertificateEditor';
 import { fieldHelp } from '@/records/fields/fieldHelp';
 import { FieldInput } from '@/records/fields/FieldInput';
@@ -101,17 +102,7 @@ export function MailboxSettings({ draft, onDraft, secrets, onSecrets, runner, sa
           <TestRecipient runner={runner} />
           {expanded && inputs(advanced)}
           <div>
-            <Button
-              variant="subtle"
-              color="gray"
-              size="compact-sm"
-              aria-expanded={expanded}
-              onClick={() => {
-                setExpanded(!expanded);
-              }}
-            >
-              {expanded ? t.ticket.fewer : t.ticket.more}
-            </Button>
+            <MoreFieldsButton expanded={expanded} onChange={setExpanded} />
           </div>
           {saving.error !== null && <Alert color="red">{saving.error.message}</Alert>}
           <Group>
