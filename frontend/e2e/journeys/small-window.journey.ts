@@ -24,6 +24,8 @@ journey(
     await navigateInApp(german, '/tickets?as=board&by=status');
     const card = german.getByRole('link', { name: /finance folder.*Nicht zugewiesen/ });
     await expect.poll(() => card.evaluate((link) => link.scrollWidth - link.clientWidth)).toBe(0);
+    for (const text of [card.getByText('Nicht zugewiesen'), german.getByText('In Bearbeitung / In Umsetzung')])
+      expect(await text.evaluate((label) => label.scrollWidth - label.clientWidth)).toBe(0);
   },
 );
 

@@ -49,6 +49,9 @@ function variablesOf(scheme: 'light' | 'dark'): Record<string, string> {
     // Mantine's own dark shade is the colour of cards and dialogs, on which a disabled button would have no shape.
     '--mantine-color-disabled': colors.line[scheme],
     '--mantine-color-error': colors.bad[scheme],
+    // Alerts have the same backgrounds as the other warnings and errors.
+    '--mantine-color-yellow-light': colors.riskSoft[scheme],
+    '--mantine-color-red-light': colors.badSoft[scheme],
     '--mantine-color-anchor': colors.accent[scheme],
     // Mantine's own shade is almost white in dark mode, in which a button without a border looks like a heading.
     ...(scheme === 'dark' && { '--mantine-color-accent-light-color': colors.accent.dark }),

@@ -107,7 +107,7 @@ export const layout = {
   topbar: '48px',
   /** the minimum width at which a ticket has two columns */
   twoColumns: '1100px',
-  properties: '320px',
+  properties: 'clamp(320px, 22vw, 440px)',
 } as const;
 
 export const shadows = {

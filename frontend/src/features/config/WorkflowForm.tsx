@@ -26,7 +26,7 @@ import {
   withTransition,
 } from './workflow';
 
-const stateWidth = 146;
+const stateWidth = 204;
 const phases = ['open', 'paused', 'resolved', 'closed'] as const;
 
 interface WorkflowFormProps {

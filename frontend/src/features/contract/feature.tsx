@@ -28,7 +28,7 @@ const contracts: KindConfig = {
     'price_period',
   ],
   initial: { notice_unit: 'months', price_period: 'year' },
-  paired: ['notice', 'price'],
+  paired: ['start', 'notice', 'price'],
   columns: ['number', 'title', 'status', 'supplier', 'end', 'notice_until', 'yearly_cost'],
   listHeader: ContractNav,
   sections: [ContractTerms, BillingHistory],

@@ -53,7 +53,7 @@ export function TakeButton({ ticket, field }: { ticket: TicketView; field: Field
       <Button
         variant="light"
         size="compact-xs"
-        style={{ alignSelf: 'flex-start', marginLeft: 120, marginBottom: 4 }}
+        style={{ alignSelf: 'flex-start', marginLeft: 'var(--hf-property-label)', marginBottom: 4 }}
         onClick={(click) => {
           if (!isRepeatedClick(click)) takeOnce();
         }}

@@ -19,7 +19,7 @@ export function WatchButton({ field, edits }: { field: FieldView; edits: RecordE
   useShortcuts(canWatch ? [{ keys: '', label, group: 'ticket', run: toggle }] : []);
   if (!canWatch) return null;
   return (
-    <TextButton onClick={toggle} style={{ marginLeft: 120, alignSelf: 'flex-start' }}>
+    <TextButton onClick={toggle} style={{ marginLeft: 'var(--hf-property-label)', alignSelf: 'flex-start' }}>
       {label}
     </TextButton>
   );

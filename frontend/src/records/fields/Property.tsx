@@ -48,7 +48,7 @@ const derivedRules: readonly FieldRule[] = ['number', 'list', 'state', 'counter'
 /** These fields have a syntax that often takes several attempts, so their errors appear below the input. */
 const queryFields = ['empty_list', 'figure_where', 'serves', 'target'];
 
-/** The width in pixels of the label column in property.module.css. */
+/** The width in pixels of the label column in a small window (`--hf-property-label`). */
 const labelWidth = 112;
 
 /** Reports whether a label has a word that would have to be broken to fit the label column. */

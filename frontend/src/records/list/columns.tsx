@@ -62,6 +62,8 @@ export const smallListWidth = 1045;
 /** The minimum and maximum widths of a text column. */
 const textMinWidth = 88;
 const textMaxWidth = 280;
+/** The least width that the title gets before the other columns grow beyond their content. */
+const titleRoomyWidth = 420;
 /** The width up to which a status is shown in full. It fits the longest built-in one. */
 const statusMaxWidth = 210;
 
@@ -72,7 +74,7 @@ const sum = (widths: readonly number[]): number => widths.reduce((all, width) =>
 
 /**
  * Computes the CSS grid template that fits the given rows, and the width below which the list scrolls horizontally. The title takes the
- * remaining space; numbers and dates are never truncated.
+ * remaining space until it fits, and then the columns grow in proportion. Numbers and dates are never truncated.
  */
 export function computeGridLayout(
   columns: readonly RecordColumn[],
@@ -109,9 +111,14 @@ export function computeGridLayout(
       sized.find(({ id }) => id === 'title')?.most ?? 0,
     ),
   );
-  const tracks = sized.map(({ id, least, most }) =>
-    id === 'title' ? `minmax(${String(title)}px, 1fr)` : `minmax(${String(least)}px, ${String(most)}px)`,
-  );
+  const titleColumn = columns.find(({ id }) => id === 'title');
+  const roomyTitle = Math.max(titleRoomyWidth, titleColumn === undefined ? 0 : neededBy(titleColumn));
+  const roomyList = checkWidth + roomyTitle + sum(others.map(({ most }) => most));
+  const tracks = sized.map(({ id, least, most }) => {
+    if (id === 'title') return `minmax(${String(title)}px, 1fr)`;
+    if (id === 'number' || titleColumn === undefined) return `minmax(${String(least)}px, ${String(most)}px)`;
+    return `minmax(${String(least)}px, max(${String(most)}px, ${((100 * most) / roomyList).toFixed(1)}%))`;
+  });
   return {
     template: [`${String(checkWidth)}px`, ...tracks].join(' '),
     minWidth: checkWidth + title + sum(others.map(({ least }) => least)),
@@ -231,7 +238,7 @@ function Value({ row, field }: { row: RecordRow; field: FieldMeta }) {
   const t = useText();
   const language = useLanguage();
   const value = row.values[field.name] ?? null;
-  if (isRelativeTime(field)) return <RelativeTime at={typeof value === 'string' ? value : null} />;
+  if (isRelativeTime(field) && typeof value === 'string') return <RelativeTime at={value} />;
   const text = cellText(t, language, row, field);
   if (text === '') return <span className="faint">{t.common.unset}</span>;
   if (field.type === 'money') return <Amount row={row} field={field} />;

@@ -209,6 +209,18 @@ it('sizes a column to its content and header, and gives the rest to the title', 
   expect(widths).toEqual(['36px', '129px', '129px', '150px', '1fr', '119px', '119px', '88px', '157px']);
 });
 
+it('shares the spare width of a wide list, unless the title needs it', () => {
+  const teamShare = (title: string) => {
+    const columns = [
+      { id: 'title', label: 'Title', cellText: () => title, cell: () => null },
+      { id: 'team', label: 'Team', cellText: () => 'Network and Security', cell: () => null },
+    ];
+    return Number(/max\(157px, ([\d.]+)%\)/.exec(computeGridLayout(columns, [row]).template)?.[1]);
+  };
+  expect(teamShare('VPN')).toBe(25.6);
+  expect(teamShare('A long title. '.repeat(20))).toBeLessThan(10);
+});
+
 it('shows a long status in full if the list has room', () => {
   const columns = [{ id: 'status', label: 'Status', cellText: () => 'Wartet auf Genehmigung', cell: () => null }];
   expect(computeGridLayout(columns, [row]).template).toMatch(/^36px minmax\((\d+)px, \1px\)$/);

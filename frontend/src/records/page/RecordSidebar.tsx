@@ -14,7 +14,7 @@ import { Property } from '../fields/Property';
 import { RefValue } from '../fields/RefValue';
 import { RecordLink } from '../links';
 import { PendingDot } from '@/ui/PendingDot';
-import { iconButtonClass, TextButton } from '@/ui/buttons';
+import { iconButtonClass } from '@/ui/buttons';
 import { Priority } from '../workflow/Priority';
 import { StatusControl } from '../workflow/StatusControl';
 import { useStateLabel } from '../workflow/useStateLabel';

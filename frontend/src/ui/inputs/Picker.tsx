@@ -200,7 +200,7 @@ export function Picker(props: SearchedPickerProps) {
         if (option !== undefined) choose(option);
       }}
       width="target"
-      position="bottom-end"
+      position="bottom-start"
       middlewares={{ flip: true, shift: true }}
     >
       <Combobox.Target withAriaAttributes={false} withKeyboardNavigation={false}>
