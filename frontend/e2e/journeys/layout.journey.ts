@@ -21,7 +21,8 @@ journey(
     const walked: string[] = [];
     for await (const screen of crawlScreens(page)) {
       walked.push(screen);
-      const unmarkedTabs = page.locator('main header + nav:visible:not(:has([aria-current]))');
+      // A navigation with an ordered list is a breadcrumb trail, not a row of tabs.
+      const unmarkedTabs = page.locator('main header + nav:visible:not(:has([aria-current], ol))');
       if ((await unmarkedTabs.count()) > 0) found.push(`${screen}: no tab is marked as current`);
       for (const size of sizes) {
         await page.setViewportSize(size);
