@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { navigateInApp } from '../support/tour';
 import { expect, journey } from '../support/world';
 
 /** Logs time on the ticket that is open. */
@@ -66,4 +67,22 @@ journey('visits planned offline reach the technician, and the time that both log
     /10:00.*Projector flickers/,
     /11:00.*Door reader is dead/,
   ]);
+
+  for (const [kind, list, fields] of [
+    ['problem', '/problems', {}],
+    ['change', '/changes', { type: 'normal' }],
+    ['major_incident', '/continuity/majors', { of_incident: id }],
+    ['task', '/tasks', { task_for: id }],
+  ] as const) {
+    const created = await a.device.call<{ id: string }>('POST', `/records/${kind}`, {
+      fields: { title: 'Lamp', ...fields },
+    });
+    await navigateInApp(page, `${list}/${created.id}`);
+    const spent = page.getByRole('region', { name: 'Time spent' });
+    await expect(spent).toHaveText('Time spentLog time');
+    await logTime(page, '25');
+    await expect(spent).toContainText('25 min');
+  }
+  await navigateInApp(page, `/tickets/${id}`);
+  await expect(page.getByRole('region', { name: 'Time spent' })).toContainText('1 h 5 min');
 });

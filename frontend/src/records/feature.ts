@@ -137,6 +137,8 @@ export interface KindConfig {
   bulkActions?: ComponentType<BulkActionProps>;
   /** the state in which the tasks become a checklist: they move to the top and each can be marked as failed */
   checklistIn?: string;
+  /** the page shows the time spent, and offers to log time */
+  tracksTime?: boolean;
   /** sections at the top of the page, for things that need action */
   topSections?: readonly ComponentType<SectionProps>[];
   /** sections between the long texts and the conversation */

@@ -5,6 +5,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/itsm/change"
 	"holdfast/backend/itsm/change/meeting"
+	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 )
 
 // Module returns what the change area adds to the API.
@@ -14,6 +15,7 @@ func Module() api.Module {
 		Classes: routeClasses,
 		Kinds: map[string]api.Presenter{
 			change.Change: {
+				PDFSection:      ticketapi.PrintTimeSpent,
 				TemplateField:   change.FieldProcedure,
 				ApprovalSummary: changeSummary,
 			},

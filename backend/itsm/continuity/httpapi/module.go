@@ -3,8 +3,10 @@ package httpapi
 
 import (
 	"holdfast/app/api"
+	"holdfast/backend/itsm/continuity/major"
 	"holdfast/backend/itsm/continuity/outage"
 	"holdfast/backend/itsm/continuity/plan"
+	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 )
 
 // Module returns what the continuity area adds to the API.
@@ -17,6 +19,7 @@ func Module() api.Module {
 			outage.Kind:    {SearchStatus: outageStatus},
 			plan.KindEvent: {PDF: eventPDF},
 			plan.KindPlan:  {PDFSection: printPlan},
+			major.Kind:     {PDFSection: ticketapi.PrintTimeSpent},
 		},
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/asset/supply"
+	"holdfast/backend/itsm/continuity/major"
 	"holdfast/backend/itsm/finance"
 	financeservice "holdfast/backend/itsm/finance/service"
 	"holdfast/backend/itsm/ticket"
@@ -78,7 +79,8 @@ type job struct {
 	isHidden bool
 }
 
-// readJob returns the services of a ticket, problem or change, or of the record that a task belongs to. tickets is the list of tickets.
+// readJob returns the services of a ticket, problem or change, or of the record that a task or major incident belongs to. tickets is the
+// list of tickets.
 func readJob(r *api.ReadContext, tickets *query.Table, id record.ID) job {
 	refs := referencesOf(r, tickets, id)
 	if refs == nil {
@@ -88,13 +90,15 @@ func readJob(r *api.ReadContext, tickets *query.Table, id record.ID) job {
 	if worked.services = refs(trait.FieldService); worked.services != nil {
 		return worked
 	}
-	if parent := refs(task.FieldFor); parent != nil {
-		refs = referencesOf(r, tickets, parent[0])
+	for _, field := range []string{task.FieldFor, major.FieldIncident} { // in this order, because a major incident can have tasks
+		if parent := refs(field); parent != nil {
+			if refs = referencesOf(r, tickets, parent[0]); refs == nil {
+				return worked
+			}
+		}
 	}
-	if refs != nil {
-		worked.services = slices.Concat(refs(trait.FieldService), refs(trait.FieldServices))
-		slices.SortFunc(worked.services, compareIDs)
-	}
+	worked.services = slices.Concat(refs(trait.FieldService), refs(trait.FieldServices))
+	slices.SortFunc(worked.services, compareIDs)
 	return worked
 }
 

@@ -129,6 +129,16 @@ func TestTheSampleShowsAllCostsAnAdjustmentAndAPortfolio(t *testing.T) {
 	}
 }
 
+func TestTimeOnAMajorIncidentCountsForTheServiceOfItsIncident(t *testing.T) {
+	b := newChargingSite(t)
+	b.addStandardRate()
+	incident := b.p.CreateIncident(t, apptest.Fields{"title": "Down", "service": b.service})
+	major := b.p.Create(t, "major_incident", apptest.Fields{"title": "Down", "of_incident": incident})
+	logTime(t, b.p, major, 1)
+	logTime(t, b.p, b.p.Create(t, "task", apptest.Fields{"title": "Review", "task_for": major}), 2)
+	b.assertServices("2026-01", "Mail[300 0 0 10000 0 0]")
+}
+
 func TestPartsIssuedToATicketCountOnceUntilTheyAreReturned(t *testing.T) {
 	b := newChargingSite(t)
 	team := b.p.CreateTeam(t, "HR", b.p)

@@ -4,6 +4,7 @@ package httpapi
 import (
 	"holdfast/app/api"
 	"holdfast/backend/itsm/problem"
+	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 )
 
 // Module returns what the problem area adds to the API.
@@ -12,7 +13,10 @@ func Module() api.Module {
 		Routes:  register,
 		Classes: routeClasses,
 		Kinds: map[string]api.Presenter{
-			problem.Problem: {ComputedFields: []string{problem.FieldKnownError}, DescribeTransition: describeTransition},
+			problem.Problem: {
+				ComputedFields: []string{problem.FieldKnownError}, DescribeTransition: describeTransition,
+				PDFSection: ticketapi.PrintTimeSpent,
+			},
 		},
 	}
 }

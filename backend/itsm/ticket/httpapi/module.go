@@ -12,7 +12,7 @@ import (
 // Module returns what the ticket area adds to the API.
 func Module() api.Module {
 	presenter := api.Presenter{
-		PreferredByNumber: true, ChoiceKinds: map[string]string{ticket.FieldCategory: ticket.Category}, PDFSection: printTimeSpent,
+		PreferredByNumber: true, ChoiceKinds: map[string]string{ticket.FieldCategory: ticket.Category}, PDFSection: PrintTimeSpent,
 		PhoneFields: phoneTicketFields,
 	}
 	return api.Module{
@@ -22,7 +22,7 @@ func Module() api.Module {
 		Kinds: map[string]api.Presenter{
 			ticket.Incident: presenter,
 			ticket.Request:  presenter,
-			task.Task:       {PhoneFields: []string{trait.FieldStatus}},
+			task.Task:       {PhoneFields: []string{trait.FieldStatus}, PDFSection: PrintTimeSpent},
 			visit.Visit:     {PhoneFields: phoneVisitFields},
 		},
 		Fields: map[string]api.FieldOptions{

@@ -67,8 +67,8 @@ func printTimeEntries(p *pdf.Document, visits *JobVisits, localizer api.Localize
 	p.Text(timeSpent(visits.Total, localizer))
 }
 
-// printTimeSpent adds the total of a ticket's visits and time entries to its PDF, unless there are none.
-func printTimeSpent(_ context.Context, r *api.ReadContext, d api.Document, state *record.State, localizer api.Localizer) error {
+// PrintTimeSpent adds the total of a record's visits and time entries to its PDF, unless there are none.
+func PrintTimeSpent(_ context.Context, r *api.ReadContext, d api.Document, state *record.State, localizer api.Localizer) error {
 	reports, _, err := loadAllVisits(r.Services, state)
 	if total := visit.TotalMinutes(reports); total > 0 {
 		d.Text(timeSpent(total, localizer))

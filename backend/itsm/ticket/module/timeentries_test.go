@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"holdfast/app/apptest"
+	governanceapi "holdfast/backend/itsm/governance/httpapi"
 	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 )
 
@@ -46,5 +47,40 @@ func TestLoggedTimeCountsLikeVisitTime(t *testing.T) {
 		text := p.PDFText(t, "/records/"+job+path, "time")
 		apptest.AssertContainsVerbatim(t, text, "Total time spent: 2 h")
 		apptest.AssertOmits(t, text, "Awkward")
+	}
+}
+
+func TestTimeOnOtherKindsIsReportedRestrictedAndErased(t *testing.T) {
+	p := apptest.New(t)
+	hr := p.CreateTeam(t, "HR", p)
+	outsider := p.InBrowser(p.Create(t, "person", apptest.Fields{"title": "Tom", "roles": []string{"service-owner"}}))
+	incident := p.CreateIncident(t, apptest.Fields{"restricted_to": hr})
+	var jobs []string
+	for kind, fields := range map[string]apptest.Fields{
+		"problem":        {"title": "Leak", "restricted_to": hr},
+		"change":         {"title": "Upgrade", "type": "normal", "restricted_to": hr},
+		"task":           {"title": "Test", "task_for": incident},
+		"major_incident": {"title": "Down", "of_incident": incident},
+	} {
+		job := p.Create(t, kind, fields)
+		p.Create(t, "visit", apptest.Fields{
+			"title": "Work", "visit_for": job, "left_at": "2025-05-05", "logged_minutes": 25, "work_done": "Called Quillfeather",
+		})
+		jobs = append(jobs, job)
+	}
+	p.Settle(t)
+	const report = "count?kind=visit&by=entry_type"
+	apptest.AssertContains(t, p.ReportText(t, report), "Time entry 4")
+	apptest.AssertOmits(t, outsider.ReportText(t, report), "Time entry")
+
+	var targets []governanceapi.ErasureTarget
+	for _, place := range apptest.Get[governanceapi.PersonalData](t, p, "/personal-data?also=Quillfeather").Places {
+		targets = append(targets, governanceapi.ErasureTarget{Record: place.Record.ID, Field: place.Field})
+	}
+	apptest.Post[any](t, p, "/removals", apptest.Fields{"places": targets, "why": "Requested"})
+	p.Settle(t)
+	for _, job := range jobs {
+		apptest.AssertOmits(t, p.Body(t, "/records/"+job+"/visits"), "Quillfeather")
+		apptest.AssertContainsVerbatim(t, p.PDFText(t, "/records/"+job+"/paper", "time"), "Total time spent: 25 min")
 	}
 }

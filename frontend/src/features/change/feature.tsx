@@ -13,6 +13,7 @@ const changes: KindConfig = {
   texts: (t) => t.kinds.change,
   ...standardRoutes('/changes'),
   inNewMenu: true,
+  tracksTime: true,
   columns: ['number', 'title', 'status', 'type', 'risk', 'start', 'implementer'],
   formFields: [
     'title',

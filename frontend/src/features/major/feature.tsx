@@ -11,6 +11,7 @@ const majors: KindConfig = {
   icon: IconSpeakerphone,
   texts: (t) => t.kinds.major_incident,
   ...standardRoutes('/continuity/majors'),
+  tracksTime: true,
   columns: ['number', 'title', 'status', 'major_lead'],
   formFields: ['title', 'of_incident'],
   alwaysShownFields: ['update_minutes'],

@@ -11,6 +11,7 @@ const problems: KindConfig = {
   texts: (t) => t.kinds.problem,
   ...standardRoutes('/problems'),
   inNewMenu: true,
+  tracksTime: true,
   columns: ['number', 'title', 'status', 'priority', 'owner', 'service', 'known_error'],
   listActions: ProblemListLinks,
   sections: [IncidentActions],

@@ -9,6 +9,7 @@ const tasks: KindConfig = {
   texts: (t) => t.kinds.task,
   ...standardRoutes('/tasks'),
   inOtherKinds: true,
+  tracksTime: true,
   columns: ['number', 'title', 'status', 'assignee', 'team', 'due_on', 'task_for'],
 };
 

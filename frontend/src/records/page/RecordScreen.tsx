@@ -30,6 +30,7 @@ import { LoadedRecord } from '../LoadedRecord';
 import { groupFields } from './groupFields';
 import classes from './record.module.css';
 import { OnSite } from '../visits/OnSite';
+import { TimeSpent } from '../visits/TimeSpent';
 import { RecordSidebar } from './RecordSidebar';
 import { Tasks } from './Tasks';
 
@@ -142,16 +143,19 @@ function LoadedRecordScreen({
       history={!hasNotes}
       lead={<CreationInfo record={record} />}
       side={
-        <RecordSidebar
-          record={record}
-          kind={detail}
-          edits={edits}
-          people={people}
-          details={details}
-          more={more}
-          statusOpen={statusOpen}
-          setStatusOpen={setStatusOpen}
-        />
+        <>
+          <RecordSidebar
+            record={record}
+            kind={detail}
+            edits={edits}
+            people={people}
+            details={details}
+            more={more}
+            statusOpen={statusOpen}
+            setStatusOpen={setStatusOpen}
+          />
+          {kind.tracksTime === true && <TimeSpent record={record} mayEdit={mayEdit} />}
+        </>
       }
     >
       {() => (
