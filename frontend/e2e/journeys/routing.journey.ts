@@ -66,4 +66,30 @@ journey('a ticket finds its team and assignee, and a choice made offline wins', 
       await expect(shown.conflict('Assignee')).toHaveCount(0);
     }
   });
+
+  await journey.step('A ticket says that nobody is available, and the team’s page says why', async () => {
+    const eva = await create('person', { title: 'Eva Lund', roles: ['requester'] });
+    const members = [dora.id, eva.id];
+    const nights = await create('team', { title: 'Night shift', members, assignment_method: 'load_balancing' });
+    await device.incident({ title: 'Door is stuck', assignee: dora.id });
+    const waiting = await device.incident({ title: 'Alarm sounds', team: nights.id });
+    await navigateInApp(page, `/tickets/${waiting.id}`);
+    await expect(properties(a)).toContainText('Nobody in this team is available');
+    await page.getByRole('link', { name: 'View availability' }).click();
+    const availability = page.getByRole('region', { name: 'Availability for automatic assignment' });
+    await expect(availability.getByRole('cell')).toHaveText([
+      'Dora Maar',
+      'Absent until 31 Jan 2099',
+      '1',
+      'Eva Lund',
+      'No role that may edit tickets',
+      '0',
+    ]);
+    await expect(availability).toContainText('Nobody is available.');
+    expect(await accessibilityViolations(page, false)).toEqual([]);
+    await device.call('POST', `/records/${eva.id}/changes`, {
+      changes: [{ op: 'add', field: 'roles', value: 'technician' }],
+    });
+    await expect(availability.getByRole('row', { name: 'Eva Lund Available 1' })).toBeVisible();
+  });
 });

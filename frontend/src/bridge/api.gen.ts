@@ -6048,6 +6048,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/teams/{id}/availability": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List a team's members with their open tickets and availability */
+        get: operations["team-availability"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/teams/{id}/readers": {
         parameters: {
             query?: never;
@@ -6159,6 +6176,23 @@ export interface paths {
         };
         /** List an incident's alerts */
         get: operations["incident-alerts"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/tickets/{id}/availability": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Check whether automatic assignment has somebody for a ticket */
+        get: operations["ticket-availability"];
         put?: never;
         post?: never;
         delete?: never;
@@ -10304,6 +10338,21 @@ export interface components {
             unknown?: boolean;
             voter: boolean;
         };
+        MemberAvailability: {
+            /**
+             * @description the last day of an absent member's absence
+             * @example 2027-07-16
+             */
+            absentUntil?: string;
+            /** @enum {string} */
+            availability: "available" | "inactive" | "no_agent_role" | "site_not_synced" | "absent";
+            /**
+             * Format: int64
+             * @description in all teams, without those on hold and those that the user cannot read
+             */
+            openTickets: number;
+            person: components["schemas"]["RecordSummary"];
+        };
         Members: {
             members: components["schemas"]["Member"][];
             /** @description why this node is not part of the Raft cluster, and what to do about it */
@@ -14085,6 +14134,11 @@ export interface components {
             team: components["schemas"]["Ref"] | null;
             title: string;
         };
+        TeamAvailability: {
+            members: components["schemas"]["MemberAvailability"][];
+            /** @description the site to whose tickets this applies: the team's, or else this device's */
+            site: string;
+        };
         TeamLoad: {
             /** Format: int64 */
             capacity: number;
@@ -14173,6 +14227,10 @@ export interface components {
         TestMessageResult: {
             /** @description the leader will send it, and the channel's traffic shows the result; otherwise the provider has accepted it */
             queued: boolean;
+        };
+        TicketAvailability: {
+            /** @description the ticket's team assigns automatically, and none of its members can get the ticket */
+            nobodyAvailable: boolean;
         };
         TicketCopy: {
             /** Format: date-time */
@@ -14959,6 +15017,7 @@ export type MayAdmitRequest = components['schemas']['MayAdmitRequest'];
 export type Me = components['schemas']['Me'];
 export type MeasureInputBody = components['schemas']['MeasureInputBody'];
 export type Member = components['schemas']['Member'];
+export type MemberAvailability = components['schemas']['MemberAvailability'];
 export type Members = components['schemas']['Members'];
 export type Membership = components['schemas']['Membership'];
 export type MentionList = components['schemas']['MentionList'];
@@ -15297,6 +15356,7 @@ export type SyncStatus = components['schemas']['SyncStatus'];
 export type TakeInputBody = components['schemas']['TakeInputBody'];
 export type TaskList = components['schemas']['TaskList'];
 export type TaskView = components['schemas']['TaskView'];
+export type TeamAvailability = components['schemas']['TeamAvailability'];
 export type TeamLoad = components['schemas']['TeamLoad'];
 export type TeamReaders = components['schemas']['TeamReaders'];
 export type TeamRemoval = components['schemas']['TeamRemoval'];
@@ -15306,6 +15366,7 @@ export type TestMail = components['schemas']['TestMail'];
 export type TestMailRequest = components['schemas']['TestMailRequest'];
 export type TestMessageRequest = components['schemas']['TestMessageRequest'];
 export type TestMessageResult = components['schemas']['TestMessageResult'];
+export type TicketAvailability = components['schemas']['TicketAvailability'];
 export type TicketCopy = components['schemas']['TicketCopy'];
 export type TicketForm = components['schemas']['TicketForm'];
 export type TicketMove = components['schemas']['TicketMove'];
@@ -28074,6 +28135,37 @@ export interface operations {
             };
         };
     };
+    "team-availability": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TeamAvailability"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "team-readers": {
         parameters: {
             query?: never;
@@ -28309,6 +28401,37 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["IncidentAlerts"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "ticket-availability": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TicketAvailability"];
                 };
             };
             /** @description An error, with a code and a message for users */

@@ -40,6 +40,7 @@ export const keys = {
   /** Grouped with the searches, because these depend on records of several kinds. */
   changeOutcome: (id: string) => ['search', 'aftermath', id] as const,
   agenda: (id: string) => ['search', 'agenda', id] as const,
+  availability: (id: string) => ['search', 'availability', id] as const,
   changeSuccess: ['search', 'change-success'] as const,
   changeRisk: (id: string) => ['record', id, 'risk'] as const,
   problemCandidates: ['tickets', 'candidates'] as const,

@@ -1,4 +1,5 @@
-// Package httpapi serves the suggestions from similar tickets, and describes automatic assignments for a ticket's history.
+// Package httpapi serves the suggestions from similar tickets and the availability of a team's members, and describes automatic
+// assignments for a ticket's history.
 package httpapi
 
 import (
@@ -13,8 +14,11 @@ import (
 // Module returns what the routing area adds to the API.
 func Module() api.Module {
 	return api.Module{
-		Routes:        func(router *api.Router, server *api.Server) { routes{server}.registerSuggestions(router) },
-		Classes:       api.RouteClasses{api.ForBrowser: {"ticket-suggestions"}},
+		Routes: func(router *api.Router, server *api.Server) {
+			routes{server}.registerSuggestions(router)
+			routes{server}.registerAvailability(router)
+		},
+		Classes:       api.RouteClasses{api.ForBrowser: {"ticket-suggestions", "team-availability", "ticket-availability"}},
 		Fields:        map[string]api.FieldOptions{trait.FieldAssignmentLog: api.Computed | api.Internal},
 		DescribeEntry: describeAssignment,
 	}

@@ -117,22 +117,18 @@ func (r *assignmentRun) waitingTickets(team *record.State, members []record.ID) 
 
 // candidates returns those of a team's members who can work on a ticket and are not absent.
 func (r *assignmentRun) candidates(members []record.ID, state *record.State) (candidates []routing.Candidate) {
-	site := state.Space.Site()
 	for _, id := range members {
-		person := r.records.Get(id)
-		if person != nil && r.records.AbsentUntil(person, site, r.env.Now()) == "" && mayWorkOn(r.records, id, state) &&
-			receivesSite(r.records, id, site) {
+		if IsAvailableFor(r.records, id, state, r.env.Now()) {
 			candidates = append(candidates, routing.Candidate{Person: id, Load: r.load(id)})
 		}
 	}
 	return candidates
 }
 
-// load returns the number of a person's open tickets in all teams. Those on hold do not count.
+// load returns the number of a person's open tickets, including those that this run has assigned.
 func (r *assignmentRun) load(person record.ID) int {
 	if _, counted := r.loads[person]; !counted {
-		open := map[string][]string{trait.FieldAssignee: {person.String()}, query.FacetPhase: {string(workflow.Open)}}
-		r.loads[person] = len(r.tickets.Matching(open))
+		r.loads[person] = OpenTickets(r.tickets, person)
 	}
 	return r.loads[person]
 }

@@ -27,6 +27,7 @@ import type { PeopleKind } from './peopleKinds';
 import classes from './people.module.css';
 import { PersonAccess } from './PersonAccess';
 import { RelatedTickets } from './RelatedTickets';
+import { TeamAvailability } from './TeamAvailability';
 
 const fieldsShownElsewhere = [
   'title',
@@ -83,6 +84,7 @@ function PersonPage({ kind, record }: { kind: PeopleKind; record: RecordView }) 
           )}
           {absences !== undefined && <Absences person={record.id} field={absences} edits={edits} />}
           {kind === 'person' && <AssignedAssets person={record} />}
+          {kind === 'team' && <TeamAvailability team={record} />}
           {kind !== 'site' && <RelatedTickets kind={kind} id={record.id} />}
           {roles !== undefined && <Roles field={roles} edits={edits} />}
           {kind === 'person' && <SignInMethods person={record.id} />}

@@ -16,6 +16,7 @@ import { RefValue } from '@/records/fields/RefValue';
 import { StatusBadge } from '@/ui/badges';
 import { PendingDot } from '@/ui/PendingDot';
 import { AffectedServices } from './AffectedServices';
+import { NobodyAvailable } from './NobodyAvailable';
 import { RequesterCard } from './RequesterCard';
 import { shownResolution } from './resolution';
 import { RequesterDevices } from './RequesterDevices';
@@ -272,6 +273,7 @@ function TicketProperty({
         {...(show === undefined || isEmpty(field) ? {} : { show })}
         {...(field.name === 'assignee' ? { openSignal: assignSignal } : {})}
       />
+      {field.name === 'team' && <NobodyAvailable ticket={ticket} />}
       {field.name === 'watchers' && <WatchButton field={field} edits={edits} />}
       {field.name === 'assignee' && <TakeButton ticket={ticket} field={field} />}
     </>

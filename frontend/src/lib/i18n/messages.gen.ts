@@ -5047,6 +5047,17 @@ export interface Messages {
   };
   routing: {
     methodHelp: string;
+    memberAvailability: string;
+    member: string;
+    availability: string;
+    openTickets: string;
+    available: string;
+    inactive: string;
+    noAgentRole: string;
+    siteNotSynced: (values: { site: string }) => string;
+    noMemberAvailable: string;
+    nobodyAvailable: string;
+    viewAvailability: string;
     absences: string;
     absencesHint: string;
     noAbsences: string;
@@ -5119,6 +5130,7 @@ export interface Messages {
     otherComments: string;
   };
   serviceStages: {
+    named: (values: { stage: string }) => string;
     live: string;
     pipeline: string;
   };
