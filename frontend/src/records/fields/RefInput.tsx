@@ -83,6 +83,7 @@ export function useOptions(target: Target, typed: string, agentsOnly = false): O
       options: rankByLabel(
         asOptions(listed.data?.rows ?? [], {
           inactive: (name) => t.people.offeredInactive({ name }),
+          stage: (label) => t.serviceStages.named({ stage: t.term(label) }),
           absent: (day) => t.routing.absentUntil({ day: formatDay(day, language) }),
         }),
         q,

@@ -5,7 +5,19 @@ import { asOptions, pickerFilter } from './refOptions';
 const row = (id: string, inactive?: boolean) =>
   ({ id, title: id, ...(inactive === undefined ? {} : { inactive }) }) as Row;
 
-const marks = { inactive: (name: string) => `${name} (inactive)`, absent: (day: string) => `Absent until ${day}` };
+const marks = {
+  inactive: (name: string) => `${name} (inactive)`,
+  absent: (day: string) => `Absent until ${day}`,
+  stage: (label: string) => label,
+};
+
+it.each([
+  ['pipeline', 'Pipeline', 'Pipeline'],
+  ['retired', 'Retired', 'Retired'],
+  ['live', 'Live', ''],
+])('names the stage of a service unless it is live: %s', (status, statusLabel, detail) => {
+  expect(asOptions([{ ...row('Mail'), kind: 'service', status, statusLabel }], marks)[0]?.detail).toBe(detail);
+});
 
 it('says first that a person is absent', () => {
   const ana: Row = { ...row('Ana'), kind: 'person', email: 'ana@example.org', absentUntil: '2027-07-16' };
