@@ -114,7 +114,11 @@ func (s readersSearch) All(ctx context.Context, q search.Request) ([]record.ID, 
 
 // narrow limits a request to what the reader may see. It returns false if the request asks only for kinds outside the scope.
 func (s readersSearch) narrow(q *search.Request) bool {
-	q.Hides = s.hides
+	if excludes := q.Hides; excludes != nil {
+		q.Hides = func(id record.ID) bool { return excludes(id) || s.hides(id) }
+	} else {
+		q.Hides = s.hides
+	}
 	if len(q.Kinds) == 0 {
 		q.Kinds = s.scope.Kinds
 		return true

@@ -49,7 +49,9 @@ func BenchmarkWhileTyping(b *testing.B) {
 		}
 	}
 	p.site.feed.FlushIndex(b.Context())
-	for name, path := range map[string]string{"articles": "/articles/fitting?text=", "known-errors": "/problems/known-errors?text="} {
+	for name, path := range map[string]string{
+		"articles": "/articles/fitting?text=", "known-errors": "/problems/known-errors?text=", "fields": "/ticket-suggestions?text=",
+	} {
 		b.Run(name, func(b *testing.B) {
 			var took []time.Duration
 			for round := 0; b.Loop(); round++ {
@@ -63,6 +65,13 @@ func BenchmarkWhileTyping(b *testing.B) {
 			b.ReportMetric(float64(took[len(took)*99/100].Microseconds())/1000, "p99-ms")
 		})
 	}
+	b.Run("accuracy", func(b *testing.B) {
+		for b.Loop() {
+			if answer := callAPI(b, p, http.MethodGet, "/ticket-suggestions/accuracy", nil); answer.Code != http.StatusOK {
+				b.Fatalf("%d %s", answer.Code, answer.Body)
+			}
+		}
+	})
 	b.Run("due", func(b *testing.B) {
 		open := p.site.tables.For(ticket.Incident).Matching(map[string][]string{query.FacetPhase: {string(workflow.Open)}})
 		var states []*record.State

@@ -34,12 +34,17 @@ var stopWords = func() map[string]bool {
 
 // Keywords returns the distinct words of a title in order and in lower case, without numbers and stop words.
 func Keywords(title string) []string {
+	return slices.DeleteFunc(KeywordsAndNumbers(title), func(word string) bool { return !strings.ContainsFunc(word, unicode.IsLetter) })
+}
+
+// KeywordsAndNumbers is like Keywords, but keeps numbers such as error codes.
+func KeywordsAndNumbers(title string) []string {
 	var words []string
 	for word := range strings.FieldsFuncSeq(strings.ToLower(title), func(r rune) bool {
 		return !unicode.IsLetter(r) && !unicode.IsDigit(r) && r != '\''
 	}) {
 		word = strings.Trim(word, "'")
-		if word == "" || stopWords[word] || strings.IndexFunc(word, unicode.IsLetter) < 0 || slices.Contains(words, word) {
+		if word == "" || stopWords[word] || slices.Contains(words, word) {
 			continue
 		}
 		words = append(words, word)

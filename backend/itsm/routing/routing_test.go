@@ -43,6 +43,8 @@ func TestSuggest(t *testing.T) {
 		"a tie":                       {[]Neighbour{with("a", .6, 0), with("b", .6, 0)}, "", 1, 2},
 		"one very similar ticket":     {[]Neighbour{with("a", .9, 0), with("b", .2, 0), with("b", .2, 0)}, "a", 1, 1},
 		"one slightly similar ticket": {[]Neighbour{with("a", .3, 0)}, "", 1, 1},
+		"a complete match":            {[]Neighbour{with("a", 1, 0), with("b", .8, 0), with("b", .8, 0), with("b", .8, 0)}, "a", 1, 1},
+		"a long complete match":       {[]Neighbour{with("a", 1, 2000), with("b", .5, 0), with("b", .5, 0)}, "a", 1, 1},
 		"incidental words":            {[]Neighbour{with("a", .05, 0), with("a", .05, 0)}, "", 0, 0},
 		"long conversations":          {[]Neighbour{with("a", .6, 9000), with("a", .6, 9000), with("b", .5, 50)}, "b", 1, 1},
 	} {

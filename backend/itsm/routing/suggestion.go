@@ -31,22 +31,27 @@ type Suggestion struct {
 
 // These values were chosen on other tickets than those that the accuracy is reported for; see the performance page of the manual.
 const (
-	maxVoters   = 10  // the most tickets that are compared
-	minOverlap  = 0.1 // below this, a ticket shares only incidental words
-	soleOverlap = 0.5 // from here, one ticket is enough for a suggestion
-	lengthSlack = 100 // bytes added to every length, so that a text of two words is not favoured too much
+	maxVoters    = 10  // the most tickets that are compared
+	minOverlap   = 0.1 // below this, a ticket shares only incidental words
+	soleOverlap  = 0.5 // from here, one ticket is enough for a suggestion
+	lengthSlack  = 100 // bytes added to every length, so that a text of two words is not favoured too much
+	missingSlack = 0.1 // added to the share of missing words, so that a complete match has a finite weight
 )
 
-// similarity discounts the overlap by the ticket's length, because a long conversation contains many words by chance.
-func (n Neighbour) similarity() float64 { return n.Overlap / math.Sqrt(float64(n.Length+lengthSlack)) }
+// similarity is the ratio of shared to missing words, which rises steeply towards a complete match. It is discounted by the ticket's
+// length, because a long conversation contains many words by chance.
+func (n Neighbour) similarity() float64 {
+	return n.Overlap / (1 - n.Overlap + missingSlack) / math.Sqrt(float64(n.Length+lengthSlack))
+}
 
-// Suggest lets the most similar tickets that have a value for a field vote on it, each with the square of its similarity. The result is
+// Suggest lets the most similar tickets that have a value for a field vote on it, each with the cube of its similarity. The result is
 // confident if the winner has more than half of the votes, and at least two tickets or one very similar one. It is zero without voters.
 func Suggest(neighbours []Neighbour, field string) Suggestion {
 	voters := votersOn(neighbours, field)
 	votes, total, winner := map[string]float64{}, 0.0, ""
 	for _, voter := range voters {
-		value, weight := voter.Values[field], voter.similarity()*voter.similarity()
+		similarity := voter.similarity()
+		value, weight := voter.Values[field], similarity*similarity*similarity
 		votes[value] += weight
 		total += weight
 		if votes[value] > votes[winner] {

@@ -46,6 +46,17 @@ journey('a ticket finds its team and assignee, and a choice made offline wins', 
     await expect(new TicketPage(b.page).status).toHaveText('In progress');
   });
 
+  await journey.step('Still offline, he measures the accuracy: the first ticket has none to learn from', async () => {
+    await b.frame.openPalette();
+    await b.frame.searchPalette('accuracy');
+    await b.frame.palette.getByRole('option', { name: 'Accuracy of suggestions' }).first().click();
+    const cells = b.page.getByRole('row', { name: 'Category' }).getByRole('cell');
+    const correct = '100 % (1 of 1)';
+    await expect(cells).toHaveText(['Category', '2', '50 % (1 of 2)', correct, correct, correct]);
+    expect(await accessibilityViolations(b.page, false)).toEqual([]);
+    await navigateInApp(b.page, `/tickets/${ticket.id}`);
+  });
+
   await journey.step('Meanwhile Ada accepts the suggestions, and it is her turn', async () => {
     await navigateInApp(page, `/tickets/${ticket.id}`);
     await suggestions(a).getByRole('button', { name: '2 of 2 similar tickets' }).first().click();

@@ -6099,6 +6099,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/ticket-suggestions/accuracy": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Measure the suggestions on the newest tickets that the user may read, each against the tickets created before it */
+        get: operations["suggestion-accuracy"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/tickets": {
         parameters: {
             query?: never;
@@ -8992,6 +9009,40 @@ export interface components {
         FailureDetail: {
             location?: string;
             message: string;
+        };
+        FieldAccuracy: {
+            /**
+             * Format: int64
+             * @description the evaluated tickets that have the commonest earlier value
+             */
+            baselineCorrect: number;
+            /**
+             * Format: int64
+             * @description the same, among the tickets that got a suggestion
+             */
+            baselineCorrectWhenSuggested: number;
+            /**
+             * Format: int64
+             * @description the evaluated tickets before which any ticket has a value
+             */
+            baselineGuessed: number;
+            /**
+             * Format: int64
+             * @description the evaluated tickets that have the suggested value
+             */
+            correct: number;
+            /**
+             * Format: int64
+             * @description the replayed tickets that have a value in the field
+             */
+            evaluated: number;
+            /** @enum {string} */
+            field: "category" | "service" | "team";
+            /**
+             * Format: int64
+             * @description the evaluated tickets that got a suggestion
+             */
+            suggested: number;
         };
         FieldEffect: {
             /** @description the new value; empty where the field is cleared */
@@ -13937,6 +13988,11 @@ export interface components {
         SuggestedArticles: {
             articles: components["schemas"]["SuggestedArticle"][];
         };
+        SuggestionAccuracy: {
+            fields: components["schemas"]["FieldAccuracy"][];
+            /** Format: int64 */
+            replayed: number;
+        };
         SupplierContact: {
             address: string;
             /**
@@ -14900,6 +14956,7 @@ export type Exposure = components['schemas']['Exposure'];
 export type FacetCount = components['schemas']['FacetCount'];
 export type Failure = components['schemas']['Failure'];
 export type FailureDetail = components['schemas']['FailureDetail'];
+export type FieldAccuracy = components['schemas']['FieldAccuracy'];
 export type FieldEffect = components['schemas']['FieldEffect'];
 export type FieldMeta = components['schemas']['FieldMeta'];
 export type FieldSuggestion = components['schemas']['FieldSuggestion'];
@@ -15345,6 +15402,7 @@ export type StoredBackup = components['schemas']['StoredBackup'];
 export type StoredBackups = components['schemas']['StoredBackups'];
 export type SuggestedArticle = components['schemas']['SuggestedArticle'];
 export type SuggestedArticles = components['schemas']['SuggestedArticles'];
+export type SuggestionAccuracy = components['schemas']['SuggestionAccuracy'];
 export type SupplierContact = components['schemas']['SupplierContact'];
 export type SupplierContacts = components['schemas']['SupplierContacts'];
 export type SupplierScorecard = components['schemas']['SupplierScorecard'];
@@ -28218,6 +28276,38 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["FieldSuggestions"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "suggestion-accuracy": {
+        parameters: {
+            query?: {
+                /** @description how many of the newest tickets to replay */
+                limit?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SuggestionAccuracy"];
                 };
             };
             /** @description An error, with a code and a message for users */

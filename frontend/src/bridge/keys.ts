@@ -43,6 +43,8 @@ export const keys = {
   availability: (id: string) => ['search', 'availability', id] as const,
   changeSuccess: ['search', 'change-success'] as const,
   changeRisk: (id: string) => ['record', id, 'risk'] as const,
+  /** In a group of its own, because the measurement is too costly to repeat after every edit. */
+  suggestionAccuracy: ['suggestion-accuracy'] as const,
   problemCandidates: ['tickets', 'candidates'] as const,
   /** Grouped with the tickets, because it depends on their replies. `text` is the workaround. */
   workaround: (id: string, text: string) => ['tickets', 'workaround', id, text] as const,

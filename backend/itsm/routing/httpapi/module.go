@@ -16,9 +16,12 @@ func Module() api.Module {
 	return api.Module{
 		Routes: func(router *api.Router, server *api.Server) {
 			routes{server}.registerSuggestions(router)
+			routes{server}.registerAccuracy(router)
 			routes{server}.registerAvailability(router)
 		},
-		Classes:       api.RouteClasses{api.ForBrowser: {"ticket-suggestions", "team-availability", "ticket-availability"}},
+		Classes: api.RouteClasses{
+			api.ForBrowser: {"ticket-suggestions", "suggestion-accuracy", "team-availability", "ticket-availability"},
+		},
 		Fields:        map[string]api.FieldOptions{trait.FieldAssignmentLog: api.Computed | api.Internal},
 		DescribeEntry: describeAssignment,
 	}

@@ -33,10 +33,10 @@ const learnedShare = 0.8
 // pastTicket is a row of the file, by column.
 type pastTicket map[string]string
 
-// accuracy counts the outcomes for one field. Only tickets that have a value in it are tested.
+// accuracy also counts how often the winning value is right, whether or not it is shown.
 type accuracy struct {
-	tested, commonestRight, bestRight      int
-	shown, shownRight, commonestRightShown int
+	routing.Accuracy
+	bestRight int
 }
 
 // BenchmarkAccuracy reports how often the suggestions are right for the tickets of a file, beside always guessing the commonest value.
@@ -55,9 +55,9 @@ func BenchmarkAccuracy(b *testing.B) {
 	for _, field := range fields {
 		a := results[field]
 		b.Logf(
-			"%s (%d tickets): commonest value %s, best guess %s; shown for %s, then right in %s (commonest value %s)", field, a.tested,
-			percent(a.commonestRight, a.tested), percent(a.bestRight, a.tested), percent(a.shown, a.tested),
-			percent(a.shownRight, a.shown), percent(a.commonestRightShown, a.shown),
+			"%s (%d tickets): commonest value %s, best guess %s; shown for %s, then right in %s (commonest value %s)", field, a.Evaluated,
+			percent(a.BaselineCorrect, a.Evaluated), percent(a.bestRight, a.Evaluated), percent(a.Suggested, a.Evaluated),
+			percent(a.Correct, a.Suggested), percent(a.BaselineCorrectWhenSuggested, a.Suggested),
 		)
 	}
 }
@@ -68,7 +68,10 @@ func TestAccuracyIsMeasuredOnUnseenTickets(t *testing.T) {
 		vpn, printer, {"title": "VPN drops", "team": "desk"}, {"title": "Badge lost", "team": "facilities"}, {"title": "Printer jams"},
 	}
 	got := evaluate(t, []pastTicket{printer, printer, vpn}, later, []string{"team"})["team"]
-	if want := (accuracy{tested: 4, commonestRight: 2, bestRight: 2, shown: 3, shownRight: 2, commonestRightShown: 2}); *got != want {
+	counts := routing.Accuracy{
+		Evaluated: 4, Suggested: 3, Correct: 2, BaselineGuessed: 4, BaselineCorrect: 2, BaselineCorrectWhenSuggested: 2,
+	}
+	if want := (accuracy{Accuracy: counts, bestRight: 2}); *got != want {
 		t.Errorf("got %+v, want %+v", *got, want)
 	}
 }
@@ -107,8 +110,10 @@ func evaluate(t testing.TB, earlier, later []pastTicket, fields []string) map[st
 			t.Fatal(err)
 		}
 		for _, field := range fields {
-			if past[field] != "" {
-				results[field].count(past[field], commonest[field], routing.Suggest(neighbours, field))
+			suggestion := routing.Suggest(neighbours, field)
+			results[field].Count(past[field], commonest[field], suggestion)
+			if past[field] != "" && suggestion.Value == past[field] {
+				results[field].bestRight++
 			}
 		}
 	}
@@ -137,38 +142,42 @@ func indexTickets(t testing.TB, tickets []pastTicket) (*search.Index, map[record
 }
 
 // commonestValue returns the value that most tickets have in a field.
-func commonestValue(tickets []pastTicket, field string) (commonest string) {
-	counts := map[string]int{}
+func commonestValue(tickets []pastTicket, field string) string {
+	var baseline routing.Baseline
 	for _, past := range tickets {
-		if value := past[field]; value != "" {
-			if counts[value]++; counts[value] > counts[commonest] {
-				commonest = value
+		baseline.Learn(past[field])
+	}
+	return baseline.Guess
+}
+
+func TestErrorCodesOutweighManyLooseMatches(t *testing.T) {
+	for _, title := range []string{"Kiosk fault ", "Lobby kiosk stops at startup and shows fault "} {
+		rare, common := pastTicket{"title": title + "809", "team": "network"}, pastTicket{"title": title + "691", "team": "hardware"}
+		described := pastTicket{"title": title + "809", "body": "Since this morning", "team": "network"}
+		for _, counts := range [][2]int{{3, 6}, {1, 100}} {
+			earlier := slices.Concat(slices.Repeat([]pastTicket{rare}, counts[0]), slices.Repeat([]pastTicket{common}, counts[1]))
+			if got := evaluate(t, earlier, []pastTicket{rare, common, described}, []string{"team"})["team"]; got.Correct != 3 {
+				t.Errorf("%q with %v tickets: got %+v", title, counts, *got)
 			}
 		}
 	}
-	return commonest
 }
 
-// count adds the outcome for a ticket whose real value is actual.
-func (a *accuracy) count(actual, commonest string, suggestion routing.Suggestion) {
-	add := func(counter *int, applies bool) {
-		if applies {
-			*counter++
+func TestDatesAndTimesSuggestNothing(t *testing.T) {
+	for _, when := range []string{"2027-03-15", "15.03.2027", "3/15/2027", "10:45", "2027-03-15T10:45:00Z"} {
+		earlier := slices.Repeat([]pastTicket{{"title": "Printer jammed " + when, "team": "desk"}}, 3)
+		later := []pastTicket{{"title": "Badge lost " + when, "team": "facilities"}}
+		if got := evaluate(t, earlier, later, []string{"team"})["team"]; got.Suggested != 0 {
+			t.Errorf("%s led to a suggestion", when)
 		}
 	}
-	a.tested++
-	add(&a.commonestRight, commonest == actual)
-	add(&a.bestRight, suggestion.Value == actual)
-	add(&a.shown, suggestion.IsConfident)
-	add(&a.shownRight, suggestion.IsConfident && suggestion.Value == actual)
-	add(&a.commonestRightShown, suggestion.IsConfident && commonest == actual)
 }
 
 func TestOneSharedWordSuggestsNothing(t *testing.T) {
 	earlier := slices.Repeat([]pastTicket{{"title": "Laptop screen broken", "team": "desk"}}, 10)
 	for title, want := range map[string]int{"Chair broken": 0, "Broken": 0, "Screen broken": 1} {
-		if got := evaluate(t, earlier, []pastTicket{{"title": title, "team": "desk"}}, []string{"team"})["team"]; got.shown != want {
-			t.Errorf("%q has %d suggestions, want %d", title, got.shown, want)
+		if got := evaluate(t, earlier, []pastTicket{{"title": title, "team": "desk"}}, []string{"team"})["team"]; got.Suggested != want {
+			t.Errorf("%q has %d suggestions, want %d", title, got.Suggested, want)
 		}
 	}
 }

@@ -13,7 +13,7 @@ const parents = {
   '/figures/hourly-rates': '/figures/money',
 };
 
-/** Navigates between the reporting screens, from dashboards to finance and the portfolio. */
+/** Navigates between the reporting screens, such as dashboards, finance and the portfolio. */
 export function ReportsNav() {
   const t = useText();
   const kinds = [
@@ -33,6 +33,7 @@ export function ReportsNav() {
         ...kinds.map(({ list, texts }) => ({ to: list.to, label: texts(t).plural })),
         { to: '/figures/money', label: t.reports.finance },
         { to: '/figures/portfolio', label: t.reports.portfolio },
+        { to: '/figures/suggestions', label: t.routing.accuracyTab },
       ]}
     />
   );

@@ -4,3 +4,4 @@ export { ReportBuilder } from './builder/ReportBuilder';
 export { SavedReport, ScheduleServiceReport } from './saved/SavedReport';
 export { PortfolioScreen } from './Portfolio';
 export { ServicePerformance, RecordMetric, TargetsScreen } from './Targets';
+export { SuggestionAccuracyScreen } from './SuggestionAccuracy';

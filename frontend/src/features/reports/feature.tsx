@@ -31,6 +31,7 @@ const {
   SavedReport,
   ScheduleServiceReport,
   ServicePerformance,
+  SuggestionAccuracyScreen,
   TargetsScreen,
 } = lazyComponents(() => import('./components'));
 
@@ -195,6 +196,7 @@ export const reporting: Feature = {
   paletteEntries: [
     { to: explorerPath, label: (t) => t.reportBuilder.title, icon: IconChartBar },
     { to: '/figures/money', label: (t) => t.finance.monthEndClose, icon: IconCoins },
+    { to: '/figures/suggestions', label: (t) => t.routing.accuracy, icon: IconTarget },
     ...[targets, reports, ...listedKinds].map(listEntry),
   ],
   screens: [
@@ -202,6 +204,7 @@ export const reporting: Feature = {
     { path: explorerPath, show: ReportBuilder },
     { path: '/figures/money', show: FinanceScreen },
     { path: '/figures/portfolio', show: PortfolioScreen },
+    { path: '/figures/suggestions', show: SuggestionAccuracyScreen },
     ...recordScreens(targets, { list: TargetsScreen }),
     ...recordScreens(reports, { form: () => <Navigate to={explorerPath} replace /> }),
     ...recordScreens(comments).filter(({ path }) => path === comments.page),
