@@ -1,5 +1,5 @@
 import { Stack } from '@mantine/core';
-import { useQuery } from '@tanstack/react-query';
+import { queryOptions, useQuery } from '@tanstack/react-query';
 import type { FieldAccuracy } from '@/bridge/api.gen';
 import { loaderOf } from '@/bridge/http';
 import { keys } from '@/bridge/keys';
@@ -9,17 +9,25 @@ import { AreaPage } from '@/ui/area';
 import { Loaded } from '@/ui/states';
 import { ReportsNav } from './ReportsNav';
 
+/** Each replayed ticket costs a search, which adds up to seconds on a large site. A small sample is shown meanwhile. */
+const previewSize = 20;
+const fullSize = 200;
+
+const accuracyOf = (limit: number) =>
+  queryOptions({
+    queryKey: [...keys.suggestionAccuracy, limit],
+    queryFn: loaderOf('/ticket-suggestions/accuracy', { query: { limit } }),
+    gcTime: 0,
+  });
+
 /** Shows how often the suggested category, service and team are correct for the newest tickets. Each visit measures it again. */
 export function SuggestionAccuracyScreen() {
   const t = useText();
-  const query = useQuery({
-    queryKey: keys.suggestionAccuracy,
-    queryFn: loaderOf('/ticket-suggestions/accuracy', {}),
-    gcTime: 0,
-  });
+  const preview = useQuery(accuracyOf(previewSize));
+  const full = useQuery({ ...accuracyOf(fullSize), enabled: preview.data?.replayed === previewSize });
   return (
     <AreaPage title={t.routing.accuracy} nav={<ReportsNav />}>
-      <Loaded query={query}>
+      <Loaded query={full.isPending ? preview : full}>
         {({ replayed, fields }) =>
           fields.every(({ evaluated }) => evaluated === 0) ? (
             <p className="muted">{t.routing.nothingToEvaluate}</p>
@@ -33,6 +41,7 @@ export function SuggestionAccuracyScreen() {
           )
         }
       </Loaded>
+      <p aria-live="polite">{full.isLoading && t.routing.preliminary({ count: fullSize })}</p>
     </AreaPage>
   );
 }

@@ -5081,6 +5081,7 @@ export interface Messages {
     baselineHint: string;
     accuracyCaveat: string;
     nothingToEvaluate: string;
+    preliminary: (values: { count: number }) => string;
     field: string;
     evaluated: string;
     suggested: string;
