@@ -131,7 +131,7 @@ func (s *Server) listApprovals(ctx context.Context, _ *struct{}) (*Body[PendingA
 	if err != nil {
 		return nil, err
 	}
-	pending.Direct, err = v.directApprovals()
+	pending.Direct, err = directApprovals(v)
 	return Respond(pending, err)
 }
 

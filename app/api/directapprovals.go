@@ -14,11 +14,11 @@ const directApprovalsMax = 50
 
 // directApprovals returns the oldest tickets that await approval without configured approvers, and that the actor's roles may approve.
 // The actor's own requests are left out.
-func (se *Services) directApprovals() ([]Ref, error) {
+func directApprovals(v *Services) ([]Ref, error) {
 	var all []Ref
-	for _, kind := range se.Kinds {
-		machine, hasWorkflow := se.Desk.Workflow(kind.Name)
-		if !hasWorkflow || !kind.Has(trait.HasApprovals) || !se.Desk.RulesOf(kind.Name).IsTicket {
+	for _, kind := range v.Kinds {
+		machine, hasWorkflow := v.Desk.Workflow(kind.Name)
+		if !hasWorkflow || !kind.Has(trait.HasApprovals) || !v.Desk.RulesOf(kind.Name).IsTicket {
 			continue
 		}
 		for _, status := range machine.States() {
@@ -26,20 +26,20 @@ func (se *Services) directApprovals() ([]Ref, error) {
 			if !asks {
 				continue
 			}
-			ids := se.Tables.For(kind.Name).Matching(map[string][]string{
+			ids := v.Tables.For(kind.Name).Matching(map[string][]string{
 				trait.FieldStatus: {status.Key}, trait.FieldDeciders: {query.None},
 			})
-			if len(ids) == 0 || !slices.Contains(se.Desk.Approvals().DirectApprovers(approve), se.Actor.Person) {
+			if len(ids) == 0 || !slices.Contains(v.Desk.Approvals().DirectApprovers(approve), v.Actor.Person) {
 				continue
 			}
 			slices.SortFunc(ids, func(a, b record.ID) int { return bytes.Compare(a[:], b[:]) })
 			for _, id := range ids[:min(len(ids), directApprovalsMax)] {
-				state, err := se.Store.View(id)
+				state, err := v.Store.View(id)
 				if err != nil {
 					return nil, err
 				}
-				if state != nil && se.Desk.Approvals().IsUnasked(state) && state.Shown(trait.FieldCaller).AsRef() != se.Actor.Person {
-					all = append(all, *se.Ref(id))
+				if state != nil && v.Desk.Approvals().IsUnasked(state) && state.Shown(trait.FieldCaller).AsRef() != v.Actor.Person {
+					all = append(all, *v.Ref(id))
 				}
 			}
 		}

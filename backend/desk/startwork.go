@@ -88,7 +88,7 @@ func assignsOrAnswers(m *record.Mutation) bool {
 }
 
 // startDraft returns a person's edit that moves a ticket out of its initial status. state is the ticket as it is stored, and after as it
-// will be by then. It returns nil for any other record or status, if the person may not edit the ticket, if there is no status to move to, or
+// will be by then. It returns nil for any other record or status, if the person may not edit the ticket, if no status can follow, or
 // while a node runs a release that would reopen a ticket which a colleague has resolved in the meantime.
 func (d Transitions) startDraft(state, after *record.State, person record.ID, onlyAssigned bool) (*record.Draft, error) {
 	machine, hasWorkflow := d.WorkflowOf(after)

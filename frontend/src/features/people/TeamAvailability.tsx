@@ -4,6 +4,7 @@ import type { MemberAvailability, RecordView } from '@/bridge/api.gen';
 import { loaderOf } from '@/bridge/http';
 import { keys } from '@/bridge/keys';
 import { formatDay } from '@/lib/absences';
+import { formatLocale } from '@/lib/i18n';
 import { RecordLink } from '@/records/links';
 import { fieldNamed } from '@/records/page/RecordPage';
 import { useLanguage, useText } from '@/state/language';
@@ -57,7 +58,7 @@ export function TeamAvailability({ team }: { team: RecordView }) {
                   {describe(member)}
                 </Table.Td>
                 <Table.Td ta="right" className="num">
-                  {member.openTickets.toLocaleString(language)}
+                  {member.openTickets.toLocaleString(formatLocale(language))}
                 </Table.Td>
               </Table.Tr>
             ))}
