@@ -19,6 +19,7 @@ import { EraseButton } from '../EraseButton';
 import { FieldConflict } from './ConflictCard';
 import classes from './longText.module.css';
 import { useFieldEdit } from './useFieldEdit';
+import { useFocusAfterEditing } from './useFocusAfterEditing';
 
 interface LongTextProps {
   recordId: string;
@@ -57,6 +58,7 @@ export function LongText({
   const t = useText();
   const label = fieldLabel(t, field.label);
   const edit = useFieldEdit(recordId, field, edits);
+  const editButton = useFocusAfterEditing(edit.editing !== null);
   const text = typeof field.value === 'string' ? field.value : '';
   const { begin } = edit;
   const handledSignal = useRef(0);
@@ -106,6 +108,7 @@ export function LongText({
         {edit.hasDraft && edit.editing === null && <DraftHint draftKey={edit.draftKey} className={classes.draft} />}
         {edit.editing === null && !readOnly && text !== '' && (
           <TextButton
+            ref={editButton}
             neutral
             onClick={edit.begin}
             aria-label={`${t.common.edit}: ${label}`}

@@ -20,6 +20,7 @@ import { RefInput } from './RefInput';
 import { describeSampleSource, sampleSourcesField } from './sampleSources';
 import { type FieldSpec, currencyOf, withDefaultValue, resolveFieldSpec, formatFieldValue } from './spec';
 import { type FieldEdit, useFieldEdit } from './useFieldEdit';
+import { useFocusAfterEditing } from './useFocusAfterEditing';
 import { findIncompleteInput } from './useSubmission';
 import { PropertyValue } from './PropertyValue';
 
@@ -67,6 +68,7 @@ export function Property({ recordId, kind, edits, show, extra, link, addNew, ope
   const field = withDefaultValue(kind, of.field);
   const spec = resolveFieldSpec(t, meta, kind, field);
   const edit = useFieldEdit(recordId, field, edits, { showsError: queryFields.includes(field.name) });
+  const editButton = useFocusAfterEditing(edit.editing !== null);
   const fixed = field.readOnly === true || derivedRules.includes(spec.rule) || spec.type === 'entry';
   const currency = currencyOf(meta, of.siblings?.find(({ name }) => name === 'currency')?.value);
   const words = formatFieldValue(t, language, field, spec.choices, currency);
@@ -87,6 +89,7 @@ export function Property({ recordId, kind, edits, show, extra, link, addNew, ope
       ) : (
         <div className={classes.beside}>
           <PropertyValue
+            ref={editButton}
             label={spec.label}
             readOnly={fixed}
             edit={begin}

@@ -1,4 +1,4 @@
-import { type ReactNode, useId } from 'react';
+import { type ReactNode, type Ref, useId } from 'react';
 import { useText } from '@/state/language';
 import { DraftHint } from './DraftHint';
 import classes from './property.module.css';
@@ -10,6 +10,7 @@ export function PropertyValue({
   edit,
   draftKey,
   children,
+  ref,
 }: {
   label: string;
   readOnly: boolean;
@@ -17,12 +18,14 @@ export function PropertyValue({
   /** The key of the field's draft, if it has one. */
   draftKey: string | undefined;
   children: ReactNode;
+  ref: Ref<HTMLButtonElement>;
 }) {
   const t = useText();
   const id = useId();
   if (readOnly) return <div className={classes.value}>{children}</div>;
   return (
     <button
+      ref={ref}
       type="button"
       className={classes.value}
       onClick={edit}

@@ -9,6 +9,7 @@ import { DraftHint } from './DraftHint';
 import { FieldConflict } from './ConflictCard';
 import classes from './longText.module.css';
 import { useFieldEdit } from './useFieldEdit';
+import { useFocusAfterEditing } from './useFocusAfterEditing';
 
 /**
  * A record's title as its heading, edited in place unless it is read-only: Enter or leaving the input saves, and Escape closes it. A sync
@@ -27,6 +28,7 @@ export function TitleField({
 }) {
   const t = useText();
   const edit = useFieldEdit(recordId, field, edits);
+  const editButton = useFocusAfterEditing(edit.editing !== null);
   const label = fieldLabel(t, field.label);
   const text = typeof field.value === 'string' ? field.value : '';
   const begin = edit.begin;
@@ -45,7 +47,13 @@ export function TitleField({
             {readOnly ? (
               text
             ) : (
-              <button type="button" className={classes.titleButton} onClick={begin} title={t.ticket.editTitle}>
+              <button
+                ref={editButton}
+                type="button"
+                className={classes.titleButton}
+                onClick={begin}
+                title={t.ticket.editTitle}
+              >
                 {text === '' ? t.ticket.noTitle : text}
               </button>
             )}
