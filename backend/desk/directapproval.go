@@ -13,7 +13,8 @@ import (
 type DirectApproval struct {
 	Request workflow.Transition // asks for the approval; zero if the ticket awaits it already
 	Approve workflow.Transition
-	People  []record.ID // the active people who have one of the roles of Approve
+	Reject  workflow.Transition // zero unless the ticket awaits the approval and can be rejected
+	People  []record.ID         // the active people who have one of the roles of Approve
 }
 
 // DirectApprovalOf returns the direct approval that a ticket awaits, or that is the only way forward from its initial status, or else nil.
@@ -26,7 +27,7 @@ func (d Approvals) DirectApprovalOf(state *record.State) *DirectApproval {
 	}
 	var direct DirectApproval
 	if status := state.Text(trait.FieldStatus); d.IsUnasked(state) {
-		direct.Approve, _, _ = machine.Decision(status)
+		direct.Approve, direct.Reject, _ = machine.Decision(status)
 	} else if status == machine.Initial() {
 		direct.Request, direct.Approve = requiredApprovalAfter(machine, status)
 	}

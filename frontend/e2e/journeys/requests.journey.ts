@@ -1,3 +1,4 @@
+import { accessibilityViolations } from '../support/accessibility';
 import { type Desktop, expect, journey } from '../support/world';
 
 interface Created {
@@ -70,6 +71,7 @@ journey(
     const waiting = b.page.getByRole('list', { name: 'Awaiting your approval' });
     await b.page.goto(new URL('/my-work', b.page.url()).href);
     await expect(waiting).toContainText('Standard laptop', soon);
+    expect(await accessibilityViolations(b.page, false)).toEqual([]);
     await b.frame.workOffline(true);
     await waiting.getByRole('link', { name: 'Standard laptop' }).click();
     const his = b.page.getByRole('region', { name: 'Approval' });

@@ -171,7 +171,13 @@ journey('an agent works through a queue, and an offline answer keeps a colleague
       .click();
     await expect(ticket.status).toHaveText('Awaiting approval');
     await expect(page.getByText('You may approve it yourself')).toBeVisible();
-    await ticket.step('Approve');
+    await page.keyboard.press('x');
+    await expect(page.getByRole('dialog').getByRole('textbox')).toBeFocused();
+    await page.keyboard.press('Escape');
+    await page.getByRole('button', { name: 'Edit: Assignee' }).click();
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('button', { name: 'Edit: Assignee' })).toBeFocused();
+    await page.getByRole('button', { name: 'Approve', exact: true }).click();
     await expect(page.getByText('requires a team, but there is none yet')).toBeVisible();
     const team = await device.call<{ id: string }>('POST', '/records/team', { fields: { title: 'Desk' } });
     await expect(page.getByText('requires a team, but there is none yet')).toBeHidden();

@@ -8448,10 +8448,14 @@ export interface components {
         DirectApproval: {
             /** @description the label of the transition that gives it */
             approve: string;
+            /** @description the status that follows the approval */
+            approveTo: string;
             /** @description you have one of the roles */
             mayApprove: boolean;
             /** @description the names of up to three people with one of the roles */
             people?: string[];
+            /** @description the status that follows a rejection, once the approval has been requested */
+            rejectTo?: string;
             /** @description the label of the transition that requests it, unless that has been taken */
             request?: string;
             /** @description the roles that may approve */

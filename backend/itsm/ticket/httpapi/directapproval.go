@@ -17,6 +17,8 @@ const exampleApproversMax = 3
 type DirectApproval struct {
 	Request    string      `json:"request,omitempty" doc:"the label of the transition that requests it, unless that has been taken"`
 	Approve    string      `json:"approve" doc:"the label of the transition that gives it"`
+	ApproveTo  string      `json:"approveTo" doc:"the status that follows the approval"`
+	RejectTo   string      `json:"rejectTo,omitempty" doc:"the status that follows a rejection, once the approval has been requested"`
 	MayApprove bool        `json:"mayApprove" doc:"you have one of the roles"`
 	Roles      []i18n.Text `json:"roles" doc:"the roles that may approve"`
 	People     []string    `json:"people,omitempty" doc:"the names of up to three people with one of the roles"`
@@ -30,6 +32,8 @@ func directApproval(v *api.Services, state *record.State) *DirectApproval {
 	}
 	view := &DirectApproval{
 		Approve:    cmp.Or(direct.Approve.Label, v.Label(state.Kind, trait.FieldStatus, direct.Approve.To)),
+		ApproveTo:  direct.Approve.To,
+		RejectTo:   direct.Reject.To,
 		MayApprove: slices.Contains(direct.People, v.Actor.Person),
 		Roles:      i18n.Each(v.Desk.Rulebook().Policy.RoleLabel, direct.Approve.Roles),
 	}

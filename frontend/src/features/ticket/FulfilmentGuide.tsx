@@ -3,33 +3,44 @@ import { useQuery } from '@tanstack/react-query';
 import type { DirectApproval, TicketView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
+import { DirectDecision } from './DirectDecision';
 
-/** Says what to do when a request is blocked: nobody is asked for its approval, or there is no team to fulfil it. */
+/** Says what to do when a request is blocked: it needs a direct approval, it was rejected, or there is no team to fulfil it. */
 export function FulfilmentGuide({ ticket }: { ticket: TicketView }) {
-  if (ticket.directApproval !== undefined) return <ApprovalSteps approval={ticket.directApproval} />;
+  if (ticket.directApproval !== undefined) return <ApprovalSteps ticket={ticket} approval={ticket.directApproval} />;
+  if (ticket.kind === 'request' && ticket.status.key === 'rejected' && ticket.status.phase === 'paused')
+    return <Rejected />;
   const needsTeam =
     ticket.kind === 'request' && ticket.next.some((next) => next.required.some(({ name }) => name === 'team'));
   return needsTeam ? <MissingTeam /> : null;
 }
 
-function ApprovalSteps({ approval }: { approval: DirectApproval }) {
+function ApprovalSteps({ ticket, approval }: { ticket: TicketView; approval: DirectApproval }) {
   const t = useText();
-  const approve = t.term(approval.approve);
   return (
     <Alert role="note" color="yellow" variant="light" title={t.requests.approvalFirst}>
       {approval.request !== undefined && (
         <div>{t.requests.requestApprovalStep({ request: t.term(approval.request) })}</div>
       )}
       {approval.mayApprove ? (
-        <div>{t.requests.approveYourself({ approve })}</div>
+        <div>{t.requests.approveYourself}</div>
       ) : (
         <>
-          <div>{t.requests.askApprover({ approve, roles: approval.roles.join(', ') })}</div>
+          <div>{t.requests.askApprover({ roles: approval.roles.join(', ') })}</div>
           {approval.people !== undefined && (
             <div>{t.requests.exampleApprovers({ people: approval.people.join(', ') })}</div>
           )}
         </>
       )}
+      {approval.mayApprove && approval.request === undefined && <DirectDecision ticket={ticket} />}
+    </Alert>
+  );
+}
+
+function Rejected() {
+  return (
+    <Alert role="note" variant="light">
+      {useText().requests.rejectedStaysOpen}
     </Alert>
   );
 }

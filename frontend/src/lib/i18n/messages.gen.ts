@@ -4880,9 +4880,10 @@ export interface Messages {
     unaskedHint: string;
     approvalFirst: string;
     requestApprovalStep: (values: { request: string }) => string;
-    approveYourself: (values: { approve: string }) => string;
+    approveYourself: string;
+    rejectedStaysOpen: string;
     openToDecide: string;
-    askApprover: (values: { approve: string; roles: string }) => string;
+    askApprover: (values: { roles: string }) => string;
     exampleApprovers: (values: { people: string }) => string;
     noTeamYet: string;
     noApprover: string;

@@ -1,4 +1,4 @@
-import { Button, Kbd, TextInput } from '@mantine/core';
+import { Button, TextInput } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
 import { type SubmitEvent, useState } from 'react';
 import { api } from '@/bridge/api';
@@ -9,6 +9,7 @@ import { useIsOutage } from '@/state/outage';
 import { useShortcuts } from '@/state/shortcuts';
 import { toast, toastError } from '@/state/toasts';
 import classes from './approval.module.css';
+import { KeyHint } from '@/ui/KeyHint';
 import { revealForm } from '@/ui/reveal';
 
 interface VoteProps {
@@ -17,7 +18,7 @@ interface VoteProps {
   /** the record's name, added to the buttons' accessible names when several votes are listed */
   recordName?: string;
   approval: ApprovalView;
-  /** enables the shortcuts y (approve) and d (reject) */
+  /** enables the shortcuts y (approve) and x (reject) */
   keyboard?: boolean;
   /** the ID of the CAB meeting in which the vote is cast */
   meeting?: string;
@@ -55,12 +56,7 @@ export function Vote({ id, recordName, approval, keyboard = false, meeting }: Vo
         ]
       : [],
   );
-  const hint = (key: string) =>
-    keyboard ? (
-      <Kbd size="xs" aria-hidden>
-        {key}
-      </Kbd>
-    ) : undefined;
+  const hint = (key: string) => (keyboard ? <KeyHint letter={key} /> : undefined);
   const accessibleName = (label: string) => (recordName === undefined ? undefined : `${label}: ${recordName}`);
   if (refusing)
     return (

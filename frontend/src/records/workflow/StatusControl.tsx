@@ -1,16 +1,14 @@
 import { Button, Menu } from '@mantine/core';
 import { IconChevronDown } from '@tabler/icons-react';
-import { useLayoutEffect, useRef, useState } from 'react';
+import { useLayoutEffect, useRef } from 'react';
 import type { RecordView, Transition } from '@/bridge/api.gen';
 import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { StatusBadge } from '@/ui/badges';
-import { needsTransitionForm, TransitionForm } from './TransitionForm';
 import { isRepeatedClick } from '@/lib/clicks';
 import { DropdownMenu } from '@/ui/dropdowns';
-import { useStatusToast } from './useStatusToast';
-import { useTransitions } from './useTransitions';
+import { useStatusChange } from './useStatusChange';
 import classes from './status.module.css';
 
 interface StatusControlProps {
@@ -29,23 +27,13 @@ interface StatusControlProps {
  */
 export function StatusControl({ record, status, next: available, edits, open, setOpen }: StatusControlProps) {
   const t = useText();
-  const [chosen, setChosen] = useState<Transition | null>(null);
-  const transitions = useTransitions(record.id);
-  const offerUndo = useStatusToast();
+  const { move, busy, form } = useStatusChange(record, status.key, available, edits);
   const button = useRef<HTMLButtonElement>(null);
   // A shortcut can open the menu while its button is scrolled out of view, which would hide the menu too.
   useLayoutEffect(() => {
     if (open) button.current?.scrollIntoView({ block: 'nearest' });
   }, [open]);
-  const move = (next: Transition) => {
-    if (needsTransitionForm(next)) setChosen(next);
-    else
-      transitions.run(async () => {
-        if (await edits.save('transition', [{ op: 'transition', to: next.to, from: status.key, with: {} }]))
-          offerUndo(record, next);
-      });
-  };
-  const usable = transitions.busy ? [] : available.filter((next) => next.allowed);
+  const usable = busy ? [] : available.filter((next) => next.allowed);
   const resolving = usable.find((next) => next.phase === 'resolved');
   useShortcuts(
     usable.map((next) => ({
@@ -82,7 +70,7 @@ export function StatusControl({ record, status, next: available, edits, open, se
           {available.map((next) => (
             <Menu.Item
               key={next.to}
-              disabled={!next.allowed || transitions.busy}
+              disabled={!next.allowed || busy}
               onClick={(click) => {
                 if (!isRepeatedClick(click)) move(next);
               }}
@@ -95,18 +83,7 @@ export function StatusControl({ record, status, next: available, edits, open, se
           ))}
         </Menu.Dropdown>
       </DropdownMenu>
-      {chosen !== null && (
-        // The form keeps its fields, but its warning follows the number of open tasks.
-        <TransitionForm
-          record={record}
-          from={status.key}
-          next={{ ...chosen, tasks: (available.find(({ to }) => to === chosen.to) ?? chosen).tasks ?? 0 }}
-          edits={edits}
-          close={() => {
-            setChosen(null);
-          }}
-        />
-      )}
+      {form}
     </>
   );
 }
