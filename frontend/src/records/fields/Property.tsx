@@ -1,5 +1,5 @@
 import { Button, Group, Input } from '@mantine/core';
-import { useCallbackRef } from '@mantine/hooks';
+import { useCallbackRef, useWindowEvent } from '@mantine/hooks';
 import { type KeyboardEvent, type ReactNode, type Ref, useEffect, useRef, useState } from 'react';
 import type { FieldView } from '@/bridge/api.gen';
 import type { FieldRule } from '@/bridge/types';
@@ -156,6 +156,12 @@ function PropertyEditor({
   const t = useText();
   // It is kept as it was when editing began, so that a colleague's later edit is not overwritten unseen.
   const [subcategory] = useState(siblings?.find(({ name, readOnly }) => name === 'subcategory' && readOnly !== true));
+  // Once it has lost the focus, a picker would choose the only match of a half-typed search, which is saved at once here.
+  useWindowEvent('pointerdown', ({ target }) => {
+    const isPicker = spec.rule !== 'set' && (spec.type === 'ref' || spec.type === 'choice');
+    if (isPicker && target instanceof Element && target.closest(`[data-field="${spec.name}"], [data-portal]`) === null)
+      edit.leave();
+  });
   const { editing } = edit;
   if (editing === null) return null;
   if (spec.rule !== 'set' && spec.type === 'ref') {

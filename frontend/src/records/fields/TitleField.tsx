@@ -33,6 +33,8 @@ export function TitleField({
   const text = typeof field.value === 'string' ? field.value : '';
   const begin = edit.begin;
   const readOnly = field.readOnly === true;
+  // A draft that was left with Escape must not be saved merely because its editor was opened and closed.
+  const hasTyped = useRef(false);
   const handledSignal = useRef(0);
   useEffect(() => {
     if (openSignal === handledSignal.current) return;
@@ -66,9 +68,16 @@ export function TitleField({
             autoFocus
             value={typeof edit.editing.value === 'string' ? edit.editing.value : ''}
             onChange={(e) => {
+              hasTyped.current = true;
               edit.change(e.currentTarget.value);
             }}
-            onBlur={() => void edit.commit()}
+            onFocus={() => {
+              hasTyped.current = false;
+            }}
+            onBlur={() => {
+              if (hasTyped.current) void edit.commit();
+              else edit.leave();
+            }}
             onKeyDown={(event) => {
               if (event.key === 'Enter') void edit.commit();
               else if (event.key === 'Escape') edit.leave();

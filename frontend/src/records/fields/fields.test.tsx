@@ -327,3 +327,14 @@ describe('valueText', () => {
     expect(formatFieldValue(t, 'en', { type: 'money', value: 690 }, [], currency)).toBe(words);
   });
 });
+
+it('keeps a title that was left with Escape as a draft until it is edited again', async () => {
+  const requests = mockApi(responses({ 'POST /records/r1/changes': makeRecord([text]) }));
+  const saves = () => requests.filter(({ path }) => path === '/records/r1/changes');
+  await renderWithProviders(<Title />);
+  for (const keys of [' down{Escape}', '{Tab}', '!{Tab}']) {
+    await userEvent.click(screen.getByRole('button', { name: 'VPN' }));
+    await userEvent.keyboard(keys);
+  }
+  await expect.poll(saves).toMatchObject([{ body: { changes: [{ value: 'VPN down!' }] } }]);
+});
