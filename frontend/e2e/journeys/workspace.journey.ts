@@ -177,6 +177,11 @@ journey('an agent works through a queue, and an offline answer keeps a colleague
     await page.getByRole('button', { name: 'Edit: Assignee' }).click();
     await page.keyboard.press('Escape');
     await expect(page.getByRole('button', { name: 'Edit: Assignee' })).toBeFocused();
+    await page.keyboard.press('Enter');
+    await page.keyboard.type('Blai');
+    await expect(page.getByRole('option')).toHaveText([/Blaise Pascal/]);
+    await page.getByText('You may approve it yourself').click();
+    await expect(page.getByRole('button', { name: 'Edit: Assignee' })).toHaveText('Not set');
     await page.getByRole('button', { name: 'Approve', exact: true }).click();
     await expect(page.getByText('requires a team, but there is none yet')).toBeVisible();
     const team = await device.call<{ id: string }>('POST', '/records/team', { fields: { title: 'Desk' } });
@@ -203,6 +208,16 @@ journey('an agent works through a queue, and an offline answer keeps a colleague
     await page.getByRole('button', { name: 'Assign to me' }).click();
     await expect(ticket.status).toHaveText('Awaiting approval');
     await page.keyboard.press('Control+z');
+    await expect(ticket.status).toHaveText('New');
+    await ticket.step('Request approval');
+    await expect(ticket.status).toHaveText('Awaiting approval');
+    await navigateInApp(page, '/my-work');
+    await page.getByRole('button', { name: 'Reject: Headset' }).click();
+    await page.getByRole('dialog').getByRole('textbox').fill('Which model?');
+    await page.getByRole('dialog').getByRole('button', { name: 'Reject' }).click();
+    await expect(page.getByRole('list', { name: 'Awaiting your approval' })).toBeHidden();
+    await navigateInApp(page, `/tickets/${id}`);
+    await page.getByRole('button', { name: 'Resubmit' }).click();
     await expect(ticket.status).toHaveText('New');
     await ticket.step('Request approval');
     await expect(ticket.status).toHaveText('Awaiting approval');

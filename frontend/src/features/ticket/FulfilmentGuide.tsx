@@ -2,14 +2,14 @@ import { Alert } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import type { DirectApproval, TicketView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
+import { TransitionButtons } from '@/entities/ticket/TransitionButtons';
 import { useText } from '@/state/language';
-import { DirectDecision } from './DirectDecision';
 
 /** Says what to do when a request is blocked: it needs a direct approval, it was rejected, or there is no team to fulfil it. */
 export function FulfilmentGuide({ ticket }: { ticket: TicketView }) {
   if (ticket.directApproval !== undefined) return <ApprovalSteps ticket={ticket} approval={ticket.directApproval} />;
   if (ticket.kind === 'request' && ticket.status.key === 'rejected' && ticket.status.phase === 'paused')
-    return <Rejected />;
+    return <Rejected ticket={ticket} />;
   const needsTeam =
     ticket.kind === 'request' && ticket.next.some((next) => next.required.some(({ name }) => name === 'team'));
   return needsTeam ? <MissingTeam /> : null;
@@ -32,15 +32,16 @@ function ApprovalSteps({ ticket, approval }: { ticket: TicketView; approval: Dir
           )}
         </>
       )}
-      {approval.mayApprove && approval.request === undefined && <DirectDecision ticket={ticket} />}
+      {approval.mayApprove && approval.request === undefined && <TransitionButtons ticket={ticket} keyboard />}
     </Alert>
   );
 }
 
-function Rejected() {
+function Rejected({ ticket }: { ticket: TicketView }) {
   return (
-    <Alert role="note" variant="light">
+    <Alert role="note" color="yellow" variant="light">
       {useText().requests.rejectedStaysOpen}
+      <TransitionButtons ticket={ticket} />
     </Alert>
   );
 }

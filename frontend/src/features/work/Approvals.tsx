@@ -1,14 +1,17 @@
 import { useQuery } from '@tanstack/react-query';
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import type { PendingApproval, Ref } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { useLanguage, useText } from '@/state/language';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { formatChangeSummary } from '@/records/approval/changeSummary';
 import { Vote } from '@/records/approval/Vote';
+import { lazyComponents } from '@/records/lazyComponents';
 import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import classes from './work.module.css';
+
+const { DirectDecision } = lazyComponents(() => import('./components'), { core: true });
 
 /** Everybody with an approver's role sees the same direct approvals, so only the oldest may push the user's own tickets down. */
 const maxDirectShown = 5;
@@ -24,37 +27,56 @@ function ApprovalList({ approvals, direct }: { approvals: readonly PendingApprov
   const t = useText();
   const language = useLanguage();
   // The focus does not advance by itself, so that a second y cannot approve something unread.
-  const [focused, setFocused] = useState(approvals[0]?.record.id);
+  const [focused, setFocused] = useState(approvals[0]?.record.id ?? direct[0]?.id);
   return (
     <Section title={t.requests.awaitingYourApproval} hint={approvals.length + direct.length}>
       <ul className={classes.lines} aria-label={t.requests.awaitingYourApproval}>
         {approvals.map(({ record, approval, change }) => (
-          // The handler only tracks which row contains the focus.
-          // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
-          <li
+          <ApprovalRow
             key={record.id}
-            className={classes.approval}
-            onFocus={() => {
-              setFocused(record.id);
-            }}
+            record={record}
+            summary={change && formatChangeSummary(t, language, change)}
+            onFocus={setFocused}
           >
-            <span className="num muted">{record.number ?? ''}</span>
-            <div className={classes.brief}>
-              <RecordLink record={record} className={classes.decisionTitle ?? ''} />
-              {change !== undefined && <span className="muted">{formatChangeSummary(t, language, change)}</span>}
-            </div>
             <RelativeTime at={approval.until} className="muted" />
             <Vote id={record.id} recordName={record.title} approval={approval} keyboard={focused === record.id} />
-          </li>
+          </ApprovalRow>
         ))}
         {direct.slice(0, maxDirectShown).map((record) => (
-          <li key={record.id} className={classes.approval}>
-            <span className="num muted">{record.number ?? ''}</span>
-            <RecordLink record={record} className={classes.decisionTitle ?? ''} />
-            <span className="muted">{t.requests.openToDecide}</span>
-          </li>
+          <ApprovalRow key={record.id} record={record} onFocus={setFocused}>
+            <span />
+            <DirectDecision id={record.id} keyboard={focused === record.id} />
+          </ApprovalRow>
         ))}
       </ul>
     </Section>
+  );
+}
+
+interface ApprovalRowProps {
+  record: Ref;
+  summary?: string | undefined;
+  onFocus: (id: string) => void;
+  /** the cells for the deadline and the buttons */
+  children: ReactNode;
+}
+
+function ApprovalRow({ record, summary, onFocus, children }: ApprovalRowProps) {
+  return (
+    // The handler only tracks which row contains the focus.
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
+    <li
+      className={classes.approval}
+      onFocus={() => {
+        onFocus(record.id);
+      }}
+    >
+      <span className="num muted">{record.number ?? ''}</span>
+      <div className={classes.brief}>
+        <RecordLink record={record} className={classes.decisionTitle ?? ''} />
+        {summary !== undefined && <span className="muted">{summary}</span>}
+      </div>
+      {children}
+    </li>
   );
 }

@@ -4882,7 +4882,6 @@ export interface Messages {
     requestApprovalStep: (values: { request: string }) => string;
     approveYourself: string;
     rejectedStaysOpen: string;
-    openToDecide: string;
     askApprover: (values: { roles: string }) => string;
     exampleApprovers: (values: { people: string }) => string;
     noTeamYet: string;
