@@ -41,8 +41,7 @@ if (inLinuxWindow()) {
 restoreZoom();
 printInLightTheme();
 if (location.pathname === '/tickets/new') typeAheadAtStartup('new-ticket');
-if (location.pathname === '/') history.replaceState(null, '', '/my-work'); // quicker than the router's redirect
-if (location.pathname !== '/my-work') void preloadCoreComponents();
+if (!['/', '/my-work'].includes(location.pathname)) void preloadCoreComponents();
 
 const client = newQueryClient();
 void prepareFirstScreen(client).then((router) => {
