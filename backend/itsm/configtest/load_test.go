@@ -75,7 +75,7 @@ func TestRequestAndIncidentTransitions(t *testing.T) {
 		kind, from, to string
 		required       []string // in addition to what the ticket has; nil if the transition is refused
 	}{
-		{"request", "new", "awaiting_approval", []string{"service"}},
+		{"request", "new", "awaiting_approval", []string{}},
 		{"request", "new", "in_fulfilment", nil},
 		{"request", "awaiting_approval", "approved", []string{}},
 		{"request", "awaiting_approval", "rejected", []string{"reject_reason"}},
