@@ -1,4 +1,4 @@
-import { useEffect, useRef } from 'react';
+import { useLayoutEffect, useRef } from 'react';
 import { createStore } from '@/lib/store';
 import { type OpenedField, typeAhead } from './typeAhead';
 
@@ -112,10 +112,11 @@ export function handleKey(event: KeyboardEvent): void {
  */
 export function useShortcuts(list: readonly Shortcut[], below = false): void {
   const layer = useRef(list);
-  useEffect(() => {
+  // Ordinary effects may run after the paint, which would lose a key that is pressed as the screen appears.
+  useLayoutEffect(() => {
     layer.current = list;
   });
-  useEffect(() => {
+  useLayoutEffect(() => {
     activeShortcuts.set((before) => (below ? [layer, ...before] : [...before, layer]));
     return () => {
       activeShortcuts.set((before) => before.filter((other) => other !== layer));
