@@ -12,8 +12,8 @@ import { useFieldEdit } from './useFieldEdit';
 import { useFocusAfterEditing } from './useFocusAfterEditing';
 
 /**
- * A record's title as its heading, edited in place unless it is read-only: Enter or leaving the input saves, and Escape closes it. A sync
- * conflict in the title appears below for the user to resolve. Each change of openSignal opens the input, as a click does.
+ * A record's title as its heading, edited in place unless it is read-only. Enter saves, and so does leaving the input after typing. Escape
+ * keeps the text as a draft. A sync conflict in the title appears below. Each change of openSignal opens the input, as a click does.
  */
 export function TitleField({
   recordId,
