@@ -5,9 +5,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/binary"
-	"strings"
-
-	"github.com/google/uuid"
+	"fmt"
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -74,36 +72,6 @@ func (s *Store) hasCompleteLog(frontier record.Frontier) (bool, error) {
 		})
 	})
 	return usable == frontier.Commit, err
-}
-
-// withdrawnName is the metadata prefix for withdrawn record numbers. The record's id, a slash and the number follow it.
-const withdrawnName = "was/"
-
-// WithdrawnNumber is a number that a record had before the commit that assigned it was withdrawn.
-type WithdrawnNumber struct {
-	Record record.ID
-	Number string
-	name   string
-}
-
-// WithdrawnNumbers returns the record numbers, such as "INC-LYO-00042", that were assigned in a history which a cluster recovery
-// abandoned. They are ordered by record, and stay until ForgetWithdrawn is called.
-func (s *Store) WithdrawnNumbers() ([]WithdrawnNumber, error) {
-	names, err := s.MetaNames(withdrawnName)
-	var all []WithdrawnNumber
-	for _, name := range names {
-		id, number, _ := strings.Cut(strings.TrimPrefix(name, withdrawnName), "/")
-		of, err := uuid.Parse(id)
-		if err == nil {
-			all = append(all, WithdrawnNumber{of, number, name})
-		}
-	}
-	return all, err
-}
-
-// ForgetWithdrawn deletes an entry of WithdrawnNumbers. Call it once the former number has been stored elsewhere.
-func (s *Store) ForgetWithdrawn(ctx context.Context, w WithdrawnNumber) error {
-	return s.SetMeta(ctx, w.name, nil)
 }
 
 // withdrawal preserves the local commits that the replacing state lacks.
@@ -303,7 +271,8 @@ func (w *withdrawal) saveErasedNumbers(c *Commit, edit record.EditID) error {
 
 // saveNumber adds an entry to WithdrawnNumbers.
 func (w *withdrawal) saveNumber(id record.ID, number string) error {
-	return w.out.put(metaKey(withdrawnName+id.String()+"/"+number), []byte{1})
+	replacement := fmt.Appendf(nil, "%s/%d", w.importing.frontier.Space, w.importing.frontier.Generation)
+	return w.out.put(metaKey(withdrawnName+id.String()+"/"+number), replacement)
 }
 
 // put encodes value as CBOR and queues it as a row of the new database.
