@@ -59,7 +59,7 @@ func New(c Config) http.Handler {
 			module.Routes(router, s)
 		}
 	}
-	return withNoStore(withLocale(s.withComputerLock(router.mux)))
+	return withNoStore(withLocale(s.withComputerLock(s.withReadYourWrites(router.mux))))
 }
 
 // withNoStore stops browsers from caching responses on disk, where they would be unencrypted.

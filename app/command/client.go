@@ -190,6 +190,7 @@ func (c *client) send(ctx context.Context, method, path string, in any) (*http.R
 		return nil, err
 	}
 	request.Header.Set("Content-Type", "application/json")
+	request.Header.Set("User-Agent", api.CommandUserAgent)
 	if c.signInToken != "" {
 		request.Header.Set(api.CommandHeader, c.signInToken)
 	}

@@ -1,0 +1,35 @@
+package api
+
+import (
+	"context"
+	"net/http"
+	"time"
+)
+
+// CommandUserAgent is the User-Agent header of the requests that Holdfast's commands make.
+const CommandUserAgent = "holdfast-command"
+
+// scriptListWait limits how long a script's request waits for the lists, so that it is also answered while they are rebuilt.
+const scriptListWait = 2 * time.Second
+
+// withReadYourWrites holds the requests of commands and scripts until the lists show every saved edit. The interface does not wait,
+// because a change event makes it fetch a list again.
+func (s *Server) withReadYourWrites(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if s.program != nil && isFromScript(r) { // "holdfast openapi" runs without a program
+			waiting, cancel := context.WithTimeout(r.Context(), scriptListWait)
+			s.program.AwaitLists(waiting)
+			cancel()
+		}
+		next.ServeHTTP(w, r)
+	})
+}
+
+// isFromScript reports whether a request comes from a command or carries a bearer token, which the interface never sends.
+func isFromScript(r *http.Request) bool {
+	principal, _ := PrincipalFrom(r.Context())
+	if principal.Channel == Local {
+		return r.UserAgent() == CommandUserAgent || r.Header.Get("Authorization") != ""
+	}
+	return principal.Channel == Token
+}
