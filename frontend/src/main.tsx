@@ -16,6 +16,7 @@ import { restorePastedPictures } from './bridge/webKitPaste';
 import { bindUndoKeys } from './bridge/webKitUndo';
 import { inLinuxWindow, inWindow } from './bridge/window';
 import { inBrowserSession } from './lib/browserSession';
+import { ignoreDisplacedClicks } from './lib/clicks';
 import { holdEarlyDrops } from './records/attachments/useFileDrop';
 import { preloadCoreComponents } from './records/lazyComponents';
 import { showInputError } from './state/inputErrors';
@@ -29,6 +30,7 @@ if (root === null) throw new Error('index.html has no element with the id "root"
 if (inBrowserSession()) startPersonalStorage(); // the next person may sign in with the same browser
 startBatchingReads();
 holdEarlyDrops();
+ignoreDisplacedClicks(document.documentElement);
 if (inWindow()) refuseDroppedLinks();
 if (inLinuxWindow()) {
   openCalendarsOnRequest();

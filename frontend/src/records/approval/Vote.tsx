@@ -3,6 +3,7 @@ import { useQueryClient } from '@tanstack/react-query';
 import { type SubmitEvent, useState } from 'react';
 import { api } from '@/bridge/api';
 import type { ApprovalView } from '@/bridge/api.gen';
+import { isRepeatedClick } from '@/lib/clicks';
 import { updateCachedRecord } from '@/state/edits';
 import { useText } from '@/state/language';
 import { useIsOutage } from '@/state/outage';
@@ -15,7 +16,7 @@ import { revealForm } from '@/ui/reveal';
 interface VoteProps {
   /** the ID of the record to vote on */
   id: string;
-  /** the record's name, added to the buttons' accessible names when several votes are listed */
+  /** the record's name, added to the buttons' accessible names and the confirmation when several votes are listed */
   recordName?: string;
   approval: ApprovalView;
   /** enables the shortcuts y (approve) and x (reject) */
@@ -39,7 +40,8 @@ export function Vote({ id, recordName, approval, keyboard = false, meeting }: Vo
     try {
       const ballot = { approve, reason: approve ? '' : reason, round: approval.round };
       updateCachedRecord(client, await api.vote(id, meeting === undefined ? ballot : { ...ballot, meeting }));
-      toast({ tone: 'good', message: approve ? confirmations.approved : confirmations.rejected });
+      const message = approve ? confirmations.approved : confirmations.rejected;
+      toast({ tone: 'good', message: recordName === undefined ? message : `${recordName}: ${message}` });
     } catch (error) {
       toastError(error);
     }
@@ -103,7 +105,9 @@ export function Vote({ id, recordName, approval, keyboard = false, meeting }: Vo
         loading={busy}
         aria-label={accessibleName(t.requests.approve)}
         rightSection={hint('Y')}
-        onClick={() => void vote(true)}
+        onClick={(click) => {
+          if (!isRepeatedClick(click)) void vote(true);
+        }}
       >
         {t.requests.approve}
       </Button>
