@@ -1,4 +1,4 @@
-import { TextInput } from '@mantine/core';
+import { Button, TextInput } from '@mantine/core';
 import { useEffect, useRef } from 'react';
 import type { FieldView } from '@/bridge/api.gen';
 import { fieldLabel } from '@/lib/i18n';
@@ -13,7 +13,8 @@ import { useFocusAfterEditing } from './useFocusAfterEditing';
 
 /**
  * A record's title as its heading, edited in place unless it is read-only. Enter saves, and so does leaving the input after typing. Escape
- * keeps the text as a draft. A sync conflict in the title appears below. Each change of openSignal opens the input, as a click does.
+ * sets the text aside as a draft, which only its own button resumes. A sync conflict in the title appears below. Each change of openSignal
+ * opens the input, as a click does.
  */
 export function TitleField({
   recordId,
@@ -31,7 +32,7 @@ export function TitleField({
   const editButton = useFocusAfterEditing(edit.editing !== null);
   const label = fieldLabel(t, field.label);
   const text = typeof field.value === 'string' ? field.value : '';
-  const begin = edit.begin;
+  const begin = edit.beginFromSaved;
   const readOnly = field.readOnly === true;
   // A draft that was left with Escape must not be saved merely because its editor was opened and closed.
   const hasTyped = useRef(false);
@@ -88,8 +89,18 @@ export function TitleField({
           />
         )}
         {field.pending && <PendingDot />}
-        {edit.hasDraft && edit.editing === null && <DraftHint draftKey={edit.draftKey} className={classes.draft} />}
       </div>
+      {edit.hasDraft && edit.editing === null && (
+        <div className={classes.head}>
+          <DraftHint draftKey={edit.draftKey} className={classes.draft} />
+          <Button size="compact-xs" variant="subtle" disabled={readOnly} onClick={edit.begin}>
+            {t.tickets.resume}
+          </Button>
+          <Button size="compact-xs" variant="subtle" color="gray" onClick={edit.discard}>
+            {t.common.discardDraft}
+          </Button>
+        </div>
+      )}
       <FieldConflict
         field={field}
         label={label}

@@ -328,13 +328,18 @@ describe('valueText', () => {
   });
 });
 
-it('keeps a title that was left with Escape as a draft until it is edited again', async () => {
+it.each([
+  ['VPN', 'VPN!'],
+  ['Continue', 'VPN down!'],
+])('reopens a title that was left with Escape through the button %s, and saves %s', async (name, value) => {
   const requests = mockApi(responses({ 'POST /records/r1/changes': makeRecord([text]) }));
   const saves = () => requests.filter(({ path }) => path === '/records/r1/changes');
   await renderWithProviders(<Title />);
-  for (const keys of [' down{Escape}', '{Tab}', '!{Tab}']) {
-    await userEvent.click(screen.getByRole('button', { name: 'VPN' }));
+  await userEvent.click(screen.getByRole('button', { name: 'VPN' }));
+  await userEvent.keyboard(' down{Escape}');
+  for (const keys of ['{Tab}', '!{Tab}']) {
+    await userEvent.click(screen.getByRole('button', { name }));
     await userEvent.keyboard(keys);
   }
-  await expect.poll(saves).toMatchObject([{ body: { changes: [{ value: 'VPN down!' }] } }]);
+  await expect.poll(saves).toMatchObject([{ body: { changes: [{ value }] } }]);
 });

@@ -47,7 +47,10 @@ interface FieldEditOptions {
 export interface FieldEdit {
   error: string | undefined;
   editing: Editing | null;
+  /** opens the editor with the draft if there is one */
   begin: () => void;
+  /** opens the editor with the saved value; typing then replaces any draft */
+  beginFromSaved: () => void;
   change: (value: FieldValue, display?: string) => void;
   /** saves the value with any `related` mutations and closes the editor, which reopens if saving fails */
   commit: (value?: FieldValue, display?: string, related?: Mutation[]) => Promise<void>;
@@ -73,15 +76,21 @@ export function useFieldEdit(
   const [error, setError] = useState<string>();
   const [hasDraft, setHasDraft] = useState(() => isFieldDraft(readDraft(key)));
 
-  const begin = () => {
+  const open = (draft: Editing | null) => {
     setError(undefined);
     setEditing(
-      editingFromDraft(key) ?? {
+      draft ?? {
         value: isErased(field.value) ? '' : field.value,
         display: field.display,
         before: { value: field.value, seen: field.seen },
       },
     );
+  };
+  const begin = () => {
+    open(editingFromDraft(key));
+  };
+  const beginFromSaved = () => {
+    open(null);
   };
   const discard = () => {
     dropDraft(key);
@@ -119,5 +128,5 @@ export function useFieldEdit(
     setHasDraft(isFieldDraft(readDraft(key)));
     setEditing(null);
   };
-  return { editing, error, begin, change, commit, leave, discard, hasDraft, draftKey: key };
+  return { editing, error, begin, beginFromSaved, change, commit, leave, discard, hasDraft, draftKey: key };
 }
