@@ -38,7 +38,8 @@ describe('relativeTime', () => {
 
   it('rounds remaining time down, so that it is never overstated', () => {
     expect(relativeTime(plus(3599), now, 'en')).toBe('in 59 min.');
-    expect(relativeTime(plus(2 * 3600 - 1), now, 'en')).toBe('in 1 hr.');
+    expect(relativeTime(plus(2 * 3600 - 1), now, 'en')).toBe('in 1.9 hr.');
+    expect(relativeTime(plus(11 * 3600 - 1), now, 'en')).toBe('in 10 hr.');
     expect(relativeTime(plus(-3599), now, 'en')).toBe('59 min. ago');
   });
 

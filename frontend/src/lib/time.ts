@@ -66,6 +66,8 @@ export function relativeTime(at: Date, now: Date, language: Language, timed = fa
   if (Math.abs(seconds) < 45) return textsIn(language).durations.justNow;
   // Browsers abbreviate days ungrammatically in some languages, so only hours and minutes use the short style.
   if (Math.abs(seconds) >= daySeconds) return relativeFormat(language, 'long').format(daysBetween(now, at), 'day');
+  // Rounding down to whole hours would hide up to half of the time that is left.
+  if (seconds >= 3600 && seconds < 10 * 3600) return format.format(Math.trunc(seconds / 360) / 10, 'hour');
   for (const [unit, size] of units) {
     if (Math.abs(seconds) >= size) return format.format(Math.trunc(seconds / size), unit);
   }
