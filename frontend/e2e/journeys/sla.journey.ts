@@ -51,6 +51,9 @@ journey('SLA policies are edited without YAML, with a preview of their effect be
   await form.getByRole('button', { name: 'Import holidays…' }).click();
   await (await chosen).setFiles({ name: 'holidays.ics', mimeType: 'text/calendar', buffer: Buffer.from(holidays) });
   await expect(a.page.getByRole('checkbox', { name: 'FR · 2 days' })).toBeChecked();
+  await a.page.getByRole('checkbox', { name: 'Assomption' }).uncheck();
+  await expect(a.page.getByRole('button', { name: 'Import 1 day' })).toBeEnabled();
+  await a.page.getByRole('checkbox', { name: 'FR · 2 days' }).click();
   await a.page.getByRole('button', { name: 'Import 2 days' }).click();
   await configuration.expectYaml(
     /date: 2027-05-17\n +name: Lundi de Pentecôte/,

@@ -18,14 +18,14 @@ interface ParsedHolidays {
 }
 
 /**
- * A button that reads holidays from an iCalendar file and opens a dialog for choosing which groups, such as countries, to add to the
+ * A button that reads holidays from an iCalendar file and opens a dialog for choosing which of them to add to the
  * business calendar. It warns if all chosen days are in the past.
  */
 export function HolidayFile({ change }: { change: UpdateValue }) {
   const t = useText();
   const today = dayOf(useNow());
   const [parsed, setParsed] = useState<ParsedHolidays | null>(null);
-  const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());
+  const [chosen, setChosen] = useState<ReadonlySet<Holiday>>(new Set());
   const loadFile = async (file: File | null) => {
     if (file === null) return;
     try {
@@ -33,13 +33,13 @@ export function HolidayFile({ change }: { change: UpdateValue }) {
         decodeTextFile(new Uint8Array(await file.arrayBuffer())) ?? '',
       );
       setParsed({ days: days ?? [], left, lastYear });
-      setChosen(new Set((days ?? []).slice(0, 1).map((day) => day.group)));
+      setChosen(new Set(days?.filter((day) => day.group === days[0]?.group)));
     } catch (error) {
       toastError(error);
     }
   };
   const groups = [...new Set((parsed?.days ?? []).map((day) => day.group))];
-  const selectedDays = (parsed?.days ?? []).filter((day) => chosen.has(day.group));
+  const selectedDays = (parsed?.days ?? []).filter((day) => chosen.has(day));
   return (
     <>
       <FileButton accept=".ics,text/calendar" onChange={(file) => void loadFile(file)}>
@@ -58,23 +58,15 @@ export function HolidayFile({ change }: { change: UpdateValue }) {
       >
         <div className={classes.choose}>
           <p className={classes.hint}>{t.sla.holidaysHint}</p>
-          {groups.map((group) => {
-            const days = (parsed?.days ?? []).filter((day) => day.group === group);
-            return (
-              <Checkbox
-                key={group}
-                label={t.sla.allOf({ group: group === '' ? t.sla.otherHolidays : group, days: days.length })}
-                description={[...new Set(days.map((day) => day.name))].join(', ')}
-                checked={chosen.has(group)}
-                onChange={(event) => {
-                  const next = new Set(chosen);
-                  if (event.currentTarget.checked) next.add(group);
-                  else next.delete(group);
-                  setChosen(next);
-                }}
-              />
-            );
-          })}
+          {groups.map((group) => (
+            <HolidayGroup
+              key={group}
+              name={group}
+              days={(parsed?.days ?? []).filter((day) => day.group === group)}
+              chosen={chosen}
+              onChange={setChosen}
+            />
+          ))}
           {parsed !== null && parsed.left > 0 && (
             <p className={classes.hint}>{t.sla.holidaysSkipped({ count: parsed.left })}</p>
           )}
@@ -97,6 +89,45 @@ export function HolidayFile({ change }: { change: UpdateValue }) {
           </Row>
         </div>
       </Dialog>
+    </>
+  );
+}
+
+interface HolidayGroupProps {
+  name: string;
+  days: readonly Holiday[];
+  chosen: ReadonlySet<Holiday>;
+  onChange: (chosen: ReadonlySet<Holiday>) => void;
+}
+
+/** A checkbox for a group of holidays, such as a country, and one for each holiday that covers all its years. */
+function HolidayGroup({ name, days, chosen, onChange }: HolidayGroupProps) {
+  const t = useText();
+  const checkbox = (label: string, covered: readonly Holiday[]) => {
+    const isChecked = covered.every((day) => chosen.has(day));
+    return (
+      <Checkbox
+        key={label}
+        label={label}
+        checked={isChecked}
+        indeterminate={!isChecked && covered.some((day) => chosen.has(day))}
+        onChange={() => {
+          onChange(new Set(isChecked ? [...chosen].filter((day) => !covered.includes(day)) : [...chosen, ...covered]));
+        }}
+      />
+    );
+  };
+  return (
+    <>
+      {checkbox(t.sla.allOf({ group: name === '' ? t.sla.otherHolidays : name, days: days.length }), days)}
+      <div className={classes.holidays}>
+        {[...new Set(days.map((day) => day.name))].map((holiday) =>
+          checkbox(
+            holiday === '' ? t.sla.otherHolidays : holiday,
+            days.filter((day) => day.name === holiday),
+          ),
+        )}
+      </div>
     </>
   );
 }
