@@ -60,15 +60,22 @@ type Voter struct {
 
 // PendingApproval is a record that awaits approval.
 type PendingApproval struct {
-	Record   Ref            `json:"record"`
-	Approval ApprovalView   `json:"approval"`
-	Change   *ChangeSummary `json:"change,omitempty" doc:"present if the record is a change"`
+	Record    Ref            `json:"record"`
+	Approval  ApprovalView   `json:"approval"`
+	Change    *ChangeSummary `json:"change,omitempty" doc:"present if the record is a change"`
+	Requester string         `json:"requester,omitempty" doc:"the name of a ticket's requester"`
+}
+
+// PendingDirectApproval is a ticket that awaits approval and has no configured approvers.
+type PendingDirectApproval struct {
+	Ref
+	Requester string `json:"requester,omitempty" doc:"the name of the requester"`
 }
 
 // PendingApprovals lists the records that await the current user's approval.
 type PendingApprovals struct {
-	Records []PendingApproval `json:"records"`
-	Direct  []Ref             `json:"direct,omitempty" doc:"tickets without configured approvers, which you may approve with a transition"`
+	Records []PendingApproval       `json:"records"`
+	Direct  []PendingDirectApproval `json:"direct,omitempty" doc:"tickets without configured approvers, which you may approve with a transition"`
 }
 
 type voteInput struct {
@@ -148,7 +155,7 @@ func (se *Services) PendingApprovals() (PendingApprovals, error) {
 			continue
 		}
 		if view := se.ApprovalView(state); view != nil && view.May && (view.Escalated || view.awaitsVoteFrom(se.Actor.Person.String())) {
-			pending := PendingApproval{Record: *se.Ref(id), Approval: *view}
+			pending := PendingApproval{Record: *se.Ref(id), Approval: *view, Requester: requesterName(se, state)}
 			if summarise := se.presenter(state.Kind).ApprovalSummary; summarise != nil {
 				pending.Change = summarise(r, state)
 			}
@@ -159,6 +166,14 @@ func (se *Services) PendingApprovals() (PendingApprovals, error) {
 		return cmp.Or(CompareDeadlines(a.Approval.Until, b.Approval.Until), cmp.Compare(a.Record.ID, b.Record.ID))
 	})
 	return all, nil
+}
+
+// requesterName returns the name of a ticket's requester, who need not have a person record, or "" if there is none.
+func requesterName(v *Services, state *record.State) string {
+	if person := v.Ref(state.Shown(trait.FieldCaller).AsRef()); person != nil {
+		return person.Title
+	}
+	return state.Text(trait.FieldCallerName)
 }
 
 // approvalCandidates returns, sorted by id, the records that the signed-in user might have to vote on: all that await any approver, since

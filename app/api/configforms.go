@@ -47,6 +47,8 @@ func (s configRoutes) registerConfigForms(router *Router) {
 		"Read a file for a form, or write a form's value into its text; nothing is saved",
 		s.configForm)
 	Handle(router, http.MethodPost, "/config/holidays", "read-holidays", "Read the days of an iCalendar file", s.readHolidays)
+	Handle(router, http.MethodGet, "/config/removals", "config-removals",
+		"List the statuses and custom fields in use that the draft removes", WithReadContext(s.Server, listConfigRemovals))
 	s.registerRoles(router)
 }
 

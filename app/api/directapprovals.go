@@ -14,8 +14,8 @@ const directApprovalsMax = 50
 
 // directApprovals returns the oldest tickets that await approval without configured approvers, and that the actor's roles may approve.
 // The actor's own requests are left out.
-func directApprovals(v *Services) ([]Ref, error) {
-	var all []Ref
+func directApprovals(v *Services) ([]PendingDirectApproval, error) {
+	var all []PendingDirectApproval
 	for _, kind := range v.Kinds {
 		machine, hasWorkflow := v.Desk.Workflow(kind.Name)
 		if !hasWorkflow || !kind.Has(trait.HasApprovals) || !v.Desk.RulesOf(kind.Name).IsTicket {
@@ -39,7 +39,7 @@ func directApprovals(v *Services) ([]Ref, error) {
 					return nil, err
 				}
 				if state != nil && v.Desk.Approvals().IsUnasked(state) && state.Shown(trait.FieldCaller).AsRef() != v.Actor.Person {
-					all = append(all, *v.Ref(id))
+					all = append(all, PendingDirectApproval{Ref: *v.Ref(id), Requester: requesterName(v, state)})
 				}
 			}
 		}

@@ -1147,6 +1147,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/config/removals": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the statuses and custom fields in use that the draft removes */
+        get: operations["config-removals"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/config/revert": {
         parameters: {
             query?: never;
@@ -7964,6 +7981,24 @@ export interface components {
             meant?: string;
             what: string;
         };
+        ConfigRemoval: {
+            /** @description up to five of these records */
+            examples: components["schemas"]["Ref"][];
+            key: string;
+            kind: string;
+            label: string;
+            /**
+             * Format: int64
+             * @description the number of records that use it, among those that you can read on this device
+             */
+            records: number;
+        };
+        ConfigRemovals: {
+            /** @description custom fields for which records have a value */
+            fields: components["schemas"]["ConfigRemoval"][];
+            /** @description statuses that records are in */
+            statuses: components["schemas"]["ConfigRemoval"][];
+        };
         ConfigStatus: {
             branch: string;
             by?: string;
@@ -10886,11 +10921,23 @@ export interface components {
             /** @description present if the record is a change */
             change?: components["schemas"]["ChangeSummary"];
             record: components["schemas"]["Ref"];
+            /** @description the name of a ticket's requester */
+            requester?: string;
         };
         PendingApprovals: {
             /** @description tickets without configured approvers, which you may approve with a transition */
-            direct?: components["schemas"]["Ref"][];
+            direct?: components["schemas"]["PendingDirectApproval"][];
             records: components["schemas"]["PendingApproval"][];
+        };
+        PendingDirectApproval: {
+            id: string;
+            kind: string;
+            number?: string;
+            /** @description the record is restricted, and the reader may know only its kind and number */
+            placeholder?: boolean;
+            /** @description the name of the requester */
+            requester?: string;
+            title: string;
         };
         PendingEdit: {
             action: string;
@@ -14863,6 +14910,8 @@ export type ConfigKeyValue = components['schemas']['ConfigKeyValue'];
 export type ConfigLocation = components['schemas']['ConfigLocation'];
 export type ConfigLog = components['schemas']['ConfigLog'];
 export type ConfigProblem = components['schemas']['ConfigProblem'];
+export type ConfigRemoval = components['schemas']['ConfigRemoval'];
+export type ConfigRemovals = components['schemas']['ConfigRemovals'];
 export type ConfigStatus = components['schemas']['ConfigStatus'];
 export type ConfirmInputBody = components['schemas']['ConfirmInputBody'];
 export type ConflictReview = components['schemas']['ConflictReview'];
@@ -15134,6 +15183,7 @@ export type PastSLACompliance = components['schemas']['PastSLACompliance'];
 export type Peer = components['schemas']['Peer'];
 export type PendingApproval = components['schemas']['PendingApproval'];
 export type PendingApprovals = components['schemas']['PendingApprovals'];
+export type PendingDirectApproval = components['schemas']['PendingDirectApproval'];
 export type PendingEdit = components['schemas']['PendingEdit'];
 export type PendingEdits = components['schemas']['PendingEdits'];
 export type PeriodTime = components['schemas']['PeriodTime'];
@@ -17835,6 +17885,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["RuleDryRun"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "config-removals": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ConfigRemovals"];
                 };
             };
             /** @description An error, with a code and a message for users */

@@ -266,6 +266,7 @@ export const api = {
   /** Previews how the configuration draft would affect open tickets. */
   configEffects: (body: BodyOf<'/config/effects'>, signal?: Signal) => post('/config/effects', { body, signal }),
   dryRunAutomation: (body: BodyOf<'/config/rehearsal'>) => post('/config/rehearsal', { body }),
+  configRemovals: (signal?: Signal) => get('/config/removals', { signal }),
   starterUpdates: (signal?: Signal) => get('/config/starter', { signal }),
   applyStarterUpdates: () => post('/config/starter'),
   configLog: (signal?: Signal) => get('/config/log', { query: { limit: 100 }, signal }),

@@ -324,6 +324,12 @@ export const queries = {
       queryKey: [...keys.configEffects(commit, path, text), all],
       queryFn: ({ signal }) => api.configEffects(path === '' ? { all } : { path, text, all }, signal),
     }),
+  configRemovals: () =>
+    queryOptions({
+      queryKey: [...keys.configAll, 'removals'],
+      queryFn: ({ signal }) => api.configRemovals(signal),
+      gcTime: 0,
+    }),
   configLog: () => queryOptions({ queryKey: keys.configLog, queryFn: ({ signal }) => api.configLog(signal) }),
   configDiff: (from: string, to: string) =>
     queryOptions({ queryKey: keys.configDiff(from, to), queryFn: ({ signal }) => api.configDiff(from, to, signal) }),

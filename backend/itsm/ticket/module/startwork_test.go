@@ -166,7 +166,8 @@ func TestAnsweringARequestWithoutAFormAsksItsApprovers(t *testing.T) {
 		ids = append(ids, id)
 	}
 	p.Settle(t)
-	if direct := apptest.Get[api.PendingApprovals](t, p, "/approvals").Direct; len(direct) != 1 || direct[0].ID != ids[0] {
+	direct := apptest.Get[api.PendingApprovals](t, p, "/approvals").Direct
+	if len(direct) != 1 || direct[0].ID != ids[0] || direct[0].Requester != "Eva" {
 		t.Errorf("the administrator is asked for %v, want only Eva's request", direct)
 	}
 	if direct := apptest.Get[api.PendingApprovals](t, p.As(ben), "/approvals").Direct; len(direct) != 0 {

@@ -14,6 +14,7 @@ import { Empty } from '@/ui/states';
 import classes from './config.module.css';
 import { DiffView } from './DiffView';
 import { DraftImpact } from './DraftImpact';
+import { DraftRemovals } from './DraftRemovals';
 import { NoticeList, ProblemList } from './ProblemList';
 import { PublishOutcome } from './PublishOutcome';
 
@@ -52,6 +53,7 @@ export function DraftChanges({ state, outcome, setOutcome, open, openOverview }:
         <>
           <PublishForm state={state} setOutcome={setOutcome} />
           <ProblemList problems={state.problems} open={open} />
+          {state.problems.length === 0 && <DraftRemovals />}
           <NoticeList notices={state.notices} open={open} />
           {state.files.some((file) => file.changed && /^(calendars|sla|levels)\/|^priorities/.test(file.path)) && (
             <div className={classes.publish}>

@@ -990,6 +990,9 @@ export interface Messages {
     problems: (values: { count: number }) => string;
     problemsHint: string;
     notices: (values: { count: number }) => string;
+    checkingRemovals: string;
+    removedStatus: (values: { count: number; label: string }) => string;
+    removedField: (values: { count: number; label: string }) => string;
     noticesHint: string;
     line: (values: { count: number }) => string;
     allowed: (values: { values: string }) => string;
