@@ -1,4 +1,4 @@
-import { Button, Select } from '@mantine/core';
+import { Button } from '@mantine/core';
 import { IconPlus, IconX } from '@tabler/icons-react';
 import { useState } from 'react';
 import { useText } from '@/state/language';
@@ -20,6 +20,7 @@ import { NextOccurrences } from './NextOccurrences';
 import classes from './sla.module.css';
 import { zoneNames } from '@/lib/zone';
 import { IconButton } from '@/ui/buttons';
+import { SearchSelect } from '@/ui/inputs/SearchSelect';
 
 const days = ['monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday', 'sunday'] as const;
 const monthDayPattern = /^(0\d|1[0-2])-([0-2]\d|3[01])$/;
@@ -42,10 +43,9 @@ export function CalendarForm({ value, nextOpenings, change }: CalendarFormProps)
     <>
       <div className={classes.pair}>
         <NameInput value={value} set={set} />
-        <Select
+        <SearchSelect
           size="xs"
           label={t.sla.zone}
-          searchable
           allowDeselect={false}
           value={zone}
           data={zoneNames(zone)}

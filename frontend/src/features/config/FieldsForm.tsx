@@ -1,5 +1,6 @@
-import { Checkbox, MultiSelect, Select } from '@mantine/core';
+import { Checkbox, Select } from '@mantine/core';
 import { useText } from '@/state/language';
+import { SearchMultiSelect, SearchSelect } from '@/ui/inputs/SearchSelect';
 import classes from './editors.module.css';
 import { CommitInput } from './CommitInput';
 import {
@@ -28,10 +29,9 @@ export function FieldsForm({ value, change }: { value: Mapping; change: UpdateVa
   };
   return (
     <>
-      <MultiSelect
+      <SearchMultiSelect
         size="xs"
         label={t.editors.recordType}
-        searchable
         data={[...kinds, ...chosen.filter((kind) => !kinds.some((item) => item.value === kind))]}
         value={chosen}
         onChange={(next) => {
@@ -130,10 +130,9 @@ function CustomFieldEditor({ field, kinds, change }: CustomFieldEditorProps) {
         />
       )}
       {type === 'record' && (
-        <Select
+        <SearchSelect
           size="xs"
           label={t.editors.referencedType}
-          searchable
           allowDeselect={false}
           value={getString(field, 'record')}
           data={kinds}

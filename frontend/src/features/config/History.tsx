@@ -1,4 +1,3 @@
-import { Select } from '@mantine/core';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
@@ -11,6 +10,7 @@ import { toast, toastError } from '@/state/toasts';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 import { Empty, Loaded } from '@/ui/states';
+import { SearchSelect } from '@/ui/inputs/SearchSelect';
 import classes from './config.module.css';
 import { DiffView } from './DiffView';
 
@@ -143,22 +143,20 @@ function VersionPicker({ state, commits, compared, choose }: VersionPickerProps)
   const draft = { value: 'draft', label: t.config.draftVersion };
   return (
     <div className={classes.chooser}>
-      <Select
+      <SearchSelect
         label={t.config.from}
         data={versions}
         value={from}
         allowDeselect={false}
-        searchable
         onChange={(next) => {
           if (next !== null) choose({ from: next, to });
         }}
       />
-      <Select
+      <SearchSelect
         label={t.config.to}
         data={[draft, ...versions]}
         value={to === '' ? 'draft' : to}
         allowDeselect={false}
-        searchable
         onChange={(next) => {
           if (next !== null) choose({ from, to: next === 'draft' ? '' : next });
         }}

@@ -1,4 +1,4 @@
-import { Select, TextInput } from '@mantine/core';
+import { TextInput } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
@@ -6,6 +6,7 @@ import { siteZone } from '@/lib/zone';
 import { writeDraft } from '@/state/drafts';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
+import { SearchSelect } from '@/ui/inputs/SearchSelect';
 import { NamingDialog } from './NamingDialog';
 import { newEntryPath, newEntryValue } from './newEntry';
 import { keyOf, type Topic } from './topicList';
@@ -63,9 +64,8 @@ export function NewEntryDialog({ topic, title, entries, onClose }: NewEntryDialo
     >
       {(shownError) =>
         topic.perKind === true ? (
-          <Select
+          <SearchSelect
             label={t.editors.recordType}
-            searchable
             data={kinds}
             value={typed === '' ? null : typed}
             error={shownError}

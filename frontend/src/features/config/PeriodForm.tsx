@@ -1,14 +1,4 @@
-import {
-  Button,
-  Checkbox,
-  CloseButton,
-  FileButton,
-  Group as Row,
-  Input,
-  MultiSelect,
-  Select,
-  TagsInput,
-} from '@mantine/core';
+import { Button, Checkbox, CloseButton, FileButton, Group as Row, Input, Select, TagsInput } from '@mantine/core';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
 import { dayOf, isDay } from '@/lib/days';
@@ -17,6 +7,7 @@ import { useNow } from '@/state/clock';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import { useKind } from '@/records/kinds';
+import { SearchMultiSelect } from '@/ui/inputs/SearchSelect';
 import { RecurrenceDays, periods } from './RecurrenceDays';
 import { CommitInput } from './CommitInput';
 import { NameInput } from './EntryInputs';
@@ -109,9 +100,8 @@ export function PeriodForm({ value, next, change }: PeriodFormProps) {
         )}
       </div>
       {every === undefined && <OneOffTimes value={value} change={change} />}
-      <MultiSelect
+      <SearchMultiSelect
         size="xs"
-        searchable
         label={t.periods.only.classes}
         value={getStrings(value, 'classes')}
         data={assetClasses.map((item) => ({ value: item.key, label: t.term(item.label) }))}

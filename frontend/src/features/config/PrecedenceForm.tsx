@@ -1,7 +1,8 @@
-import { Checkbox, Group, Select } from '@mantine/core';
+import { Checkbox, Group } from '@mantine/core';
 import { lookUp } from '@/lib/i18n';
 import { useKind } from '@/records/kinds';
 import { useText } from '@/state/language';
+import { SearchSelect } from '@/ui/inputs/SearchSelect';
 import { CommitInput } from './CommitInput';
 import editors from './editors.module.css';
 import { type Mapping, type UpdateValue, getMappings, getString, getStrings, moveItem, withValue } from './formValue';
@@ -91,13 +92,12 @@ export function PrecedenceForm({ value, change }: { value: Mapping; change: Upda
             </div>
           );
         })}
-        <Select
+        <SearchSelect
           key={exceptions.length} // clears the search text
           size="xs"
           className={classes.addField}
           aria-label={texts.addException}
           placeholder={texts.addException}
-          searchable
           value={null}
           data={fields.filter((option) => !exceptions.some((entry) => getString(entry, 'field') === option.value))}
           onChange={(field) => {

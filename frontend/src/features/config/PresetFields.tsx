@@ -6,6 +6,7 @@ import { fieldLabel, labelFromKey } from '@/lib/i18n';
 import { RefInput } from '@/records/fields/RefInput';
 import { useText } from '@/state/language';
 import { IconButton } from '@/ui/buttons';
+import { SearchSelect } from '@/ui/inputs/SearchSelect';
 import { type Mapping, getString, withValue } from './formValue';
 import { CommitInput } from './CommitInput';
 import classes from './sla.module.css';
@@ -36,12 +37,11 @@ export function AddField({
 }) {
   const t = useText();
   return (
-    <Select
+    <SearchSelect
       size="xs"
       className={classes.addField}
       aria-label={t.automation.addField}
       placeholder={t.automation.addField}
-      searchable
       value={null}
       data={selectableFields(detail, filled)
         .filter((field) => !taken.includes(field.name))

@@ -1,10 +1,10 @@
-import { Select } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { queries } from '@/bridge/queries';
 import { restrictionField } from '@/records/restriction/restriction';
 import { useText } from '@/state/language';
 import { choicesOf, useMeta } from '@/state/metadata';
+import { SearchSelect } from '@/ui/inputs/SearchSelect';
 import { type Mapping, type UpdateValue, getMappings, getString } from './formValue';
 import { RemoveButton } from './PresetFields';
 import classes from './sla.module.css';
@@ -74,11 +74,10 @@ function Defaults({ list, subject, options, value, change }: DefaultsProps) {
         return (
           <div key={key} className={`${classes.condition ?? ''} ${classes.restriction ?? ''}`}>
             <span>{name}</span>
-            <Select
+            <SearchSelect
               size="xs"
               aria-label={texts.teamFor({ name })}
               placeholder={texts.chooseTeam}
-              searchable
               allowDeselect={false}
               value={team ?? null}
               data={[...new Set(team === undefined ? names : [...names, team])]}
@@ -96,13 +95,12 @@ function Defaults({ list, subject, options, value, change }: DefaultsProps) {
           </div>
         );
       })}
-      <Select
+      <SearchSelect
         key={keys.length} // clears the search text
         size="xs"
         className={classes.addField}
         aria-label={add}
         placeholder={add}
-        searchable
         value={null}
         data={options.filter((option) => !keys.includes(option.value))}
         onChange={(key) => {

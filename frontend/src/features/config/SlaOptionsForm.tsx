@@ -5,6 +5,7 @@ import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { choicesOf, useMeta } from '@/state/metadata';
 import { IconButton } from '@/ui/buttons';
+import { SearchSelect } from '@/ui/inputs/SearchSelect';
 import {
   type UpdateValue,
   getMappings,
@@ -190,9 +191,8 @@ function Agreements({ value, change }: SlaOptionsFormProps) {
         );
       })}
       <div className={classes.actions}>
-        <Select
+        <SearchSelect
           size="xs"
-          searchable
           aria-label={t.sla.addParty}
           placeholder={t.sla.addParty}
           value={null}

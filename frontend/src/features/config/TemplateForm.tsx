@@ -1,6 +1,6 @@
-import { Select } from '@mantine/core';
 import { useKind } from '@/records/kinds';
 import { useText } from '@/state/language';
+import { SearchSelect } from '@/ui/inputs/SearchSelect';
 import { CommitTextarea } from './ActionFields';
 import { CommitInput } from './CommitInput';
 import { NameInput, PresetTags } from './EntryInputs';
@@ -54,10 +54,9 @@ export function TemplateForm({ value, change, ticketsOnly }: TemplateFormProps) 
     <>
       <div className={classes.pair}>
         <NameInput value={value} set={set} />
-        <Select
+        <SearchSelect
           size="xs"
           label={t.editors.recordType}
-          searchable
           allowDeselect={false}
           value={kind}
           data={kinds}

@@ -8,6 +8,7 @@ import { choicesOf, useMeta } from '@/state/metadata';
 import { useKind } from '@/records/kinds';
 import { StatusBadge } from '@/ui/badges';
 import { IconButton } from '@/ui/buttons';
+import { SearchMultiSelect, SearchSelect } from '@/ui/inputs/SearchSelect';
 import classes from './editors.module.css';
 import { CommitInput } from './CommitInput';
 import { NameInput } from './EntryInputs';
@@ -221,10 +222,9 @@ function RequiredFieldsSelect({ detail, label, value, commit }: RequiredFieldsSe
   }));
   const others = value.filter((name) => !known.some((candidate) => candidate.value === name));
   return (
-    <MultiSelect
+    <SearchMultiSelect
       size="xs"
       label={label}
-      searchable
       data={[...known, ...others]}
       value={value}
       onChange={commit}
@@ -296,7 +296,7 @@ function TransitionsEditor({ from, value, detail, change }: { from: string } & O
         })}
       </ul>
       {availableTargets.length > 0 && (
-        <Select
+        <SearchSelect
           size="xs"
           aria-label={t.editors.addTransition}
           placeholder={t.editors.addTransition}

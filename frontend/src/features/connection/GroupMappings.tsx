@@ -12,6 +12,7 @@ import { choicesOf, useMay, useMeta } from '@/state/metadata';
 import { toast, toastError } from '@/state/toasts';
 import { Section } from '@/ui/page';
 import { IconButton } from '@/ui/buttons';
+import { SearchMultiSelect } from '@/ui/inputs/SearchSelect';
 
 /** Reports whether a stored draft is a list of mappings, or null for none. */
 const isMappings = (value: unknown): value is readonly GroupMapping[] | null =>
@@ -126,10 +127,9 @@ function MappingLine({ line, groupLabel, disabled, onChange }: MappingLineProps)
           onChange({ ...line, roles: next });
         }}
       />
-      <MultiSelect
+      <SearchMultiSelect
         size="xs"
         flex={1}
-        searchable
         label={t.people.team}
         disabled={disabled || teams === undefined}
         data={(teams ?? []).map(({ id, title }) => ({ value: id, label: title }))}

@@ -1,4 +1,4 @@
-import { Button, Checkbox, Group, Select, Stack, TextInput } from '@mantine/core';
+import { Button, Checkbox, Group, Stack, TextInput } from '@mantine/core';
 import { IconAlertTriangle } from '@tabler/icons-react';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -15,6 +15,7 @@ import { ContinuityPage } from '@/entities/continuity/ContinuityNav';
 import { savePdf } from '@/records/pdf/savePdf';
 import { ToneBadge } from '@/ui/badges';
 import { Loaded } from '@/ui/states';
+import { SearchSelect } from '@/ui/inputs/SearchSelect';
 
 /** Configures the contents of this device's emergency pack and exports it. */
 export function EmergencyPackScreen() {
@@ -65,11 +66,9 @@ function PackSettingsForm({ settings: { written, trouble, ...saved } }: { settin
     <Stack maw={680}>
       <span className="muted">{messages.about}</span>
       <Group grow>
-        <Select
+        <SearchSelect
           label={t.fields.site}
           allowDeselect={false}
-          searchable
-          selectFirstOptionOnChange
           data={[
             { value: '', label: messages.allSites },
             ...sites.map(({ code, name }) => ({ value: code, label: name })),
@@ -79,11 +78,9 @@ function PackSettingsForm({ settings: { written, trouble, ...saved } }: { settin
             change({ site: site ?? '' });
           }}
         />
-        <Select
+        <SearchSelect
           label={t.continuity.role}
           allowDeselect={false}
-          searchable
-          selectFirstOptionOnChange
           data={[
             { value: '', label: messages.allRoles },
             ...contacts.map(({ role }) => ({ value: role.id, label: role.title })),

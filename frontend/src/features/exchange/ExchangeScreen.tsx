@@ -17,6 +17,7 @@ import { toast, toastError } from '@/state/toasts';
 import { useDroppedFiles } from '@/records/attachments/useDroppedFiles';
 import { useImportableKinds } from '@/records/kinds';
 import { Page, Section } from '@/ui/page';
+import { SearchSelect } from '@/ui/inputs/SearchSelect';
 import classes from './exchange.module.css';
 import { ImportProgress } from './ImportProgress';
 import { ProgressLine } from './ProgressLine';
@@ -141,7 +142,7 @@ function ImportFileForm() {
         maw={520}
       />
       {format === 'csv' && (
-        <Select
+        <SearchSelect
           label={t.importExport.kind}
           data={kinds.map((option) => ({ value: option.kind, label: option.texts(t).plural }))}
           value={kind}
@@ -149,7 +150,6 @@ function ImportFileForm() {
             if (next !== null) setKind(next);
           }}
           allowDeselect={false}
-          searchable
           maw={520}
         />
       )}

@@ -1,7 +1,7 @@
-import { Select } from '@mantine/core';
 import type { ImportTable } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { useImportableKinds } from '@/records/kinds';
+import { SearchSelect } from '@/ui/inputs/SearchSelect';
 
 interface Props {
   table: ImportTable;
@@ -22,12 +22,11 @@ export function KindQuestion({ table, likely, choose }: Props) {
     { group: t.importExport.otherKinds, items: kinds.filter((option) => !likely.includes(option.value)) },
   ];
   return (
-    <Select
+    <SearchSelect
       label={t.importExport.questions.kind}
       description={`${t.importExport.columns}: ${table.columns.map((column) => column.name).join(', ')}`}
       placeholder={t.importExport.choose}
       required
-      searchable
       value={null}
       maw={520}
       data={data}

@@ -6,6 +6,7 @@ import { fieldLabel, labelFromKey, lookUp } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
 import { useImportableKinds } from '@/records/kinds';
+import { SearchSelect } from '@/ui/inputs/SearchSelect';
 import classes from './exchange.module.css';
 import { KindQuestion } from './KindQuestion';
 
@@ -146,14 +147,13 @@ function Questions({
         />
       );
     return (
-      <Select
+      <SearchSelect
         key={question.about}
         label={label}
         placeholder={t.importExport.choose}
         required={(question.answer ?? '') === ''}
         value={value}
         allowDeselect={false}
-        searchable={question.about === 'item'}
         maw={520}
         data={question.choices.map((choice) => ({
           value: choice.key,
@@ -208,13 +208,12 @@ function ColumnMappings({
               <tr key={name}>
                 <th scope="row">{name}</th>
                 <td>
-                  <Select
+                  <SearchSelect
                     size="xs"
                     aria-label={`${name}: ${t.importExport.targetField}`}
                     data={data}
                     value={chosen[name] ?? detected}
                     allowDeselect={false}
-                    searchable
                     onChange={(field) => {
                       if (field !== null) choose(name, field);
                     }}

@@ -1,10 +1,11 @@
-import { Button, Group, Select } from '@mantine/core';
+import { Button, Group } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { type SubmitEvent, useState } from 'react';
 import { api } from '@/bridge/api';
 import type { BulkTarget } from '@/bridge/types';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
+import { SearchSelect } from '@/ui/inputs/SearchSelect';
 import { BulkPreview } from './BulkEdit';
 import type { ListLabels } from './listDefinition';
 
@@ -39,12 +40,11 @@ export function BulkReply({ id, target, labels, submit }: BulkReplyProps) {
   if (data !== undefined && replies.length === 0) return <p>{t.records.bulkReplyNone}</p>;
   return (
     <form onSubmit={send} style={{ display: 'grid', gap: 12 }}>
-      <Select
+      <SearchSelect
         label={t.ticket.cannedResponses}
         data={replies.map((one) => ({ value: one.key, label: t.term(one.label) }))}
         value={key}
         onChange={setKey}
-        searchable
         data-autofocus
       />
       {reply !== undefined && (

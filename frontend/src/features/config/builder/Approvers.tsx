@@ -1,6 +1,7 @@
-import { Checkbox, MultiSelect, Select } from '@mantine/core';
+import { Checkbox, Select } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useText } from '@/state/language';
+import { SearchMultiSelect, SearchSelect } from '@/ui/inputs/SearchSelect';
 import shared from '../editors.module.css';
 import {
   getMapping,
@@ -88,10 +89,9 @@ function GroupSettings({ questions, ...part }: PartProps & { questions: readonly
     change((group) => withValue(group, name, next));
   };
   const select = (name: 'role' | 'team', options: typeof teams) => (
-    <Select
+    <SearchSelect
       size="xs"
       label={texts.members[name]}
-      searchable
       allowDeselect={false}
       value={getString(value, name)}
       data={including([{ value: '', label: t.common.none }, ...options], [getString(value, name)])}
@@ -127,10 +127,9 @@ function GroupSettings({ questions, ...part }: PartProps & { questions: readonly
           {select('role', roles)}
           {select('team', teams)}
         </div>
-        <MultiSelect
+        <SearchMultiSelect
           size="xs"
           label={texts.members.people}
-          searchable
           limit={20}
           value={getStrings(value, 'people')}
           data={including(people, getStrings(value, 'people'))}

@@ -1,5 +1,6 @@
-import { MultiSelect, Select } from '@mantine/core';
+import { Select } from '@mantine/core';
 import { useText } from '@/state/language';
+import { SearchMultiSelect } from '@/ui/inputs/SearchSelect';
 import { getMapping, getMappings, getStrings, type Mapping, withValue } from '../formValue';
 import { RemoveButton } from '../PresetFields';
 import classes from './builder.module.css';
@@ -36,9 +37,8 @@ export function Conditions({ title, questions, value, change }: ConditionsProps)
         return (
           <div key={key} className={classes.condition}>
             <span>{question}</span>
-            <MultiSelect
+            <SearchMultiSelect
               size="xs"
-              searchable
               aria-label={texts.answersTo({ question })}
               value={getStrings(when, key)}
               data={including(answersTo(find(key)), getStrings(when, key))}

@@ -1,5 +1,5 @@
-import { Select } from '@mantine/core';
 import { useText } from '@/state/language';
+import { SearchSelect } from '@/ui/inputs/SearchSelect';
 import shared from '../editors.module.css';
 import { getMapping, getMappings, getString, getStrings, type UpdateValue, withValue } from '../formValue';
 import { useFileValue } from '../useFileValue';
@@ -58,7 +58,7 @@ function RequestSettings(form: PartProps) {
         required
       />
       <div className={shared.pair}>
-        <Select
+        <SearchSelect
           size="xs"
           label={t.tickets.category}
           allowDeselect={false}
@@ -68,7 +68,7 @@ function RequestSettings(form: PartProps) {
             change((current) => withValue(withValue(current, 'category', next ?? ''), 'subcategory', ''));
           }}
         />
-        <Select
+        <SearchSelect
           size="xs"
           label={texts.subcategory}
           allowDeselect={false}

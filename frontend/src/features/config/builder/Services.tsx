@@ -1,8 +1,8 @@
-import { MultiSelect } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
+import { SearchMultiSelect } from '@/ui/inputs/SearchSelect';
 import { getStrings } from '../formValue';
 import classes from './builder.module.css';
 import { type PartProps, wildcard } from './formEdits';
@@ -16,11 +16,10 @@ export function Services({ value, change }: PartProps) {
   const options = (services ?? []).map(({ title }) => ({ value: title, label: title }));
   return (
     <div>
-      <MultiSelect
+      <SearchMultiSelect
         size="xs"
         label={texts.services}
         description={texts.servicesHint}
-        searchable
         value={chosen}
         data={including([{ value: wildcard, label: texts.allServices }, ...options], chosen)}
         onChange={(next) => {

@@ -1,5 +1,6 @@
-import { MultiSelect, Select } from '@mantine/core';
+import { MultiSelect } from '@mantine/core';
 import { useText } from '@/state/language';
+import { SearchSelect } from '@/ui/inputs/SearchSelect';
 import { CommitTextarea } from '../ActionFields';
 import shared from '../editors.module.css';
 import { getMappings, getString, getStrings, type Mapping, moveItem, withValue } from '../formValue';
@@ -78,10 +79,9 @@ function TaskSettings({ earlier, questions, ...part }: TaskSettingsProps) {
         }}
       />
       <div className={shared.pair}>
-        <Select
+        <SearchSelect
           size="xs"
           label={texts.team}
-          searchable
           allowDeselect={false}
           value={getString(value, 'team')}
           data={including([{ value: '', label: texts.requestTeam }, ...teams], [getString(value, 'team')])}

@@ -1,4 +1,4 @@
-import { Button, Select } from '@mantine/core';
+import { Button } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
 import { IconChevronLeft, IconChevronRight } from '@tabler/icons-react';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
@@ -17,6 +17,7 @@ import { DateInput } from '@/ui/inputs/DateInput';
 import { Page } from '@/ui/page';
 import { Loaded } from '@/ui/states';
 import { IconButton } from '@/ui/buttons';
+import { SearchSelect } from '@/ui/inputs/SearchSelect';
 import classes from './dispatch.module.css';
 import type { Drag, Planner } from './drag';
 import { PlanForm } from './PlanForm';
@@ -116,11 +117,10 @@ function Toolbar({ day, today, team, show }: ToolbarProps) {
           if (next !== '') show({ day: next });
         }}
       />
-      <Select
+      <SearchSelect
         size="xs"
         w={200}
         aria-label={t.dispatch.team}
-        searchable
         allowDeselect={false}
         value={team}
         data={[

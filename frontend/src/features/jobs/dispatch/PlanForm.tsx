@@ -1,4 +1,4 @@
-import { Alert, Button, Group, Select, Stack, TextInput } from '@mantine/core';
+import { Alert, Button, Group, Stack, TextInput } from '@mantine/core';
 import { IconAlertTriangle } from '@tabler/icons-react';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { type SubmitEvent, useState } from 'react';
@@ -9,6 +9,7 @@ import { useLanguage, useText } from '@/state/language';
 import { numberOf, RecordLink } from '@/records/links';
 import { DateInput } from '@/ui/inputs/DateInput';
 import { MinutesInput } from '@/ui/inputs/NumberInputs';
+import { SearchSelect } from '@/ui/inputs/SearchSelect';
 import { daySlot, formatSlot, minuteMs, overlappingJobs, overlaps, type Plan, proposedStart, slotOf } from './slots';
 import { boardQuery, type SavePlan } from './usePlanning';
 
@@ -65,13 +66,11 @@ export function PlanForm({ job, day, team, mayPlan, savePlan, close }: PlanFormP
           <RecordLink record={job} />
           {job.place !== '' && <span className="muted"> · {job.place}</span>}
         </p>
-        <Select
+        <SearchSelect
           label={t.dispatch.technician}
           description={t.dispatch.becomesAssignee}
           required
-          searchable
           autoSelectOnBlur
-          selectFirstOptionOnChange
           openOnFocus={false}
           allowDeselect={false}
           data={[...people.values()].map(({ id, title }) => ({ value: id, label: title }))}
