@@ -33,8 +33,17 @@ journey('visits planned offline reach the technician, and the time that both log
   const today = await page.getByRole('textbox', { name: 'Date' }).inputValue();
   await unplanned.getByRole('button', { name: /Door reader/ }).click();
   const form = page.getByRole('dialog');
-  await form.getByRole('combobox', { name: 'Technician' }).click();
-  await page.getByRole('option', { name: 'Blaise Pascal' }).click();
+  const technician = form.getByRole('combobox', { name: 'Technician' });
+  for (const [typed, name] of [
+    ['lovel', 'Ada Lovelace'],
+    ['blai', 'Blaise Pascal'],
+    ['Blaise Pascal', 'Blaise Pascal'],
+  ] as const) {
+    await technician.click();
+    await technician.pressSequentially(typed);
+    await technician.press('Enter');
+    await expect(technician).toHaveValue(name);
+  }
   await form.getByRole('textbox', { name: 'Date' }).fill('2020-01-06');
   await expect(form.getByRole('alert')).toContainText('already passed');
   await form.getByRole('textbox', { name: 'Date' }).fill(today);

@@ -4,11 +4,14 @@ import { expect, it, vi } from 'vitest';
 import { mockApi, renderWithProviders } from '@test/world';
 import { SearchMultiSelect, SearchSelect } from './SearchSelect';
 
-const names = ['Ana', 'Dana', 'Mara'];
+const names = ['Diana', 'Ana', 'Dana', 'Mara', 'São_Paulo'];
 
 it.each([
   ['Mar', ['Mara']],
+  ['ana', ['Ana']],
+  ['sao paulo', ['São_Paulo']],
   ['Dan', []],
+  ['Dana', []],
   ['Nobody', []],
 ])('answers %s and Enter with the changes %j, without submitting the form', async (typed, expected) => {
   mockApi({});
@@ -16,12 +19,7 @@ it.each([
   const changes: (string | null)[] = [];
   await renderWithProviders(
     <form onSubmit={submit}>
-      <SearchSelect
-        placeholder="Technician"
-        data={names}
-        defaultValue="Dana"
-        onChange={(value) => changes.push(value)}
-      />
+      <SearchSelect placeholder="Technician" data={names} value="Dana" onChange={(value) => changes.push(value)} />
       <button type="submit">Plan</button>
     </form>,
   );
@@ -30,10 +28,21 @@ it.each([
   expect(submit).not.toHaveBeenCalled();
 });
 
-it('adds the first match of each search to a multi-select', async () => {
+it('adds the first match of each search to a multi-select, and removes nothing', async () => {
   mockApi({});
   const change = vi.fn<(values: string[]) => void>();
   await renderWithProviders(<SearchMultiSelect placeholder="Approvers" data={names} onChange={change} />);
-  await userEvent.type(screen.getByPlaceholderText('Approvers'), 'Mar{Enter}D{Enter}');
+  await userEvent.type(screen.getByPlaceholderText('Approvers'), 'Mar{Enter}Da{Enter}Mar{Enter}');
   expect(change).toHaveBeenLastCalledWith(['Mara', 'Dana']);
+});
+
+it('empties a select that only adds entries after each choice', async () => {
+  mockApi({});
+  const added: (string | null)[] = [];
+  await renderWithProviders(
+    <SearchSelect placeholder="Add" data={names} value={null} onChange={(value) => added.push(value)} />,
+  );
+  await userEvent.type(screen.getByPlaceholderText('Add'), 'Mar{Enter}Da{Enter}');
+  expect(added).toEqual(['Mara', 'Dana']);
+  expect(screen.getByPlaceholderText('Add')).toHaveValue('');
 });

@@ -1,50 +1,80 @@
-import { MultiSelect, type MultiSelectProps, Select, type SelectProps } from '@mantine/core';
-import { type KeyboardEvent, useState } from 'react';
+import {
+  type ComboboxItem,
+  getOptionsLockup,
+  getParsedComboboxData,
+  isOptionsGroup,
+  MultiSelect,
+  type MultiSelectProps,
+  type OptionsFilter,
+  Select,
+  type SelectProps,
+} from '@mantine/core';
+import { type KeyboardEvent, type SyntheticEvent, useState } from 'react';
 import { useText } from '@/state/language';
+import { stripAccents } from './pickerOptions';
 
-/** Returns the props with which Enter chooses the first match of the typed text, and does nothing if there is none. */
-function useSearchProps() {
+const fold = (text: string) => stripAccents(text.trim().toLowerCase()).replaceAll('_', ' ');
+
+/** Keeps the options that contain the text, ignoring accents and underscores. An exact match comes first, so that Enter chooses it. */
+const filter: OptionsFilter = ({ options, search, limit }) => {
+  const text = fold(search);
+  const matches = (option: ComboboxItem) => fold(option.label).includes(text);
+  const rank = (option: (typeof options)[number]) => (!isOptionsGroup(option) && fold(option.label) === text ? 0 : 1);
+  return options
+    .filter((option) => isOptionsGroup(option) || matches(option))
+    .map((option) => (isOptionsGroup(option) ? { group: option.group, items: option.items.filter(matches) } : option))
+    .toSorted((a, b) => rank(a) - rank(b))
+    .slice(0, limit);
+};
+
+/** Returns the text typed since the last choice, or null, and the props with which Enter chooses its first match or else does nothing. */
+function useSearch() {
   const t = useText();
-  // Before anything is typed, a highlighted first option would look like the value.
-  const [hasTyped, setHasTyped] = useState(false);
-  return {
+  const [typed, setTyped] = useState<string | null>(null);
+  const endSearch = () => {
+    setTyped(null);
+  };
+  const searchProps = {
     searchable: true,
+    filter,
     nothingFoundMessage: t.common.nothingFound,
-    selectFirstOptionOnChange: hasTyped,
-    onInput: () => {
-      setHasTyped(true);
+    selectFirstOptionOnChange: typed !== null, // before that, a highlighted first option would look like the value
+    onInput: (event: SyntheticEvent<HTMLInputElement>) => {
+      setTyped(event.currentTarget.value);
     },
-    onOptionSubmit: () => {
-      setHasTyped(false);
-    },
-    onBlur: () => {
-      setHasTyped(false);
-    },
-    onKeyDown: (event: KeyboardEvent) => {
-      if (event.key === 'Enter' && hasTyped) event.preventDefault(); // it would submit the form with the previous value
+    onOptionSubmit: endSearch,
+    onBlur: endSearch,
+    onKeyDown: (event: KeyboardEvent<HTMLInputElement>) => {
+      if (typed === null && event.key.length === 1) event.currentTarget.select();
+      if (typed !== null && event.key === 'Enter') event.preventDefault(); // it would submit the form with the previous value
     },
   };
+  return { typed, searchProps };
 }
 
-type SearchProps = keyof ReturnType<typeof useSearchProps>;
+type SearchProps = keyof ReturnType<typeof useSearch>['searchProps'];
 
 /** A select whose options are filtered by typing. The typed text replaces the label of the current value. */
-export function SearchSelect(props: Omit<SelectProps, SearchProps | 'onClick'>) {
-  const search = useSearchProps();
-  const hasTyped = search.selectFirstOptionOnChange;
+export function SearchSelect(props: Omit<SelectProps, SearchProps | 'onClick' | 'defaultValue'>) {
+  const { typed, searchProps } = useSearch();
+  const current = typed === null ? undefined : getOptionsLockup(getParsedComboboxData(props.data))[props.value ?? ''];
   return (
     <Select
       {...props}
-      {...search}
-      allowDeselect={!hasTyped && (props.allowDeselect ?? true)}
+      {...searchProps}
+      // Mantine stops filtering when the text is the current label, and keeps the text if a choice leaves the value empty.
+      {...(current?.label === typed && { data: [{ value: String(current.value), label: typed }] })}
+      {...(props.value === null && { searchValue: typed ?? '' })}
+      allowDeselect={typed === null && (props.allowDeselect ?? true)}
       onClick={(event) => {
-        if (!hasTyped) event.currentTarget.select();
+        if (typed === null) event.currentTarget.select();
       }}
     />
   );
 }
 
-/** A multi-select whose options are filtered by typing. */
-export function SearchMultiSelect(props: Omit<MultiSelectProps, SearchProps>) {
-  return <MultiSelect {...props} {...useSearchProps()} />;
+/** A multi-select whose options are filtered by typing. A search leaves out the chosen ones, so that Enter never removes one. */
+export function SearchMultiSelect(props: Omit<MultiSelectProps, SearchProps | 'hidePickedOptions'>) {
+  const { typed, searchProps } = useSearch();
+  return <MultiSelect {...props} {...searchProps} hidePickedOptions={typed !== null} />;
 }
