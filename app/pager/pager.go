@@ -149,10 +149,12 @@ func (p *Pager) dueAttempts(r *round, candidates []outbound.Candidate) []outboun
 		}
 		isPlanned[c.Alert] = true
 	}
-	p.seen = p.seen.Next(planned, p.hasSent, r.now)
+	// Counting from the start of a slow pass would use up the time that another device has to send a new message.
+	now := p.Services.Now()
+	p.seen = p.seen.Next(planned, p.hasSent, now)
 	return slices.DeleteFunc(planned, func(a outbound.Attempt) bool {
 		at, ok := r.situation.StartAt(&a, r.duty(&a), p.seen[a.Key])
-		return !ok || at.After(r.now)
+		return !ok || at.After(now)
 	})
 }
 
