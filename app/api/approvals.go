@@ -155,7 +155,7 @@ func (se *Services) PendingApprovals() (PendingApprovals, error) {
 			continue
 		}
 		if view := se.ApprovalView(state); view != nil && view.May && (view.Escalated || view.awaitsVoteFrom(se.Actor.Person.String())) {
-			pending := PendingApproval{Record: *se.Ref(id), Approval: *view, Requester: requesterName(se, state)}
+			pending := PendingApproval{Record: *se.Ref(id), Approval: *view, Requester: RequesterName(se, state)}
 			if summarise := se.presenter(state.Kind).ApprovalSummary; summarise != nil {
 				pending.Change = summarise(r, state)
 			}
@@ -168,8 +168,8 @@ func (se *Services) PendingApprovals() (PendingApprovals, error) {
 	return all, nil
 }
 
-// requesterName returns the name of a ticket's requester, who need not have a person record, or "" if there is none.
-func requesterName(v *Services, state *record.State) string {
+// RequesterName returns the name of a ticket's requester, who need not have a person record, or "" if there is none.
+func RequesterName(v *Services, state *record.State) string {
 	if person := v.Ref(state.Shown(trait.FieldCaller).AsRef()); person != nil {
 		return person.Title
 	}

@@ -39,7 +39,7 @@ func directApprovals(v *Services) ([]PendingDirectApproval, error) {
 					return nil, err
 				}
 				if state != nil && v.Desk.Approvals().IsUnasked(state) && state.Shown(trait.FieldCaller).AsRef() != v.Actor.Person {
-					all = append(all, PendingDirectApproval{Ref: *v.Ref(id), Requester: requesterName(v, state)})
+					all = append(all, PendingDirectApproval{Ref: *v.Ref(id), Requester: RequesterName(v, state)})
 				}
 			}
 		}

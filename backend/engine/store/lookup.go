@@ -268,6 +268,11 @@ func (s *Store) SetMeta(ctx context.Context, name string, value []byte) error {
 	}
 	s.writing.Lock()
 	defer s.writing.Unlock()
+	return s.writeMeta(name, value)
+}
+
+// writeMeta durably stores a metadata value, or deletes it if value is nil. The caller holds writing.
+func (s *Store) writeMeta(name string, value []byte) error {
 	var c storeUpdate
 	if value == nil {
 		c.set.remove(metaKey(name))

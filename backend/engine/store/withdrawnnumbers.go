@@ -51,10 +51,5 @@ func (s *Store) ForgetWithdrawn(_ context.Context, w WithdrawnNumber) error {
 	if latest, err := s.Meta(w.name); err != nil || string(latest) != w.replacement {
 		return err
 	}
-	var c storeUpdate
-	c.set.remove(metaKey(w.name))
-	if err := s.commit(&c); err != nil {
-		return err
-	}
-	return s.syncDatabase()
+	return s.writeMeta(w.name, nil)
 }

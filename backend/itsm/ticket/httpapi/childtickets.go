@@ -51,7 +51,8 @@ func (s routes) listChildTickets(ctx context.Context, in *api.ByID) (*api.Body[C
 	list := ChildTickets{Parts: []ChildTicket{}}
 	for _, child := range children {
 		view := ChildTicket{
-			RecordSummary: v.RecordSummary(child.ID), Caller: requesterName(v, child), Place: child.Shown(ticket.FieldLocation).AsText(),
+			RecordSummary: v.RecordSummary(child.ID), Caller: api.RequesterName(v, child),
+			Place: child.Shown(ticket.FieldLocation).AsText(),
 		}
 		if view.Place == "" {
 			view.Place = child.Space.Site()

@@ -33,17 +33,9 @@ func addMergeInfo(v *api.Services, state *record.State, view *TicketView) error 
 
 // mergedTicket returns the summary of a merged ticket with the names of its requester and watchers.
 func mergedTicket(v *api.Services, state *record.State) MergedTicket {
-	view := MergedTicket{RecordSummary: v.RecordSummary(state.ID), Caller: requesterName(v, state)}
+	view := MergedTicket{RecordSummary: v.RecordSummary(state.ID), Caller: api.RequesterName(v, state)}
 	for _, watcher := range state.Fields[trait.FieldWatchers].Elements {
 		view.Watchers = append(view.Watchers, v.Ref(watcher.Value.AsRef()).Title)
 	}
 	return view
-}
-
-// requesterName returns the name of a ticket's requester, from their record or as free text.
-func requesterName(v *api.Services, state *record.State) string {
-	if requester := v.Ref(state.Shown(trait.FieldCaller).AsRef()); requester != nil {
-		return requester.Title
-	}
-	return state.Shown(trait.FieldCallerName).AsText()
 }
