@@ -46,3 +46,26 @@ it('empties a select that only adds entries after each choice', async () => {
   expect(added).toEqual(['Mara', 'Dana']);
   expect(screen.getByPlaceholderText('Add')).toHaveValue('');
 });
+
+it.each([
+  ['Mar', ['Mara']],
+  ['ana', ['Ana']],
+  ['an', []],
+  ['Dan', []],
+  ['Nobody', []],
+  ['Mar{Escape}', []],
+])('answers %s and Tab with the changes %j', async (typed, expected) => {
+  mockApi({});
+  const changes: (string | null)[] = [];
+  const lists: string[][] = [];
+  await renderWithProviders(
+    <>
+      <SearchSelect placeholder="Technician" data={names} value="Dana" onChange={(value) => changes.push(value)} />
+      <SearchMultiSelect placeholder="Approvers" data={names} value={['Dana']} onChange={(all) => lists.push(all)} />
+    </>,
+  );
+  await userEvent.type(screen.getByPlaceholderText('Technician'), `${typed}{Tab}`);
+  expect(changes).toEqual(expected);
+  await userEvent.type(screen.getByPlaceholderText('Approvers'), `${typed}{Tab}`);
+  expect(lists).toEqual(expected.map((name) => ['Dana', name]));
+});

@@ -1,5 +1,7 @@
 import {
+  type ComboboxData,
   type ComboboxItem,
+  type ComboboxParsedItem,
   getOptionsLockup,
   getParsedComboboxData,
   isOptionsGroup,
@@ -11,7 +13,7 @@ import {
 } from '@mantine/core';
 import { type KeyboardEvent, type SyntheticEvent, useState } from 'react';
 import { useText } from '@/state/language';
-import { stripAccents } from './pickerOptions';
+import { findUnambiguousMatch, stripAccents } from './pickerOptions';
 
 const fold = (text: string) => stripAccents(text.trim().toLowerCase()).replaceAll('_', ' ');
 
@@ -27,8 +29,20 @@ const filter: OptionsFilter = ({ options, search, limit }) => {
     .slice(0, limit);
 };
 
-/** Returns the text typed since the last choice, or null, and the props with which Enter chooses its first match or else does nothing. */
-function useSearch() {
+function findOnlyMatch(data: ComboboxData | undefined, search: string): ComboboxItem | undefined {
+  if (search.trim() === '') return undefined;
+  const options = getParsedComboboxData(data) as ComboboxParsedItem[]; // Mantine's parser widens the type of the values.
+  const matches = filter({ options, search, limit: Infinity })
+    .flatMap((option) => (isOptionsGroup(option) ? option.items : [option]))
+    .filter((option) => option.disabled !== true);
+  return findUnambiguousMatch(search, matches);
+}
+
+/**
+ * Returns the text typed since the last choice, or null, and the props with which Enter chooses its first match or else does nothing. As in
+ * a `Picker`, leaving the field calls `choose` with an unambiguous match.
+ */
+function useSearch(data: ComboboxData | undefined, choose: (match: ComboboxItem) => void) {
   const t = useText();
   const [typed, setTyped] = useState<string | null>(null);
   const endSearch = () => {
@@ -43,7 +57,13 @@ function useSearch() {
       setTyped(event.currentTarget.value);
     },
     onOptionSubmit: endSearch,
-    onBlur: endSearch,
+    onBlur: ({ currentTarget: input }: SyntheticEvent<HTMLInputElement>) => {
+      // Escape has closed the list of a cancelled search. The input stays active when it is the window that loses the focus.
+      const isLeft = input.getAttribute('aria-expanded') === 'true' && document.activeElement !== input;
+      const match = isLeft ? findOnlyMatch(data, typed ?? '') : undefined;
+      endSearch();
+      if (match !== undefined) choose(match);
+    },
     onKeyDown: (event: KeyboardEvent<HTMLInputElement>) => {
       if (typed === null && event.key.length === 1) event.currentTarget.select();
       if (typed !== null && event.key === 'Enter') event.preventDefault(); // it would submit the form with the previous value
@@ -56,7 +76,9 @@ type SearchProps = keyof ReturnType<typeof useSearch>['searchProps'];
 
 /** A select whose options are filtered by typing. The typed text replaces the label of the current value. */
 export function SearchSelect(props: Omit<SelectProps, SearchProps | 'onClick' | 'defaultValue'>) {
-  const { typed, searchProps } = useSearch();
+  const { typed, searchProps } = useSearch(props.data, (match) => {
+    if (match.value !== props.value) props.onChange?.(match.value, match);
+  });
   const current = typed === null ? undefined : getOptionsLockup(getParsedComboboxData(props.data))[props.value ?? ''];
   return (
     <Select
@@ -75,6 +97,8 @@ export function SearchSelect(props: Omit<SelectProps, SearchProps | 'onClick' | 
 
 /** A multi-select whose options are filtered by typing. A search leaves out the chosen ones, so that Enter never removes one. */
 export function SearchMultiSelect(props: Omit<MultiSelectProps, SearchProps | 'hidePickedOptions'>) {
-  const { typed, searchProps } = useSearch();
+  const { typed, searchProps } = useSearch(props.data, ({ value }) => {
+    if (props.value?.includes(value) === false) props.onChange?.([...props.value, value]);
+  });
   return <MultiSelect {...props} {...searchProps} hidePickedOptions={typed !== null} />;
 }
