@@ -3,6 +3,7 @@ import { FirstRun } from '../pages/firstRun';
 import { TicketPage } from '../pages/ticket';
 import { accessibilityViolations } from '../support/accessibility';
 import type { Screenshot } from '../support/gallery';
+import { withTimeoutPerScreen } from '../support/timeouts';
 import {
   showPath,
   breakDraft,
@@ -19,7 +20,7 @@ import { type Desktop, expect, journey } from '../support/world';
 /** Shows one place after the other and gives what is wrong there. */
 async function inspect(page: Page, places: readonly Screenshot[], go = navigateInApp): Promise<string[]> {
   const found: string[] = [];
-  for (const [i, { name, show }] of places.entries()) {
+  for await (const [i, { name, show }] of withTimeoutPerScreen(places.entries())) {
     await show(page, go);
     found.push(...(await accessibilityViolations(page, i === 0 || go === loadPath)).map((line) => `${name}: ${line}`));
     await page.keyboard.press('Escape');
@@ -93,7 +94,6 @@ async function troubled(a: Desktop, b: Desktop): Promise<Screenshot[]> {
 }
 
 journey('no screen violates WCAG 2 A or AA in the light or dark theme', async ({ world }) => {
-  journey.setTimeout(300_000);
   const a = await world.site('A', { starter: true, sample: true });
   const b = await world.fresh('B');
   const found = await inspect(b.page, firstRunScreenshots, loadPath);

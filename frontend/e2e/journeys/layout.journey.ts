@@ -1,5 +1,6 @@
 import { accessibilityViolations } from '../support/accessibility';
 import { unreachableControls, crawlScreens } from '../support/navigation';
+import { withTimeoutPerScreen } from '../support/timeouts';
 import { expect, journey } from '../support/world';
 
 /** A window of 1280 at 200 %, the smallest laptop, and the largest screen. */
@@ -13,13 +14,12 @@ const sizes = [
 journey(
   'every screen of the sample organisation fits every window size and has no WCAG violations',
   async ({ world }) => {
-    journey.setTimeout(600_000);
     const site = await world.site('A', { tickets: 200 });
     await site.page.close();
     const { page } = await world.open(site.device, { locale: 'de-DE' });
     const found: string[] = [];
     const walked: string[] = [];
-    for await (const screen of crawlScreens(page)) {
+    for await (const screen of withTimeoutPerScreen(crawlScreens(page))) {
       walked.push(screen);
       // A navigation with an ordered list is a breadcrumb trail, not a row of tabs.
       const unmarkedTabs = page.locator('main header + nav:visible:not(:has([aria-current], ol))');

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { crawlScreens, waitForScreen } from '../support/navigation';
 import { findProblem, readTexts, type ScreenText, SiteData } from '../support/pseudoLocale';
+import { withTimeoutPerScreen } from '../support/timeouts';
 import { expect, journey } from '../support/world';
 
 /** Opens the palette, and then every form that its "New …" commands lead to. Yields a name for each. */
@@ -55,7 +56,6 @@ async function readWithPlantedProblems(page: Page): Promise<ScreenText[]> {
 }
 
 journey('no screen shows hard-coded or truncated text, raw keys or Go durations', async ({ world }) => {
-  journey.setTimeout(300_000);
   const site = await world.site('A', { tickets: 200 });
   await site.page.close();
   const { page } = await world.open(site.device, { locale: 'en-XA' });
@@ -69,7 +69,7 @@ journey('no screen shows hard-coded or truncated text, raw keys or Go durations'
   // Each distinct text is checked once, and reported with the first route that showed it.
   const seen = new Map<string, ScreenText & { route: string }>();
   for (const screens of [crawlScreens(page), openNewForms(page)]) {
-    for await (const route of screens) {
+    for await (const route of withTimeoutPerScreen(screens)) {
       routes.push(route);
       if (route.startsWith('/manual')) continue;
       for (const shown of await readTexts(page)) {
