@@ -29,6 +29,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/program"
+	"holdfast/backend/core/porttest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/query"
 )
@@ -104,9 +105,6 @@ func Parallel(t testing.TB) {
 	}
 }
 
-// anyLoopbackPort has an empty port because with port 0 the program prefers its previous port, which would be the template's.
-const anyLoopbackPort = "127.0.0.1:"
-
 // open starts the program on a data folder, on a loopback port and with manual job timers. It is stopped when the test ends.
 func open(t testing.TB, folder string, role program.Role, clock *Clock) *App {
 	t.Helper()
@@ -120,7 +118,7 @@ const testVersion = "test"
 func openAs(t testing.TB, folder string, role program.Role, clock *Clock, version string) *App {
 	t.Helper()
 	p, err := program.Open(t.Context(), program.Config{
-		Data: folder, Version: version, Listen: anyLoopbackPort, Role: role, Log: slog.New(slog.DiscardHandler),
+		Data: folder, Version: version, Listen: porttest.Reserve(t), Role: role, Log: slog.New(slog.DiscardHandler),
 		Wall: clock.Now, Timers: manualTimers{}, PollInterval: pollInterval,
 	})
 	if err != nil {

@@ -18,6 +18,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/app/scheduler"
 	"holdfast/backend/core/limit"
+	"holdfast/backend/core/porttest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
@@ -49,8 +50,10 @@ func openAt(b testing.TB, folder string) *Program {
 	return p
 }
 
+// closeProgram closes a program, and keeps its port for its next start.
 func closeProgram(b testing.TB, p *Program) {
 	b.Helper()
+	defer porttest.Keep(b, p.Address())
 	if err := p.Close(); err != nil {
 		b.Error(err)
 	}

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/porttest"
 )
 
 // attachedMegabytes is small enough for every run. For the full size, use: go test ./app/scenario -run CutLink -attached-mb 200.
@@ -88,7 +89,7 @@ func (p *cuttingProxy) forward(near net.Conn) {
 // TestAFileCrossesACutLinkOnce attaches a file on one desktop and gets it on another over a link that is cut every 5 MB.
 func TestAFileCrossesACutLinkOnce(t *testing.T) {
 	t.Parallel()
-	address := freeAddress(t)
+	address := porttest.Reserve(t)
 	link := newCuttingProxy(t, address)
 	a := &device{name: "A", folder: initSite(t, siteCode, "Ada Lovelace")}
 	a.args = []string{"serve", "--listen", "127.0.0.1:0", "--peers", address, "--advertise", link.listener.Addr().String()}

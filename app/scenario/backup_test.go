@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/porttest"
 )
 
 // TestYesterdaysBackupIsRestored follows the runbooks to back up a running node, lose every device except one desktop that is ahead of
@@ -40,7 +41,7 @@ func TestYesterdaysBackupIsRestored(t *testing.T) {
 	expectFailure(t, "not_found", "backup", "--data", c.nodes[1].folder, filepath.Join(filepath.Dir(file), "no disk", "monday.age"))
 	// A node joins and a ticket is committed after the backup, and then every node is lost. A has seen both and returns later.
 	late := &device{name: "Late node", folder: filepath.Join(t.TempDir(), "data")}
-	late.args = []string{"node", "--listen", freeAddress(t), "--join", c.nodes[0].inviteOverAPI(t, "node"), "--device", late.name}
+	late.args = []string{"node", "--listen", porttest.Reserve(t), "--join", c.nodes[0].inviteOverAPI(t, "node"), "--device", late.name}
 	late.start(t)
 	c.nodes = append(c.nodes, late)
 	after := c.a.create(t, map[string]any{"title": "After the backup"}).ID
@@ -130,7 +131,7 @@ func TestALostNodeIsReplaced(t *testing.T) {
 		return false
 	})
 	book := &runbook{page: "lost-node.md", nodes: others, vars: map[string]string{
-		"NODE": leads.folder, "LOST": lostID, "NODE2": filepath.Join(t.TempDir(), "data"), "ADDRESS2": freeAddress(t),
+		"NODE": leads.folder, "LOST": lostID, "NODE2": filepath.Join(t.TempDir(), "data"), "ADDRESS2": porttest.Reserve(t),
 	}}
 	book.follow(t)
 	awaitVoters(t, leads, 3)

@@ -8,13 +8,14 @@ import (
 	"testing"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/porttest"
 )
 
 // startSingleNodeCluster starts one node and two desktops of its site that are connected to it.
 func startSingleNodeCluster(t *testing.T) *cluster {
 	t.Helper()
 	node := &device{name: "N", folder: filepath.Join(t.TempDir(), "data")}
-	node.args = []string{"node", "--listen", freeAddress(t), "--bootstrap", "--cluster", "Works", "--site", siteCode}
+	node.args = []string{"node", "--listen", porttest.Reserve(t), "--bootstrap", "--cluster", "Works", "--site", siteCode}
 	node.start(t)
 	c := &cluster{nodes: []*device{node}}
 	c.a = c.join(t, "A", "Ada Lovelace")

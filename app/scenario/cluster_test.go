@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/porttest"
 )
 
 // siteCode is the site that the tests' cluster and its desktops belong to.
@@ -28,7 +29,7 @@ func startNodes(t *testing.T, program string) *cluster {
 	c := &cluster{}
 	for i := range 3 {
 		node := &device{name: fmt.Sprintf("N%d", i+1), folder: filepath.Join(t.TempDir(), "data"), program: program}
-		node.args = []string{"node", "--listen", freeAddress(t)}
+		node.args = []string{"node", "--listen", porttest.Reserve(t)}
 		if i == 0 {
 			node.args = append(node.args, "--bootstrap", "--cluster", "Works", "--site", siteCode)
 			if program == "" { // Earlier releases start with that calendar anyway and have no flag for it.

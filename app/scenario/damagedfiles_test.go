@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/porttest"
 )
 
 func TestADamagedAttachmentIsNotServedAndComesBackFromAPeer(t *testing.T) {
@@ -61,7 +62,7 @@ func TestADamagedAttachmentIsNotServedAndComesBackFromAPeer(t *testing.T) {
 
 func TestTheOnlyNodeRepairsAFlippedBitInItsRaftLog(t *testing.T) {
 	t.Parallel()
-	server := &device{name: "Server", folder: initSite(t, siteCode, "Ada Lovelace"), args: []string{"node", "--listen", freeAddress(t)}}
+	server := &device{name: "Server", folder: initSite(t, siteCode, "Ada Lovelace"), args: []string{"node", "--listen", porttest.Reserve(t)}}
 	for _, d := range []*device{newDesktop("Desktop", initSite(t, siteCode, "Ada Lovelace")), server} {
 		d.start(t)
 		d.createNumbered(t, "Before the damage")

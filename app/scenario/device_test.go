@@ -6,7 +6,6 @@ import (
 	"errors"
 	"io"
 	"maps"
-	"net"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -182,40 +181,6 @@ func initSite(t *testing.T, code, person string, more ...string) string {
 // newDesktop returns a desktop for a data folder, without starting it.
 func newDesktop(name, folder string) *device {
 	return &device{name: name, folder: folder, args: []string{"serve", "--listen", "127.0.0.1:0", "--peers", "127.0.0.1:0"}}
-}
-
-// freeAddress returns a loopback address that nothing listens on.
-func freeAddress(t *testing.T) string {
-	t.Helper()
-	return reserveAddress(t, "127.0.0.1:0")
-}
-
-// reserveAddress keeps the system from assigning an unused address's port, so that a program can ask for it later. It returns the address,
-// in which port 0 is replaced by a free one.
-func reserveAddress(t *testing.T, address string) string {
-	t.Helper()
-	listener, err := net.Listen("tcp4", address)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer listener.Close()
-	// Closing the listening side first leaves the port in TIME_WAIT, so the system does not assign it to anyone else for a minute.
-	calling, err := net.Dial("tcp4", listener.Addr().String())
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer calling.Close()
-	for {
-		called, err := listener.Accept()
-		if err != nil {
-			t.Fatal(err)
-		}
-		called.Close()
-		// A peer of the port's last owner may have connected first.
-		if called.RemoteAddr().String() == calling.LocalAddr().String() {
-			return listener.Addr().String()
-		}
-	}
 }
 
 func writeFile(t *testing.T, path string, content []byte) {

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/porttest"
 	"holdfast/sync/enrol"
 )
 
@@ -74,7 +75,7 @@ func expiredInvite(t *testing.T, text string) string {
 	t.Helper()
 	return modifyInvite(t, text, func(invite *enrol.Invite) {
 		invite.Expires = time.Now().Add(-time.Hour).UTC().Truncate(time.Second)
-		invite.Addresses = []string{freeAddress(t)}
+		invite.Addresses = []string{porttest.Reserve(t)}
 	})
 }
 

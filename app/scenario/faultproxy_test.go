@@ -7,6 +7,8 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"holdfast/backend/core/porttest"
 )
 
 // loopback is a stormNetwork on which all devices run on this host, each behind a faultProxy.
@@ -14,7 +16,7 @@ type loopback struct{ proxies map[*stormDevice]*faultProxy }
 
 func (l *loopback) addDevice(t *testing.T, name string, node bool) *stormDevice {
 	t.Helper()
-	listens := freeAddress(t)
+	listens := porttest.Reserve(t)
 	d := &stormDevice{device: &device{name: name, folder: filepath.Join(t.TempDir(), "data")}}
 	l.proxies[d] = newFaultProxy(t, listens)
 	d.args = []string{"serve", "--listen", "127.0.0.1:0", "--peers", listens}

@@ -11,6 +11,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/diskfile/diskfiletest"
+	"holdfast/backend/core/porttest"
 )
 
 // firstKillDelay is the time from the first start to its kill. Each further delay is a quarter longer, so the kills hit every phase.
@@ -111,7 +112,7 @@ func TestANodeIsKilledWhileItReplacesAnother(t *testing.T) {
 	left := others[0]
 
 	fresh := &device{name: "N4", folder: filepath.Join(t.TempDir(), "data")}
-	fresh.args = []string{"node", "--listen", freeAddress(t), "--join", leads.invite(t, "node")}
+	fresh.args = []string{"node", "--listen", porttest.Reserve(t), "--join", leads.invite(t, "node")}
 	fresh.restartAndKillUntil(t, "it is ready", always)
 	for i := range 3 {
 		tickets = append(tickets, c.b.create(t, map[string]any{"title": fmt.Sprintf("While it catches up, %d", i)}).ID)

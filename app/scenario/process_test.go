@@ -14,6 +14,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"holdfast/backend/core/porttest"
 )
 
 // The timeouts allow for the slowest supported test machine. Conditions usually hold long before.
@@ -120,6 +122,7 @@ type process struct {
 	command *exec.Cmd
 	stderr  *tailBuffer
 	done    chan struct{} // closed once it has ended
+	address string        // where other devices reach it, once it is ready
 }
 
 // launch starts a process that is killed when the test ends.
@@ -164,6 +167,7 @@ func (p *process) kill(t *testing.T) {
 		return
 	}
 	<-p.done
+	porttest.Keep(t, p.address)
 }
 
 // stop sends SIGTERM, waits for the process to end, and returns its exit code.
@@ -180,6 +184,7 @@ func (p *process) awaitEnd(t *testing.T) {
 	t.Helper()
 	select {
 	case <-p.done:
+		porttest.Keep(t, p.address)
 	case <-time.After(startTimeout):
 		t.Fatalf("timed out after %v waiting until the process ends; last output: %s", startTimeout, p.stderr)
 	}
@@ -217,6 +222,7 @@ func (p *process) awaitReady(t *testing.T, file string) readiness {
 		}
 		return observe(t, "reading the --ready file", err) == nil
 	})
+	p.address = ready.Address
 	return ready
 }
 

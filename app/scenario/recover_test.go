@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/porttest"
 )
 
 // createRecoveryKey creates a recovery key for the cluster and returns the file that holds it.
@@ -23,7 +24,7 @@ func (c *cluster) createRecoveryKey(t *testing.T) string {
 func withSpareNodes(t *testing.T, vars map[string]string) map[string]string {
 	t.Helper()
 	for _, name := range []string{"2", "3"} {
-		vars["NODE"+name], vars["ADDRESS"+name] = filepath.Join(t.TempDir(), "data"), freeAddress(t)
+		vars["NODE"+name], vars["ADDRESS"+name] = filepath.Join(t.TempDir(), "data"), porttest.Reserve(t)
 	}
 	return vars
 }
@@ -193,7 +194,7 @@ func TestAllNodesAreLost(t *testing.T) {
 		t.Errorf("recovering under a running desktop ends with %d: %s", end.code, end.stderr)
 	}
 	c.a.running.kill(t)
-	address := reserveAddress(t, c.a.ready.Address) // B knows A only at this address.
+	address := c.a.ready.Address // B knows A only at this address.
 	if end := runHoldfast(t, "recover", "--data", c.a.folder, "--recovery-key", "HK1-AAAAA"); end.code == 0 ||
 		!strings.Contains(end.stderr, "typing error") {
 		t.Errorf("a wrong key ends with %d: %s", end.code, end.stderr)

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/porttest"
 	governanceapi "holdfast/backend/itsm/governance/httpapi"
 	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 )
@@ -52,8 +53,8 @@ func TestAReleasedDesktopSyncsWithThisVersion(t *testing.T) {
 func syncReleasedDesktop(t *testing.T, program string) {
 	c := &cluster{}
 	node := &device{name: "N1", folder: filepath.Join(t.TempDir(), "data")}
-	gateway := freeAddress(t)
-	node.args = []string{"node", "--listen", freeAddress(t), "--gateway", gateway, "--bootstrap", "--cluster", "Works", "--site", siteCode}
+	gateway := porttest.Reserve(t)
+	node.args = []string{"node", "--listen", porttest.Reserve(t), "--gateway", gateway, "--bootstrap", "--cluster", "Works", "--site", siteCode}
 	node.start(t)
 	c.nodes = []*device{node}
 	c.a = c.join(t, "A", "Ada Lovelace")

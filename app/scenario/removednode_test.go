@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/porttest"
 )
 
 // A removed node says what to do, and the runbook for returning nodes brings it back into the Raft cluster.
@@ -33,7 +34,7 @@ func TestAMovedNodeReportsItsExpectedAddress(t *testing.T) {
 	t.Parallel()
 	c := startCluster(t)
 	leads, others := c.leader(t)
-	moved, here := others[0], freeAddress(t)
+	moved, here := others[0], porttest.Reserve(t)
 	before := moved.args[2]
 	moved.running.stop(t)
 	moved.args[2] = here

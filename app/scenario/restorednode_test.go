@@ -10,6 +10,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/porttest"
 	"holdfast/backend/engine/identity"
 )
 
@@ -190,7 +191,7 @@ func TestARestoredNodeStaysStoppedUntilTheWitnessIsRevoked(t *testing.T) {
 	copied := founder.copyFolder(t)
 	laptop.createNumbered(t, "Lost")
 	second := &device{
-		name: "Second", folder: t.TempDir(), args: []string{"node", "--listen", freeAddress(t), "--join", founder.invite(t, "node")},
+		name: "Second", folder: t.TempDir(), args: []string{"node", "--listen", porttest.Reserve(t), "--join", founder.invite(t, "node")},
 	}
 	second.start(t)
 	await(t, "the laptop knows the second node", syncTimeout, func() bool {

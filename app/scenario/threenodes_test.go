@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/porttest"
 )
 
 // This follows the runbooks for setting up three nodes and for a stolen laptop.
@@ -14,7 +15,7 @@ func TestThreeNodesAreSetUpAndALaptopIsStolen(t *testing.T) {
 	t.Parallel()
 	setUp := &runbook{
 		page: "three-nodes.md",
-		vars: withSpareNodes(t, map[string]string{"NODE1": filepath.Join(t.TempDir(), "data"), "ADDRESS1": freeAddress(t)}),
+		vars: withSpareNodes(t, map[string]string{"NODE1": filepath.Join(t.TempDir(), "data"), "ADDRESS1": porttest.Reserve(t)}),
 	}
 	setUp.follow(t)
 	first := setUp.devices["NODE1"]
@@ -54,7 +55,7 @@ func TestANodeIsRenamed(t *testing.T) {
 	node := &device{
 		name:   "node",
 		folder: filepath.Join(t.TempDir(), "data"),
-		args:   []string{"node", "--listen", freeAddress(t), "--bootstrap", "--cluster", "Works", "--site", siteCode},
+		args:   []string{"node", "--listen", porttest.Reserve(t), "--bootstrap", "--cluster", "Works", "--site", siteCode},
 	}
 	node.start(t)
 	name := func() string { return get[api.SyncStatus](t, node, "/sync").Device.Name }
@@ -77,7 +78,7 @@ func TestANodeBeginsAClusterInGerman(t *testing.T) {
 	node := &device{
 		name:   "node",
 		folder: filepath.Join(t.TempDir(), "data"),
-		args:   []string{"node", "--listen", freeAddress(t), "--bootstrap", "--cluster", "Werke", "--site", siteCode, "--language", "de"},
+		args:   []string{"node", "--listen", porttest.Reserve(t), "--bootstrap", "--cluster", "Werke", "--site", siteCode, "--language", "de"},
 	}
 	node.start(t)
 	workflow := get[api.ConfigFile](t, node, "/config/file?path=workflows/incident.yaml").Text

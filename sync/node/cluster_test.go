@@ -11,6 +11,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"holdfast/backend/core/porttest"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
 	"holdfast/sync/enrol"
@@ -50,7 +51,6 @@ func (s *server) up(founder bool) {
 		EntryFormat: uint64(len(s.formats)),
 	})
 	must(s.t, err)
-	s.port = s.listener.Addresses()[0]
 	layer := transport.NewRaftLayer(
 		s.listener.Protocol(transport.Raft),
 		&transport.Dialer{Credentials: s.credentials, Wall: time.Now, EntryFormat: uint64(len(s.formats))},
@@ -83,7 +83,7 @@ func (s *server) down() {
 
 func newServer(t testing.TB, cluster *enroltest.Cluster, name string, decider node.Decider) *server {
 	t.Helper()
-	s := &server{t: t, dir: t.TempDir(), credentials: cluster.Node(t, name, "LYO"), port: "127.0.0.1:0", decider: decider}
+	s := &server{t: t, dir: t.TempDir(), credentials: cluster.Node(t, name, "LYO"), port: porttest.Reserve(t), decider: decider}
 	if _, measured := t.(*testing.B); measured {
 		s.heartbeat = slowHeartbeat // only the leader's store is written to
 	}

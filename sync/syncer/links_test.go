@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/porttest"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
 	"holdfast/sync/enrol"
@@ -275,10 +276,10 @@ func TestANodeThatMovedFindsItsDesktop(t *testing.T) {
 	a.untilState(syncer.UpToDate)
 	before := n.port
 	n.down()
-	elsewhere, err := net.Listen("tcp", before) // nobody else may take the old port meanwhile
+	elsewhere, err := net.Listen("tcp", before) // The old address accepts connections but never answers.
 	must(t, err)
 	defer elsewhere.Close()
-	n.port = "127.0.0.1:0"
+	n.port = porttest.Reserve(t)
 	n.up()
 	if n.port == before {
 		t.Fatal("the node has not moved")

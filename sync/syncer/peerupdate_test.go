@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"holdfast/backend/core/porttest"
 	"holdfast/sync/enrol"
 	"holdfast/sync/enrol/enroltest"
 	"holdfast/sync/node/nodetest"
@@ -27,7 +28,7 @@ func (d *testDevice) untilLocates(other *testDevice) {
 // move restarts a device on another port.
 func (d *testDevice) move() {
 	d.down()
-	d.port = "127.0.0.1:0"
+	d.port = porttest.Reserve(d.t)
 	d.up()
 }
 

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/clock"
+	"holdfast/backend/core/porttest"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
 	"holdfast/sync/enrol"
@@ -88,7 +89,7 @@ type testDevice struct {
 // newTestDevice creates a device with a store. up starts it.
 func newTestDevice(t testing.TB, credentials *enrol.Credentials) *testDevice {
 	t.Helper()
-	p := &testDevice{t: t, dir: t.TempDir(), credentials: credentials, roster: newRoster(credentials), port: "127.0.0.1:0"}
+	p := &testDevice{t: t, dir: t.TempDir(), credentials: credentials, roster: newRoster(credentials), port: porttest.Reserve(t)}
 	p.store = nodetest.Store(t, filepath.Join(p.dir, "store"), credentials.Device())
 	t.Cleanup(p.down)
 	return p
@@ -104,7 +105,6 @@ func (d *testDevice) up() *testDevice {
 		Log: slog.New(slog.DiscardHandler),
 	})
 	must(d.t, err)
-	d.port = d.listener.Addresses()[0]
 	dialer := &transport.Dialer{Credentials: d.credentials, Wall: time.Now}
 	if d.meters != nil {
 		dialer.Connect = d.meters.connect

@@ -12,12 +12,13 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strconv"
 	"strings"
 	"sync"
 	"syscall"
 	"testing"
 	"time"
+
+	"holdfast/backend/core/porttest"
 )
 
 // Password is the password of every account. Dovecot also accepts it as an OAuth token.
@@ -47,7 +48,7 @@ func newServer(t testing.TB) *Server {
 	folder, err := os.MkdirTemp("", "server") // t.TempDir is too long for socket paths, and the servers' own users cannot access it
 	must(t, err)
 	must(t, os.Chmod(folder, 0o755))
-	s := &Server{Address: reserveAddress(t), folder: folder}
+	s := &Server{Address: porttest.Reserve(t), folder: folder}
 	t.Cleanup(func() {
 		s.Stop()
 		if output, _ := os.ReadFile(filepath.Join(folder, outputName)); t.Failed() && len(output) > 0 {
@@ -56,21 +57,6 @@ func newServer(t testing.TB) *Server {
 		os.RemoveAll(folder)
 	})
 	return s
-}
-
-// reserveAddress returns a loopback address that the system gives to no other program until the test ends. It binds a socket without
-// listening on it, which on Linux still lets a server with SO_REUSEADDR listen there. Closing a listener instead would not do: a process
-// that another test is starting keeps a copy open for a moment, and that would be mistaken for the server.
-func reserveAddress(t testing.TB) string {
-	socket, err := syscall.Socket(syscall.AF_INET, syscall.SOCK_STREAM, 0)
-	must(t, err)
-	syscall.CloseOnExec(socket)
-	t.Cleanup(func() { syscall.Close(socket) })
-	must(t, syscall.SetsockoptInt(socket, syscall.SOL_SOCKET, syscall.SO_REUSEADDR, 1))
-	must(t, syscall.Bind(socket, &syscall.SockaddrInet4{Addr: [4]byte{127, 0, 0, 1}}))
-	bound, err := syscall.Getsockname(socket)
-	must(t, err)
-	return net.JoinHostPort("127.0.0.1", strconv.Itoa(bound.(*syscall.SockaddrInet4).Port))
 }
 
 // write writes a file into the server's folder, replacing $folder, $port and $password, and returns its path.

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { expect } from '@playwright/test';
-import { freeAddress } from '../support/world';
+import { reserveAddress } from '../support/ports';
 
 /** What the benchmark needs from a browser. */
 export interface Tab {
@@ -11,7 +11,7 @@ export interface Tab {
 
 /** Opens WebKitGTK, the engine of the window on Linux, on a virtual display, and closes it when `use` has finished. */
 export async function withWebKit(use: (tab: Tab) => Promise<void>): Promise<void> {
-  const address = await freeAddress();
+  const address = await reserveAddress();
   const command = ['WebKitWebDriver', '--host=127.0.0.1', `--port=${address.replace(/.*:/, '')}`];
   const driver = spawn('xvfb-run', ['--auto-servernum', '--server-args=-screen 0 1400x1000x24', ...command], {
     detached: true,

@@ -6,7 +6,8 @@ import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { runCommand } from './process';
-import { expect, freeAddress } from './world';
+import { reserveAddress } from './ports';
+import { expect } from './world';
 
 const python = '/usr/bin/python3';
 
@@ -95,7 +96,7 @@ export class MailServers {
   /** Runs `use` with both servers, and stops them afterwards. */
   static async with(use: (servers: MailServers) => Promise<void>): Promise<void> {
     const folder = await mkdtemp(join(tmpdir(), 'holdfast-mail-'));
-    const servers = new MailServers(folder, await freeAddress(), await freeAddress());
+    const servers = new MailServers(folder, await reserveAddress(), await reserveAddress());
     try {
       await servers.start();
       await use(servers);

@@ -1,12 +1,11 @@
 import { mkdtemp, rm } from 'node:fs/promises';
-import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { once } from 'node:events';
 import { type Browser, type BrowserContextOptions, test as base, expect, type Page } from '@playwright/test';
 import { Frame } from '../pages/frame';
 import { type SiteOptions, Device } from './device';
 import { readEnvironment } from './environment';
+import { reserveAddress } from './ports';
 
 /** A desktop device and its browser window. */
 export interface Desktop {
@@ -38,7 +37,7 @@ export class World {
 
   /** Starts a node that bootstraps a cluster. With the path of a certificate, it runs a gateway. */
   async node(certificate?: string): Promise<Device> {
-    const node = this.keep(Device.node(this.program, 'Node', this.folder, await freeAddress()));
+    const node = this.keep(Device.node(this.program, 'Node', this.folder, await reserveAddress()));
     if (certificate !== undefined) await node.openGateway(certificate);
     return node.start();
   }
@@ -121,16 +120,6 @@ export class World {
     this.devices.push(device);
     return device;
   }
-}
-
-/** Returns a loopback address with a currently unused port. */
-export async function freeAddress(): Promise<string> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  server.close();
-  await once(server, 'close');
-  return `127.0.0.1:${String(port)}`;
 }
 
 /** The test function with a `world` fixture. A journey fails if any window logged an error. */

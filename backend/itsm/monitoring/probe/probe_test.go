@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"holdfast/backend/core/porttest"
 	"holdfast/backend/itsm/monitoring/check"
 )
 
@@ -36,10 +37,9 @@ func nameServer(t *testing.T) string {
 
 func TestProbeOutcomes(t *testing.T) {
 	pages := http.NewServeMux()
-	plain, secure, gone := httptest.NewServer(pages), httptest.NewTLSServer(pages), httptest.NewServer(pages)
+	plain, secure, gone := httptest.NewServer(pages), httptest.NewTLSServer(pages), porttest.Reserve(t)
 	defer plain.Close()
 	defer secure.Close()
-	gone.Close()
 	pages.HandleFunc("/{$}", func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, "All is well") })
 	pages.Handle("/moved", http.RedirectHandler("/", http.StatusFound))
 	pages.Handle("/elsewhere", http.RedirectHandler(strings.Replace(plain.URL, "127.0.0.1", "localhost", 1), http.StatusFound))
@@ -51,7 +51,7 @@ func TestProbeOutcomes(t *testing.T) {
 		{check.HTTP, secure.URL, "", "failed The certificate"},
 		{check.HTTP, "portal", "", "unknown"},
 		{check.TCP, plain.Listener.Addr().String(), "", "passed"},
-		{check.TCP, gone.Listener.Addr().String(), "", "failed The connection was refused"},
+		{check.TCP, gone, "", "failed The connection was refused"},
 		{check.TCP, plain.URL, "", "unknown"},
 		{check.DNS, name, "192.0.2.7", "passed"},
 		{check.DNS, name, "192.0.2.8", "failed " + missingTextMessage.String()},
