@@ -1,7 +1,6 @@
 import {
   type ComboboxData,
   type ComboboxItem,
-  type ComboboxParsedItem,
   getOptionsLockup,
   getParsedComboboxData,
   isOptionsGroup,
@@ -31,7 +30,7 @@ const filter: OptionsFilter = ({ options, search, limit }) => {
 
 function findOnlyMatch(data: ComboboxData | undefined, search: string): ComboboxItem | undefined {
   if (search.trim() === '') return undefined;
-  const options = getParsedComboboxData(data) as ComboboxParsedItem[]; // Mantine's parser widens the type of the values.
+  const options = getParsedComboboxData<string>(data);
   const matches = filter({ options, search, limit: Infinity })
     .flatMap((option) => (isOptionsGroup(option) ? option.items : [option]))
     .filter((option) => option.disabled !== true);
