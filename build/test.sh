@@ -39,7 +39,7 @@ slow          15 alone    the Go tests that are marked slow or serial, without t
 scenarios     26 alone    scenarios with real processes: nodes and desktops on loopback and in network namespaces
 window         3 alone    the real window shows its first screen
 installed      5 alone    the Debian package is installed, started from its menu entry by an ordinary user, and logs a ticket
-journeys      30 alone    a browser drives two desktops and a node
+journeys      40 alone    a browser drives two desktops and a node
 TABLE
 }
 
