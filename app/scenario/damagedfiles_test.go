@@ -62,7 +62,8 @@ func TestADamagedAttachmentIsNotServedAndComesBackFromAPeer(t *testing.T) {
 
 func TestTheOnlyNodeRepairsAFlippedBitInItsRaftLog(t *testing.T) {
 	t.Parallel()
-	server := &device{name: "Server", folder: initSite(t, siteCode, "Ada Lovelace"), args: []string{"node", "--listen", porttest.Reserve(t)}}
+	server := &device{name: "Server", folder: initSite(t, siteCode, "Ada Lovelace")}
+	server.args = []string{"node", "--listen", porttest.Reserve(t)}
 	for _, d := range []*device{newDesktop("Desktop", initSite(t, siteCode, "Ada Lovelace")), server} {
 		d.start(t)
 		d.createNumbered(t, "Before the damage")

@@ -54,7 +54,9 @@ func syncReleasedDesktop(t *testing.T, program string) {
 	c := &cluster{}
 	node := &device{name: "N1", folder: filepath.Join(t.TempDir(), "data")}
 	gateway := porttest.Reserve(t)
-	node.args = []string{"node", "--listen", porttest.Reserve(t), "--gateway", gateway, "--bootstrap", "--cluster", "Works", "--site", siteCode}
+	node.args = []string{
+		"node", "--listen", porttest.Reserve(t), "--gateway", gateway, "--bootstrap", "--cluster", "Works", "--site", siteCode,
+	}
 	node.start(t)
 	c.nodes = []*device{node}
 	c.a = c.join(t, "A", "Ada Lovelace")

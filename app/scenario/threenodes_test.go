@@ -78,7 +78,9 @@ func TestANodeBeginsAClusterInGerman(t *testing.T) {
 	node := &device{
 		name:   "node",
 		folder: filepath.Join(t.TempDir(), "data"),
-		args:   []string{"node", "--listen", porttest.Reserve(t), "--bootstrap", "--cluster", "Werke", "--site", siteCode, "--language", "de"},
+		args: []string{
+			"node", "--listen", porttest.Reserve(t), "--bootstrap", "--cluster", "Werke", "--site", siteCode, "--language", "de",
+		},
 	}
 	node.start(t)
 	workflow := get[api.ConfigFile](t, node, "/config/file?path=workflows/incident.yaml").Text
