@@ -44,6 +44,15 @@ journey('visits planned offline reach the technician, and the time that both log
     await technician.press('Enter');
     await expect(technician).toHaveValue(name);
   }
+  // Both names contain this text, so nothing is planned.
+  await technician.fill('la');
+  await technician.press('Tab');
+  await form.getByRole('button', { name: 'Plan visit' }).click();
+  await expect(technician).toBeFocused();
+  await expect(technician).toHaveAttribute('aria-invalid', 'true');
+  await technician.fill('páscal');
+  await technician.press('Tab');
+  await expect(technician).toHaveValue('Blaise Pascal');
   await form.getByRole('textbox', { name: 'Date' }).fill('2020-01-06');
   await expect(form.getByRole('alert')).toContainText('already passed');
   await form.getByRole('textbox', { name: 'Date' }).fill(today);

@@ -238,7 +238,8 @@ export function Picker(props: SearchedPickerProps) {
             setPendingAction(null);
             combobox.openDropdown();
           }}
-          onClick={() => {
+          onClick={(event) => {
+            if (query === '') event.currentTarget.select(); // The field may have kept the focus after the last choice.
             combobox.openDropdown();
           }}
           onFocus={(event) => {

@@ -26,11 +26,12 @@ function matchesTransliteration(option: Option, typed: string): boolean {
   return stripAccents(name) === stripAccents(words) || expandUmlauts(name) === expandUmlauts(words);
 }
 
-/** Returns the options whose label contains the text, prefix matches first. */
+/** Returns the options whose label contains the text, ignoring accents, prefix matches first. */
 export function filterOptions<O extends Option>(options: readonly O[], typed: string): O[] {
-  const words = normalise(typed);
-  const begins = (option: Option) => normalise(option.label).startsWith(words);
-  const fits = options.filter((option) => normalise(option.label).includes(words));
+  const fold = (text: string) => stripAccents(normalise(text));
+  const words = fold(typed);
+  const begins = (option: Option) => fold(option.label).startsWith(words);
+  const fits = options.filter((option) => fold(option.label).includes(words));
   return [...fits.filter(begins), ...fits.filter((option) => !begins(option))];
 }
 

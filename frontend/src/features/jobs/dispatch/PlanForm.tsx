@@ -6,10 +6,12 @@ import type { DispatchJob } from '@/bridge/api.gen';
 import { formatIsoDay, fromLocalInput, toLocalInput } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
+import { findUnresolvedField, useSubmission } from '@/records/fields/useSubmission';
 import { numberOf, RecordLink } from '@/records/links';
 import { DateInput } from '@/ui/inputs/DateInput';
 import { MinutesInput } from '@/ui/inputs/NumberInputs';
-import { SearchSelect } from '@/ui/inputs/SearchSelect';
+import { Picker, pickerSearchText } from '@/ui/inputs/Picker';
+import { filterOptions } from '@/ui/inputs/pickerOptions';
 import { daySlot, formatSlot, minuteMs, overlappingJobs, overlaps, type Plan, proposedStart, slotOf } from './slots';
 import { boardQuery, type SavePlan } from './usePlanning';
 
@@ -35,6 +37,8 @@ export function PlanForm({ job, day, team, mayPlan, savePlan, close }: PlanFormP
   const proposed = proposedStart(day, now);
   const initialStart = saved !== null && overlaps(saved, daySlot(day)) ? savedStart : proposed;
   const [technician, setTechnician] = useState(job.assignee?.id ?? null);
+  const [typedName, setTypedName] = useState<string | null>(null);
+  const [wasSubmitted, setSubmitted] = useState(false);
   const [date, setDate] = useState(initialStart.slice(0, 10));
   const [time, setTime] = useState(initialStart.slice(11));
   const [minutes, setMinutes] = useState<number | null>(
@@ -43,6 +47,8 @@ export function PlanForm({ job, day, team, mayPlan, savePlan, close }: PlanFormP
   const board = useQuery({ ...boardQuery({ day: date || day, team, q: '' }), placeholderData: keepPreviousData });
   const rows = board.data?.rows ?? [];
   const people = new Map([...rows.map((row) => row.technician), job.assignee ?? []].flat().map((one) => [one.id, one]));
+  const options = [...people.values()].map(({ id, title }) => ({ value: id, label: title }));
+  const technicianName = people.get(technician ?? '')?.title ?? '';
   // A time that occurs twice when daylight saving ends keeps its meaning unless it is edited.
   const start = `${date}T${time}` === savedStart ? saved?.start : fromLocalInput(`${date}T${time}`)?.getTime();
   const plan: Plan | null =
@@ -55,9 +61,15 @@ export function PlanForm({ job, day, team, mayPlan, savePlan, close }: PlanFormP
   const save = async (next: Plan | null) => {
     if (await savePlan(job, () => next)) close();
   };
+  const { send } = useSubmission(async () => {
+    setSubmitted(true);
+    const unresolved = findUnresolvedField();
+    if (unresolved !== null) unresolved.focus();
+    else if (plan !== null) await save(plan);
+  });
   const submit = (event: SubmitEvent) => {
     event.preventDefault();
-    if (plan !== null) void save(plan);
+    send();
   };
   return (
     <form onSubmit={submit}>
@@ -66,14 +78,20 @@ export function PlanForm({ job, day, team, mayPlan, savePlan, close }: PlanFormP
           <RecordLink record={job} />
           {job.place !== '' && <span className="muted"> · {job.place}</span>}
         </p>
-        <SearchSelect
+        <Picker
           label={t.dispatch.technician}
           description={t.dispatch.becomesAssignee}
           required
-          autoSelectOnBlur
-          openOnFocus={false}
-          allowDeselect={false}
-          data={[...people.values()].map(({ id, title }) => ({ value: id, label: title }))}
+          clearable={false}
+          error={
+            wasSubmitted && (technician === null || (typedName ?? technicianName) !== technicianName)
+              ? t.requests.wrong.missing
+              : undefined
+          }
+          display={technicianName}
+          typed={typedName}
+          onTyped={setTypedName}
+          options={filterOptions(options, pickerSearchText(technician, technicianName, typedName))}
           value={technician}
           onChange={setTechnician}
         />
