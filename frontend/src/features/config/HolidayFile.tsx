@@ -74,7 +74,9 @@ export function HolidayFile({ change }: { change: UpdateValue }) {
             <p className={classes.hint}>{t.sla.holidaysThrough({ year: parsed.lastYear })}</p>
           )}
           {selectedDays.length > 0 && selectedDays.every((day) => !day.yearly && day.to < today) && (
-            <p role="alert">{t.sla.holidaysPast}</p>
+            <p role="alert" className={classes.warning}>
+              {t.sla.holidaysPast}
+            </p>
           )}
           <Row gap={8}>
             <Button
