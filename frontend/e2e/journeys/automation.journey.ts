@@ -14,12 +14,15 @@ journey('a rule is created in a form, tested on past tickets and applied to the 
   await configuration.open('Automation rules');
   await configuration.add('Add rule', 'Printers are tagged');
   const { form } = configuration;
-  await form.getByRole('combobox', { name: 'Trigger' }).click();
-  await page.getByRole('option', { name: 'Record is created' }).click();
+  await form.getByRole('combobox', { name: 'Trigger' }).fill('is creat');
+  await page.getByRole('option', { name: 'Record is created' }).waitFor();
+  await page.keyboard.press('Enter');
   await page.keyboard.press('Escape');
   const conditions = form.getByRole('region', { name: 'Conditions', exact: true });
   await conditions.getByRole('combobox', { name: 'Add a field…' }).click();
   await page.getByRole('option', { name: 'Title', exact: true }).click();
+  await page.getByRole('button', { name: 'Save to draft' }).click();
+  await expect(conditions.getByRole('combobox', { name: 'Title' }), 'a condition needs a value').toBeFocused();
   await conditions.getByRole('combobox', { name: 'Title' }).fill('printer');
   await page.keyboard.press('Enter');
   const action = form.getByRole('region', { name: 'Actions' });

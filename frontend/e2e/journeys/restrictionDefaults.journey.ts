@@ -22,8 +22,17 @@ journey('an administrator restricts a record type, a form and a category without
   await choose('Team for Data breaches', 'HR');
   await choose('Add request form', 'Request a laptop');
   await choose('Team for Request a laptop', 'HR');
-  await choose('Add category', 'Security');
-  await choose('Team for Security', 'HR');
+  const addCategory = page.getByRole('combobox', { name: 'Add category' });
+  await addCategory.fill('secur');
+  await page.getByRole('option', { name: 'Security', exact: true }).waitFor();
+  await addCategory.press('Enter');
+  await expect(page.getByText('Nothing is restricted until you choose a team.')).toHaveCount(1);
+  await expect(addCategory).toBeFocused();
+  await page.getByRole('button', { name: 'Save to draft' }).click();
+  const missingTeam = page.getByRole('combobox', { name: 'Team for Security' });
+  await expect(missingTeam).toBeFocused();
+  await missingTeam.fill('hr');
+  await page.getByRole('heading', { level: 1 }).click(); // Leaving the field chooses the match.
   await configuration.expectYaml(/kind: data_breach[^]*form: laptop[^]*category: security/);
   expect(await accessibilityViolations(page, true)).toEqual([]);
   await configuration.save();

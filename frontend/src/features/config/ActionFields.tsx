@@ -1,7 +1,8 @@
-import { Select, Textarea } from '@mantine/core';
+import { Textarea } from '@mantine/core';
 import { useState } from 'react';
 import type { KindDetail } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
+import { SearchSelect } from '@/ui/inputs/SearchSelect';
 import { PresetFields } from './PresetFields';
 import { type UpdateValue, type Mapping, getMapping, getString, withValue } from './formValue';
 import { PresetTags } from './EntryInputs';
@@ -29,7 +30,7 @@ export function ActionFields({ detail, title, hint, value, change }: ActionField
     <section className={classes.section} aria-label={title}>
       <h3 className={classes.title}>{title}</h3>
       <div className={classes.pair}>
-        <Select
+        <SearchSelect
           size="xs"
           label={t.automation.status}
           value={getString(then, 'status')}

@@ -1,4 +1,4 @@
-import { MultiSelect, Select, TagsInput } from '@mantine/core';
+import { TagsInput } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { KindDetail } from '@/bridge/api.gen';
@@ -6,6 +6,7 @@ import { queries } from '@/bridge/queries';
 import { fieldLabel, labelFromKey } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { useKind } from '@/records/kinds';
+import { SearchMultiSelect, SearchSelect } from '@/ui/inputs/SearchSelect';
 import {
   type UpdateValue,
   getMapping,
@@ -50,7 +51,7 @@ export function AutomationForm({ value, change }: { value: Mapping; change: Upda
         value={getString(value, 'label')}
         commit={(text) => (text === '' ? false : void set('label', text))}
       />
-      <MultiSelect
+      <SearchMultiSelect
         size="xs"
         label={t.automation.kinds}
         value={chosen.length === 0 ? defaultKinds : chosen}
@@ -61,7 +62,7 @@ export function AutomationForm({ value, change }: { value: Mapping; change: Upda
           set('kinds', [...next].sort().join() === defaultKinds.join() ? [] : next);
         }}
       />
-      <MultiSelect
+      <SearchMultiSelect
         size="xs"
         label={t.automation.when}
         placeholder={when.length === 0 ? t.automation.whenHint : ''}
@@ -90,7 +91,7 @@ export function AutomationForm({ value, change }: { value: Mapping; change: Upda
               return true;
             }}
           />
-          <Select
+          <SearchSelect
             size="xs"
             label={t.sla.calendar}
             value={getString(value, 'calendar')}
@@ -150,7 +151,7 @@ function Conditions({
 }: RuleSectionProps & { title: string; hint: string; name: 'if' | 'unless' }) {
   const t = useText();
   const conditions = getMapping(value, name);
-  // Fields that were added but have no value yet. They are not written to the file until they have one.
+  // Fields that were added but have no value yet. They prevent saving, because the rule would apply without their condition.
   const [pendingFields, setPendingFields] = useState<string[]>([]);
   const names = [...new Set([...Object.keys(conditions), ...pendingFields])];
   const setCondition = (field: string, values: string[]) => {
@@ -173,15 +174,16 @@ function Conditions({
           size: 'xs',
           'aria-label': label,
           value: values,
+          error: pendingFields.includes(field) && t.automation.conditionValueMissing,
           onChange: (next: string[]) => {
             setCondition(field, next);
           },
         } as const;
         return (
-          <div key={field} className={classes.condition}>
+          <div key={field} className={classes.condition} data-left-open={pendingFields.includes(field) || undefined}>
             <span>{label}</span>
             {choices.length > 0 ? (
-              <MultiSelect
+              <SearchMultiSelect
                 {...shared}
                 placeholder={values.length === 0 ? t.automation.choose : ''}
                 data={[

@@ -1,9 +1,10 @@
-import { Button, Checkbox, Select, Textarea } from '@mantine/core';
+import { Button, Checkbox, Textarea } from '@mantine/core';
 import { useRef, useState } from 'react';
 import type { KindDetail } from '@/bridge/api.gen';
 import { fieldLabel, labelFromKey } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { useAllKinds } from '@/records/kinds';
+import { SearchSelect } from '@/ui/inputs/SearchSelect';
 import classes from './editors.module.css';
 import { CommitInput } from './CommitInput';
 import { NameInput } from './EntryInputs';
@@ -40,7 +41,7 @@ export function CannedResponseForm({ value, change }: { value: Mapping; change: 
     <>
       <div className={classes.pair}>
         <NameInput label={t.editors.replyName} value={value} set={set} />
-        <Select
+        <SearchSelect
           size="xs"
           label={t.sla.kind}
           allowDeselect={false}
@@ -66,7 +67,7 @@ export function CannedResponseForm({ value, change }: { value: Mapping; change: 
       <section className={classes.section} aria-label={t.editors.alsoSet}>
         <h3 className={classes.title}>{t.editors.alsoSet}</h3>
         <div className={classes.pair}>
-          <Select
+          <SearchSelect
             size="xs"
             label={t.tickets.status}
             allowDeselect={false}
@@ -122,7 +123,7 @@ function FieldValue({ name, kind, value, commit }: FieldValueProps) {
   if (choices.length === 0)
     return <CommitInput label={label} visible value={value} commit={(text) => void commit(text)} />;
   return (
-    <Select
+    <SearchSelect
       size="xs"
       label={label}
       clearable

@@ -1,8 +1,9 @@
-import { Alert, Button, Select } from '@mantine/core';
+import { Alert, Button } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { channelQueries } from '@/bridge/channels';
 import { isChat } from '@/entities/connection/channelTypes';
 import { useText } from '@/state/language';
+import { SearchSelect } from '@/ui/inputs/SearchSelect';
 import { CommitTextarea } from './ActionFields';
 import { type Mapping, type UpdateValue, getMapping, getMappings, getString, withValue } from './formValue';
 import { RemoveButton } from './PresetFields';
@@ -37,7 +38,7 @@ export function ChatPosts({ value, change }: { value: Mapping; change: UpdateVal
           <div key={at}>
             <div className={classes.condition}>
               <span>{messages.channel}</span>
-              <Select
+              <SearchSelect
                 size="xs"
                 aria-label={messages.channel}
                 allowDeselect={false}

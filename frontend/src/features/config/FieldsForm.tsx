@@ -1,4 +1,4 @@
-import { Checkbox, Select } from '@mantine/core';
+import { Checkbox } from '@mantine/core';
 import { useText } from '@/state/language';
 import { SearchMultiSelect, SearchSelect } from '@/ui/inputs/SearchSelect';
 import classes from './editors.module.css';
@@ -105,7 +105,7 @@ function CustomFieldEditor({ field, kinds, change }: CustomFieldEditorProps) {
           value={fieldName}
           commit={(text) => (text === '' ? false : void set('label', text))}
         />
-        <Select
+        <SearchSelect
           size="xs"
           aria-label={t.editors.fieldType({ field: fieldName })}
           allowDeselect={false}

@@ -1,8 +1,8 @@
-import { MultiSelect, Select } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { useKind } from '@/records/kinds';
+import { SearchMultiSelect, SearchSelect } from '@/ui/inputs/SearchSelect';
 import { ActionFields } from './ActionFields';
 import { NameInput } from './EntryInputs';
 import { type UpdateValue, type Mapping, getStrings, withValue } from './formValue';
@@ -25,7 +25,7 @@ export function MacroForm({ value, change }: { value: Mapping; change: UpdateVal
     <>
       <div className={classes.pair}>
         <NameInput label={t.macros.name} value={value} set={set} />
-        <Select
+        <SearchSelect
           size="xs"
           label={t.macros.digit}
           allowDeselect={false}
@@ -36,7 +36,7 @@ export function MacroForm({ value, change }: { value: Mapping; change: UpdateVal
           }}
         />
       </div>
-      <MultiSelect
+      <SearchMultiSelect
         size="xs"
         label={t.automation.kinds}
         value={chosen.length === 0 ? defaultKinds : chosen}

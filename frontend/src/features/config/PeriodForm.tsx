@@ -1,4 +1,4 @@
-import { Button, Checkbox, CloseButton, FileButton, Group as Row, Input, Select, TagsInput } from '@mantine/core';
+import { Button, Checkbox, CloseButton, FileButton, Group as Row, Input, TagsInput } from '@mantine/core';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
 import { dayOf, isDay } from '@/lib/days';
@@ -7,7 +7,7 @@ import { useNow } from '@/state/clock';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import { useKind } from '@/records/kinds';
-import { SearchMultiSelect } from '@/ui/inputs/SearchSelect';
+import { SearchMultiSelect, SearchSelect } from '@/ui/inputs/SearchSelect';
 import { RecurrenceDays, periods } from './RecurrenceDays';
 import { CommitInput } from './CommitInput';
 import { NameInput } from './EntryInputs';
@@ -60,7 +60,7 @@ export function PeriodForm({ value, next, change }: PeriodFormProps) {
         }}
       />
       <div className={classes.pair}>
-        <Select
+        <SearchSelect
           size="xs"
           label={t.recurring.every}
           allowDeselect={false}

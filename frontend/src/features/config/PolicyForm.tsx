@@ -1,6 +1,7 @@
-import { Button, Checkbox, Select } from '@mantine/core';
+import { Button, Checkbox } from '@mantine/core';
 import { useText } from '@/state/language';
 import { choicesOf, useMeta } from '@/state/metadata';
+import { SearchSelect } from '@/ui/inputs/SearchSelect';
 import {
   type UpdateValue,
   getMappings,
@@ -55,7 +56,7 @@ export function PolicyForm({ value, change, optionsPath, open }: PolicyFormProps
     <>
       <div className={classes.pair}>
         <NameInput value={value} set={set} />
-        <Select
+        <SearchSelect
           size="xs"
           label={t.sla.kind}
           allowDeselect={false}
@@ -68,7 +69,7 @@ export function PolicyForm({ value, change, optionsPath, open }: PolicyFormProps
             if (next !== null) set('kind', next);
           }}
         />
-        <Select
+        <SearchSelect
           size="xs"
           label={t.sla.calendar}
           value={getString(value, 'calendar')}
@@ -78,7 +79,7 @@ export function PolicyForm({ value, change, optionsPath, open }: PolicyFormProps
             set('calendar', next ?? '');
           }}
         />
-        <Select
+        <SearchSelect
           size="xs"
           label={t.sla.onChange}
           allowDeselect={false}
@@ -135,7 +136,7 @@ export function PolicyForm({ value, change, optionsPath, open }: PolicyFormProps
                     </td>
                   ))}
                   <td>
-                    <Select
+                    <SearchSelect
                       size="xs"
                       aria-label={`${t.sla.calendar}, ${priorityLabel}`}
                       allowDeselect={false}

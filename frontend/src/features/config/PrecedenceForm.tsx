@@ -93,7 +93,6 @@ export function PrecedenceForm({ value, change }: { value: Mapping; change: Upda
           );
         })}
         <SearchSelect
-          key={exceptions.length} // clears the search text
           size="xs"
           className={classes.addField}
           aria-label={texts.addException}

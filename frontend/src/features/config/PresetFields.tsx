@@ -1,4 +1,3 @@
-import { Select } from '@mantine/core';
 import { IconX } from '@tabler/icons-react';
 import { useState } from 'react';
 import type { FieldMeta, KindDetail } from '@/bridge/api.gen';
@@ -121,7 +120,7 @@ export function PresetFields({ detail, fields, change }: PresetFieldsProps) {
           <div key={field} className={classes.condition}>
             <span>{label}</span>
             {choices.length > 0 ? (
-              <Select
+              <SearchSelect
                 size="xs"
                 aria-label={label}
                 placeholder={t.automation.choose}

@@ -1,5 +1,5 @@
-import { Select } from '@mantine/core';
 import { useText } from '@/state/language';
+import { SearchSelect } from '@/ui/inputs/SearchSelect';
 import classes from './editors.module.css';
 import { type UpdateValue, getMappings, type Mapping, replaceAt, getString, withValue } from './formValue';
 import { OrderedList } from './OrderedList';
@@ -85,7 +85,7 @@ function PriorityMatrix({ value, change }: { value: Mapping; change: UpdateValue
                 <th scope="row">{row}</th>
                 {urgencies.map((urgency, j) => (
                   <td key={getString(urgency, 'key')}>
-                    <Select
+                    <SearchSelect
                       size="xs"
                       aria-label={`${row}, ${t.editors.urgency({ label: t.term(getString(urgency, 'label')) })}`}
                       allowDeselect={false}

@@ -1,5 +1,6 @@
-import { MultiSelect, TagsInput } from '@mantine/core';
+import { TagsInput } from '@mantine/core';
 import { useText } from '@/state/language';
+import { SearchMultiSelect } from '@/ui/inputs/SearchSelect';
 import { type Mapping, getStrings } from './formValue';
 
 export const periods = ['day', 'week', 'month', 'year'] as const;
@@ -11,7 +12,7 @@ export function RecurrenceDays({ value, set }: { value: Mapping; set: (name: str
   return (
     <>
       {every === 'week' && (
-        <MultiSelect
+        <SearchMultiSelect
           size="xs"
           label={t.recurring.days}
           value={getStrings(value, 'days')}

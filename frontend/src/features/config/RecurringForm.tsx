@@ -1,9 +1,9 @@
-import { Select } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { useKind } from '@/records/kinds';
 import { WholeNumberInput } from '@/ui/inputs/NumberInputs';
+import { SearchSelect } from '@/ui/inputs/SearchSelect';
 import { PresetFields } from './PresetFields';
 import { type UpdateValue, getMapping, type Mapping, getString, withValue } from './formValue';
 import { RecurrenceDays, periods } from './RecurrenceDays';
@@ -41,7 +41,7 @@ export function RecurringForm({ value, next, zone, change }: RecurringFormProps)
     <>
       <div className={classes.pair}>
         <NameInput value={value} set={set} />
-        <Select
+        <SearchSelect
           size="xs"
           label={t.sla.kind}
           allowDeselect={false}
@@ -53,7 +53,7 @@ export function RecurringForm({ value, next, zone, change }: RecurringFormProps)
             set('kind', next === 'request' ? '' : next);
           }}
         />
-        <Select
+        <SearchSelect
           size="xs"
           label={t.recurring.every}
           placeholder={t.automation.choose}
@@ -87,7 +87,7 @@ export function RecurringForm({ value, next, zone, change }: RecurringFormProps)
             return true;
           }}
         />
-        <Select
+        <SearchSelect
           size="xs"
           label={t.sla.calendar}
           placeholder={t.automation.choose}
@@ -98,7 +98,7 @@ export function RecurringForm({ value, next, zone, change }: RecurringFormProps)
             set('calendar', next ?? '');
           }}
         />
-        <Select
+        <SearchSelect
           size="xs"
           label={t.recurring.closed}
           value={getString(value, 'closed') === '' ? closedDayRules[0] : getString(value, 'closed')}

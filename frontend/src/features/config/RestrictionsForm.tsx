@@ -47,7 +47,7 @@ interface DefaultsProps extends RestrictionsFormProps {
   options: readonly { value: string; label: string }[];
 }
 
-/** Edits one list of default restrictions. An added entry is written to the file once it has a team. */
+/** Edits one list of default restrictions. An added entry is written to the file once it has a team, and prevents saving until then. */
 function Defaults({ list, subject, options, value, change }: DefaultsProps) {
   const texts = useText().defaultRestrictions;
   const { title, hint, add } = texts[list];
@@ -72,12 +72,17 @@ function Defaults({ list, subject, options, value, change }: DefaultsProps) {
         const name = options.find((option) => option.value === key)?.label ?? key;
         const team = saved.get(key);
         return (
-          <div key={key} className={`${classes.condition ?? ''} ${classes.restriction ?? ''}`}>
+          <div
+            key={key}
+            data-left-open={team === undefined || undefined}
+            className={`${classes.condition ?? ''} ${classes.restriction ?? ''}`}
+          >
             <span>{name}</span>
             <SearchSelect
               size="xs"
               aria-label={texts.teamFor({ name })}
               placeholder={texts.chooseTeam}
+              error={team === undefined && texts.teamMissing}
               allowDeselect={false}
               value={team ?? null}
               data={[...new Set(team === undefined ? names : [...names, team])]}
@@ -96,7 +101,6 @@ function Defaults({ list, subject, options, value, change }: DefaultsProps) {
         );
       })}
       <SearchSelect
-        key={keys.length} // clears the search text
         size="xs"
         className={classes.addField}
         aria-label={add}

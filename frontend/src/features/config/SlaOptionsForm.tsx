@@ -1,11 +1,11 @@
-import { Checkbox, MultiSelect, Select } from '@mantine/core';
+import { Checkbox } from '@mantine/core';
 import { IconX } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { choicesOf, useMeta } from '@/state/metadata';
 import { IconButton } from '@/ui/buttons';
-import { SearchSelect } from '@/ui/inputs/SearchSelect';
+import { SearchMultiSelect, SearchSelect } from '@/ui/inputs/SearchSelect';
 import {
   type UpdateValue,
   getMappings,
@@ -49,7 +49,7 @@ export function SlaOptionsForm({ value, change }: SlaOptionsFormProps) {
           }}
         />
         <div className={classes.pair}>
-          <Select
+          <SearchSelect
             size="xs"
             label={t.sla.reopened}
             allowDeselect={false}
@@ -152,7 +152,7 @@ function Agreements({ value, change }: SlaOptionsFormProps) {
                 return true;
               }}
             />
-            <Select
+            <SearchSelect
               size="xs"
               aria-label={`${t.sla.calendar}: ${team}`}
               allowDeselect={false}
@@ -162,7 +162,7 @@ function Agreements({ value, change }: SlaOptionsFormProps) {
                 edit(i, 'calendar', next ?? '');
               }}
             />
-            <MultiSelect
+            <SearchMultiSelect
               size="xs"
               aria-label={`${t.sla.priorities}: ${team}`}
               placeholder={getStrings(entry, 'priorities').length === 0 ? t.sla.allPriorities : ''}

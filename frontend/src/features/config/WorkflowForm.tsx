@@ -1,4 +1,4 @@
-import { Button, Checkbox, MultiSelect, Select } from '@mantine/core';
+import { Button, Checkbox } from '@mantine/core';
 import { IconX } from '@tabler/icons-react';
 import { useState } from 'react';
 import type { KindDetail } from '@/bridge/api.gen';
@@ -145,7 +145,7 @@ function StateEditor({ state, value, detail, change }: StateEditorProps) {
     <section className={classes.section} aria-label={label}>
       <h3 className={classes.title}>{label}</h3>
       <NameInput value={state} set={set} />
-      <Select
+      <SearchSelect
         size="xs"
         label={t.editors.phase}
         allowDeselect={false}
@@ -280,7 +280,7 @@ function TransitionsEditor({ from, value, detail, change }: { from: string } & O
                   value={getStrings(transition, 'required')}
                   commit={(next) => void set('required', next)}
                 />
-                <MultiSelect
+                <SearchMultiSelect
                   size="xs"
                   label={t.editors.roles}
                   placeholder={getStrings(transition, 'roles').length === 0 ? t.editors.everybody : ''}

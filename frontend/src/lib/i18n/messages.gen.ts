@@ -270,6 +270,7 @@ export interface Messages {
     useAsTyped: (values: { text: string }) => string;
     recordReference: string;
     choose: string;
+    conditionValueMissing: string;
     unknownService: (values: { name: string }) => string;
     typeWords: string;
     emptyValue: string;
@@ -1514,6 +1515,7 @@ export interface Messages {
     };
     teamFor: (values: { name: string }) => string;
     chooseTeam: string;
+    teamMissing: string;
   };
   devicePeople: {
     add: string;

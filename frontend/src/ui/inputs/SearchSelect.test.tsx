@@ -54,6 +54,7 @@ it.each([
   ['Dan', []],
   ['Nobody', []],
   ['Mar{Escape}', []],
+  ['an{ArrowDown}', ['Ana']],
 ])('answers %s and Tab with the changes %j', async (typed, expected) => {
   mockApi({});
   const changes: (string | null)[] = [];

@@ -10,7 +10,7 @@ import {
   Select,
   type SelectProps,
 } from '@mantine/core';
-import { type KeyboardEvent, type SyntheticEvent, useState } from 'react';
+import { type KeyboardEvent, type SyntheticEvent, useRef, useState } from 'react';
 import { useText } from '@/state/language';
 import { findUnambiguousMatch, stripAccents } from './pickerOptions';
 
@@ -37,35 +37,54 @@ function findOnlyMatch(data: ComboboxData | undefined, search: string): Combobox
   return findUnambiguousMatch(search, matches);
 }
 
+/** Falls back on the first option, because Mantine forgets the highlight when the same input, such as a paste, also opens the list. */
+function clickHighlightedOption(input: HTMLInputElement): void {
+  const list = document.getElementById(input.getAttribute('aria-controls') ?? '');
+  const find = (selector: string) => list?.querySelector<HTMLElement>(selector);
+  (find('[data-combobox-selected]') ?? find('[data-combobox-option]:not([data-combobox-disabled])'))?.click();
+}
+
 /**
  * Returns the text typed since the last choice, or null, and the props with which Enter chooses its first match or else does nothing. As in
- * a `Picker`, leaving the field calls `choose` with an unambiguous match.
+ * a `Picker`, leaving the field calls `choose` with an unambiguous match. Tab also accepts a match that was reached with the arrow keys.
  */
 function useSearch(data: ComboboxData | undefined, choose: (match: ComboboxItem) => void) {
   const t = useText();
   const [typed, setTyped] = useState<string | null>(null);
+  const lastListKey = useRef(''); // Escape or an arrow key, if one was pressed after the last character
   const endSearch = () => {
+    lastListKey.current = '';
     setTyped(null);
   };
   const searchProps = {
     searchable: true,
+    openOnFocus: false, // the list would cover the error of a field that gets the focus because of it
     filter,
     nothingFoundMessage: t.common.nothingFound,
     selectFirstOptionOnChange: typed !== null, // before that, a highlighted first option would look like the value
     onInput: (event: SyntheticEvent<HTMLInputElement>) => {
+      lastListKey.current = '';
       setTyped(event.currentTarget.value);
     },
     onOptionSubmit: endSearch,
     onBlur: ({ currentTarget: input }: SyntheticEvent<HTMLInputElement>) => {
-      // Escape has closed the list of a cancelled search. The input stays active when it is the window that loses the focus.
-      const isLeft = input.getAttribute('aria-expanded') === 'true' && document.activeElement !== input;
+      // The input stays active when it is the window that loses the focus.
+      const isLeft = lastListKey.current !== 'Escape' && document.activeElement !== input;
       const match = isLeft ? findOnlyMatch(data, typed ?? '') : undefined;
       endSearch();
       if (match !== undefined) choose(match);
     },
-    onKeyDown: (event: KeyboardEvent<HTMLInputElement>) => {
-      if (typed === null && event.key.length === 1) event.currentTarget.select();
-      if (typed !== null && event.key === 'Enter') event.preventDefault(); // it would submit the form with the previous value
+    onKeyDownCapture: (event: KeyboardEvent<HTMLInputElement>) => {
+      const { key, currentTarget: input } = event;
+      if (typed === null && key.length === 1) input.select();
+      if (typed === null || event.nativeEvent.isComposing) return;
+      if (['Escape', 'ArrowUp', 'ArrowDown'].includes(key)) lastListKey.current = key;
+      else if (key === 'Tab' && lastListKey.current.startsWith('Arrow')) clickHighlightedOption(input);
+      else if (key === 'Enter') {
+        event.preventDefault(); // it would submit the form with the previous value
+        event.stopPropagation(); // Mantine would choose the option a second time
+        clickHighlightedOption(input);
+      }
     },
   };
   return { typed, searchProps };

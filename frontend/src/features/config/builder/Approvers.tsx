@@ -1,4 +1,4 @@
-import { Checkbox, Select } from '@mantine/core';
+import { Checkbox } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useText } from '@/state/language';
 import { SearchMultiSelect, SearchSelect } from '@/ui/inputs/SearchSelect';
@@ -139,7 +139,7 @@ function GroupSettings({ questions, ...part }: PartProps & { questions: readonly
         />
       </fieldset>
       <div className={shared.pair}>
-        <Select
+        <SearchSelect
           size="xs"
           label={texts.quorum}
           allowDeselect={false}

@@ -1,6 +1,5 @@
-import { Select } from '@mantine/core';
 import { useText } from '@/state/language';
-import { SearchMultiSelect } from '@/ui/inputs/SearchSelect';
+import { SearchMultiSelect, SearchSelect } from '@/ui/inputs/SearchSelect';
 import { getMapping, getMappings, getStrings, type Mapping, withValue } from '../formValue';
 import { RemoveButton } from '../PresetFields';
 import classes from './builder.module.css';
@@ -57,7 +56,7 @@ export function Conditions({ title, questions, value, change }: ConditionsProps)
         );
       })}
       {unused.length > 0 && (
-        <Select
+        <SearchSelect
           size="xs"
           className={classes.narrow}
           aria-label={texts.addCondition}

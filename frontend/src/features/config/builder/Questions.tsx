@@ -1,5 +1,6 @@
-import { Checkbox, Select } from '@mantine/core';
+import { Checkbox } from '@mantine/core';
 import { useText } from '@/state/language';
+import { SearchSelect } from '@/ui/inputs/SearchSelect';
 import { CommitInput } from '../CommitInput';
 import shared from '../editors.module.css';
 import { getMapping, getMappings, type Mapping, moveItem, type UpdateValue, withValue } from '../formValue';
@@ -75,7 +76,7 @@ function QuestionSettings({ question, earlier, changeForm }: QuestionSettingsPro
     <>
       <div className={shared.pair}>
         <TextSetting {...part} name="label" label={texts.question} required />
-        <Select
+        <SearchSelect
           size="xs"
           label={texts.type}
           allowDeselect={false}

@@ -1,6 +1,5 @@
-import { MultiSelect } from '@mantine/core';
 import { useText } from '@/state/language';
-import { SearchSelect } from '@/ui/inputs/SearchSelect';
+import { SearchMultiSelect, SearchSelect } from '@/ui/inputs/SearchSelect';
 import { CommitTextarea } from '../ActionFields';
 import shared from '../editors.module.css';
 import { getMappings, getString, getStrings, type Mapping, moveItem, withValue } from '../formValue';
@@ -90,7 +89,7 @@ function TaskSettings({ earlier, questions, ...part }: TaskSettingsProps) {
           }}
         />
         {earlier.length > 0 && (
-          <MultiSelect
+          <SearchMultiSelect
             size="xs"
             label={texts.after}
             value={getStrings(value, 'after')}

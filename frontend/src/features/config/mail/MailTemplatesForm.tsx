@@ -1,8 +1,9 @@
-import { Button, Select, Textarea } from '@mantine/core';
+import { Button, Textarea } from '@mantine/core';
 import { type ReactNode, useRef, useState } from 'react';
 import { languages } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { TextButton } from '@/ui/buttons';
+import { SearchSelect } from '@/ui/inputs/SearchSelect';
 import shared from '../editors.module.css';
 import { getMapping, getString, type Mapping, type UpdateValue } from '../formValue';
 import classes from './mail.module.css';
@@ -31,7 +32,7 @@ export function MailTemplatesForm({ value, change }: { value: Mapping; change: U
       }}
     >
       <div className={classes.choice}>
-        <Select
+        <SearchSelect
           size="xs"
           label={messages.template}
           allowDeselect={false}
@@ -45,7 +46,7 @@ export function MailTemplatesForm({ value, change }: { value: Mapping; change: U
             setTemplate(templateGroups.flatMap(({ names }) => names).find((name) => name === next) ?? template);
           }}
         />
-        <Select
+        <SearchSelect
           size="xs"
           label={messages.language}
           allowDeselect={false}
