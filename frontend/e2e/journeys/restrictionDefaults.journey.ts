@@ -26,7 +26,7 @@ journey('an administrator restricts a record type, a form and a category without
   await addCategory.fill('secur');
   await page.getByRole('option', { name: 'Security', exact: true }).waitFor();
   await addCategory.press('Enter');
-  await expect(page.getByText('Nothing is restricted until you choose a team.')).toHaveCount(1);
+  await expect(page.getByText('This restriction needs a team.')).toHaveCount(1);
   await expect(addCategory).toBeFocused();
   await page.getByRole('button', { name: 'Save to draft' }).click();
   const missingTeam = page.getByRole('combobox', { name: 'Team for Security' });

@@ -12,7 +12,7 @@ export async function reserveAddress(): Promise<string> {
   const { port } = server.address() as AddressInfo;
   const client = connect(port, '127.0.0.1');
   server.on('connection', (socket) => socket.write('.'));
-  await once(client, 'data');
+  await once(client, 'data'); // Closing the server earlier would reset a connection that it has not accepted yet.
   client.unref();
   server.close();
   return `127.0.0.1:${String(port)}`;

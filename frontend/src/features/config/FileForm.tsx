@@ -163,7 +163,7 @@ export const hasForm = (path: string): boolean => findForm(path) !== undefined;
 export interface FileFormHandle {
   /** Resolves to the file's text once the queued form edits are written into it, or to null if one of them fails. */
   settledText: () => Promise<string | null>;
-  /** Resolves to the first input whose text is not in the file because it is unmatched, invalid or not added yet, or to null. */
+  /** Resolves to the first input or row that is not in the file because it is unmatched, invalid or incomplete, or to null. */
   findUnfinishedInput: () => Promise<HTMLElement | null>;
 }
 

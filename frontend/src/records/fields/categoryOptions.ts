@@ -1,5 +1,5 @@
 import type { Catalogue } from '@/lib/i18n';
-import { filterOptions, type Option, stripAccents } from '@/ui/inputs/pickerOptions';
+import { filterOptions, type Option, fold } from '@/ui/inputs/pickerOptions';
 import type { FieldSpec } from './spec';
 
 type Categories = Pick<FieldSpec, 'choices' | 'subcategories'>;
@@ -25,8 +25,6 @@ export function categoryOption(
     subcategory,
   };
 }
-
-const fold = (text: string) => stripAccents(text.toLocaleLowerCase());
 
 /**
  * Returns the matching categories, and then the subcategories whose path contains every typed word. One word must be in the subcategory's

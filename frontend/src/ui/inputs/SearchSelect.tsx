@@ -12,9 +12,7 @@ import {
 } from '@mantine/core';
 import { type KeyboardEvent, type SyntheticEvent, useRef, useState } from 'react';
 import { useText } from '@/state/language';
-import { findUnambiguousMatch, stripAccents } from './pickerOptions';
-
-const fold = (text: string) => stripAccents(text.trim().toLowerCase()).replaceAll('_', ' ');
+import { findUnambiguousMatch, fold } from './pickerOptions';
 
 /** Keeps the options that contain the text, ignoring accents and underscores. An exact match comes first, so that Enter chooses it. */
 const filter: OptionsFilter = ({ options, search, limit }) => {
@@ -37,7 +35,7 @@ function findOnlyMatch(data: ComboboxData | undefined, search: string): Combobox
   return findUnambiguousMatch(search, matches);
 }
 
-/** Falls back on the first option, because Mantine forgets the highlight when the same input, such as a paste, also opens the list. */
+/** Falls back on the first option, because Mantine loses the highlight when text is pasted into a closed select. */
 function clickHighlightedOption(input: HTMLInputElement): void {
   const list = document.getElementById(input.getAttribute('aria-controls') ?? '');
   const find = (selector: string) => list?.querySelector<HTMLElement>(selector);
@@ -58,7 +56,7 @@ function useSearch(data: ComboboxData | undefined, choose: (match: ComboboxItem)
   };
   const searchProps = {
     searchable: true,
-    openOnFocus: false, // the list would cover the error of a field that gets the focus because of it
+    openOnFocus: false, // A refused save focuses the field, and the list would cover its error.
     filter,
     nothingFoundMessage: t.common.nothingFound,
     selectFirstOptionOnChange: typed !== null, // before that, a highlighted first option would look like the value

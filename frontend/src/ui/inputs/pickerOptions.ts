@@ -15,8 +15,7 @@ export const hasExactLabel = (option: Option, typed: string): boolean => normali
 const combiningMarks = /\p{M}/gu;
 const expandUmlauts = (text: string) =>
   text.replaceAll('ß', 'ss').replaceAll('ä', 'ae').replaceAll('ö', 'oe').replaceAll('ü', 'ue');
-export const stripAccents = (text: string): string =>
-  text.replaceAll('ß', 'ss').normalize('NFD').replace(combiningMarks, '');
+const stripAccents = (text: string): string => text.replaceAll('ß', 'ss').normalize('NFD').replace(combiningMarks, '');
 
 /**
  * Reports whether the text is the option's label without accents or with expanded umlauts: "Jorg Weiss" or "Joerg Weiss" for "Jörg Weiß".
@@ -26,9 +25,11 @@ function matchesTransliteration(option: Option, typed: string): boolean {
   return stripAccents(name) === stripAccents(words) || expandUmlauts(name) === expandUmlauts(words);
 }
 
+/** Returns the form in which searches compare text: in lower case, without accents, and with spaces for underscores. */
+export const fold = (text: string): string => stripAccents(normalise(text)).replaceAll('_', ' ');
+
 /** Returns the options whose label contains the text, ignoring accents, prefix matches first. */
 export function filterOptions<O extends Option>(options: readonly O[], typed: string): O[] {
-  const fold = (text: string) => stripAccents(normalise(text));
   const words = fold(typed);
   const begins = (option: Option) => fold(option.label).startsWith(words);
   const fits = options.filter((option) => fold(option.label).includes(words));

@@ -1,10 +1,8 @@
 import type { Ref } from '@/bridge/api.gen';
-import { stripAccents } from '@/ui/inputs/pickerOptions';
+import { fold } from '@/ui/inputs/pickerOptions';
 import { parseHtml } from '../../ui/renderedHtml';
 
 type Searchable = Pick<Ref, 'title' | 'number'> & { html?: string };
-
-const fold = (text: string) => stripAccents(text.toLowerCase());
 
 const foldedTexts = new WeakMap<Searchable, string>();
 
