@@ -12,15 +12,15 @@ import (
 	"syscall"
 	"time"
 
-	"holdfast/app/api"
-	"holdfast/app/browser"
 	"holdfast/app/command"
-	"holdfast/app/daemon"
 	"holdfast/app/desktop"
-	"holdfast/app/heap"
-	"holdfast/app/prefs"
+	"holdfast/app/desktop/browser"
+	"holdfast/app/device/heap"
+	"holdfast/app/device/prefs"
+	"holdfast/app/device/vault"
+	"holdfast/app/node/daemon"
 	"holdfast/app/program"
-	"holdfast/app/vault"
+	"holdfast/backend/site"
 	"holdfast/frontend"
 )
 
@@ -153,7 +153,7 @@ func (b *windowBackend) show(screen string) {
 }
 
 // forwardChanges converts the API's change events for the window until ctx ends.
-func (b *windowBackend) forwardChanges(ctx context.Context, events <-chan api.ChangeEvent) {
+func (b *windowBackend) forwardChanges(ctx context.Context, events <-chan site.ChangeEvent) {
 	defer close(b.changes)
 	for event := range events {
 		select {

@@ -15,7 +15,7 @@ if [ "${1:-}" = --peers ]; then
   mkdir -p "$modules"
   npm install --prefix "$modules" --no-audit --no-fund --silent pouchdb@9.0.0 pouchdb-find@9.0.0 express@4.21.2 express-pouchdb@4.2.0
   build_static
-  exec go run ./app/scenario/peers -program "$bin/holdfast" -modules "$modules" "$@"
+  exec go run ./app/apptest/scenario/peers -program "$bin/holdfast" -modules "$modules" "$@"
 fi
 if [ "${1:-}" = --interface ]; then
   shift

@@ -6,8 +6,9 @@ bin=$top/build/bin
 out=$top/build/out
 cd "$top" || exit 1
 
-# VCS stamping fails unless git trusts the directory, which it often does not in a container.
-export GOFLAGS="${GOFLAGS:+$GOFLAGS }-buildvcs=false"
+# All scripts compile with the same flags, so that they share Go's cache. With -trimpath, a new clone or worktree shares it too. Debugging
+# information would add a fifth to the build. VCS stamping fails unless git trusts the directory, which it often does not in a container.
+export GOFLAGS="${GOFLAGS:+$GOFLAGS }-buildvcs=false -trimpath -gcflags=all=-dwarf=false"
 
 on_linux() { [ "$(uname -s)" = Linux ]; }
 desktop_tags=desktop,production
@@ -22,12 +23,28 @@ die() { say "$*"; exit 1; }
 # has COMMAND: succeeds if the command is installed.
 has() { command -v "$1" >/dev/null 2>&1; }
 
-# require_toolchains: exits unless Go and Node are installed. No script installs them, because their versions matter.
+# require_toolchains: exits unless recent versions of Go and Node are installed. No script installs them, because their versions matter.
 require_toolchains() {
-  has go || die "Go is missing. Install Go 1.26 or newer: https://go.dev/doc/install"
-  has node && has npm || die "Node is missing. Install Node 20.19 or newer with npm: https://nodejs.org"
-  node -e 'const [a, b] = process.versions.node.split(".").map(Number); process.exit(a > 20 || (a === 20 && b >= 19) ? 0 : 1)' ||
-    die "Node $(node --version) is too old. Install Node 20.19 or newer: https://nodejs.org"
+  local needed found install_go install_node="Install Node 20.19, 22.12 or newer, with npm: https://nodejs.org"
+  needed=$(awk '$1 == "go" { print $2 }' go.mod)
+  install_go="Install Go $needed or newer: https://go.dev/doc/install"
+  has go || die "Go is missing. $install_go"
+  # Inside the module, an older Go downloads the needed version if it can.
+  found=$({ go version 2>/dev/null || (cd / && GOTOOLCHAIN=local go version); } | sed -E 's/^[^0-9]*([0-9.]+).*/\1/')
+  printf '%s\n' "$needed" "$found" | sort -CV || die "Go $found is too old. $install_go"
+  has node || die "Node is missing. $install_node"
+  has npm || die "npm is missing. $install_node"
+  node -e 'const [a, b] = process.versions.node.split(".").map(Number); process.exit(a > 22 || b >= { 20: 19, 22: 12 }[a] ? 0 : 1)' ||
+    die "Node $(node --version) is too old. $install_node"
+}
+
+# can_open_window: succeeds if there is a display, and the libraries for the window are installed.
+can_open_window() { has_display && { ! on_linux || [ -z "$(missing_packages compile window)" ]; }; }
+
+# choose_cgo: turns cgo on only where the window needs it. Nearly every package is compiled again when that setting changes.
+choose_cgo() {
+  export CGO_ENABLED=0
+  ! can_open_window || CGO_ENABLED=1
 }
 
 # missing_packages GROUP…: prints the Debian packages that are missing. The groups are compile, window, look, browse, webkit, hosts,
@@ -190,12 +207,10 @@ write_licence_notices() {
   mkdir -p "$1" && go -C build/tools run ./notices -root "$top" -o "$1/third-party-licences.txt" "${@:2}"
 }
 
-# build_static FLAGS…: builds the program without a window or cgo. Without flags it shares the build cache with the checks.
-build_static() {
-  build_frontend && CGO_ENABLED=0 go build "$@" -ldflags "-X main.version=$(version)" -o "$bin/holdfast" .
-}
+# build_go NAME FLAGS…: builds the program as build/bin/NAME. At the default GOGC, the compiler spends a sixth of its time collecting garbage.
+build_go() { build_frontend && GOGC=300 go build "${@:2}" -ldflags "-s -w -X main.version=$(version)" -o "$bin/$1" .; }
 
-# build_desktop FLAGS…: builds the program with its native window.
-build_desktop() {
-  build_frontend && CGO_ENABLED=1 go build "$@" -tags "$desktop_tags" -ldflags "-X main.version=$(version)" -o "$bin/holdfast-desktop" .
-}
+# build_program builds the program without a window, build_static also without cgo, and build_desktop with its native window.
+build_program() { build_go holdfast; }
+build_static() { CGO_ENABLED=0 build_program; }
+build_desktop() { CGO_ENABLED=1 build_go holdfast-desktop -tags "$desktop_tags"; }

@@ -45,7 +45,7 @@ copy_existing_program() {
 # prepare_static: provides build/bin/holdfast and its licence notices, once.
 prepare_static() {
   [ ! -d "$work/static" ] || return 0
-  if [ -n "${HOLDFAST_PROGRAMS:-}" ]; then copy_existing_program holdfast "$bin"; else build_static -trimpath; fi
+  if [ -n "${HOLDFAST_PROGRAMS:-}" ]; then copy_existing_program holdfast "$bin"; else build_static; fi
   go version -m "$bin/holdfast" | grep CGO_ENABLED=0 >/dev/null || die "$bin/holdfast is not static. Build it with CGO_ENABLED=0."
   write_licence_notices "$work/static" "$bin/holdfast"
   publish "$bin/holdfast"
@@ -53,7 +53,7 @@ prepare_static() {
 
 # prepare_desktop: provides build/bin/holdfast-desktop.
 prepare_desktop() {
-  if [ -n "${HOLDFAST_PROGRAMS:-}" ]; then copy_existing_program holdfast-desktop "$bin"; else build_desktop -trimpath; fi
+  if [ -n "${HOLDFAST_PROGRAMS:-}" ]; then copy_existing_program holdfast-desktop "$bin"; else build_desktop; fi
 }
 
 build_windows() {
@@ -62,7 +62,7 @@ build_windows() {
   # Go links resource files only from the main package's directory, so they are placed beside main.go during the build.
   "$bin/go-winres" make --in build/windows/winres.json --out "$top/rsrc" --arch amd64 \
     --file-version "$version.0" --product-version "$version.0"
-  local build=(env CGO_ENABLED=0 GOOS=windows GOARCH=amd64 go build -trimpath -tags "desktop,production")
+  local build=(env CGO_ENABLED=0 GOOS=windows GOARCH=amd64 go build -tags "desktop,production")
   "${build[@]}" -ldflags "-s -w -H windowsgui -X main.version=$stamp" -o "$work/windows/holdfast.exe" .
   "${build[@]}" -ldflags "-s -w -X main.version=$stamp" -o "$work/windows/holdfast-console.exe" .
   rm -f "$top"/rsrc_windows_*.syso
@@ -164,13 +164,13 @@ package_macos() {
   local contents=$work/Holdfast.app/Contents opens=holdfast chip=arm64
   mkdir -p "$contents/MacOS" "$contents/Resources"
   if [ "$(uname -s)" = Darwin ]; then
-    CGO_LDFLAGS="-framework UniformTypeIdentifiers" build_desktop -trimpath
+    CGO_LDFLAGS="-framework UniformTypeIdentifiers" build_desktop
     cp "$bin/holdfast-desktop" "$contents/MacOS/holdfast"
     chip=$arch
   else
     # The window needs Apple's compiler.
     build_frontend
-    CGO_ENABLED=0 GOOS=darwin GOARCH=$chip go build -trimpath -ldflags "-s -w -X main.version=$stamp" -o "$contents/MacOS/holdfast" .
+    CGO_ENABLED=0 GOOS=darwin GOARCH=$chip go build -ldflags "-s -w -X main.version=$stamp" -o "$contents/MacOS/holdfast" .
     opens=in-browser
     install -m 755 build/darwin/in-browser "$contents/MacOS"
   fi

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # The stages of ./build/test.sh quick. They check only what differs from the commit in HOLDFAST_TEST_SINCE, and what depends on it.
-# They leave out the race detector, slow tests, scenarios, journeys and the Go linters, so a full run must still follow before a merge.
+# They leave out the scenarios, the journeys and all extended checks, so a full run must still follow before a merge.
 
 quick_stages() {
   cat <<'TABLE'
@@ -27,7 +27,7 @@ changed_locales() {
 }
 
 stage_quick_shape() {
-  stage_format && go -C build/tools run ./importmap -root "$top" && go -C build/tools run ./messages -root "$top" || return 1
+  stage_format && stage_shape || return 1
   changed_files | grep '^build/' >/dev/null || return 0
   go -C build/tools test ./...
 }
@@ -38,13 +38,13 @@ stage_quick_frontend() {
 }
 
 stage_quick_go() {
-  local packages slow
-  packages=$(changed_files | testplan affected) && slow=$(testplan slow-tests) || return 1
+  local packages
+  packages=$(changed_files | testplan affected) || return 1
   [ -n "$packages" ] || return 0
   # The tests of sync/ wait longest. If they came last, as in alphabetical order, the processors would be idle at the end.
   packages=$(grep '^./sync/' <<<"$packages"; grep -v '^./sync/' <<<"$packages")
-  # Recompiling takes longer than these tests run, so it is not optimised. Many tests mostly wait, so four run at once.
-  CGO_ENABLED=0 go_test -gcflags='holdfast/...=-N -l -dwarf=false' -p 4 -parallel 4 -skip "$slow" $packages
+  # Many tests mostly wait, so four run at once.
+  go_test -p 4 -parallel 4 $packages
 }
 
 stage_quick_vitest() {

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds Holdfast and starts it in the desktop window or, if there is no display, for use in a browser.
+# Builds Holdfast and starts it in the desktop window or, if none can be opened, for use in a browser.
 # Arguments are passed to the program: ./build/run.sh --data DIR, ./build/run.sh status --json, …
 set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/machine.sh"
@@ -11,18 +11,38 @@ require_toolchains
 wants_window() { [ $# -eq 0 ] || [[ $1 == -* ]]; }
 wants_help() { case " $* " in *" --help "* | *" -h "*) return 0 ;; esac; return 1; }
 
-if wants_window "$@" && ! wants_help "$@" && has_display; then
-  ! on_linux || require_packages compile window
-  say "Building the desktop app…"
-  build_desktop >&2
-  cd "$here" && exec "$bin/holdfast-desktop" "$@"
+# step TEXT COMMAND: prints a progress line, and the command's output only if it fails.
+step() {
+  local output
+  say "$1"
+  output=$("$2" 2>&1) || die "$output"$'\n'"The build failed. The lines above say why."
+}
+
+# build COMMAND: builds the frontend, and then the program with COMMAND.
+build() {
+  [ -e frontend/node_modules/.holdfast-lock ] || step "Downloading the frontend's libraries…" install_frontend_modules
+  if [ -e frontend/dist/index.html ] && [ -d "$bin" ]; then
+    step "Building…" "$1"
+  else
+    step "Building the frontend…" build_frontend
+    step "Downloading Go modules and compiling. The first time, this takes a few minutes…" "$1"
+  fi
+  cd "$here"
+}
+
+if ! wants_window "$@" || wants_help "$@"; then
+  choose_cgo
+  build build_program
+  exec "$bin/holdfast" "$@"
 fi
 
-say "Building…"
-build_static >&2
-cd "$here"
-if wants_window "$@" && ! wants_help "$@"; then
-  say "No display found. Starting Holdfast for use in a browser. Press Ctrl+C to stop."
-  exec "$bin/holdfast" serve "$@"
+reason="No display found."
+if has_display && on_linux; then (require_packages compile window) || reason="Only the window needs those packages."; fi
+choose_cgo
+if can_open_window; then
+  build build_desktop
+  exec "$bin/holdfast-desktop" "$@"
 fi
-exec "$bin/holdfast" "$@"
+build build_program
+say "$reason Starting Holdfast for use in a browser."
+exec "$bin/holdfast" serve "$@"

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# ./build/test.sh               runs every check of the project.
+# ./build/test.sh               tests every area, and offline work from end to end. It needs only Go, Node and git.
+# ./build/test.sh extended      runs all other checks, and installs the Debian packages that they need.
 # ./build/test.sh quick [REV]   checks what changed since REV (default: HEAD), and what depends on it.
 # ./build/test.sh STAGE…        runs the named stages; --list names them all.
 # Each stage's output is in build/out/logs, and that of a failed stage is shown. The last line counts the results.
@@ -7,15 +8,27 @@ set -uo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/machine.sh"
 . "$top/build/quick.sh"
 
-# No check uses a debugger, so the compiler need not produce debugging information. With -trimpath, the caches of the compiler and the
-# linters are keyed by content and not by folder, so a new clone or worktree reuses the results for every package that has not changed.
-export GOFLAGS="$GOFLAGS -trimpath -gcflags=all=-dwarf=false"
+choose_cgo
 
-# Each line: name, time limit in minutes, mode, what the stage checks. A full run begins with the "prepare" stages side by side, then "first".
+# Each line: name, time limit in minutes, mode, what the stage checks. A run begins with the "prepare" stages side by side, then "first".
 # The "compute" stages follow, two at a time. Then each "alone" stage has the machine to itself, because its tests depend on timing.
-stages() {
+default_stages() {
   cat <<'TABLE'
 interface     10 prepare  npm ci, and the frontend builds
+program       30 first    the program builds, as in run.sh
+frontend-lint  8 compute  the frontend passes Oxlint and Oxfmt
+shape          5 compute  imports, line widths, package rules and translations
+types          6 compute  the frontend passes the type checker
+api            6 compute  the API description is valid OpenAPI 3.1, and the frontend's types are generated from it
+format         2 compute  every Go file is formatted by gofmt
+vitest        10 alone    the frontend's unit tests
+unit          40 alone    the ordinary Go tests of every area, and 20 seeds of the simulation
+main-job      10 alone    real processes edit offline, sync, lose their nodes and are killed
+daily-work    10 alone    a browser logs, edits and resolves tickets, also offline (NOT CHECKED without Chromium)
+TABLE
+}
+extended_stages() {
+  cat <<'TABLE'
 backend       10 prepare  the engine compiles, while npm waits for the network
 compile       20 first    the static program builds, and the Go tests compile
 simulation    15 compute  many replicas in a seeded simulation: 200 seeds, and two injected faults that they must find
@@ -25,27 +38,36 @@ old-releases  12 compute  the released programs build, so that the scenarios can
 lint          15 compute  staticcheck
 vet           12 compute  go vet, without and with the window
 released      15 compute  data of released programs still opens, and scripts written for them still work (../shared/released)
-frontend-lint  8 compute  the frontend passes Oxlint and Oxfmt
-shape          5 compute  imports, line widths, package rules and translations (build/tools), and the tools' own tests
 advisories     8 compute  the program reaches no library with a published vulnerability (NOT CHECKED without a network)
 specimen       8 compute  the program builds with the example area, which the journeys use
-types          6 compute  the frontend passes the type checker
-api            6 compute  the API description is valid OpenAPI 3.1, and the frontend's types are generated from it
+tools          8 compute  the tests of build/tools
 readme         5 compute  the README's first command serves the frontend where there is no display
-format         2 compute  every Go file is formatted by gofmt
-vitest        10 alone    the frontend's unit tests
-go            25 alone    the Go tests, with the race detector
-slow          15 alone    the Go tests that are marked slow or serial, without the race detector
+go            25 alone    the Go tests, with the race detector, real servers and public corpora
+slow          15 alone    the slow Go tests, and the serial ones with real inputs, without the race detector
 scenarios     26 alone    scenarios with real processes: nodes and desktops on loopback and in network namespaces
 window         3 alone    the real window shows its first screen
 installed      5 alone    the Debian package is installed, started from its menu entry by an ordinary user, and logs a ticket
 journeys      40 alone    a browser drives two desktops and a node
 TABLE
 }
+stages() { default_stages && extended_stages; }
+
+# report_not_checked TEXT: leaves a note that is printed below the stage's result.
+report_not_checked() { echo "$1" | tee -a "${HOLDFAST_TEST_NOTES:-/dev/null}"; }
+
+# with_file_list COMMAND…: runs a command that asks git for the project's files. A source archive gets an empty repository for that.
+with_file_list() {
+  local repository=$out/empty-$$.git
+  if [ -e .git ]; then
+    "$@"
+  else
+    git init -q --bare "$repository" && GIT_DIR=$repository GIT_WORK_TREE=$top "$@" && rm -rf "$repository"
+  fi
+}
 
 stage_format() {
   local unformatted
-  unformatted=$(go_files | xargs -0 gofmt -l) || return 1
+  unformatted=$(with_file_list go_files | xargs -0 "$(go env GOROOT)/bin/gofmt" -l) || return 1
   [ -z "$unformatted" ] || { echo "not as gofmt writes them:"; echo "$unformatted"; return 1; }
 }
 # go_files: prints the tracked and new Go files, separated by NUL. It skips deleted files, which git lists until they are staged.
@@ -56,10 +78,8 @@ go_files() {
   done
 }
 
-stage_shape() {
-  go -C build/tools run ./importmap -root "$top" && go -C build/tools run ./messages -root "$top" &&
-    go -C build/tools vet ./... && go -C build/tools test -count=1 ./...
-}
+stage_shape() { with_file_list go -C build/tools run ./importmap -root "$top" && go -C build/tools run ./messages -root "$top"; }
+stage_tools() { go -C build/tools vet ./... && go -C build/tools test -count=1 ./...; }
 
 # Every set of compiler flags costs a compilation of the whole program. The linters and the window therefore use those of the race tests.
 # By default a race-enabled program sleeps for a second when it exits.
@@ -114,7 +134,7 @@ run_allowing_offline() {
   printf '%s\n' "$output"
   [ $status -eq 0 ] && return 0
   grep -qF "$text" <<<"$output" || return $status
-  echo "the list of published vulnerabilities cannot be reached from here" | tee -a "${HOLDFAST_TEST_NOTES:-/dev/null}"
+  report_not_checked "the list of published vulnerabilities cannot be reached from here"
 }
 
 npm_script() { install_frontend_modules && (cd frontend && npm run --silent "$@"); }
@@ -123,11 +143,12 @@ stage_frontend_lint() { npm_script lint; }
 stage_vitest() { npm_script test; }
 stage_api() {
   local description=$out/openapi.json types=$out/api.gen.ts
-  build_static && "$bin/holdfast" openapi >"$description" && node frontend/test/description.mjs "$description" &&
+  build_program && "$bin/holdfast" openapi >"$description" && node frontend/test/description.mjs "$description" &&
     (cd frontend && npm exec --no -- openapi-typescript "$description" --root-types --root-types-no-schema-prefix --root-types-keep-casing -o "$types") || return 1
   diff frontend/src/bridge/api.gen.ts "$types" || { echo "The frontend's API types are out of date. Run npm run api in frontend/."; return 1; }
 }
 stage_interface() { build_frontend && [ -s frontend/dist/index.html ]; }
+stage_program() { build_program; }
 
 # testplan COMMAND: lists the tests that are marked slow, or the packages that a change affects. See build/tools/testplan.
 testplan() { go -C build/tools run ./testplan -root "$top" "$@"; }
@@ -135,6 +156,24 @@ testplan() { go -C build/tools run ./testplan -root "$top" "$@"; }
 # At the default GOGC, the tests and the compiler spend a sixth of their time collecting garbage. go vet runs in its own stage.
 # Tests open many databases, so freed memory is soon needed again; with madvdontneed=0 the kernel takes it back only when it runs short.
 go_test() { TMPDIR=$(fast_temp_dir) GOGC=300 GODEBUG=madvdontneed=0 go test -vet=off -timeout 24m "$@"; }
+
+# in_waiting_order: sorts packages so that the longest ones and those that wait most start first. Otherwise a stage would end with them on
+# an idle machine.
+in_waiting_order() {
+  local packages early='/(app/program|backend/itsm/integration/module|sync/node|sync/syncer|sync/sim)$'
+  packages=$(cat)
+  grep -E "$early" <<<"$packages" && grep -vE "$early" <<<"$packages"
+}
+
+# Together, these two stages are "go test ./...".
+stage_unit() {
+  local packages
+  packages=$(go list ./... | grep -v '/app/apptest/scenario$' | in_waiting_order) && go_test -p "$test_processes" -count=1 $packages
+}
+stage_main_job() { go test -vet=off -count=1 -parallel 4 ./app/apptest/scenario; }
+
+# Some tests mostly wait, so there is one more process than there are processors.
+test_processes=$(($(nproc) + 1))
 
 race_packages() {
   local all without
@@ -151,38 +190,39 @@ stage_compile() {
   packages=$(testplan without-race && testplan with-slow-tests) && CGO_ENABLED=0 go list -export -test -f '' . $packages && build_static
 }
 
-stage_old_releases() { HOLDFAST_BINARY=$bin/holdfast CGO_ENABLED=0 go_test -count=1 -run TestReleasesBuild ./app/scenario; }
+stage_old_releases() { HOLDFAST_BINARY=$bin/holdfast CGO_ENABLED=0 go_test -count=1 -run TestReleasesBuild ./app/apptest/scenario; }
 
-# Some tests mostly wait, so three packages run at once. The longest packages and those that wait most start first, so that the stage does
-# not end with them on an idle machine.
+# With -run, the extended tests are included; see backend/core/testtier.
 stage_go() {
-  local packages slow early='^\./(app/program|backend/itsm/integration/module|sync/node|sync/syncer)$'
-  packages=$(race_packages) && slow=$(testplan slow-tests) || return 1
-  with_race go_test -p 3 -count=1 -skip "$slow" $(grep -E "$early" <<<"$packages") $(grep -vE "$early" <<<"$packages")
+  local packages slow
+  packages=$(race_packages | in_waiting_order) && slow=$(testplan slow-tests) || return 1
+  with_race go_test -p 3 -count=1 -run . -skip "$slow" $packages
 }
 
 # Slow tests try every byte of a file or every step of a procedure. The race detector finds nothing in them that it misses in the others,
 # and makes them five times slower.
 stage_slow() {
   local whole marked slow background status
-  whole=$(testplan without-race | grep -vxF ./app/scenario) && marked=$(testplan with-slow-tests) && slow=$(testplan slow-tests) || return 1
+  whole=$(testplan with-outside-inputs) && marked=$(testplan with-slow-tests) && slow=$(testplan slow-tests) || return 1
   export CGO_ENABLED=0
   provide_rclone
   go_test -count=1 -run "$slow" $marked &
   background=$!
-  go_test -count=1 $whole && go_test -count=1 -tags specimen ./backend/itsm/loan
+  go_test -count=1 -run . $whole && go_test -count=1 -tags specimen ./backend/itsm/loan
   status=$?
   wait $background && return $status
 }
 
 # Scenarios spend most of their time waiting for elections and timeouts, so six run at once. With -v, the log has their durations.
-stage_scenarios() { CGO_ENABLED=0 go test -vet=off -v -count=1 -timeout 24m ./app/scenario -processes 6 -memory-folder "$(fast_temp_dir)"; }
+stage_scenarios() { CGO_ENABLED=0 go test -vet=off -v -count=1 -timeout 24m -run . ./app/apptest/scenario -processes 6 -memory-folder "$(fast_temp_dir)"; }
 
 # fast_temp_dir: prints /dev/shm if it has 4 GiB free, or else the usual temporary directory. On a real disk, tests that simulate power
 # loss would spend much of their time in fsync.
 fast_temp_dir() {
   local folder=/dev/shm
-  [ -w "$folder" ] && (($(df -Pm "$folder" | awk 'NR == 2 { print $4 }') >= 4096)) || folder="${TMPDIR:-/tmp}"
+  # go test runs its programs from there, which containers often forbid.
+  [ -w "$folder" ] && ! grep -qs " $folder .*noexec" /proc/mounts &&
+    (($(df -Pm "$folder" | awk 'NR == 2 { print $4 }') >= 4096)) || folder="${TMPDIR:-/tmp}"
   echo "$folder"
 }
 
@@ -199,10 +239,17 @@ stage_installed() { with_race build_desktop && build/linux/installed.sh "$bin/ho
 stage_specimen() { build_frontend && CGO_ENABLED=0 go build -tags specimen -ldflags="-s -w" -o "$bin/holdfast-specimen" .; }
 
 # The journeys need the program, a second build of it with a test-only record kind, and a browser.
-stage_journeys() {
-  build_static && stage_specimen && cd frontend &&
-    HOLDFAST_BINARY="$bin/holdfast" HOLDFAST_SPECIMEN="$bin/holdfast-specimen" HOLDFAST_CHROMIUM="$(chromium_path)" \
-      HOLDFAST_OUT="$out/journeys" TMPDIR=$(fast_temp_dir) GOGC=300 npm run --silent e2e
+stage_journeys() { build_static && stage_specimen && run_journeys; }
+
+stage_daily_work() {
+  chromium_path >/dev/null || { report_not_checked "the journeys in a browser, because Chromium is not installed"; return 0; }
+  build_program && run_journeys /first-run.journey /agent.journey /offline.journey
+}
+
+# run_journeys FILTER…: runs the journeys whose files match, or all of them.
+run_journeys() {
+  HOLDFAST_BINARY="$bin/holdfast" HOLDFAST_SPECIMEN="$bin/holdfast-specimen" HOLDFAST_CHROMIUM="$(chromium_path)" \
+    HOLDFAST_OUT="$out/journeys" TMPDIR=$(fast_temp_dir) GOGC=300 npm_script e2e -- "$@"
 }
 
 stage_readme() {
@@ -226,18 +273,31 @@ stage_released() {
   local checks=() check failed=0
   mapfile -t checks < <(compgen -G "$top/../shared/released/*/check.sh")
   if [ ${#checks[@]} -eq 0 ]; then
-    echo "the data of released programs is missing (../shared/released)" | tee -a "${HOLDFAST_TEST_NOTES:-/dev/null}"
-    return 0
+    report_not_checked "the data of released programs is missing (../shared/released)"
+    [ -z "${CI:-}" ]
+    return
   fi
   build_static || return 1
   TMPDIR=$(fast_temp_dir)
   export TMPDIR
   for check in "${checks[@]}"; do
     echo "== $(basename "$(dirname "$check")")"
-    "$check" "$bin/holdfast" || failed=1
+    run_release_check "$(dirname "$check")" || failed=1
     [ ! -e "$(dirname "$check")/api-client.sh" ] || run_against_new_site "$(dirname "$check")/api-client.sh" || failed=1
   done
   return $failed
+}
+# run_release_check FOLDER: runs a release's check. The first release recorded a wrong result, which is corrected in a copy: its import
+# duplicated the moved ticket, and so listed one ticket more than the site that was exported and backed up.
+run_release_check() {
+  local copy status
+  [ "$(basename "$1")" = 00eee5a ] || { "$1/check.sh" "$bin/holdfast"; return; }
+  echo "The import must list as many tickets as the restored backup, instead of the recorded number."
+  copy=$(mktemp -d) && cp -R "$1/." "$copy" && chmod -R u+w "$copy" && cp "$copy/expected/restored" "$copy/expected/imported" &&
+    "$copy/check.sh" "$bin/holdfast"
+  status=$?
+  rm -rf "$copy"
+  return $status
 }
 # run_against_new_site SCRIPT: creates a temporary site, serves it on loopback and runs SCRIPT URL TOKEN.
 run_against_new_site() {
@@ -268,10 +328,13 @@ required_package_groups() {
     journeys) echo browse servers ;;
     backend | compile) echo compile ;;
     go | slow) echo compile servers scripts ;;
-    quick-go) echo servers scripts ;;
     scenarios) echo hosts servers ;;
     readme | released) echo scripts ;;
   esac
+}
+
+describe_stages() {
+  { echo "Default stages:" && default_stages && echo "Extended stages:" && extended_stages; } | sed -E 's/^(.{13}) +[0-9]+ [a-z]+ +/  \1  /'
 }
 
 list_stage_names() { stages | awk '{print $1}'; }
@@ -374,7 +437,7 @@ run_stage() {
   [ $status -ne 124 ] && [ $status -ne 137 ] || echo "      The stage took more than $minutes minutes."
   # Print the failures first: when a test hangs, the end of the log shows only what it left behind.
   {
-    grep -aE -A14 '^ *--- FAIL|^ *FAIL +[^ ]|^panic: |running tests:|WARNING: DATA RACE' "$log" | grep -av '^ok ' | head -n 60
+    grep -aE -A14 '^ *--- FAIL|^ *FAIL +[^ ]|^panic: |running tests:|WARNING: DATA RACE' "$log" | grep -avE '^(ok|\?) ' | head -n 60
     echo "The log ends with:"
     tail -n 8 "$log"
   } | sed -E 's/\x1b\[[0-9;]*m//g; s/^/      /' | cut -c1-300
@@ -386,14 +449,15 @@ main() {
   local chosen=("$@") name wanted=() prepared=() first=() paired=() alone=() failed=0 began=$SECONDS
   case ${1:-} in
     --list) stages; return 0 ;;
-    --help | -h) sed -n '2,5s/^# //p' "$top/build/test.sh"; stages; return 0 ;;
+    --help | -h) sed -n '2,6s/^# //p' "$top/build/test.sh"; describe_stages; return 0 ;;
     --inside) run_inside "$2"; return ;;
     quick)
       HOLDFAST_TEST_SINCE=$(git rev-parse --verify --quiet "${2:-HEAD}^{commit}") || die "There is no commit “${2:-HEAD}”."
       export HOLDFAST_TEST_SINCE
       mapfile -t chosen < <(quick_stages | awk '{print $1}')
       ;;
-    '') mapfile -t chosen < <(list_stage_names) ;;
+    '') mapfile -t chosen < <(default_stages | awk '{print $1}') ;;
+    extended) mapfile -t chosen < <(echo interface && extended_stages | awk '{print $1}') ;;
     *) for name in "$@"; do list_stage_names | grep -qx -- "$name" || die "There is no stage “$name”. These are: $(list_stage_names | paste -sd' ')"; done ;;
   esac
   for name in "${chosen[@]}"; do
@@ -406,6 +470,7 @@ main() {
     esac
   done
   require_toolchains
+  has git || die "git is missing. Install it with your package manager: https://git-scm.com/downloads"
   require_packages "${wanted[@]}"
   mkdir -p "$out/logs"
   run_in_pairs "${prepared[@]}"
@@ -414,6 +479,7 @@ main() {
   run_in_pairs "${paired[@]}"
   failed=$((failed + $?))
   for name in "${alone[@]}"; do run_stage "$name" || failed=$((failed + 1)); done
+  for name in "${chosen[@]}"; do [ ! -e "$out/logs/$name.notes" ] || echo "$name left something unchecked; see NOT CHECKED above"; done
   echo "took $(((SECONDS - began) / 60)) min $(((SECONDS - began) % 60)) s"
   echo "$((${#chosen[@]} - failed)) passed, $failed failed"
   [ $failed -eq 0 ]

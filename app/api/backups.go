@@ -3,112 +3,43 @@ package api
 import (
 	"context"
 	"net/http"
-	"time"
 
-	"holdfast/backend/core/i18n"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
-// ScheduledBackups controls this device's scheduled backups. Every method but Checks needs the permission to manage the cluster.
-type ScheduledBackups interface {
-	// Checks returns a failed check while the last run has left a problem.
-	Checks() []Check
-	Status(ctx context.Context) (BackupStatus, error)
-	// Configure tests a new target, and saves the schedule only if the target works.
-	Configure(ctx context.Context, request BackupScheduleRequest) (BackupStatus, error)
-	// Disable forgets the schedule and its credentials. It deletes no backup.
-	Disable(ctx context.Context) (BackupStatus, error)
-	// RunNow makes a backup as the schedule would, and waits for it.
-	RunNow(ctx context.Context) (BackupStatus, error)
-	List(ctx context.Context) (StoredBackups, error)
-}
-
-// BackupTarget is where scheduled backups are stored. A folder needs only the location.
-type BackupTarget struct {
-	Location     string `json:"location" maxLength:"900" doc:"the absolute path of a folder, or s3://bucket/prefix"`
-	Endpoint     string `json:"endpoint,omitempty" maxLength:"300" doc:"the URL of the S3 server"`
-	Region       string `json:"region,omitempty" doc:"us-east-1 if empty"`
-	AccessKey    string `json:"accessKey,omitempty" maxLength:"300"`
-	Certificates string `json:"certificates,omitempty" doc:"additional certificate authorities, as PEM"`
-}
-
-// BackupRetention says how many backups are kept. If all numbers are 0, none is deleted.
-type BackupRetention struct {
-	Last    int `json:"last"`
-	Daily   int `json:"daily"`
-	Weekly  int `json:"weekly"`
-	Monthly int `json:"monthly"`
-}
-
-// BackupSchedule is a device's settings for scheduled backups, without the secret.
-type BackupSchedule struct {
-	Target     BackupTarget    `json:"target"`
-	At         string          `json:"at" doc:"a time of day in the site's time zone, such as 02:00"`
-	EveryHours int             `json:"everyHours" doc:"a divisor of 24"`
-	Keep       BackupRetention `json:"keep"`
-}
-
-// BackupScheduleRequest sets up or changes scheduled backups.
-type BackupScheduleRequest struct {
-	Schedule  BackupSchedule `json:"schedule"`
-	SecretKey string         `json:"secretKey,omitempty" doc:"may be left out if the endpoint and the access key are unchanged"`
-}
-
-// BackupStatus reports on this device's scheduled backups.
-type BackupStatus struct {
-	Enabled  bool           `json:"enabled"`
-	Schedule BackupSchedule `json:"schedule" doc:"the defaults while scheduled backups are off"`
-	Zone     string         `json:"zone" doc:"the time zone of the schedule"`
-	Running  bool           `json:"running"`
-	Next     *time.Time     `json:"next,omitempty" doc:"when the next run or retry is due; in the past if it is about to start"`
-	Last     *Backup        `json:"last,omitempty" doc:"the newest backup that was verified in this target"`
-	Problem  i18n.Text      `json:"problem" doc:"what went wrong in the last run; empty if nothing did"`
-}
-
-// StoredBackup is a scheduled backup in a target.
-type StoredBackup struct {
-	Location string    `json:"location" doc:"the argument for holdfast restore"`
-	At       time.Time `json:"at"`
-	Bytes    int64     `json:"bytes"`
-	Verified bool      `json:"verified" doc:"it passed a test restore when it was made"`
-}
-
-// StoredBackups lists the scheduled backups of all devices in a target, newest first.
-type StoredBackups struct {
-	Backups []StoredBackup `json:"backups"`
-}
-
 // registerBackups adds the routes for scheduled backups.
-func (s syncRoutes) registerBackups(router *Router) {
-	Handle(router, http.MethodGet, "/backups/schedule", "get-backup-schedule", "Get this device's backup schedule and its status",
-		backupHandler(s, ScheduledBackups.Status))
-	Handle(router, http.MethodPut, "/backups/schedule", "put-backup-schedule", "Test the target and save this device's backup schedule",
+func (s *routes) registerBackups(router *web.Router) {
+	web.Handle(router, http.MethodGet, "/backups/schedule", "get-backup-schedule", "Get this device's backup schedule and its status",
+		backupHandler(s, site.ScheduledBackups.Status))
+	web.Handle(router, http.MethodPut, "/backups/schedule", "put-backup-schedule", "Test the target and save this device's backup schedule",
 		s.putBackupSchedule)
-	Handle(router, http.MethodPost, "/backups/disable", "disable-backup-schedule", "Turn off this device's scheduled backups",
-		backupHandler(s, ScheduledBackups.Disable))
-	Handle(router, http.MethodPost, "/backups/run", "run-scheduled-backup", "Run the scheduled backup now and wait for it",
-		backupHandler(s, ScheduledBackups.RunNow))
-	Handle(router, http.MethodGet, "/backups", "list-backups", "List the scheduled backups in this device's target",
-		backupHandler(s, ScheduledBackups.List))
+	web.Handle(router, http.MethodPost, "/backups/disable", "disable-backup-schedule", "Turn off this device's scheduled backups",
+		backupHandler(s, site.ScheduledBackups.Disable))
+	web.Handle(router, http.MethodPost, "/backups/run", "run-scheduled-backup", "Run the scheduled backup now and wait for it",
+		backupHandler(s, site.ScheduledBackups.RunNow))
+	web.Handle(router, http.MethodGet, "/backups", "list-backups", "List the scheduled backups in this device's target",
+		backupHandler(s, site.ScheduledBackups.List))
 }
 
 // backupHandler serves a method of ScheduledBackups that takes no input.
 func backupHandler[T any](
-	s syncRoutes, method func(ScheduledBackups, context.Context) (T, error),
-) func(context.Context, *None) (*Body[T], error) {
-	return func(ctx context.Context, _ *None) (*Body[T], error) {
+	s *routes, method func(site.ScheduledBackups, context.Context) (T, error),
+) func(context.Context, *web.None) (*web.Body[T], error) {
+	return func(ctx context.Context, _ *web.None) (*web.Body[T], error) {
 		v, err := s.Services(ctx, "api.backups")
 		if err != nil {
 			return nil, err
 		}
-		return Respond(method(v.Backups, ctx))
+		return web.Respond(method(v.Backups, ctx))
 	}
 }
 
 // putBackupSchedule saves the schedule and responds with its status.
-func (s syncRoutes) putBackupSchedule(ctx context.Context, in *Body[BackupScheduleRequest]) (*Body[BackupStatus], error) {
+func (s *routes) putBackupSchedule(ctx context.Context, in *web.Body[site.BackupScheduleRequest]) (*web.Body[site.BackupStatus], error) {
 	v, err := s.Services(ctx, "api.putBackupSchedule")
 	if err != nil {
 		return nil, err
 	}
-	return Respond(v.Backups.Configure(ctx, in.Body))
+	return web.Respond(v.Backups.Configure(ctx, in.Body))
 }

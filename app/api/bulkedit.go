@@ -2,7 +2,6 @@ package api
 
 import (
 	"context"
-	"maps"
 	"net/http"
 	"slices"
 
@@ -10,27 +9,19 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/service/task"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
-
-// BulkSelection selects the records of a list. Its fields match the list's query parameters.
-type BulkSelection struct {
-	Kind   []string `json:"kind" minItems:"1"`
-	View   string   `json:"view,omitempty"`
-	Filter []string `json:"filter,omitempty"`
-	Q      string   `json:"q,omitempty"`
-	Zone   string   `json:"zone,omitempty"`
-}
 
 type bulkEditInput struct {
 	Body struct {
-		Records []string          `json:"records,omitempty" doc:"record ids; give either these or list"`
-		List    *BulkSelection    `json:"list,omitempty" doc:"selects all records of a list, on all its pages"`
-		Action  string            `json:"action,omitempty"`
-		Changes []MutationRequest `json:"changes,omitempty" doc:"as for one record; fields that a transition requires are filled only where empty"`
-		Reply   string            `json:"reply,omitempty" doc:"the key of a canned response to apply to each record, with its placeholders filled in"`
-		Macro   string            `json:"macro,omitempty" doc:"the key of a macro to apply to each record"`
-		Dry     bool              `json:"dry,omitempty" doc:"report what would happen, and change nothing"`
+		Records []string               `json:"records,omitempty" doc:"record ids; give either these or list"`
+		List    *site.BulkSelection    `json:"list,omitempty" doc:"selects all records of a list, on all its pages"`
+		Action  string                 `json:"action,omitempty"`
+		Changes []site.MutationRequest `json:"changes,omitempty" doc:"as for one record; fields that a transition requires are filled only where empty"`
+		Reply   string                 `json:"reply,omitempty" doc:"the key of a canned response to apply to each record, with its placeholders filled in"`
+		Macro   string                 `json:"macro,omitempty" doc:"the key of a macro to apply to each record"`
+		Dry     bool                   `json:"dry,omitempty" doc:"report what would happen, and change nothing"`
 
 		Mixed bool `json:"mixed,omitempty" doc:"moves each record to its own kind's equivalent status, and skips records whose kind lacks the field"`
 
@@ -40,58 +31,19 @@ type bulkEditInput struct {
 	}
 }
 
-// BulkEditResult is the result of a bulk edit.
-type BulkEditResult struct {
-	Changed   int             `json:"changed"`
-	Unchanged int             `json:"same" doc:"records that already had the values"`
-	Refused   int             `json:"refused"`
-	Reasons   []BulkRejection `json:"reasons" doc:"why records were skipped, most frequent first"`
-	Edits     []RecordEditRef `json:"edits" doc:"the edits that were made, for undoing them"`
-
-	Fields        []FieldEffect `json:"fields" doc:"what happens to each field of the records that change"`
-	OpenTasks     int           `json:"openTasks,omitempty" doc:"the open tasks of the records that the edit resolves or closes"`
-	WithOpenTasks []Ref         `json:"withOpenTasks,omitempty" doc:"the records that have these tasks"`
-}
-
-// FieldEffect counts what a bulk edit does to one field.
-type FieldEffect struct {
-	Field    string `json:"field"`
-	Label    string `json:"label"`
-	Type     string `json:"type"`
-	Display  string `json:"display" doc:"the new value; empty where the field is cleared"`
-	Filled   int    `json:"filled" doc:"records that had no value, or that get another member of a set"`
-	Replaced int    `json:"replaced" doc:"records whose value is overwritten"`
-	Kept     int    `json:"kept" doc:"records that keep their own value of a required field"`
-}
-
-// BulkRejection is a reason why a bulk edit skipped some records.
-type BulkRejection struct {
-	Code          string    `json:"code"`
-	Sentence      i18n.Text `json:"sentence"`
-	Count         int       `json:"count"`
-	Records       []Ref     `json:"records" doc:"the first affected records"`
-	MissingFields []string  `json:"missingFields,omitempty" doc:"the names of the empty fields that the new status requires"`
-}
-
-// RecordEditRef identifies an edit and its record.
-type RecordEditRef struct {
-	Record string `json:"record"`
-	Edit   string `json:"edit"`
-}
-
 type bulkUndoInput struct {
 	Body struct {
-		Edits []RecordEditRef `json:"edits" minItems:"1"`
+		Edits []site.RecordEditRef `json:"edits" minItems:"1"`
 	}
 }
 
 // registerBulkEdit adds the routes that edit many records at once, preview such an edit, and undo it.
-func (s *Server) registerBulkEdit(router *Router) {
-	Handle(
+func (s *routes) registerBulkEdit(router *web.Router) {
+	web.Handle(
 		router, http.MethodPost, "/records/changes", "change-records", "Apply or preview a bulk edit",
 		s.bulkEdit,
 	)
-	Handle(
+	web.Handle(
 		router, http.MethodPost, "/records/changes/undo", "undo-changes",
 		"Undo a bulk edit, except where records were edited since", s.undoBulkEdit,
 	)
@@ -100,7 +52,7 @@ func (s *Server) registerBulkEdit(router *Router) {
 // bulkEdit applies mutations, a canned response or a macro to each selected record, or only reports the outcome in a dry run. Transitions
 // normally fill their required fields only where these are empty; see KeepExisting. Rejected records are reported without stopping the
 // others. Missing and archived records, and those of unknown kinds, are skipped silently.
-func (s *Server) bulkEdit(ctx context.Context, in *bulkEditInput) (*Body[BulkEditResult], error) {
+func (s *routes) bulkEdit(ctx context.Context, in *bulkEditInput) (*web.Body[site.BulkEditResult], error) {
 	const op = "api.changeMany"
 	v, err := s.Services(ctx, op)
 	if err != nil {
@@ -131,8 +83,8 @@ func (s *Server) bulkEdit(ctx context.Context, in *bulkEditInput) (*Body[BulkEdi
 		if !known {
 			continue // its kind needs a newer version
 		}
-		typed, err := parseBulkMutations(v, kind, state, in.Body.Changes, in.Body.Mixed)
-		if err != nil && in.Body.Mixed && lacksField(kind, in.Body.Changes) {
+		typed, err := site.ParseBulkMutations(v, kind, state, in.Body.Changes, in.Body.Mixed)
+		if err != nil && in.Body.Mixed && site.LacksField(kind, in.Body.Changes) {
 			rejected = append(rejected, desk.BulkRefusal{Record: id, Why: err})
 			continue
 		}
@@ -141,20 +93,20 @@ func (s *Server) bulkEdit(ctx context.Context, in *bulkEditInput) (*Body[BulkEdi
 		}
 		var preset []record.Mutation
 		if in.Body.Reply != "" {
-			if preset, err = cannedResponseMutations(v, kind, state, in.Body.Reply); err != nil {
+			if preset, err = site.CannedResponseMutations(v, kind, state, in.Body.Reply); err != nil {
 				return nil, err
 			}
 		}
 		if macro != nil {
-			macroMutations, err := v.Desk.Automation().MacroMutations(v.Actor, state, macro, placeholderResolver(v, state))
+			macroMutations, err := v.Desk.MacroMutations(v.Actor, state, macro, site.PlaceholderResolver(v, state))
 			if err != nil {
 				rejected = append(rejected, desk.BulkRefusal{Record: id, Why: err})
 				continue
 			}
 			preset = append(preset, macroMutations...)
 		}
-		typed, kept := v.Desk.Transitions().KeepExisting(state, typed)
-		preset, keptByPreset := v.Desk.Transitions().KeepExistingInPreset(state, preset)
+		typed, kept := v.Desk.KeepExisting(state, typed)
+		preset, keptByPreset := v.Desk.KeepExistingInPreset(state, preset)
 		intent := desk.Intent{
 			Record: id, Action: in.Body.Action, Mutations: slices.Concat(typed, preset), Kept: slices.Concat(kept, keptByPreset),
 			StartsWork: in.Body.StartWork, AssignsOnStart: in.Body.AssignOnStart,
@@ -168,150 +120,39 @@ func (s *Server) bulkEdit(ctx context.Context, in *bulkEditInput) (*Body[BulkEdi
 		}
 	}
 	result.Refused = append(result.Refused, rejected...)
-	return Respond(v.BulkResult(result), nil)
-}
-
-// parseBulkMutations parses the requested mutations for one record. In a mixed selection, it adapts transitions to the record's workflow.
-func parseBulkMutations(
-	v *Services, kind *record.Kind, state *record.State, requests []MutationRequest, mixed bool,
-) (mutations []record.Mutation, err error) {
-	for _, request := range requests {
-		if mixed {
-			request.With = maps.Clone(request.With)
-			maps.DeleteFunc(request.With, func(name string, _ any) bool { return !hasField(kind, name) })
-		}
-		mutation, err := v.parseMutation(kind, &request)
-		if err != nil {
-			return nil, err
-		}
-		if mixed {
-			mutation = v.Desk.Transitions().InOwnWorkflow(state, mutation, v.Tables.For(kind.Name).Kinds())
-		}
-		mutations = append(mutations, mutation)
-	}
-	return mutations, nil
-}
-
-// lacksField reports whether one of the requests names a field that a kind does not have.
-func lacksField(kind *record.Kind, requests []MutationRequest) bool {
-	return slices.ContainsFunc(requests, func(r MutationRequest) bool { return r.Field != "" && !hasField(kind, r.Field) })
-}
-
-func hasField(kind *record.Kind, name string) bool {
-	_, known := kind.Field(kind.ResolveFieldName(name))
-	return known
-}
-
-// SelectedIDs returns the record ids for a bulk operation: those in named, or those on all pages of list. It fails with fault.Invalid
-// unless exactly one of the two is given.
-func (se *Services) SelectedIDs(ctx context.Context, op string, named []string, list *BulkSelection) ([]record.ID, error) {
-	if (len(named) > 0) == (list != nil) {
-		return nil, fault.New(fault.Invalid, op, i18n.T("api.bulkSelection", "Select the records either by their IDs or by a list query."))
-	}
-	if list == nil {
-		return ParseIDs(named)
-	}
-	selection := RecordSelection{Kind: list.Kind, View: list.View, Filter: list.Filter, Q: list.Q, Zone: list.Zone}
-	kind, q, _, err := se.BuildQuery(ctx, op, &selection)
-	if err != nil {
-		return nil, err
-	}
-	q.Order = "changedAt"
-	return AllIDs(se.Tables.For(kind.Name), q)
-}
-
-// ParseIDs parses record ids. It fails with fault.Invalid at the first malformed one.
-func ParseIDs(texts []string) ([]record.ID, error) {
-	ids := make([]record.ID, len(texts))
-	for i, text := range texts {
-		var err error
-		if ids[i], err = ParseID(text); err != nil {
-			return nil, err
-		}
-	}
-	return ids, nil
-}
-
-// maxRejectedShown is the most records listed for one reason.
-const maxRejectedShown = 20
-
-// BulkResult converts the desk's result to its JSON form. It groups the rejected records by reason, the most frequent first, and names at
-// most maxRejectedShown records for each reason.
-func (se *Services) BulkResult(result *desk.BulkResult) BulkEditResult {
-	view := BulkEditResult{
-		Changed: len(result.Changed), Unchanged: result.Unchanged, Refused: len(result.Refused), Reasons: []BulkRejection{},
-		Edits: []RecordEditRef{}, OpenTasks: len(result.OpenTasks), WithOpenTasks: parentsOf(se, result.OpenTasks),
-	}
-	view.Fields = fieldEffects(se, result.Fields)
-	indexByReason := map[string]int{}
-	for _, rejected := range result.Refused {
-		message := fault.MessageOf(rejected.Why)
-		at, seen := indexByReason[message.String()]
-		if !seen {
-			at = len(view.Reasons)
-			indexByReason[message.String()] = at
-			view.Reasons = append(view.Reasons, BulkRejection{
-				Code: string(fault.CodeOf(rejected.Why)), Sentence: message, Records: []Ref{},
-				MissingFields: desk.MissingFieldsOf(rejected.Why),
-			})
-		}
-		reason := &view.Reasons[at]
-		reason.Count++
-		if ref := se.Ref(rejected.Record); ref != nil && len(reason.Records) < maxRejectedShown {
-			reason.Records = append(reason.Records, *ref)
-		}
-	}
-	slices.SortStableFunc(view.Reasons, func(a, b BulkRejection) int { return b.Count - a.Count })
-	for _, touched := range result.Changed {
-		if touched.Edit != (record.EditID{}) {
-			view.Edits = append(view.Edits, RecordEditRef{Record: touched.Record.String(), Edit: touched.Edit.String()})
-		}
-	}
-	return view
-}
-
-// fieldEffects converts a bulk edit's counts per field to their JSON form with labels and display values. It omits unknown kinds.
-func fieldEffects(v *Services, effects []desk.FieldEffect) []FieldEffect {
-	views := []FieldEffect{}
-	for _, effect := range effects {
-		kind, known := v.Kinds.Kind(effect.Kind)
-		if !known {
-			continue
-		}
-		field, _ := kind.Field(effect.Field)
-		views = append(views, FieldEffect{
-			Field: field.Name, Label: field.Label, Type: string(field.Type), Display: v.display(kind.Name, field, effect.Value),
-			Filled: effect.Filled, Replaced: effect.Replaced, Kept: effect.Kept,
-		})
-	}
-	return views
+	return web.Respond(v.BulkResult(result), nil)
 }
 
 // undoBulkEdit reverts the given edits by saving new ones. A record on which somebody has since changed an affected field stays as it
 // is, and is reported with CodeChangedSince. A change of the restriction is never undone, because that could expose what has been written
 // since.
-func (s *Server) undoBulkEdit(ctx context.Context, in *bulkUndoInput) (*Body[BulkEditResult], error) {
+func (s *routes) undoBulkEdit(ctx context.Context, in *bulkUndoInput) (*web.Body[site.BulkEditResult], error) {
 	const op = "api.undoMany"
 	v, err := s.Services(ctx, op)
 	if err != nil {
 		return nil, err
 	}
+	ids, edits, err := site.ParseEditRefs(in.Body.Edits)
+	if err != nil {
+		return nil, err
+	}
+	isWithdrawn, err := site.WithdrawParked(ctx, v, edits...)
+	if err != nil {
+		return nil, err
+	}
 	var intents []desk.Intent
 	var rejected []desk.BulkRefusal
-	for _, editRef := range in.Body.Edits {
-		id, err := ParseID(editRef.Record)
-		if err != nil {
-			return nil, err
-		}
-		edits, err := parseEditIDs([]string{editRef.Edit})
-		if err != nil {
-			return nil, err
+	var withdrawn []desk.BulkEdited
+	for i, id := range ids {
+		if isWithdrawn[edits[i]] {
+			withdrawn = append(withdrawn, desk.BulkEdited{Record: id})
+			continue
 		}
 		rows, err := v.Store.History(ctx, id)
 		if err != nil {
 			return nil, err
 		}
-		intent, changed, err := v.Desk.UndoIntent(id, edits[0], rows, v.IsReadOnly)
+		intent, changed, err := v.Desk.UndoIntent(id, edits[i], rows, v.IsReadOnly)
 		if err != nil {
 			return nil, err
 		}
@@ -319,7 +160,7 @@ func (s *Server) undoBulkEdit(ctx context.Context, in *bulkUndoInput) (*Body[Bul
 			rejected = append(rejected, desk.BulkRefusal{
 				Record: id,
 				Why: fault.New(
-					CodeChangedSince, op, i18n.T("api.changedSince", "The record has been edited since, so the edit was not undone."),
+					site.CodeChangedSince, op, i18n.T("api.changedSince", "The record has been edited since, so the edit was not undone."),
 				),
 			})
 			continue
@@ -343,21 +184,6 @@ func (s *Server) undoBulkEdit(ctx context.Context, in *bulkUndoInput) (*Body[Bul
 			return nil, err
 		}
 	}
-	result.Refused = append(result.Refused, rejected...)
-	return Respond(v.BulkResult(result), nil)
-}
-
-// parentsOf returns the records that tasks belong to, each once.
-func parentsOf(se *Services, tasks []*record.State) (parents []Ref) {
-	isListed := map[record.ID]bool{}
-	for _, state := range tasks {
-		id := state.Ref(task.FieldFor)
-		if isListed[id] {
-			continue
-		}
-		if ref := se.Ref(id); ref != nil {
-			isListed[id], parents = true, append(parents, *ref)
-		}
-	}
-	return parents
+	result.Refused, result.Changed = append(result.Refused, rejected...), append(result.Changed, withdrawn...)
+	return web.Respond(v.BulkResult(result), nil)
 }

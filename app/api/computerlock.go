@@ -7,12 +7,14 @@ import (
 	"slices"
 	"strings"
 
-	"holdfast/app/pinlock"
+	"holdfast/app/device/pinlock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // The headers of requests to a computer on which people sign in.
@@ -30,29 +32,21 @@ var routesWhileLocked = []string{
 	"GET /setup", "POST /setup/unlock", "GET /prefs",
 }
 
-type unattendedKey struct{}
-
-// Unattended returns a context for a request that the program makes by itself, such as for a calendar feed. It does not depend on who is
-// signed in at the computer.
-func Unattended(ctx context.Context) context.Context {
-	return context.WithValue(ctx, unattendedKey{}, true)
-}
-
 // withComputerLock makes the person who is signed in at the computer the principal of each request that has none yet. While the computer
 // is locked, it refuses those requests, except for routesWhileLocked.
-func (s *Server) withComputerLock(next http.Handler) http.Handler {
+func (s *routes) withComputerLock(next http.Handler) http.Handler {
 	if s.program == nil { // the server only describes the API
 		return next
 	}
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if _, named := PrincipalFrom(r.Context()); named || r.Context().Value(unattendedKey{}) != nil {
+		if _, named := site.PrincipalFrom(r.Context()); named || r.Context().Value(site.UnattendedKey{}) != nil {
 			next.ServeHTTP(w, r)
 			return
 		}
-		route := r.Method + " " + strings.TrimPrefix(r.URL.Path, Base)
+		route := r.Method + " " + strings.TrimPrefix(r.URL.Path, web.Base)
 		person, admitted := s.localUser(r, route)
 		if !admitted && !slices.Contains(routesWhileLocked, route) {
-			writeFailure(w, r, pinlock.LockedError("api.signIn"))
+			web.WriteFailure(w, r, pinlock.LockedError("api.signIn"))
 			return
 		}
 		if route == "GET /events" {
@@ -62,7 +56,7 @@ func (s *Server) withComputerLock(next http.Handler) http.Handler {
 			}}
 		}
 		if admitted && person != (record.ID{}) {
-			ServeAs(next, Principal{Person: person}).ServeHTTP(w, r)
+			web.ServeAs(next, site.Principal{Person: person}).ServeHTTP(w, r)
 			return
 		}
 		next.ServeHTTP(w, r)
@@ -71,7 +65,7 @@ func (s *Server) withComputerLock(next http.Handler) http.Handler {
 
 // localUser returns for whom a local request is made, and whether to admit it. The person is zero if the computer has no sign-in. Somebody
 // whose session has just ended is still admitted to save a draft.
-func (s *Server) localUser(r *http.Request, route string) (person record.ID, admitted bool) {
+func (s *routes) localUser(r *http.Request, route string) (person record.ID, admitted bool) {
 	lock, expected := s.program.PINLock(), r.Header.Get(UserHeader)
 	isEnabled := lock.IsEnabled()
 	if !isEnabled && expected == "" {
@@ -92,13 +86,13 @@ func (s *Server) localUser(r *http.Request, route string) (person record.ID, adm
 		return person, true
 	}
 	// A page learns of a lock only afterwards, and must still be able to save the last words that were typed.
-	person, err := ParseID(expected)
+	person, err := site.ParseID(expected)
 	return person, err == nil && route == "PUT /drafts" && lock.HasJustEnded(person)
 }
 
 // computerOf returns who may sign in on this device, and under which policy. v must be the device's own services. Inactive people may not
 // sign in, except for the owner of an unshared computer, who has to be told why it no longer syncs.
-func computerOf(v *Services) pinlock.Computer {
+func computerOf(v *site.Services) pinlock.Computer {
 	computer := pinlock.Computer{
 		Owner: v.Actor.Person, People: []record.ID{v.Actor.Person}, Policy: v.Config.Published().Configuration().SignIn,
 	}
@@ -110,19 +104,10 @@ func computerOf(v *Services) pinlock.Computer {
 	return computer
 }
 
-// ownDesktop returns this device's record, or nil if the device is a sync node or its record cannot be read.
-func ownDesktop(v *Services) *record.State {
-	device, err := v.Store.View(identity.DeviceRecord(v.Device))
-	if err != nil || device == nil || device.Text(identity.FieldRole) != identity.RoleDesktop {
-		return nil
-	}
-	return device
-}
-
 // checkMaySeeSecrets refuses the recovery secrets that are not written down yet to a user of a shared computer who may not manage the
 // cluster. The recovery key would let them reset everybody's PIN.
-func (s *Server) checkMaySeeSecrets(ctx context.Context) error {
-	principal, named := PrincipalFrom(ctx)
+func (s *routes) checkMaySeeSecrets(ctx context.Context) error {
+	principal, named := site.PrincipalFrom(ctx)
 	v := s.program.Services()
 	if !named || v == nil || slices.Equal(computerOf(v).People, []record.ID{v.Actor.Person}) {
 		return nil

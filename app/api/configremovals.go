@@ -3,11 +3,14 @@ package api
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // ConfigRemovals lists what publishing the draft would remove from existing records.
@@ -18,17 +21,17 @@ type ConfigRemovals struct {
 
 // ConfigRemoval is a status or a custom field that records use and the draft lacks.
 type ConfigRemoval struct {
-	Kind     string `json:"kind"`
-	Key      string `json:"key"`
-	Label    string `json:"label"`
-	Records  int    `json:"records" doc:"the number of records that use it, among those that you can read on this device"`
-	Examples []Ref  `json:"examples" doc:"up to five of these records"`
+	Kind     string     `json:"kind"`
+	Key      string     `json:"key"`
+	Label    string     `json:"label"`
+	Records  int        `json:"records" doc:"the number of records that use it, among those that you can read on this device"`
+	Examples []site.Ref `json:"examples" doc:"up to five of these records"`
 }
 
 const removalExamplesMax = 5
 
 // listConfigRemovals fails if the draft has errors.
-func listConfigRemovals(ctx context.Context, r *ReadContext, _ *None) (ConfigRemovals, error) {
+func listConfigRemovals(ctx context.Context, r *site.ReadContext, _ *web.None) (ConfigRemovals, error) {
 	all := ConfigRemovals{Statuses: []ConfigRemoval{}, Fields: []ConfigRemoval{}}
 	draft, _, err := r.Config.DraftDesks(ctx, "", "")
 	if err != nil {
@@ -46,7 +49,7 @@ func listConfigRemovals(ctx context.Context, r *ReadContext, _ *None) (ConfigRem
 }
 
 // removedStatuses returns the statuses of a kind that records are in and the draft's workflow lacks.
-func removedStatuses(v *Services, draft *desk.Desk, kind string) (removed []ConfigRemoval) {
+func removedStatuses(v *site.Services, draft *desk.Desk, kind string) (removed []ConfigRemoval) {
 	published, hasWorkflow := v.Desk.Workflow(kind)
 	if !hasWorkflow {
 		return nil
@@ -61,7 +64,13 @@ func removedStatuses(v *Services, draft *desk.Desk, kind string) (removed []Conf
 		if kept[status.Key] {
 			continue
 		}
-		if ids := v.Desk.Having(kind, map[string][]string{query.FacetKind: {kind}, trait.FieldStatus: {status.Key}}); len(ids) > 0 {
+		listedAs := func(key string) []record.ID {
+			return v.Desk.Having(kind, map[string][]string{query.FacetKind: {kind}, trait.FieldStatus: {key}})
+		}
+		merged := slices.DeleteFunc(listedAs(query.PhaseMerged), func(id record.ID) bool { // undoing the merge brings the status back
+			return v.StoredStatus(id, query.PhaseMerged) != status.Key
+		})
+		if ids := slices.Concat(listedAs(status.Key), merged); len(ids) > 0 {
 			removed = append(removed, newConfigRemoval(v, kind, status.Key, status.Label, ids))
 		}
 	}
@@ -70,7 +79,7 @@ func removedStatuses(v *Services, draft *desk.Desk, kind string) (removed []Conf
 
 // removedFields returns the custom fields that have values and that the draft's definition of a kind lacks. For each removed field it reads
 // all records of the kind, because the lists do not index every type of field.
-func removedFields(ctx context.Context, v *Services, drafted *record.Kind) (removed []ConfigRemoval, err error) {
+func removedFields(ctx context.Context, v *site.Services, drafted *record.Kind) (removed []ConfigRemoval, err error) {
 	for _, field := range v.Desk.Rulebook().Fields[drafted.Name] {
 		if _, kept := drafted.Field(field.Name); kept {
 			continue
@@ -92,8 +101,8 @@ func removedFields(ctx context.Context, v *Services, drafted *record.Kind) (remo
 	return removed, nil
 }
 
-func newConfigRemoval(v *Services, kind, key, label string, ids []record.ID) ConfigRemoval {
-	removal := ConfigRemoval{Kind: kind, Key: key, Label: label, Records: len(ids), Examples: []Ref{}}
+func newConfigRemoval(v *site.Services, kind, key, label string, ids []record.ID) ConfigRemoval {
+	removal := ConfigRemoval{Kind: kind, Key: key, Label: label, Records: len(ids), Examples: []site.Ref{}}
 	for _, id := range ids[:min(len(ids), removalExamplesMax)] {
 		removal.Examples = append(removal.Examples, *v.Ref(id))
 	}

@@ -6,16 +6,18 @@ import (
 	"net/http"
 	"strconv"
 
-	"holdfast/app/drafts"
-	"holdfast/app/prefs"
+	"holdfast/app/device/drafts"
+	"holdfast/app/device/prefs"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/policy"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // Me is the current user of this device.
 type Me struct {
-	Person *Ref            `json:"person"`
+	Person *site.Ref       `json:"person"`
 	Site   string          `json:"site"`
 	May    map[string]bool `json:"may" doc:"the actions that the user's roles allow"`
 }
@@ -30,38 +32,29 @@ type Settings struct {
 
 // Status is the device status for scripts and monitoring.
 type Status struct {
-	SyncStatus
+	site.SyncStatus
 	Records map[string]int `json:"records" doc:"records by kind"`
-	Backup  *Backup        `json:"backup,omitempty" doc:"the newest verified backup of this device"`
-	Checks  []Check        `json:"checks" nullable:"true"`
-}
-
-// Check is the result of one health check.
-type Check struct {
-	Name     string    `json:"name"`
-	OK       bool      `json:"ok"`
-	Sentence i18n.Text `json:"sentence"`
-	Count    int       `json:"count,omitempty" doc:"the number in the message, such as days, nodes or edits"`
-	About    string    `json:"about,omitempty" doc:"the subject, such as a node's name or a folder"`
+	Backup  *site.Backup   `json:"backup,omitempty" doc:"the newest verified backup of this device"`
+	Checks  []site.Check   `json:"checks" nullable:"true"`
 }
 
 // DoctorReport holds the results of a full check of this device.
 type DoctorReport struct {
-	Checks []Check `json:"checks"`
+	Checks []site.Check `json:"checks"`
 }
 
 // registerDevice adds the routes for the current user, local preferences, record metadata, device status and the full data check.
-func (s deviceRoutes) registerDevice(router *Router) {
-	Handle(router, http.MethodGet, "/me", "me", "Get the current user and their permissions", s.me)
-	Handle(router, http.MethodGet, "/prefs", "get-prefs", "Get this device's settings", s.getPrefs)
-	Handle(router, http.MethodPut, "/prefs", "put-prefs", "Update this device's settings", s.putPrefs)
-	Handle(router, http.MethodGet, "/meta", "meta", "Get the record types, fields, choices and sites", s.meta)
-	Handle(router, http.MethodGet, "/status", "status", "Get this device's status and health checks", s.status)
-	Handle(router, http.MethodPost, "/doctor", "doctor", "Verify all data on this device", s.doctor)
+func (s *routes) registerDevice(router *web.Router) {
+	web.Handle(router, http.MethodGet, "/me", "me", "Get the current user and their permissions", s.me)
+	web.Handle(router, http.MethodGet, "/prefs", "get-prefs", "Get this device's settings", s.getPrefs)
+	web.Handle(router, http.MethodPut, "/prefs", "put-prefs", "Update this device's settings", s.putPrefs)
+	web.Handle(router, http.MethodGet, "/meta", "meta", "Get the record types, fields, choices and sites", s.meta)
+	web.Handle(router, http.MethodGet, "/status", "status", "Get this device's status and health checks", s.status)
+	web.Handle(router, http.MethodPost, "/doctor", "doctor", "Verify all data on this device", s.doctor)
 }
 
 // me responds with the current user, their site, and whether their roles allow each action.
-func (s deviceRoutes) me(ctx context.Context, _ *None) (*Body[Me], error) {
+func (s *routes) me(ctx context.Context, _ *web.None) (*web.Body[Me], error) {
 	v, err := s.Services(ctx, "api.me")
 	if err != nil {
 		return nil, err
@@ -72,9 +65,9 @@ func (s deviceRoutes) me(ctx context.Context, _ *None) (*Body[Me], error) {
 	}
 	may, err := v.Desk.May(v.Actor.Person, actions)
 	for action, isAllowed := range may {
-		may[action] = isAllowed || isUnenforced(v, action)
+		may[action] = isAllowed || site.IsUnenforced(v, action)
 	}
-	return Respond(Me{Person: v.Ref(v.Actor.Person), Site: v.Actor.Site, May: may}, err)
+	return web.Respond(Me{Person: v.Ref(v.Actor.Person), Site: v.Actor.Site, May: may}, err)
 }
 
 // systemLanguage selects the operating system's language. The settings file stores it as "".
@@ -90,27 +83,27 @@ func settingsOf(p prefs.Settings) Settings {
 }
 
 // getPrefs responds with the user's theme, density and language, and this device's local network discovery.
-func (s deviceRoutes) getPrefs(ctx context.Context, _ *None) (*Body[Settings], error) {
+func (s *routes) getPrefs(ctx context.Context, _ *web.None) (*web.Body[Settings], error) {
 	settings := s.program.Prefs().Get()
 	personal, isOwner := s.personalStore(ctx)
 	if isOwner {
-		return Respond(settingsOf(settings), nil)
+		return web.Respond(settingsOf(settings), nil)
 	}
 	chosen, err := personal.Preferences()
 	settings.Theme, settings.Density, settings.Language = chosen.Theme, chosen.Density, chosen.Language
-	return Respond(settingsOf(settings), err)
+	return web.Respond(settingsOf(settings), err)
 }
 
 type prefsInput struct{ Body Settings }
 
 // putPrefs saves the user's theme, density and language, and responds with the saved settings. Only somebody who works at the device can
 // change its local network discovery.
-func (s deviceRoutes) putPrefs(ctx context.Context, in *prefsInput) (*Body[Settings], error) {
+func (s *routes) putPrefs(ctx context.Context, in *prefsInput) (*web.Body[Settings], error) {
 	chosen := drafts.Preferences{Theme: in.Body.Theme, Density: in.Body.Density, Language: string(in.Body.Language)}
 	if chosen.Language == systemLanguage {
 		chosen.Language = ""
 	}
-	principal, _ := PrincipalFrom(ctx)
+	principal, _ := site.PrincipalFrom(ctx)
 	personal, isOwner := s.personalStore(ctx)
 	if !isOwner {
 		v, err := s.Services(ctx, "api.putPrefs")
@@ -121,12 +114,12 @@ func (s deviceRoutes) putPrefs(ctx context.Context, in *prefsInput) (*Body[Setti
 			return nil, err
 		}
 	}
-	if isOwner || principal.Channel == Local {
+	if isOwner || principal.Channel == site.Local {
 		if err := s.program.Prefs().Update(func(p *prefs.Settings) {
 			if isOwner {
 				p.Theme, p.Density, p.Language = chosen.Theme, chosen.Density, chosen.Language
 			}
-			if principal.Channel == Local {
+			if principal.Channel == site.Local {
 				p.Nearby = in.Body.Nearby
 			}
 		}); err != nil {
@@ -137,7 +130,7 @@ func (s deviceRoutes) putPrefs(ctx context.Context, in *prefsInput) (*Body[Setti
 }
 
 // status responds with the sync status, record counts, newest backup and health checks, for scripts and monitoring.
-func (s deviceRoutes) status(ctx context.Context, _ *None) (*Body[Status], error) {
+func (s *routes) status(ctx context.Context, _ *web.None) (*web.Body[Status], error) {
 	v, err := s.Services(ctx, "api.status")
 	if err != nil {
 		return nil, err
@@ -146,13 +139,13 @@ func (s deviceRoutes) status(ctx context.Context, _ *None) (*Body[Status], error
 	if err != nil {
 		return nil, err
 	}
-	health, err := buildClusterHealth(ctx, v)
-	return Respond(Status{sync, v.Tables.Counts(), health.Backup, health.Checks}, err)
+	health, err := site.BuildClusterHealth(ctx, v)
+	return web.Respond(Status{sync, v.Tables.Counts(), health.Backup, health.Checks}, err)
 }
 
 // doctor reads and verifies all stored data and the configuration repository, and responds with the findings, lost attachments and
 // device checks. Damage to the configuration repository is repaired on the way.
-func (s deviceRoutes) doctor(ctx context.Context, _ *None) (*Body[DoctorReport], error) {
+func (s *routes) doctor(ctx context.Context, _ *web.None) (*web.Body[DoctorReport], error) {
 	v, err := s.Services(ctx, "api.doctor")
 	if err != nil {
 		return nil, err
@@ -166,40 +159,28 @@ func (s deviceRoutes) doctor(ctx context.Context, _ *None) (*Body[DoctorReport],
 		return nil, err
 	}
 	findings = append(findings, lost...)
-	report := DoctorReport{Checks: []Check{dataIntegrityCheck(v, len(findings))}}
+	report := DoctorReport{Checks: []site.Check{dataIntegrityCheck(v, len(findings))}}
 	for _, finding := range findings {
-		report.Checks = append(report.Checks, Check{Name: "damage", Sentence: finding.What})
+		report.Checks = append(report.Checks, site.Check{Name: "damage", Sentence: finding.What})
 	}
 	health := v.Store.Health()
 	health.TablesDamaged = false // the findings already report it
-	report.Checks = append(report.Checks, deviceChecks(&health)...)
+	report.Checks = append(report.Checks, site.DeviceChecks(&health)...)
 	configuration, err := v.Config.Verify(ctx)
 	report.Checks = append(report.Checks, configuration...)
-	return Respond(report, err)
-}
-
-// rebuiltMessage tells the user where the files of a corrupt database were moved. It returns the empty text if folder is empty.
-func rebuiltMessage(folder string) i18n.Text {
-	if folder == "" {
-		return i18n.Text{}
-	}
-	return i18n.T(
-		"api.rebuilt",
-		"Part of the stored data was damaged. It is being restored from this device's log and from other devices; the damaged files are kept in {{.folder}}.",
-		"folder", folder,
-	)
+	return web.Respond(report, err)
 }
 
 // dataIntegrityCheck returns the summary check of a full data verification, which fails if there were any findings.
-func dataIntegrityCheck(v *Services, findings int) Check {
+func dataIntegrityCheck(v *site.Services, findings int) site.Check {
 	if findings > 0 {
-		return Check{
+		return site.Check{
 			Name:     "data",
 			Count:    findings,
 			Sentence: i18n.T("api.checkDataDamaged", "Damaged parts of the stored data: {{.parts}}.", "parts", findings),
 		}
 	}
-	return Check{Name: "data", OK: true, Sentence: i18n.T("api.checkDataIntact", "All stored data was read and is intact.")}
+	return site.Check{Name: "data", OK: true, Sentence: i18n.T("api.checkDataIntact", "All stored data was read and is intact.")}
 }
 
 func formatUint(n uint64) string { return strconv.FormatUint(n, 10) }

@@ -10,14 +10,16 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // DevicePeople says who works on a device, and what adding somebody would mean.
 type DevicePeople struct {
-	People      []Ref     `json:"people" doc:"the owner first"`
-	Unavailable i18n.Text `json:"unavailable,omitzero" doc:"why nobody can be added or get a sign-in code"`
-	MayJoin     bool      `json:"mayJoin" doc:"the user may add themselves without the permission to invite devices"`
-	Excluding   []Ref     `json:"excluding" doc:"the teams whose restricted records a desktop stops holding if the newcomer is added"`
+	People      []site.Ref `json:"people" doc:"the owner first"`
+	Unavailable i18n.Text  `json:"unavailable,omitzero" doc:"why nobody can be added or get a sign-in code"`
+	MayJoin     bool       `json:"mayJoin" doc:"the user may add themselves without the permission to invite devices"`
+	Excluding   []site.Ref `json:"excluding" doc:"the teams whose restricted records a desktop stops holding if the newcomer is added"`
 }
 
 // IssuedSignInCode is a one-time code with which a person chooses their PIN on one device. It is shown only once.
@@ -37,20 +39,20 @@ type devicePersonInput struct {
 }
 
 // registerDevicePeople adds the routes that share a device with further people and issue their sign-in codes.
-func (s syncRoutes) registerDevicePeople(router *Router) {
-	Handle(router, http.MethodGet, "/sync/devices/{id}/people", "device-people", "List the people who work on a device", s.devicePeople)
-	Handle(
+func (s *routes) registerDevicePeople(router *web.Router) {
+	web.Handle(router, http.MethodGet, "/sync/devices/{id}/people", "device-people", "List the people who work on a device", s.devicePeople)
+	web.Handle(
 		router, http.MethodPost, "/sync/devices/{id}/people/{person}/code", "issue-sign-in-code",
 		"Create a person's sign-in code for a device, and add them to it if necessary", s.issueSignInCode,
 	)
-	Handle(
+	web.Handle(
 		router, http.MethodPost, "/sync/devices/{id}/people/{person}/remove", "remove-device-person",
 		"Stop sharing a device with a person", s.removeDevicePerson,
 	)
 }
 
 // loadDevice returns the principal's services and the record of a device.
-func (s syncRoutes) loadDevice(ctx context.Context, op, id string) (*Services, *record.State, error) {
+func (s *routes) loadDevice(ctx context.Context, op, id string) (*site.Services, *record.State, error) {
 	v, err := s.Services(ctx, op)
 	if err != nil {
 		return nil, nil, err
@@ -67,37 +69,37 @@ func (s syncRoutes) loadDevice(ctx context.Context, op, id string) (*Services, *
 }
 
 // devicePeople responds with a device's people and, if a newcomer is named, with what adding them would cost.
-func (s syncRoutes) devicePeople(ctx context.Context, in *devicePeopleInput) (*Body[DevicePeople], error) {
+func (s *routes) devicePeople(ctx context.Context, in *devicePeopleInput) (*web.Body[DevicePeople], error) {
 	v, device, err := s.loadDevice(ctx, "api.devicePeople", in.ID)
 	if err != nil {
 		return nil, err
 	}
 	sharing, people := v.Desk.Cluster().Sharing(), identity.PeopleOf(device)
 	view := DevicePeople{
-		People: v.Refs(people), Unavailable: sharing.Unavailable(device), Excluding: []Ref{},
+		People: v.Refs(people), Unavailable: sharing.Unavailable(device), Excluding: []site.Ref{},
 		MayJoin: !slices.Contains(people, v.Actor.Person) && sharing.MayJoin(v.Desk.Views(), device, v.Actor.Person),
 	}
 	if in.Newcomer == "" {
-		return Respond(view, nil)
+		return web.Respond(view, nil)
 	}
-	newcomer, err := ParseID(in.Newcomer)
+	newcomer, err := site.ParseID(in.Newcomer)
 	view.Excluding = v.Refs(sharing.ExcludingTeams(v.Desk.Views(), device, newcomer))
-	return Respond(view, err)
+	return web.Respond(view, err)
 }
 
 // issueSignInCode creates a person's sign-in code for a device and adds them to it if necessary. It works offline.
-func (s syncRoutes) issueSignInCode(ctx context.Context, in *devicePersonInput) (*Body[IssuedSignInCode], error) {
+func (s *routes) issueSignInCode(ctx context.Context, in *devicePersonInput) (*web.Body[IssuedSignInCode], error) {
 	const op = "api.issueSignInCode"
 	v, device, err := s.loadDevice(ctx, op, in.ID)
 	if err != nil {
 		return nil, err
 	}
-	person, err := ParseID(in.Person)
+	person, err := site.ParseID(in.Person)
 	if err != nil {
 		return nil, err
 	}
-	principal, _ := PrincipalFrom(ctx)
-	switch isHere := principal.Channel == Local && device.ID == identity.DeviceRecord(v.Device); {
+	principal, _ := site.PrincipalFrom(ctx)
+	switch isHere := principal.Channel == site.Local && device.ID == identity.DeviceRecord(v.Device); {
 	case isHere && person == v.Actor.Person: // otherwise a passer-by could replace the PIN of whoever is signed in
 		return nil, fault.New(fault.Forbidden, op, i18n.T(
 			"api.ownCodeHere", "You cannot create your own sign-in code on the computer that it is for. Change your PIN in the settings.",
@@ -111,18 +113,20 @@ func (s syncRoutes) issueSignInCode(ctx context.Context, in *devicePersonInput) 
 	if err != nil {
 		return nil, err
 	}
-	return Respond(IssuedSignInCode{Code: text, Expires: code.Expires}, v.Desk.Cluster().Sharing().IssueCode(ctx, v.Actor, device, code))
+	return web.Respond(
+		IssuedSignInCode{Code: text, Expires: code.Expires}, v.Desk.Cluster().Sharing().IssueCode(ctx, v.Actor, device, code),
+	)
 }
 
 // removeDevicePerson stops sharing a device with a person.
-func (s syncRoutes) removeDevicePerson(ctx context.Context, in *devicePersonInput) (*Body[emptyResponse], error) {
+func (s *routes) removeDevicePerson(ctx context.Context, in *devicePersonInput) (*web.Body[emptyResponse], error) {
 	v, device, err := s.loadDevice(ctx, "api.removeDevicePerson", in.ID)
 	if err != nil {
 		return nil, err
 	}
-	person, err := ParseID(in.Person)
+	person, err := site.ParseID(in.Person)
 	if err != nil {
 		return nil, err
 	}
-	return Respond(emptyResponse{}, v.Desk.Cluster().Sharing().Remove(ctx, v.Actor, device, person))
+	return web.Respond(emptyResponse{}, v.Desk.Cluster().Sharing().Remove(ctx, v.Actor, device, person))
 }

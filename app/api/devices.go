@@ -3,78 +3,44 @@ package api
 import (
 	"context"
 	"net/http"
-	"time"
 
-	"holdfast/backend/core/i18n"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
-
-// Device is an enrolled device.
-type Device struct {
-	NamedID
-	Role        string     `json:"role"`
-	Person      *Ref       `json:"person,omitempty"`
-	SharedWith  []Ref      `json:"sharedWith,omitempty" doc:"further people who may sign in on it"`
-	Site        string     `json:"site,omitempty"`
-	Sites       []string   `json:"sites" doc:"further sites whose data it receives"`
-	Enrolled    time.Time  `json:"enrolled"`
-	LastSeen    *time.Time `json:"lastSeen"`
-	Revoked     i18n.Text  `json:"revoked,omitzero" doc:"the reason why it was revoked"`
-	RevokedAs   string     `json:"shutOut,omitempty" doc:"how it was revoked: left or compromised"`
-	Wipe        bool       `json:"wipe,omitempty" doc:"its data is erased at the next contact"`
-	ClockOffset int        `json:"clockOff,omitempty" doc:"seconds by which its clock is ahead of the sync nodes; negative if it is behind"`
-	Version     string     `json:"version,omitempty" doc:"the program version that a node last saw; version 0.1 reports none"`
-	Cloned      bool       `json:"copied,omitempty" doc:"two copies of the device wrote under the same identity, and this is not resolved yet"`
-	// LeftBehind is set on nodes that were not included in a recovery of the cluster and have not rejoined it.
-	LeftBehind string `json:"leftBehind,omitempty" doc:"the generation in which the cluster was recovered without this node; it no longer votes"`
-
-	MayAdmit      bool       `json:"mayAdmit,omitempty" doc:"an administrator has authorised it to admit spare laptops without a node"`
-	MayAdmitUntil *time.Time `json:"mayAdmitUntil,omitempty" doc:"when that authorisation ends unless the leader renews it; absent while it is not in effect"`
-	AdmittedBy    *Ref       `json:"admittedBy,omitempty" doc:"the person who admitted it without a node"`
-	AdmittedOn    string     `json:"admittedOn,omitempty" doc:"the id of the laptop that admitted it without a node"`
-	AdmittedWith  string     `json:"admittedWith,omitempty" doc:"how it was admitted without a node: authorised_device or recovery_key"`
-	Provisional   bool       `json:"provisional,omitempty" doc:"it joined without a node, and its admission is not committed yet"`
-}
 
 // Devices lists all enrolled devices.
 type Devices struct {
-	Devices []Device `json:"devices"`
-}
-
-// RevokeDeviceRequest says why and how a device is revoked.
-type RevokeDeviceRequest struct {
-	As   string `json:"as" enum:"left,compromised" doc:"left: its tentative edits go to review; compromised: they are quarantined"`
-	Why  string `json:"why" minLength:"1" maxLength:"500"`
-	Wipe bool   `json:"wipe,omitempty" doc:"erase its data the next time it reaches a node"`
+	Devices []site.Device `json:"devices"`
 }
 
 // registerDevices adds the routes that list, revoke and reinstate devices.
-func (s syncRoutes) registerDevices(router *Router) {
-	Handle(router, http.MethodGet, "/sync/devices", "sync-devices", "List the enrolled devices", s.listDevices)
-	Handle(router, http.MethodPost, "/sync/devices/{id}/shut-out", "shut-out-device", "Revoke a device", s.revokeDevice)
-	Handle(
+func (s *routes) registerDevices(router *web.Router) {
+	web.Handle(router, http.MethodGet, "/sync/devices", "sync-devices", "List the enrolled devices", s.listDevices)
+	web.Handle(router, http.MethodPost, "/sync/devices/{id}/shut-out", "shut-out-device", "Revoke a device", s.revokeDevice)
+	web.Handle(
 		router, http.MethodPost, "/sync/devices/{id}/let-in", "let-device-in", "Readmit a revoked device",
 		s.reinstateDevice,
 	)
 }
 
 // listDevices responds with all enrolled devices, including revoked ones.
-func (s syncRoutes) listDevices(ctx context.Context, _ *None) (*Body[Devices], error) {
+func (s *routes) listDevices(ctx context.Context, _ *web.None) (*web.Body[Devices], error) {
 	v, err := s.Services(ctx, "api.devices")
 	if err != nil {
 		return nil, err
 	}
 	devices, err := v.Sync.Devices(ctx)
-	return Respond(Devices{devices}, err)
+	return web.Respond(Devices{devices}, err)
 }
 
 type revokeDeviceInput struct {
 	ID   string `path:"id"`
-	Body RevokeDeviceRequest
+	Body site.RevokeDeviceRequest
 }
 
 // revokeDevice revokes a device, optionally ordering its data erased, and responds with the device list. It takes effect when the edit
 // is committed.
-func (s syncRoutes) revokeDevice(ctx context.Context, in *revokeDeviceInput) (*Body[Devices], error) {
+func (s *routes) revokeDevice(ctx context.Context, in *revokeDeviceInput) (*web.Body[Devices], error) {
 	v, err := s.Services(ctx, "api.shutOut")
 	if err != nil {
 		return nil, err
@@ -83,13 +49,13 @@ func (s syncRoutes) revokeDevice(ctx context.Context, in *revokeDeviceInput) (*B
 		return nil, err
 	}
 	devices, err := v.Sync.Devices(ctx)
-	return Respond(Devices{devices}, err)
+	return web.Respond(Devices{devices}, err)
 }
 
 // reinstateDevice undoes a device's revocation and responds with the device list.
-func (s syncRoutes) reinstateDevice(ctx context.Context, in *struct {
+func (s *routes) reinstateDevice(ctx context.Context, in *struct {
 	ID string `path:"id"`
-}) (*Body[Devices], error) {
+}) (*web.Body[Devices], error) {
 	v, err := s.Services(ctx, "api.letIn")
 	if err != nil {
 		return nil, err
@@ -98,5 +64,5 @@ func (s syncRoutes) reinstateDevice(ctx context.Context, in *struct {
 		return nil, err
 	}
 	devices, err := v.Sync.Devices(ctx)
-	return Respond(Devices{devices}, err)
+	return web.Respond(Devices{devices}, err)
 }

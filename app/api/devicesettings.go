@@ -3,13 +3,10 @@ package api
 import (
 	"context"
 	"net/http"
-)
 
-// DeviceSitesRequest assigns a device to sites.
-type DeviceSitesRequest struct {
-	Site  string   `json:"site" minLength:"1" maxLength:"32" doc:"the code of the device's home site"`
-	Sites []string `json:"sites" maxItems:"7" doc:"codes of further sites whose data it receives"`
-}
+	"holdfast/backend/site"
+	"holdfast/backend/web"
+)
 
 // NodeAddressRequest sets the address of a node.
 type NodeAddressRequest struct {
@@ -27,8 +24,8 @@ type MayAdmitRequest struct {
 }
 
 // registerDeviceSettings adds the routes that set a device's sites, name and right to admit spare laptops, and a node's address.
-func (s syncRoutes) registerDeviceSettings(router *Router) {
-	Handle(
+func (s *routes) registerDeviceSettings(router *web.Router) {
+	web.Handle(
 		router,
 		http.MethodPut,
 		"/sync/devices/{id}/sites",
@@ -36,12 +33,12 @@ func (s syncRoutes) registerDeviceSettings(router *Router) {
 		"Set the sites that a device syncs; this takes effect without a restart",
 		s.setDeviceSites,
 	)
-	Handle(router, http.MethodPut, "/sync/devices/{id}/name", "rename-device", "Rename a device", s.renameDevice)
-	Handle(
+	web.Handle(router, http.MethodPut, "/sync/devices/{id}/name", "rename-device", "Rename a device", s.renameDevice)
+	web.Handle(
 		router, http.MethodPost, "/sync/devices/{id}/may-admit", "set-device-may-admit",
 		"Authorise a laptop to admit spare laptops without a node, or withdraw that", s.setMayAdmit,
 	)
-	Handle(
+	web.Handle(
 		router, http.MethodPut, "/sync/members/{id}/address", "set-member-address", "Change the address of a node",
 		s.setNodeAddress,
 	)
@@ -49,11 +46,11 @@ func (s syncRoutes) registerDeviceSettings(router *Router) {
 
 type sitesInput struct {
 	ID   string `path:"id"`
-	Body DeviceSitesRequest
+	Body site.DeviceSitesRequest
 }
 
 // setDeviceSites assigns a device to a home site and further sites, and responds with the device list.
-func (s syncRoutes) setDeviceSites(ctx context.Context, in *sitesInput) (*Body[Devices], error) {
+func (s *routes) setDeviceSites(ctx context.Context, in *sitesInput) (*web.Body[Devices], error) {
 	v, err := s.Services(ctx, "api.setSites")
 	if err != nil {
 		return nil, err
@@ -62,7 +59,7 @@ func (s syncRoutes) setDeviceSites(ctx context.Context, in *sitesInput) (*Body[D
 		return nil, err
 	}
 	devices, err := v.Sync.Devices(ctx)
-	return Respond(Devices{devices}, err)
+	return web.Respond(Devices{devices}, err)
 }
 
 type mayAdmitInput struct {
@@ -71,7 +68,7 @@ type mayAdmitInput struct {
 }
 
 // setMayAdmit gives or withdraws a laptop's authorisation to admit spare laptops, and responds with the device list.
-func (s syncRoutes) setMayAdmit(ctx context.Context, in *mayAdmitInput) (*Body[Devices], error) {
+func (s *routes) setMayAdmit(ctx context.Context, in *mayAdmitInput) (*web.Body[Devices], error) {
 	v, err := s.Services(ctx, "api.setMayAdmit")
 	if err != nil {
 		return nil, err
@@ -80,7 +77,7 @@ func (s syncRoutes) setMayAdmit(ctx context.Context, in *mayAdmitInput) (*Body[D
 		return nil, err
 	}
 	devices, err := v.Sync.Devices(ctx)
-	return Respond(Devices{devices}, err)
+	return web.Respond(Devices{devices}, err)
 }
 
 type nameInput struct {
@@ -89,7 +86,7 @@ type nameInput struct {
 }
 
 // renameDevice changes the name under which a device is shown, and responds with the device list.
-func (s syncRoutes) renameDevice(ctx context.Context, in *nameInput) (*Body[Devices], error) {
+func (s *routes) renameDevice(ctx context.Context, in *nameInput) (*web.Body[Devices], error) {
 	v, err := s.Services(ctx, "api.rename")
 	if err != nil {
 		return nil, err
@@ -98,7 +95,7 @@ func (s syncRoutes) renameDevice(ctx context.Context, in *nameInput) (*Body[Devi
 		return nil, err
 	}
 	devices, err := v.Sync.Devices(ctx)
-	return Respond(Devices{devices}, err)
+	return web.Respond(Devices{devices}, err)
 }
 
 type addressInput struct {
@@ -107,7 +104,7 @@ type addressInput struct {
 }
 
 // setNodeAddress changes the address at which a node of the Raft cluster is reached, and responds with the members.
-func (s syncRoutes) setNodeAddress(ctx context.Context, in *addressInput) (*Body[Members], error) {
+func (s *routes) setNodeAddress(ctx context.Context, in *addressInput) (*web.Body[site.Members], error) {
 	v, err := s.Services(ctx, "api.setAddress")
 	if err != nil {
 		return nil, err
@@ -115,5 +112,5 @@ func (s syncRoutes) setNodeAddress(ctx context.Context, in *addressInput) (*Body
 	if err := v.Sync.SetAddress(ctx, in.ID, in.Body.Address); err != nil {
 		return nil, err
 	}
-	return Respond(v.Sync.Members(ctx))
+	return web.Respond(v.Sync.Members(ctx))
 }

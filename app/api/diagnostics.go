@@ -10,7 +10,9 @@ import (
 	"slices"
 	"strings"
 
-	"holdfast/app/logfile"
+	"holdfast/app/device/logfile"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // Diagnostics is a report for remote support.
@@ -24,15 +26,15 @@ const (
 )
 
 // registerDiagnostics adds the route that returns this device's diagnostics, without personal data.
-func (s deviceRoutes) registerDiagnostics(router *Router) {
-	Handle(router, http.MethodGet, "/diagnostics", "diagnostics", "Get this device's diagnostics, without personal data", s.diagnostics)
+func (s *routes) registerDiagnostics(router *web.Router) {
+	web.Handle(router, http.MethodGet, "/diagnostics", "diagnostics", "Get this device's diagnostics, without personal data", s.diagnostics)
 }
 
 // diagnostics responds with a support report without personal data: the version, status, last crash and end of the log. If the status
 // cannot be read, the report says why and the request still succeeds.
-func (s deviceRoutes) diagnostics(ctx context.Context, _ *None) (*Body[Diagnostics], error) {
+func (s *routes) diagnostics(ctx context.Context, _ *web.None) (*web.Body[Diagnostics], error) {
 	statusLines, err := s.anonymousStatus(ctx)
-	return Respond(Diagnose(s.program.Version(), s.program.DataFolder(), statusLines, err), nil)
+	return web.Respond(Diagnose(s.program.Version(), s.program.DataFolder(), statusLines, err), nil)
 }
 
 // Diagnose builds a support report from the program version, statusLines, and the last crash and end of the log in the data folder at
@@ -54,12 +56,12 @@ func Diagnose(version, data string, statusLines []string, failed error) Diagnost
 
 // anonymousStatus returns status lines without personal data. It selects each value explicitly, so that fields added to Status later
 // cannot leak.
-func (s deviceRoutes) anonymousStatus(ctx context.Context) (lines []string, err error) {
+func (s *routes) anonymousStatus(ctx context.Context) (lines []string, err error) {
 	response, err := s.status(ctx, nil)
 	if err != nil {
 		return nil, err
 	}
-	devices, err := syncRoutes(s).listDevices(ctx, nil)
+	devices, err := s.listDevices(ctx, nil)
 	if err != nil {
 		return nil, err
 	}
@@ -94,8 +96,8 @@ func (s deviceRoutes) anonymousStatus(ctx context.Context) (lines []string, err 
 }
 
 // describeConnection returns the state of the connection to a device, as text.
-func (s *Status) describeConnection(device *Device) string {
-	at := slices.IndexFunc(s.Peers, func(p Peer) bool { return p.Device == device.ID })
+func (s *Status) describeConnection(device *site.Device) string {
+	at := slices.IndexFunc(s.Peers, func(p site.Peer) bool { return p.Device == device.ID })
 	switch {
 	case device.ID == s.Device.ID:
 		return "this device"

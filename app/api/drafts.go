@@ -6,9 +6,11 @@ import (
 	"net/http"
 	"time"
 
-	"holdfast/app/drafts"
+	"holdfast/app/device/drafts"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // Draft is text that the user has typed but not saved.
@@ -31,27 +33,27 @@ type RecentRecords struct {
 
 // RecentRecord is a recently opened record with its current status.
 type RecentRecord struct {
-	Ref
+	site.Ref
 	StatusLabel string `json:"statusLabel,omitempty"`
 }
 
 // registerDrafts adds the routes that keep this device's unsaved drafts and its list of recently opened records.
-func (s deviceRoutes) registerDrafts(router *Router) {
-	Handle(router, http.MethodGet, "/drafts", "drafts", "List the unsaved drafts on this device", s.listDrafts)
-	Handle(router, http.MethodPut, "/drafts", "keep-draft", "Save or delete a draft", s.saveDraft)
-	Handle(router, http.MethodGet, "/opened", "opened", "List the records recently opened on this device", s.listRecentRecords)
-	Handle(router, http.MethodPost, "/opened", "note-opened", "Add a record to the recently opened ones", s.addRecentRecord)
+func (s *routes) registerDrafts(router *web.Router) {
+	web.Handle(router, http.MethodGet, "/drafts", "drafts", "List the unsaved drafts on this device", s.listDrafts)
+	web.Handle(router, http.MethodPut, "/drafts", "keep-draft", "Save or delete a draft", s.saveDraft)
+	web.Handle(router, http.MethodGet, "/opened", "opened", "List the records recently opened on this device", s.listRecentRecords)
+	web.Handle(router, http.MethodPost, "/opened", "note-opened", "Add a record to the recently opened ones", s.addRecentRecord)
 }
 
 // listDrafts responds with all input that the user typed on this device but did not save. It needs no site.
-func (s deviceRoutes) listDrafts(ctx context.Context, _ *None) (*Body[Drafts], error) {
+func (s *routes) listDrafts(ctx context.Context, _ *web.None) (*web.Body[Drafts], error) {
 	personal, _ := s.personalStore(ctx)
 	stored, err := personal.All()
 	all := Drafts{Drafts: make([]Draft, 0, len(stored)), Unsaved: personal.Unsaved()}
 	for _, draft := range stored {
 		all.Drafts = append(all.Drafts, Draft{Key: draft.Key, At: draft.At, Value: draft.Value})
 	}
-	return Respond(all, err)
+	return web.Respond(all, err)
 }
 
 type draftInput struct {
@@ -64,24 +66,24 @@ type draftInput struct {
 
 // saveDraft stores unsaved input on this device, or deletes it if the value is null. A request that a later one from the same page has
 // overtaken is ignored.
-func (s deviceRoutes) saveDraft(ctx context.Context, in *draftInput) (*Body[emptyResponse], error) {
+func (s *routes) saveDraft(ctx context.Context, in *draftInput) (*web.Body[emptyResponse], error) {
 	stored, _ := s.personalStore(ctx)
 	turn := drafts.Sequence{Page: in.Body.Page, Number: in.Body.Turn}
 	if in.Body.Value == nil {
-		return Respond(emptyResponse{}, stored.Delete(in.Body.Key, turn))
+		return web.Respond(emptyResponse{}, stored.Delete(in.Body.Key, turn))
 	}
 	raw, err := json.Marshal(in.Body.Value)
 	if err != nil {
 		return nil, fault.Wrap(err, fault.Invalid, "api.keepDraft", i18n.T("api.draftNotSaved", "The draft could not be saved."))
 	}
-	return Respond(emptyResponse{}, stored.Save(drafts.Draft{Key: in.Body.Key, At: in.Body.At.UTC(), Value: raw}, turn))
+	return web.Respond(emptyResponse{}, stored.Save(drafts.Draft{Key: in.Body.Key, At: in.Body.At.UTC(), Value: raw}, turn))
 }
 
 // listRecentRecords returns the recently opened records with their current titles. It omits records that no longer exist.
-func (s deviceRoutes) listRecentRecords(ctx context.Context, _ *None) (*Body[RecentRecords], error) {
+func (s *routes) listRecentRecords(ctx context.Context, _ *web.None) (*web.Body[RecentRecords], error) {
 	found := RecentRecords{Records: []RecentRecord{}}
 	if s.program.Services() == nil {
-		return Respond(found, nil)
+		return web.Respond(found, nil)
 	}
 	v, err := s.Services(ctx, "api.opened")
 	if err != nil {
@@ -90,13 +92,13 @@ func (s deviceRoutes) listRecentRecords(ctx context.Context, _ *None) (*Body[Rec
 	personal, _ := s.personalStore(ctx)
 	ids, err := personal.RecentRecords()
 	for _, text := range ids {
-		if id, err := ParseID(text); err == nil {
+		if id, err := site.ParseID(text); err == nil {
 			if ref := v.Ref(id); ref != nil && ref.Kind != "" && v.HasRecord(text) {
 				found.Records = append(found.Records, RecentRecord{*ref, v.RecordSummary(id).StatusLabel})
 			}
 		}
 	}
-	return Respond(found, err)
+	return web.Respond(found, err)
 }
 
 type recentRecordInput struct {
@@ -106,17 +108,17 @@ type recentRecordInput struct {
 }
 
 // addRecentRecord notes on this device that a record was just opened.
-func (s deviceRoutes) addRecentRecord(ctx context.Context, in *recentRecordInput) (*Body[emptyResponse], error) {
+func (s *routes) addRecentRecord(ctx context.Context, in *recentRecordInput) (*web.Body[emptyResponse], error) {
 	v, err := s.Services(ctx, "api.noteOpened")
 	if err != nil {
 		return nil, err
 	}
-	id, err := ParseID(in.Body.ID)
+	id, err := site.ParseID(in.Body.ID)
 	if err != nil {
 		return nil, err
 	}
 	personal, _ := s.personalStore(ctx)
-	return Respond(emptyResponse{}, personal.AddRecentRecord(id.String(), v.Now()))
+	return web.Respond(emptyResponse{}, personal.AddRecentRecord(id.String(), v.Now()))
 }
 
 // emptyResponse is the body of a response that only signals success.

@@ -4,16 +4,19 @@ import (
 	"context"
 	"net/http/httptest"
 	"testing"
+
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // subscriptionSpy is a Program that records whether its change events were subscribed to.
 type subscriptionSpy struct {
 	Program
-	changes chan ChangeEvent
+	changes chan site.ChangeEvent
 	heard   bool
 }
 
-func (s *subscriptionSpy) Changes(context.Context) <-chan ChangeEvent {
+func (s *subscriptionSpy) Changes(context.Context) <-chan site.ChangeEvent {
 	s.heard = true
 	return s.changes
 }
@@ -31,7 +34,7 @@ func (s flushSpy) Flush() {
 
 // A client loads the current data when the stream opens, and must receive every event after that.
 func TestEventStreamSubscribesBeforeItOpens(t *testing.T) {
-	program := &subscriptionSpy{changes: make(chan ChangeEvent)}
+	program := &subscriptionSpy{changes: make(chan site.ChangeEvent)}
 	ctx, end := context.WithCancel(t.Context())
 	defer end()
 	opened := 0
@@ -41,7 +44,7 @@ func TestEventStreamSubscribesBeforeItOpens(t *testing.T) {
 		}
 		end()
 	}}
-	(&Server{program: program}).streamEvents(browser, httptest.NewRequest("GET", Base+"/events", nil).WithContext(ctx))
+	(&routes{program: program}).streamEvents(browser, httptest.NewRequest("GET", web.Base+"/events", nil).WithContext(ctx))
 	if opened == 0 {
 		t.Error("the stream was not opened")
 	}

@@ -1,8 +1,10 @@
 package api
 
+import "holdfast/backend/web"
+
 // genericRouteClasses says who may call the routes that belong to no ITSM area.
-var genericRouteClasses = RouteClasses{
-	LocalOnly: {
+var genericRouteClasses = web.RouteClasses{
+	web.LocalOnly: {
 		"disable-backup-schedule", "get-backup-schedule", "list-backups", "put-backup-schedule", "run-scheduled-backup",
 		"announce-bundle-file", "bundle-chunk", "bundle-part", "cancel-bundle-job", "choose-pin", "diagnostics", "dismiss-team-removal",
 		"doctor", "forget-bundle", "found-site", "get-bundle-job", "give-up-changes", "join-site", "lock-computer",
@@ -10,8 +12,10 @@ var genericRouteClasses = RouteClasses{
 		"sign-in-command", "sign-in-locally", "sync-pause", "sync-resume", "team-removals", "unlock", "unwritten-secrets",
 		"waiting-bundles", "write-bundle",
 	},
-	ForBrowser: {
-		"edit-roles", "role-matrix", batchOperation,
+	web.ForBrowser: {
+		"automation-review", "confirm-automation", "list-background-jobs", "run-background-job",
+		"edit-roles", "role-matrix", web.BatchOperation, "accept-double-work", "list-double-work",
+		"conflict-file-content", "fetch-conflict-file", "list-settled-conflicts", "settle-conflicts",
 		"attach", "begin-upload", "cancel-upload", "config-diff", "config-form", "config-log", "config-rehearsal", "config-removals",
 		"config-shape", "config-status", "create-invite", "device-people", "discard-config", "drafts", "edit-mark", "events",
 		"export-history", "fetch-attachment", "get-config-file", "get-file-policy", "get-person", "get-prefs", "get-site", "get-team",
@@ -25,8 +29,8 @@ var genericRouteClasses = RouteClasses{
 		"sync-delays", "sync-devices", "sync-members", "sync-renumbered", "sync-status", "sync-waiting", "take-starter-news",
 		"team-readers", "undo-changes", "upload-bytes", "vote", "withdraw-invite",
 	},
-	ForUnscopedToken: {"change-records"},
-	ForToken: {
+	web.ForUnscopedToken: {"change-records"},
+	web.ForToken: {
 		"add-link", "attachment-content", "change-record", "create-record", "export-records", "get-board", "get-calendar", "get-record",
 		"list-kinds", "list-links", "list-records", "record-history", "search",
 	},

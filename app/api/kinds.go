@@ -3,17 +3,18 @@ package api
 import (
 	"context"
 	"slices"
-	"strings"
 
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // KindDetail describes a kind of record with its workflow and the filters and sort orders of its lists.
 type KindDetail struct {
-	KindView
+	site.KindView
 	States        []StateDetail   `json:"states" doc:"empty for a kind without a workflow"`
 	Asked         []string        `json:"asked" doc:"fields that a new record needs"`
 	Filters       []string        `json:"filters" doc:"the fields by which lists can be filtered"`
@@ -24,9 +25,9 @@ type KindDetail struct {
 	May           KindPermissions `json:"may"`
 	Traits        []string        `json:"traits" doc:"the groups of fields and rules that the kind is composed of, such as staged and discussed"`
 	// Templates prefill the form for a new record.
-	Templates []FormTemplate `json:"templates"`
+	Templates []site.FormTemplate `json:"templates"`
 
-	SharedStatuses []SharedStatus `json:"sharedStatuses,omitempty" doc:"the statuses of all kinds that share its list"`
+	SharedStatuses []site.SharedStatus `json:"sharedStatuses,omitempty" doc:"the statuses of all kinds that share its list"`
 }
 
 // KindPermissions says what the current user may do with records of a kind. Individual records may be more restricted.
@@ -38,7 +39,7 @@ type KindPermissions struct {
 
 // StateDetail is a workflow state with its outgoing transitions.
 type StateDetail struct {
-	StatusView
+	site.StatusView
 	Initial bool              `json:"initial"`
 	Steps   []StateTransition `json:"steps"`
 }
@@ -57,7 +58,7 @@ type KindList struct {
 
 // listKinds responds with every kind of record: its fields, workflow, filters, sort orders, templates and record count, and the actor's
 // permissions.
-func (s *Server) listKinds(ctx context.Context, _ *None) (*Body[KindList], error) {
+func (s *routes) listKinds(ctx context.Context, _ *web.None) (*web.Body[KindList], error) {
 	v, err := s.Services(ctx, "api.listKinds")
 	if err != nil {
 		return nil, err
@@ -66,18 +67,18 @@ func (s *Server) listKinds(ctx context.Context, _ *None) (*Body[KindList], error
 	list := KindList{Kinds: make([]KindDetail, 0, len(v.Kinds))}
 	for i := range v.Kinds {
 		kind := &v.Kinds[i]
-		may, err := v.Desk.Permissions().RightsIn(v.Actor.Person, kind.Name)
+		may, err := v.Desk.RightsIn(v.Actor.Person, kind.Name)
 		if err != nil {
 			return nil, err
 		}
-		table, view := v.Tables.For(kind.Name), kindView(v, kind)
+		table, view := v.Tables.For(kind.Name), site.BuildKindView(v, kind)
 		for _, counted := range kind.Counted {
-			view.Fields = append(view.Fields, FieldMeta{
+			view.Fields = append(view.Fields, site.FieldMeta{
 				Name: counted.Name, Label: counted.Label, Type: string(record.TypeInteger), Rule: string(record.RuleCounter),
 				ReadOnly: true,
 			})
 		}
-		may.Create = may.Create && !v.presenter(kind.Name).CreatedByArea
+		may.Create = may.Create && !v.Presenter(kind.Name).CreatedByArea
 		list.Kinds = append(list.Kinds, KindDetail{
 			KindView:       view,
 			States:         workflowStates(v, kind.Name),
@@ -88,17 +89,17 @@ func (s *Server) listKinds(ctx context.Context, _ *None) (*Body[KindList], error
 			Dates:          withoutInapplicableDue(kind, table.Dates()),
 			NumericFields:  append([]string{}, table.NumericFields()...),
 			Count:          counts[kind.Name],
-			May:            KindPermissions{Create: may.Create, Edit: may.Edit, Import: may.Create && v.Extensions.isImportable(kind)},
+			May:            KindPermissions{Create: may.Create, Edit: may.Edit, Import: may.Create && v.Extensions.IsImportable(kind)},
 			Traits:         traitsOf(kind),
 			Templates:      v.Templates(kind.Name),
 		})
 	}
-	return Respond(list, nil)
+	return web.Respond(list, nil)
 }
 
 // requiredFields returns the fields that every new record needs: first those of the kind's definition, then those of its workflow. Fields
 // that the definition requires only while they are shown (ShownWhen) are not taken from it.
-func requiredFields(v *Services, kind *record.Kind) []string {
+func requiredFields(v *site.Services, kind *record.Kind) []string {
 	required := []string{}
 	for _, field := range kind.Fields {
 		if field.Required && len(field.ShownWhen) == 0 {
@@ -139,7 +140,7 @@ func traitsOf(kind *record.Kind) []string {
 }
 
 // workflowStates returns a kind's states in the order of their definition.
-func workflowStates(v *Services, kind string) []StateDetail {
+func workflowStates(v *site.Services, kind string) []StateDetail {
 	states := []StateDetail{}
 	machine, ok := v.Desk.Workflow(kind)
 	if !ok {
@@ -147,8 +148,9 @@ func workflowStates(v *Services, kind string) []StateDetail {
 	}
 	for _, state := range machine.States() {
 		detail := StateDetail{
-			StatusView: StatusView{state.Key, machine.Label(state.Key), string(state.Phase)}, Initial: state.Initial,
-			Steps: []StateTransition{},
+			StatusView: site.StatusView{Key: state.Key, Label: machine.Label(state.Key), Phase: string(state.Phase)},
+			Initial:    state.Initial,
+			Steps:      []StateTransition{},
 		}
 		for _, step := range machine.Next(state.Key) {
 			detail.Steps = append(
@@ -165,7 +167,7 @@ func workflowStates(v *Services, kind string) []StateDetail {
 const maxSites = 200
 
 // listSiteNames returns the codes and names of up to maxSites sites, sorted by name.
-func listSiteNames(v *Services) ([]SiteName, error) {
+func listSiteNames(v *site.Services) ([]SiteName, error) {
 	names := []SiteName{}
 	page, err := v.Tables.For("site").List(query.Request{Order: query.OrderTitle, Limit: maxSites})
 	if err != nil {
@@ -179,44 +181,11 @@ func listSiteNames(v *Services) ([]SiteName, error) {
 	return names, nil
 }
 
-// KindView describes a kind to clients.
-type KindView struct {
-	Name   string      `json:"name"`
-	Label  string      `json:"label"`
-	Plural string      `json:"many" doc:"the plural label"`
-	Prefix string      `json:"prefix,omitempty"`
-	Shared bool        `json:"shared"`
-	Title  string      `json:"title"`
-	Fields []FieldMeta `json:"fields"`
-}
-
-// FieldMeta describes a field to clients.
-type FieldMeta struct {
-	Name      string      `json:"name"`
-	Label     string      `json:"label"`
-	Type      string      `json:"type" enum:"text,markdown,choice,ref,instant,integer,flag,money,entry,link"`
-	Rule      string      `json:"rule" enum:"register,text,set,list,counter,state,number,unique"`
-	Target    string      `json:"target,omitempty"`
-	Required  bool        `json:"required"`
-	ReadOnly  bool        `json:"readOnly"`
-	Choices   []Choice    `json:"choices,omitempty"`
-	Day       bool        `json:"day,omitempty" doc:"for an instant: it is a date without a time, the same in every zone"`
-	Custom    bool        `json:"own,omitempty" doc:"a custom field, defined in fields/*.yaml"`
-	Secondary bool        `json:"aside,omitempty" doc:"a secondary field, which is not among the kind's main filters"`
-	ShownWhen []ShownWhen `json:"shownWhen,omitempty" doc:"the field is shown only if one of these conditions is true"`
-}
-
-// ShownWhen is a condition that is true if a field has one of the given values.
-type ShownWhen struct {
-	Field  string   `json:"field"`
-	Values []string `json:"values" nullable:"true"`
-}
-
 // Meta is what a client needs to know to show and edit records.
 type Meta struct {
-	Kinds      []KindView `json:"kinds"`
-	Sites      []SiteName `json:"sites"`
-	AgentRoles []string   `json:"agentRoles,omitempty" doc:"the keys of the roles that may edit tickets"`
+	Kinds      []site.KindView `json:"kinds"`
+	Sites      []SiteName      `json:"sites"`
+	AgentRoles []string        `json:"agentRoles,omitempty" doc:"the keys of the roles that may edit tickets"`
 	// Currency is the organisation's currency, which applies to amounts that have none of their own.
 	Currency string `json:"currency,omitempty"`
 
@@ -224,14 +193,14 @@ type Meta struct {
 }
 
 // meta responds with what a client needs to show and edit records: every kind with its fields and choices, and the sites.
-func (s *Server) meta(ctx context.Context, _ *None) (*Body[Meta], error) {
+func (s *routes) meta(ctx context.Context, _ *web.None) (*web.Body[Meta], error) {
 	v, err := s.Services(ctx, "api.meta")
 	if err != nil {
 		return nil, err
 	}
-	meta := Meta{Kinds: make([]KindView, 0, len(v.Kinds))}
+	meta := Meta{Kinds: make([]site.KindView, 0, len(v.Kinds))}
 	for i := range v.Kinds {
-		meta.Kinds = append(meta.Kinds, kindView(v, &v.Kinds[i]))
+		meta.Kinds = append(meta.Kinds, site.BuildKindView(v, &v.Kinds[i]))
 	}
 	if v.Currency != nil {
 		meta.Currency = v.Currency(v.Config.Published().Configuration())
@@ -249,34 +218,5 @@ func (s *Server) meta(ctx context.Context, _ *None) (*Body[Meta], error) {
 		}
 	}
 	meta.Sites, err = listSiteNames(v)
-	return Respond(meta, err)
-}
-
-// visibilityConditions returns the JSON form of the conditions under which a field is shown, or nil if it always is.
-func visibilityConditions(field record.Definition) []ShownWhen {
-	var conditions []ShownWhen
-	for _, condition := range field.ShownWhen {
-		conditions = append(conditions, ShownWhen{Field: condition.Field, Values: condition.Values})
-	}
-	return conditions
-}
-
-// kindView describes a kind with its fields.
-func kindView(v *Services, kind *record.Kind) KindView {
-	view := KindView{
-		Name: kind.Name, Label: kind.Label, Plural: kind.PluralLabel(), Prefix: kind.Prefix, Shared: kind.Shared, Title: kind.Title,
-		Fields: make([]FieldMeta, 0, len(kind.Fields)),
-	}
-	for _, field := range kind.Fields {
-		if field.Hidden || record.IsPlacementField(field.Name) {
-			continue
-		}
-		view.Fields = append(view.Fields, FieldMeta{
-			Name: field.Name, Label: field.Label, Type: string(field.Type), Rule: string(field.Rule), Target: field.Target,
-			Required: field.Required, ReadOnly: v.IsReadOnly(kind.Name, field), Choices: v.Choices(kind.Name, field.Name),
-			Secondary: !field.Facet && !field.Filter, Day: field.Day, Custom: strings.HasPrefix(field.Name, record.CustomFieldPrefix),
-			ShownWhen: visibilityConditions(field),
-		})
-	}
-	return view
+	return web.Respond(meta, err)
 }

@@ -1,37 +1,21 @@
 package api
 
 import (
-	"cmp"
 	"context"
 	"net/http"
 
-	"holdfast/backend/core/fault"
-	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/link"
-	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // LinkView is a linked record with the type of the link.
 type LinkView struct {
-	As     string        `json:"as" doc:"the link type, from the point of view of the requested record"`
-	Label  string        `json:"label" doc:"completes “this record …”"`
-	Record RecordSummary `json:"record"`
-}
-
-// RecordSummary identifies a record and shows its status.
-type RecordSummary struct {
-	ID          string `json:"id"`
-	Kind        string `json:"kind"`
-	Number      string `json:"number,omitempty"`
-	Provisional string `json:"provisional,omitempty"`
-	Title       string `json:"title"`
-	Status      string `json:"status,omitempty"`
-	StatusLabel string `json:"statusLabel,omitempty"`
-	StatusPhase string `json:"statusPhase,omitempty"`
-	Icon        string `json:"icon,omitempty" doc:"for an asset: the icon of its class, such as laptop"`
-	Placeholder bool   `json:"placeholder,omitempty" doc:"the record is restricted, and the reader may know only its kind and number"`
+	As     string             `json:"as" doc:"the link type, from the point of view of the requested record"`
+	Label  string             `json:"label" doc:"completes “this record …”"`
+	Record site.RecordSummary `json:"record"`
 }
 
 // LinkType is a relationship that two records can have.
@@ -48,7 +32,7 @@ type LinkList struct {
 }
 
 type linkInput struct {
-	ByID
+	web.ByID
 	Body struct {
 		As string `json:"as" doc:"the link type"`
 		To string `json:"to" format:"uuid" doc:"the other record"`
@@ -56,55 +40,55 @@ type linkInput struct {
 }
 
 // registerLinks adds the routes that list, add and remove the links between records.
-func (s *Server) registerLinks(router *Router) {
-	Handle(router, http.MethodGet, "/records/{id}/links", "list-links", "List a record's links", s.listLinks)
-	Handle(router, http.MethodPost, "/records/{id}/links", "add-link", "Link a record to another one", s.addLink)
-	Handle(router, http.MethodPost, "/records/{id}/links/remove", "remove-link", "Remove a link, from either side", s.removeLink)
+func (s *routes) registerLinks(router *web.Router) {
+	web.Handle(router, http.MethodGet, "/records/{id}/links", "list-links", "List a record's links", s.listLinks)
+	web.Handle(router, http.MethodPost, "/records/{id}/links", "add-link", "Link a record to another one", s.addLink)
+	web.Handle(router, http.MethodPost, "/records/{id}/links/remove", "remove-link", "Remove a link, from either side", s.removeLink)
 }
 
 // listLinks responds with a record's links in both directions, and the link types available for a new one.
-func (s *Server) listLinks(ctx context.Context, in *ByID) (*Body[LinkList], error) {
+func (s *routes) listLinks(ctx context.Context, in *web.ByID) (*web.Body[LinkList], error) {
 	v, state, err := s.LoadRecord(ctx, "api.listLinks", in.ID)
 	if err != nil {
 		return nil, err
 	}
-	return Respond(linkList(v, state))
+	return web.Respond(linkList(v, state))
 }
 
 // addLink links a record to another with the given link type, and responds with its links.
-func (s *Server) addLink(ctx context.Context, in *linkInput) (*Body[LinkList], error) {
+func (s *routes) addLink(ctx context.Context, in *linkInput) (*web.Body[LinkList], error) {
 	v, state, err := s.LoadRecord(ctx, "api.addLink", in.ID)
 	if err != nil {
 		return nil, err
 	}
-	to, err := ParseID(in.Body.To)
+	to, err := site.ParseID(in.Body.To)
 	if err != nil {
 		return nil, err
 	}
 	if state, err = v.Desk.Link(ctx, v.Actor, state.ID, in.Body.As, to); err != nil {
 		return nil, err
 	}
-	return Respond(linkList(v, state))
+	return web.Respond(linkList(v, state))
 }
 
 // removeLink removes a link, whichever of the two records stores it, and responds with the remaining links.
-func (s *Server) removeLink(ctx context.Context, in *linkInput) (*Body[LinkList], error) {
+func (s *routes) removeLink(ctx context.Context, in *linkInput) (*web.Body[LinkList], error) {
 	v, state, err := s.LoadRecord(ctx, "api.removeLink", in.ID)
 	if err != nil {
 		return nil, err
 	}
-	to, err := ParseID(in.Body.To)
+	to, err := site.ParseID(in.Body.To)
 	if err != nil {
 		return nil, err
 	}
 	if state, err = v.Desk.Unlink(ctx, v.Actor, state.ID, in.Body.As, to); err != nil {
 		return nil, err
 	}
-	return Respond(linkList(v, state))
+	return web.Respond(linkList(v, state))
 }
 
 // linkList returns a record's links from its own point of view, and the link types available for a new one.
-func linkList(v *Services, state *record.State) (LinkList, error) {
+func linkList(v *site.Services, state *record.State) (LinkList, error) {
 	list := LinkList{Links: []LinkView{}, Meanings: []LinkType{}}
 	usual := typicalLinkTargets(v, state.Kind)
 	for _, linkType := range v.Desk.LinkTypes(state) {
@@ -122,7 +106,7 @@ func linkList(v *Services, state *record.State) (LinkList, error) {
 }
 
 // typicalLinkTargets returns, by link type, the kinds to which records of the named kind are typically linked.
-func typicalLinkTargets(v *Services, name string) map[string][]string {
+func typicalLinkTargets(v *site.Services, name string) map[string][]string {
 	kinds := v.Desk.Kinds()
 	usual := map[string][]string{}
 	kind, known := kinds.Kind(name)
@@ -135,69 +119,4 @@ func typicalLinkTargets(v *Services, name string) map[string][]string {
 		}
 	}
 	return usual
-}
-
-// RecordSummary returns a record's summary from its list row. An archived record or a placeholder gets no status or icon, and for a
-// record that is not on this device only the id is set.
-func (se *Services) RecordSummary(id record.ID) RecordSummary {
-	view := RecordSummary{ID: id.String()}
-	row, placeholder, ok := lookUpRow(se, id)
-	if !ok {
-		return view
-	}
-	view.Kind, view.Number, view.Provisional, view.Title = row.Kind, row.Number, row.Provisional, row.Title
-	if view.Placeholder = placeholder; placeholder {
-		return view
-	}
-	table := se.Tables.For(row.Kind)
-	if _, listed := table.Row(id); !listed {
-		return view
-	}
-	first := func(facet string) string {
-		if keys := table.Values(&row, facet); len(keys) > 0 && keys[0] != query.None {
-			return keys[0]
-		}
-		return ""
-	}
-	view.Status, view.StatusPhase = cmp.Or(first("status"), first("stage")), first(query.FacetPhase)
-	if view.Status != "" {
-		view.StatusLabel = se.Label(row.Kind, "status", view.Status)
-	}
-	if field := se.presenter(row.Kind).IconField; field != "" && first(field) != "" {
-		view.Icon = se.choiceIcon(row.Kind, field, first(field))
-	}
-	return view
-}
-
-// describeLink returns the display text of a link for the history.
-func (se *Services) describeLink(value record.Value) i18n.Text {
-	stored, ok := record.LinkIn(value)
-	if !ok {
-		return i18n.Text{}
-	}
-	linkType, _ := link.Of(stored.As)
-	other := se.Ref(stored.To)
-	if other.Placeholder {
-		return i18n.Join(" ", i18n.Term(linkType.Label), i18n.Verbatim(other.Label()))
-	}
-	return i18n.Join(" ", i18n.Term(linkType.Label), i18n.Verbatim(cmp.Or(other.Number, other.Title, other.ID)))
-}
-
-// parseLink parses the JSON form of a link: {"as": "caused_by", "to": id}.
-func parseLink(definition record.Definition, input any) (record.Value, error) {
-	parts, _ := input.(map[string]any)
-	as, _ := parts["as"].(string)
-	to, _ := parts["to"].(string)
-	id, err := ParseID(to)
-	if err != nil || as == "" {
-		return nil, fault.New(
-			fault.Invalid,
-			"api.linkOf",
-			i18n.T(
-				"api.invalidLink", "“{{.field}}” expects a link type and the ID of the other record, such as {{.example}}.", "field",
-				i18n.Term(definition.Label), "example", `{"as": "caused_by", "to": "…"}`,
-			),
-		)
-	}
-	return record.Link{As: as, To: id}.Value(), nil
 }

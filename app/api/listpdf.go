@@ -12,6 +12,8 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/pdf"
 	"holdfast/backend/format/tabular"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // maxPDFRows limits a list in a PDF to a few hundred pages.
@@ -22,7 +24,7 @@ const landscapeColumns = 5
 
 // pdfTableWriter is a tabular.Writer that collects rows for a PDF.
 type pdfTableWriter struct {
-	localizer Localizer
+	localizer site.Localizer
 	table     pdf.Table
 }
 
@@ -60,11 +62,11 @@ func (w *pdfTableWriter) Close() error { return nil }
 
 // exportListPDF responds with the given records and columns as a PDF. It fails with fault.Invalid above maxPDFRows.
 func exportListPDF(
-	ctx context.Context, v *Services, kind *record.Kind, in *exportRecordsInput, columns []tableColumn, ids []record.ID,
-	localizer Localizer,
+	ctx context.Context, v *site.Services, kind *record.Kind, in *exportRecordsInput, columns []site.TableColumn, ids []record.ID,
+	localizer site.Localizer,
 ) (*huma.StreamResponse, error) {
 	if len(ids) > maxPDFRows {
-		return nil, ProblemFrom(fault.New(
+		return nil, web.ProblemFrom(fault.New(
 			fault.Invalid, "api.listPaper",
 			i18n.T(
 				"api.pdfTooLong",
@@ -74,20 +76,20 @@ func exportListPDF(
 		))
 	}
 	for i := range columns {
-		columns[i].heading = localizer.Locale.Text(columns[i].label)
+		columns[i].Heading = localizer.Locale.Text(columns[i].Label)
 	}
 	collected := &pdfTableWriter{localizer: localizer}
-	if err := writeTable(ctx, v, collected, columns, ids, localizer); err != nil {
-		return nil, ProblemFrom(err)
+	if err := site.WriteTable(ctx, v, collected, columns, ids, localizer); err != nil {
+		return nil, web.ProblemFrom(err)
 	}
 	title := cmp.Or(in.Title, localizer.Term(kind.Label))
 	letter, err := v.Letterhead(title, "", localizer)
 	if err != nil {
-		return nil, ProblemFrom(err)
+		return nil, web.ProblemFrom(err)
 	}
 	letter.Landscape = len(columns) >= landscapeColumns
 	p := pdf.New(letter)
 	p.Title("", title)
 	p.Table(collected.table)
-	return DownloadPDF(title, p)
+	return web.DownloadPDF(title, p)
 }

@@ -3,12 +3,15 @@ package api
 import (
 	"context"
 	"net/http"
+	"slices"
 
-	"holdfast/app/pinlock"
+	"holdfast/app/device/pinlock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // LocalSignIn says whether people sign in on this computer, and who has.
@@ -26,7 +29,7 @@ type LocalSignIn struct {
 
 // LocalAccount is a person who may sign in on this computer.
 type LocalAccount struct {
-	NamedID
+	site.NamedID
 	HasPIN      bool `json:"hasPin"`
 	NeedsCode   bool `json:"needsCode" doc:"choosing their first PIN needs a sign-in code"`
 	WaitSeconds int  `json:"waitSeconds" doc:"until their next attempt, after wrong ones"`
@@ -63,22 +66,24 @@ type removePINInput struct {
 }
 
 // registerLocalSignIn adds the routes with which people sign in at this computer, lock it and choose their PINs.
-func (s deviceRoutes) registerLocalSignIn(router *Router) {
-	Handle(router, http.MethodGet, "/sign-in", "local-sign-in", "Get who may sign in on this computer, and who has", s.getLocalSignIn)
-	Handle(router, http.MethodPost, "/sign-in", "sign-in-locally", "Sign in on this computer with a PIN", s.signInLocally)
-	Handle(router, http.MethodPost, "/sign-in/pin", "choose-pin", "Choose a PIN for this computer, and sign in", s.choosePIN)
-	Handle(router, http.MethodPost, "/sign-in/pin/remove", "remove-pin", "Turn off the sign-in of an unshared computer", s.removePIN)
-	Handle(router, http.MethodPost, "/sign-in/lock", "lock-computer", "Lock this computer", s.lockComputer)
-	Handle(router, http.MethodPost, "/sign-in/activity", "note-activity", "Postpone the idle lock after the user's input", s.noteActivity)
-	Handle(router, http.MethodPost, "/sign-in/command", "sign-in-command", "Get a token for a command with a PIN", s.signInCommand)
+func (s *routes) registerLocalSignIn(router *web.Router) {
+	web.Handle(router, http.MethodGet, "/sign-in", "local-sign-in", "Get who may sign in on this computer, and who has", s.getLocalSignIn)
+	web.Handle(router, http.MethodPost, "/sign-in", "sign-in-locally", "Sign in on this computer with a PIN", s.signInLocally)
+	web.Handle(router, http.MethodPost, "/sign-in/pin", "choose-pin", "Choose a PIN for this computer, and sign in", s.choosePIN)
+	web.Handle(router, http.MethodPost, "/sign-in/pin/remove", "remove-pin", "Turn off the sign-in of an unshared computer", s.removePIN)
+	web.Handle(router, http.MethodPost, "/sign-in/lock", "lock-computer", "Lock this computer", s.lockComputer)
+	web.Handle(
+		router, http.MethodPost, "/sign-in/activity", "note-activity", "Postpone the idle lock after the user's input", s.noteActivity,
+	)
+	web.Handle(router, http.MethodPost, "/sign-in/command", "sign-in-command", "Get a token for a command with a PIN", s.signInCommand)
 }
 
 // localComputer returns the device's own services and its people. It fails while no site is open.
-func (s deviceRoutes) localComputer(op string) (*Services, pinlock.Computer, error) {
+func (s *routes) localComputer(op string) (*site.Services, pinlock.Computer, error) {
 	v := s.program.Services()
 	if v == nil {
 		return nil, pinlock.Computer{}, fault.New(
-			CodeNotSetUp, op, i18n.T("api.signInNoSite", "Nobody can sign in yet. Set up this device or unlock its data folder first."),
+			web.CodeNotSetUp, op, i18n.T("api.signInNoSite", "Nobody can sign in yet. Set up this device or unlock its data folder first."),
 		)
 	}
 	return v, computerOf(v), nil
@@ -86,38 +91,39 @@ func (s deviceRoutes) localComputer(op string) (*Services, pinlock.Computer, err
 
 // getLocalSignIn responds with who may sign in on this computer and who has. The response is empty without an open site, for a remote
 // request, and on a node that belongs to no person.
-func (s deviceRoutes) getLocalSignIn(ctx context.Context, _ *None) (*Body[LocalSignIn], error) {
+func (s *routes) getLocalSignIn(ctx context.Context, _ *web.None) (*web.Body[LocalSignIn], error) {
 	status := LocalSignIn{People: []LocalAccount{}}
-	principal, _ := PrincipalFrom(ctx)
-	if v, computer, err := s.localComputer("api.localSignIn"); err == nil && principal.Channel == Local && computer.Owner != (record.ID{}) {
+	principal, _ := site.PrincipalFrom(ctx)
+	if v, computer, err := s.localComputer("api.localSignIn"); err == nil && principal.Channel == site.Local &&
+		computer.Owner != (record.ID{}) {
 		lock := s.program.PINLock()
 		status.Enabled, status.Required = lock.IsEnabled(), computer.NeedsPINs()
 		// A node is exempt, because its backups and monitoring run unattended.
-		status.BlocksCommands = computer.Policy.Required && !status.Enabled && ownDesktop(v) != nil
+		status.BlocksCommands = computer.Policy.Required && !status.Enabled && site.OwnDesktop(v) != nil
 		status.MinLength, status.IdleMinutes = computer.Policy.MinLength, computer.Policy.IdleMinutes
 		user, _ := lock.Current(computer)
 		if !status.Enabled {
 			user = computer.Owner
 		}
-		status.User, status.Suggested = IDOrEmpty(user), IDOrEmpty(lock.Suggested())
+		status.User, status.Suggested = site.IDOrEmpty(user), site.IDOrEmpty(lock.Suggested())
 		for _, person := range computer.People {
 			account := lock.AccountOf(computer, person)
 			status.People = append(status.People, LocalAccount{
-				NamedID: NamedID{ID: person.String(), Name: v.Desk.NameOf(person)},
+				NamedID: site.NamedID{ID: person.String(), Name: v.Desk.NameOf(person)},
 				HasPIN:  account.HasPIN, NeedsCode: account.NeedsCode, WaitSeconds: pinlock.Seconds(account.Wait),
 			})
 		}
 	}
-	return Respond(status, nil)
+	return web.Respond(status, nil)
 }
 
 // signInLocally makes a person the computer's user, and responds with the new state.
-func (s deviceRoutes) signInLocally(ctx context.Context, in *Body[PINCredentials]) (*Body[LocalSignIn], error) {
+func (s *routes) signInLocally(ctx context.Context, in *web.Body[PINCredentials]) (*web.Body[LocalSignIn], error) {
 	_, computer, err := s.localComputer("api.signIn")
 	if err != nil {
 		return nil, err
 	}
-	person, err := ParseID(in.Body.Person)
+	person, err := site.ParseID(in.Body.Person)
 	if err != nil {
 		return nil, err
 	}
@@ -128,12 +134,12 @@ func (s deviceRoutes) signInLocally(ctx context.Context, in *Body[PINCredentials
 }
 
 // choosePIN sets a person's PIN and signs them in, and responds with the new state.
-func (s deviceRoutes) choosePIN(ctx context.Context, in *Body[ChoosePINRequest]) (*Body[LocalSignIn], error) {
+func (s *routes) choosePIN(ctx context.Context, in *web.Body[ChoosePINRequest]) (*web.Body[LocalSignIn], error) {
 	v, computer, err := s.localComputer("api.choosePIN")
 	if err != nil {
 		return nil, err
 	}
-	person, err := ParseID(in.Body.Person)
+	person, err := site.ParseID(in.Body.Person)
 	if err != nil {
 		return nil, err
 	}
@@ -147,7 +153,14 @@ func (s deviceRoutes) choosePIN(ctx context.Context, in *Body[ChoosePINRequest])
 		proof.RecoveryKey = s.program.IsRecoveryKey(in.Body.Code)
 	}
 	if device != nil {
-		proof.Codes = v.Desk.Cluster().Sharing().Codes(device, person)
+		history, err := v.Store.History(ctx, device.ID)
+		if err != nil {
+			return nil, err
+		}
+		proof.Codes = slices.DeleteFunc(v.Desk.Cluster().Sharing().Codes(device, person), func(code identity.SignInCode) bool {
+			issued := identity.CodeOrigin(history, code)
+			return identity.HasLeftSince(v.Desk.CommittedRecords().Get(issued.Author), issued.At)
+		})
 	}
 	if err := s.program.PINLock().ChoosePIN(computer, person, in.Body.PIN, proof); err != nil {
 		return nil, err
@@ -156,7 +169,7 @@ func (s deviceRoutes) choosePIN(ctx context.Context, in *Body[ChoosePINRequest])
 }
 
 // removePIN turns the sign-in off, and responds with the new state.
-func (s deviceRoutes) removePIN(ctx context.Context, in *removePINInput) (*Body[LocalSignIn], error) {
+func (s *routes) removePIN(ctx context.Context, in *removePINInput) (*web.Body[LocalSignIn], error) {
 	_, computer, err := s.localComputer("api.removePIN")
 	if err != nil {
 		return nil, err
@@ -168,30 +181,30 @@ func (s deviceRoutes) removePIN(ctx context.Context, in *removePINInput) (*Body[
 }
 
 // lockComputer ends the current session, and responds with the new state.
-func (s deviceRoutes) lockComputer(ctx context.Context, in *lockInput) (*Body[LocalSignIn], error) {
+func (s *routes) lockComputer(ctx context.Context, in *lockInput) (*web.Body[LocalSignIn], error) {
 	s.program.PINLock().SignOut(in.Body.Switch)
 	return s.getLocalSignIn(ctx, nil)
 }
 
 // noteActivity postpones the idle lock. No other request does, because pages also fetch and save in the background.
-func (s deviceRoutes) noteActivity(context.Context, *None) (*Body[emptyResponse], error) {
+func (s *routes) noteActivity(context.Context, *web.None) (*web.Body[emptyResponse], error) {
 	_, computer, err := s.localComputer("api.noteActivity")
 	if err == nil {
 		s.program.PINLock().NoteActivity(computer)
 	}
-	return Respond(emptyResponse{}, err)
+	return web.Respond(emptyResponse{}, err)
 }
 
 // signInCommand responds with a token for a command of the person whose PIN is given.
-func (s deviceRoutes) signInCommand(_ context.Context, in *Body[PINCredentials]) (*Body[CommandToken], error) {
+func (s *routes) signInCommand(_ context.Context, in *web.Body[PINCredentials]) (*web.Body[CommandToken], error) {
 	_, computer, err := s.localComputer("api.signInCommand")
 	if err != nil {
 		return nil, err
 	}
-	person, err := ParseID(in.Body.Person)
+	person, err := site.ParseID(in.Body.Person)
 	if err != nil {
 		return nil, err
 	}
 	token, err := s.program.PINLock().SignInCommand(computer, person, in.Body.PIN)
-	return Respond(CommandToken{token}, err)
+	return web.Respond(CommandToken{token}, err)
 }

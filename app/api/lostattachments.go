@@ -6,10 +6,11 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/store"
+	"holdfast/backend/site"
 )
 
 // lostAttachments returns a finding for each corrupt attachment that was quarantined and that no device has replaced.
-func lostAttachments(v *Services) ([]store.Finding, error) {
+func lostAttachments(v *site.Services) ([]store.Finding, error) {
 	damaged, err := v.Store.Blobs().ListDamaged()
 	findings := make([]store.Finding, 0, len(damaged))
 	for _, blob := range damaged {
@@ -19,7 +20,7 @@ func lostAttachments(v *Services) ([]store.Finding, error) {
 }
 
 // lostAttachmentMessage names a lost file and its record, as far as they can still be read. path is that of its damaged copy.
-func lostAttachmentMessage(v *Services, blob store.BlobRef, path string) i18n.Text {
+func lostAttachmentMessage(v *site.Services, blob store.BlobRef, path string) i18n.Text {
 	if state, err := v.Store.View(blob.Record); err == nil && state != nil {
 		for _, file := range attachment.Of(state) {
 			if file.Blob == blob.Hash {

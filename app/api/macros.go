@@ -2,14 +2,14 @@ package api
 
 import (
 	"context"
-	"maps"
 	"net/http"
 	"slices"
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/engine/trait"
 	"holdfast/backend/service/automation"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // Macro is a predefined set of edits that a user applies with one key press.
@@ -34,12 +34,12 @@ type macrosInput struct {
 }
 
 // registerMacros adds the route that lists the macros.
-func (s *Server) registerMacros(router *Router) {
-	Handle(router, http.MethodGet, "/macros", "list-macros", "List the macros", s.listMacros)
+func (s *routes) registerMacros(router *web.Router) {
+	web.Handle(router, http.MethodGet, "/macros", "list-macros", "List the macros", s.listMacros)
 }
 
 // listMacros responds with the published macros for the requested kinds, each with a description of its edits.
-func (s *Server) listMacros(ctx context.Context, in *macrosInput) (*Body[Macros], error) {
+func (s *routes) listMacros(ctx context.Context, in *macrosInput) (*web.Body[Macros], error) {
 	v, err := s.Services(ctx, "api.macros")
 	if err != nil {
 		return nil, err
@@ -48,49 +48,15 @@ func (s *Server) listMacros(ctx context.Context, in *macrosInput) (*Body[Macros]
 	for _, macro := range automation.MacrosFor(v.Config.Published().Macros(), in.Kind) {
 		all.Macros = append(all.Macros, Macro{
 			Key: macro.Key, Label: macro.Label, Digit: macro.Digit, Kinds: macro.Kinds,
-			Effects: describeAction(v, macro.Kinds[0], &macro.Do), Reply: macro.Do.Reply, Note: macro.Do.Note,
+			Effects: site.DescribeAction(v, macro.Kinds[0], &macro.Do), Reply: macro.Do.Reply, Note: macro.Do.Note,
 			Category: macro.Do.Fields["category"],
 		})
 	}
-	return Respond(all, nil)
-}
-
-// describeAction returns one line for each field that an action sets, such as "Status: On hold".
-func describeAction(v *Services, kindName string, do *automation.Action) []i18n.Text {
-	lines := []i18n.Text{}
-	kind, known := v.Kinds.Kind(kindName)
-	if !known {
-		return lines
-	}
-	addLine := func(field, key string) {
-		definition, _ := kind.Field(field)
-		lines = append(lines, describeValue(definition.Label, v.Label(kindName, field, key)))
-	}
-	if do.Status != "" {
-		addLine(stateField(kind), do.Status)
-	}
-	for _, field := range slices.Sorted(maps.Keys(do.Fields)) {
-		word := do.Fields[field]
-		if me := v.Ref(v.Actor.Person); word == automation.Me && me != nil {
-			word = me.Title
-		} else if id, found := v.resolveReference(kindName, do.File, field, word); found {
-			word = v.Desk.NameOf(id)
-		}
-		addLine(field, word)
-	}
-	for _, tag := range do.Tags {
-		addLine(trait.FieldTags, tag)
-	}
-	return lines
-}
-
-// describeValue returns a field's label and value as one translatable line, such as "Impact: High".
-func describeValue(label, value string) i18n.Text {
-	return i18n.Join(": ", i18n.Term(label), i18n.Term(value))
+	return web.Respond(all, nil)
 }
 
 // findMacro returns the macro with a key, or nil if key is empty. An unknown key is fault.Invalid.
-func findMacro(v *Services, key string) (*automation.Macro, error) {
+func findMacro(v *site.Services, key string) (*automation.Macro, error) {
 	if key == "" {
 		return nil, nil
 	}

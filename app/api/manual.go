@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/format/markdown"
+	"holdfast/backend/web"
 	"holdfast/build/docs"
 )
 
@@ -42,31 +43,33 @@ type manualPictureInput struct {
 }
 
 // registerManual adds the routes that serve the pages and pictures of the built-in manual.
-func (s deviceRoutes) registerManual(router *Router) {
-	Handle(router, http.MethodGet, "/manual", "manual", "List or search the pages of the manual", listManualPages)
-	Handle(router, http.MethodGet, "/manual/{name}", "manual-page", "Get a page of the manual", getManualPage)
-	HandleDownload(router, "/manual/pictures/{name}", "manual-picture", "Download an image from the manual", "image/png", getManualPicture)
+func (s *routes) registerManual(router *web.Router) {
+	web.Handle(router, http.MethodGet, "/manual", "manual", "List or search the pages of the manual", listManualPages)
+	web.Handle(router, http.MethodGet, "/manual/{name}", "manual-page", "Get a page of the manual", getManualPage)
+	web.HandleDownload(
+		router, "/manual/pictures/{name}", "manual-picture", "Download an image from the manual", "image/png", getManualPicture,
+	)
 }
 
 // listManualPages responds with the manual's pages in a language, without their text. With search words it lists only the matching
 // pages, best first.
-func listManualPages(_ context.Context, in *manualInput) (*Body[Manual], error) {
+func listManualPages(_ context.Context, in *manualInput) (*web.Body[Manual], error) {
 	pages := []ManualPage{}
 	for _, page := range docs.Find(docs.Manual(in.Language), in.Words) {
 		pages = append(pages, manualPageSummary(page))
 	}
-	return Respond(Manual{pages}, nil)
+	return web.Respond(Manual{pages}, nil)
 }
 
 // getManualPage responds with one page of the manual rendered as HTML, or fails with fault.NotFound.
-func getManualPage(_ context.Context, in *manualPageInput) (*Body[ManualPage], error) {
+func getManualPage(_ context.Context, in *manualPageInput) (*web.Body[ManualPage], error) {
 	page, ok := docs.Lookup(in.Language, in.Name)
 	if !ok {
 		return nil, manualNotFoundError()
 	}
 	response := manualPageSummary(page)
-	response.HTML = markdown.New().HTML(page.RewriteLinks("/manual/", Base+"/manual/pictures/"))
-	return Respond(response, nil)
+	response.HTML = markdown.New().HTML(page.RewriteLinks("/manual/", web.Base+"/manual/pictures/"))
+	return web.Respond(response, nil)
 }
 
 // manualPageSummary returns the name, title, guide, part and language of a page of the user manual, without its text.
@@ -78,9 +81,9 @@ func manualPageSummary(page docs.Page) ManualPage {
 func getManualPicture(_ context.Context, in *manualPictureInput) (*huma.StreamResponse, error) {
 	picture, err := docs.Picture(in.Name)
 	if err != nil {
-		return nil, ProblemFrom(manualNotFoundError())
+		return nil, web.ProblemFrom(manualNotFoundError())
 	}
-	return DownloadBytes("image/png", in.Name, picture), nil
+	return web.DownloadBytes("image/png", in.Name, picture), nil
 }
 
 func manualNotFoundError() error {

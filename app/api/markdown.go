@@ -1,11 +1,10 @@
 package api
 
-import "context"
+import (
+	"context"
 
-// RenderMarkdown converts Markdown to sanitised HTML and links record numbers.
-func (se *Services) RenderMarkdown(text string) string {
-	return se.linkRecordNumbers(se.Markdown.HTML(text))
-}
+	"holdfast/backend/web"
+)
 
 type previewInput struct {
 	Body struct {
@@ -19,10 +18,10 @@ type RenderedMarkdown struct {
 }
 
 // previewMarkdown responds with a text rendered as it would be on a record. Nothing is saved.
-func (s *Server) previewMarkdown(ctx context.Context, in *previewInput) (*Body[RenderedMarkdown], error) {
+func (s *routes) previewMarkdown(ctx context.Context, in *previewInput) (*web.Body[RenderedMarkdown], error) {
 	v, err := s.Services(ctx, "api.preview")
 	if err != nil {
 		return nil, err
 	}
-	return Respond(RenderedMarkdown{v.RenderMarkdown(in.Body.Text)}, nil)
+	return web.Respond(RenderedMarkdown{v.RenderMarkdown(in.Body.Text)}, nil)
 }

@@ -10,14 +10,16 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/markdown"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // MentionView is a record on which the user was mentioned.
 type MentionView struct {
-	Record RecordSummary `json:"record"`
-	Text   string        `json:"text" doc:"the reply or note as plain text; empty if there is none"`
-	By     *Ref          `json:"by"`
-	At     *time.Time    `json:"at,omitempty"`
+	Record site.RecordSummary `json:"record"`
+	Text   string             `json:"text" doc:"the reply or note as plain text; empty if there is none"`
+	By     *site.Ref          `json:"by"`
+	At     *time.Time         `json:"at,omitempty"`
 }
 
 // MentionList lists the mentions that the user has not seen yet.
@@ -26,15 +28,15 @@ type MentionList struct {
 }
 
 // registerMentions adds the route to list the records in which the user was mentioned and that they have not opened since.
-func (s *Server) registerMentions(router *Router) {
-	Handle(router, http.MethodGet, "/mentions", "list-mentions",
+func (s *routes) registerMentions(router *web.Router) {
+	web.Handle(router, http.MethodGet, "/mentions", "list-mentions",
 		"List the current user's unread mentions; removing the user from a record's field mentioned marks one as read",
 		s.listMentions)
 }
 
 // listMentions responds with the records on which the actor has an unseen mention, newest first. Archived records and answered mentions
 // are left out.
-func (s *Server) listMentions(ctx context.Context, _ *struct{}) (*Body[MentionList], error) {
+func (s *routes) listMentions(ctx context.Context, _ *struct{}) (*web.Body[MentionList], error) {
 	v, err := s.Services(ctx, "api.listMentions")
 	if err != nil {
 		return nil, err
@@ -45,7 +47,7 @@ func (s *Server) listMentions(ctx context.Context, _ *struct{}) (*Body[MentionLi
 		if err != nil {
 			return nil, err
 		}
-		if state != nil && !state.Archived && !v.Extensions.isMentionAnswered(state, v.Actor.Person) {
+		if state != nil && !state.Archived && !v.Extensions.IsMentionAnswered(state, v.Actor.Person) {
 			list.Mentions = append(list.Mentions, mentionView(v, state))
 		}
 	}
@@ -55,12 +57,12 @@ func (s *Server) listMentions(ctx context.Context, _ *struct{}) (*Body[MentionLi
 		}
 		return b.At.Compare(*a.At)
 	})
-	return Respond(list, nil)
+	return web.Respond(list, nil)
 }
 
 // mentionView returns a record's summary with the reply or note in which the actor was last mentioned. It has no text if the mention
 // came without one.
-func mentionView(v *Services, state *record.State) MentionView {
+func mentionView(v *site.Services, state *record.State) MentionView {
 	view := MentionView{Record: v.RecordSummary(state.ID)}
 	var by []record.EditID
 	for _, element := range state.Fields[trait.FieldMentioned].Elements {

@@ -13,26 +13,18 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/service/sla"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // Board shows records in columns by one of their fields.
 type Board struct {
-	Columns []BoardColumn `json:"columns"`
-	LeftOut []string      `json:"leftOut,omitempty" doc:"filters that were ignored because they are no longer valid"`
-}
-
-// BoardColumn holds the records that have one value.
-type BoardColumn struct {
-	FacetCount
-	Phase   string `json:"phase,omitempty" doc:"for a state: open, paused, resolved or closed"`
-	Records []Row  `json:"records" doc:"the first records; filter the list to get the rest"`
-
-	Statuses []KindStatus `json:"statuses,omitempty" doc:"for a shared column: the status that it stands for in each kind"`
-	Keys     []string     `json:"keys,omitempty" doc:"for a shared column: the statuses of its records, for filtering the list"`
+	Columns []site.BoardColumn `json:"columns"`
+	LeftOut []string           `json:"leftOut,omitempty" doc:"filters that were ignored because they are no longer valid"`
 }
 
 type boardInput struct {
-	RecordSelection
+	site.RecordSelection
 	By    string `query:"by" required:"true" doc:"a filterable field with one value per record"`
 	Sort  string `query:"sort" default:"-changedAt"`
 	Limit int    `query:"limit" default:"20" minimum:"1" maximum:"200" doc:"the maximum number of records per column"`
@@ -56,12 +48,12 @@ type CalendarDay struct {
 
 // CalendarEntry is a record with its date.
 type CalendarEntry struct {
-	Row
+	site.Row
 	At time.Time `json:"at"`
 }
 
 type calendarInput struct {
-	RecordSelection
+	site.RecordSelection
 	By    string `query:"by" required:"true" doc:"one of the kind's dates"`
 	From  string `query:"from" required:"true" doc:"the first day, such as 2026-12-01"`
 	Days  int    `query:"days" default:"42" minimum:"1" maximum:"100"`
@@ -69,13 +61,13 @@ type calendarInput struct {
 }
 
 // registerOverviews adds the board and calendar routes.
-func (s *Server) registerOverviews(router *Router) {
-	Handle(
+func (s *routes) registerOverviews(router *web.Router) {
+	web.Handle(
 		router, http.MethodGet, "/board", "get-board",
 		"Group records into columns by status or another field, with the first records of each column",
 		s.getBoard,
 	)
-	Handle(
+	web.Handle(
 		router, http.MethodGet, "/calendar", "get-calendar", "Group records by the day of a date field, with the first records of each day",
 		s.getCalendar,
 	)
@@ -83,7 +75,7 @@ func (s *Server) registerOverviews(router *Router) {
 
 // getBoard responds with the selected records in columns by one field, with each column's count and first records. Every configured
 // choice gets a column, even an empty one.
-func (s *Server) getBoard(ctx context.Context, in *boardInput) (*Body[Board], error) {
+func (s *routes) getBoard(ctx context.Context, in *boardInput) (*web.Body[Board], error) {
 	const op = "api.board"
 	v, err := s.Services(ctx, op)
 	if err != nil {
@@ -96,36 +88,36 @@ func (s *Server) getBoard(ctx context.Context, in *boardInput) (*Body[Board], er
 	q.Order, q.Descending, q.Limit = strings.TrimPrefix(in.Sort, "-"), strings.HasPrefix(in.Sort, "-"), in.Limit
 	table := v.Tables.For(kind.Name)
 	own, phases := v.Choices(kind.Name, in.By), map[string]string{}
-	for _, choice := range groupChoices(v, kind.Name, in.By) {
+	for _, choice := range site.GroupChoices(v, kind.Name, in.By) {
 		phases[choice.Key] = choice.Phase
 	}
-	groups, err := table.Board(q, in.By, orderedGroupKeys(v, kind.Name, in.By))
+	groups, err := table.Board(q, in.By, site.OrderedGroupKeys(v, kind.Name, in.By))
 	if err != nil {
 		return nil, err
 	}
-	board := Board{Columns: []BoardColumn{}, LeftOut: leftOut}
+	board := Board{Columns: []site.BoardColumn{}, LeftOut: leftOut}
 	for _, group := range groups {
-		if group.Count == 0 && !slices.ContainsFunc(own, func(c Choice) bool { return c.Key == group.Key }) {
+		if group.Count == 0 && !slices.ContainsFunc(own, func(c site.Choice) bool { return c.Key == group.Key }) {
 			continue // not a valid choice, and no record has it
 		}
-		column := BoardColumn{
-			FacetCount: FacetCount{Key: group.Key, Label: v.facetLabel(kind.Name, in.By, group.Key), Count: group.Count},
-			Phase:      phases[group.Key], Records: make([]Row, 0, len(group.Rows)),
+		column := site.BoardColumn{
+			FacetCount: site.FacetCount{Key: group.Key, Label: v.FacetLabel(kind.Name, in.By, group.Key), Count: group.Count},
+			Phase:      phases[group.Key], Records: make([]site.Row, 0, len(group.Rows)),
 		}
 		for i := range group.Rows {
-			column.Records = append(column.Records, v.rowView(table, &group.Rows[i]))
+			column.Records = append(column.Records, v.RowView(table, &group.Rows[i]))
 		}
 		board.Columns = append(board.Columns, column)
 	}
 	if in.Shared && in.By == trait.FieldStatus {
-		board.Columns, err = sharedColumns(v, table, q, sharedStatuses(v, in.Kind), board.Columns)
+		board.Columns, err = site.SharedColumns(v, table, q, sharedStatuses(v, in.Kind), board.Columns)
 	}
-	return Respond(board, err)
+	return web.Respond(board, err)
 }
 
 // getCalendar responds with the selected records grouped by the day of one date field, with each day's count and first records. An
 // invalid first day or date field is fault.Invalid.
-func (s *Server) getCalendar(ctx context.Context, in *calendarInput) (*Body[Calendar], error) {
+func (s *routes) getCalendar(ctx context.Context, in *calendarInput) (*web.Body[Calendar], error) {
 	const op = "api.calendar"
 	v, err := s.Services(ctx, op)
 	if err != nil {
@@ -146,7 +138,7 @@ func (s *Server) getCalendar(ctx context.Context, in *calendarInput) (*Body[Cale
 		)
 	}
 	table := v.Tables.For(kind.Name)
-	date := cmp.Or(dateAliases[in.By], in.By)
+	date := cmp.Or(site.DateAliases[in.By], in.By)
 	if !slices.Contains(table.Dates(), date) {
 		return nil, fault.New(
 			fault.Invalid, op,
@@ -156,7 +148,7 @@ func (s *Server) getCalendar(ctx context.Context, in *calendarInput) (*Body[Cale
 			),
 		)
 	}
-	start := dayStartFunc(kind, date, zone)
+	start := site.DayStartFunc(kind, date, zone)
 	bounds := make([]clock.Stamp, 0, in.Days+1)
 	for day := range in.Days + 1 {
 		bounds = append(bounds, clock.At(start(first.Add(day))))
@@ -171,9 +163,9 @@ func (s *Server) getCalendar(ctx context.Context, in *calendarInput) (*Body[Cale
 		day := CalendarDay{Day: first.Add(i).String(), Count: group.Count, Records: make([]CalendarEntry, 0, len(group.Rows))}
 		for j := range group.Rows {
 			row := &group.Rows[j]
-			day.Records = append(day.Records, CalendarEntry{v.rowView(table, row), table.Date(row, date).Time()})
+			day.Records = append(day.Records, CalendarEntry{v.RowView(table, row), table.Date(row, date).Time()})
 		}
 		calendar.Days = append(calendar.Days, day)
 	}
-	return Respond(calendar, nil)
+	return web.Respond(calendar, nil)
 }

@@ -2,105 +2,24 @@ package api
 
 import (
 	"context"
-	"slices"
-	"time"
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/engine/record"
-	"holdfast/backend/engine/store"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
-
-// PendingEdit is a tentative edit.
-type PendingEdit struct {
-	Edit           string      `json:"edit"`
-	Record         Ref         `json:"record"`
-	Action         string      `json:"action"`
-	At             time.Time   `json:"at"`
-	By             *Ref        `json:"by"`
-	Device         string      `json:"device"`
-	Texts          []TypedText `json:"texts" doc:"the text that the user entered"`
-	Status         string      `json:"status,omitempty" doc:"the label of the status to which the edit changes its record"`
-	Newer          bool        `json:"newer" doc:"made by a newer version of Holdfast; it is kept, and takes effect after an update"`
-	MissingRecords []string    `json:"lacks" doc:"missing records that it changes and that no known edit creates; they block it and all later edits of its device. See give-up-changes"`
-	BlockedBy      string      `json:"behind,omitempty" doc:"the earlier edit of the same device that blocks it"`
-}
-
-// PendingEdits lists the tentative edits, oldest first.
-type PendingEdits struct {
-	Edits []PendingEdit `json:"edits"`
-	Total int           `json:"total"`
-}
 
 type pendingEditsInput struct {
 	Limit int `query:"limit" default:"100" minimum:"1" maximum:"1000"`
 }
 
 // listPendingEdits responds with the oldest tentative edits of all devices, and their total number.
-func (s syncRoutes) listPendingEdits(ctx context.Context, in *pendingEditsInput) (*Body[PendingEdits], error) {
+func (s *routes) listPendingEdits(ctx context.Context, in *pendingEditsInput) (*web.Body[site.PendingEdits], error) {
 	v, err := s.Services(ctx, "api.waiting")
 	if err != nil {
 		return nil, err
 	}
-	return Respond(pendingEdits(v, in.Limit))
-}
-
-// pendingEdits returns up to maxEdits tentative edits of all spaces, oldest first, and their total number. An edit that follows a
-// blocked edit of the same device names it in BlockedBy.
-func pendingEdits(v *Services, maxEdits int) (PendingEdits, error) {
-	list := PendingEdits{Edits: []PendingEdit{}, Total: v.Store.PendingCount()}
-	for _, space := range v.Store.Spaces() {
-		blockers := map[record.Incarnation]string{}
-		for _, edit := range v.Store.PendingAfter(space, store.PendingCursor{}, maxEdits) {
-			view, err := pendingEditView(v, edit)
-			if err != nil {
-				return list, err
-			}
-			if view.BlockedBy = blockers[edit.ID.Incarnation]; view.BlockedBy == "" && len(view.MissingRecords) > 0 {
-				blockers[edit.ID.Incarnation] = view.Edit
-			}
-			list.Edits = append(list.Edits, view)
-		}
-	}
-	slices.SortStableFunc(list.Edits, func(a, b PendingEdit) int { return a.At.Compare(b.At) })
-	list.Edits = list.Edits[:min(len(list.Edits), maxEdits)]
-	return list, nil
-}
-
-// pendingEditView returns the JSON form of a tentative edit, with its typed texts and the missing records that block it. The caller
-// sets BlockedBy.
-func pendingEditView(v *Services, edit *record.Edit) (PendingEdit, error) {
-	view := PendingEdit{
-		Edit: edit.ID.String(), Action: edit.Action, At: edit.Time.Time(), By: v.Ref(edit.Author),
-		Device: v.deviceName(edit.ID.Device).Name, Newer: v.isFromNewerVersion(edit), Texts: typedTexts(v, edit),
-		MissingRecords: []string{},
-	}
-	if len(edit.Mutations) > 0 {
-		view.Record = *v.Ref(edit.Mutations[0].Record)
-	}
-	for i := range edit.Mutations {
-		if m := &edit.Mutations[i]; m.Op == record.OpTransition && m.Record == edit.Mutations[0].Record {
-			view.Status = targetLabel(v, edit, m) // the last one, because those before it are intermediate
-		}
-	}
-	missing, err := missingRecords(v, edit)
-	for _, id := range missing {
-		view.MissingRecords = append(view.MissingRecords, id.String())
-	}
-	return view, err
-}
-
-// isFromNewerVersion reports whether an edit takes effect only after this program or the nodes are updated.
-func (se *Services) isFromNewerVersion(edit *record.Edit) bool {
-	return record.NeedsNewerRelease(edit) || !se.Kinds.Understands(edit)
-}
-
-// missingRecords returns the records that an edit changes but that neither exist nor are created by a tentative edit.
-func missingRecords(v *Services, edit *record.Edit) ([]record.ID, error) {
-	missing, err := record.MissingRecords(v.Store, edit)
-	return slices.DeleteFunc(missing, func(id record.ID) bool {
-		return slices.ContainsFunc(v.Store.PendingOf(id), func(other *record.Edit) bool { return other.Creates(id) })
-	}), err
+	return web.Respond(site.BuildPendingEdits(v, in.Limit))
 }
 
 type discardEditsInput struct {
@@ -110,48 +29,21 @@ type discardEditsInput struct {
 }
 
 // discardEdits discards edits that cannot be applied because a record is missing, and responds with the remaining tentative edits. It
-// discards nothing if any of them is unknown (fault.NotFound) or lacks no record (fault.Conflict).
-func (s syncRoutes) discardEdits(ctx context.Context, in *discardEditsInput) (*Body[PendingEdits], error) {
+// discards nothing if any of them is unknown (fault.NotFound) or is neither parked nor blocked (fault.Conflict).
+func (s *routes) discardEdits(ctx context.Context, in *discardEditsInput) (*web.Body[site.PendingEdits], error) {
 	const op = "api.giveUp"
 	v, err := s.Services(ctx, op)
 	if err != nil {
 		return nil, err
 	}
-	ids, err := parseEditIDs(in.Body.Edits)
+	ids, err := site.ParseEditIDs(in.Body.Edits)
 	if err != nil {
 		return nil, err
 	}
-	edits := make([]*record.Edit, 0, len(ids))
-	for _, id := range ids {
-		edit, err := v.Store.Edit(id)
-		if err != nil {
-			return nil, err
-		}
-		if edit == nil {
-			return nil, fault.New(
-				fault.NotFound, op,
-				i18n.T("api.editDiscarded", "This edit is no longer on this device. It may already have been discarded."),
-			)
-		}
-		missing, err := missingRecords(v, edit)
-		if err != nil {
-			return nil, err
-		}
-		if len(missing) == 0 {
-			return nil, fault.New(
-				fault.Conflict, op,
-				i18n.T(
-					"api.editNotBlocked",
-					"This edit does not depend on a missing record and will sync automatically. Nothing was discarded.",
-				),
-			)
-		}
-		edits = append(edits, edit)
-	}
-	if err := v.Desk.Review().GiveUp(ctx, v.Actor, edits); err != nil {
+	if err := site.WithSettler(ctx, v, func(s site.Settler) error { return s.Discard(ctx, op, ids) }); err != nil {
 		return nil, err
 	}
-	return Respond(pendingEdits(v, pendingEditsShown))
+	return web.Respond(site.BuildPendingEdits(v, pendingEditsShown))
 }
 
 // pendingEditsShown is the number of tentative edits in the response to discarding some.
@@ -163,14 +55,15 @@ type retryInput struct {
 	}
 }
 
-// retryEdit submits a parked edit again, against the record's current state, and responds with a reference to the record.
-func (s syncRoutes) retryEdit(ctx context.Context, in *retryInput) (*Body[Ref], error) {
+// retryEdit applies the whole action of a parked edit to the current records, and responds with a reference to the edit's record. An
+// action that is settled already stays as it is.
+func (s *routes) retryEdit(ctx context.Context, in *retryInput) (*web.Body[site.Ref], error) {
 	const op = "api.retry"
 	v, err := s.Services(ctx, op)
 	if err != nil {
 		return nil, err
 	}
-	ids, err := parseEditIDs([]string{in.Body.Edit})
+	ids, err := site.ParseEditIDs([]string{in.Body.Edit})
 	if err != nil {
 		return nil, err
 	}
@@ -183,9 +76,16 @@ func (s syncRoutes) retryEdit(ctx context.Context, in *retryInput) (*Body[Ref], 
 			fault.NotFound, op, i18n.T("api.editResolved", "This edit is no longer on this device. It may already have been resolved."),
 		)
 	}
-	id, err := v.Desk.Review().Retry(ctx, v.Actor, edit)
-	if err != nil {
-		return nil, err
+	if len(edit.Mutations) == 0 {
+		return nil, fault.New(
+			fault.Conflict, op, i18n.T("desk.retryUnreadable", "This edit cannot be read on this device, so it cannot be retried."),
+		)
 	}
-	return Respond(*v.Ref(id), nil)
+	err = site.WithSettler(ctx, v, func(s site.Settler) error {
+		if action, isOpen := s.Open[edit.ID]; isOpen {
+			return s.Apply(ctx, action, nil, nil)
+		}
+		return nil
+	})
+	return web.Respond(*v.Ref(edit.Mutations[0].Record), err)
 }

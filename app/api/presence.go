@@ -4,25 +4,14 @@ import (
 	"context"
 	"net/http"
 
-	"holdfast/app/presence"
-	"holdfast/backend/engine/record"
+	"holdfast/backend/site"
+	"holdfast/backend/site/presence"
+	"holdfast/backend/web"
 )
-
-// Presence tells other devices which records are open on this one. Nothing is stored.
-type Presence interface {
-	// Announce publishes a person's activity on a record and returns the people who have it open elsewhere.
-	Announce(state *record.State, person record.ID, signal presence.Signal) []Viewer
-}
-
-// Viewer is a person who has a record open on another device.
-type Viewer struct {
-	Person record.ID
-	Writes bool
-}
 
 // PresentPerson is the JSON form of a Viewer.
 type PresentPerson struct {
-	Ref
+	site.Ref
 	Writes bool `json:"writes" doc:"the person is typing"`
 }
 
@@ -32,7 +21,7 @@ type PresentPeople struct {
 }
 
 type presenceInput struct {
-	ByID
+	web.ByID
 	Body struct {
 		Says string `json:"says" enum:"open,writes,left" doc:"repeat open at least once a minute while the record is open"`
 	}
@@ -41,14 +30,14 @@ type presenceInput struct {
 var presenceActivities = map[string]presence.Signal{"open": presence.Opened, "writes": presence.Typing, "left": presence.Left}
 
 // registerPresence adds the route that announces that a record is open on this device, and lists who else has it open.
-func (s *Server) registerPresence(router *Router) {
-	Handle(router, http.MethodPost, "/records/{id}/presence", "say-presence",
+func (s *routes) registerPresence(router *web.Router) {
+	web.Handle(router, http.MethodPost, "/records/{id}/presence", "say-presence",
 		"Announce that a record is open on this device, and list who else has it open; nothing is stored", s.announcePresence)
 }
 
 // announcePresence tells other devices that the actor has a record open, is typing or has left, and responds with who else has it open.
 // Nothing is stored.
-func (s *Server) announcePresence(ctx context.Context, in *presenceInput) (*Body[PresentPeople], error) {
+func (s *routes) announcePresence(ctx context.Context, in *presenceInput) (*web.Body[PresentPeople], error) {
 	v, state, err := s.LoadRecord(ctx, "api.sayPresence", in.ID)
 	if err != nil {
 		return nil, err
@@ -59,5 +48,5 @@ func (s *Server) announcePresence(ctx context.Context, in *presenceInput) (*Body
 			all.People = append(all.People, PresentPerson{*ref, present.Writes})
 		}
 	}
-	return Respond(all, nil)
+	return web.Respond(all, nil)
 }

@@ -3,46 +3,29 @@ package api
 import (
 	"context"
 	"slices"
-	"strconv"
 	"strings"
-	"time"
 
-	"holdfast/backend/core/fault"
-	"holdfast/backend/core/formerlabel"
-	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
-	"holdfast/backend/engine/record"
-	"holdfast/backend/engine/trait"
-	"holdfast/backend/engine/workflow"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
-
-// RecordRow is a record in a list with its values by field.
-type RecordRow struct {
-	Row
-	CreatedBy *Ref              `json:"createdBy,omitempty" doc:"present if any values were requested"`
-	Values    map[string]any    `json:"values" fieldValue:"true" doc:"by field, in the format that edits accept; empty fields are omitted"`
-	Display   map[string]string `json:"words" doc:"display values by field"`
-
-	LastReply  *LastReply `json:"lastReply,omitempty" doc:"present if the field replies was requested and somebody has replied"`
-	OtherTeams []Ref      `json:"otherTeams,omitempty" doc:"for a person: the teams that they belong to besides their primary team"`
-}
 
 // RecordList is one page of records of a kind, with facet counts.
 type RecordList struct {
-	Records  []RecordRow             `json:"records"`
-	Total    int                     `json:"total"`
-	Offset   int                     `json:"offset" doc:"the number of records before this page"`
-	Next     *string                 `json:"next" doc:"the cursor of the next page, or null"`
-	Counts   map[string][]FacetCount `json:"counts" doc:"by field: how many records have each value"`
-	Groups   []FacetCount            `json:"groups,omitempty" doc:"for a grouped list: the groups in order, with their sizes"`
-	LeftOut  []string                `json:"leftOut,omitempty" doc:"filters that were ignored because they are no longer valid"`
-	Zone     string                  `json:"zone" doc:"the time zone in which the days of filters begin and end"`
-	Revision string                  `json:"revision"`
+	Records  []site.RecordRow             `json:"records"`
+	Total    int                          `json:"total"`
+	Offset   int                          `json:"offset" doc:"the number of records before this page"`
+	Next     *string                      `json:"next" doc:"the cursor of the next page, or null"`
+	Counts   map[string][]site.FacetCount `json:"counts" doc:"by field: how many records have each value"`
+	Groups   []site.FacetCount            `json:"groups,omitempty" doc:"for a grouped list: the groups in order, with their sizes"`
+	LeftOut  []string                     `json:"leftOut,omitempty" doc:"filters that were ignored because they are no longer valid"`
+	Zone     string                       `json:"zone" doc:"the time zone in which the days of filters begin and end"`
+	Revision string                       `json:"revision"`
 }
 
 type recordsInput struct {
-	RecordSelection
+	site.RecordSelection
 	Fields []string `query:"fields,explode" doc:"the fields whose values are returned; - for none; defaults to all"`
 	Group  string   `query:"group" doc:"a single-valued field to group by; the sort order applies within each group"`
 	Sort   string   `query:"sort" doc:"a field, with - before it for descending" default:"-changedAt"`
@@ -52,19 +35,9 @@ type recordsInput struct {
 	Limit  int      `query:"limit" default:"50" minimum:"1" maximum:"200"`
 }
 
-// RecordSelection holds the query parameters that select records for lists, boards, calendars and exports.
-type RecordSelection struct {
-	Kind   []string `query:"kind,explode" required:"true" doc:"several kinds are allowed only if they share a list, such as incident and request"`
-	View   string   `query:"view" doc:"open, all, mine, team, overdue, unassigned, pending, conflicts"`
-	Filter []string `query:"filter,explode" doc:"field:value, where the value is a key or a label; me is the current user and - is empty. Dates take a range: due:2026-12-01..2026-12-31, due:..today, createdAt:today-7..today. import:ID selects the records of an import until the program restarts. Filters on the same field are combined with OR, others with AND"`
-	Loose  bool     `query:"loose" doc:"ignore invalid filters instead of rejecting the request"`
-	Zone   string   `query:"zone" doc:"the time zone in which days begin and end, such as Europe/Berlin; defaults to the site's"`
-	Q      string   `query:"q" doc:"only records that match this search"`
-}
-
 // listRecords responds with one filtered, sorted and optionally grouped page of records, with the requested field values and facet
 // counts.
-func (s *Server) listRecords(ctx context.Context, in *recordsInput) (*Body[RecordList], error) {
+func (s *routes) listRecords(ctx context.Context, in *recordsInput) (*web.Body[RecordList], error) {
 	const op = "api.listRecords"
 	v, err := s.Services(ctx, op)
 	if err != nil {
@@ -75,18 +48,18 @@ func (s *Server) listRecords(ctx context.Context, in *recordsInput) (*Body[Recor
 		return nil, err
 	}
 	if in.Group != "" {
-		q.GroupBy, q.Groups = in.Group, orderedGroupKeys(v, kind.Name, in.Group)
+		q.GroupBy, q.Groups = in.Group, site.OrderedGroupKeys(v, kind.Name, in.Group)
 	}
 	table := v.Tables.For(kind.Name)
-	q.Order, q.Descending = parseSort(table, in.Sort)
+	q.Order, q.Descending = site.ParseSort(table, in.Sort)
 	q.Offset, q.Limit = in.Offset, in.Limit
 	if in.Cursor != "" {
-		if q.Offset, err = parseCursor(op, in.Cursor); err != nil {
+		if q.Offset, err = site.ParseCursor(op, in.Cursor); err != nil {
 			return nil, err
 		}
 	}
 	if in.Around != "" {
-		if q.Around, err = ParseID(in.Around); err != nil {
+		if q.Around, err = site.ParseID(in.Around); err != nil {
 			return nil, err
 		}
 	}
@@ -94,26 +67,26 @@ func (s *Server) listRecords(ctx context.Context, in *recordsInput) (*Body[Recor
 	if err != nil {
 		return nil, err
 	}
-	shown := v.pageView(table, kind.Name, q, page)
+	shown := v.PageView(table, kind.Name, q, page)
 	if len(in.Kind) == 1 {
 		delete(shown.Facets, query.FacetKind)
 	}
-	addImportFacet(v, in.Filter, shown.Total, shown.Facets)
+	site.AddImportFacet(v, in.Filter, shown.Total, shown.Facets)
 	zone, err := v.ZoneByName(in.Zone)
 	if err != nil {
 		return nil, err
 	}
 	list := RecordList{
-		Records: make([]RecordRow, 0, len(shown.Rows)), Total: shown.Total, Offset: shown.Offset, Next: shown.Next,
+		Records: make([]site.RecordRow, 0, len(shown.Rows)), Total: shown.Total, Offset: shown.Offset, Next: shown.Next,
 		Counts: shown.Facets, Revision: shown.Revision, LeftOut: ignored, Zone: zone.String(),
 	}
 	for _, group := range page.Groups {
-		list.Groups = append(list.Groups, FacetCount{
-			Key: group.Key, Label: v.facetLabel(kind.Name, in.Group, group.Key), Count: group.Count,
+		list.Groups = append(list.Groups, site.FacetCount{
+			Key: group.Key, Label: v.FacetLabel(kind.Name, in.Group, group.Key), Count: group.Count,
 		})
 	}
 	for i, row := range shown.Rows {
-		full, err := rowWithValues(v, row, page.Rows[i].ID, in.Fields)
+		full, err := site.RowWithValues(v, row, page.Rows[i].ID, in.Fields)
 		if err != nil {
 			return nil, err
 		}
@@ -122,368 +95,13 @@ func (s *Server) listRecords(ctx context.Context, in *recordsInput) (*Body[Recor
 	if kind.Name == identity.Person {
 		err = addOtherTeams(v, list.Records)
 	}
-	return Respond(list, err)
-}
-
-// BuildQuery converts a selection's kinds, filters, named view and text search to a table query, and also returns the first kind. It fails
-// if a kind is unknown or the kinds do not share a table. An invalid filter is an error too, unless in.Loose is set, in which case it is
-// returned in ignored.
-func (se *Services) BuildQuery(
-	ctx context.Context, op string, in *RecordSelection,
-) (first *record.Kind, q query.Request, ignored []string, err error) {
-	for _, name := range in.Kind {
-		kind, known := se.Kinds.Kind(name)
-		if !known {
-			return nil, q, nil, unknownKindError(se, op, name)
-		}
-		if first == nil {
-			first = kind
-		}
-		if !se.Tables.For(first.Name).Holds(name) {
-			return nil, q, nil, fault.New(
-				fault.Invalid, op,
-				i18n.T(
-					"api.kindsNotCombinable",
-					"The record types “{{.first}}” and “{{.second}}” cannot be listed together. Request them separately.", "first",
-					i18n.Term(first.Label), "second", i18n.Term(kind.Label),
-				),
-			)
-		}
-	}
-	zone, err := se.ZoneByName(in.Zone)
-	if err != nil {
-		return nil, q, nil, err
-	}
-	q.Filters, q.Ranges = map[string][]string{}, map[string][]query.Range{}
-	for _, filter := range in.Filter {
-		var err error
-		if id, isImport := strings.CutPrefix(filter, importFilterPrefix); isImport {
-			err = addImportFilter(se, &q, id)
-		} else {
-			err = addFilter(se, &q, first, filter, zone)
-		}
-		if err != nil && !in.Loose {
-			return nil, q, nil, err
-		}
-		if err != nil {
-			ignored = append(ignored, filter)
-		}
-	}
-	if len(q.Filters[query.FacetKind]) == 0 {
-		q.Filters[query.FacetKind] = in.Kind // some kinds share a table
-	}
-	q.Further = se.listedMembers(first.Name)
-	applyView(se, se.Tables.For(first.Name), in.View, &q)
-	if strings.TrimSpace(in.Q) != "" {
-		found, err := searchIDs(ctx, se, in.Q, in.Kind...)
-		if err != nil {
-			return nil, q, nil, err
-		}
-		q.Only = intersectIDs(found, q.Only)
-	}
-	return first, q, ignored, nil
-}
-
-// importFilterPrefix starts the filter for the records that an import created or matched.
-const importFilterPrefix = "import:"
-
-// addImportFilter restricts q to the records that an import created or matched. It fails if the import is unknown.
-func addImportFilter(v *Services, q *query.Request, id string) error {
-	imported, err := v.Exchange.ImportedRecords(id)
-	if err == nil {
-		q.Only = intersectIDs(imported, q.Only)
-	}
-	return err
-}
-
-// addImportFacet adds an "import" entry to a list's facet counts if one of filters limits the list to the records of an import job. The
-// entry has the import's name and total, the list's size, so that clients show it like any other filter.
-func addImportFacet(v *Services, filters []string, total int, counts map[string][]FacetCount) {
-	for _, filter := range filters {
-		if id, isImport := strings.CutPrefix(filter, importFilterPrefix); isImport {
-			if imported, err := v.Exchange.Import(id); err == nil {
-				counts["import"] = []FacetCount{{Key: id, Label: imported.Name, Count: total}}
-			}
-		}
-	}
-}
-
-// orderedGroupKeys returns a field's values in display order: those of groupChoices, then the others by label, then the empty value.
-func orderedGroupKeys(v *Services, kind, field string) []string {
-	var keys []string
-	for _, choice := range groupChoices(v, kind, field) {
-		keys = append(keys, choice.Key)
-	}
-	var others []string
-	for _, key := range v.Tables.For(kind).Keys(field) {
-		if key != query.None && !slices.Contains(keys, key) {
-			others = append(others, key)
-		}
-	}
-	slices.SortFunc(others, func(a, b string) int {
-		return strings.Compare(strings.ToLower(v.facetLabel(kind, field, a)), strings.ToLower(v.facetLabel(kind, field, b)))
-	})
-	return append(append(keys, others...), query.None)
-}
-
-// unknownKindError returns a fault.Invalid error that lists the valid kinds.
-func unknownKindError(v *Services, op, name string) error {
-	names := make([]string, 0, len(v.Kinds))
-	for i := range v.Kinds {
-		names = append(names, v.Kinds[i].Name)
-	}
-	return fault.New(
-		fault.Invalid, op,
-		i18n.T(
-			"api.unknownKindAvailable", "There is no record type “{{.kind}}”. Available: {{.available}}.", "kind", name, "available",
-			strings.Join(names, ", "),
-		),
-	)
-}
-
-// parseCursor returns the row offset that a page cursor stands for, or 0 for an empty one. Anything but a non-negative integer is
-// fault.Invalid.
-func parseCursor(op, cursor string) (int, error) {
-	if cursor == "" {
-		return 0, nil
-	}
-	offset, err := strconv.Atoi(cursor)
-	if err != nil || offset < 0 {
-		return 0, fault.New(fault.Invalid, op, i18n.T("api.invalidCursor", "The cursor does not belong to this list."))
-	}
-	return offset, nil
-}
-
-// rowWithValues adds to a row the record's creator and the values of the named fields and link counts, leaving out lists and empty fields.
-// An empty fields argument selects them all, and query.None alone selects none, without reading the record. A record that has disappeared
-// or is of an unknown kind gets no values. If fields includes "replies", LastReply is set too.
-func rowWithValues(v *Services, row Row, id record.ID, fields []string) (RecordRow, error) {
-	full := RecordRow{Row: row, Values: map[string]any{}, Display: map[string]string{}}
-	if slices.Equal(fields, []string{query.None}) {
-		return full, nil
-	}
-	state, err := v.Store.View(id)
-	if err != nil || state == nil {
-		return full, err
-	}
-	full.CreatedBy = v.Ref(state.Created.Author)
-	if slices.Contains(fields, trait.FieldReplies) {
-		full.LastReply = lastReplyOf(v, state)
-	}
-	kind, known := v.Kinds.Kind(state.Kind)
-	if !known {
-		return full, nil
-	}
-	for _, definition := range kind.Fields {
-		if definition.Rule == record.RuleList || definition.Hidden || record.IsPlacementField(definition.Name) ||
-			len(fields) > 0 && !slices.Contains(fields, definition.Name) {
-			continue
-		}
-		field := v.shownField(state, definition.Name)
-		view := v.fieldView(kind.Name, definition, &field)
-		if members, set := view.Value.([]any); view.Value == nil || set && len(members) == 0 {
-			continue
-		}
-		full.Values[definition.Name] = view.Value
-		full.Display[definition.Name] = view.Display
-		if definition.Rule == record.RuleCounter {
-			full.Display[definition.Name] = strconv.FormatInt(field.Sum, 10)
-		}
-	}
-	for i := range kind.Counted {
-		counted := &kind.Counted[i]
-		if len(fields) == 0 || slices.Contains(fields, counted.Name) {
-			count := v.Tables.For(kind.Name).CountLinked(id, counted)
-			full.Values[counted.Name], full.Display[counted.Name] = count, strconv.Itoa(count)
-		}
-	}
-	return full, nil
-}
-
-// dateAliases maps short names to the dates that every record has.
-var dateAliases = map[string]string{"created": query.OrderCreated, "changed": query.OrderChanged}
-
-// resolveDateField expands the short name of a date field, such as "resolved" for resolved_at.
-func resolveDateField(table *query.Table, word string) string {
-	dates := table.Dates()
-	for _, name := range []string{dateAliases[word], word + "_at", word + "_on"} {
-		if !slices.Contains(dates, word) && slices.Contains(dates, name) {
-			return name
-		}
-	}
-	return word
-}
-
-// parseSort returns the table order for a sort parameter, resolving the short names of custom fields, dates and the title. A leading
-// "-" means descending.
-func parseSort(table *query.Table, sort string) (order string, descending bool) {
-	order, descending = strings.CutPrefix(sort, "-")
-	if slices.Contains(table.Facets(), order) {
-		return order, descending
-	}
-	if customField := record.CustomFieldPrefix + order; slices.Contains(table.Orders(), customField) {
-		return customField, descending
-	}
-	if record.IsTitleAlias(order) {
-		return query.OrderTitle, descending
-	}
-	return resolveDateField(table, order), descending
-}
-
-// addFilter parses a filter such as "status:open", "assignee:me", "team:Network" or "due:..today" and adds it to q.
-func addFilter(v *Services, q *query.Request, kind *record.Kind, filter string, zone *time.Location) error {
-	table := v.Tables.For(kind.Name)
-	facets, dates, numericFields := table.Facets(), table.Dates(), table.NumericFields()
-	name, word, separated := strings.Cut(filter, ":")
-	name, word = strings.TrimSpace(name), strings.TrimSpace(word)
-	if customField := record.CustomFieldPrefix + name; slices.Contains(slices.Concat(facets, dates, numericFields), customField) {
-		name = customField
-	}
-	date := resolveDateField(table, name)
-	switch {
-	case separated && slices.Contains(facets, name):
-		keys, err := v.FacetKeys(kind, name, word)
-		q.Filters[name] = append(q.Filters[name], keys...)
-		return err
-	case separated && slices.Contains(dates, date):
-		span, err := ParseDateRange(word, v.Now().In(zone), dayStartFunc(kind, date, zone))
-		if err == nil {
-			q.Ranges[date] = append(q.Ranges[date], span)
-		}
-		return err
-	case separated && slices.Contains(numericFields, name):
-		definition, _ := kind.Field(name)
-		span, err := ParseNumberRange(word, definition.Type == record.TypeMoney)
-		if err == nil {
-			q.Ranges[name] = append(q.Ranges[name], span)
-		}
-		return err
-	}
-	return fault.New(
-		fault.Invalid,
-		"api.addFilter",
-		i18n.T(
-			"api.invalidFilter", "“{{.filter}}” is not a valid filter. Use field:value. The fields of “{{.kind}}” are: {{.fields}}.",
-			"filter", filter, "kind", i18n.Term(kind.Label), "fields", strings.Join(slices.Concat(facets, dates, numericFields), ", "),
-		),
-	)
-}
-
-// FacetKeys returns the facet keys that a filter value matches: by key, by label, or for states by phase, such as "open". "me" stands
-// for the actor or the actor's teams. It fails with fault.Invalid if none match.
-func (se *Services) FacetKeys(kind *record.Kind, facet, word string) ([]string, error) {
-	definition, _ := kind.Field(facet)
-	if word == "me" && definition.Target == identity.Person {
-		return []string{se.Actor.Person.String()}, nil
-	}
-	if word == "me" && definition.Target == identity.Team {
-		return se.MyTeams(), nil
-	}
-	flag := definition.Type == record.TypeFlag && (word == query.Yes || word == query.No)
-	refers := definition.Type == record.TypeRef || definition.Type == record.TypeLink
-	phase := facet == query.FacetPhase &&
-		slices.Contains([]workflow.Phase{workflow.Open, workflow.Paused, workflow.Resolved, workflow.Closed}, workflow.Phase(word))
-	if flag || phase || se.Tables.For(kind.Name).Has(facet, word) || refers && se.HasRecord(word) {
-		return []string{word}, nil
-	}
-	page, err := se.Tables.For(kind.Name).List(query.Request{Order: query.OrderChanged, Limit: 1})
-	if err != nil {
-		return nil, err
-	}
-	choices := se.Choices(kind.Name, facet)
-	own := len(choices)
-	for _, count := range page.Facets[facet] {
-		choices = append(choices, Choice{Key: count.Key, Label: se.facetLabel(kind.Name, facet, count.Key)})
-	}
-	var keys, labels []string
-	for i, choice := range choices {
-		if choice.Key == word {
-			return []string{word}, nil
-		}
-		if strings.EqualFold(choice.Key, word) || strings.EqualFold(choice.Label, word) || strings.EqualFold(choice.Phase, word) {
-			keys = append(keys, choice.Key)
-		}
-		// Kinds that share a table see each other's states, which have no label here.
-		foreign := choice.Label == choice.Key && isStateField(se, kind.Name, facet) && i >= own
-		if !foreign && !slices.Contains(labels, choice.Label) {
-			labels = append(labels, choice.Label)
-		}
-	}
-	if len(keys) == 0 {
-		keys = KeysByFormerLabel(choices, facet, word)
-	}
-	if len(keys) == 0 {
-		keys = keysByTranslatedLabel(choices[:own], word)
-	}
-	if named := se.refByTitle(definition.Target, word); len(keys) == 0 && refers && named != nil {
-		return []string{named.ID}, nil // fields that lists do not count, such as the restriction, offer no labels above
-	}
-	if numbers := "-" + strings.ToUpper(word) + "-"; len(keys) == 0 && facet == query.FacetSite && hasFormerNumber(se, numbers) {
-		return nil, fault.New(fault.Invalid, "api.keysOf", importedSiteHint(word))
-	}
-	if len(keys) == 0 && word != query.None {
-		asText := i18n.Term
-		if refers || own == 0 {
-			asText = i18n.Verbatim // names that people typed
-		}
-		return nil, fault.New(
-			fault.Invalid, "api.keysOf",
-			i18n.T(
-				"api.unknownFilterValue", "The filter {{.filter}} has no value “{{.value}}”. Available: {{.available}}.", "filter", facet,
-				"value", word, "available", enumerate(i18n.Each(asText, labels)),
-			),
-		)
-	}
-	return append(keys, word), nil
-}
-
-// keysByTranslatedLabel returns the keys of the choices whose label is word in any language, because errors list translated labels.
-func keysByTranslatedLabel(choices []Choice, word string) (keys []string) {
-	for _, language := range i18n.Languages() {
-		locale := i18n.For(language.Tag)
-		for _, choice := range choices {
-			if strings.EqualFold(locale.Term(choice.Label), word) && !slices.Contains(keys, choice.Key) {
-				keys = append(keys, choice.Key)
-			}
-		}
-	}
-	return keys
-}
-
-// maxEnumerated is the most words that Enumerate lists.
-const maxEnumerated = 12
-
-// Enumerate joins words with commas for a message, and shortens a long list to "… and 3 more".
-func Enumerate(words []string) i18n.Text { return enumerate(i18n.Each(i18n.Verbatim, words)) }
-
-// enumerate joins texts with commas for a message. It shortens a long list to "… and 3 more", and returns "none yet" for an empty one.
-func enumerate(items []i18n.Text) i18n.Text {
-	if len(items) == 0 {
-		return i18n.T("api.noneYet", "none yet")
-	}
-	if len(items) > maxEnumerated {
-		return i18n.T(
-			"api.andMore", "{{.list}} and {{.more}} more", "list", i18n.Join(", ", items[:maxEnumerated]...), "more",
-			len(items)-maxEnumerated,
-		)
-	}
-	return i18n.Join(", ", items...)
-}
-
-// KeysByFormerLabel returns the keys of the choices that an earlier release labelled word, as saved filters and scripts still may.
-func KeysByFormerLabel(choices []Choice, field, word string) (keys []string) {
-	for _, choice := range choices {
-		if formerlabel.Contains(formerlabel.OfChoice(field, choice.Key), word) && !slices.Contains(keys, choice.Key) {
-			keys = append(keys, choice.Key)
-		}
-	}
-	return keys
+	return web.Respond(list, err)
 }
 
 // addOtherTeams adds to rows of people the teams that list them as members, other than their primary team. A directory group gives
 // membership without setting a primary team.
-func addOtherTeams(v *Services, people []RecordRow) error {
-	rows := make(map[string]*RecordRow, len(people))
+func addOtherTeams(v *site.Services, people []site.RecordRow) error {
+	rows := make(map[string]*site.RecordRow, len(people))
 	for i := range people {
 		rows[people[i].ID] = &people[i]
 	}
@@ -502,7 +120,7 @@ func addOtherTeams(v *Services, people []RecordRow) error {
 		}
 	}
 	for _, row := range rows {
-		slices.SortFunc(row.OtherTeams, func(a, b Ref) int { return strings.Compare(a.Title, b.Title) })
+		slices.SortFunc(row.OtherTeams, func(a, b site.Ref) int { return strings.Compare(a.Title, b.Title) })
 	}
 	return nil
 }

@@ -1,11 +1,8 @@
 package api
 
 import (
-	"cmp"
 	"context"
-	"encoding/base64"
 	"net/http"
-	"strconv"
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -13,12 +10,9 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
-
-// ByID is the path parameter that identifies a record.
-type ByID struct {
-	ID string `path:"id" format:"uuid"`
-}
 
 type createInput struct {
 	Kind string `path:"id" doc:"the kind of the new record: incident, request, service…"`
@@ -34,28 +28,11 @@ type createInput struct {
 	}
 }
 
-// MutationRequest is one operation of an edit. Op determines which of the other fields are used.
-type MutationRequest struct {
-	Op       string         `json:"op" enum:"set,text,add,remove,append,count,transition,claim,archive,restore,settle"`
-	Field    string         `json:"field,omitempty" doc:"for a transition it defaults to the workflow state field"`
-	Value    any            `json:"value,omitempty"`
-	Base     string         `json:"base,omitempty" doc:"text: the text that the author saw"`
-	Seen     []string       `json:"seen,omitempty" doc:"the field's seen value, as shown to the author"`
-	Item     string         `json:"item,omitempty"`
-	Delta    int64          `json:"delta,omitempty"`
-	To       string         `json:"to,omitempty"`
-	From     string         `json:"from,omitempty"`
-	With     map[string]any `json:"with,omitempty" doc:"for transition: the fields set together with it"`
-	Sight    string         `json:"sight,omitempty" doc:"for transition: the record's sight value, as shown to the author; the decision is rejected if the record has changed since"`
-	Expected *string        `json:"expected,omitempty" nullable:"true" doc:"claim: the value that the author saw"`
-	Edit     string         `json:"edit,omitempty" doc:"settle: the parked edit"`
-}
-
 type editInput struct {
-	ByID
+	web.ByID
 	Body struct {
-		Action  string            `json:"action,omitempty"`
-		Changes []MutationRequest `json:"changes" minItems:"1"`
+		Action  string                 `json:"action,omitempty"`
+		Changes []site.MutationRequest `json:"changes" minItems:"1"`
 
 		StartWork bool `json:"startWork,omitempty" doc:"also move a new ticket out of its initial status if the edit assigns or answers it"`
 
@@ -65,21 +42,21 @@ type editInput struct {
 
 // registerRecords adds the routes that list the kinds; list, export, create, read and edit records of any kind; permanently erase a text or
 // entry; and return a record's history.
-func (s *Server) registerRecords(router *Router) {
-	Handle(
+func (s *routes) registerRecords(router *web.Router) {
+	web.Handle(
 		router, http.MethodGet, "/kinds", "list-kinds", "List the record types with their fields, workflows and permitted actions",
 		s.listKinds,
 	)
-	Handle(
+	web.Handle(
 		router, http.MethodGet, "/records", "list-records", "List records of any kind with filters, sorting and counts",
 		s.listRecords,
 	)
-	HandleDownload(
+	web.HandleDownload(
 		router, "/records/export", "export-records", "Export all pages of a record list", "text/csv", s.exportRecords,
 	)
-	Handle(router, http.MethodPost, "/records/{id}", "create-record", "Create a record", s.createRecord)
-	Handle(router, http.MethodGet, "/records/{id}", "get-record", "Get a record with all its fields", s.getRecord)
-	Handle(
+	web.Handle(router, http.MethodPost, "/records/{id}", "create-record", "Create a record", s.createRecord)
+	web.Handle(router, http.MethodGet, "/records/{id}", "get-record", "Get a record with all its fields", s.getRecord)
+	web.Handle(
 		router,
 		http.MethodPost,
 		"/records/{id}/changes",
@@ -87,7 +64,7 @@ func (s *Server) registerRecords(router *Router) {
 		"Edit a record; the request states which version its author saw",
 		s.editRecord,
 	)
-	Handle(
+	web.Handle(
 		router,
 		http.MethodPost,
 		"/records/{id}/remove",
@@ -95,7 +72,7 @@ func (s *Server) registerRecords(router *Router) {
 		"Permanently erase a text or an entry with its attachment, on all devices and from the history",
 		s.eraseContent,
 	)
-	Handle(
+	web.Handle(
 		router, http.MethodGet, "/records/{id}/history", "record-history", "Get a record's edit history with authors, times and devices",
 		s.recordHistory,
 	)
@@ -109,32 +86,32 @@ type EraseRequest struct {
 }
 
 type eraseInput struct {
-	ByID
+	web.ByID
 	Body EraseRequest
 }
 
 // eraseContent permanently erases a field's values or one list entry, on all devices and from the history, and responds with the
 // record.
-func (s *Server) eraseContent(ctx context.Context, in *eraseInput) (*Body[RecordView], error) {
+func (s *routes) eraseContent(ctx context.Context, in *eraseInput) (*web.Body[site.RecordView], error) {
 	v, state, err := s.LoadRecord(ctx, "api.removeContent", in.ID)
 	if err != nil {
 		return nil, err
 	}
 	r := desk.ErasureRequest{Field: in.Body.Field, Why: in.Body.Why}
 	if in.Body.Item != "" {
-		if r.Item, err = ParseID(in.Body.Item); err != nil {
+		if r.Item, err = site.ParseID(in.Body.Item); err != nil {
 			return nil, err
 		}
 	}
 	if state, err = v.Desk.Erase(ctx, v.Actor, state.ID, r); err != nil {
 		return nil, err
 	}
-	return Respond(v.RecordView(state), nil)
+	return web.Respond(v.RecordView(state), nil)
 }
 
 // createRecord creates a record of a kind from the given fields, together with its template's tasks, and responds with it. If a field
 // names the template, that also fills the empty fields. A new site without a time zone gets this computer's.
-func (s *Server) createRecord(ctx context.Context, in *createInput) (*Body[RecordView], error) {
+func (s *routes) createRecord(ctx context.Context, in *createInput) (*web.Body[site.RecordView], error) {
 	v, err := s.Services(ctx, "api.createRecord")
 	if err != nil {
 		return nil, err
@@ -144,7 +121,7 @@ func (s *Server) createRecord(ctx context.Context, in *createInput) (*Body[Recor
 		Fields: map[string]record.Value{}, Elements: map[string][]record.Value{},
 	}
 	if in.Body.ID != "" {
-		if creation.ID, err = ParseID(in.Body.ID); err != nil {
+		if creation.ID, err = site.ParseID(in.Body.ID); err != nil {
 			return nil, err
 		}
 	}
@@ -155,15 +132,15 @@ func (s *Server) createRecord(ctx context.Context, in *createInput) (*Body[Recor
 		)
 	}
 	for name, input := range in.Body.Fields {
-		if err := setCreationField(v, kind, &creation, name, input); err != nil {
+		if err := site.SetCreationField(v, kind, &creation, name, input); err != nil {
 			return nil, err
 		}
 	}
 	template := in.Body.Template
 	// A record may name its template instead of supplying the template's values.
-	if named := creation.Fields[v.presenter(kind.Name).TemplateField].AsText(); template == "" && named != "" {
+	if named := creation.Fields[v.Presenter(kind.Name).TemplateField].AsText(); template == "" && named != "" {
 		template = named
-		if err := applyTemplate(v, kind, &creation, template); err != nil {
+		if err := site.ApplyTemplate(v, kind, &creation, template); err != nil {
 			return nil, err
 		}
 	}
@@ -174,99 +151,48 @@ func (s *Server) createRecord(ctx context.Context, in *createInput) (*Body[Recor
 	state, err := v.Desk.Create(ctx, v.Actor, creation)
 	if err == nil && in.Body.StartWork && state != nil && len(state.Shown(trait.FieldAssignee)) > 0 {
 		options := desk.StartOptions{OnlyAssigned: state.Ref(trait.FieldAssignee) != v.Actor.Person}
-		state, err = v.Desk.Transitions().StartWork(ctx, v.Actor, state.ID, options)
+		state, err = v.Desk.StartWork(ctx, v.Actor, state.ID, options)
 	}
 	if err != nil {
 		return nil, err
 	}
-	return Respond(v.RecordView(state), nil)
-}
-
-// applyTemplate fills the fields of a new record that are still empty from the template with a key. It does nothing for an unknown key.
-func applyTemplate(v *Services, kind *record.Kind, creation *desk.Creation, key string) error {
-	for _, template := range v.Templates(kind.Name) {
-		if template.Key != key {
-			continue
-		}
-		for name, input := range template.Fields {
-			if len(creation.Fields[name]) > 0 || len(creation.Elements[name]) > 0 {
-				continue
-			}
-			if err := setCreationField(v, kind, creation, name, input); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
-}
-
-// setCreationField parses a JSON value and stores it as a field, or as the members of a set, of a new record.
-func setCreationField(v *Services, kind *record.Kind, creation *desk.Creation, name string, input any) error {
-	name = kind.ResolveFieldName(name)
-	definition, ok := kind.Field(name)
-	if !ok {
-		return fault.New(
-			fault.Invalid, "api.createRecord",
-			i18n.T(
-				"api.unknownField", "The record type “{{.kind}}” has no field “{{.field}}”.", "kind", i18n.Term(kind.Label), "field", name,
-			),
-		)
-	}
-	members, many := input.([]any)
-	if tags, isStrings := input.([]string); isStrings { // templates supply []string
-		for _, tag := range tags {
-			members, many = append(members, tag), true
-		}
-	}
-	if !many {
-		value, err := v.parseValue(definition, input)
-		creation.Fields[name] = value
-		return cmp.Or(err, checkSiteZone(kind.Name, name, value))
-	}
-	for _, member := range members {
-		value, err := v.parseValue(definition, member)
-		if err != nil {
-			return err
-		}
-		creation.Elements[name] = append(creation.Elements[name], value)
-	}
-	return nil
+	return web.Respond(v.RecordView(state), nil)
 }
 
 // RecordDetail is a record with its available transitions, rendered texts and conversation.
 type RecordDetail struct {
-	RecordView
-	Next         []Transition        `json:"next" doc:"the available transitions; empty for a kind without a workflow"`
-	HTML         map[string]string   `json:"html" doc:"by field: texts in Markdown, rendered and sanitised"`
-	Conversation []ConversationEntry `json:"conversation" doc:"replies and notes, oldest first"`
-	Priority     *PriorityView       `json:"priority,omitempty" doc:"absent for a kind without priorities"`
-	Parked       []ParkedEdit        `json:"parked" doc:"edits to the record that could not be applied"`
-	Approval     *ApprovalView       `json:"approval,omitempty" doc:"the approvers and their votes"`
-	Unasked      bool                `json:"approvalUnasked,omitempty" doc:"it awaits approval, but no approvers are configured, so nobody was notified"`
-	SinceDecided []DifferenceView    `json:"sinceDecided,omitempty" doc:"what changed after the last decision on it"`
+	site.RecordView
+	Next         []site.Transition        `json:"next" doc:"the available transitions; empty for a kind without a workflow"`
+	HTML         map[string]string        `json:"html" doc:"by field: texts in Markdown, rendered and sanitised"`
+	Conversation []site.ConversationEntry `json:"conversation" doc:"replies and notes, oldest first"`
+	Priority     *site.PriorityView       `json:"priority,omitempty" doc:"absent for a kind without priorities"`
+	Parked       []site.ParkedEdit        `json:"parked" doc:"edits to the record that could not be applied"`
+	Approval     *site.ApprovalView       `json:"approval,omitempty" doc:"the approvers and their votes"`
+	Unasked      bool                     `json:"approvalUnasked,omitempty" doc:"it awaits approval, but no approvers are configured, so nobody was notified"`
+	SinceDecided []site.DifferenceView    `json:"sinceDecided,omitempty" doc:"what changed after the last decision on it"`
 }
 
 // getRecord responds with a record and its details: rendered texts, conversation, available transitions, approval, priority and parked
 // edits. A record of an unknown kind gets only its summary and conversation.
-func (s *Server) getRecord(ctx context.Context, in *ByID) (*Body[RecordDetail], error) {
+func (s *routes) getRecord(ctx context.Context, in *web.ByID) (*web.Body[RecordDetail], error) {
 	v, state, err := s.LoadRecord(ctx, "api.getRecord", in.ID)
 	if err != nil {
 		return nil, err
 	}
 	detail := RecordDetail{
-		RecordView: v.RecordView(state), Next: []Transition{}, HTML: map[string]string{}, Conversation: v.Conversation(state),
+		RecordView: v.RecordView(state), Next: []site.Transition{}, HTML: map[string]string{}, Conversation: v.Conversation(state),
 	}
 	kind, known := v.Kinds.Kind(state.Kind)
 	if !known {
-		return Respond(detail, nil)
+		return web.Respond(detail, nil)
 	}
 	for _, definition := range kind.Fields {
 		if text := state.Shown(definition.Name).AsText(); definition.Type == record.TypeMarkdown && text != "" {
 			detail.HTML[definition.Name] = v.RenderMarkdown(text)
 		}
 	}
-	if field := stateField(kind); field != "" {
-		steps, err := v.Desk.Transitions().OfferedTransitionsAt(state, field, v.Actor.Person, v.Now())
+	if field := site.StateField(kind); field != "" {
+		steps, err := v.Desk.OfferedTransitionsAt(state, field, v.Actor.Person, v.Now())
 		if err != nil {
 			return nil, err
 		}
@@ -283,244 +209,30 @@ func (s *Server) getRecord(ctx context.Context, in *ByID) (*Body[RecordDetail], 
 		detail.Priority = &priority
 	}
 	detail.Parked, err = v.ParkedEdits(ctx, state.ID)
-	return Respond(detail, err)
-}
-
-// LoadRecord returns the site's services and the record with the id in text. A missing record fails as in NotFoundError, and
-// one that the reader may not see with desk.Restricted.
-func (s *Server) LoadRecord(ctx context.Context, op, text string) (*Services, *record.State, error) {
-	v, err := s.Services(ctx, op)
-	if err != nil {
-		return nil, nil, err
-	}
-	id, err := ParseID(text)
-	if err != nil {
-		return nil, nil, err
-	}
-	state, err := v.Store.View(id)
-	if err == nil && state == nil {
-		err = v.NotFoundError(ctx, op, id)
-	} else if err == nil {
-		err = checkReadable(v, op, state)
-	}
-	return v, state, err
-}
-
-// NotFoundError returns the error for a missing record. If a parked edit that is not quarantined changes the record, it assumes that the
-// creation was rejected and returns CodeNeverCreated. Otherwise it returns fault.NotFound.
-func (se *Services) NotFoundError(ctx context.Context, op string, id record.ID) error {
-	parked, err := se.ParkedEdits(ctx, id)
-	if err != nil {
-		return err
-	}
-	if len(parked) > 0 {
-		return fault.New(
-			CodeNeverCreated, op,
-			i18n.T("api.neverCreated", "The creation of this record was rejected. Your input is kept: review it on the Sync screen."),
-		)
-	}
-	return fault.New(
-		fault.NotFound,
-		op,
-		i18n.T(
-			"api.recordNotHere",
-			"This record is not on this device. It may belong to a site that this device does not sync, or the link may be wrong.",
-		),
-	)
+	return web.Respond(detail, err)
 }
 
 // editRecord saves the requested mutations of a record as one edit, and responds with the updated record.
-func (s *Server) editRecord(ctx context.Context, in *editInput) (*Body[RecordView], error) {
+func (s *routes) editRecord(ctx context.Context, in *editInput) (*web.Body[site.RecordView], error) {
 	v, state, err := s.LoadRecord(ctx, "api.changeRecord", in.ID)
 	if err != nil {
 		return nil, err
 	}
 	intent := desk.Intent{Record: state.ID, Action: in.Body.Action, StartsWork: in.Body.StartWork, AssignsOnStart: in.Body.AssignOnStart}
-	state, err = EditWith(ctx, v, state, intent, in.Body.Changes)
+	state, err = site.EditWith(ctx, v, state, intent, in.Body.Changes)
 	if err != nil {
 		return nil, err
 	}
-	return Respond(v.RecordView(state), nil)
-}
-
-// EditWith adds the requested mutations to an intent, checks them against the approval rules, saves them as one edit and returns the new
-// state. An unknown kind is fault.NewerFormat.
-func EditWith(
-	ctx context.Context, v *Services, state *record.State, intent desk.Intent, requests []MutationRequest,
-) (*record.State, error) {
-	kind, known := v.Kinds.Kind(state.Kind)
-	if !known {
-		return nil, fault.New(
-			fault.NewerFormat, "api.change",
-			i18n.T("api.newerRecord", "This record was created by a newer version of Holdfast. Update this device to edit it."),
-		)
-	}
-	for i := range requests {
-		members, err := extractSetAdditions(v, kind, &requests[i])
-		if err != nil {
-			return nil, err
-		}
-		intent.Mutations = append(intent.Mutations, members...)
-		mutation, err := v.parseMutation(kind, &requests[i])
-		if err != nil {
-			return nil, err
-		}
-		intent.Mutations = append(intent.Mutations, mutation)
-	}
-	if err := v.Desk.Approvals().CheckApproval(state, v.Actor.Person, intent.Mutations, v.Now()); err != nil {
-		return nil, err
-	}
-	return v.Desk.Edit(ctx, v.Actor, intent)
-}
-
-// extractSetAdditions removes the set fields from a transition's values and returns them as add mutations, which must precede the
-// transition.
-func extractSetAdditions(v *Services, kind *record.Kind, request *MutationRequest) ([]record.Mutation, error) {
-	var added []record.Mutation
-	for name, input := range request.With {
-		definition, known := kind.Field(kind.ResolveFieldName(name))
-		if !known || definition.Rule != record.RuleSet {
-			continue
-		}
-		members, several := input.([]any)
-		if !several && input != nil {
-			members = []any{input}
-		}
-		for _, member := range members {
-			value, err := v.parseValue(definition, member)
-			if err != nil {
-				return nil, err
-			}
-			added = append(added, record.Mutation{Op: record.OpAdd, Field: definition.Name, Value: value})
-		}
-		delete(request.With, name)
-	}
-	return added, nil
-}
-
-// parseMutation converts one requested operation to a mutation, parsing its values by the kind's field types. It replaces an alias in
-// request.Field with the field's name. An unknown field or unsuitable value is fault.Invalid.
-func (se *Services) parseMutation(kind *record.Kind, request *MutationRequest) (record.Mutation, error) {
-	request.Field = kind.ResolveFieldName(request.Field)
-	m := record.Mutation{Op: record.Op(request.Op), Field: request.Field, Delta: request.Delta, From: request.From}
-	if request.Field == record.FieldArchived {
-		return archiveMutation(request)
-	}
-	definition, known := kind.Field(request.Field)
-	if request.Field != "" && !known {
-		return m, fault.New(
-			fault.Invalid, "api.change",
-			i18n.T(
-				"api.unknownField", "The record type “{{.kind}}” has no field “{{.field}}”.", "kind", i18n.Term(kind.Label), "field",
-				request.Field,
-			),
-		)
-	}
-	var err error
-	if m.Seen, err = parseEditIDs(request.Seen); err != nil {
-		return m, err
-	}
-	if m.Value, err = se.parseValue(definition, request.Value); err != nil {
-		return m, err
-	}
-	if err := checkSiteZone(kind.Name, m.Field, m.Value); err != nil {
-		return m, err
-	}
-	switch m.Op {
-	case record.OpText:
-		m.Base = record.Text(request.Base)
-	case record.OpTransition:
-		if m.Field == "" {
-			m.Field = stateField(kind)
-		}
-		m.Value = record.Text(request.To)
-		if m.Base, err = base64.RawURLEncoding.DecodeString(request.Sight); err != nil || len(m.Base) > 0 && len(m.Base.AsNamed()) == 0 {
-			return m, fault.New(
-				fault.Invalid,
-				"api.change",
-				i18n.T(
-					"api.invalidSight",
-					"The record version in this request cannot be read. Send the record's “sight” value unchanged, or omit it.",
-				),
-			)
-		}
-		m.With, err = se.ParseFieldValues(kind, request.With)
-	case record.OpClaim:
-		if request.Expected != nil {
-			m.Base, err = se.parseTextValue(definition, *request.Expected)
-		}
-	case record.OpAppend:
-		if request.Item != "" {
-			m.Item, err = ParseID(request.Item)
-		}
-	case record.OpSettle:
-		m.Seen, err = parseEditIDs([]string{request.Edit})
-	}
-	return m, err
-}
-
-// archiveMutation converts a request that sets the archived flag like a field to an archive or restore mutation.
-func archiveMutation(request *MutationRequest) (record.Mutation, error) {
-	archived, ok := request.Value.(bool)
-	if !ok || record.Op(request.Op) != record.OpSet {
-		return record.Mutation{}, fault.New(
-			fault.Invalid, "api.change", i18n.T("api.invalidArchived", "The value for archiving a record must be true or false."),
-		)
-	}
-	if archived {
-		return record.Mutation{Op: record.OpArchive}, nil
-	}
-	return record.Mutation{Op: record.OpRestore}, nil
-}
-
-// stateField returns the name of the kind's workflow state field, or "" if it has none.
-func stateField(kind *record.Kind) string {
-	for _, definition := range kind.Fields {
-		if definition.Rule == record.RuleState {
-			return definition.Name
-		}
-	}
-	return ""
-}
-
-// ParseFieldValues parses values by field name, and fails with fault.Invalid for an unknown field. It returns them in the kind's field
-// order, so that equal requests produce equal edits.
-func (se *Services) ParseFieldValues(kind *record.Kind, with map[string]any) ([]record.Pair, error) {
-	byName := make(map[string]any, len(with))
-	for name, input := range with {
-		byName[kind.ResolveFieldName(name)] = input
-	}
-	var pairs []record.Pair
-	for _, definition := range kind.Fields {
-		input, ok := byName[definition.Name]
-		if !ok {
-			continue
-		}
-		value, err := se.parseValue(definition, input)
-		if err != nil {
-			return nil, err
-		}
-		pairs = append(pairs, record.Pair{Field: definition.Name, Value: value})
-	}
-	if len(pairs) != len(with) {
-		return nil, fault.New(
-			fault.Invalid, "api.change",
-			i18n.T(
-				"api.unknownTransitionField", "The transition contains a field that the record type “{{.kind}}” does not have.", "kind",
-				i18n.Term(kind.Label),
-			),
-		)
-	}
-	return pairs, nil
+	return web.Respond(v.RecordView(state), nil)
 }
 
 // History is a record's history, newest last.
 type History struct {
-	Changes []HistoryEntry `json:"changes"`
+	Changes []site.HistoryEntry `json:"changes"`
 }
 
 // recordHistory responds with who changed which field of a record, when and on which device, newest last.
-func (s *Server) recordHistory(ctx context.Context, in *ByID) (*Body[History], error) {
+func (s *routes) recordHistory(ctx context.Context, in *web.ByID) (*web.Body[History], error) {
 	v, state, err := s.LoadRecord(ctx, "api.recordHistory", in.ID)
 	if err != nil {
 		return nil, err
@@ -529,88 +241,23 @@ func (s *Server) recordHistory(ctx context.Context, in *ByID) (*Body[History], e
 	if err != nil {
 		return nil, err
 	}
-	history := History{Changes: make([]HistoryEntry, 0, len(changes))}
+	history := History{Changes: make([]site.HistoryEntry, 0, len(changes))}
 	for i := range changes {
 		if isShownInHistory(v, state.Kind, &changes[i]) {
-			history.Changes = append(history.Changes, historyEntry(v, state.Kind, &changes[i]))
+			history.Changes = append(history.Changes, site.BuildHistoryEntry(v, state.Kind, &changes[i]))
 		}
 	}
-	return Respond(history, nil)
+	return web.Respond(history, nil)
 }
 
 // isShownInHistory reports whether people should see a history row. It is false for the engine's bookkeeping of restricted records, and for
 // a provisional approval that has since been committed, because the deciding vote's rows show the real transition.
 // Hidden and routine fields are left out too.
-func isShownInHistory(v *Services, kindName string, change *record.Change) bool {
+func isShownInHistory(v *site.Services, kindName string, change *record.Change) bool {
 	if kind, known := v.Kinds.Kind(kindName); known {
 		if field, _ := kind.Field(change.Field); field.Hidden || field.Routine {
 			return false
 		}
 	}
 	return !desk.IsCommittedAdvance(change) && !record.IsPlacementField(change.Field)
-}
-
-// historyEntry converts one row of a record's history to its JSON form. The label and values are left out if the kind or field is
-// unknown.
-func historyEntry(v *Services, kindName string, change *record.Change) HistoryEntry {
-	view := HistoryEntry{
-		Edit: change.Edit.String(), At: change.At.Time(), By: v.Ref(change.Author), Device: v.deviceName(change.Edit.Device),
-		Action: change.Action, Field: change.Field,
-	}
-	if change.Commit > 0 {
-		commit := strconv.FormatUint(change.Commit, 10)
-		view.Commit = &commit
-	}
-	if change.Result != "" {
-		result := string(change.Result)
-		view.Result = &result
-	}
-	if kind, ok := v.Kinds.Kind(kindName); ok {
-		if definition, ok := kind.Field(change.Field); ok {
-			view.Label, view.Day, view.Type = definition.Label, definition.Day, string(definition.Type)
-			view.From, view.FromDisplay = jsonValue(definition.Type, change.From), v.displayText(kindName, definition, change.From)
-			view.To, view.ToDisplay = jsonValue(definition.Type, change.To), v.displayText(kindName, definition, change.To)
-		}
-	}
-	if change.Field == record.FieldNotes && change.Result == record.Parked {
-		view.ToDisplay = keptNoteText(change.To.AsNamed()[trait.ItemText].AsText())
-	}
-	if change.Action == desk.ActionAdmit && change.Field == "" {
-		view.Joined = joinedBy(v, change.Edit)
-	}
-	return view
-}
-
-// joinedBy returns the device that an edit enrolled and its person, or nil if the edit created no device.
-func joinedBy(v *Services, edit record.EditID) *JoinedDevice {
-	for _, device := range v.Desk.Records().Find(identity.Device, nil) {
-		if device.Created.Edit == edit {
-			return &JoinedDevice{Device: device.Text(identity.FieldTitle), Person: v.Ref(device.Ref(identity.FieldPerson))}
-		}
-	}
-	return nil
-}
-
-// Edit saves mutations of a record as one edit by the current user, and responds with the updated record. action names the operation
-// that the user is performing.
-func (se *Services) Edit(ctx context.Context, id record.ID, action string, mutations ...record.Mutation) (*Body[RecordView], error) {
-	state, err := se.Desk.Edit(ctx, se.Actor, desk.Intent{Record: id, Action: action, Mutations: mutations})
-	if err != nil {
-		return nil, err
-	}
-	return Respond(se.RecordView(state), nil)
-}
-
-// EditAtomically edits several records at once. If a dry run rejects any edit, it saves nothing and returns the first reason.
-func (se *Services) EditAtomically(ctx context.Context, intents []desk.Intent) error {
-	for _, dry := range []bool{true, false} {
-		result, err := se.Desk.BulkEdit(ctx, se.Actor, intents, dry)
-		if err != nil {
-			return err
-		}
-		if len(result.Refused) > 0 {
-			return result.Refused[0].Why
-		}
-	}
-	return nil
 }

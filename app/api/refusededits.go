@@ -6,23 +6,13 @@ import (
 
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
-
-// EditMark separates the edits that this device has made so far from later ones.
-type EditMark struct {
-	After []string `json:"after" doc:"pass it to settle, which then reports the later edits that were rejected"`
-}
-
-// RefusedEdit is an edit of this device that the leader parked for review.
-type RefusedEdit struct {
-	Edit    string     `json:"edit"`
-	Records []string   `json:"records" doc:"the ids of the records that it changes"`
-	Reason  ReasonView `json:"reason"`
-}
 
 // getEditMark responds with the id of the newest tentative or parked edit of each incarnation of this device. A script passes the mark
 // to waitForCommit to learn which of its later edits were refused.
-func (s syncRoutes) getEditMark(ctx context.Context, _ *struct{}) (*Body[EditMark], error) {
+func (s *routes) getEditMark(ctx context.Context, _ *struct{}) (*web.Body[site.EditMark], error) {
 	v, err := s.Services(ctx, "api.editMark")
 	if err != nil {
 		return nil, err
@@ -39,42 +29,14 @@ func (s syncRoutes) getEditMark(ctx context.Context, _ *struct{}) (*Body[EditMar
 			track(edit.ID)
 		}
 	}
-	_, err = parkedViews(ctx, v, func(p store.ParkedEdit) bool {
+	parked, err := site.AllParked(ctx, v.Store)
+	for _, p := range parked {
 		track(p.Edit.ID)
-		return false
-	})
-	mark := EditMark{After: []string{}}
+	}
+	mark := site.EditMark{After: []string{}}
 	for _, id := range newest {
 		mark.After = append(mark.After, id.String())
 	}
 	slices.Sort(mark.After)
-	return Respond(mark, err)
-}
-
-// refusedAfter returns the current user's edits on this device that the leader refused (parked) and that are newer than the edit ids in
-// mark, which a script fetched before it began writing.
-func refusedAfter(ctx context.Context, v *Services, mark *EditMark) ([]RefusedEdit, error) {
-	earlier := map[record.Incarnation]uint64{}
-	for _, text := range mark.After {
-		id, err := record.ParseEditID(text)
-		if err != nil {
-			return nil, err
-		}
-		earlier[id.Incarnation] = id.Sequence
-	}
-	var refused []RefusedEdit
-	_, err := parkedViews(ctx, v, func(p store.ParkedEdit) bool {
-		if id := p.Edit.ID; id.Device != v.Device || p.Edit.Author != v.Actor.Person || id.Sequence <= earlier[id.Incarnation] {
-			return false
-		}
-		edit := RefusedEdit{Edit: p.Edit.ID.String(), Reason: parkedView(v, p).Reason}
-		for i := range p.Edit.Mutations {
-			if id := p.Edit.Mutations[i].Record.String(); !slices.Contains(edit.Records, id) {
-				edit.Records = append(edit.Records, id)
-			}
-		}
-		refused = append(refused, edit)
-		return false
-	})
-	return refused, err
+	return web.Respond(mark, err)
 }

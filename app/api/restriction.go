@@ -8,15 +8,16 @@ import (
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
-	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // RestrictionOptions is what a form needs to offer the restriction of a record.
 type RestrictionOptions struct {
-	Available bool `json:"available" doc:"false while a node runs a release that does not know restricted records"`
-	Default   *Ref `json:"default,omitempty" doc:"the team to which a new record is restricted unless it names another"`
+	Available bool      `json:"available" doc:"false while a node runs a release that does not know restricted records"`
+	Default   *site.Ref `json:"default,omitempty" doc:"the team to which a new record is restricted unless it names another"`
 }
 
 type restrictionInput struct {
@@ -27,34 +28,34 @@ type restrictionInput struct {
 
 // TeamReaders says who can read the records that are restricted to a team.
 type TeamReaders struct {
-	Team     Ref   `json:"team"`
-	Members  []Ref `json:"members" doc:"its active members by name; a membership counts once it is committed"`
-	IsMember bool  `json:"isMember" doc:"the current user is one of them"`
+	Team     site.Ref   `json:"team"`
+	Members  []site.Ref `json:"members" doc:"its active members by name; a membership counts once it is committed"`
+	IsMember bool       `json:"isMember" doc:"the current user is one of them"`
 
-	Outsiders []Ref `json:"outsiders,omitempty" doc:"for a member on a shared desktop: its other users who are not members"`
+	Outsiders []site.Ref `json:"outsiders,omitempty" doc:"for a member on a shared desktop: its other users who are not members"`
 }
 
 // registerRestriction adds the routes that tell a client whether records can be restricted, and who could then read them.
-func (s *Server) registerRestriction(router *Router) {
-	Handle(
+func (s *routes) registerRestriction(router *web.Router) {
+	web.Handle(
 		router, http.MethodGet, "/restriction", "restriction-options", "Get whether records can be restricted, and a new record's default",
-		WithReadContext(s, restrictionOptions),
+		web.WithReadContext(s.Server, restrictionOptions),
 	)
-	Handle(
+	web.Handle(
 		router, http.MethodGet, "/teams/{id}/readers", "team-readers", "List who can read the records that are restricted to a team",
-		WithReadContext(s, teamReaders),
+		web.WithReadContext(s.Server, teamReaders),
 	)
 }
 
 // restrictionOptions reports whether all nodes know restricted records, and the team to which the described record would be restricted.
-func restrictionOptions(_ context.Context, r *ReadContext, in *restrictionInput) (RestrictionOptions, error) {
+func restrictionOptions(_ context.Context, r *site.ReadContext, in *restrictionInput) (RestrictionOptions, error) {
 	team, err := DefaultRestriction(r.Services, in.Kind, in.Category, in.Form)
 	return RestrictionOptions{Available: !r.Desk.HasOutdatedNode(), Default: r.Ref(team)}, err
 }
 
 // DefaultRestriction returns the team to which the configuration restricts a new record, or zero. A request form's category replaces the
 // given one.
-func DefaultRestriction(se *Services, kind, category, formKey string) (record.ID, error) {
+func DefaultRestriction(se *site.Services, kind, category, formKey string) (record.ID, error) {
 	for _, form := range se.Config.Published().Forms() {
 		if form.Key == formKey {
 			category = form.Category
@@ -65,7 +66,7 @@ func DefaultRestriction(se *Services, kind, category, formKey string) (record.ID
 }
 
 // teamReaders returns a team's members, sorted by name. It fails with fault.NotFound if the id is not a team's.
-func teamReaders(ctx context.Context, r *ReadContext, in *ByID) (TeamReaders, error) {
+func teamReaders(ctx context.Context, r *site.ReadContext, in *web.ByID) (TeamReaders, error) {
 	team, err := r.Find(ctx, identity.Team, in.ID)
 	if err != nil {
 		return TeamReaders{}, err
@@ -78,27 +79,17 @@ func teamReaders(ctx context.Context, r *ReadContext, in *ByID) (TeamReaders, er
 	}
 	people = slices.DeleteFunc(people, func(person record.ID) bool { return !identity.IsMember(r.Store, person, team.ID) })
 	members := r.Refs(people)
-	slices.SortFunc(members, func(a, b Ref) int { return strings.Compare(strings.ToLower(a.Title), strings.ToLower(b.Title)) })
+	slices.SortFunc(members, func(a, b site.Ref) int { return strings.Compare(strings.ToLower(a.Title), strings.ToLower(b.Title)) })
 	readers := TeamReaders{Team: *r.Ref(team.ID), Members: members, IsMember: slices.Contains(people, r.Actor.Person)}
-	if device := ownDesktop(r.Services); device != nil && readers.IsMember {
+	if device := site.OwnDesktop(r.Services); device != nil && readers.IsMember {
 		isMember := func(person record.ID) bool { return slices.Contains(people, person) }
 		readers.Outsiders = r.Refs(slices.DeleteFunc(identity.PeopleOf(device), isMember))
 	}
 	return readers, nil
 }
 
-// rowRestriction returns the team to which a listed record is restricted, or zero. It follows record.State.RestrictedTo.
-func rowRestriction(table *query.Table, row *query.Row) record.ID {
-	if keys := table.Values(row, record.FieldRestrictedTo); len(keys) > 0 && keys[0] != query.None {
-		if team, err := ParseID(keys[0]); err == nil {
-			return team
-		}
-	}
-	return row.Space.Team()
-}
-
 // spaceLabel is SpaceLabel with the team's name as this device knows it.
-func spaceLabel(v *Services, space record.Space) i18n.Text {
+func spaceLabel(v *site.Services, space record.Space) i18n.Text {
 	if team := v.Ref(space.Team()); team != nil {
 		return SpaceLabel(space, team.Title)
 	}

@@ -11,15 +11,17 @@ import (
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/policy"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // RoleMatrix shows the roles of the configuration draft with their rights.
 type RoleMatrix struct {
-	Roles    []RoleView      `json:"roles" doc:"empty while their files have problems"`
-	Areas    []RightArea     `json:"areas"`
-	Rules    map[string]bool `json:"rules" doc:"whether each access rule, such as change_approval, is turned on"`
-	Problems []ConfigProblem `json:"problems"`
-	Followed []i18n.Text     `json:"followed" doc:"after an edit: the rights that changed too, because they are inherited from the edited one"`
+	Roles    []RoleView           `json:"roles" doc:"empty while their files have problems"`
+	Areas    []site.RightArea     `json:"areas"`
+	Rules    map[string]bool      `json:"rules" doc:"whether each access rule, such as change_approval, is turned on"`
+	Problems []site.ConfigProblem `json:"problems"`
+	Followed []i18n.Text          `json:"followed" doc:"after an edit: the rights that changed too, because they are inherited from the edited one"`
 }
 
 // RoleView is one role.
@@ -29,22 +31,6 @@ type RoleView struct {
 	Description string `json:"description"`
 	Everything  bool   `json:"everything" doc:"it has all rights, including those of later releases"`
 	People      int    `json:"people" doc:"how many people have it"`
-}
-
-// RightArea groups the rights for one record type or one part of the administration.
-type RightArea struct {
-	Key        string    `json:"key"`
-	Label      i18n.Text `json:"label"`
-	CanInherit bool      `json:"canInherit" doc:"its rights follow other rights for as long as no role names them"`
-	Rights     []Right   `json:"rights"`
-}
-
-// Right is one permission with the roles that have it.
-type Right struct {
-	Name          string            `json:"name"`
-	Label         i18n.Text         `json:"label"`
-	InheritedFrom i18n.Text         `json:"inheritedFrom,omitzero" doc:"the right that it currently follows"`
-	Holders       map[string]string `json:"holders" doc:"by role key: the entry that grants it, which may be a wildcard"`
 }
 
 // RoleEdit is one edit of the roles matrix.
@@ -57,26 +43,32 @@ type RoleEdit struct {
 }
 
 // registerRoles adds the routes that read and edit the roles of the configuration draft.
-func (s configRoutes) registerRoles(router *Router) {
-	Handle(
+func (s *routes) registerRoles(router *web.Router) {
+	web.Handle(
 		router, http.MethodGet, "/config/roles", "role-matrix", "Show the draft's roles and their rights",
-		WithReadContext(s.Server, func(ctx context.Context, r *ReadContext, _ *None) (RoleMatrix, error) { return roleMatrix(ctx, r) }),
+		web.WithReadContext(s.Server, func(ctx context.Context, r *site.ReadContext, _ *web.None) (RoleMatrix, error) {
+			return roleMatrix(ctx, r)
+		}),
 	)
-	Handle(router, http.MethodPost, "/config/roles", "edit-roles", "Edit the roles in the draft", WithReadContext(s.Server, editRoles))
+	web.Handle(
+		router, http.MethodPost, "/config/roles", "edit-roles", "Edit the roles in the draft", web.WithReadContext(s.Server, editRoles),
+	)
 }
 
 // accessRules returns the switches of an Access by their names in the configuration.
 func accessRules(access *config.Access) map[string]*bool {
 	return map[string]*bool{
 		"change_approval": &access.Duties.ChangeApproval, "access_grants": &access.Duties.AccessGrants,
-		"require_permission": &access.Exports.RequirePermission,
+		"require_permission": &access.Exports.RequirePermission, "shared_approver": &access.Duties.SharedApprover,
 	}
 }
 
 // roleMatrix returns the matrix of the draft.
-func roleMatrix(ctx context.Context, r *ReadContext) (RoleMatrix, error) {
+func roleMatrix(ctx context.Context, r *site.ReadContext) (RoleMatrix, error) {
 	access, problems, err := r.Config.Access(ctx)
-	matrix := RoleMatrix{Roles: []RoleView{}, Areas: []RightArea{}, Rules: map[string]bool{}, Problems: problems, Followed: []i18n.Text{}}
+	matrix := RoleMatrix{
+		Roles: []RoleView{}, Areas: []site.RightArea{}, Rules: map[string]bool{}, Problems: problems, Followed: []i18n.Text{},
+	}
 	if access.Policy == nil {
 		return matrix, err
 	}
@@ -94,7 +86,7 @@ func roleMatrix(ctx context.Context, r *ReadContext) (RoleMatrix, error) {
 }
 
 // editRoles saves one edit of the matrix in the draft, and returns the new matrix.
-func editRoles(ctx context.Context, r *ReadContext, in *struct{ Body RoleEdit }) (RoleMatrix, error) {
+func editRoles(ctx context.Context, r *site.ReadContext, in *struct{ Body RoleEdit }) (RoleMatrix, error) {
 	followed := []i18n.Text{}
 	err := r.Config.EditAccess(ctx, func(before config.Access) (config.Access, error) {
 		after, err := in.Body.apply(before)
@@ -149,48 +141,4 @@ func followingRights(before, after *policy.Policy, role, area string) []i18n.Tex
 		}
 	}
 	return labels
-}
-
-// RightAreas returns all rights of a policy, grouped by area.
-func (se *Services) RightAreas(roles *policy.Policy) []RightArea {
-	areas := []RightArea{}
-	for _, action := range roles.Actions() {
-		key := policy.AreaOf(action.Name)
-		at := slices.IndexFunc(areas, func(area RightArea) bool { return area.Key == key })
-		if at < 0 {
-			at, areas = len(areas), append(areas, RightArea{Key: key, Label: se.areaLabel(key), CanInherit: roles.CanInherit(key)})
-		}
-		right := Right{Name: action.Name, Label: i18n.Term(action.Label), Holders: roles.Holders(action.Name)}
-		if from, inherits := roles.Inherited(action.Name); inherits {
-			right.InheritedFrom = i18n.Term(from.Label)
-			if from.Label == from.Name { // only a wildcard grants it
-				area := se.areaLabel(policy.AreaOf(from.Name))
-				right.InheritedFrom = i18n.T("api.allRightsOf", "all permissions for {{.area}}", "area", area)
-			}
-		}
-		areas[at].Rights = append(areas[at].Rights, right)
-	}
-	return areas
-}
-
-// areaLabel returns the heading for the rights of an area.
-func (se *Services) areaLabel(area string) i18n.Text {
-	label, isGeneral := map[string]i18n.Text{
-		"ticket":        i18n.T("api.areaTickets", "Tickets"),
-		"config":        i18n.T("api.areaConfiguration", "Configuration"),
-		"cluster":       i18n.T("api.areaCluster", "Sync nodes"),
-		"record":        i18n.T("api.areaRecords", "All records"),
-		"role":          i18n.T("api.areaRoles", "Roles"),
-		"approval":      i18n.T("api.areaApprovals", "Approvals"),
-		"list":          i18n.T("api.areaLists", "Lists"),
-		"personal_data": i18n.T("api.areaPersonalData", "Personal data"),
-		"audit_pack":    i18n.T("api.areaAuditPacks", "Audit packs"),
-	}[area]
-	if isGeneral {
-		return label
-	}
-	if kind, known := se.Kinds.Kind(area); known {
-		return i18n.Term(kind.PluralLabel())
-	}
-	return i18n.Verbatim(area)
 }

@@ -1,13 +1,6 @@
 package api
 
-import (
-	"slices"
-
-	"holdfast/backend/core/fault"
-	"holdfast/backend/desk"
-	"holdfast/backend/engine/policy"
-	"holdfast/backend/engine/record"
-)
+import "holdfast/backend/engine/policy"
 
 // genericExports is Module.Exports for the routes that belong to no ITSM area.
 var genericExports = map[string]string{"export-records": policy.ListExport, "export-history": policy.AuditExport}
@@ -15,26 +8,3 @@ var genericExports = map[string]string{"export-records": policy.ListExport, "exp
 // draftOperations change the configuration's draft. A node has one draft, which an administrator may publish with whatever is in it, so
 // people in a browser need the permission to publish in order to change it.
 var draftOperations = []string{"put-config-file", "take-starter-news", "merge-config", "revert-config", "discard-config", "edit-roles"}
-
-// isUnenforced reports whether a permission is one for exporting, on a site that does not enforce those.
-func isUnenforced(v *Services, permission string) bool {
-	isExport := permission == policy.RecordExport ||
-		slices.ContainsFunc(policy.ExportActions(), func(action policy.Action) bool { return action.Name == permission })
-	return isExport && !v.Config.Published().Configuration().Exports.RequirePermission
-}
-
-// CheckPermission fails with fault.Forbidden unless the actor has a permission or does not need it. The operator of a node that belongs to
-// no person has no roles, and needs none.
-func CheckPermission(v *Services, permission string) error {
-	if permission == "" || v.Actor.Person == (record.ID{}) || isUnenforced(v, permission) {
-		return nil
-	}
-	roles, err := desk.RolesOf(v.Desk.Views(), v.Actor.Person)
-	if err != nil {
-		return err
-	}
-	if decision := v.Desk.Rulebook().Policy.May(roles, permission); !decision.Allowed {
-		return fault.New(fault.Forbidden, "api.admit", decision.Reason)
-	}
-	return nil
-}

@@ -4,6 +4,8 @@ import (
 	"context"
 	"net/http"
 	"time"
+
+	"holdfast/backend/site"
 )
 
 // CommandUserAgent is the User-Agent header of the requests that Holdfast's commands make.
@@ -14,7 +16,7 @@ const scriptListWait = 2 * time.Second
 
 // withReadYourWrites holds the requests of commands and scripts until the lists show every saved edit. The interface does not wait,
 // because a change event makes it fetch a list again.
-func (s *Server) withReadYourWrites(next http.Handler) http.Handler {
+func (s *routes) withReadYourWrites(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if s.program != nil && isFromScript(r) { // "holdfast openapi" runs without a program
 			waiting, cancel := context.WithTimeout(r.Context(), scriptListWait)
@@ -27,9 +29,9 @@ func (s *Server) withReadYourWrites(next http.Handler) http.Handler {
 
 // isFromScript reports whether a request comes from a command or carries a bearer token, which the interface never sends.
 func isFromScript(r *http.Request) bool {
-	principal, _ := PrincipalFrom(r.Context())
-	if principal.Channel == Local {
+	principal, _ := site.PrincipalFrom(r.Context())
+	if principal.Channel == site.Local {
 		return r.UserAgent() == CommandUserAgent || r.Header.Get("Authorization") != ""
 	}
-	return principal.Channel == Token
+	return principal.Channel == site.Token
 }

@@ -3,38 +3,21 @@ package api
 import (
 	"cmp"
 	"context"
-	"html"
 	"net/http"
 	"slices"
 	"strings"
 	"time"
-	"unicode/utf8"
 
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/search"
-	"holdfast/backend/format/markdown"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
-
-// SearchHit is one record found.
-type SearchHit struct {
-	ID           string    `json:"id"`
-	Kind         string    `json:"kind"`
-	Number       *string   `json:"number"`
-	Provisional  string    `json:"provisional"`
-	Title        string    `json:"title"`
-	Formerly     []string  `json:"formerly,omitempty" doc:"its former numbers, from an import or from before a move"`
-	Snippet      string    `json:"snippet" doc:"escaped HTML with <mark> around the matches"`
-	Status       string    `json:"status,omitempty"`
-	ChangedAt    time.Time `json:"changedAt"`
-	Score        float64   `json:"score"`
-	RestrictedTo *Ref      `json:"restrictedTo,omitempty" doc:"the team whose members alone can read the record"`
-	Placeholder  bool      `json:"placeholder,omitempty" doc:"the record is restricted, and the reader may know only its kind and number"`
-}
 
 // SearchResult holds the best hits.
 type SearchResult struct {
-	Hits []SearchHit `json:"hits"`
-	Took string      `json:"took"`
+	Hits []site.SearchHit `json:"hits"`
+	Took string           `json:"took"`
 }
 
 type searchInput struct {
@@ -45,20 +28,20 @@ type searchInput struct {
 	Complete bool `query:"complete" doc:"wait until the index has every record; by default, a search during a rebuild may miss some"`
 }
 
-func (s *Server) registerSearch(router *Router) {
-	Handle(router, http.MethodGet, "/search", "search", "Search all records by text, number or address", s.search)
+func (s *routes) registerSearch(router *web.Router) {
+	web.Handle(router, http.MethodGet, "/search", "search", "Search all records by text, number or address", s.search)
 }
 
 // search responds with the best full-text matches and their snippets. Kinds that are hidden from search are left out unless requested,
 // and a bare number ranks the preferred kinds first among equal scores. The whole number of a restricted record finds its placeholder.
-func (s *Server) search(ctx context.Context, in *searchInput) (*Body[SearchResult], error) {
+func (s *routes) search(ctx context.Context, in *searchInput) (*web.Body[SearchResult], error) {
 	v, err := s.Services(ctx, "api.search")
 	if err != nil {
 		return nil, err
 	}
 	start := v.Now()
 	if len(in.Kind) == 0 {
-		in.Kind = defaultSearchKinds(v)
+		in.Kind = site.DefaultSearchKinds(v)
 	}
 	var hits []search.Hit
 	find := func() (err error) {
@@ -73,51 +56,33 @@ func (s *Server) search(ctx context.Context, in *searchInput) (*Body[SearchResul
 	if err != nil {
 		return nil, err
 	}
-	result := SearchResult{Hits: make([]SearchHit, 0, len(hits))}
+	result := SearchResult{Hits: make([]site.SearchHit, 0, len(hits))}
 	if strings.Trim(in.Q, " #0123456789") == "" {
-		sortPreferredFirst(hits, func(id record.ID) bool { return v.presenter(v.KindOf(id)).PreferredByNumber })
+		sortPreferredFirst(hits, func(id record.ID) bool { return v.Presenter(v.KindOf(id)).PreferredByNumber })
 	}
 	if hit, found := placeholderHit(v, in); found {
 		result.Hits = append(result.Hits, hit)
 		hits = hits[:min(len(hits), in.Limit-1)]
 	}
 	for _, hit := range hits {
-		if view, ok := searchHitView(v, hit, in.Q); ok {
+		if view, ok := site.SearchHitView(v, hit, in.Q); ok {
 			result.Hits = append(result.Hits, view)
 		}
 	}
 	result.Took = v.Now().Sub(start).Round(100 * time.Microsecond).String()
-	return Respond(result, nil)
+	return web.Respond(result, nil)
 }
 
 // placeholderHit returns the hit for a search that is the number of a restricted record which the reader may not see.
-func placeholderHit(v *Services, in *searchInput) (SearchHit, bool) {
-	placeholder := placeholderByNumber(v, strings.ToUpper(strings.TrimSpace(v.Desk.NormaliseNumberQuery(in.Q))))
+func placeholderHit(v *site.Services, in *searchInput) (site.SearchHit, bool) {
+	placeholder := site.PlaceholderByNumber(v, strings.ToUpper(strings.TrimSpace(v.Desk.NormaliseNumberQuery(in.Q))))
 	if placeholder == nil || len(in.Kind) > 0 && !slices.Contains(in.Kind, placeholder.Kind) {
-		return SearchHit{}, false
+		return site.SearchHit{}, false
 	}
-	view := placeholderView(v, placeholder)
-	return SearchHit{
+	view := site.PlaceholderView(v, placeholder)
+	return site.SearchHit{
 		ID: view.ID, Kind: view.Kind, Number: view.Number, Provisional: view.Provisional, Title: view.Title, Placeholder: true,
 	}, true
-}
-
-// defaultSearchKinds returns the kinds that a search covers when it names none. It returns nil, which stands for all kinds and
-// spares the index a filter, unless there are records to hide.
-func defaultSearchKinds(v *Services) []string {
-	var kinds []string
-	hides := false
-	for i := range v.Kinds {
-		if name := v.Kinds[i].Name; !v.presenter(name).HiddenFromSearch {
-			kinds = append(kinds, name)
-		} else if v.Tables.For(name).Len() > 0 {
-			hides = true
-		}
-	}
-	if !hides {
-		return nil
-	}
-	return kinds
 }
 
 // sortPreferredFirst sorts hits by score, and the preferred ones first among those with the same score.
@@ -134,143 +99,4 @@ func sortPreferredFirst(hits []search.Hit, preferred func(record.ID) bool) {
 		}
 		return cmp.Compare(rank(a), rank(b))
 	})
-}
-
-// searchHitView returns a hit with its title, status, former numbers and a snippet around the search text. It returns false if the
-// record is no longer listed.
-func searchHitView(v *Services, hit search.Hit, text string) (SearchHit, bool) {
-	row, ok := v.Tables.Row(hit.ID)
-	if !ok {
-		return SearchHit{}, false
-	}
-	view := SearchHit{
-		ID: row.ID.String(), Kind: row.Kind, Provisional: row.Provisional, Title: row.Title, Score: hit.Score,
-		ChangedAt: row.Changed.Time(),
-	}
-	if row.Number != "" {
-		view.Number = &row.Number
-	}
-	if state, err := v.Store.View(hit.ID); err == nil && state != nil {
-		document := v.Desk.SearchDocument(state)
-		view.Snippet, view.RestrictedTo = snippet(document.Text, text), v.Ref(state.RestrictedTo())
-		view.Formerly = slices.DeleteFunc(document.Names, func(name string) bool { return name == row.Number || name == row.Provisional })
-		if status := cmp.Or(state.Shown("status").AsText(), state.Shown("stage").AsText()); status != "" {
-			view.Status = v.Label(row.Kind, "status", status)
-		} else if statusOf := v.presenter(row.Kind).SearchStatus; statusOf != nil {
-			view.Status = statusOf(v, state)
-		}
-	}
-	return view, true
-}
-
-// snippetBytes is the approximate length of a snippet, and snippetBefore is how much of it precedes the first match.
-const (
-	snippetBytes  = 160
-	snippetBefore = 40
-)
-
-// snippet returns an HTML excerpt of a Markdown text around the first match of the search words in request, with the matches in <mark>
-// elements. Without a match it returns the start of the text.
-func snippet(text, request string) string {
-	text = markdown.StripMarkers(aroundFirstMatch(text, request))
-	part := text
-	for from := range search.Highlights(text, request) {
-		part = text[nextWordStart(text, from-snippetBefore, from):]
-		break
-	}
-	if len(part) > snippetBytes {
-		end := runeStart(part, snippetBytes)
-		if space := strings.LastIndexAny(part[:end], " \n"); space > snippetBytes/2 {
-			end = space
-		}
-		part = part[:end]
-	}
-	var out strings.Builder
-	written := 0
-	for from, to := range search.Highlights(part, request) {
-		out.WriteString(html.EscapeString(part[written:from]) + "<mark>" + html.EscapeString(part[from:to]) + "</mark>")
-		written = to
-	}
-	out.WriteString(html.EscapeString(part[written:]))
-	return strings.Join(strings.Fields(out.String()), " ")
-}
-
-// aroundFirstMatch returns the surroundings of the first match of request, or the start of the text without a match, so that the cost
-// of stripping Markdown does not grow with the text.
-func aroundFirstMatch(text, request string) string {
-	const margin = 1000
-	first := 0
-	for from := range search.Highlights(text, request) {
-		first = from
-		break
-	}
-	return text[nextWordStart(text, first-margin, first):runeStart(text, min(first+margin, len(text)))]
-}
-
-// nextWordStart returns the offset of the first word that starts between at and upTo. If there is none, it returns the start of the
-// rune at offset at.
-func nextWordStart(text string, at, upTo int) int {
-	if at <= 0 {
-		return 0
-	}
-	at = runeStart(text, at)
-	if space := strings.IndexAny(text[at:upTo], " \n"); space >= 0 {
-		return at + space + 1
-	}
-	return at
-}
-
-// runeStart returns the offset of the rune that contains the byte at offset at.
-func runeStart(text string, at int) int {
-	for at > 0 && at < len(text) && !utf8.RuneStart(text[at]) {
-		at--
-	}
-	return at
-}
-
-// typedTexts returns the non-empty text values in an edit with their fields, including the texts of replies and notes and the keys of
-// choices. It leaves out workflow states, and hidden and unknown fields.
-func typedTexts(v *Services, edit *record.Edit) []TypedText {
-	texts := []TypedText{}
-	add := func(kind *record.Kind, field string, value record.Value) {
-		text := cmp.Or(value.AsText(), value.AsNamed()["text"].AsText())
-		definition, ok := kind.Field(field)
-		if text == "" || !ok || definition.Hidden || definition.Rule == record.RuleState {
-			return
-		}
-		texts = append(texts, TypedText{Field: field, Label: definition.Label, Text: text})
-	}
-	for i := range edit.Mutations {
-		m := &edit.Mutations[i]
-		if kind := v.mutationKind(edit, m); kind != nil {
-			add(kind, m.Field, m.Value)
-			for _, pair := range m.With {
-				add(kind, pair.Field, pair.Value)
-			}
-		}
-	}
-	return texts
-}
-
-// mutationKind returns the kind of a mutation's record. If the record is not on this device, it uses the kind that the edit creates, or
-// else the first kind with the mutation's field.
-func (se *Services) mutationKind(edit *record.Edit, m *record.Mutation) *record.Kind {
-	name := ""
-	if row, here := se.Tables.Row(m.Record); here {
-		name = row.Kind
-	}
-	for i := range edit.Mutations {
-		if creation := &edit.Mutations[i]; name == "" && creation.Op == record.OpCreate && creation.Record == m.Record {
-			name = creation.Kind
-		}
-	}
-	if kind, known := se.Kinds.Kind(name); known || name != "" {
-		return kind
-	}
-	for i := range se.Kinds {
-		if _, has := se.Kinds[i].Field(m.Field); has {
-			return &se.Kinds[i]
-		}
-	}
-	return nil
 }

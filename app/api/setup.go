@@ -5,6 +5,8 @@ import (
 	"net/http"
 
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // Setup says whether this device has a site, and which.
@@ -13,7 +15,7 @@ type Setup struct {
 	Version            string    `json:"version"`
 	DataFolder         string    `json:"dataFolder"`
 	Zone               string    `json:"zone" doc:"the IANA time zone in which times are shown and read: the site's, or else this computer's"`
-	Person             *Ref      `json:"person,omitempty"`
+	Person             *site.Ref `json:"person,omitempty"`
 	Site               *SiteName `json:"site,omitempty"`
 	Locked             string    `json:"locked,omitempty" enum:"passphrase_missing,passphrase_wrong,keyring_missing,keyring_changed" doc:"why the data folder is locked; see /setup/unlock"`
 	Wiped              i18n.Text `json:"wiped,omitzero" doc:"a notice that this device's data was erased, and who ordered it"`
@@ -76,20 +78,20 @@ type unlockInput struct {
 }
 
 // registerSetup adds the routes that create or join a site, unlock an encrypted data folder, and show new secrets until they are confirmed.
-func (s deviceRoutes) registerSetup(router *Router) {
-	Handle(router, http.MethodGet, "/setup", "setup", "Get this device's setup status", s.getSetup)
-	Handle(router, http.MethodPost, "/setup/site", "found-site", "Create a site", s.createSite)
-	Handle(router, http.MethodPost, "/setup/join", "join-site", "Join a site with an invitation", s.joinSite)
-	Handle(
+func (s *routes) registerSetup(router *web.Router) {
+	web.Handle(router, http.MethodGet, "/setup", "setup", "Get this device's setup status", s.getSetup)
+	web.Handle(router, http.MethodPost, "/setup/site", "found-site", "Create a site", s.createSite)
+	web.Handle(router, http.MethodPost, "/setup/join", "join-site", "Join a site with an invitation", s.joinSite)
+	web.Handle(
 		router, http.MethodPost, "/setup/unlock", "unlock",
 		"Unlock the encrypted data folder; with an empty body, try the keyring again", s.unlock,
 	)
-	Handle(
+	web.Handle(
 		router, http.MethodGet, "/setup/secrets", "unwritten-secrets",
 		"Get the recovery secrets that are not yet confirmed as written down",
 		s.getUnconfirmedSecrets,
 	)
-	Handle(
+	web.Handle(
 		router, http.MethodPost, "/setup/secrets/written", "secrets-written",
 		"Confirm that the recovery secrets are written down, which deletes them from this device", s.confirmSecrets,
 	)
@@ -97,27 +99,27 @@ func (s deviceRoutes) registerSetup(router *Router) {
 
 // getSetup responds with the first-run status, such as whether this device has a site yet and whether its data folder is locked.
 // Somebody in a browser at the gateway learns nothing about the computer.
-func (s deviceRoutes) getSetup(ctx context.Context, _ *None) (*Body[Setup], error) {
+func (s *routes) getSetup(ctx context.Context, _ *web.None) (*web.Body[Setup], error) {
 	setup, err := s.currentSetup()
-	principal, named := PrincipalFrom(ctx)
+	principal, named := site.PrincipalFrom(ctx)
 	if !named || !setup.Ready || err != nil {
-		return Respond(setup, err)
+		return web.Respond(setup, err)
 	}
 	v, err := s.Services(ctx, "api.setup")
 	if err != nil {
 		return nil, err
 	}
-	if setup.Person = v.Ref(v.Actor.Person); principal.Channel != Local {
+	if setup.Person = v.Ref(v.Actor.Person); principal.Channel != site.Local {
 		setup.DataFolder, setup.UnconfirmedSecrets = "", false
 		s.describeSite(&setup, v)
 	}
 	setup.UnconfirmedSecrets = setup.UnconfirmedSecrets && s.checkMaySeeSecrets(ctx) == nil
-	return Respond(setup, nil)
+	return web.Respond(setup, nil)
 }
 
 // currentSetup returns the first-run status: whether the data folder is locked or was wiped, whether secrets are yet to be written
 // down, and the user, site and time zone if there is a site.
-func (s deviceRoutes) currentSetup() (Setup, error) {
+func (s *routes) currentSetup() (Setup, error) {
 	setup := Setup{
 		Version: s.program.Version(), DataFolder: s.program.DataFolder(), Wiped: s.program.Wiped(), Locked: string(s.program.Locked()),
 	}
@@ -132,7 +134,7 @@ func (s deviceRoutes) currentSetup() (Setup, error) {
 }
 
 // describeSite sets the actor's site in setup, and its time zone, or else this computer's.
-func (s deviceRoutes) describeSite(setup *Setup, v *Services) {
+func (s *routes) describeSite(setup *Setup, v *site.Services) {
 	setup.Zone, setup.Site = s.program.ComputerZone().String(), &SiteName{Code: v.Actor.Site, Name: v.SiteName(v.Actor.Site)}
 	if zone, set := v.Desk.SiteZone(v.Actor.Site); set {
 		setup.Zone, setup.Site.Zone = zone.String(), zone.String()
@@ -140,26 +142,26 @@ func (s deviceRoutes) describeSite(setup *Setup, v *Services) {
 }
 
 // getUnconfirmedSecrets responds with the recovery code and recovery key that nobody has confirmed writing down yet, if any.
-func (s deviceRoutes) getUnconfirmedSecrets(ctx context.Context, _ *None) (*Body[Secrets], error) {
+func (s *routes) getUnconfirmedSecrets(ctx context.Context, _ *web.None) (*web.Body[Secrets], error) {
 	if err := s.checkMaySeeSecrets(ctx); err != nil {
 		return nil, err
 	}
 	secrets, err := s.program.UnconfirmedSecrets()
-	return Respond(Secrets(secrets), err)
+	return web.Respond(Secrets(secrets), err)
 }
 
 // confirmSecrets deletes this device's stored copy of the recovery code and recovery key, because the user has written them down.
-func (s deviceRoutes) confirmSecrets(ctx context.Context, _ *None) (*Body[emptyResponse], error) {
+func (s *routes) confirmSecrets(ctx context.Context, _ *web.None) (*web.Body[emptyResponse], error) {
 	if err := s.checkMaySeeSecrets(ctx); err != nil {
 		return nil, err
 	}
-	return Respond(emptyResponse{}, s.program.Drafts().ConfirmSecrets())
+	return web.Respond(emptyResponse{}, s.program.Drafts().ConfirmSecrets())
 }
 
 // createSite sets up a new site with this device as its first. It responds with the setup status, including the recovery code if the
 // folder was encrypted.
-func (s deviceRoutes) createSite(ctx context.Context, in *firstSiteInput) (*Body[Setup], error) {
-	recoveryCode, err := s.program.CreateSite(ctx, SiteOptions{
+func (s *routes) createSite(ctx context.Context, in *firstSiteInput) (*web.Body[Setup], error) {
+	recoveryCode, err := s.program.CreateSite(ctx, site.SiteOptions{
 		Name: in.Body.Name, Code: in.Body.Code, Person: in.Body.Person, Device: in.Body.Device, Starter: in.Body.Starter,
 		Sample: in.Body.Sample, Tickets: in.Body.Tickets, Seed: in.Body.Seed, Zone: in.Body.Zone, BerlinCalendar: in.Body.BerlinCalendar,
 		Encrypt: in.Body.Encrypt, Passphrase: in.Body.Passphrase, Keep: in.Keep, Language: string(in.Body.Language),
@@ -171,23 +173,23 @@ func (s deviceRoutes) createSite(ctx context.Context, in *firstSiteInput) (*Body
 }
 
 // unlock opens the encrypted data folder with a passphrase, a recovery code or the keyring, and responds with the setup status.
-func (s deviceRoutes) unlock(ctx context.Context, in *unlockInput) (*Body[Setup], error) {
+func (s *routes) unlock(ctx context.Context, in *unlockInput) (*web.Body[Setup], error) {
 	if err := s.program.Unlock(ctx, UnlockOptions(in.Body)); err != nil {
 		return nil, err
 	}
-	return Respond(s.currentSetup())
+	return web.Respond(s.currentSetup())
 }
 
 // setupResponse responds with the setup status and the recovery code of a newly encrypted folder, which may be "".
-func (s deviceRoutes) setupResponse(recoveryCode string) (*Body[Setup], error) {
+func (s *routes) setupResponse(recoveryCode string) (*web.Body[Setup], error) {
 	setup, err := s.currentSetup()
 	setup.Recovery = recoveryCode
-	return Respond(setup, err)
+	return web.Respond(setup, err)
 }
 
 // joinSite enrols this device with an invite. It responds with the setup status, including the recovery code if the folder was
 // encrypted.
-func (s deviceRoutes) joinSite(ctx context.Context, in *joinInput) (*Body[Setup], error) {
+func (s *routes) joinSite(ctx context.Context, in *joinInput) (*web.Body[Setup], error) {
 	recoveryCode, err := s.program.Join(ctx, JoinOptions{
 		Invite: in.Body.Invite, Person: in.Body.Person, Device: in.Body.Device, Encrypt: in.Body.Encrypt, Passphrase: in.Body.Passphrase,
 		Keep:              in.Keep,

@@ -14,8 +14,8 @@ func TestSyncMessageIncludesDecisionCount(t *testing.T) {
 		want            string
 	}{
 		{"up_to_date", "Up to date.", 0, "Up to date."},
-		{"up_to_date", "Up to date.", 1, "Everything is synced. 1 sync conflict needs your decision."},
-		{"waiting", "3 changes waiting.", 2, "3 changes waiting. 2 sync conflicts need your decision."},
+		{"up_to_date", "Up to date.", 1, "Everything is synced. 1 sync conflict needs a decision."},
+		{"waiting", "3 changes waiting.", 2, "3 changes waiting. 2 sync conflicts need a decision."},
 	} {
 		if got := appendDecisionCount(c.state, i18n.Verbatim(c.sentence), c.decisions).String(); got != c.want {
 			t.Errorf("%s with %d: %q, want %q", c.state, c.decisions, got, c.want)

@@ -3,46 +3,22 @@ package api
 import (
 	"context"
 	"net/http"
-	"time"
 
 	"holdfast/backend/engine/record"
-	"holdfast/backend/engine/trait"
-	"holdfast/backend/engine/workflow"
-	"holdfast/backend/service/task"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
-// TaskView is a task of a record.
-type TaskView struct {
-	RecordSummary
-	Assignee *Ref       `json:"assignee"`
-	Team     *Ref       `json:"team"`
-	DueOn    *time.Time `json:"dueOn"`
-	Pending  bool       `json:"pending" doc:"it has edits that are not synced yet"`
-	After    []string   `json:"after" doc:"the titles of unfinished tasks that must be done first"`
-	On       *Ref       `json:"on,omitempty" doc:"the merged ticket that it belongs to"`
-	// Part and Compulsory turn tasks into checklists.
-	Part       string `json:"part" doc:"its checklist section, such as Test; may be empty"`
-	Compulsory bool   `json:"compulsory" doc:"the record cannot proceed without it; see the workflow of its kind"`
-	// TransitionedAt and TransitionedBy say when the task entered its current state, and who moved it there.
-	TransitionedAt *time.Time `json:"steppedAt"`
-	TransitionedBy string     `json:"steppedBy" doc:"empty if the program made the transition"`
-}
-
-// TaskList holds a record's tasks in order.
-type TaskList struct {
-	Tasks []TaskView `json:"tasks"`
-}
-
 type moveTaskInput struct {
-	ByID
+	web.ByID
 	Body struct {
 		Before string `json:"before,omitempty" doc:"the task of the same record before which it is placed; defaults to the end"`
 	}
 }
 
 // registerTasks adds the routes that list a record's tasks in their order, and reorder them.
-func (s *Server) registerTasks(router *Router) {
-	Handle(
+func (s *routes) registerTasks(router *web.Router) {
+	web.Handle(
 		router,
 		http.MethodGet,
 		"/records/{id}/tasks",
@@ -50,76 +26,29 @@ func (s *Server) registerTasks(router *Router) {
 		"List a record's tasks in order. To add one, create a record of the kind task with the parent record in task_for",
 		s.listTasks,
 	)
-	Handle(router, http.MethodPost, "/tasks/{id}/move", "move-task", "Move a task before another one of the same record", s.moveTask)
+	web.Handle(router, http.MethodPost, "/tasks/{id}/move", "move-task", "Move a task before another one of the same record", s.moveTask)
 }
 
 // listTasks responds with the tasks of a record and of the tickets merged into it, in order.
-func (s *Server) listTasks(ctx context.Context, in *ByID) (*Body[TaskList], error) {
+func (s *routes) listTasks(ctx context.Context, in *web.ByID) (*web.Body[site.TaskList], error) {
 	v, state, err := s.LoadRecord(ctx, "api.listTasks", in.ID)
 	if err != nil {
 		return nil, err
 	}
-	return Respond(taskList(v, state.ID))
+	return web.Respond(site.BuildTaskList(v, state.ID))
 }
 
 // moveTask reorders a task: it places it before another task of the same record, or at the end.
-func (s *Server) moveTask(ctx context.Context, in *moveTaskInput) (*Body[None], error) {
+func (s *routes) moveTask(ctx context.Context, in *moveTaskInput) (*web.Body[web.None], error) {
 	v, state, err := s.LoadRecord(ctx, "api.moveTask", in.ID)
 	if err != nil {
 		return nil, err
 	}
 	var before record.ID
 	if in.Body.Before != "" {
-		if before, err = ParseID(in.Body.Before); err != nil {
+		if before, err = site.ParseID(in.Body.Before); err != nil {
 			return nil, err
 		}
 	}
-	return Respond(None{}, v.Desk.Checklists().MoveTask(ctx, v.Actor, state.ID, before))
-}
-
-// taskList returns the tasks of a record and of the tickets merged into it, in order, each with the unfinished tasks that it waits for.
-func taskList(v *Services, parent record.ID) (TaskList, error) {
-	list := TaskList{Tasks: []TaskView{}}
-	tasks, err := v.Desk.Checklists().TasksWithMerged(parent)
-	open := map[record.ID]string{}
-	for _, state := range tasks {
-		if phase := v.Desk.PhaseOf(state); phase == string(workflow.Open) || phase == string(workflow.Paused) {
-			open[state.ID] = state.Shown(trait.FieldTitle).AsText()
-		}
-	}
-	for _, state := range tasks {
-		status := state.Shown(trait.FieldStatus).AsText()
-		view := TaskView{
-			RecordSummary: RecordSummary{
-				ID: state.ID.String(), Kind: state.Kind, Number: state.Shown(trait.FieldNumber).AsText(), Provisional: v.Provisional(state),
-				Title: state.Shown(trait.FieldTitle).
-					AsText(),
-				Status: status, StatusLabel: v.Label(state.Kind, trait.FieldStatus, status), StatusPhase: v.Desk.PhaseOf(state),
-			},
-			Assignee: v.Ref(state.Shown(trait.FieldAssignee).AsRef()), Team: v.Ref(state.Shown(trait.FieldTeam).AsRef()),
-			Pending: state.Pending > 0, After: []string{}, Part: state.Shown(task.FieldPhase).AsText(),
-			Compulsory: state.Shown(task.FieldCompulsory).AsFlag(),
-		}
-		if owner := state.Shown(task.FieldFor).AsRef(); owner != parent {
-			view.On = v.Ref(owner)
-		}
-		if values := state.Fields[trait.FieldStatus].Values; len(values) > 0 {
-			at := values[0].When().Time()
-			view.TransitionedAt = &at
-			if by := v.Ref(values[0].Author); by != nil {
-				view.TransitionedBy = by.Title
-			}
-		}
-		for _, before := range state.Fields[task.FieldAfter].Elements {
-			if title, waits := open[before.Value.AsRef()]; waits {
-				view.After = append(view.After, title)
-			}
-		}
-		if due := state.Shown(trait.FieldDueOn).AsInstant(); due != 0 {
-			at := due.Time()
-			view.DueOn = &at
-		}
-		list.Tasks = append(list.Tasks, view)
-	}
-	return list, err
+	return web.Respond(web.None{}, v.Desk.MoveTask(ctx, v.Actor, state.ID, before))
 }

@@ -6,13 +6,15 @@ import (
 	"slices"
 
 	"holdfast/backend/engine/record"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // TeamRemoval is the notice that a team's restricted records were erased from this computer.
 type TeamRemoval struct {
-	Team       Ref    `json:"team"`
-	Reason     string `json:"reason" enum:"left,outsider,shared" doc:"you left the team; or, on a shared computer, you or others are not in it"`
-	HandedOver bool   `json:"handedOver" doc:"you had unsynced edits, which were handed over to the team"`
+	Team       site.Ref `json:"team"`
+	Reason     string   `json:"reason" enum:"left,outsider,shared" doc:"you left the team; or, on a shared computer, you or others are not in it"`
+	HandedOver bool     `json:"handedOver" doc:"you had unsynced edits, which were handed over to the team"`
 }
 
 // TeamRemovals lists the notices that the user has not dismissed.
@@ -27,12 +29,12 @@ type dismissTeamRemovalInput struct {
 }
 
 // registerTeamRemovals adds the routes that list and dismiss the notices of erased restricted records.
-func (s deviceRoutes) registerTeamRemovals(router *Router) {
-	Handle(
+func (s *routes) registerTeamRemovals(router *web.Router) {
+	web.Handle(
 		router, http.MethodGet, "/team-removals", "team-removals", "List the teams whose restricted records were erased from this device",
 		s.listTeamRemovals,
 	)
-	Handle(
+	web.Handle(
 		router, http.MethodPost, "/team-removals/dismiss", "dismiss-team-removal", "Dismiss the notice about a team's erased records",
 		s.dismissTeamRemoval,
 	)
@@ -40,7 +42,7 @@ func (s deviceRoutes) registerTeamRemovals(router *Router) {
 
 // listTeamRemovals responds with the user's notices. It leaves out the teams whose records the device holds, as it does until the erasure
 // is complete, and again after rejoining.
-func (s deviceRoutes) listTeamRemovals(ctx context.Context, _ *None) (*Body[TeamRemovals], error) {
+func (s *routes) listTeamRemovals(ctx context.Context, _ *web.None) (*web.Body[TeamRemovals], error) {
 	v, err := s.Services(ctx, "api.teamRemovals")
 	if err != nil {
 		return nil, err
@@ -54,19 +56,19 @@ func (s deviceRoutes) listTeamRemovals(ctx context.Context, _ *None) (*Body[Team
 			all.Removals = append(all.Removals, TeamRemoval{Team: *team, Reason: removal.Reason, HandedOver: removal.HandedOver})
 		}
 	}
-	return Respond(all, err)
+	return web.Respond(all, err)
 }
 
 // dismissTeamRemoval deletes the user's notice about a team.
-func (s deviceRoutes) dismissTeamRemoval(ctx context.Context, in *dismissTeamRemovalInput) (*Body[emptyResponse], error) {
+func (s *routes) dismissTeamRemoval(ctx context.Context, in *dismissTeamRemovalInput) (*web.Body[emptyResponse], error) {
 	v, err := s.Services(ctx, "api.dismissTeamRemoval")
 	if err != nil {
 		return nil, err
 	}
-	team, err := ParseID(in.Body.Team)
+	team, err := site.ParseID(in.Body.Team)
 	if err != nil {
 		return nil, err
 	}
 	personal, _ := s.personalStore(ctx)
-	return Respond(emptyResponse{}, personal.DismissTeamRemoval(team, v.Now()))
+	return web.Respond(emptyResponse{}, personal.DismissTeamRemoval(team, v.Now()))
 }

@@ -13,8 +13,8 @@
 // a Raft cluster of one, so edits are committed in the process without a network. Tests run in parallel, and every helper fails the test
 // on an error. Waits come from package waittest.
 //
-// The tests of an ITSM area are in its module package. Those of the generic record routes are in app/recordtests, and those of imports and
-// exports in app/importtests.
+// The tests of an ITSM area are in its module package. Those of the generic record routes are in app/apptest/recordtests, and those of
+// imports and exports in app/apptest/importtests.
 package apptest
 
 import (
@@ -27,11 +27,11 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/app/program"
 	"holdfast/backend/core/porttest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/query"
+	"holdfast/backend/site"
 )
 
 // App is one running device. It is closed when the test ends.
@@ -50,7 +50,7 @@ type App struct {
 type Option func(*options)
 
 type options struct {
-	site     api.SiteOptions
+	site     site.SiteOptions
 	frozen   bool
 	start    time.Time // of a frozen clock; zero means now
 	joinable bool
@@ -63,7 +63,7 @@ func Frozen() Option { return func(o *options) { o.frozen = true } }
 func FrozenAt(start time.Time) Option { return func(o *options) { o.frozen, o.start = true, start } }
 
 // WithSite replaces the default site, which is "Lyon office" (LYO) with the administrator Ana and the Berlin business calendar.
-func WithSite(site api.SiteOptions) Option { return func(o *options) { o.site = site } }
+func WithSite(site site.SiteOptions) Option { return func(o *options) { o.site = site } }
 
 // WithSample adds the sample organisation.
 func WithSample() Option { return func(o *options) { o.site.Sample = true } }
@@ -77,7 +77,7 @@ func Joinable() Option { return func(o *options) { o.joinable = true } }
 func New(t testing.TB, with ...Option) *App {
 	t.Helper()
 	Parallel(t)
-	o := options{site: api.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana", BerlinCalendar: true}}
+	o := options{site: site.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana", BerlinCalendar: true}}
 	for _, option := range with {
 		option(&o)
 	}
@@ -135,7 +135,7 @@ func Wrap(p *program.Program) *App {
 }
 
 // createSite sets up a new site on the device, lets other devices join it, and waits until its first records are committed.
-func (a *App) createSite(t testing.TB, site api.SiteOptions) {
+func (a *App) createSite(t testing.TB, site site.SiteOptions) {
 	t.Helper()
 	if _, err := a.CreateSite(t.Context(), site); err != nil {
 		t.Fatal(err)

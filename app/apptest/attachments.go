@@ -10,21 +10,21 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/attachment"
+	"holdfast/backend/site"
 )
 
 // Attach uploads a file in chunks and attaches it to a record. It returns the attachment's API path and all attachments of the record.
-func (a *App) Attach(t testing.TB, id, name, media string, content []byte) (apiPath string, all api.Attachments) {
+func (a *App) Attach(t testing.TB, id, name, media string, content []byte) (apiPath string, all site.Attachments) {
 	t.Helper()
 	apiPath = "/records/" + id + "/attachments/" + uuid.NewString()
 	file, size := Fields{"name": name, "size": len(content), "media": media}, int64(len(content))
-	for at := Call[api.Upload](t, a, http.MethodPut, apiPath+"/upload", file).Received; at < size; {
+	for at := Call[site.Upload](t, a, http.MethodPut, apiPath+"/upload", file).Received; at < size; {
 		chunk := Fields{"offset": at, "data": content[at:min(at+limit.BlobChunkBytes, size)]}
-		at = Call[api.Upload](t, a, http.MethodPut, apiPath+"/bytes", chunk).Received
+		at = Call[site.Upload](t, a, http.MethodPut, apiPath+"/bytes", chunk).Received
 	}
-	return apiPath, Post[api.Attachments](t, a, apiPath+"/attach", file)
+	return apiPath, Post[site.Attachments](t, a, apiPath+"/attach", file)
 }
 
 // AttachItem attaches a file to the record id and returns the attachment's id.

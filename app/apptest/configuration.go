@@ -3,8 +3,8 @@ package apptest
 import (
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/backend/engine/config"
+	"holdfast/backend/site"
 )
 
 // PublishFile writes a file of the configuration and publishes the draft. It fails the test if the draft has errors or is not
@@ -23,12 +23,12 @@ func (a *App) PublishFile(t testing.TB, name, text string) {
 // AllowSelfApproval turns off the separation of duties, for a test in which one person approves and carries out the same work.
 func (a *App) AllowSelfApproval(t testing.TB) {
 	t.Helper()
-	a.PublishFile(t, config.FileDuties, "change_approval: false\naccess_grants: false\n")
+	a.PublishFile(t, config.FileDuties, "change_approval: false\naccess_grants: false\nshared_approver: true\n")
 }
 
 // Publish submits the configuration draft for publication and returns the outcome. Errors in the draft and merge conflicts do not fail the
 // test; the result's state reports them.
-func (a *App) Publish(t testing.TB) api.Publication {
+func (a *App) Publish(t testing.TB) site.Publication {
 	t.Helper()
 	publication, err := a.Services().Config.Publish(t.Context(), "Try it")
 	if err != nil {

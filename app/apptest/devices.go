@@ -9,13 +9,14 @@ import (
 	"holdfast/app/program"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/site"
 )
 
 // OfficeStart is the time at which [NewOffice] stops the clock: 14:00 on a Friday in Berlin, two days before summer time ends.
 var OfficeStart = time.Date(2026, 10, 23, 12, 0, 0, 0, time.UTC)
 
 // Office is the site of [NewOffice]. Pass it to [WithSite] in a test that needs only Ana's device.
-var Office = api.SiteOptions{Name: "Berlin office", Code: "BER", Person: "Ana", BerlinCalendar: true}
+var Office = site.SiteOptions{Name: "Berlin office", Code: "BER", Person: "Ana", BerlinCalendar: true}
 
 // NewOffice returns the three desktops of the site [Office], with the clock frozen at [OfficeStart]. Ana is the administrator and her
 // device is the Raft leader. Ben and Cem are technicians.
@@ -30,7 +31,7 @@ func NewNodePair(t testing.TB) (first, second *App) {
 	t.Helper()
 	Parallel(t)
 	first = open(t, t.TempDir(), program.Node, options{}.newClock())
-	first.createSite(t, api.SiteOptions{Name: "Lyon office", Code: "LYO"})
+	first.createSite(t, site.SiteOptions{Name: "Lyon office", Code: "LYO"})
 	second = open(t, t.TempDir(), program.Node, first.Clock)
 	if _, err := second.Join(t.Context(), api.JoinOptions{Invite: first.invite(t, "node")}); err != nil {
 		t.Fatal(err)
@@ -77,9 +78,9 @@ func (a *App) invite(t testing.TB, role string) string {
 	if !a.joinable {
 		t.Fatal("devices can join only the founder of a site that was created with apptest.Joinable")
 	}
-	var invite api.Invite
+	var invite site.Invite
 	waittest.For(t, "an invite", func() (err error, ok bool) {
-		invite, err = a.Services().Sync.Invite(t.Context(), api.InviteRequest{Role: role, Hours: 1})
+		invite, err = a.Services().Sync.Invite(t.Context(), site.InviteRequest{Role: role, Hours: 1})
 		return err, err == nil
 	})
 	return invite.Text
@@ -94,13 +95,13 @@ func (a *App) OpenFolder(t testing.TB, folder string) *App {
 // GoOffline pauses the device's sync.
 func (a *App) GoOffline(t testing.TB) {
 	t.Helper()
-	Call[api.SyncStatus](t, a, "POST", "/sync/pause", nil)
+	Call[site.SyncStatus](t, a, "POST", "/sync/pause", nil)
 }
 
 // GoOnline resumes the device's sync.
 func (a *App) GoOnline(t testing.TB) {
 	t.Helper()
-	Call[api.SyncStatus](t, a, "POST", "/sync/resume", nil)
+	Call[site.SyncStatus](t, a, "POST", "/sync/resume", nil)
 }
 
 // CatchUpWith waits until the device has everything that other has committed for the organisation and for this device's site.

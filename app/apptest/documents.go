@@ -12,7 +12,7 @@ import (
 
 	"holdfast/backend/format/pdf/pdftest"
 	"holdfast/backend/format/tabular"
-	reportingapi "holdfast/backend/itsm/reporting/httpapi"
+	reportingservice "holdfast/backend/itsm/reporting/service"
 )
 
 // ExportTable downloads /records/export with the URL query string query. It returns the file's content and its parsed rows, the headings
@@ -74,7 +74,7 @@ func SheetXML(t testing.TB, workbook []byte) string {
 func (a *App) ReportText(t testing.TB, query string) string {
 	t.Helper()
 	a.WaitCommitted(t)
-	report := Get[reportingapi.Report](t, a, "/reports/"+query)
+	report := Get[reportingservice.Report](t, a, "/reports/"+query)
 	text := "|" + report.Text + "|"
 	for _, row := range report.Rows {
 		text += row.Label + " " + row.Text + "|"

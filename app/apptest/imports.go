@@ -4,17 +4,17 @@ import (
 	"slices"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/waittest"
+	"holdfast/backend/site"
 )
 
 const importChunkBytes = 256 << 10
 
 // ImportTable imports the CSV text table as records of a kind and waits until they are committed. An empty kind lets the import detect it.
 // If the dry run finds nothing to create or change, the import is not run and the returned Result is nil.
-func (a *App) ImportTable(t testing.TB, kind, table string, corrections api.ImportCorrections) api.Import {
+func (a *App) ImportTable(t testing.TB, kind, table string, corrections site.ImportCorrections) site.Import {
 	t.Helper()
-	planned := a.planImport(t, api.ImportRequest{Name: "table.csv", Kind: kind}, []byte(table), corrections)
+	planned := a.planImport(t, site.ImportRequest{Name: "table.csv", Kind: kind}, []byte(table), corrections)
 	if len(planned.Plan.Create) == 0 && planned.Plan.Change == 0 {
 		return planned
 	}
@@ -22,29 +22,29 @@ func (a *App) ImportTable(t testing.TB, kind, table string, corrections api.Impo
 }
 
 // ImportDetected imports a table like [App.ImportTable], but lets Holdfast detect the kind and makes no corrections.
-func (a *App) ImportDetected(t testing.TB, table string) api.Import {
+func (a *App) ImportDetected(t testing.TB, table string) site.Import {
 	t.Helper()
-	return a.ImportTable(t, "", table, api.ImportCorrections{})
+	return a.ImportTable(t, "", table, site.ImportCorrections{})
 }
 
 // Import imports a file of any supported format, even if the dry run finds nothing to do, and waits until its records are committed. file
 // is the content, not a path.
-func (a *App) Import(t testing.TB, file string) api.Import {
+func (a *App) Import(t testing.TB, file string) site.Import {
 	t.Helper()
 	return a.RunImport(t, a.PlanImport(t, file).ID)
 }
 
 // PlanImport uploads a file of any supported format and returns the import after its dry run. file is the content, not a path.
-func (a *App) PlanImport(t testing.TB, file string) api.Import {
+func (a *App) PlanImport(t testing.TB, file string) site.Import {
 	t.Helper()
-	return a.planImport(t, api.ImportRequest{Name: "tickets"}, []byte(file), api.ImportCorrections{})
+	return a.planImport(t, site.ImportRequest{Name: "tickets"}, []byte(file), site.ImportCorrections{})
 }
 
 // planImport uploads a file in chunks with format detection, and returns the import after a dry run with the corrections.
-func (a *App) planImport(t testing.TB, request api.ImportRequest, file []byte, corrections api.ImportCorrections) api.Import {
+func (a *App) planImport(t testing.TB, request site.ImportRequest, file []byte, corrections site.ImportCorrections) site.Import {
 	t.Helper()
 	imports := a.Services().Exchange
-	request.As, request.Size = api.ImportAuto, int64(len(file))
+	request.As, request.Size = site.ImportAuto, int64(len(file))
 	started, err := imports.Begin(t.Context(), request)
 	if err != nil {
 		t.Fatal(err)
@@ -58,7 +58,7 @@ func (a *App) planImport(t testing.TB, request api.ImportRequest, file []byte, c
 }
 
 // ReplanImport makes a dry run of an uploaded import with the given corrections and returns the import after it.
-func (a *App) ReplanImport(t testing.TB, id string, corrections api.ImportCorrections) api.Import {
+func (a *App) ReplanImport(t testing.TB, id string, corrections site.ImportCorrections) site.Import {
 	t.Helper()
 	if err := a.Services().Exchange.Plan(t.Context(), id, "", corrections); err != nil {
 		t.Fatal(err)
@@ -67,7 +67,7 @@ func (a *App) ReplanImport(t testing.TB, id string, corrections api.ImportCorrec
 }
 
 // RunImport runs a planned import and waits until its records are committed.
-func (a *App) RunImport(t testing.TB, id string) api.Import {
+func (a *App) RunImport(t testing.TB, id string) site.Import {
 	t.Helper()
 	if err := a.Services().Exchange.Run(t.Context(), id); err != nil {
 		t.Fatal(err)
@@ -78,9 +78,9 @@ func (a *App) RunImport(t testing.TB, id string) api.Import {
 }
 
 // waitForImport waits until an import reaches a state and returns it. It fails the test if the import fails or is cancelled.
-func (a *App) waitForImport(t testing.TB, id, state string) api.Import {
+func (a *App) waitForImport(t testing.TB, id, state string) site.Import {
 	t.Helper()
-	return waittest.For(t, "the import to be "+state, func() (api.Import, bool) {
+	return waittest.For(t, "the import to be "+state, func() (site.Import, bool) {
 		current, err := a.Services().Exchange.Import(id)
 		if err != nil {
 			t.Fatal(err)

@@ -13,6 +13,8 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/core/waittest"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // Phone makes API requests as a person's paired phone. The leader accepts its edits if the device is a node or the person's own.
@@ -24,7 +26,7 @@ type Phone struct {
 // PhoneAction is an entry of a phone's outbox, and the body of the request that sends it.
 type PhoneAction struct {
 	Name string `json:"-"`
-	api.PhoneActionRequest[any]
+	web.PhoneActionRequest[any]
 }
 
 // Path returns the action's route.
@@ -32,12 +34,12 @@ func (a PhoneAction) Path() string { return "/phone/actions/" + a.Name }
 
 // OnPhone returns a person's phone, which sees no restricted records.
 func (a *App) OnPhone(personID string) *Phone {
-	return a.OnPhoneAs(api.Principal{Person: uuid.MustParse(personID), Phone: uuid.New()})
+	return a.OnPhoneAs(site.Principal{Person: uuid.MustParse(personID), Phone: uuid.New()})
 }
 
 // OnPhoneAs is [App.OnPhone] for a principal with a given scope or sign-in method.
-func (a *App) OnPhoneAs(principal api.Principal) *Phone {
-	principal.Channel = api.Phone
+func (a *App) OnPhoneAs(principal site.Principal) *Phone {
+	principal.Channel = site.Phone
 	return &Phone{App: a.via(principal)}
 }
 
@@ -48,15 +50,15 @@ func (p *Phone) NewAction(name, recordID string, input any) PhoneAction {
 	if now := p.Services().Now().Truncate(time.Millisecond); now.After(p.last) {
 		p.last = now
 	}
-	return PhoneAction{name, api.PhoneActionRequest[any]{ID: uuid.NewString(), At: p.last, Record: recordID, Input: input}}
+	return PhoneAction{name, web.PhoneActionRequest[any]{ID: uuid.NewString(), At: p.last, Record: recordID, Input: input}}
 }
 
 // Send repeats an action until it is committed or parked, as the app does.
-func (p *Phone) Send(t testing.TB, action PhoneAction) (result api.PhoneActionResult) {
+func (p *Phone) Send(t testing.TB, action PhoneAction) (result site.PhoneActionResult) {
 	t.Helper()
 	waittest.True(t, "the action to be decided", func() bool {
-		result = Post[api.PhoneActionResult](t, p.App, action.Path(), action)
-		return result.State != api.PhoneTentative
+		result = Post[site.PhoneActionResult](t, p.App, action.Path(), action)
+		return result.State != site.PhoneTentative
 	})
 	return result
 }
@@ -65,16 +67,16 @@ func (p *Phone) Send(t testing.TB, action PhoneAction) (result api.PhoneActionRe
 func (p *Phone) Do(t testing.TB, name, recordID string, input any) PhoneAction {
 	t.Helper()
 	action := p.NewAction(name, recordID, input)
-	if result := p.Send(t, action); result.State != api.PhoneCommitted {
+	if result := p.Send(t, action); result.State != site.PhoneCommitted {
 		t.Fatalf("the action %s is %s: %v", name, result.State, result.Detail)
 	}
 	return action
 }
 
 // PhoneFile returns the description of a file for an action's input.
-func PhoneFile(name, media string, content []byte) api.PhoneFile {
+func PhoneFile(name, media string, content []byte) site.PhoneFile {
 	sum := sha256.Sum256(content)
-	return api.PhoneFile{Name: name, Media: media, Size: int64(len(content)), SHA256: hex.EncodeToString(sum[:])}
+	return site.PhoneFile{Name: name, Media: media, Size: int64(len(content)), SHA256: hex.EncodeToString(sum[:])}
 }
 
 // Upload sends the content of an action's file.
@@ -91,5 +93,5 @@ func (p *Phone) Upload(t testing.TB, action PhoneAction, content []byte) {
 // PhoneData downloads a dataset.
 func PhoneData[T any](t testing.TB, p *Phone, name string) T {
 	t.Helper()
-	return *Get[api.PhoneData[T]](t, p.App, "/phone/data/"+name).Data
+	return *Get[web.PhoneData[T]](t, p.App, "/phone/data/"+name).Data
 }

@@ -5,22 +5,23 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // InBrowser is like [App.As] for a person who has signed in at the gateway.
 func (a *App) InBrowser(personID string) *App {
-	return a.via(api.Principal{Person: uuid.MustParse(personID), Channel: api.Browser})
+	return a.via(site.Principal{Person: uuid.MustParse(personID), Channel: site.Browser})
 }
 
 // WithToken is like [App.As] for a script whose API token acts as a person, within a scope.
-func (a *App) WithToken(personID string, scope api.Scope) *App {
-	return a.via(api.Principal{Person: uuid.MustParse(personID), Channel: api.Token, Scope: &scope})
+func (a *App) WithToken(personID string, scope site.Scope) *App {
+	return a.via(site.Principal{Person: uuid.MustParse(personID), Channel: site.Token, Scope: &scope})
 }
 
 // via returns a copy of a whose API requests are made by a principal.
-func (a *App) via(principal api.Principal) *App {
-	return a.Through(api.ServeAs(a.Handler(), principal))
+func (a *App) via(principal site.Principal) *App {
+	return a.Through(web.ServeAs(a.Handler(), principal))
 }
 
 // Through returns a copy of a whose API requests go to handler, such as an API with routes that only a test defines.

@@ -5,16 +5,16 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
+	"holdfast/backend/site"
 )
 
 // Create creates a record through the API, moves it through the given statuses and returns its id. It does not wait for the commit.
 func (a *App) Create(t testing.TB, kind string, fields Fields, statuses ...string) string {
 	t.Helper()
-	id := Post[api.RecordView](t, a, "/records/"+kind, Fields{"fields": fields}).ID
+	id := Post[site.RecordView](t, a, "/records/"+kind, Fields{"fields": fields}).ID
 	a.Transition(t, id, statuses...)
 	return id
 }
@@ -22,7 +22,7 @@ func (a *App) Create(t testing.TB, kind string, fields Fields, statuses ...strin
 // Edit saves one edit through the API. It does not wait for the commit.
 func (a *App) Edit(t testing.TB, id string, operations ...Fields) {
 	t.Helper()
-	Post[api.RecordView](t, a, "/records/"+id+"/changes", EditBody(operations...))
+	Post[site.RecordView](t, a, "/records/"+id+"/changes", EditBody(operations...))
 }
 
 // CommitEdit applies the operations to a record as one edit and waits until it is committed.

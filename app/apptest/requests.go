@@ -8,13 +8,13 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/app/api"
+	"holdfast/backend/web"
 )
 
 // Fields is a JSON object: the fields of a record, one operation of an edit, or a whole request body.
 type Fields = map[string]any
 
-// Request calls the API and returns the response, whatever its status. path is relative to api.Base, body is sent as JSON, and headers
+// Request calls the API and returns the response, whatever its status. path is relative to web.Base, body is sent as JSON, and headers
 // are pairs of name and value.
 //
 // It first lets the lists catch up with the store, as the interface does by reloading after each edit. Benchmarks skip that wait.
@@ -27,7 +27,7 @@ func (a *App) Request(t testing.TB, method, path string, body any, headers ...st
 	if err != nil {
 		t.Fatal(err)
 	}
-	request := httptest.NewRequest(method, api.Base+path, bytes.NewReader(raw))
+	request := httptest.NewRequest(method, web.Base+path, bytes.NewReader(raw))
 	request.Header.Set("Content-Type", "application/json")
 	for i := 0; i < len(headers); i += 2 {
 		request.Header.Set(headers[i], headers[i+1])

@@ -4,13 +4,13 @@ import (
 	"maps"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/ticket"
 	ticketservice "holdfast/backend/itsm/ticket/service"
+	"holdfast/backend/site"
 )
 
 // ReportedTitle is the title of the incidents that [App.ReportIncident] creates.
@@ -48,9 +48,9 @@ func (a *App) Resolve(t testing.TB, id, serviceID string) {
 }
 
 // Merge merges a ticket into the one with the id into. A nil into separates it again.
-func (a *App) Merge(t testing.TB, id record.ID, into any) api.BulkEditResult {
+func (a *App) Merge(t testing.TB, id record.ID, into any) site.BulkEditResult {
 	t.Helper()
-	return Post[api.BulkEditResult](t, a, "/records/changes", Fields{
+	return Post[site.BulkEditResult](t, a, "/records/changes", Fields{
 		"records": []string{id.String()}, "action": "merge",
 		"changes": []Fields{{"op": "set", "field": ticket.FieldMergedInto, "value": into}},
 	})
@@ -77,11 +77,11 @@ func (a *App) CreateLiveService(t testing.TB, title string) string {
 }
 
 // ApprovePending waits until the device's user has exactly one pending approval, approves it and returns it as it was before the vote.
-func (a *App) ApprovePending(t testing.TB) api.ApprovalView {
+func (a *App) ApprovePending(t testing.TB) site.ApprovalView {
 	t.Helper()
-	pending := waittest.Len(t, "pending approvals", 1, func() []api.PendingApproval {
-		return Get[api.PendingApprovals](t, a, "/approvals").Records
+	pending := waittest.Len(t, "pending approvals", 1, func() []site.PendingApproval {
+		return Get[site.PendingApprovals](t, a, "/approvals").Records
 	})[0]
-	Post[api.RecordView](t, a, "/records/"+pending.Record.ID+"/vote", Fields{"approve": true, "round": pending.Approval.Round})
+	Post[site.RecordView](t, a, "/records/"+pending.Record.ID+"/vote", Fields{"approve": true, "round": pending.Approval.Round})
 	return pending.Approval
 }

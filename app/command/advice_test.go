@@ -4,16 +4,17 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/itsm/update"
 	updateapi "holdfast/backend/itsm/update/httpapi"
+	updateservice "holdfast/backend/itsm/update/service"
+	"holdfast/backend/site"
 )
 
 func TestAnImportClaimsToHaveEverythingOnlyIfNothingWasSkipped(t *testing.T) {
-	for _, reasons := range [][]api.SyncError{nil, {{Code: "bundle_too_new"}}} {
+	for _, reasons := range [][]site.SyncError{nil, {{Code: "bundle_too_new"}}} {
 		var out strings.Builder
-		printImported(printer{Writer: &out}, &api.BundleInfo{Taken: []api.BundleSpaceResult{{Why: reasons}}}, i18n.Verbatim)
+		printImported(printer{Writer: &out}, &site.BundleInfo{Taken: []site.BundleSpaceResult{{Why: reasons}}}, i18n.Verbatim)
 		if strings.Contains(out.String(), "already has everything") != (reasons == nil) {
 			t.Errorf("with the reasons %v:\n%s", reasons, &out)
 		}
@@ -22,10 +23,10 @@ func TestAnImportClaimsToHaveEverythingOnlyIfNothingWasSkipped(t *testing.T) {
 
 func TestInstallingIsAdvisedOnlyOnceThePackageHasArrived(t *testing.T) {
 	for status, want := range map[update.Status]string{
-		updateapi.Ready: "To install the update", updateapi.Downloading: "", update.Available: "To download the package",
+		updateservice.Ready: "To install the update", updateservice.Downloading: "", update.Available: "To download the package",
 	} {
 		var out strings.Builder
-		writeUpdates(printer{Writer: &out}, updateapi.SoftwareUpdates{Updates: []updateapi.SoftwareUpdate{{Status: status}}})
+		writeUpdates(printer{Writer: &out}, updateapi.SoftwareUpdates{Updates: []updateservice.SoftwareUpdate{{Status: status}}})
 		if !strings.Contains(out.String(), want) || want == "" && strings.Contains(out.String(), "update install") {
 			t.Errorf("%s:\n%s", status, &out)
 		}

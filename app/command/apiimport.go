@@ -18,6 +18,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/itsm/migration"
 	migrationapi "holdfast/backend/itsm/migration/httpapi"
+	migrationservice "holdfast/backend/itsm/migration/service"
 )
 
 // apiImport is an import by API that a command works on.
@@ -25,7 +26,7 @@ type apiImport struct {
 	e      *environment
 	conn   *client
 	id     string
-	status migrationapi.APIImportStatus
+	status migrationservice.APIImportStatus
 }
 
 // apiImportCommand builds "holdfast api-import" with its subcommands. The settings are a record, which "holdfast new" creates.
@@ -73,7 +74,7 @@ func apiImportCommand(e *environment) *cobra.Command {
 }
 
 func (i *apiImport) refresh(ctx context.Context) error {
-	i.status = migrationapi.APIImportStatus{}
+	i.status = migrationservice.APIImportStatus{}
 	return i.conn.call(ctx, http.MethodGet, "/api-imports/"+i.id, nil, &i.status)
 }
 
@@ -171,7 +172,7 @@ func (i *apiImport) run(ctx context.Context, action string) error {
 // report prints the status with all differences. It returns the import's error, or errFindings if there are differences.
 func (i *apiImport) report(ctx context.Context) error {
 	result := struct {
-		migrationapi.APIImportStatus
+		migrationservice.APIImportStatus
 		Differences []migrationapi.APIImportDifference `json:"differences"`
 	}{i.status, []migrationapi.APIImportDifference{}}
 	for page, pages := 1, 1; page <= pages && i.status.Reconciliation != nil; page++ {
@@ -206,7 +207,7 @@ func (i *apiImport) report(ctx context.Context) error {
 }
 
 // describeAPIImport says in one line what an import is doing.
-func describeAPIImport(status *migrationapi.APIImportStatus) i18n.Text {
+func describeAPIImport(status *migrationservice.APIImportStatus) i18n.Text {
 	p := status.Progress
 	done := fmt.Sprint(p.Done)
 	if p.Total > 0 {

@@ -26,6 +26,7 @@ import (
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/sla"
+	"holdfast/backend/site"
 )
 
 // newCommand builds "holdfast new", which creates a record from field=value arguments, adds its links and prints it once it is committed
@@ -48,7 +49,7 @@ func (e *environment) newCommand() *cobra.Command {
 				if err != nil {
 					return err
 				}
-				var created api.RecordView
+				var created site.RecordView
 				if err := conn.call(
 					c.Context(), http.MethodPost, "/records/"+kind.Name, map[string]any{"fields": fields}, &created,
 				); err != nil {
@@ -108,7 +109,7 @@ func editRecord(ctx context.Context, conn *client, kind *api.KindDetail, found *
 		return nil
 	}
 	changes, err := buildOperations(ctx, conn, kind, found, typed)
-	if err != nil {
+	if err != nil || len(changes) == 0 {
 		return err
 	}
 	if err := checkReachable(ctx, conn, found, changes[len(changes)-1]); err != nil {
@@ -150,7 +151,7 @@ func (e *environment) printWhenCommitted(ctx context.Context, conn *client, id s
 
 // assignment is a parsed argument of the form field=value, field+=value or field-=value.
 type assignment struct {
-	field api.FieldMeta
+	field site.FieldMeta
 	sign  byte // '+', '-' or 0
 	value string
 }
@@ -183,20 +184,20 @@ func parseAssignment(kind *api.KindDetail, typed string) (assignment, error) {
 
 // findField returns the index of the field with a name or label, or -1. "title" and "name" both find the kind's title field.
 func findField(kind *api.KindDetail, word string) int {
-	isNamed := func(f api.FieldMeta) bool {
+	isNamed := func(f site.FieldMeta) bool {
 		return f.Name == word || f.Name == record.CustomFieldPrefix+word || strings.EqualFold(f.Label, word)
 	}
 	at := slices.IndexFunc(kind.Fields, isNamed)
 	if at < 0 {
-		at = slices.IndexFunc(kind.Fields, func(f api.FieldMeta) bool {
+		at = slices.IndexFunc(kind.Fields, func(f site.FieldMeta) bool {
 			return formerlabel.Contains(formerlabel.OfField(kind.Name, f.Name), word)
 		})
 	}
 	if at < 0 && record.IsTitleAlias(strings.ToLower(word)) {
-		at = slices.IndexFunc(kind.Fields, func(f api.FieldMeta) bool { return f.Name == kind.Title })
+		at = slices.IndexFunc(kind.Fields, func(f site.FieldMeta) bool { return f.Name == kind.Title })
 	}
 	if at < 0 && word != "" {
-		at = slices.IndexFunc(kind.Fields, func(f api.FieldMeta) bool {
+		at = slices.IndexFunc(kind.Fields, func(f site.FieldMeta) bool {
 			return strings.EqualFold(f.Name, word) || isTranslationOf(f.Label, word)
 		})
 	}
@@ -279,6 +280,9 @@ func parseInitialFields(ctx context.Context, conn *client, kind *api.KindDetail,
 			return nil, err
 		}
 		if a.field.Rule == string(record.RuleSet) {
+			if value == nil {
+				continue
+			}
 			members, _ := fields[a.field.Name].([]any)
 			value = append(members, value)
 		}
@@ -291,9 +295,9 @@ func parseInitialFields(ctx context.Context, conn *client, kind *api.KindDetail,
 // requires.
 func buildOperations(
 	ctx context.Context, conn *client, kind *api.KindDetail, found *api.RecordDetail, typed []string,
-) ([]api.MutationRequest, error) {
-	var operations []api.MutationRequest
-	var step *api.MutationRequest
+) ([]site.MutationRequest, error) {
+	var operations []site.MutationRequest
+	var step *site.MutationRequest
 	for _, argument := range typed {
 		a, err := parseAssignment(kind, argument)
 		if err != nil {
@@ -304,6 +308,12 @@ func buildOperations(
 			return nil, err
 		}
 		operation := operationFor(&a, value, found)
+		if operation.Op == string(record.OpAdd) && value == nil {
+			if a.sign == 0 {
+				operations = append(operations, clearSet(found, a.field.Name)...)
+			}
+			continue
+		}
 		if operation.Op == string(record.OpTransition) {
 			step = &operation
 			continue
@@ -314,7 +324,7 @@ func buildOperations(
 		return operations, nil
 	}
 	step.With = map[string]any{}
-	operations = slices.DeleteFunc(operations, func(w api.MutationRequest) bool {
+	operations = slices.DeleteFunc(operations, func(w site.MutationRequest) bool {
 		ofSet := w.Op == string(record.OpAdd) || w.Op == string(record.OpRemove) // a transition carries only one value per field
 		required := !ofSet && isRequiredByTransition(kind, found, step.To, w.Field)
 		if required {
@@ -325,11 +335,22 @@ func buildOperations(
 	return append(operations, *step), nil
 }
 
+// clearSet returns the operations that remove every member of a record's set field.
+func clearSet(found *api.RecordDetail, name string) (removals []site.MutationRequest) {
+	if at := slices.IndexFunc(found.Fields, func(f site.FieldView) bool { return f.Name == name }); at >= 0 {
+		members, _ := found.Fields[at].Value.([]any)
+		for _, member := range members {
+			removals = append(removals, site.MutationRequest{Op: string(record.OpRemove), Field: name, Value: member})
+		}
+	}
+	return removals
+}
+
 // isRequiredByTransition reports whether the transition to a state requires a field. If the state is not directly reachable, it reports
 // whether any transition does.
 func isRequiredByTransition(kind *api.KindDetail, found *api.RecordDetail, state, field string) bool {
 	if at := findTransition(found, state); at >= 0 {
-		return slices.ContainsFunc(found.Next[at].Required, func(f api.FormField) bool { return f.Name == field })
+		return slices.ContainsFunc(found.Next[at].Required, func(f site.FormField) bool { return f.Name == field })
 	}
 	return slices.ContainsFunc(kind.States, func(s api.StateDetail) bool {
 		return slices.ContainsFunc(s.Steps, func(step api.StateTransition) bool { return slices.Contains(step.Required, field) })
@@ -338,28 +359,28 @@ func isRequiredByTransition(kind *api.KindDetail, found *api.RecordDetail, state
 
 // findTransition returns the index of the record's available transition to a state, or -1.
 func findTransition(found *api.RecordDetail, state string) int {
-	return slices.IndexFunc(found.Next, func(s api.Transition) bool { return s.To == state })
+	return slices.IndexFunc(found.Next, func(s site.Transition) bool { return s.To == state })
 }
 
 // checkReachable refuses a transition to a state that, according to a dry run, cannot be reached from the current one. The leader would
 // only park such an edit for review. It checks nothing if step is not a transition, or if the record offers no transitions at all.
-func checkReachable(ctx context.Context, conn *client, found *api.RecordDetail, step api.MutationRequest) error {
+func checkReachable(ctx context.Context, conn *client, found *api.RecordDetail, step site.MutationRequest) error {
 	if step.Op != string(record.OpTransition) || len(found.Next) == 0 || findTransition(found, step.To) >= 0 {
 		return nil
 	}
-	var dryRun api.BulkEditResult
-	asked := map[string]any{"records": []string{found.ID}, "changes": []api.MutationRequest{step}, "dry": true}
+	var dryRun site.BulkEditResult
+	asked := map[string]any{"records": []string{found.ID}, "changes": []site.MutationRequest{step}, "dry": true}
 	if err := conn.call(ctx, http.MethodPost, "/records/changes", asked, &dryRun); err != nil {
 		return err
 	}
-	if slices.ContainsFunc(dryRun.Reasons, func(r api.BulkRejection) bool { return r.Code == string(workflow.NotAllowed) }) {
+	if slices.ContainsFunc(dryRun.Reasons, func(r site.BulkRejection) bool { return r.Code == string(workflow.NotAllowed) }) {
 		return unreachableStateError(found, step)
 	}
 	return nil
 }
 
 // unreachableStateError lists the transitions that are available instead of the requested one.
-func unreachableStateError(found *api.RecordDetail, step api.MutationRequest) error {
+func unreachableStateError(found *api.RecordDetail, step site.MutationRequest) error {
 	now := ""
 	for _, field := range found.Fields {
 		if field.Name == step.Field {
@@ -382,7 +403,7 @@ func unreachableStateError(found *api.RecordDetail, step api.MutationRequest) er
 }
 
 // withTransitionFieldsHint adds example arguments for the missing fields to the error of a refused transition.
-func withTransitionFieldsHint(err error, found *api.RecordDetail, changes []api.MutationRequest) error {
+func withTransitionFieldsHint(err error, found *api.RecordDetail, changes []site.MutationRequest) error {
 	if err == nil || fault.CodeOf(err) != workflow.FieldMissing {
 		return err
 	}
@@ -393,7 +414,7 @@ func withTransitionFieldsHint(err error, found *api.RecordDetail, changes []api.
 			continue
 		}
 		for _, asked := range found.Next[at].Required {
-			filled := slices.ContainsFunc(found.Fields, func(f api.FieldView) bool {
+			filled := slices.ContainsFunc(found.Fields, func(f site.FieldView) bool {
 				return f.Name == asked.Name && f.Value != nil && f.Value != ""
 			})
 			if change.With[asked.Name] == nil && !filled {
@@ -418,7 +439,7 @@ func withRequiredFieldsHint(err error, kind *api.KindDetail, fields map[string]a
 	if !fault.Is(err, workflow.FieldMissing) {
 		return err
 	}
-	matches := func(when api.ShownWhen) bool { return slices.Contains(when.Values, fmt.Sprint(fields[when.Field])) }
+	matches := func(when site.ShownWhen) bool { return slices.Contains(when.Values, fmt.Sprint(fields[when.Field])) }
 	var typed []string
 	for _, field := range kind.Fields {
 		shown := len(field.ShownWhen) == 0 || slices.ContainsFunc(field.ShownWhen, matches)
@@ -440,7 +461,7 @@ func withRequiredFieldsHint(err error, kind *api.KindDetail, fields map[string]a
 }
 
 // exampleValues joins up to twelve choice keys with "|". It ends in an ellipsis if there are more, or none.
-func exampleValues(choices []api.Choice) string {
+func exampleValues(choices []site.Choice) string {
 	keys := make([]string, 0, len(choices))
 	for _, choice := range choices {
 		keys = append(keys, choice.Key)
@@ -455,15 +476,15 @@ func exampleValues(choices []api.Choice) string {
 // operationFor converts an assignment into the operation that suits its field's merge rule: a transition for a state, a text edit for
 // merged text, an add or (with a minus sign) a removal for a set, an append for a list, and otherwise a plain set. The seen edits and the
 // base text come from found, the record as it was fetched.
-func operationFor(a *assignment, value any, found *api.RecordDetail) api.MutationRequest {
-	operation := api.MutationRequest{Op: string(record.OpSet), Field: a.field.Name, Value: value}
-	at := slices.IndexFunc(found.Fields, func(f api.FieldView) bool { return f.Name == a.field.Name })
+func operationFor(a *assignment, value any, found *api.RecordDetail) site.MutationRequest {
+	operation := site.MutationRequest{Op: string(record.OpSet), Field: a.field.Name, Value: value}
+	at := slices.IndexFunc(found.Fields, func(f site.FieldView) bool { return f.Name == a.field.Name })
 	if at >= 0 {
 		operation.Seen = found.Fields[at].Seen
 	}
 	switch record.Rule(a.field.Rule) {
 	case record.RuleState:
-		return api.MutationRequest{Op: string(record.OpTransition), Field: a.field.Name, To: fmt.Sprint(value)}
+		return site.MutationRequest{Op: string(record.OpTransition), Field: a.field.Name, To: fmt.Sprint(value)}
 	case record.RuleText:
 		operation.Op = string(record.OpText)
 		if at >= 0 {
@@ -482,7 +503,7 @@ func operationFor(a *assignment, value any, found *api.RecordDetail) api.Mutatio
 
 // parseValue converts an argument into a value of the field's type, looking up a referenced record or "me" through the API. An empty
 // argument clears the field, and a read-only field is refused.
-func parseValue(ctx context.Context, conn *client, field *api.FieldMeta, word string) (any, error) {
+func parseValue(ctx context.Context, conn *client, field *site.FieldMeta, word string) (any, error) {
 	const op = "command.value"
 	if field.ReadOnly {
 		return nil, fault.New(
@@ -555,7 +576,7 @@ func parseValue(ctx context.Context, conn *client, field *api.FieldMeta, word st
 }
 
 // unknownReferenceError explains what to do when a field refers to a person or record that does not exist.
-func unknownReferenceError(field *api.FieldMeta, word string) error {
+func unknownReferenceError(field *site.FieldMeta, word string) error {
 	if field.Target == "" { // the field accepts every record type, so there is no command to suggest
 		return fault.New(fault.NotFound, "command.value", i18n.T(
 			"command.unknownReferenceOfAnyKind",
@@ -602,7 +623,7 @@ func currentPersonID(ctx context.Context, conn *client) (any, error) {
 }
 
 // parseInstant parses a date with an optional time, in the site's time zone unless it has an offset, and returns it as RFC 3339 text.
-func parseInstant(field *api.FieldMeta, word string, zone *time.Location) (any, error) {
+func parseInstant(field *site.FieldMeta, word string, zone *time.Location) (any, error) {
 	if day, err := sla.ParseDate(word); err == nil && field.Day { // midnight does not exist on every day
 		return day.Stored(zone).UTC().Format(time.RFC3339), nil
 	}
@@ -624,7 +645,7 @@ func parseInstant(field *api.FieldMeta, word string, zone *time.Location) (any, 
 }
 
 // parseChoice returns the key of the choice with a key or label. Fields without fixed choices accept any text.
-func parseChoice(field *api.FieldMeta, word string) (any, error) {
+func parseChoice(field *site.FieldMeta, word string) (any, error) {
 	choices := make([]i18n.Text, 0, len(field.Choices))
 	for _, choice := range field.Choices {
 		if strings.EqualFold(choice.Key, word) || strings.EqualFold(choice.Label, word) {
@@ -635,10 +656,10 @@ func parseChoice(field *api.FieldMeta, word string) (any, error) {
 	if len(choices) == 0 || field.Type != string(record.TypeChoice) {
 		return word, nil
 	}
-	if at := slices.IndexFunc(field.Choices, func(c api.Choice) bool { return isTranslationOf(c.Label, word) }); at >= 0 {
+	if at := slices.IndexFunc(field.Choices, func(c site.Choice) bool { return isTranslationOf(c.Label, word) }); at >= 0 {
 		return field.Choices[at].Key, nil
 	}
-	if keys := api.KeysByFormerLabel(field.Choices, field.Name, word); len(keys) > 0 {
+	if keys := site.KeysByFormerLabel(field.Choices, field.Name, word); len(keys) > 0 {
 		return keys[0], nil
 	}
 	return nil, fault.New(
@@ -697,7 +718,7 @@ func resolveRecordID(ctx context.Context, conn *client, word, kind string) (stri
 }
 
 // displayNumber returns the hit's number, or its provisional number if it has none yet.
-func displayNumber(hit api.SearchHit) string {
+func displayNumber(hit site.SearchHit) string {
 	if hit.Number != nil {
 		return *hit.Number
 	}
@@ -706,26 +727,30 @@ func displayNumber(hit api.SearchHit) string {
 
 // bestMatches returns the hits that match a word most exactly. A full number or title beats a number without its zeros, and a ticket's
 // own number beats a former one. If no number or title matches, it returns all hits, or none for a word that consists of digits.
-func bestMatches(hits []api.SearchHit, word string) []api.SearchHit {
-	own := func(same func(number, word string) bool) func(api.SearchHit) bool {
-		return func(hit api.SearchHit) bool { return same(displayNumber(hit), word) }
+func bestMatches(hits []site.SearchHit, word string) []site.SearchHit {
+	own := func(same func(number, word string) bool) func(site.SearchHit) bool {
+		return func(hit site.SearchHit) bool { return same(displayNumber(hit), word) }
 	}
-	former := func(same func(number, word string) bool) func(api.SearchHit) bool {
-		return func(hit api.SearchHit) bool {
+	former := func(same func(number, word string) bool) func(site.SearchHit) bool {
+		return func(hit site.SearchHit) bool {
 			return slices.ContainsFunc(hit.Formerly, func(number string) bool { return same(number, word) })
 		}
 	}
-	for _, matches := range []func(api.SearchHit) bool{
-		func(hit api.SearchHit) bool { return own(strings.EqualFold)(hit) || strings.EqualFold(hit.Title, word) },
+	for _, matches := range []func(site.SearchHit) bool{
+		func(hit site.SearchHit) bool {
+			return own(strings.EqualFold)(hit) || strings.EqualFold(hit.Title, word)
+		},
 		former(strings.EqualFold),
-		func(hit api.SearchHit) bool { return hit.Provisional != "" && strings.EqualFold(hit.Provisional, word) },
+		func(hit site.SearchHit) bool {
+			return hit.Provisional != "" && strings.EqualFold(hit.Provisional, word)
+		},
 		// a bare number usually means a ticket
-		func(hit api.SearchHit) bool { return ticket.IsTicket(hit.Kind) && own(matchesShortNumber)(hit) },
+		func(hit site.SearchHit) bool { return ticket.IsTicket(hit.Kind) && own(matchesShortNumber)(hit) },
 		own(matchesShortNumber),
 		former(matchesShortNumber),
 	} {
 		if slices.ContainsFunc(hits, matches) {
-			return slices.DeleteFunc(slices.Clone(hits), func(hit api.SearchHit) bool { return !matches(hit) })
+			return slices.DeleteFunc(slices.Clone(hits), func(hit site.SearchHit) bool { return !matches(hit) })
 		}
 	}
 	if _, digits := splitNumber(word); digits == word {

@@ -10,14 +10,15 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/workflow"
+	"holdfast/backend/site"
 )
 
 // A command that edits a record must find the intended one, or none.
 func TestRecordIsFoundByShortNumber(t *testing.T) {
-	hit := func(id, kind, number, title string, formerly ...string) api.SearchHit {
-		return api.SearchHit{ID: id, Kind: kind, Number: &number, Title: title, Formerly: formerly}
+	hit := func(id, kind, number, title string, formerly ...string) site.SearchHit {
+		return site.SearchHit{ID: id, Kind: kind, Number: &number, Title: title, Formerly: formerly}
 	}
-	hits := []api.SearchHit{
+	hits := []site.SearchHit{
 		hit("own", "incident", "INC-LYO-00057", "Printer"),
 		hit("article", "article", "KB-LYO-00057", "Passwords"),
 		hit("former", "incident", "INC-LYO-00003", "Scanner", "INC0000057"),
@@ -43,7 +44,7 @@ func TestUnknownFieldSuggestsTheNearest(t *testing.T) {
 	kind := &api.KindDetail{}
 	kind.Label = "Incident"
 	for _, name := range []string{"title", "channel", "resolution_text"} {
-		kind.Fields = append(kind.Fields, api.FieldMeta{Name: name, Label: map[string]string{"resolution_text": "Resolution"}[name]})
+		kind.Fields = append(kind.Fields, site.FieldMeta{Name: name, Label: map[string]string{"resolution_text": "Resolution"}[name]})
 	}
 	for typed, want := range map[string]string{
 		"chanel=phone":    `no field called “chanel”. Did you mean channel?`,
@@ -59,17 +60,17 @@ func TestUnknownFieldSuggestsTheNearest(t *testing.T) {
 
 func TestRefusedTransitionExplainsWhatToDo(t *testing.T) {
 	found := &api.RecordDetail{}
-	found.Fields = []api.FieldView{{Name: "status", Value: "new", Display: "New"}, {Name: "resolution_code"}}
-	found.Next = []api.Transition{
+	found.Fields = []site.FieldView{{Name: "status", Value: "new", Display: "New"}, {Name: "resolution_code"}}
+	found.Next = []site.Transition{
 		{
 			To:       "in_progress",
 			Label:    "Start work",
 			Allowed:  true,
-			Required: []api.FormField{{Name: "resolution_code", Choices: []api.Choice{{Key: "solved"}, {Key: "explained"}}}},
+			Required: []site.FormField{{Name: "resolution_code", Choices: []site.Choice{{Key: "solved"}, {Key: "explained"}}}},
 		},
 	}
-	step := func(to string) api.MutationRequest {
-		return api.MutationRequest{Op: "transition", Field: "status", To: to}
+	step := func(to string) site.MutationRequest {
+		return site.MutationRequest{Op: "transition", Field: "status", To: to}
 	}
 	if want, err := "There is no transition from “New” to approved. Available transitions: in_progress (Start work).",
 		unreachableStateError(found, step("approved")); fault.SentenceOf(
@@ -78,7 +79,7 @@ func TestRefusedTransitionExplainsWhatToDo(t *testing.T) {
 		t.Errorf("it says %v, want %q", err, want)
 	}
 	missing := withTransitionFieldsHint(
-		fault.New(workflow.FieldMissing, "", i18n.Verbatim("It needs more.")), found, []api.MutationRequest{step("in_progress")},
+		fault.New(workflow.FieldMissing, "", i18n.Verbatim("It needs more.")), found, []site.MutationRequest{step("in_progress")},
 	)
 	if want := "resolution_code=solved|explained"; !strings.Contains(fault.SentenceOf(missing), want) {
 		t.Errorf("it asks for %q, want %q", fault.SentenceOf(missing), want)
@@ -89,7 +90,7 @@ func TestRefusedTransitionExplainsWhatToDo(t *testing.T) {
 func TestTitleAndNameAreUnderstoodForEveryKind(t *testing.T) {
 	for title, label := range map[string]string{"title": "Title", "name": "Name"} {
 		kind := &api.KindDetail{}
-		kind.Title, kind.Fields = title, []api.FieldMeta{{Name: "class", Label: "Class"}, {Name: title, Label: label}}
+		kind.Title, kind.Fields = title, []site.FieldMeta{{Name: "class", Label: "Class"}, {Name: title, Label: label}}
 		for _, word := range []string{"title", "name", "Name", "Title"} {
 			if a, err := parseAssignment(kind, word+"=x"); err != nil || a.field.Name != title {
 				t.Errorf("%s= sets %q, %v, want %s", word, a.field.Name, err, title)
@@ -104,7 +105,7 @@ func TestTitleAndNameAreUnderstoodForEveryKind(t *testing.T) {
 // Like the API, commands accept a custom field by its key in the configuration file.
 func TestCustomFieldIsFoundByItsKey(t *testing.T) {
 	kind := &api.KindDetail{}
-	kind.Fields = []api.FieldMeta{{Name: "title"}, {Name: "own_vendor_case", Label: "Case at the vendor"}}
+	kind.Fields = []site.FieldMeta{{Name: "title"}, {Name: "own_vendor_case", Label: "Case at the vendor"}}
 	for _, word := range []string{"vendor_case", "own_vendor_case", "Case at the vendor"} {
 		if a, err := parseAssignment(kind, word+"=C-77"); err != nil || a.field.Name != "own_vendor_case" {
 			t.Errorf("%s= sets %q, %v", word, a.field.Name, err)
@@ -153,11 +154,11 @@ func TestADayIsWrittenWithoutATime(t *testing.T) {
 
 func TestRefusedNewRecordListsMissingFields(t *testing.T) {
 	kind := &api.KindDetail{Asked: []string{"caller", "channel"}}
-	kind.Fields = []api.FieldMeta{
+	kind.Fields = []site.FieldMeta{
 		{Name: "title", Required: true},
 		{Name: "caller"},
-		{Name: "channel", Choices: []api.Choice{{Key: "phone"}, {Key: "email"}}},
-		{Name: "own_floor", Required: true, ShownWhen: []api.ShownWhen{{Field: "category", Values: []string{"hardware"}}}},
+		{Name: "channel", Choices: []site.Choice{{Key: "phone"}, {Key: "email"}}},
+		{Name: "own_floor", Required: true, ShownWhen: []site.ShownWhen{{Field: "category", Values: []string{"hardware"}}}},
 	}
 	err := withRequiredFieldsHint(
 		fault.New(workflow.FieldMissing, "", i18n.Verbatim("It needs more.")), kind, map[string]any{"caller_name": "Mia"},
@@ -169,7 +170,7 @@ func TestRefusedNewRecordListsMissingFields(t *testing.T) {
 
 func TestValuesAreRemovedOnlyFromSetsOfExistingRecords(t *testing.T) {
 	kind := &api.KindDetail{}
-	kind.Fields = []api.FieldMeta{
+	kind.Fields = []site.FieldMeta{
 		{Name: "title", Label: "Title", Rule: string(record.RuleRegister)},
 		{Name: "notes", Label: "Notes", Rule: string(record.RuleList)},
 		{Name: "tags", Label: "Tags", Rule: string(record.RuleSet)},
@@ -191,7 +192,7 @@ func TestValuesAreRemovedOnlyFromSetsOfExistingRecords(t *testing.T) {
 
 func TestANoteOnANewRecordIsRefusedWithAdvice(t *testing.T) {
 	kind := &api.KindDetail{}
-	kind.Fields = []api.FieldMeta{{Name: "notes", Label: "Notes", Rule: string(record.RuleList), Type: string(record.TypeEntry)}}
+	kind.Fields = []site.FieldMeta{{Name: "notes", Label: "Notes", Rule: string(record.RuleList), Type: string(record.TypeEntry)}}
 	_, err := parseInitialFields(t.Context(), nil, kind, []string{"notes+=Called back"})
 	if err == nil || !strings.Contains(fault.SentenceOf(err), "holdfast change") {
 		t.Errorf("the error is %v", err)
@@ -200,9 +201,19 @@ func TestANoteOnANewRecordIsRefusedWithAdvice(t *testing.T) {
 
 func TestUnknownReferenceSuggestsOnlyACompleteCommand(t *testing.T) {
 	for target, want := range map[string]string{"team": `holdfast new team title="HR"`, "": "Enter the number or the title"} {
-		got := fault.SentenceOf(unknownReferenceError(&api.FieldMeta{Label: "For", Target: target}, "HR"))
+		got := fault.SentenceOf(unknownReferenceError(&site.FieldMeta{Label: "For", Target: target}, "HR"))
 		if !strings.Contains(got, want) {
 			t.Errorf("for the record type %q it says %q, want %q", target, got, want)
 		}
+	}
+}
+
+func TestAnEmptyValueClearsASet(t *testing.T) {
+	kind, found := &api.KindDetail{}, &api.RecordDetail{}
+	kind.Fields = []site.FieldMeta{{Name: "tags", Label: "Tags", Rule: string(record.RuleSet)}}
+	found.Fields = []site.FieldView{{Name: "tags", Value: []any{"a", "b"}}}
+	got, err := buildOperations(t.Context(), nil, kind, found, []string{"tags=", "tags+="})
+	if err != nil || len(got) != 2 || got[0].Op != "remove" || got[1].Op != "remove" || got[1].Value != "b" {
+		t.Errorf("the operations are %+v (%v)", got, err)
 	}
 }

@@ -6,11 +6,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"holdfast/app/api"
+	"holdfast/app/node/recovery"
 	"holdfast/app/program"
-	"holdfast/app/recovery"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/site"
 )
 
 // backupCommand builds "holdfast backup", which writes an encrypted backup of this device and verifies it with a trial restore.
@@ -31,7 +31,7 @@ func (e *environment) backupCommand() *cobra.Command {
 				)
 			}
 			return e.withClient(c.Context(), func(conn *client) error {
-				var backup api.Backup
+				var backup site.Backup
 				if err := conn.call(c.Context(), http.MethodPost, "/sync/backup", map[string]string{"file": file}, &backup); err != nil {
 					return err
 				}

@@ -20,6 +20,7 @@ import (
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/site"
 	"holdfast/sync/bundle"
 )
 
@@ -38,7 +39,7 @@ func (e *environment) bundleCommand() *cobra.Command {
 }
 
 type bundleFlags struct {
-	request  api.WriteBundleRequest
+	request  site.WriteBundleRequest
 	device   string
 	partSize string
 }
@@ -120,7 +121,7 @@ func parseBytes(text string) (int64, error) {
 
 // exportResult is the JSON output of "bundle export".
 type exportResult struct {
-	api.BundleWriteResult
+	site.BundleWriteResult
 	Paths []string `json:"paths"`
 }
 
@@ -130,7 +131,7 @@ func (e *environment) exportBundle(ctx context.Context, conn *client, path strin
 	if err := resolveDevice(ctx, conn, &flags); err != nil {
 		return err
 	}
-	var j api.BundleJob
+	var j site.BundleJob
 	if err := conn.call(ctx, http.MethodPost, "/bundles", flags.request, &j); err != nil {
 		return err
 	}
@@ -181,11 +182,11 @@ func cancelBundleJob(conn *client, id string) {
 
 // waitForBundleJob polls a job until it has ended, and returns an error if the job failed or was cancelled. If ctx ends between polls, it
 // cancels the job.
-func (e *environment) waitForBundleJob(ctx context.Context, conn *client, id string) (api.BundleJob, error) {
+func (e *environment) waitForBundleJob(ctx context.Context, conn *client, id string) (site.BundleJob, error) {
 	ticker := time.NewTicker(pollInterval)
 	defer ticker.Stop()
 	for {
-		var j api.BundleJob
+		var j site.BundleJob
 		if err := conn.call(ctx, http.MethodGet, "/bundles/jobs/"+id, nil, &j); err != nil {
 			return j, err
 		}

@@ -13,9 +13,9 @@ import (
 	"strings"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/site"
 	"holdfast/sync/bundle"
 )
 
@@ -78,7 +78,7 @@ func (e *environment) readBundles(ctx context.Context, conn *client, args []stri
 	if err != nil {
 		return err
 	}
-	request := api.ReadBundleRequest{InspectOnly: inspect}
+	request := site.ReadBundleRequest{InspectOnly: inspect}
 	for _, file := range files {
 		id, err := uploadBundleFile(ctx, conn, file)
 		if err != nil {
@@ -86,7 +86,7 @@ func (e *environment) readBundles(ctx context.Context, conn *client, args []stri
 		}
 		request.Files = append(request.Files, id)
 	}
-	var j api.BundleJob
+	var j site.BundleJob
 	if err := conn.call(ctx, http.MethodPost, "/bundles/read", request, &j); err != nil {
 		return err
 	}
@@ -101,7 +101,7 @@ func (e *environment) readBundles(ctx context.Context, conn *client, args []stri
 
 // readError returns an error with the reason for each rejected file and the code of the first, or else, unless the bundles are only
 // inspected, the first bundle's problem. The other files were read regardless.
-func readError(read *api.BundleReadResult, inspect bool) error {
+func readError(read *site.BundleReadResult, inspect bool) error {
 	var code fault.Code
 	var reasons []i18n.Text
 	for _, file := range read.Files {
@@ -133,7 +133,7 @@ func uploadBundleFile(ctx context.Context, conn *client, path string) (string, e
 	if err != nil {
 		return "", err
 	}
-	announced := api.BundleFile{Name: filepath.Base(path), Size: info.Size()}
+	announced := site.BundleFile{Name: filepath.Base(path), Size: info.Size()}
 	if err := conn.call(ctx, http.MethodPost, "/bundles/files", announced, &announced); err != nil {
 		return "", err
 	}
@@ -163,15 +163,15 @@ func uploadBundleFile(ctx context.Context, conn *client, path string) (string, e
 
 // partHeader is the unencrypted information in a part, which a device outside the organisation can read too.
 type partHeader struct {
-	Name    string         `json:"name"`
-	Bundle  string         `json:"bundle,omitempty"`
-	Number  int            `json:"number,omitempty"`
-	Parts   int            `json:"parts,omitempty"`
-	Made    string         `json:"made,omitempty"`
-	Cluster string         `json:"cluster,omitempty"`
-	Device  string         `json:"device,omitempty"`
-	Bytes   int64          `json:"bytes,omitempty"`
-	Trouble *api.SyncError `json:"trouble,omitempty"`
+	Name    string          `json:"name"`
+	Bundle  string          `json:"bundle,omitempty"`
+	Number  int             `json:"number,omitempty"`
+	Parts   int             `json:"parts,omitempty"`
+	Made    string          `json:"made,omitempty"`
+	Cluster string          `json:"cluster,omitempty"`
+	Device  string          `json:"device,omitempty"`
+	Bytes   int64           `json:"bytes,omitempty"`
+	Trouble *site.SyncError `json:"trouble,omitempty"`
 }
 
 // inspectHeaders prints the unencrypted header of each part. It needs no data folder.
@@ -218,7 +218,7 @@ func readPartHeader(ctx context.Context, path string) (partHeader, error) {
 	defer file.Close()
 	part, err := bundle.Check(ctx, file)
 	if err != nil {
-		view.Trouble = &api.SyncError{Code: string(fault.CodeOf(err)), Sentence: fault.MessageOf(err)}
+		view.Trouble = &site.SyncError{Code: string(fault.CodeOf(err)), Sentence: fault.MessageOf(err)}
 		return view, fault.Wrap(err, fault.CodeOf(err), "command.bundle", withSubject(view.Name, fault.MessageOf(err)))
 	}
 	view.Bundle, view.Number, view.Parts, view.Made = part.Bundle.String(), part.Number, part.Parts, part.Made.Format(timeFormat)
@@ -229,7 +229,7 @@ func readPartHeader(ctx context.Context, path string) (partHeader, error) {
 const timeFormat = "2006-01-02 15:04:05Z07:00"
 
 // printExportResult prints the files that were written, their size and content, and how many devices can read them.
-func printExportResult(w printer, written *api.BundleWriteResult, paths []string, labels spaceLabels) {
+func printExportResult(w printer, written *site.BundleWriteResult, paths []string, labels spaceLabels) {
 	size := int64(0)
 	for _, part := range written.Parts {
 		size += part
@@ -256,7 +256,7 @@ func printExportResult(w printer, written *api.BundleWriteResult, paths []string
 }
 
 // printSpaces prints how many tentative and committed edits a bundle holds for each space, and its number of attachments.
-func printSpaces(w printer, spaces []api.BundleSpace, files int, labels spaceLabels) {
+func printSpaces(w printer, spaces []site.BundleSpace, files int, labels spaceLabels) {
 	for _, s := range spaces {
 		var committed i18n.Text
 		switch {
@@ -289,7 +289,7 @@ func printSpaceLine(w printer, space string, facts ...i18n.Text) {
 }
 
 // describeOrigin says who made a bundle, as far as that is known, and when.
-func describeOrigin(info *api.BundleInfo, zone *time.Location) i18n.Text {
+func describeOrigin(info *site.BundleInfo, zone *time.Location) i18n.Text {
 	author := i18n.Verbatim(info.Device.Name)
 	if author.IsZero() {
 		author = i18n.T("command.unnamedDevice", "device {{.id}}", "id", info.Device.ID)
@@ -303,7 +303,7 @@ func describeOrigin(info *api.BundleInfo, zone *time.Location) i18n.Text {
 }
 
 // printReadResult prints the refused files and then, for each bundle, its content if inspect is true or else what was imported.
-func printReadResult(w printer, read *api.BundleReadResult, inspect bool, labels spaceLabels, zone *time.Location) {
+func printReadResult(w printer, read *site.BundleReadResult, inspect bool, labels spaceLabels, zone *time.Location) {
 	for _, file := range read.Files {
 		if file.Trouble != nil {
 			w.println(i18n.T("command.fileRejected", "{{.file}} was rejected.", "file", file.Name)) // readError gives the reason
@@ -324,7 +324,7 @@ func printReadResult(w printer, read *api.BundleReadResult, inspect bool, labels
 }
 
 // printInspection prints a bundle's content or why it cannot be read, the sections encrypted for others, and the missing parts.
-func printInspection(w printer, info *api.BundleInfo, labels spaceLabels) {
+func printInspection(w printer, info *site.BundleInfo, labels spaceLabels) {
 	if info.Trouble != nil {
 		fmt.Fprintln(w, info.Trouble.Sentence)
 	} else {
@@ -340,7 +340,7 @@ func printInspection(w printer, info *api.BundleInfo, labels spaceLabels) {
 }
 
 // printMissingParts lists the missing and the present parts of an incomplete bundle. It prints nothing for a complete one.
-func printMissingParts(w printer, info *api.BundleInfo) {
+func printMissingParts(w printer, info *site.BundleInfo) {
 	if len(info.Missing) == 0 {
 		return
 	}
@@ -355,7 +355,7 @@ func printMissingParts(w printer, info *api.BundleInfo) {
 }
 
 // printImported prints what a bundle added, parked or skipped in each space, its new attachments and its missing parts.
-func printImported(w printer, info *api.BundleInfo, labels spaceLabels) {
+func printImported(w printer, info *site.BundleInfo, labels spaceLabels) {
 	if !info.Changed && len(info.Missing) == 0 && info.Trouble == nil && !hasSkippedData(info) {
 		w.println(i18n.T("command.bundleKnown", "This device already has everything in the bundle. Nothing was changed."))
 	}
@@ -389,6 +389,8 @@ func printImported(w printer, info *api.BundleInfo, labels spaceLabels) {
 }
 
 // hasSkippedData reports whether importing a bundle skipped anything. A skipped snapshot or section has a reason but no count.
-func hasSkippedData(info *api.BundleInfo) bool {
-	return slices.ContainsFunc(info.Taken, func(t api.BundleSpaceResult) bool { return t.Skipped+t.CommittedSkipped > 0 || len(t.Why) > 0 })
+func hasSkippedData(info *site.BundleInfo) bool {
+	return slices.ContainsFunc(info.Taken, func(t site.BundleSpaceResult) bool {
+		return t.Skipped+t.CommittedSkipped > 0 || len(t.Why) > 0
+	})
 }

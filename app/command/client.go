@@ -8,6 +8,7 @@ import (
 	"errors"
 	"io"
 	"io/fs"
+	"mime"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -17,11 +18,13 @@ import (
 	"github.com/spf13/pflag"
 
 	"holdfast/app/api"
-	"holdfast/app/browser"
-	"holdfast/backend/core/diskfile"
+	"holdfast/app/desktop/browser"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	reportingservice "holdfast/backend/itsm/reporting/service"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // client calls the API, either of the Holdfast that is running on the data folder or of an instance opened for this command.
@@ -38,8 +41,8 @@ type client struct {
 
 	flags *pflag.FlagSet // of the command, to name them in errors; may be nil
 
-	mark    *api.EditMark // taken before the first write
-	records []string      // the ids of the records that the command changes; none: any record
+	mark    *site.EditMark // taken before the first write
+	records []string       // the ids of the records that the command changes; none: any record
 }
 
 // connect connects to the running Holdfast, or opens the data folder itself, and signs in if HOLDFAST_USER or HOLDFAST_PIN is set. A folder
@@ -73,7 +76,7 @@ func (e *environment) newClient(transport http.RoundTripper, closeFunc func() er
 // noSiteError returns the error for a data folder that holds no site, with advice on what to do.
 func noSiteError(dataFolder string) error {
 	return fault.New(
-		api.CodeNotSetUp,
+		web.CodeNotSetUp,
 		"command.connect",
 		i18n.T(
 			"command.noSite",
@@ -185,12 +188,13 @@ func (c *client) send(ctx context.Context, method, path string, in any) (*http.R
 		}
 		content = bytes.NewReader(raw)
 	}
-	request, err := http.NewRequestWithContext(ctx, method, "http://holdfast"+api.Base+path, content)
+	request, err := http.NewRequestWithContext(ctx, method, "http://holdfast"+web.Base+path, content)
 	if err != nil {
 		return nil, err
 	}
 	request.Header.Set("Content-Type", "application/json")
 	request.Header.Set("User-Agent", api.CommandUserAgent)
+	request.Header.Set(web.FailureTrailer, "accept")
 	if c.signInToken != "" {
 		request.Header.Set(api.CommandHeader, c.signInToken)
 	}
@@ -212,10 +216,11 @@ func (c *client) send(ctx context.Context, method, path string, in any) (*http.R
 		)
 	}
 	if response.StatusCode < http.StatusBadRequest {
+		response.Body = checkedBody{response.Body, response}
 		return response, nil
 	}
 	defer response.Body.Close()
-	var problem api.Failure
+	var problem site.Failure
 	err = json.NewDecoder(response.Body).Decode(&problem)
 	if err != nil && response.StatusCode == http.StatusNotFound {
 		return nil, fault.Wrap(
@@ -240,16 +245,16 @@ func (c *client) send(ctx context.Context, method, path string, in any) (*http.R
 	return nil, fault.New(fault.Code(problem.Code), problem.Op, i18n.Verbatim(problem.Detail))
 }
 
-// download writes the response to a GET request into a file, atomically.
-func (c *client) download(ctx context.Context, path, file string) error {
+// download writes the response to a GET request into a file, atomically, and prints its warnings.
+func (c *client) download(ctx context.Context, path, file string, stderr printer) error {
 	response, err := c.send(ctx, http.MethodGet, path, nil)
 	if err != nil {
 		return err
 	}
 	defer response.Body.Close()
-	content, err := io.ReadAll(response.Body)
-	if err != nil {
-		return err
+	for _, header := range response.Header.Values(reportingservice.WarningHeader) {
+		decoded, _ := new(mime.WordDecoder).DecodeHeader(header) // one that cannot be decoded is printed as it is
+		stderr.warn(i18n.Verbatim(cmp.Or(decoded, header)))
 	}
-	return diskfile.Replace(file, content, 0o600)
+	return saveDownload(file, response.Body)
 }

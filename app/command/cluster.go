@@ -20,11 +20,12 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
+	"holdfast/backend/site"
 )
 
 // inviteCommand builds "holdfast invite", which creates an invite for a desktop or node and prints it with its expiry time.
 func (e *environment) inviteCommand() *cobra.Command {
-	request := api.InviteRequest{}
+	request := site.InviteRequest{}
 	var recoveryKey string
 	c := &cobra.Command{
 		Use: "invite", Short: e.text(i18n.T("command.inviteShort", "Create an invitation for a desktop or node")), Args: noArgs,
@@ -36,7 +37,7 @@ func (e *environment) inviteCommand() *cobra.Command {
 				}
 			}
 			return e.withWritingClient(c.Context(), func(conn *client) error {
-				var invite api.Invite
+				var invite site.Invite
 				var err error
 				if request.Person, err = conn.personID(c.Context(), request.Person); err == nil {
 					err = conn.call(c.Context(), http.MethodPost, "/sync/invites", request, &invite)
@@ -94,7 +95,7 @@ func (c *client) isEmbeddedNode(ctx context.Context) bool {
 }
 
 // inviteeRoleNotice says which role the invited person gets by joining. It is empty if they keep their roles, or if the device has no user.
-func (c *client) inviteeRoleNotice(ctx context.Context, request api.InviteRequest) i18n.Text {
+func (c *client) inviteeRoleNotice(ctx context.Context, request site.InviteRequest) i18n.Text {
 	if request.Person == "" {
 		if request.Role != identity.RoleDesktop {
 			return i18n.Text{}
@@ -108,7 +109,7 @@ func (c *client) inviteeRoleNotice(ctx context.Context, request api.InviteReques
 		// The invitation exists and is shown only once, so this must not fail the command.
 		return i18n.T("command.inviteeUnknown", "If the person has no role yet, they get the Technician role by joining.")
 	}
-	if slices.ContainsFunc(person.Fields, func(f api.FieldView) bool { return f.Name == identity.FieldRoles && f.Display != "" }) {
+	if slices.ContainsFunc(person.Fields, func(f site.FieldView) bool { return f.Name == identity.FieldRoles && f.Display != "" }) {
 		return i18n.Text{}
 	}
 	return i18n.T(
@@ -127,7 +128,7 @@ func (c *client) personID(ctx context.Context, nameOrID string) (string, error) 
 	}
 	var found, similar []string
 	for cursor, first := "", true; first || cursor != ""; first = false {
-		var page api.Page
+		var page site.Page
 		if err := c.call(ctx, http.MethodGet, "/people?limit=200&cursor="+url.QueryEscape(cursor), nil, &page); err != nil {
 			return "", err
 		}
@@ -197,7 +198,7 @@ func (e *environment) membersCommand() *cobra.Command {
 				case remove != "":
 					method, path = http.MethodPost, "/sync/members/"+remove+"/remove"
 				}
-				var members api.Members
+				var members site.Members
 				if err := conn.call(c.Context(), method, path, in, &members); err != nil {
 					return err
 				}
@@ -217,7 +218,7 @@ func (e *environment) membersCommand() *cobra.Command {
 }
 
 // printMembers prints the nodes as a table, followed by any notice, such as that there is no leader.
-func printMembers(w printer, members api.Members) {
+func printMembers(w printer, members site.Members) {
 	table := tabwriter.NewWriter(w, 0, 4, 2, ' ', 0)
 	fmt.Fprintln(table, w.headings(
 		i18n.T("command.columnID", "ID"),
@@ -244,7 +245,7 @@ func printMembers(w printer, members api.Members) {
 			"command.membersFromDesktop",
 			"This device is a desktop, which connects to one node at a time. Run this command on a node for details.",
 		))
-	case !slices.ContainsFunc(members.Members, func(m api.Member) bool { return m.Leader }):
+	case !slices.ContainsFunc(members.Members, func(m site.Member) bool { return m.Leader }):
 		w.println(i18n.T(
 			"command.noLeader",
 			"The cluster has no leader at the moment. If this lasts for a minute, a majority of the nodes is unreachable and no edits can be committed.",
@@ -256,7 +257,7 @@ func printMembers(w printer, members api.Members) {
 }
 
 // leaderCell returns the text of the LEADER column. A desktop does not know which node leads.
-func leaderCell(m *api.Member, fromDesktop bool) i18n.Text {
+func leaderCell(m *site.Member, fromDesktop bool) i18n.Text {
 	if fromDesktop {
 		return i18n.T("command.askNode", "ask a node")
 	}
@@ -264,7 +265,7 @@ func leaderCell(m *api.Member, fromDesktop bool) i18n.Text {
 }
 
 // reachedCell returns the text of the REACHABLE column: yes or no, or whom to ask if this device does not know.
-func reachedCell(m *api.Member, fromDesktop bool) i18n.Text {
+func reachedCell(m *site.Member, fromDesktop bool) i18n.Text {
 	switch {
 	case m.Unknown && fromDesktop:
 		return i18n.T("command.askNode", "ask a node")
@@ -381,8 +382,8 @@ func printStatus(w printer, status *api.Status, zone *time.Location, labels kind
 		}
 		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\n", p.Name, w.text(roleLabel(p.Role)), p.Address, w.text(yesNo(p.Connected)), last)
 	}
-	if status.Outage == nil && slices.ContainsFunc(status.Peers, func(p api.Peer) bool { return p.Connected && p.Role == "node" }) &&
-		slices.ContainsFunc(status.Peers, func(p api.Peer) bool { return !p.Connected && p.Role == "desktop" }) {
+	if status.Outage == nil && slices.ContainsFunc(status.Peers, func(p site.Peer) bool { return p.Connected && p.Role == "node" }) &&
+		slices.ContainsFunc(status.Peers, func(p site.Peer) bool { return !p.Connected && p.Role == "desktop" }) {
 		fmt.Fprintln(table, w.text(i18n.T(
 			"command.peersThroughNode", "While a node is reachable, desktops sync through it and need no direct connection to this device.",
 		)))
@@ -432,7 +433,7 @@ func (e *environment) doctorCommand() *cobra.Command {
 				if err := conn.call(c.Context(), http.MethodPost, "/doctor", nil, &report); err != nil {
 					return err
 				}
-				unhealthy := slices.ContainsFunc(report.Checks, func(check api.Check) bool { return !check.OK })
+				unhealthy := slices.ContainsFunc(report.Checks, func(check site.Check) bool { return !check.OK })
 				err := e.print(report, func(w printer) {
 					table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 					defer table.Flush()

@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/core/formerlabel"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/site"
 )
 
 // column is a field that a list prints.
@@ -103,7 +104,7 @@ func findColumn(known []column, word string) *column {
 
 // formatCell returns the text of a record's value in a column, with dates and the created, changed and due times in zone. A record without
 // a number shows its provisional one.
-func formatCell(r *api.RecordRow, c column, locale i18n.Locale, zone *time.Location) string {
+func formatCell(r *site.RecordRow, c column, locale i18n.Locale, zone *time.Location) string {
 	if c.dateOnly {
 		return formatDate(r.Display[c.name], locale, zone)
 	}
@@ -132,7 +133,7 @@ func formatCell(r *api.RecordRow, c column, locale i18n.Locale, zone *time.Locat
 
 // formatCSVCell returns the CSV text of a record's value in a column. Built-in choices and states keep the labels that earlier releases
 // printed, because the CSV holds only labels and existing scripts match on them.
-func formatCSVCell(r *api.RecordRow, c column, zone *time.Location) string {
+func formatCSVCell(r *site.RecordRow, c column, zone *time.Location) string {
 	cell := formatCell(r, c, i18n.Locale{}, zone)
 	if key, isKey := r.Values[c.name].(string); isKey && c.choice {
 		return formerlabel.ReleasedChoice(r.Kind, c.name, key, cell)

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
+	"holdfast/backend/site"
 )
 
 func TestCSVKeepsReleasedLabelsAndTheSitesOwn(t *testing.T) {
@@ -18,11 +18,11 @@ func TestCSVKeepsReleasedLabelsAndTheSitesOwn(t *testing.T) {
 		{"release", "test", "With QA", "With QA"},
 		{"incident", "assigned", "Zugewiesen", "Zugewiesen"},
 	} {
-		row := api.RecordRow{
-			Row: api.Row{Kind: c.kind}, Values: map[string]any{"status": c.key}, Display: map[string]string{"status": c.label},
+		row := site.RecordRow{
+			Row: site.Row{Kind: c.kind}, Values: map[string]any{"status": c.key}, Display: map[string]string{"status": c.label},
 		}
 		var out strings.Builder
-		if err := writeCSV(&out, []column{{name: "status", choice: true}}, []api.RecordRow{row}, time.UTC); err != nil {
+		if err := writeCSV(&out, []column{{name: "status", choice: true}}, []site.RecordRow{row}, time.UTC); err != nil {
 			t.Fatal(err)
 		}
 		if want := "status\n" + c.want + "\n"; out.String() != want {

@@ -11,7 +11,7 @@ import (
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/itsm/governance"
-	governanceapi "holdfast/backend/itsm/governance/httpapi"
+	governanceservice "holdfast/backend/itsm/governance/service"
 )
 
 // coverageCommand builds "holdfast coverage", which lists the entries of ITIL, COBIT or ISO 27001 with what covers each.
@@ -23,7 +23,7 @@ func (e *environment) coverageCommand() *cobra.Command {
 		Args:    oneArg,
 		Example: "  holdfast coverage cobit --out cobit.xlsx",
 		RunE: func(c *cobra.Command, args []string) error {
-			var coverage governanceapi.FrameworkCoverage
+			var coverage governanceservice.FrameworkCoverage
 			return flags.run(e, c, "/coverage/"+url.PathEscape(args[0]), &coverage, func(w printer, conn *client) {
 				writeCoverage(w, &coverage, fetchKindLabels(c.Context(), e, conn))
 			})
@@ -33,7 +33,7 @@ func (e *environment) coverageCommand() *cobra.Command {
 
 // writeCoverage prints a row for each framework entry with the record kinds, controls and evidence that cover it, then the counts by
 // tier.
-func writeCoverage(w printer, coverage *governanceapi.FrameworkCoverage, kinds kindLabels) {
+func writeCoverage(w printer, coverage *governanceservice.FrameworkCoverage, kinds kindLabels) {
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	defer table.Flush()
 	tierLabels := map[string]string{}

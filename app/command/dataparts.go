@@ -9,7 +9,7 @@ import (
 	"runtime"
 	"slices"
 
-	"holdfast/app/datafolder"
+	"holdfast/app/device/datafolder"
 	"holdfast/backend/core/diskfile"
 )
 

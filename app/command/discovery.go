@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/itsm/discovery"
 	discoveryapi "holdfast/backend/itsm/discovery/httpapi"
+	discoveryservice "holdfast/backend/itsm/discovery/service"
 )
 
 const (
@@ -38,11 +39,11 @@ func discoveryCommand(e *environment) *cobra.Command {
 	}
 	c.AddCommand(
 		setRangeCommand(e), scanCommand(e), cancelScanCommand(e), findingsCommand(e),
-		reviewFindingsCommand(e, discoveryapi.Accept, i18n.T(
+		reviewFindingsCommand(e, discoveryservice.Accept, i18n.T(
 			"netscan.acceptShort", "Apply findings to the CMDB; the asset of a device that is no longer seen is retired",
 		)),
-		reviewFindingsCommand(e, discoveryapi.Ignore, i18n.T("netscan.ignoreShort", "Ignore findings")),
-		reviewFindingsCommand(e, discoveryapi.Restore, i18n.T("netscan.restoreShort", "Return ignored findings to the review")),
+		reviewFindingsCommand(e, discoveryservice.Ignore, i18n.T("netscan.ignoreShort", "Ignore findings")),
+		reviewFindingsCommand(e, discoveryservice.Restore, i18n.T("netscan.restoreShort", "Return ignored findings to the review")),
 	)
 	return c
 }
@@ -73,7 +74,7 @@ func scanCommand(e *environment) *cobra.Command {
 // followScan starts a scan and prints its progress until it ends. If ctx ends first, it cancels the scan.
 func followScan(
 	ctx context.Context, conn *client, name string, request discoveryapi.StartDiscoveryScan, progress printer,
-) (scan discoveryapi.DiscoveryScan, err error) {
+) (scan discoveryservice.DiscoveryScan, err error) {
 	r, err := discoveryRange(ctx, conn, name)
 	if err == nil {
 		err = conn.call(ctx, http.MethodPost, "/discovery/ranges/"+r.ID+"/scans", request, &scan)
@@ -88,7 +89,7 @@ func followScan(
 			err = conn.call(lasting, http.MethodPost, "/discovery/scans/"+scan.ID+"/cancel", nil, &scan)
 		case <-time.After(scanPollInterval):
 			r, err = discoveryRange(lasting, conn, r.ID)
-			if at := slices.IndexFunc(r.Scans, func(s discoveryapi.DiscoveryScan) bool { return s.ID == scan.ID }); at >= 0 {
+			if at := slices.IndexFunc(r.Scans, func(s discoveryservice.DiscoveryScan) bool { return s.ID == scan.ID }); at >= 0 {
 				scan = r.Scans[at]
 			}
 		}
@@ -117,15 +118,15 @@ func cancelScanCommand(e *environment) *cobra.Command {
 	}
 }
 
-func discoveryRanges(ctx context.Context, conn *client) (list discoveryapi.DiscoveryRanges, err error) {
+func discoveryRanges(ctx context.Context, conn *client) (list discoveryservice.DiscoveryRanges, err error) {
 	err = conn.call(ctx, http.MethodGet, "/discovery/ranges", nil, &list)
 	return list, err
 }
 
 // discoveryRange returns the range with a name or id. It fails with fault.NotFound if there is none.
-func discoveryRange(ctx context.Context, conn *client, name string) (none discoveryapi.DiscoveryRange, err error) {
+func discoveryRange(ctx context.Context, conn *client, name string) (none discoveryservice.DiscoveryRange, err error) {
 	list, err := discoveryRanges(ctx, conn)
-	matching := slices.DeleteFunc(list.Ranges, func(r discoveryapi.DiscoveryRange) bool {
+	matching := slices.DeleteFunc(list.Ranges, func(r discoveryservice.DiscoveryRange) bool {
 		return r.ID != name && !strings.EqualFold(r.Settings.Name, name)
 	})
 	switch {
@@ -148,7 +149,7 @@ func ambiguousDiscoveryName(name string) error {
 }
 
 // writeRanges prints ranges with their last scan.
-func writeRanges(w printer, ranges ...discoveryapi.DiscoveryRange) {
+func writeRanges(w printer, ranges ...discoveryservice.DiscoveryRange) {
 	if len(ranges) == 0 {
 		w.println(i18n.T("netscan.noRanges", "There are no discovery ranges. An administrator can add one with holdfast discovery set."))
 	}
@@ -171,7 +172,7 @@ func writeRanges(w printer, ranges ...discoveryapi.DiscoveryRange) {
 	}
 }
 
-func describeRangeSettings(r discoveryapi.DiscoveryRange) i18n.Text {
+func describeRangeSettings(r discoveryservice.DiscoveryRange) i18n.Text {
 	var settings []i18n.Text
 	add := func(label i18n.Text, value string) {
 		if value != "" && value != "0" {
@@ -186,11 +187,11 @@ func describeRangeSettings(r discoveryapi.DiscoveryRange) i18n.Text {
 }
 
 // describeScan returns a scan's status, followed by its warnings.
-func describeScan(scan discoveryapi.DiscoveryScan) i18n.Text {
+func describeScan(scan discoveryservice.DiscoveryScan) i18n.Text {
 	return i18n.Join(" ", append([]i18n.Text{scanStatus(scan)}, scan.Warnings...)...)
 }
 
-func scanStatus(scan discoveryapi.DiscoveryScan) i18n.Text {
+func scanStatus(scan discoveryservice.DiscoveryScan) i18n.Text {
 	switch scan.Status {
 	case discovery.Queued:
 		return i18n.T("netscan.queued", "Waiting for {{.scanner}} to start the scan.", "scanner", scan.Scanner)

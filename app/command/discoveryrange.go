@@ -15,12 +15,12 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/itsm/discovery"
-	discoveryapi "holdfast/backend/itsm/discovery/httpapi"
+	discoveryservice "holdfast/backend/itsm/discovery/service"
 )
 
 // setRangeCommand builds "holdfast discovery set". Credentials come from a file, because other users can see a command's arguments.
 func setRangeCommand(e *environment) *cobra.Command {
-	var in discoveryapi.DiscoverySettings
+	var in discoveryservice.DiscoverySettings
 	var file string
 	c := &cobra.Command{
 		Use: "set RANGE", Args: oneArg,
@@ -36,8 +36,8 @@ func setRangeCommand(e *environment) *cobra.Command {
 				if err != nil {
 					return err
 				}
-				var saved discoveryapi.DiscoveryRange
-				request := discoveryapi.SaveDiscoveryRange{Settings: r.Settings, Credentials: credentials}
+				var saved discoveryservice.DiscoveryRange
+				request := discoveryservice.SaveDiscoveryRange{Settings: r.Settings, Credentials: credentials}
 				if err := conn.call(c.Context(), http.MethodPut, "/discovery/ranges/"+r.ID, request, &saved); err != nil {
 					return err
 				}
@@ -64,8 +64,8 @@ func setRangeCommand(e *environment) *cobra.Command {
 
 // editedRange returns the named range, or a new one, with those settings of in whose flags were given.
 func editedRange(
-	ctx context.Context, conn *client, name string, in discoveryapi.DiscoverySettings, flags *pflag.FlagSet,
-) (r discoveryapi.DiscoveryRange, err error) {
+	ctx context.Context, conn *client, name string, in discoveryservice.DiscoverySettings, flags *pflag.FlagSet,
+) (r discoveryservice.DiscoveryRange, err error) {
 	list, err := discoveryRanges(ctx, conn)
 	if err != nil {
 		return r, err
@@ -74,8 +74,8 @@ func editedRange(
 		list.Defaults.Name = name
 		r.ID, r.Settings, err = uuid.Must(uuid.NewV7()).String(), list.Defaults, nil
 	}
-	deviceID := func(devices []discoveryapi.DiscoveryChoice, word string) string {
-		matching := slices.DeleteFunc(slices.Clone(devices), func(d discoveryapi.DiscoveryChoice) bool {
+	deviceID := func(devices []discoveryservice.DiscoveryChoice, word string) string {
+		matching := slices.DeleteFunc(slices.Clone(devices), func(d discoveryservice.DiscoveryChoice) bool {
 			return word == "" || !strings.EqualFold(d.Label, word) && !strings.EqualFold(d.Person, word)
 		})
 		if len(matching) == 0 {

@@ -11,21 +11,22 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/itsm/asset"
 	discoveryapi "holdfast/backend/itsm/discovery/httpapi"
+	discoveryservice "holdfast/backend/itsm/discovery/service"
+	"holdfast/backend/site"
 )
 
 var (
 	findingStates = map[string]i18n.Text{
-		discoveryapi.StateNew:       i18n.T("netscan.stateNew", "New"),
-		discoveryapi.StateChanged:   i18n.T("netscan.stateChanged", "Changed"),
-		discoveryapi.StateReadings:  i18n.T("netscan.stateReadings", "New readings"),
-		discoveryapi.StateMissing:   i18n.T("netscan.stateMissing", "No longer seen"),
-		discoveryapi.StateUnchanged: i18n.T("netscan.stateUnchanged", "Unchanged"),
-		discoveryapi.StateIgnored:   i18n.T("netscan.stateIgnored", "Ignored"),
+		discoveryservice.StateNew:       i18n.T("netscan.stateNew", "New"),
+		discoveryservice.StateChanged:   i18n.T("netscan.stateChanged", "Changed"),
+		discoveryservice.StateReadings:  i18n.T("netscan.stateReadings", "New readings"),
+		discoveryservice.StateMissing:   i18n.T("netscan.stateMissing", "No longer seen"),
+		discoveryservice.StateUnchanged: i18n.T("netscan.stateUnchanged", "Unchanged"),
+		discoveryservice.StateIgnored:   i18n.T("netscan.stateIgnored", "Ignored"),
 	}
 	findingStateUsage = i18n.T("netscan.stateFlag", "the findings in these states: new, changed, readings, missing, unchanged, ignored")
 )
@@ -45,7 +46,9 @@ func findingsCommand(e *environment) *cobra.Command {
 			})
 		},
 	}
-	open := []string{discoveryapi.StateNew, discoveryapi.StateChanged, discoveryapi.StateReadings, discoveryapi.StateMissing}
+	open := []string{
+		discoveryservice.StateNew, discoveryservice.StateChanged, discoveryservice.StateReadings, discoveryservice.StateMissing,
+	}
 	c.Flags().StringSliceVar(&states, "state", open, e.text(findingStateUsage))
 	return c
 }
@@ -67,7 +70,7 @@ func reviewFindingsCommand(e *environment, decision string, short i18n.Text) *co
 				for _, finding := range list.Findings {
 					review.Findings = append(review.Findings, finding.ID)
 				}
-				result := discoveryapi.DiscoveryReviewResult{Failures: []i18n.Text{}}
+				result := discoveryservice.DiscoveryReviewResult{Failures: []i18n.Text{}}
 				if err == nil && len(review.Findings) > 0 {
 					err = conn.call(c.Context(), http.MethodPost, "/discovery/findings/review", review, &result)
 				}
@@ -77,7 +80,7 @@ func reviewFindingsCommand(e *environment, decision string, short i18n.Text) *co
 				err = e.print(result, func(w printer) {
 					w.println(describeReview(decision, result.Done))
 					for _, f := range list.Findings {
-						if decision == discoveryapi.Accept && f.State == discoveryapi.StateMissing && len(result.Failures) == 0 {
+						if decision == discoveryservice.Accept && f.State == discoveryservice.StateMissing && len(result.Failures) == 0 {
 							w.printIndented(i18n.T("netscan.retired", "{{.asset}} was retired.", "asset", f.Asset.TitleOrEmpty()))
 						}
 					}
@@ -95,16 +98,16 @@ func reviewFindingsCommand(e *environment, decision string, short i18n.Text) *co
 
 func describeReview(decision string, count int) i18n.Text {
 	switch decision {
-	case discoveryapi.Ignore:
+	case discoveryservice.Ignore:
 		return i18n.N("netscan.ignored", count, "{{.count}} finding is now ignored.", "{{.count}} findings are now ignored.")
-	case discoveryapi.Restore:
+	case discoveryservice.Restore:
 		return i18n.N("netscan.restored", count, "{{.count}} finding is no longer ignored.", "{{.count}} findings are no longer ignored.")
 	}
 	return i18n.N("netscan.accepted", count, "{{.count}} finding was applied to the CMDB.", "{{.count}} findings were applied to the CMDB.")
 }
 
 // selectFindings returns the findings that have one of the states and one of the names. An empty list does not restrict them.
-func selectFindings(ctx context.Context, conn *client, states, names []string) (list discoveryapi.DiscoveryFindings, err error) {
+func selectFindings(ctx context.Context, conn *client, states, names []string) (list discoveryservice.DiscoveryFindings, err error) {
 	for _, state := range states {
 		if findingStates[state].IsZero() {
 			return list, fault.New(fault.Invalid, opDiscovery, i18n.T(
@@ -117,7 +120,7 @@ func selectFindings(ctx context.Context, conn *client, states, names []string) (
 		return list, err
 	}
 	matches := map[string]int{}
-	list.Findings = slices.DeleteFunc(list.Findings, func(f discoveryapi.DiscoveryFinding) bool {
+	list.Findings = slices.DeleteFunc(list.Findings, func(f discoveryservice.DiscoveryFinding) bool {
 		if len(states) > 0 && !slices.Contains(states, f.State) {
 			return true
 		}
@@ -142,7 +145,7 @@ func selectFindings(ctx context.Context, conn *client, states, names []string) (
 }
 
 // writeDiscoveryFindings prints one line for each finding, with its differences, levels and problem.
-func writeDiscoveryFindings(w printer, findings []discoveryapi.DiscoveryFinding) {
+func writeDiscoveryFindings(w printer, findings []discoveryservice.DiscoveryFinding) {
 	if len(findings) == 0 {
 		w.println(i18n.T("netscan.noFindings", "There are no findings in this list."))
 		return
@@ -171,7 +174,7 @@ func writeDiscoveryFindings(w printer, findings []discoveryapi.DiscoveryFinding)
 	table.Flush()
 }
 
-func describeFoundValue(w printer, d api.ImportDifference) string {
+func describeFoundValue(w printer, d site.ImportDifference) string {
 	before, after := cmp.Or(d.Here, "–"), cmp.Or(d.There, "–")
 	if d.Field == asset.FieldClass {
 		before, after = w.locale.Term(before), w.locale.Term(after)

@@ -8,9 +8,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"holdfast/app/daemon"
-	"holdfast/app/datafolder"
-	"holdfast/app/vault"
+	"holdfast/app/device/datafolder"
+	"holdfast/app/device/vault"
+	"holdfast/app/node/daemon"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 )

@@ -9,12 +9,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"holdfast/app/gateway"
-	"holdfast/app/healthmonitor"
-	"holdfast/app/portal"
+	"holdfast/app/gateway/portal"
+	"holdfast/app/gateway/workspace"
+	"holdfast/app/node/healthmonitor"
 	"holdfast/app/program"
-	"holdfast/app/workspace"
 	"holdfast/backend/core/i18n"
-	peopleapi "holdfast/backend/itsm/people/httpapi"
+	peopleservice "holdfast/backend/itsm/people/service"
 	"holdfast/frontend"
 )
 
@@ -37,7 +37,7 @@ var gatewayEndpoints = []struct {
 		return gateway.ChangeCalendar(p.Handler())
 	}},
 	{"on-call.ics", i18n.T("command.gatewayOnCall", "On-call calendar feed:"), func(p *program.Program) http.Handler {
-		return gateway.Calendar(p.Handler(), peopleapi.OnCallCalendarPath)
+		return gateway.Calendar(p.Handler(), peopleservice.OnCallCalendarPath)
 	}},
 }
 

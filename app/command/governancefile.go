@@ -52,7 +52,7 @@ func (f *governanceFlags) run(e *environment, c *cobra.Command, path string, vie
 		if f.file != "" {
 			query.Set("format", format)
 			query.Set("restricted", strconv.FormatBool(f.restricted))
-			return conn.download(c.Context(), path+"/file?"+query.Encode(), f.file)
+			return conn.download(c.Context(), path+"/file?"+query.Encode(), f.file, e.stderr())
 		}
 		if err := conn.call(c.Context(), http.MethodGet, path+"?"+query.Encode(), nil, view); err != nil {
 			return err

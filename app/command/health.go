@@ -9,8 +9,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"holdfast/app/health"
-	"holdfast/app/healthmonitor"
+	"holdfast/app/node/health"
+	"holdfast/app/node/healthmonitor"
 	"holdfast/backend/core/i18n"
 )
 

@@ -11,10 +11,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/impact"
 	assetapi "holdfast/backend/itsm/asset/httpapi"
+	assetservice "holdfast/backend/itsm/asset/service"
+	"holdfast/backend/site"
 )
 
 // impactCommand builds "holdfast impact", which prints what depends on an asset or service or, with --needs, what it depends on.
@@ -64,13 +65,13 @@ func (e *environment) printImpact(ctx context.Context, conn *client, word string
 
 // writeImpact writes the dependency graph as an indented tree, expanding each record only once.
 func writeImpact(w printer, graph *assetapi.ImpactView) {
-	nodes := map[string]*assetapi.ImpactNode{}
+	nodes := map[string]*assetservice.ImpactNode{}
 	reached := map[string]bool{}
 	for i := range graph.Nodes {
 		nodes[graph.Nodes[i].Record.ID] = &graph.Nodes[i]
 	}
-	var write func(node *assetapi.ImpactNode, indent int)
-	write = func(node *assetapi.ImpactNode, indent int) {
+	var write func(node *assetservice.ImpactNode, indent int)
+	write = func(node *assetservice.ImpactNode, indent int) {
 		reached[node.Record.ID] = true
 		for _, edge := range graph.Edges {
 			if edge.From != node.Record.ID {
@@ -110,12 +111,12 @@ func writeImpact(w printer, graph *assetapi.ImpactView) {
 }
 
 // numberAndTitle returns a record's number, or its provisional number if it has none yet, followed by its title.
-func numberAndTitle(summary api.RecordSummary) string {
+func numberAndTitle(summary site.RecordSummary) string {
 	return strings.TrimSpace(cmp.Or(summary.Number, summary.Provisional) + " " + summary.Title)
 }
 
 // describeOpenWork lists in brackets the work in progress on a record, or returns "" if there is none.
-func describeOpenWork(w printer, node *assetapi.ImpactNode) string {
+func describeOpenWork(w printer, node *assetservice.ImpactNode) string {
 	if node.WorkCount == 0 {
 		return ""
 	}

@@ -15,11 +15,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"holdfast/app/api"
-	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/exchange"
+	"holdfast/backend/site"
 )
 
 // chunkBytes is how much of a file is uploaded in one request.
@@ -44,7 +43,7 @@ func (e *environment) importCommand() *cobra.Command {
 	}
 	c.Flags().
 		StringVar(
-			&flags.as, "as", api.ImportAuto,
+			&flags.as, "as", site.ImportAuto,
 			e.text(i18n.T(
 				"command.importAsFlag",
 				"format of FILE, if it is not detected correctly: jsonl (a Holdfast export), csv (a table or workbook with one record per row) or servicenow-log (an incident event log)",
@@ -166,7 +165,7 @@ func parseWordFlags(typed map[string]string) (map[string]map[string]string, erro
 
 // withTitleHint adds advice on --column and --kind to the error that no column of an imported table is mapped to the title. It returns
 // other errors unchanged.
-func withTitleHint(err error, table *api.ImportTable) error {
+func withTitleHint(err error, table *site.ImportTable) error {
 	cause, isFault := errors.AsType[*fault.Fault](err)
 	if !isFault || cause.Op != exchange.OpMapTitle || table == nil || len(table.Columns) == 0 {
 		return err
@@ -180,7 +179,7 @@ func withTitleHint(err error, table *api.ImportTable) error {
 }
 
 // failedLinesError returns an error if any lines could not be imported, so that scripts notice.
-func failedLinesError(plan *api.ImportPlan) error {
+func failedLinesError(plan *site.ImportPlan) error {
 	if plan == nil || plan.Failed == 0 {
 		return nil
 	}
@@ -196,14 +195,14 @@ func failedLinesError(plan *api.ImportPlan) error {
 }
 
 // uploadImport creates an import job and uploads the file to it in chunks, showing the progress.
-func uploadImport(ctx context.Context, conn *client, path string, flags importFlags, line *progress) (api.Import, error) {
-	var x api.Import
+func uploadImport(ctx context.Context, conn *client, path string, flags importFlags, line *progress) (site.Import, error) {
+	var x site.Import
 	file, info, err := openImport(path)
 	if err != nil {
 		return x, err
 	}
 	defer file.Close()
-	request := api.ImportRequest{As: flags.as, Kind: flags.kind, Name: filepath.Base(path), Size: info.Size()}
+	request := site.ImportRequest{As: flags.as, Kind: flags.kind, Name: filepath.Base(path), Size: info.Size()}
 	if err := conn.call(ctx, http.MethodPost, "/imports", request, &x); err != nil {
 		return x, err
 	}
@@ -237,12 +236,12 @@ const pollInterval = 100 * time.Millisecond
 
 // waitForImport polls an import, showing its progress, until it reaches state. It returns an error if the import fails or is cancelled, or
 // if ctx ends.
-func waitForImport(ctx context.Context, conn *client, id, state string, line *progress) (api.Import, error) {
+func waitForImport(ctx context.Context, conn *client, id, state string, line *progress) (site.Import, error) {
 	ticker := time.NewTicker(pollInterval)
 	defer ticker.Stop()
 	defer line.clear()
 	for {
-		var x api.Import
+		var x site.Import
 		if err := conn.call(ctx, http.MethodGet, "/imports/"+id, nil, &x); err != nil {
 			return x, err
 		}
@@ -271,7 +270,7 @@ func waitForImport(ctx context.Context, conn *client, id, state string, line *pr
 
 // describeProgress describes how far an import is. A table is read once before its rows are checked, and their total is unknown until
 // then.
-func describeProgress(x *api.Import) i18n.Text {
+func describeProgress(x *site.Import) i18n.Text {
 	switch {
 	case x.Total > 0 && x.State == "planning":
 		return i18n.T(
@@ -292,7 +291,7 @@ func describeProgress(x *api.Import) i18n.Text {
 }
 
 // printPlan prints the counts, matches, differences, warnings and errors of an import plan (dryRun) or result.
-func printPlan(w printer, plan *api.ImportPlan, kinds kindLabels, dryRun bool) {
+func printPlan(w printer, plan *site.ImportPlan, kinds kindLabels, dryRun bool) {
 	if len(plan.Create) == 0 && plan.Change+plan.Skip+plan.Failed == 0 {
 		w.println(i18n.T("command.importEmpty", "The file has no rows, so there is nothing to import."))
 		return
@@ -377,7 +376,7 @@ func printPlan(w printer, plan *api.ImportPlan, kinds kindLabels, dryRun bool) {
 }
 
 // printMatches counts the names that match existing records exactly, and lists those that are spelled differently.
-func printMatches(w printer, matches []api.ImportMatch, kinds kindLabels) {
+func printMatches(w printer, matches []site.ImportMatch, kinds kindLabels) {
 	same := map[string]int{}
 	for _, match := range matches {
 		if name, _, _ := strings.Cut(match.Name, " <"); name == match.Title {
@@ -405,7 +404,10 @@ func (e *environment) exportCommand() *cobra.Command {
 		Args:  oneArg,
 		RunE: func(c *cobra.Command, args []string) error {
 			return e.withClient(c.Context(), func(conn *client) error {
-				return e.saveResponse(c.Context(), conn, fmt.Sprintf("/exports?files=%t", files), args[0])
+				var absent absentFiles
+				err := e.saveResponse(c.Context(), conn, fmt.Sprintf("/exports?files=%t", files), args[0], &absent)
+				absent.warn(e.stderr())
+				return err
 			})
 		},
 	}
@@ -416,45 +418,22 @@ func (e *environment) exportCommand() *cobra.Command {
 	return c
 }
 
-// saveResponse sends a POST request without a body to the API path operation. It writes the response to the file at path, overwriting it,
-// or to standard output for "-".
-func (e *environment) saveResponse(ctx context.Context, conn *client, operation, path string) (err error) {
-	const op = "command.saveTo"
+// saveResponse sends a POST request without a body to the API path operation. It writes the response to the file at path, or to
+// standard output for "-", and to each of the observers.
+func (e *environment) saveResponse(ctx context.Context, conn *client, operation, path string, observers ...io.Writer) error {
 	response, err := conn.send(ctx, http.MethodPost, operation, nil)
 	if err != nil {
 		return err
 	}
 	defer response.Body.Close()
-	out := e.Stdout
-	if path != "-" {
-		file, err := os.OpenFile(path, os.O_CREATE|os.O_WRONLY|os.O_TRUNC, 0o600)
-		if err != nil {
-			return fault.Wrap(
-				err, fault.ReadOnly, op, i18n.T("command.unwritableFile", "The file {{.path}} cannot be written.", "path", path),
-			)
-		}
-		defer closeInto(file.Close, &err)
-		out = file
+	body := io.TeeReader(response.Body, io.MultiWriter(observers...))
+	if path == "-" {
+		return copyDownload(e.Stdout, body, path)
 	}
-	if _, err := io.Copy(out, response.Body); err != nil {
-		if diskfile.Code(err) == fault.DiskFull {
-			return fault.Wrap(
-				err,
-				fault.DiskFull,
-				op,
-				i18n.T(
-					"command.exportDiskFull",
-					"The file {{.path}} is incomplete because the disk is full. Free up space or choose another location, and try again.",
-					"path", path,
-				),
-			)
-		}
-		return fault.Wrap(
-			err, fault.Unavailable, op,
-			i18n.T("command.exportIncomplete", "The file is incomplete: writing failed, or Holdfast stopped. Try again."),
-		)
+	if err := saveDownload(path, body); err != nil {
+		return err
 	}
-	if path != "-" && !e.asJSON {
+	if !e.asJSON {
 		e.stdout().println(i18n.T("command.fileWritten", "Wrote {{.path}}.", "path", path))
 	}
 	return nil

@@ -5,13 +5,13 @@ import (
 	"slices"
 	"strings"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/site"
 )
 
 // unansweredQuestionError returns an error for the first question that must be answered before a table can be imported, or nil.
-func unansweredQuestionError(table *api.ImportTable) error {
+func unansweredQuestionError(table *site.ImportTable) error {
 	if table == nil {
 		return nil
 	}
@@ -50,7 +50,7 @@ func describeOpenQuestion(about, example string) i18n.Text {
 }
 
 // printProposal prints the proposed mapping of a table's columns and values, and the questions about it.
-func printProposal(w printer, table *api.ImportTable, kinds kindLabels) {
+func printProposal(w printer, table *site.ImportTable, kinds kindLabels) {
 	if table == nil {
 		return
 	}
@@ -96,7 +96,7 @@ func printProposal(w printer, table *api.ImportTable, kinds kindLabels) {
 
 // describeValueMapping says how a value in an imported file is treated: mapped to a choice, kept as a new value, left empty or unknown.
 // kind is the label of the import's record type, which is shown for a ticket type value that names no other.
-func describeValueMapping(kind i18n.Text, word *api.ImportValueMapping) i18n.Text {
+func describeValueMapping(kind i18n.Text, word *site.ImportValueMapping) i18n.Text {
 	switch {
 	case word.Key != "":
 		return i18n.Verbatim(word.Key)
@@ -116,7 +116,7 @@ func describeValueMapping(kind i18n.Text, word *api.ImportValueMapping) i18n.Tex
 }
 
 // describeWarning explains a warning about a column. A cause that only a newer release knows is shown as it is.
-func describeWarning(warning api.ImportWarning) i18n.Text {
+func describeWarning(warning site.ImportWarning) i18n.Text {
 	switch warning.Cause {
 	case "unused_text":
 		return i18n.T(
@@ -207,7 +207,7 @@ func describeWarning(warning api.ImportWarning) i18n.Text {
 }
 
 // printWarnings prints each warning of an import with the first line and value that caused it.
-func printWarnings(w printer, warnings []api.ImportWarning) {
+func printWarnings(w printer, warnings []site.ImportWarning) {
 	for _, warning := range warnings {
 		w.println(i18n.T(
 			"command.importWarning", "Warning: {{.warning}} First in line {{.line}}: “{{.sample}}”", "warning", describeWarning(warning),
@@ -217,7 +217,7 @@ func printWarnings(w printer, warnings []api.ImportWarning) {
 }
 
 // printUnmappedColumns lists the columns that have data but were not imported.
-func printUnmappedColumns(w printer, table *api.ImportTable) {
+func printUnmappedColumns(w printer, table *site.ImportTable) {
 	if table == nil {
 		return
 	}

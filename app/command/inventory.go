@@ -8,11 +8,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"holdfast/app/api"
-	"holdfast/app/hostinventory"
+	"holdfast/app/device/hostinventory"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/site"
 )
 
 type inventoryFlags struct {
@@ -107,6 +107,6 @@ func importInventory(ctx context.Context, e *environment, document []byte, dryRu
 	if err != nil {
 		return err
 	}
-	flags := importFlags{as: api.ImportAuto, dryRun: dryRun}
+	flags := importFlags{as: site.ImportAuto, dryRun: dryRun}
 	return e.withClient(ctx, func(conn *client) error { return e.importFile(ctx, conn, path, flags) })
 }

@@ -8,10 +8,11 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/site"
 )
 
 // kindLabels names record types in output for people. An unknown type is shown by its key.
-type kindLabels map[string]api.KindView
+type kindLabels map[string]site.KindView
 
 // fetchKindLabels fetches the labels of all record types, except for JSON and CSV output. A failure is ignored, because it must not
 // hide the command's result.

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/site"
 )
 
 func TestHelpAndErrorsAreTranslatedExceptForScripts(t *testing.T) {
@@ -54,7 +54,7 @@ func TestRequestsCarryTheLanguageExceptForScripts(t *testing.T) {
 
 func TestAChoiceIsFoundByItsTranslatedLabel(t *testing.T) {
 	t.Parallel()
-	field := &api.FieldMeta{Type: "choice", Choices: []api.Choice{{Key: "new", Label: "New"}, {Key: "resolved", Label: "Resolved"}}}
+	field := &site.FieldMeta{Type: "choice", Choices: []site.Choice{{Key: "new", Label: "New"}, {Key: "resolved", Label: "Resolved"}}}
 	if key, err := parseChoice(field, "gelöst"); err != nil || key != "resolved" {
 		t.Errorf("got %v, %v", key, err)
 	}

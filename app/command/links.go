@@ -15,6 +15,7 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/site"
 )
 
 // linkEdit is a link to add or remove, from an argument such as links+=INC-LYO-00042, links+=explained_in:KB-00003 or links-=42.
@@ -90,7 +91,7 @@ func linksSeenFrom(ctx context.Context, conn *client, restricted, id string) (li
 	own, err := fetchLinks(ctx, conn, id)
 	for _, l := range own {
 		if l.Record.ID == restricted {
-			links = append(links, api.LinkView{As: inverseLinkType(l.As), Record: api.RecordSummary{ID: id}})
+			links = append(links, api.LinkView{As: inverseLinkType(l.As), Record: site.RecordSummary{ID: id}})
 		}
 	}
 	return links, err

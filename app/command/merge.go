@@ -6,10 +6,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/site"
 )
 
 // mergeCommand builds "holdfast merge", which merges tickets into another one or, with --undo, separates them again.
@@ -70,7 +70,7 @@ func (e *environment) merge(ctx context.Context, conn *client, words []string, i
 	}
 	for _, dry := range []bool{true, false} {
 		request["dry"] = dry
-		var done api.BulkEditResult
+		var done site.BulkEditResult
 		if err := conn.call(ctx, http.MethodPost, "/records/changes", request, &done); err != nil {
 			return err
 		}

@@ -9,11 +9,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"holdfast/app/api"
-	"holdfast/app/cluster"
-	"holdfast/app/daemon"
+	"holdfast/app/node/cluster"
+	"holdfast/app/node/daemon"
 	"holdfast/app/program"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/site"
 	"holdfast/sync/enrol"
 )
 
@@ -26,7 +27,7 @@ type nodeOptions struct {
 
 	// The rest concerns the first start.
 	bootstrap                 bool
-	site                      api.SiteOptions
+	site                      site.SiteOptions
 	invite, joinFile, keyFile string
 	inviteFiles               []string
 }
@@ -202,7 +203,7 @@ func joinCluster(ctx context.Context, e *environment, p *program.Program, o *nod
 
 // applyFlagsToExistingNode refuses an invite to another cluster, and renames this node, whose id is device, if --device is set. An
 // unattended node keeps its name, because each restart would otherwise undo a renaming by an administrator.
-func applyFlagsToExistingNode(ctx context.Context, sync api.Sync, device string, o *nodeOptions) error {
+func applyFlagsToExistingNode(ctx context.Context, sync site.Sync, device string, o *nodeOptions) error {
 	if o.invite != "" {
 		invite, err := enrol.ParseInvite(o.invite)
 		if err != nil {

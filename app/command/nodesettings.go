@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"holdfast/app/daemon"
+	"holdfast/app/node/daemon"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/finding"
 	"holdfast/backend/core/i18n"

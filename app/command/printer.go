@@ -15,10 +15,10 @@ type printer struct {
 }
 
 // stdout returns a printer that writes translated messages to standard output.
-func (e *environment) stdout() printer { return printer{e.Stdout, e.locale()} }
+func (e *environment) stdout() printer { return printer{textWriter{e.Stdout}, e.locale()} }
 
 // stderr returns a printer that writes translated messages to standard error.
-func (e *environment) stderr() printer { return printer{e.Stderr, e.locale()} }
+func (e *environment) stderr() printer { return printer{textWriter{e.Stderr}, e.locale()} }
 
 // text translates a message into the printer's language without printing it.
 func (p printer) text(text i18n.Text) string { return p.locale.Text(text) }
@@ -63,4 +63,9 @@ func pendingEditCount(count int) i18n.Text {
 // withSubject prefixes a message with the file or record that it is about.
 func withSubject(subject string, message i18n.Text) i18n.Text {
 	return i18n.Join(": ", i18n.Verbatim(subject), message)
+}
+
+// warn prints a line that is marked as a warning.
+func (p printer) warn(warning i18n.Text) {
+	p.println(i18n.T("command.warning", "Warning: {{.warning}}", "warning", warning))
 }

@@ -24,10 +24,12 @@ import (
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/policy"
+	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/markdown"
 	"holdfast/backend/format/tabular"
 	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/site"
 )
 
 // defaultRowLimit is how many records a list prints without --limit. CSV and JSON output has no default limit.
@@ -153,7 +155,7 @@ func fetchList(ctx context.Context, conn *client, kinds []string, flags listFlag
 		}
 	}
 	query := url.Values{"kind": kinds, "filter": flags.filters, "sort": {flags.sort}, "q": {flags.text}}
-	list := &api.RecordList{Records: []api.RecordRow{}}
+	list := &api.RecordList{Records: []site.RecordRow{}}
 	for {
 		size := limit.PageRowsMax
 		if flags.limit > 0 {
@@ -222,7 +224,7 @@ func pluralKindName(kind string) string {
 }
 
 // writeTable prints records in aligned columns under upper-case labels, with times in zone.
-func writeTable(w printer, columns []column, records []api.RecordRow, zone *time.Location, kinds kindLabels) {
+func writeTable(w printer, columns []column, records []site.RecordRow, zone *time.Location, kinds kindLabels) {
 	out := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	defer out.Flush()
 	line := func(text func(column) string) {
@@ -243,6 +245,8 @@ func writeTable(w printer, columns []column, records []api.RecordRow, zone *time
 			switch {
 			case c.name == columnKind:
 				return w.text(kinds.singular(cell))
+			case c.name == "status" && query.IsSuperseded(records[i].StatusPhase):
+				return w.locale.Term(site.SupersededLabels[records[i].StatusPhase])
 			case c.choice:
 				return w.locale.Term(cell)
 			case c.money:
@@ -254,7 +258,7 @@ func writeTable(w printer, columns []column, records []api.RecordRow, zone *time
 }
 
 // writeCSV writes records as CSV under their field names, escaping text that a spreadsheet would evaluate as a formula.
-func writeCSV(w io.Writer, columns []column, records []api.RecordRow, zone *time.Location) error {
+func writeCSV(w io.Writer, columns []column, records []site.RecordRow, zone *time.Location) error {
 	out := csv.NewWriter(w)
 	row := make([]string, len(columns))
 	for at, c := range columns {
@@ -376,7 +380,8 @@ func writeRecord(w printer, found *api.RecordDetail, links []api.LinkView, zone 
 			continue // the field only holds the links that were made from this record
 		}
 		words := field.Display
-		if _, flag := field.Value.(bool); flag || words == "" && field.Value != nil {
+		_, isSet := field.Value.([]any)
+		if _, flag := field.Value.(bool); flag || words == "" && field.Value != nil && !isSet {
 			words = formatValue(field.Value, w.locale, zone)
 		} else if hasLabelValues(field.Type, field.Rule) {
 			words = w.locale.Term(words)
@@ -391,7 +396,7 @@ func writeRecord(w printer, found *api.RecordDetail, links []api.LinkView, zone 
 		if field.Type == string(record.TypeMarkdown) {
 			words = markdown.Unescape(words)
 		}
-		if members, set := field.Value.([]any); words == "" || set && len(members) == 0 {
+		if words == "" {
 			continue
 		}
 		fmt.Fprintf(out, "  %s\t%s\n", w.locale.Term(field.Label), strings.ReplaceAll(words, "\n", "\n  \t"))

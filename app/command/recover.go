@@ -13,9 +13,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"holdfast/app/api"
-	"holdfast/app/cluster"
+	"holdfast/app/node/cluster"
+	"holdfast/app/node/recovery"
 	"holdfast/app/program"
-	"holdfast/app/recovery"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"

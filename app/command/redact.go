@@ -8,6 +8,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/site"
 )
 
 // redactCommand builds "holdfast redact", which permanently erases a field's text or a list entry on all devices. It requires the
@@ -35,7 +36,7 @@ func (e *environment) redactCommand() *cobra.Command {
 				return usageError{i18n.T("command.redactUnconfirmed", "Erasing cannot be undone. Add --for-good to confirm.")}
 			}
 			return e.withWritingClient(c.Context(), func(conn *client) error {
-				var view api.RecordView
+				var view site.RecordView
 				if err := conn.call(
 					c.Context(), http.MethodPost, "/records/"+url.PathEscape(args[0])+"/remove", request, &view,
 				); err != nil {

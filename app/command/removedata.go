@@ -11,7 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"holdfast/app/browser"
+	"holdfast/app/desktop/browser"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/store"
@@ -172,7 +172,7 @@ func (r *removal) print(w printer) {
 	}
 	flags := "--yes"
 	if !r.Unshared.IsZero() {
-		w.println(i18n.T("command.warning", "Warning: {{.warning}}", "warning", r.Unshared))
+		w.warn(r.Unshared)
 		flags += " --lose-changes"
 	}
 	w.println(i18n.T(

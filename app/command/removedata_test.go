@@ -13,6 +13,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/app/command"
 	"holdfast/app/program"
+	"holdfast/backend/site"
 )
 
 // useTempHome points all of the user's folders at a temporary one, and returns it with the default data folder inside it.
@@ -41,7 +42,7 @@ func openProgram(t *testing.T, folder string) *program.Program {
 func createSite(t *testing.T, folder string) *program.Program {
 	t.Helper()
 	p := openProgram(t, folder)
-	_, err := p.CreateSite(t.Context(), api.SiteOptions{Name: "Lyon", Code: "LYO", Person: "Ana"})
+	_, err := p.CreateSite(t.Context(), site.SiteOptions{Name: "Lyon", Code: "LYO", Person: "Ana"})
 	must(t, err)
 	return p
 }
@@ -104,7 +105,7 @@ func TestRemovingTheOnlyCopyOfASiteNeedsConfirmation(t *testing.T) {
 func TestRemovingDataWarnsOfPendingEdits(t *testing.T) {
 	home, _ := useTempHome(t)
 	first := createSite(t, filepath.Join(home, "first"))
-	invite, err := first.Services().Sync.Invite(t.Context(), api.InviteRequest{Role: "desktop", Hours: 1})
+	invite, err := first.Services().Sync.Invite(t.Context(), site.InviteRequest{Role: "desktop", Hours: 1})
 	must(t, err)
 	laptop := filepath.Join(home, "laptop")
 	second := openProgram(t, laptop)

@@ -11,6 +11,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	reportingservice "holdfast/backend/itsm/reporting/service"
 )
 
 // reportCommand builds "holdfast report", which prints a metric, saves it or the service report as a file, or lists all metrics if none
@@ -35,8 +36,16 @@ func (e *environment) reportCommand() *cobra.Command {
 			"  holdfast report sla --by team --period quarter --compare --target 95%\n" +
 			"  holdfast report service --period last_month --where customer=Billing --out billing.pdf",
 		RunE: func(c *cobra.Command, args []string) error {
-			if err := checkReportFlags(c, len(args) > 0, file, e.asCSV && e.asJSON); err != nil {
+			if err := checkReportFlags(c, len(args) > 0, file); err != nil {
 				return err
+			}
+			warnOfIgnoredReportFlags(e, c, len(args) > 0, file)
+			if file != "" {
+				explain, *queryFlags["row"] = false, ""
+			}
+			if reportingservice.GroupingsConflict(by) {
+				by = by[len(by)-1:] // as with any other repeated flag
+				e.stderr().warn(reportingservice.IgnoredGroupingsWarning(by[0]))
 			}
 			query := url.Values{
 				"where": where, "by": {strings.Join(by, ",")}, "explain": {strconv.FormatBool(explain)},
@@ -62,7 +71,7 @@ func (e *environment) reportCommand() *cobra.Command {
 				awaitReportData(c.Context(), conn, e.newProgress())
 				if file != "" {
 					query.Set("format", strings.ToLower(strings.TrimPrefix(filepath.Ext(file), ".")))
-					return conn.download(c.Context(), path+"/file?"+query.Encode(), file)
+					return conn.download(c.Context(), path+"/file?"+query.Encode(), file, e.stderr())
 				}
 				if args[0] == "service" {
 					return fault.New(
@@ -79,7 +88,7 @@ func (e *environment) reportCommand() *cobra.Command {
 	for name, usage := range map[string]i18n.Text{
 		"from":       i18n.T("command.reportFromFlag", "first day of the period (inclusive)"),
 		"to":         i18n.T("command.reportToFlag", "day after the end of the period (exclusive)"),
-		"period":     i18n.T("command.reportPeriodFlag", "period instead of --from and --to, such as 30d, last_month or 12m"),
+		"period":     i18n.T("command.reportPeriodFlag", "period, such as 30d, last_month or 12m; --from and --to replace its ends"),
 		"kind":       i18n.T("command.reportKindFlag", "record type for count, sum, average, median and percentile (default: ticket)"),
 		"field":      i18n.T("command.reportFieldFlag", "numeric field for sum, average, median and percentile"),
 		"date":       i18n.T("command.reportDateFlag", "with --kind: the date field to which the period applies (default: createdAt)"),
@@ -129,26 +138,48 @@ func (e *environment) reportCommand() *cobra.Command {
 // reportParameters has the API parameters whose flags have another name.
 var reportParameters = map[string]string{"search": "q"}
 
-// checkReportFlags refuses flags of "holdfast report" that conflict or would have no effect. named says that the user named a report,
-// file is the value of --out, and twoFormats says that both --csv and --json were given.
-func checkReportFlags(c *cobra.Command, named bool, file string, twoFormats bool) error {
+// warnOfIgnoredReportFlags warns about the flags that have no effect, but that scripts may pass anyway. named says that the user named a
+// report, and file is the value of --out.
+func warnOfIgnoredReportFlags(e *environment, c *cobra.Command, named bool, file string) {
+	var ignored []string
+	var winner string
+	switch {
+	case !named:
+		ignored = []string{"from", "to", "period", "by", "statistic", "row", "where", "explain", "csv", "out"}
+	case strings.EqualFold(filepath.Ext(file), ".csv"):
+		ignored, winner = []string{"explain", "row"}, "out"
+	case file != "":
+		ignored, winner = []string{"explain", "row", "csv"}, "out"
+	case e.asCSV && e.asJSON:
+		ignored, winner = []string{"json"}, "csv"
+	}
+	for _, name := range ignored {
+		switch {
+		case !c.Flags().Changed(name):
+		case named:
+			e.stderr().warn(i18n.T("command.flagIgnoredWith", "--{{.flag}} is ignored with --{{.other}}.", "flag", name, "other", winner))
+		default:
+			e.stderr().warn(i18n.T(
+				"command.flagIgnoredWithoutReport", "--{{.flag}} is ignored without the name of a report.", "flag", name,
+			))
+		}
+	}
+}
+
+// checkReportFlags refuses the other flags that would have no effect.
+func checkReportFlags(c *cobra.Command, named bool, file string) error {
 	const op = "command.report"
 	var unusable []string
 	switch {
-	case twoFormats:
-		return fault.New(fault.Invalid, op, i18n.T("command.csvWithJSON", "Choose either --csv or --json."))
 	case !named:
 		unusable = []string{
-			"from", "to", "period", "by", "statistic", "row", "where", "explain", "csv", "out", "kind", "field", "date", "percentile",
-			"top", "target", "with", "search", "column", "compare", "earlier", "fields", "title", "chart", "sections", "comment",
+			"kind", "field", "date", "percentile", "top", "target", "with", "search", "column", "compare", "earlier", "fields", "title",
+			"chart", "sections", "comment",
 		}
 	case file == "":
 		unusable = []string{"title", "chart", "sections", "comment"}
 	default:
-		unusable = []string{"explain", "row", "column", "earlier", "fields"}
-		if !strings.EqualFold(filepath.Ext(file), ".csv") {
-			unusable = append(unusable, "csv")
-		}
+		unusable = []string{"column", "earlier", "fields"}
 	}
 	for _, name := range unusable {
 		switch {

@@ -13,17 +13,17 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/format/tabular"
-	reportingapi "holdfast/backend/itsm/reporting/httpapi"
+	reportingservice "holdfast/backend/itsm/reporting/service"
 	"holdfast/backend/service/metrics"
 	"holdfast/backend/service/sla"
+	"holdfast/backend/site"
 )
 
 // printMetricList fetches the available metrics and prints the name and definition of each.
 func (e *environment) printMetricList(ctx context.Context, conn *client, path string) error {
-	var list reportingapi.MetricList
+	var list reportingservice.MetricList
 	if err := conn.call(ctx, http.MethodGet, path, nil, &list); err != nil {
 		return err
 	}
@@ -44,7 +44,7 @@ func (e *environment) printMetricList(ctx context.Context, conn *client, path st
 
 // printReportFields fetches the fields of a report and prints the name, type and label of each.
 func printReportFields(ctx context.Context, e *environment, conn *client, path string) error {
-	var list reportingapi.ReportFields
+	var list reportingservice.ReportFields
 	if err := conn.call(ctx, http.MethodGet, path, nil, &list); err != nil {
 		return err
 	}
@@ -52,7 +52,7 @@ func printReportFields(ctx context.Context, e *environment, conn *client, path s
 		table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 		defer table.Flush()
 		for _, field := range list.Fields {
-			fmt.Fprintf(table, "%s\t%s\t%s\n", field.Name, field.Type, api.JoinNonEmpty(" › ", field.Via, field.Label))
+			fmt.Fprintf(table, "%s\t%s\t%s\n", field.Name, field.Type, site.JoinNonEmpty(" › ", field.Via, field.Label))
 		}
 	})
 }
@@ -72,7 +72,7 @@ func awaitReportData(ctx context.Context, conn *client, line *progress) {
 			return
 		case <-tick.C:
 		}
-		var progress reportingapi.ReportProgress
+		var progress reportingservice.ReportProgress
 		if conn.call(ctx, http.MethodGet, "/report-progress", nil, &progress) == nil && !progress.Ready {
 			line.show(time.Now(), i18n.T(
 				"command.preparingReports", "Preparing reports: {{.done}} of {{.total}} records",
@@ -84,9 +84,12 @@ func awaitReportData(ctx context.Context, conn *client, line *progress) {
 
 // printMetric fetches a report and prints it as text, JSON or CSV. With CSV, its filters and notes go to standard error.
 func (e *environment) printMetric(ctx context.Context, conn *client, path string, language i18n.Locale) error {
-	var report reportingapi.Report
+	var report reportingservice.Report
 	if err := conn.call(ctx, http.MethodGet, path, nil, &report); err != nil {
 		return err
+	}
+	for _, warning := range report.Warnings {
+		e.stderr().warn(i18n.Verbatim(warning))
 	}
 	zone, err := sla.ZoneNamed(report.Zone)
 	if err != nil { // the running program is of an earlier release
@@ -94,7 +97,7 @@ func (e *environment) printMetric(ctx context.Context, conn *client, path string
 	}
 	if e.asCSV {
 		for _, note := range slices.Concat(report.Where, report.Notes) { // standard output holds only the table
-			fmt.Fprintln(e.Stderr, note)
+			fmt.Fprintln(e.stderr(), note)
 		}
 		return csv.NewWriter(e.Stdout).WriteAll(reportCSVRows(&report))
 	}
@@ -118,7 +121,7 @@ func (e *environment) printMetric(ctx context.Context, conn *client, path string
 
 // printReportRows prints the rows in columns, followed by the totals of the second metric, the previous period and the target. The columns
 // have headings if there are several values in a row.
-func printReportRows(table io.Writer, report *reportingapi.Report, language i18n.Locale) {
+func printReportRows(table io.Writer, report *reportingservice.Report, language i18n.Locale) {
 	previous := i18n.T("reporting.previousPeriod", "Previous period")
 	verdict := func(met *bool) string {
 		if met == nil {
@@ -134,7 +137,7 @@ func printReportRows(table io.Writer, report *reportingapi.Report, language i18n
 	}
 	if with := report.With; with != nil {
 		headings = append(headings, with.Subject)
-		totals = append(totals, api.JoinNonEmpty(" · ", with.Subject+": "+with.Text, with.Detail))
+		totals = append(totals, site.JoinNonEmpty(" · ", with.Subject+": "+with.Text, with.Detail))
 	}
 	if len(totals) > 0 && len(report.Rows) > 0 {
 		printCells(headings)
@@ -147,8 +150,8 @@ func printReportRows(table io.Writer, report *reportingapi.Report, language i18n
 		if len(row.Labels) > 1 {
 			cells = append(slices.Clone(row.Labels), withBasis(row))
 		}
-		if before := cmp.Or(row.Previous, &reportingapi.PreviousValue{}); report.Previous != nil {
-			cells = append(cells, withBasis(reportingapi.ReportRow{Text: before.Text, Basis: before.Basis}), before.ChangeText)
+		if before := cmp.Or(row.Previous, &reportingservice.PreviousValue{}); report.Previous != nil {
+			cells = append(cells, withBasis(reportingservice.ReportRow{Text: before.Text, Basis: before.Basis}), before.ChangeText)
 		}
 		if report.With != nil {
 			cells = append(cells, withBasis(report.With.Rows[i]))
@@ -157,7 +160,7 @@ func printReportRows(table io.Writer, report *reportingapi.Report, language i18n
 	}
 	if target := report.Target; target != nil {
 		label := language.Text(i18n.T("reporting.target", "Target"))
-		totals = append(totals, api.JoinNonEmpty(": ", label+" "+target.Text, verdict(target.Met)))
+		totals = append(totals, site.JoinNonEmpty(": ", label+" "+target.Text, verdict(target.Met)))
 	}
 	for _, line := range totals {
 		fmt.Fprintln(table, line)
@@ -165,16 +168,16 @@ func printReportRows(table io.Writer, report *reportingapi.Report, language i18n
 }
 
 // withBasis returns a row's value, followed by what it was computed from or why it is missing.
-func withBasis(row reportingapi.ReportRow) string {
+func withBasis(row reportingservice.ReportRow) string {
 	if row.Basis != "" {
 		return row.Text + " (" + row.Basis + ")"
 	}
-	return api.JoinNonEmpty(" ", row.Text, row.Missing)
+	return site.JoinNonEmpty(" ", row.Text, row.Missing)
 }
 
 // reportCSVRows returns a report as CSV rows with a heading: the records behind the metric if --explain asked for them, else one row
 // for each group, or else the total. Options such as --compare add columns after key, label and value.
-func reportCSVRows(report *reportingapi.Report) [][]string {
+func reportCSVRows(report *reportingservice.Report) [][]string {
 	if report.Definition != "" {
 		lines := [][]string{{"number", "title", "at", "value"}}
 		for _, entry := range report.Records {
@@ -203,8 +206,8 @@ func reportCSVRows(report *reportingapi.Report) [][]string {
 		}
 	}
 	if report.Previous != nil {
-		before := func(i int) *reportingapi.PreviousValue {
-			return cmp.Or(rows[i].Previous, &reportingapi.PreviousValue{})
+		before := func(i int) *reportingservice.PreviousValue {
+			return cmp.Or(rows[i].Previous, &reportingservice.PreviousValue{})
 		}
 		addColumn("previous", func(i int) string { return csvNumber(before(i).Value) })
 		addColumn("change", func(i int) string { return csvNumber(before(i).Change) })
@@ -227,13 +230,13 @@ func reportCSVRows(report *reportingapi.Report) [][]string {
 }
 
 // rowsOrTotal returns a report's rows, or its total as the only row if it is not grouped.
-func rowsOrTotal(report *reportingapi.Report) []reportingapi.ReportRow {
+func rowsOrTotal(report *reportingservice.Report) []reportingservice.ReportRow {
 	if report.By != "" {
 		return report.Rows
 	}
-	return []reportingapi.ReportRow{{
+	return []reportingservice.ReportRow{{
 		Key: "total", Label: report.Label, Value: report.Total, Count: report.Count, Previous: report.Previous,
-		Met: cmp.Or(report.Target, &reportingapi.ReportTarget{}).Met,
+		Met: cmp.Or(report.Target, &reportingservice.ReportTarget{}).Met,
 	}}
 }
 

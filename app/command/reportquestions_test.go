@@ -7,10 +7,12 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"holdfast/backend/core/testtier"
 )
 
-//holdfast:slow
 func TestTheManualsCommonQuestionsAreAnswered(t *testing.T) {
+	testtier.Slow(t)
 	data := filepath.Join(t.TempDir(), "data")
 	expectOutput(t, 0, "", "init", "--site", "LYO", "--name", "Lyon", "--person", "Ana", "--tickets", "100", "--data", data,
 		"--recovery-key", filepath.Join(t.TempDir(), "key"))

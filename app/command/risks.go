@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"holdfast/backend/core/i18n"
-	governanceapi "holdfast/backend/itsm/governance/httpapi"
+	governanceservice "holdfast/backend/itsm/governance/service"
 )
 
 // risksCommand builds "holdfast risks", which prints or exports the risk register.
@@ -17,14 +17,14 @@ func risksCommand(e *environment) *cobra.Command {
 		Use: "risks", Short: e.text(i18n.T("command.risksShort", "Show or export the risk register")),
 		Args: noArgs, Example: "  holdfast risks --out risks.xlsx",
 		RunE: func(c *cobra.Command, _ []string) error {
-			var register governanceapi.RiskRegister
+			var register governanceservice.RiskRegister
 			return flags.run(e, c, "/risk-register", &register, func(w printer, _ *client) { writeRisks(w, &register) })
 		},
 	})
 }
 
 // writeRisks prints each risk with its inherent and residual rating.
-func writeRisks(w printer, register *governanceapi.RiskRegister) {
+func writeRisks(w printer, register *governanceservice.RiskRegister) {
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	defer table.Flush()
 	fmt.Fprintln(table, w.headings(

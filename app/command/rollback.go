@@ -8,11 +8,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"holdfast/app/prefs"
-	"holdfast/app/selfupdate"
-	"holdfast/app/upgrade"
+	"holdfast/app/device/prefs"
+	"holdfast/app/device/upgrade"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/itsm/update/selfupdate"
 )
 
 var nodeAfterRollback = i18n.T(

@@ -18,10 +18,10 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"holdfast/app/daemon"
-	"holdfast/app/datafolder"
+	"holdfast/app/device/datafolder"
+	"holdfast/app/device/vault"
+	"holdfast/app/node/daemon"
 	"holdfast/app/program"
-	"holdfast/app/vault"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 )
@@ -88,6 +88,7 @@ var allowStartFromIcon = sync.OnceFunc(func() { cobra.MousetrapHelpText = "" })
 // Execute runs the command line and returns the exit code.
 func Execute(ctx context.Context, p Program, args []string) int {
 	allowStartFromIcon()
+	p.Stdout, p.Stderr = guardTerminal(p.Stdout), guardTerminal(p.Stderr)
 	e := &environment{Program: p}
 	root := e.rootCommand()
 	root.SetArgs(args)
@@ -137,7 +138,7 @@ func (e *environment) reportError(err error) int {
 	if e.verbose {
 		detail = err.Error()
 	}
-	fmt.Fprintf(e.Stderr, "(%s: %s)\n", fault.CodeOf(err), detail)
+	fmt.Fprintf(e.stderr(), "(%s: %s)\n", fault.CodeOf(err), detail)
 	return ExitFailed
 }
 

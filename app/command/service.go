@@ -8,10 +8,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"holdfast/app/api"
-	"holdfast/app/browser"
-	"holdfast/app/daemon"
+	"holdfast/app/desktop/browser"
+	"holdfast/app/node/daemon"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/web"
 )
 
 // serviceCommand builds "holdfast service", whose subcommands manage the node that runs as a service on this computer.
@@ -92,7 +93,7 @@ const readyInfoPath = "/control/ready"
 // withReadyInfo adds the route through which a command learns the addresses of the running program.
 func withReadyInfo(commands http.Handler, info readyInfo) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if r.URL.Path != api.Base+readyInfoPath {
+		if r.URL.Path != web.Base+readyInfoPath {
 			commands.ServeHTTP(w, r)
 			return
 		}

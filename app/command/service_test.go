@@ -12,6 +12,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/command"
+	"holdfast/backend/core/testtier"
 	"holdfast/backend/core/waittest"
 )
 
@@ -78,8 +79,8 @@ func TestServiceSettingsPrecedence(t *testing.T) {
 	expectOutput(t, command.ExitDone, "HOLDFAST_NODE_PORT: There is no setting", "service", "check")
 }
 
-//holdfast:slow
 func TestServicesFormAClusterUnattended(t *testing.T) {
+	testtier.Slow(t)
 	useTempHome(t)
 	invitation := filepath.Join(t.TempDir(), "invitation")
 	first, firstData := writeSettings(t, "bootstrap: true", "cluster: Works", "site: GEN", "invite-files: "+invitation)
@@ -121,8 +122,8 @@ func TestServicesFormAClusterUnattended(t *testing.T) {
 	waittest.Contains(t, "the journal of a member without its invitation", "Holdfast is ready", secondJournal)
 }
 
-//holdfast:slow
 func TestServiceRefusesAPartlyCreatedCluster(t *testing.T) {
+	testtier.Slow(t)
 	useTempHome(t)
 	unwritable := filepath.Join(t.TempDir(), "missing", "invitation")
 	file, data := writeSettings(t, "bootstrap: true", "cluster: Works", "site: GEN", "invite-files: "+unwritable)
@@ -134,8 +135,8 @@ func TestServiceRefusesAPartlyCreatedCluster(t *testing.T) {
 	expectOutput(t, command.ExitDone, data, "service", "check")
 }
 
-//holdfast:slow
 func TestCommandsOnAStoppedNodeAdvertiseItsAddress(t *testing.T) {
+	testtier.Slow(t)
 	useTempHome(t)
 	forwarded, err := net.Listen("tcp", "127.0.0.1:0")
 	must(t, err)

@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"holdfast/app/daemon"
+	"holdfast/app/node/daemon"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 )

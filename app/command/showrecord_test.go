@@ -8,6 +8,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/site"
 )
 
 // Links made from the other record are shown too, and flags read "yes" and not "true".
@@ -15,16 +16,16 @@ func TestARecordIsShownWithAllItsLinks(t *testing.T) {
 	number := "PRB-LYO-00001"
 	found := &api.RecordDetail{}
 	found.Number, found.Title = &number, "VPN closes"
-	found.Fields = []api.FieldView{
+	found.Fields = []site.FieldView{
 		{Name: "known_error", Label: "Known error", Type: string(record.TypeFlag), Value: true, Display: "true"},
 		{Name: "links", Label: "Links", Type: string(record.TypeLink), Value: []any{"x"}, Display: "is explained in KB-00003"},
 	}
-	found.DuplicateOf = []api.Ref{{Number: "PRB-LYO-00007", Title: "VPN slow"}}
+	found.DuplicateOf = []site.Ref{{Number: "PRB-LYO-00007", Title: "VPN slow"}}
 	found.CreatedAt = time.Date(2026, 3, 2, 8, 0, 0, 0, time.UTC)
-	found.ChangedAt, found.CreatedBy = found.CreatedAt.Add(time.Hour), &api.Ref{Title: "Ana"}
+	found.ChangedAt, found.CreatedBy = found.CreatedAt.Add(time.Hour), &site.Ref{Title: "Ana"}
 	links := []api.LinkView{
-		{As: "causes", Label: "causes", Record: api.RecordSummary{Number: "INC-LYO-00002", Title: "VPN drops"}},
-		{As: "explained_in", Label: "is explained in", Record: api.RecordSummary{Number: "KB-00003", Title: "VPN"}},
+		{As: "causes", Label: "causes", Record: site.RecordSummary{Number: "INC-LYO-00002", Title: "VPN drops"}},
+		{As: "explained_in", Label: "is explained in", Record: site.RecordSummary{Number: "KB-00003", Title: "VPN"}},
 	}
 	var out strings.Builder
 	writeRecord(printer{Writer: &out}, found, links, time.UTC)
@@ -57,7 +58,7 @@ func TestARecordIsShownWithAllItsLinks(t *testing.T) {
 }
 
 func TestAWithdrawnReplyIsMarked(t *testing.T) {
-	found := &api.RecordDetail{Conversation: []api.ConversationEntry{
+	found := &api.RecordDetail{Conversation: []site.ConversationEntry{
 		{Kind: "reply", Text: "It is fixed", TakenBack: true}, {Kind: "reply", Text: "It is not"},
 	}}
 	var out strings.Builder

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"holdfast/app/api"
-	"holdfast/app/pinlock"
+	"holdfast/app/device/pinlock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 )

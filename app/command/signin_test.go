@@ -5,7 +5,7 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/app/command"
-	"holdfast/app/pinlock"
+	"holdfast/app/device/pinlock"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/record"
 )

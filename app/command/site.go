@@ -10,9 +10,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"holdfast/app/api"
-	"holdfast/app/browser"
-	"holdfast/app/cluster"
+	"holdfast/app/desktop/browser"
 	"holdfast/app/gateway"
+	"holdfast/app/node/cluster"
 	"holdfast/app/program"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"

@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"holdfast/backend/core/i18n"
-	governanceapi "holdfast/backend/itsm/governance/httpapi"
+	governanceservice "holdfast/backend/itsm/governance/service"
 )
 
 // soaCommand builds "holdfast soa", which prints or exports the Statement of Applicability.
@@ -17,14 +17,14 @@ func soaCommand(e *environment) *cobra.Command {
 		Use: "soa", Short: e.text(i18n.T("command.soaShort", "Show or export the Statement of Applicability of ISO/IEC 27001")),
 		Args: noArgs, Example: "  holdfast soa --out soa.pdf",
 		RunE: func(c *cobra.Command, _ []string) error {
-			var statement governanceapi.SoA
+			var statement governanceservice.SoA
 			return flags.run(e, c, "/soa", &statement, func(w printer, _ *client) { writeSoA(w, &statement) })
 		},
 	})
 }
 
 // writeSoA prints the decision on each control of Annex A, then the status of the statement.
-func writeSoA(w printer, statement *governanceapi.SoA) {
+func writeSoA(w printer, statement *governanceservice.SoA) {
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	defer table.Flush()
 	fmt.Fprintln(table, w.headings(i18n.Term("Number"), i18n.Term("Applicability"), i18n.Term("Implementation status"), i18n.Term("Title")))

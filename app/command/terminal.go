@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"regexp"
 	"strings"
 	"time"
 	"unicode/utf8"
@@ -13,12 +14,54 @@ import (
 
 // isTerminal reports whether a writer is a character device. That is usually a terminal, but /dev/null also counts.
 func isTerminal(to io.Writer) bool {
+	if _, is := to.(terminalWriter); is {
+		return true
+	}
 	file, ok := to.(*os.File)
 	if !ok {
 		return false
 	}
 	info, err := file.Stat()
 	return err == nil && info.Mode()&os.ModeCharDevice != 0
+}
+
+// terminalWriter shows control characters instead of sending them. An escape sequence in a requester's text could otherwise rewrite the
+// screen or set the clipboard.
+type terminalWriter struct{ terminal io.Writer }
+
+// controlCharacter also matches the two characters that override the direction of text.
+var controlCharacter = regexp.MustCompile(`[^\P{Cc}\t\n\r]|[\x{202d}\x{202e}]`)
+
+func (w terminalWriter) Write(p []byte) (int, error) {
+	_, err := w.terminal.Write(controlCharacter.ReplaceAllFunc(p, func(character []byte) []byte {
+		r, _ := utf8.DecodeRune(character)
+		return fmt.Appendf(nil, `\u%04x`, r)
+	}))
+	if err != nil {
+		return 0, err
+	}
+	return len(p), nil
+}
+
+// textWriter escapes the control characters in output for people, wherever it goes, because a pipe or a file often ends on a terminal.
+// Unlike terminalWriter, which must let the progress line through, it also escapes a carriage return that does not end a line.
+type textWriter struct{ to io.Writer }
+
+var carriageReturns = strings.NewReplacer("\r\n", "\n", "\r", `\u000d`)
+
+func (w textWriter) Write(p []byte) (int, error) {
+	if _, err := io.WriteString(terminalWriter{w.to}, carriageReturns.Replace(string(p))); err != nil {
+		return 0, err
+	}
+	return len(p), nil
+}
+
+// guardTerminal wraps a terminal in a terminalWriter. Files and pipes get every byte of data, such as JSON or CSV, unchanged.
+func guardTerminal(to io.Writer) io.Writer {
+	if isTerminal(to) {
+		return terminalWriter{to}
+	}
+	return to
 }
 
 // progress reports on long work. On a terminal it rewrites one line, which is cleared at the end. Elsewhere it prints a new line

@@ -12,8 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"holdfast/app/api"
-	"holdfast/app/daemon"
+	"holdfast/app/node/daemon"
 	"holdfast/app/program"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
@@ -21,6 +20,7 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/service/sla"
+	"holdfast/backend/site"
 	"holdfast/sync/enrol"
 )
 
@@ -56,7 +56,7 @@ func checkUnattendedStart(o *nodeOptions, folder string) error {
 }
 
 // checkNewSite refuses the name, code or time zone with which creating the site would fail.
-func checkNewSite(site api.SiteOptions) error {
+func checkNewSite(site site.SiteOptions) error {
 	founding := desk.Founding{SiteName: strings.TrimSpace(site.Name), SiteCode: strings.ToUpper(strings.TrimSpace(site.Code))}
 	_, zoneErr := sla.ZoneNamed(cmp.Or(strings.TrimSpace(site.Zone), "UTC"))
 	if err := cmp.Or(founding.Check(), zoneErr); err != nil {
@@ -162,8 +162,8 @@ func awaitInvitation(ctx context.Context, w printer, file string) (string, error
 // writeInvitations writes an invitation for one node into each file.
 func writeInvitations(ctx context.Context, conn *client, files []string) error {
 	for _, file := range files {
-		var invite api.Invite
-		if err := conn.call(ctx, http.MethodPost, "/sync/invites", api.InviteRequest{Role: identity.RoleNode}, &invite); err != nil {
+		var invite site.Invite
+		if err := conn.call(ctx, http.MethodPost, "/sync/invites", site.InviteRequest{Role: identity.RoleNode}, &invite); err != nil {
 			return err
 		}
 		if err := diskfile.Create(file, []byte(invite.Text+"\n"), 0o600); err != nil {

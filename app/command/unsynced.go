@@ -10,13 +10,15 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // unsyncedWarning warns that edits may exist only on this device: some are tentative, this is a node whose data no other node is known to
 // hold, or the status cannot be read. Otherwise it is empty. It does not consider drafts or attachments.
 func (e *environment) unsyncedWarning(ctx context.Context) i18n.Text {
 	status, err := e.fetchStatus(ctx)
-	if fault.Is(err, api.CodeNotSetUp) {
+	if fault.Is(err, web.CodeNotSetUp) {
 		return i18n.Text{}
 	}
 	if err != nil {
@@ -40,7 +42,7 @@ func (e *environment) unsyncedWarning(ctx context.Context) i18n.Text {
 			"This device knows no other devices, so it may hold the only copy of the records of {{.cluster}}. {{.backUp}}", "cluster",
 			status.Cluster.Name, "backUp", backUp,
 		)
-	case slices.ContainsFunc(status.Peers, func(peer api.Peer) bool { return peer.Role == "node" && peer.Covered }):
+	case slices.ContainsFunc(status.Peers, func(peer site.Peer) bool { return peer.Role == "node" && peer.Covered }):
 		return i18n.Text{}
 	}
 	return i18n.T(

@@ -8,11 +8,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"holdfast/app/selfupdate"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/itsm/update"
 	updateapi "holdfast/backend/itsm/update/httpapi"
+	"holdfast/backend/itsm/update/selfupdate"
+	updateservice "holdfast/backend/itsm/update/service"
 )
 
 const opUpdate = "command.update"
@@ -64,18 +65,18 @@ func writeUpdates(w printer, list updateapi.SoftwareUpdates) {
 		w.println(i18n.T(
 			"update.downloadHint", "To download the package, run “holdfast update install”. Run it again once the package has arrived.",
 		))
-	case list.Updates[next].Status == updateapi.Ready:
+	case list.Updates[next].Status == updateservice.Ready:
 		w.println(i18n.T("update.installHint", "To install the update, run “holdfast update install”."))
 	}
 }
 
 // findUpdates returns the updates with a version, or all of them if version is empty, the highest first. It fails if there are none.
-func findUpdates(ctx context.Context, conn *client, version string) ([]updateapi.SoftwareUpdate, error) {
+func findUpdates(ctx context.Context, conn *client, version string) ([]updateservice.SoftwareUpdate, error) {
 	var list updateapi.SoftwareUpdates
 	if err := conn.call(ctx, http.MethodGet, "/updates", nil, &list); err != nil {
 		return nil, err
 	}
-	found := slices.DeleteFunc(list.Updates, func(u updateapi.SoftwareUpdate) bool { return version != "" && u.Version != version })
+	found := slices.DeleteFunc(list.Updates, func(u updateservice.SoftwareUpdate) bool { return version != "" && u.Version != version })
 	if len(found) == 0 {
 		return nil, fault.New(fault.NotFound, opUpdate, i18n.T(
 			"update.notFound", "No matching update has reached this device. “holdfast update” lists those that have.",
@@ -98,8 +99,8 @@ func installUpdateCommand(e *environment) *cobra.Command {
 					return err
 				}
 				// If none can be installed, the refusal of the highest says why.
-				chosen := found[max(0, slices.IndexFunc(found, func(u updateapi.SoftwareUpdate) bool {
-					return isInstallable(u) || anyway && u.Status == updateapi.Waiting
+				chosen := found[max(0, slices.IndexFunc(found, func(u updateservice.SoftwareUpdate) bool {
+					return isInstallable(u) || anyway && u.Status == updateservice.Waiting
 				}))]
 				path := fmt.Sprintf("/updates/%s/install?anyway=%t", chosen.ID, anyway)
 				var result selfupdate.Result
@@ -115,8 +116,8 @@ func installUpdateCommand(e *environment) *cobra.Command {
 	return c
 }
 
-func isInstallable(u updateapi.SoftwareUpdate) bool {
-	return u.Status == updateapi.Ready || u.Status == updateapi.Downloading || u.Status == update.Available
+func isInstallable(u updateservice.SoftwareUpdate) bool {
+	return u.Status == updateservice.Ready || u.Status == updateservice.Downloading || u.Status == update.Available
 }
 
 // revertUpdateCommand builds "holdfast update revert". It does not open the data folder, which would upgrade it again after a rollback.

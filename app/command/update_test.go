@@ -7,10 +7,12 @@ import (
 	"testing"
 
 	"aead.dev/minisign"
+
+	"holdfast/backend/core/testtier"
 )
 
-//holdfast:slow
 func TestUpdateCommandsAddOnlyWhatATrustedKeySigned(t *testing.T) {
+	testtier.Slow(t)
 	home, data := useTempHome(t)
 	p := createSite(t, data)
 	t.Cleanup(func() { must(t, p.Close()) })

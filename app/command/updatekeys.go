@@ -6,9 +6,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"holdfast/app/selfupdate"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/itsm/update"
+	"holdfast/backend/itsm/update/selfupdate"
 )
 
 // updateKeysCommand builds "holdfast update keys". It writes to the data folder itself, because the API must not be able to add a key.

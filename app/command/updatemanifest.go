@@ -11,11 +11,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"holdfast/app/selfupdate"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/itsm/update"
+	"holdfast/backend/itsm/update/selfupdate"
 )
 
 // updateManifestCommand builds "holdfast update manifest", which needs no data folder. Holdfast never reads a secret signing key.

@@ -18,6 +18,8 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/attachment"
 	updateapi "holdfast/backend/itsm/update/httpapi"
+	updateservice "holdfast/backend/itsm/update/service"
+	"holdfast/backend/site"
 )
 
 const packageChunkBytes = 256 << 10
@@ -28,7 +30,7 @@ func addUpdateCommand(e *environment) *cobra.Command {
 		Use: "add FILE", Args: oneArg,
 		Short: e.text(i18n.T("update.addShort", "Add an update from its manifest, with the signature and packages in the same folder")),
 		RunE: func(c *cobra.Command, args []string) (err error) {
-			request := updateapi.UpdateRequest{Uploads: map[string]string{}}
+			request := updateservice.UpdateRequest{Uploads: map[string]string{}}
 			if request.Manifest, err = readUpdateFile(args[0]); err != nil {
 				return err
 			}
@@ -47,7 +49,7 @@ func addUpdateCommand(e *environment) *cobra.Command {
 }
 
 // addUpdate has the manifest verified, uploads those of its packages that lie beside it, and saves the update.
-func addUpdate(ctx context.Context, e *environment, conn *client, manifestPath string, request updateapi.UpdateRequest) error {
+func addUpdate(ctx context.Context, e *environment, conn *client, manifestPath string, request updateservice.UpdateRequest) error {
 	var verified updateapi.VerifiedUpdate
 	if err := conn.call(ctx, http.MethodPost, "/updates/verify", request, &verified); err != nil {
 		return errorAbout(manifestPath, err)
@@ -104,7 +106,7 @@ func uploadPackage(ctx context.Context, conn *client, id, path string) error {
 			return updateFileError(err, path)
 		}
 		chunk := updateapi.UpdateChunk{Offset: offset, Data: buffer[:n]}
-		if err := conn.call(ctx, http.MethodPut, "/updates/uploads/"+id, chunk, &api.Upload{}); err != nil {
+		if err := conn.call(ctx, http.MethodPut, "/updates/uploads/"+id, chunk, &site.Upload{}); err != nil {
 			return err
 		}
 		offset += int64(n)
@@ -152,7 +154,7 @@ func withdrawUpdate(ctx context.Context, conn *client, id string, erase bool) er
 	if err := conn.call(ctx, http.MethodPost, "/updates/"+id+"/withdraw", nil, nil); err != nil || !erase {
 		return err
 	}
-	var files api.Attachments
+	var files site.Attachments
 	if err := conn.call(ctx, http.MethodGet, "/records/"+id+"/attachments", nil, &files); err != nil {
 		return err
 	}

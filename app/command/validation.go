@@ -6,13 +6,13 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/site"
 )
 
 // describeViolations explains why the API's schema rejected a request. A value that came from one of flags, which may be nil, is named by
 // that flag.
-func describeViolations(details []api.FailureDetail, flags *pflag.FlagSet) i18n.Text {
+func describeViolations(details []site.FailureDetail, flags *pflag.FlagSet) i18n.Text {
 	messages := make([]i18n.Text, len(details))
 	for i, detail := range details {
 		_, name, _ := strings.Cut(detail.Location, ".")

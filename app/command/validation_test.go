@@ -5,7 +5,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"holdfast/app/api"
+	"holdfast/backend/site"
 )
 
 func TestSchemaViolationsNameTheFlag(t *testing.T) {
@@ -15,7 +15,7 @@ func TestSchemaViolationsNameTheFlag(t *testing.T) {
 	if err := flags.Set("role", "zz"); err != nil {
 		t.Fatal(err)
 	}
-	got := describeViolations([]api.FailureDetail{
+	got := describeViolations([]site.FailureDetail{
 		{Location: "body.role", Message: `expected value to be one of "desktop, node"`},
 		{Location: "body.hours", Message: "expected number <= 720"},
 	}, flags).String()

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"time"
 
-	"holdfast/app/browser"
+	"holdfast/app/desktop/browser"
 	"holdfast/backend/core/fault"
 )
 

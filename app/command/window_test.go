@@ -10,9 +10,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"holdfast/app/browser"
 	"holdfast/app/command"
-	"holdfast/app/datafolder"
+	"holdfast/app/desktop/browser"
+	"holdfast/app/device/datafolder"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/store"

@@ -6,7 +6,7 @@ import (
 	"log/slog"
 	"net/http"
 
-	"holdfast/app/prefs"
+	"holdfast/app/device/prefs"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 )

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/app/prefs"
+	"holdfast/app/device/prefs"
 	"holdfast/backend/core/fault"
 )
 

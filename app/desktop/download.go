@@ -59,7 +59,7 @@ func (w *Window) saveAll(path string, addresses []string) error {
 }
 
 // download requests address, which must be a path of Holdfast's own API, and saves the response as the file target. It writes a temporary
-// file and then renames it, so that the target is never incomplete.
+// file and then renames it, so that the target is never incomplete or without its mark as a download.
 func (w *Window) download(address, target string) error {
 	const op = "desktop.SaveAnswers"
 	link, err := url.Parse(address)
@@ -89,6 +89,8 @@ func (w *Window) download(address, target string) error {
 		return err
 	}
 	if closeErr == nil {
+		// Like a browser, Holdfast also saves to file systems that cannot hold the mark, such as FAT.
+		_ = markAsDownloaded(file.Name())
 		closeErr = diskfile.Rename(file.Name(), target)
 	}
 	return writeFault(closeErr, target)

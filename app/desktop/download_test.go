@@ -69,3 +69,12 @@ func TestFailedDownloadLeavesNoFile(t *testing.T) {
 		}
 	}
 }
+
+func TestASavedFileIsMarkedAsADownload(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "invoice.docm")
+	w := &Window{shell: &fakeShell{path: path}, handler: http.HandlerFunc(serveParts)}
+	if _, err := w.SaveAnswers(FileDialogOptions{}, []string{"/api/v1/part/2"}); err != nil {
+		t.Fatal(err)
+	}
+	checkDownloadMark(t, path)
+}

@@ -21,7 +21,7 @@ var messageCommands = []messageCommand{
 	},
 	func(title, text string) []string { return []string{"xmessage", "-center", "-title", title, text} },
 	func(title, text string) []string {
-		return []string{"notify-send", "--urgency=critical", "--", title, text}
+		return []string{"notify-send", "--urgency=critical", "--", title, escapeMarkup(text)}
 	},
 }
 

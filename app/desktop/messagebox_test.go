@@ -2,6 +2,7 @@ package desktop
 
 import (
 	"errors"
+	"html"
 	"os/exec"
 	"slices"
 	"testing"
@@ -22,7 +23,11 @@ func TestMessageIsShownByTheBestInstalledProgram(t *testing.T) {
 				return exec.ErrNotFound
 			}
 			by = command[0]
-			if last := command[len(command)-1]; last != text && last != "--text="+text {
+			want := text
+			if by == "notify-send" { // it reads markup
+				want = html.EscapeString(text)
+			}
+			if last := command[len(command)-1]; last != want && last != "--text="+want {
 				t.Errorf("%s is told %q", by, last)
 			}
 			return nil

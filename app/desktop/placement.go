@@ -3,7 +3,7 @@ package desktop
 import (
 	"slices"
 
-	"holdfast/app/prefs"
+	"holdfast/app/device/prefs"
 )
 
 // Window sizes in logical pixels. The interface's layout supports the minimum size and above.

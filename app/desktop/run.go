@@ -23,7 +23,7 @@ import (
 	"github.com/wailsapp/wails/v2/pkg/options/windows"
 	"github.com/wailsapp/wails/v2/pkg/runtime"
 
-	"holdfast/app/prefs"
+	"holdfast/app/device/prefs"
 	"holdfast/backend/core/i18n"
 )
 

@@ -55,13 +55,13 @@ type BindingError struct {
 
 // OpenFile shows the system's dialog for opening a file and returns the chosen path. It does not read the file.
 func (w *Window) OpenFile(q FileDialogOptions) (DialogResult, error) {
-	return runDialog("desktop.OpenFile", func() (string, error) { return w.shell.openFile(q) })
+	return runDialog("desktop.OpenFile", func() (string, error) { return w.shell.openFile(q.literal()) })
 }
 
 // SaveFile shows the system's dialog for saving a file and returns the chosen path, with an extension added as in withExtension. It
 // writes nothing.
 func (w *Window) SaveFile(q FileDialogOptions) (DialogResult, error) {
-	result, err := runDialog("desktop.SaveFile", func() (string, error) { return w.shell.saveFile(q) })
+	result, err := runDialog("desktop.SaveFile", func() (string, error) { return w.shell.saveFile(q.literal()) })
 	result.Path = withExtension(result.Path, q.Extensions)
 	return result, err
 }
@@ -101,7 +101,7 @@ func (w *Window) OpenFolder(title string) (DialogResult, error) {
 func (w *Window) Notify(title, body string) error {
 	const op = "desktop.Notify"
 	return recoverAsFault(op, func() error {
-		err := w.shell.notify(title, body)
+		err := w.shell.notify(plainText(title), plainText(body))
 		return fault.Wrap(err, fault.Unavailable, op,
 			i18n.T(
 				"desktop.noNotifications", "This computer does not show notifications from Holdfast. Allow them in the system settings.",
@@ -121,7 +121,7 @@ func (w *Window) OpenLink(address string) error {
 					"Only web addresses (http, https), email addresses (mailto) and phone numbers (tel) can be opened.",
 				)}
 		}
-		return fault.Wrap(w.shell.browse(address), fault.Unavailable, op,
+		return fault.Wrap(w.shell.browse(withoutMailAttachments(address)), fault.Unavailable, op,
 			i18n.T("desktop.linkFailed", "The link could not be opened. Choose a default browser or email program in the system settings."))
 	})
 }
@@ -133,7 +133,7 @@ func (w *Window) SetTheme(theme string) error {
 
 // SetTitle sets the window's title.
 func (w *Window) SetTitle(title string) error {
-	return recoverAsFault("desktop.SetTitle", func() error { w.shell.setTitle(title); return nil })
+	return recoverAsFault("desktop.SetTitle", func() error { w.shell.setTitle(plainText(title)); return nil })
 }
 
 // Print shows the print dialog. The page cannot do that itself on macOS, whose web view ignores window.print.

@@ -21,12 +21,12 @@ import (
 
 	"golang.org/x/net/netutil"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/itsm/integration/connection"
 	"holdfast/backend/itsm/integration/outbound"
 	"holdfast/backend/itsm/monitoring/alert"
+	"holdfast/backend/web"
 )
 
 // Config says where the gateway listens and what it serves.
@@ -38,7 +38,7 @@ type Config struct {
 	Endpoints map[string]http.Handler
 	// Alerts, if set, is served below alert.IntakePath. It authenticates its callers by token.
 	Alerts http.Handler
-	// Scripts, if set, is served below api.Base. It authenticates its callers by token.
+	// Scripts, if set, is served below web.Base. It authenticates its callers by token.
 	Scripts http.Handler
 	// Acknowledgements, if set, is served below outbound.AckPath. Each link carries its own signature.
 	Acknowledgements http.Handler
@@ -48,7 +48,7 @@ type Config struct {
 	OnCertificate func(expiry time.Time)
 	// Portal, if set, creates the handler for the portal's address, which ends in connection.PortalPath.
 	Portal func(address string) http.Handler
-	// Workspace, if set, is offered the requests for api.Base and "/", and those for paths that no other endpoint has.
+	// Workspace, if set, is offered the requests for web.Base and "/", and those for paths that no other endpoint has.
 	Workspace Workspace
 	Log       *slog.Logger
 }
@@ -90,7 +90,7 @@ func Serve(c Config) (*Gateway, error) {
 	}
 	g := &Gateway{config: c, origin: origin}
 	g.public = []publicEndpoint{
-		{AlertsName, alert.IntakePath, c.Alerts}, {ScriptsName, api.Base, c.Scripts},
+		{AlertsName, alert.IntakePath, c.Alerts}, {ScriptsName, web.Base, c.Scripts},
 		{AcknowledgementsName, outbound.AckPath, c.Acknowledgements},
 		{HealthName, "/healthz", c.Health}, {MetricsName, "/metrics", c.Metrics},
 	}

@@ -5,9 +5,9 @@ import (
 	"net/http"
 	"strings"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/site"
 )
 
 // Scripts returns the endpoint for clients with an API token. authenticate returns the API in the name of a bearer token's principal;
@@ -30,7 +30,7 @@ func Scripts(authenticate func(token string) (http.Handler, error)) http.Handler
 func writeProblem(w http.ResponseWriter, r *http.Request, status int, code fault.Code, message i18n.Text) {
 	w.Header().Set("Content-Type", "application/problem+json")
 	w.WriteHeader(status)
-	_ = json.NewEncoder(w).Encode(api.Failure{
+	_ = json.NewEncoder(w).Encode(site.Failure{
 		Status: status, Title: http.StatusText(status), Code: string(code), Op: "gateway.Scripts",
 		Detail: i18n.For(r.Header.Get("Accept-Language")).Text(message),
 	})

@@ -8,9 +8,10 @@ import (
 	"time"
 
 	"holdfast/app/api"
-	"holdfast/app/prefs"
+	"holdfast/app/device/prefs"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/site"
 )
 
 // openLater opens a program whose clock runs ahead by what has passed.
@@ -45,12 +46,12 @@ func TestADeviceThatWasAwayFor400DaysLosesNothing(t *testing.T) {
 	if err := p.Prefs().Update(func(s *prefs.Settings) { s.KeepLogDays = 30 }); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := p.CreateSite(t.Context(), api.SiteOptions{
+	if _, err := p.CreateSite(t.Context(), site.SiteOptions{
 		Name: "Lyon office", Code: "LYO", Person: "Ana", BerlinCalendar: true,
 	}); err != nil {
 		t.Fatal(err)
 	}
-	invite, err := p.Services().Sync.Invite(t.Context(), api.InviteRequest{Role: "desktop", Hours: 1})
+	invite, err := p.Services().Sync.Invite(t.Context(), site.InviteRequest{Role: "desktop", Hours: 1})
 	if err != nil {
 		t.Fatal(err)
 	}

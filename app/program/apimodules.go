@@ -1,23 +1,33 @@
 package program
 
 import (
-	"holdfast/app/api"
-	"holdfast/app/healthmonitor"
-	"holdfast/app/selfupdate"
+	"holdfast/app/node/healthmonitor"
 	exchangeapi "holdfast/backend/exchange/httpapi"
 	"holdfast/backend/itsm"
 	updateapi "holdfast/backend/itsm/update/httpapi"
+	"holdfast/backend/itsm/update/selfupdate"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // APIModules returns what the ITSM areas, import and export, and the health monitor add to the API.
 // Its routes for updates can be described, but not called.
-func APIModules() []api.Module { return apiModules(nil) }
+func APIModules() []web.Module { return apiModules(nil) }
 
 // apiModules is APIModules for a running program.
-func apiModules(installer *selfupdate.Installer) []api.Module {
-	var modules []api.Module
+func apiModules(installer *selfupdate.Installer) []web.Module {
+	var modules []web.Module
 	for _, area := range itsm.Areas() {
 		modules = append(modules, area.API)
 	}
 	return append(modules, exchangeapi.Module(), updateapi.Module(installer), healthmonitor.APIModule())
+}
+
+// extensions returns what the ITSM areas, and import and export, tell the generic views about their records.
+func extensions() site.Extensions {
+	var all []site.Extension
+	for _, area := range itsm.Areas() {
+		all = append(all, area.Extension)
+	}
+	return site.NewExtensions(append(all, exchangeapi.Extension()))
 }

@@ -7,12 +7,12 @@ import (
 	"net/http"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange/inventory"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/asset/stocktake"
+	"holdfast/backend/site"
 )
 
 // draftsOfKind returns a generator of records of one kind, for fillWith.
@@ -51,7 +51,7 @@ func BenchmarkAssets(b *testing.B) {
 			"asset_tag": record.Text(fmt.Sprint("A-", n)), "location": record.Text(fmt.Sprintf("Building %02d, room %d", n%50, n%7)),
 		}}
 	})
-	round := callAPIAndDecode[api.RecordView](b, p, "POST", "/records/stocktake", creationBody(stocktake.FieldLocation, "Building 07"))
+	round := callAPIAndDecode[site.RecordView](b, p, "POST", "/records/stocktake", creationBody(stocktake.FieldLocation, "Building 07"))
 	made := 0
 	for _, count := range []int{10_000, 100_000} {
 		fillWith(b, p, made, count-made, laptops)

@@ -16,7 +16,6 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
-	"holdfast/app/scheduler"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/core/porttest"
 	"holdfast/backend/core/waittest"
@@ -24,6 +23,8 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
 	"holdfast/backend/itsm/ticket/tickettest"
+	"holdfast/backend/scheduler"
+	"holdfast/backend/site"
 )
 
 // openWith is Open for tests. A program that is still running is closed before its folder is removed.
@@ -62,7 +63,7 @@ func closeProgram(b testing.TB, p *Program) {
 func foundSite(b testing.TB, folder string) *Program {
 	b.Helper()
 	p := openAt(b, folder)
-	if _, err := p.CreateSite(b.Context(), api.SiteOptions{
+	if _, err := p.CreateSite(b.Context(), site.SiteOptions{
 		Name: "Lyon office", Code: "LYO", Person: "Ana", BerlinCalendar: true,
 	}); err != nil {
 		b.Fatal(err)
@@ -78,7 +79,7 @@ func joinDesktop(b testing.TB, p *Program, folder string) *Program {
 
 func joinDesktopAs(b testing.TB, p *Program, folder, person string) *Program {
 	b.Helper()
-	invite, err := p.Services().Sync.Invite(b.Context(), api.InviteRequest{Role: "desktop", Hours: 1})
+	invite, err := p.Services().Sync.Invite(b.Context(), site.InviteRequest{Role: "desktop", Hours: 1})
 	if err != nil {
 		b.Fatal(err)
 	}

@@ -6,13 +6,13 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
+	"holdfast/backend/site"
 )
 
-func editInBulk(t testing.TB, p *Program, path string, in any) api.BulkEditResult {
+func editInBulk(t testing.TB, p *Program, path string, in any) site.BulkEditResult {
 	t.Helper()
 	answer := callAPI(t, p, "POST", path, in)
-	var out api.BulkEditResult
+	var out site.BulkEditResult
 	if err := json.Unmarshal(answer.Body.Bytes(), &out); err != nil || answer.Code != 200 {
 		t.Fatalf("%s answered %d: %s", path, answer.Code, answer.Body)
 	}

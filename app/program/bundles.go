@@ -3,7 +3,7 @@ package program
 import (
 	"context"
 
-	"holdfast/app/bundles"
+	"holdfast/app/node/bundles"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/sync/bundle"
@@ -11,7 +11,7 @@ import (
 )
 
 // startBundles starts the service that writes and reads offline bundles, and has it closed with the site.
-func (s *site) startBundles(context.Context) error {
+func (s *activeSite) startBundles(context.Context) error {
 	c := s.program.config
 	var err error
 	s.bundles, err = bundles.New(bundles.Config{

@@ -8,7 +8,7 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
-	changeapi "holdfast/backend/itsm/change/httpapi"
+	changeservice "holdfast/backend/itsm/change/service"
 )
 
 // BenchmarkChanges asks for what the schedule and the page of a change show, with 5,000 open changes in a year and with ten times as many.
@@ -35,6 +35,6 @@ func BenchmarkChanges(b *testing.B) {
 		p.site.feed.CatchUp(b.Context())
 		b.Run(fmt.Sprint(count, "/quarter"), benchmarkPath(p, "/changes/schedule?by=assets&"+quarter))
 		b.Run(fmt.Sprint(count, "/clashes"), benchmarkPath(p, "/changes/"+p.site.tables.For("change").Matching(nil)[0].String()+"/clashes"))
-		b.Run(fmt.Sprint(count, "/calendar"), benchmarkPath(p, changeapi.ChangeCalendarPath))
+		b.Run(fmt.Sprint(count, "/calendar"), benchmarkPath(p, changeservice.ChangeCalendarPath))
 	}
 }

@@ -11,20 +11,21 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/site"
 )
 
 // waitForSyncStatus waits until the sync status satisfies a condition.
-func waitForSyncStatus(t *testing.T, p *Program, condition string, accept func(api.SyncStatus) bool) api.SyncStatus {
+func waitForSyncStatus(t *testing.T, p *Program, condition string, accept func(site.SyncStatus) bool) site.SyncStatus {
 	t.Helper()
-	return waittest.For(t, condition, func() (api.SyncStatus, bool) {
+	return waittest.For(t, condition, func() (site.SyncStatus, bool) {
 		status := p.site.cluster.Status()
 		return status, accept(status)
 	})
 }
 
 // clockSkewMessage returns what a device reports about a clock that is off.
-func clockSkewMessage(status api.SyncStatus) string {
-	at := slices.IndexFunc(status.Peers, func(p api.Peer) bool { return p.Error != nil && p.Error.Code == string(fault.ClockSkewed) })
+func clockSkewMessage(status site.SyncStatus) string {
+	at := slices.IndexFunc(status.Peers, func(p site.Peer) bool { return p.Error != nil && p.Error.Code == string(fault.ClockSkewed) })
 	if at < 0 {
 		return ""
 	}
@@ -51,14 +52,14 @@ func tenYearsOff(t *testing.T, off time.Duration) {
 		t.Fatal(err)
 	}
 	defer closeProgram(t, q)
-	invite, err := p.Services().Sync.Invite(t.Context(), api.InviteRequest{Role: "desktop", Hours: 1})
+	invite, err := p.Services().Sync.Invite(t.Context(), site.InviteRequest{Role: "desktop", Hours: 1})
 	if err != nil {
 		t.Fatal(err)
 	}
 	if _, err := q.Join(t.Context(), api.JoinOptions{Invite: invite.Text, Person: "Ben"}); err != nil {
 		t.Fatal(err)
 	}
-	waitForSyncStatus(t, q, "the device to be up to date", func(s api.SyncStatus) bool { return s.State == "up_to_date" })
+	waitForSyncStatus(t, q, "the device to be up to date", func(s site.SyncStatus) bool { return s.State == "up_to_date" })
 	sharing := q.Services().Sync
 	if err := sharing.Pause(); err != nil {
 		t.Fatal(err)
@@ -68,7 +69,7 @@ func tenYearsOff(t *testing.T, off time.Duration) {
 	if err := sharing.Resume(); err != nil {
 		t.Fatal(err)
 	}
-	said := clockSkewMessage(waitForSyncStatus(t, q, "a warning about the clock", func(s api.SyncStatus) bool {
+	said := clockSkewMessage(waitForSyncStatus(t, q, "a warning about the clock", func(s site.SyncStatus) bool {
 		return clockSkewMessage(s) != ""
 	}))
 	if !strings.Contains(said, clock.wall().Format("2006")) || !strings.Contains(said, "Correct the wrong clock") {

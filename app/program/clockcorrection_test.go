@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/site"
 )
 
 // TestAClockThatRunsBehindIsCorrected checks that a desktop whose clock is an hour behind uses the node's time, that the node records
@@ -25,7 +26,7 @@ func TestAClockThatRunsBehindIsCorrected(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer closeProgram(t, q)
-	invite, err := p.Services().Sync.Invite(t.Context(), api.InviteRequest{Role: "desktop", Hours: 1})
+	invite, err := p.Services().Sync.Invite(t.Context(), site.InviteRequest{Role: "desktop", Hours: 1})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -43,7 +44,7 @@ func TestAClockThatRunsBehindIsCorrected(t *testing.T) {
 		offset := off()
 		return offset, (offset + time.Hour).Abs() < 5*time.Minute
 	})
-	waitForSyncStatus(t, q, "a suspicious clock on a synced device", func(s api.SyncStatus) bool {
+	waitForSyncStatus(t, q, "a suspicious clock on a synced device", func(s site.SyncStatus) bool {
 		return s.Clock.Suspicious && s.State == "up_to_date"
 	})
 	if err := q.Services().Sync.Pause(); err != nil { // without a network too
@@ -58,7 +59,7 @@ func TestAClockThatRunsBehindIsCorrected(t *testing.T) {
 		t.Fatal(err)
 	}
 	waittest.Equal(t, "the clock offset", 0, func() time.Duration { return off() })
-	waitForSyncStatus(t, q, "the clock to be trusted again", func(s api.SyncStatus) bool { return !s.Clock.Suspicious })
+	waitForSyncStatus(t, q, "the clock to be trusted again", func(s site.SyncStatus) bool { return !s.Clock.Suspicious })
 	if at := writtenAt(t, q, createTentativeTicket(t, q)); time.Since(at).Abs() > 5*time.Minute {
 		t.Errorf("after its clock was set right, what it writes bears %s", at)
 	}

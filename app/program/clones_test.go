@@ -11,6 +11,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/site"
 )
 
 // A desktop's disk is cloned and both copies are used. Administrators are warned on their own devices until one confirms that only one
@@ -30,7 +31,7 @@ func TestAdministratorsAreToldOfACopiedDevice(t *testing.T) {
 	if err := os.CopyFS(aside, os.DirFS(filepath.Join(first, "store"))); err != nil {
 		t.Fatal(err)
 	}
-	told := func(who *Program, name string) api.Check { return checkNamed(t, who, name) }
+	told := func(who *Program, name string) site.Check { return checkNamed(t, who, name) }
 	if said := told(p, "device_copied"); !said.Sentence.IsZero() {
 		t.Fatalf("before anything is copied it says %+v", said)
 	}
@@ -74,7 +75,7 @@ func TestAdministratorsAreToldOfACopiedDevice(t *testing.T) {
 		said.About == "" {
 		t.Errorf("the administrator is told %+v", said)
 	}
-	settled := map[string]any{"action": "settle_copy", "changes": []api.MutationRequest{{Op: "set", Field: "copied", Value: false}}}
+	settled := map[string]any{"action": "settle_copy", "changes": []site.MutationRequest{{Op: "set", Field: "copied", Value: false}}}
 	if answer := callAPI(t, b, http.MethodPost, "/records/"+id+"/changes", settled); answer.Code != http.StatusForbidden {
 		t.Errorf("who may shut nobody out settles it: %d %s", answer.Code, answer.Body)
 	}
@@ -83,7 +84,7 @@ func TestAdministratorsAreToldOfACopiedDevice(t *testing.T) {
 			t.Errorf("the device %s is copied: %v", device.Name, device.Cloned)
 		}
 	}
-	callAPIAndDecode[api.RecordView](t, p, http.MethodPost, "/records/"+id+"/changes", settled)
+	callAPIAndDecode[site.RecordView](t, p, http.MethodPost, "/records/"+id+"/changes", settled)
 	waittest.For(t, "both notices to end", func() (any, bool) {
 		onNode := told(p, "device_copied").Sentence
 		onCopy := told(b, "copied").Sentence
@@ -109,10 +110,10 @@ func swapFolders(t *testing.T, a, b string) {
 }
 
 // checkNamed returns the health check with the given name from the Sync screen, or the zero Check.
-func checkNamed(t *testing.T, p *Program, name string) (check api.Check) {
+func checkNamed(t *testing.T, p *Program, name string) (check site.Check) {
 	t.Helper()
-	checks := callAPIAndDecode[api.ClusterHealth](t, p, http.MethodGet, "/sync/care", nil).Checks
-	if i := slices.IndexFunc(checks, func(c api.Check) bool { return c.Name == name }); i >= 0 {
+	checks := callAPIAndDecode[site.ClusterHealth](t, p, http.MethodGet, "/sync/care", nil).Checks
+	if i := slices.IndexFunc(checks, func(c site.Check) bool { return c.Name == name }); i >= 0 {
 		check = checks[i]
 	}
 	return check

@@ -17,7 +17,7 @@ func (p *Program) ComputerZone() *time.Location {
 }
 
 // zone returns the time zone of this device's site, or the computer's if the site has none.
-func (s *site) zone() *time.Location {
+func (s *activeSite) zone() *time.Location {
 	if zone, set := s.desk.SiteZone(s.actor().Site); set {
 		return zone
 	}

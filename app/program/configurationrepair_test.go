@@ -9,8 +9,9 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/app/configsync"
+	"holdfast/backend/core/testtier"
 	"holdfast/backend/engine/config"
+	"holdfast/backend/site/configsync"
 )
 
 // configurationFolders are the parts of a data folder that hold the configuration: the repository, and copies of its branches.
@@ -115,8 +116,8 @@ func configurationState(t *testing.T, c *configsync.Service) (published config.H
 	return c.InForce().Commit, draft
 }
 
-//holdfast:slow
 func TestAnyDamagedFileOfTheConfigurationIsRepaired(t *testing.T) {
+	testtier.Slow(t)
 	p, folder := foundWithDraft(t)
 	published, draft := configurationState(t, p.site.config)
 	same := func(t *testing.T, cut, how string) {

@@ -6,17 +6,18 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
-	"holdfast/app/remote/remotetest"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/waittest"
 	integrationapi "holdfast/backend/itsm/integration/httpapi"
+	"holdfast/backend/remote/remotetest"
+	"holdfast/backend/site"
 )
 
 func connect(t testing.TB, p *Program, kind string, fields facts) string {
 	t.Helper()
 	fields["title"] = "Northlake IT"
 	fields["trusted_certificate"], _ = remotetest.Certificate()
-	id := callAPIAndDecode[api.RecordView](t, p, "POST", "/records/"+kind, facts{"fields": fields}).ID
+	id := callAPIAndDecode[site.RecordView](t, p, "POST", "/records/"+kind, facts{"fields": fields}).ID
 	waitCommitted(t, p)
 	callAPIAndDecode[integrationapi.ConnectionSecret](t, p, "POST", "/connections/"+id+"/secret", facts{"secret": remotetest.Password})
 	waitCommitted(t, p)

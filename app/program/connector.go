@@ -3,20 +3,23 @@ package program
 import (
 	"net/http"
 
-	"holdfast/app/api"
-	"holdfast/app/connector"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/integration/connector"
 	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
+	"holdfast/sync/enrol"
 )
 
 // createConnector builds the connector to other systems and lets the API encrypt connection secrets with it. It does not run yet;
 // startLocalJobs starts it on a node.
-func (s *site) createConnector() error {
+func (s *activeSite) createConnector() error {
 	identity, err := s.program.folder.Device.FileIdentity()
 	s.connector = connector.New(connector.Config{
-		Services: s.services, Store: s.store, CatchUp: s.feed.CatchUp, Identity: identity, Log: s.program.config.Log,
+		Services: s.services, Store: s.store, CatchUp: s.feed.CatchUp, Identity: identity, RecipientOf: enrol.FileRecipient,
+		Log:      s.program.config.Log,
 		IsLeader: func() bool { return s.cluster.Node().IsDeciding() }, PollInterval: s.program.config.PollInterval,
 	})
 	s.services.Seal, s.services.Unseal = s.connector.EncryptSecret, s.connector.Secret
@@ -47,11 +50,11 @@ func (p *Program) AuthenticateScript(token string) (http.Handler, error) {
 	if err != nil {
 		return nil, err
 	}
-	scope := &api.Scope{Write: access.Write, Kinds: access.Kinds, Restricted: access.Restricted}
-	return api.ServeAs(p.Handler(), api.Principal{Person: access.Person, Channel: api.Token, Scope: scope}), nil
+	scope := &site.Scope{Write: access.Write, Kinds: access.Kinds, Restricted: access.Restricted, Check: access.CheckDrafts}
+	return web.ServeAs(p.Handler(), site.Principal{Person: access.Person, Channel: site.Token, Scope: scope}), nil
 }
 
 // HandlerAs returns the API with every request made in the name of person instead of this device's user.
 func (p *Program) HandlerAs(person record.ID) http.Handler {
-	return api.ServeAs(p.Handler(), api.Principal{Person: person})
+	return web.ServeAs(p.Handler(), site.Principal{Person: person})
 }

@@ -5,13 +5,13 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/finance"
 	"holdfast/backend/service/sla"
+	"holdfast/backend/site"
 )
 
 // folderWithCosts returns the sample organisation with 100,000 tickets, in which all 10,000 assets belong to a service and have been
@@ -20,7 +20,7 @@ func folderWithCosts(b *testing.B) string {
 	b.Helper()
 	return cachedFolder(b, "costs", func(folder string) *Program {
 		p := openAt(b, folder)
-		if _, err := p.CreateSite(b.Context(), api.SiteOptions{Name: "Lyon", Code: "LYO", Person: "Ana", Tickets: 100_000}); err != nil {
+		if _, err := p.CreateSite(b.Context(), site.SiteOptions{Name: "Lyon", Code: "LYO", Person: "Ana", Tickets: 100_000}); err != nil {
 			b.Fatal(err)
 		}
 		s, bought := p.site, record.Instant(clock.At(time.Now().AddDate(-2, 0, 0)))

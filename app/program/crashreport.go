@@ -7,10 +7,10 @@ import (
 	"io/fs"
 	"os"
 
-	"holdfast/app/api"
-	"holdfast/app/logfile"
+	"holdfast/app/device/logfile"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/site"
 )
 
 const (
@@ -29,7 +29,7 @@ const (
 
 // startCrashReporting picks up the output of a previous crash and directs the runtime's crash output to a file. It runs after the store
 // has locked the folder. Its failures are only logged.
-func (s *site) startCrashReporting(context.Context) error {
+func (s *activeSite) startCrashReporting(context.Context) error {
 	p := s.program
 	if p.config.Crash == nil {
 		return nil
@@ -81,7 +81,7 @@ func prepareCrashOutput(name string, crash func(*os.File) error) error {
 
 // stopCrashReporting stops directing the runtime's crash output to the file. It runs after the store has closed, which is the last
 // write through memory maps. It leaves the file, which may belong to the next program by now.
-func (s *site) stopCrashReporting() error {
+func (s *activeSite) stopCrashReporting() error {
 	if s.program.config.Crash == nil {
 		return nil
 	}
@@ -90,10 +90,10 @@ func (s *site) stopCrashReporting() error {
 
 // crashChecks returns one health warning about the previous run's crash, given the Go runtime's output. It recognises a full or failing
 // disk by the signals that memory-mapped files then raise.
-func crashChecks(output []byte) []api.Check {
+func crashChecks(output []byte) []site.Check {
 	for _, sign := range []string{"SIGBUS", "unexpected fault address", "0xc0000006"} {
 		if bytes.Contains(output, []byte(sign)) {
-			return []api.Check{
+			return []site.Check{
 				{
 					Name: checkCrashedDiskFull,
 					Sentence: i18n.T(
@@ -104,7 +104,7 @@ func crashChecks(output []byte) []api.Check {
 			}
 		}
 	}
-	return []api.Check{
+	return []site.Check{
 		{
 			Name: checkCrashed,
 			Sentence: i18n.T(

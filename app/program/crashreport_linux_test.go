@@ -11,6 +11,8 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"holdfast/backend/core/testtier"
 )
 
 const (
@@ -43,12 +45,13 @@ func TestTheNextStartSaysThatTheDiskWasFull(t *testing.T) {
 		if os.Geteuid() != 0 {
 			part.SysProcAttr.Cloneflags = syscall.CLONE_NEWUSER
 			part.SysProcAttr.UidMappings = []syscall.SysProcIDMap{{ContainerID: 0, HostID: os.Getuid(), Size: 1}}
+			part.SysProcAttr.GidMappings = []syscall.SysProcIDMap{{ContainerID: 0, HostID: os.Getgid(), Size: 1}}
 		}
 		said, err := part.CombinedOutput()
 		var exit *exec.ExitError
 		switch {
 		case err != nil && !errors.As(err, &exit), exit != nil && exit.ExitCode() == notAllowed:
-			notChecked(t, fmt.Sprintf("an end on a full disk: this computer does not allow disks of one's own: %v", err))
+			testtier.ReportNotChecked(t, fmt.Sprintf("an end on a full disk: this computer does not allow disks of one's own: %v", err))
 		case err != nil:
 			t.Fatalf("%v: %s", err, said)
 		}
@@ -132,22 +135,4 @@ func crashOnAFullDisk(t *testing.T, dir string) {
 		mapped[at] = 1
 	}
 	t.Fatal("it wrote without room")
-}
-
-// notChecked reports, in the test's output and in the file that build/test.sh shows, a check that this computer does not allow.
-func notChecked(t *testing.T, what string) {
-	t.Helper()
-	t.Log("NOT CHECKED: " + what)
-	name := os.Getenv("HOLDFAST_TEST_NOTES")
-	if name == "" {
-		return
-	}
-	file, err := os.OpenFile(name, os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o600)
-	if err != nil {
-		t.Fatal(err)
-	}
-	_, err = fmt.Fprintf(file, "%s: %s\n", t.Name(), what)
-	if err := errors.Join(err, file.Close()); err != nil {
-		t.Fatal(err)
-	}
 }

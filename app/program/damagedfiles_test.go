@@ -6,11 +6,12 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/app/api"
-	"holdfast/app/datafolder"
-	"holdfast/app/drafts"
-	"holdfast/app/prefs"
+	"holdfast/app/device/datafolder"
+	"holdfast/app/device/drafts"
+	"holdfast/app/device/prefs"
+	"holdfast/backend/core/testtier"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/site"
 )
 
 // spared are the small files that have a spare copy. Users are told when one was needed.
@@ -20,9 +21,8 @@ var spared = []string{
 
 // TestAnyDamagedFileOfADataFolderIsRepaired damages each file of a data folder in turn, except those of the configuration, which have
 // their own test. The program must start with its ticket and keep working.
-//
-//holdfast:slow
 func TestAnyDamagedFileOfADataFolderIsRepaired(t *testing.T) {
+	testtier.Slow(t)
 	plain := t.TempDir()
 	p := foundSite(t, plain)
 	made := createTicket(t, p)
@@ -80,7 +80,7 @@ func checkStillWorks(t *testing.T, folder, how string, keys datafolder.Keys, mad
 		t.Errorf("%s: the ticket is gone: %v", how, err)
 	}
 	createTicket(t, p)
-	told := slices.ContainsFunc(p.Services().Sync.Status().Notices, func(notice api.Check) bool { return notice.Name == "mended" })
+	told := slices.ContainsFunc(p.Services().Sync.Status().Notices, func(notice site.Check) bool { return notice.Name == "mended" })
 	name, way, _ := strings.Cut(how, " ")
 	if want := slices.Contains(spared, name) && !strings.HasPrefix(way, "missing"); told != want {
 		t.Errorf("%s: its person is told: %v", how, told)

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/waittest"
+	"holdfast/backend/site"
 )
 
 // TestTheNoticeOfADamagedDatabaseEndsWhenAllIsBack checks that the notice disappears without a restart.
@@ -42,8 +42,8 @@ func TestTheNoticeOfADamagedDatabaseEndsWhenAllIsBack(t *testing.T) {
 
 func rebuiltNotice(t *testing.T, p *Program) string {
 	t.Helper()
-	status := callAPIAndDecode[api.SyncStatus](t, p, "GET", "/sync", nil)
-	at := slices.IndexFunc(status.Notices, func(notice api.Check) bool { return notice.Name == "rebuilt" })
+	status := callAPIAndDecode[site.SyncStatus](t, p, "GET", "/sync", nil)
+	at := slices.IndexFunc(status.Notices, func(notice site.Check) bool { return notice.Name == "rebuilt" })
 	if at < 0 {
 		return ""
 	}

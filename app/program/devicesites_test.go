@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/site"
 )
 
 // TestADesktopMovesToAnotherSiteWhileItRuns changes a desktop's home: what waited at the old one is handed over, and what its person
@@ -23,23 +24,23 @@ func TestADesktopMovesToAnotherSiteWhileItRuns(t *testing.T) {
 	other := joinDesktop(t, p, t.TempDir())
 	defer func() { closeProgram(t, other) }()
 	device := other.folder.Device.ID().String()
-	if err := other.Services().Sync.SetSites(t.Context(), device, api.DeviceSitesRequest{Site: "BER"}); !fault.Is(err, fault.Forbidden) {
+	if err := other.Services().Sync.SetSites(t.Context(), device, site.DeviceSitesRequest{Site: "BER"}); !fault.Is(err, fault.Forbidden) {
 		t.Fatalf("a technician may choose sites: %v", err)
 	}
 	if err := other.Services().Sync.Pause(); err != nil {
 		t.Fatal(err)
 	}
 	waiting := createTentativeTicket(t, other)
-	set := func(wish api.DeviceSitesRequest) {
+	set := func(wish site.DeviceSitesRequest) {
 		t.Helper()
 		if err := p.Services().Sync.SetSites(t.Context(), device, wish); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if err := p.Services().Sync.SetSites(t.Context(), device, api.DeviceSitesRequest{Site: "B E R"}); !fault.Is(err, fault.Invalid) {
+	if err := p.Services().Sync.SetSites(t.Context(), device, site.DeviceSitesRequest{Site: "B E R"}); !fault.Is(err, fault.Invalid) {
 		t.Fatalf("a code with spaces is taken: %v", err)
 	}
-	set(api.DeviceSitesRequest{Site: "BER"})
+	set(site.DeviceSitesRequest{Site: "BER"})
 	if err := other.Services().Sync.Resume(); err != nil {
 		t.Fatal(err)
 	}
@@ -57,7 +58,7 @@ func TestADesktopMovesToAnotherSiteWhileItRuns(t *testing.T) {
 		return state, err == nil && state != nil && state.Space == berlin
 	})
 
-	set(api.DeviceSitesRequest{Site: "BER", Sites: []string{"HAM"}})
+	set(site.DeviceSitesRequest{Site: "BER", Sites: []string{"HAM"}})
 	waittest.For(t, "the sites BER and HAM", func() (any, bool) {
 		sites := other.currentSite().replica.Trust.Identity().Sites
 		return sites, slices.Equal(sites, []string{"BER", "HAM"})
@@ -66,13 +67,13 @@ func TestADesktopMovesToAnotherSiteWhileItRuns(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !slices.ContainsFunc(devices, func(d api.Device) bool {
+	if !slices.ContainsFunc(devices, func(d site.Device) bool {
 		return d.ID == device && d.Site == "BER" && slices.Equal(d.Sites, []string{"HAM"})
 	}) {
 		t.Errorf("the devices are %+v", devices)
 	}
 
-	set(api.DeviceSitesRequest{Site: "LYO", Sites: []string{"BER"}}) // home again: what was written there is seen again
+	set(site.DeviceSitesRequest{Site: "LYO", Sites: []string{"BER"}}) // home again: what was written there is seen again
 	waittest.True(t, "the desktop to be back in LYO with all its tickets", func() bool {
 		services := other.Services()
 		return services != nil && services.Actor.Site == "LYO" && seen(other, waiting) && seen(other, made) &&
@@ -112,13 +113,13 @@ func TestChangingANodesAddress(t *testing.T) {
 	p, other := openNode(t), openNode(t)
 	defer closeProgram(t, p)
 	defer closeProgram(t, other)
-	if _, err := p.CreateSite(t.Context(), api.SiteOptions{Name: "Lyon office", Code: "LYO", BerlinCalendar: true}); err != nil {
+	if _, err := p.CreateSite(t.Context(), site.SiteOptions{Name: "Lyon office", Code: "LYO", BerlinCalendar: true}); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := other.Join(t.Context(), api.JoinOptions{Invite: inviteFor(t, p, "node")}); err != nil {
 		t.Fatal(err)
 	}
-	member := func() (found api.Member) {
+	member := func() (found site.Member) {
 		members, err := p.Services().Sync.Members(t.Context())
 		if err != nil {
 			return found

@@ -4,6 +4,8 @@ import (
 	"io/fs"
 	"path/filepath"
 	"testing"
+
+	"holdfast/backend/core/testtier"
 )
 
 // ticketDiskBytes is the most disk space that a ticket may take in this test. The target is 3 KiB with 100,000 tickets; with as few as
@@ -11,9 +13,8 @@ import (
 const ticketDiskBytes = 5 << 10
 
 // Scenario 31, by size: what 6,000 more tickets add to the folder, with their history and the index.
-//
-//holdfast:slow
 func TestWhatATicketTakesOnTheDisk(t *testing.T) {
+	testtier.Slow(t)
 	const few, more = 2_000, 6_000
 	folder := t.TempDir()
 	var sizes []int64

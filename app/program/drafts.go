@@ -5,7 +5,7 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/drafts"
+	"holdfast/app/device/drafts"
 	"holdfast/backend/engine/record"
 )
 
@@ -21,7 +21,7 @@ func (p *Program) newDrafts(key []byte) *drafts.Drafts {
 }
 
 // dropErasedDrafts deletes the drafts of fields that were erased since, because a draft starts from the field's text.
-func (s *site) dropErasedDrafts() error {
+func (s *activeSite) dropErasedDrafts() error {
 	return s.program.drafts.DeleteFunc(func(draft *drafts.Draft) (bool, error) {
 		recordID, field, _ := strings.Cut(draft.Key, "/")
 		id, err := uuid.Parse(recordID)

@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"testing"
 
-	"holdfast/app/drafts"
+	"holdfast/app/device/drafts"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"

@@ -4,8 +4,8 @@ import (
 	"context"
 	"path/filepath"
 
-	"holdfast/app/emergencypack"
-	continuityapi "holdfast/backend/itsm/continuity/httpapi"
+	continuityservice "holdfast/backend/itsm/continuity/service"
+	"holdfast/backend/site/emergencypack"
 )
 
 // emergencyPackFile holds the settings of the emergency pack.
@@ -13,7 +13,7 @@ const emergencyPackFile = "emergency-pack.json"
 
 // newPackWriter returns the writer of this device's emergency pack. It lets the lists catch up with the store before it renders the
 // pack.
-func (s *site) newPackWriter() *emergencypack.Writer {
+func (s *activeSite) newPackWriter() *emergencypack.Writer {
 	return &emergencypack.Writer{
 		File: filepath.Join(s.program.config.Data, emergencyPackFile), Now: s.program.config.Wall,
 		Render: func(ctx context.Context, saved emergencypack.State) (emergencypack.Files, error) {
@@ -21,7 +21,7 @@ func (s *site) newPackWriter() *emergencypack.Writer {
 			if ctx.Err() != nil {
 				return emergencypack.Files{}, ctx.Err()
 			}
-			return continuityapi.EmergencyPack(ctx, s.services, saved)
+			return continuityservice.EmergencyPack(ctx, s.services, saved)
 		},
 	}
 }

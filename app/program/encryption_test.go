@@ -13,16 +13,18 @@ import (
 	"testing"
 
 	"holdfast/app/api"
-	"holdfast/app/datafolder"
-	"holdfast/app/drafts"
-	"holdfast/app/vault"
+	"holdfast/app/device/datafolder"
+	"holdfast/app/device/drafts"
+	"holdfast/app/device/vault"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/testtier"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/search"
 	"holdfast/backend/engine/store"
 	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/site"
 	"holdfast/sync/enrol"
 )
 
@@ -71,7 +73,7 @@ func foundEncrypted(t *testing.T, keys datafolder.Keys) (folder, recovery string
 	); err != nil {
 		t.Fatal(err)
 	}
-	recovery, err = p.CreateSite(t.Context(), api.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana", Encrypt: true})
+	recovery, err = p.CreateSite(t.Context(), site.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana", Encrypt: true})
 	if err != nil || recovery == "" {
 		t.Fatalf("founding gives the recovery code %q: %v", recovery, err)
 	}
@@ -171,9 +173,8 @@ func filesLeaking(t *testing.T, folder string, records ...record.ID) []string {
 
 // TestAnEncryptedFolderSaysNothing searches the whole folder for plain text: while the program runs with an indexed ticket and a
 // pending import, which is also what a crash leaves, and after it has closed.
-//
-//holdfast:slow
 func TestAnEncryptedFolderSaysNothing(t *testing.T) {
+	testtier.Slow(t)
 	plain := t.TempDir()
 	p := foundSite(t, plain)
 	made := leaveTraces(t, p)
@@ -217,7 +218,7 @@ func leaveTraces(t *testing.T, p *Program) record.ID {
 	p.site.feed.FlushIndex(t.Context())
 	saveDraftText(t, p, made, "title", secret)
 	imports, table := p.Services().Exchange, []byte("title\n"+secret+"\n")
-	x, err := imports.Begin(t.Context(), api.ImportRequest{As: "csv", Name: "keys.csv", Size: int64(len(table))})
+	x, err := imports.Begin(t.Context(), site.ImportRequest{As: "csv", Name: "keys.csv", Size: int64(len(table))})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -225,7 +226,7 @@ func leaveTraces(t *testing.T, p *Program) record.ID {
 	err = errors.Join(
 		imports.Chunk(t.Context(), x.ID, 0, table[:half]),
 		imports.Chunk(t.Context(), x.ID, 1, table[half:]),
-		imports.Plan(t.Context(), x.ID, "", api.ImportCorrections{}),
+		imports.Plan(t.Context(), x.ID, "", site.ImportCorrections{}),
 	)
 	if err != nil {
 		t.Fatal(err)
@@ -277,8 +278,8 @@ func TestKeyringMissingOrChanged(t *testing.T) {
 	checkOpens(t, folder, datafolder.Keys{Keyring: changed}, made)
 }
 
-//holdfast:slow
 func TestPassphraseWrong(t *testing.T) {
+	testtier.Slow(t)
 	folder, recovery, made := foundEncrypted(t, datafolder.Keys{Passphrase: passphrase})
 	checkRefused(t, folder, datafolder.Keys{}, vault.PassphraseMissing, "HOLDFAST_PASSPHRASE")
 	checkRefused(t, folder, datafolder.Keys{Passphrase: "another horse, stapled"}, vault.PassphraseWrong, "recovery code")
@@ -338,7 +339,7 @@ func TestNoKeyringForANewFolder(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer closeProgram(t, p)
-	first := api.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana", Encrypt: true}
+	first := site.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana", Encrypt: true}
 	if _, err := p.CreateSite(t.Context(), first); !fault.Is(err, vault.KeyringMissing) || p.Services() != nil {
 		t.Errorf("founding without a keyring says %v", err)
 	}
@@ -351,7 +352,7 @@ func TestNoKeyringForANewFolder(t *testing.T) {
 func TestJoiningWithEncryption(t *testing.T) {
 	host := foundSite(t, t.TempDir())
 	defer closeProgram(t, host)
-	invite, err := host.Services().Sync.Invite(t.Context(), api.InviteRequest{Role: "desktop", Hours: 1})
+	invite, err := host.Services().Sync.Invite(t.Context(), site.InviteRequest{Role: "desktop", Hours: 1})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -11,13 +11,13 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	reportingapi "holdfast/backend/itsm/reporting/httpapi"
+	reportingservice "holdfast/backend/itsm/reporting/service"
 	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/web"
 )
 
 // callAPI sends a request to a program's API and returns the response.
@@ -28,7 +28,7 @@ func callAPI(t testing.TB, p *Program, method, path string, in any, headers ...s
 	if err != nil {
 		t.Fatal(err)
 	}
-	request := httptest.NewRequest(method, api.Base+path, bytes.NewReader(raw))
+	request := httptest.NewRequest(method, web.Base+path, bytes.NewReader(raw))
 	request.Header.Set("Content-Type", "application/json")
 	for i := 0; i < len(headers); i += 2 {
 		request.Header.Set(headers[i], headers[i+1])
@@ -107,7 +107,7 @@ func getRaw(t *testing.T, p *Program, path string) (int, []byte) {
 	t.Helper()
 	waitForLists(t, p)
 	answer := httptest.NewRecorder()
-	p.Handler().ServeHTTP(answer, httptest.NewRequest(http.MethodGet, api.Base+path, nil))
+	p.Handler().ServeHTTP(answer, httptest.NewRequest(http.MethodGet, web.Base+path, nil))
 	return answer.Code, answer.Body.Bytes()
 }
 
@@ -157,7 +157,7 @@ func makeUrgent(t *testing.T, p *Program, id record.ID) {
 func reportText(t *testing.T, p *Program, question string) string {
 	t.Helper()
 	waitCommitted(t, p)
-	report := getWhenListed[reportingapi.Report](t, p, "/reports/"+question)
+	report := getWhenListed[reportingservice.Report](t, p, "/reports/"+question)
 	said := "|" + report.Text + "|"
 	for _, row := range report.Rows {
 		said += row.Label + " " + row.Text + "|"

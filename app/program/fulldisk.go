@@ -5,14 +5,14 @@ import (
 	"errors"
 	"time"
 
-	"holdfast/app/api"
-	"holdfast/app/broadcast"
-	"holdfast/app/cluster"
-	"holdfast/app/upgrade"
+	"holdfast/app/device/upgrade"
+	"holdfast/app/node/cluster"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/engine/store"
 	"holdfast/backend/itsm"
+	"holdfast/backend/site"
+	"holdfast/backend/site/broadcast"
 	"holdfast/sync/enrol"
 )
 
@@ -44,13 +44,13 @@ func (p *Program) upgradeIfRoom(ctx context.Context) (hasRoom bool, err error) {
 
 // openExistingSite opens this device's store and starts its services as a member of an existing cluster. It opens the store read-only if
 // tryWriting is false or the start runs out of disk space. If it fails, nothing is left running.
-func (p *Program) openExistingSite(ctx context.Context, membership *enrol.Membership, tryWriting bool) (*site, error) {
-	s := &site{program: p, kinds: itsm.Kinds()}
+func (p *Program) openExistingSite(ctx context.Context, membership *enrol.Membership, tryWriting bool) (*activeSite, error) {
+	s := &activeSite{program: p, kinds: itsm.Kinds()}
 	var err error
 	if tryWriting {
 		if err = s.start(ctx, membership); isDiskFull(err) {
 			p.config.Log.Warn("the disk became full during startup", "error", errors.Join(err, s.stopServices()))
-			s = &site{program: p, kinds: s.kinds, replica: s.replica, store: s.store, crashWarnings: s.crashWarnings}
+			s = &activeSite{program: p, kinds: s.kinds, replica: s.replica, store: s.store, crashWarnings: s.crashWarnings}
 		}
 	}
 	if !tryWriting || isDiskFull(err) {
@@ -64,7 +64,7 @@ func (p *Program) openExistingSite(ctx context.Context, membership *enrol.Member
 
 // startReadOnly starts the site's services on a read-only store. A store that a failed start has left open is kept, because it cannot be
 // closed on a full disk.
-func (s *site) startReadOnly(ctx context.Context, membership *enrol.Membership) error {
+func (s *activeSite) startReadOnly(ctx context.Context, membership *enrol.Membership) error {
 	c := &s.program.config
 	if s.store == nil {
 		replica := cluster.ReplicaConfig{Membership: membership, ReadOnly: true, ExtraBytes: upgrade.CopyBytes(c.Data, c.Version)}
@@ -90,7 +90,7 @@ func (p *Program) watchDisk(ctx context.Context) {
 		disk := s.store.Disk()
 		if disk.Full != announced.Full || disk.NeededBytes != announced.NeededBytes {
 			announced = disk
-			p.changes.Send(api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true})
+			p.changes.Send(site.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true})
 		}
 		if !s.store.ReadOnly() {
 			pause = diskCheckInterval
@@ -109,7 +109,7 @@ func (p *Program) watchDisk(ctx context.Context) {
 
 // resumeWriting closes the read-only site s, upgrades the data folder if necessary and opens the site for writing. If that fails for any
 // reason, it opens the site read-only again. Requests wait meanwhile, and failures are only logged.
-func (p *Program) resumeWriting(ctx context.Context, s *site) {
+func (p *Program) resumeWriting(ctx context.Context, s *activeSite) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.site != s {
@@ -129,5 +129,5 @@ func (p *Program) resumeWriting(ctx context.Context, s *site) {
 			p.config.Log.Error("the site could not be reopened; start Holdfast again", "error", err)
 		}
 	}
-	p.changes.Send(api.ChangeEvent{IDs: []string{}, Kinds: []string{broadcast.AllKinds}, Config: true, Sync: true})
+	p.changes.Send(site.ChangeEvent{IDs: []string{}, Kinds: []string{broadcast.AllKinds}, Config: true, Sync: true})
 }

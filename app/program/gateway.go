@@ -13,6 +13,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/exchange/inventory"
+	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/itsm/monitoring/alert"
 	monitoringservice "holdfast/backend/itsm/monitoring/service"
 )
@@ -60,6 +61,9 @@ func (p *Program) AuthenticateAlertSource(source, token string) (gateway.RecordA
 		)
 	}
 	state, err := monitoringservice.AuthorizeAlertSource(s.jobEnv, source, token)
+	if err == nil {
+		err = integrationservice.UseToken(s.jobEnv.Desk, state)
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -10,6 +10,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/site"
 )
 
 // TestAnEditOfALostRecordIsExplainedAndCanBeDiscarded loses a record's creation with a disk. A later edit of the record says why it
@@ -37,7 +38,7 @@ func TestAnEditOfALostRecordIsExplainedAndCanBeDiscarded(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	waiting := callAPIAndDecode[api.PendingEdits](t, p, http.MethodGet, "/sync/waiting", nil)
+	waiting := callAPIAndDecode[site.PendingEdits](t, p, http.MethodGet, "/sync/waiting", nil)
 	if len(waiting.Edits) != 2 {
 		t.Fatalf("waiting are %+v", waiting)
 	}
@@ -53,7 +54,7 @@ func TestAnEditOfALostRecordIsExplainedAndCanBeDiscarded(t *testing.T) {
 	if answer := callAPI(t, p, http.MethodPost, "/sync/give-up", giveUp(second.Edit)); answer.Code != http.StatusConflict {
 		t.Errorf("what waits for nothing that is gone is given up: %s", answer.Body)
 	}
-	callAPIAndDecode[api.PendingEdits](t, p, http.MethodPost, "/sync/give-up", giveUp(first.Edit))
+	callAPIAndDecode[site.PendingEdits](t, p, http.MethodPost, "/sync/give-up", giveUp(first.Edit))
 	waitCommitted(t, p)
 	if state, err := p.site.store.Committed(kept); err != nil || state == nil {
 		t.Errorf("what waited behind it is %v, %v", state, err)
@@ -69,7 +70,7 @@ func TestAnEditOfALostRecordIsExplainedAndCanBeDiscarded(t *testing.T) {
 func TestClusterHealthShowsRecoverability(t *testing.T) {
 	p := foundSite(t, t.TempDir())
 	defer closeProgram(t, p)
-	care := callAPIAndDecode[api.ClusterHealth](t, p, http.MethodGet, "/sync/care", nil)
+	care := callAPIAndDecode[site.ClusterHealth](t, p, http.MethodGet, "/sync/care", nil)
 	if care.RecoveryKey != nil || care.Backup != nil || !care.MakesKeys || !care.MayManage || !care.Node || len(care.Recoveries) > 0 ||
 		care.BackupFile == "" {
 		t.Errorf("a new site's care is %+v", care)
@@ -78,8 +79,8 @@ func TestClusterHealthShowsRecoverability(t *testing.T) {
 		t.Error("the key is empty")
 	}
 	file := filepath.Join(t.TempDir(), "first.age")
-	callAPIAndDecode[api.Backup](t, p, http.MethodPost, "/sync/backup", map[string]string{"file": file})
-	care = callAPIAndDecode[api.ClusterHealth](t, p, http.MethodGet, "/sync/care", nil)
+	callAPIAndDecode[site.Backup](t, p, http.MethodPost, "/sync/backup", map[string]string{"file": file})
+	care = callAPIAndDecode[site.ClusterHealth](t, p, http.MethodGet, "/sync/care", nil)
 	if care.RecoveryKey == nil || care.Backup == nil || care.Backup.File != file || filepath.Dir(care.BackupFile) != filepath.Dir(file) {
 		t.Errorf("a site's care with a key and a backup is %+v", care)
 	}
@@ -96,10 +97,10 @@ func TestADesktopListsTheNodesThatItSees(t *testing.T) {
 	other := joinDesktop(t, p, t.TempDir())
 	defer closeProgram(t, other)
 	waittest.For(t, "one healthy node with a name", func() (any, bool) {
-		members := callAPIAndDecode[api.Members](t, other, http.MethodGet, "/sync/members", nil)
+		members := callAPIAndDecode[site.Members](t, other, http.MethodGet, "/sync/members", nil)
 		return members, members.ObservedOnly && len(members.Members) == 1 && members.Members[0].Healthy && members.Members[0].Name != ""
 	})
-	if members := callAPIAndDecode[api.Members](t, p, http.MethodGet, "/sync/members", nil); members.ObservedOnly {
+	if members := callAPIAndDecode[site.Members](t, p, http.MethodGet, "/sync/members", nil); members.ObservedOnly {
 		t.Errorf("who agrees tells %+v", members)
 	}
 }

@@ -5,13 +5,13 @@ import (
 	"sync"
 	"time"
 
-	"holdfast/app/cluster"
-	"holdfast/app/health"
-	"holdfast/app/healthmonitor"
+	"holdfast/app/node/cluster"
+	"holdfast/app/node/health"
+	"holdfast/app/node/healthmonitor"
 )
 
 // startHealthMonitor starts watching the health of the cluster's nodes, until the site is closed.
-func (s *site) startHealthMonitor() {
+func (s *activeSite) startHealthMonitor() {
 	p := s.program
 	s.health = healthmonitor.New(healthmonitor.Config{
 		Cluster: cluster.Vitals{Service: s.cluster}, Env: s.jobEnv, Services: s.services, Folder: p.config.Data,

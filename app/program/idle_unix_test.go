@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
+	"holdfast/backend/site"
 	"holdfast/sync/syncer"
 )
 
@@ -28,7 +28,7 @@ func BenchmarkIdle(b *testing.B) {
 		b.Fatal(err)
 	}
 	defer closeProgram(b, node)
-	if _, err := node.CreateSite(b.Context(), api.SiteOptions{Name: "Lyon office", Code: "LYO"}); err != nil {
+	if _, err := node.CreateSite(b.Context(), site.SiteOptions{Name: "Lyon office", Code: "LYO"}); err != nil {
 		b.Fatal(err)
 	}
 	desktop := joinDesktop(b, node, b.TempDir())

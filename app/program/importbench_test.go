@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/waittest"
+	"holdfast/backend/site"
 )
 
 // BenchmarkImport measures importing 20,000 realistic tickets into a new site as a user does it (upload, check, run), and the time
@@ -70,9 +70,9 @@ func runImport(b testing.TB, p *Program, file []byte, count int) {
 }
 
 // prepareImport uploads a JSON Lines file and has it checked.
-func prepareImport(b testing.TB, imports api.Exchange, file []byte) (id string) {
+func prepareImport(b testing.TB, imports site.Exchange, file []byte) (id string) {
 	b.Helper()
-	x, err := imports.Begin(b.Context(), api.ImportRequest{As: api.ImportAuto, Name: "tickets", Size: int64(len(file))})
+	x, err := imports.Begin(b.Context(), site.ImportRequest{As: site.ImportAuto, Name: "tickets", Size: int64(len(file))})
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -83,7 +83,7 @@ func prepareImport(b testing.TB, imports api.Exchange, file []byte) (id string) 
 		}
 		file = file[len(piece):]
 	}
-	if err := imports.Plan(b.Context(), x.ID, "", api.ImportCorrections{}); err != nil {
+	if err := imports.Plan(b.Context(), x.ID, "", site.ImportCorrections{}); err != nil {
 		b.Fatal(err)
 	}
 	waitForImportState(b, imports, x.ID, "planned")
@@ -91,7 +91,7 @@ func prepareImport(b testing.TB, imports api.Exchange, file []byte) (id string) 
 }
 
 // waitForImportState waits until an import reaches a state.
-func waitForImportState(b testing.TB, imports api.Exchange, id, state string) api.Import {
+func waitForImportState(b testing.TB, imports site.Exchange, id, state string) site.Import {
 	b.Helper()
 	for {
 		x, err := imports.Import(id)

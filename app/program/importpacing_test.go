@@ -6,14 +6,15 @@ import (
 	"fmt"
 	"testing"
 
-	"holdfast/app/scheduler"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/limit"
+	"holdfast/backend/core/testtier"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
 	"holdfast/backend/itsm"
 	"holdfast/backend/itsm/ticket/tickettest"
+	"holdfast/backend/scheduler"
 )
 
 // exportable are records to export that no store holds.
@@ -28,6 +29,8 @@ func (e exportable) EachView(_ context.Context, yield func(*record.State) error)
 	}
 	return nil
 }
+
+func (exportable) History(context.Context, record.ID) ([]record.Change, error) { return nil, nil }
 
 // ticketsAsJSONLines returns a number of realistic tickets as a JSON Lines file.
 func ticketsAsJSONLines(b testing.TB, count int) []byte {
@@ -54,9 +57,8 @@ func ticketsAsJSONLines(b testing.TB, count int) []byte {
 
 // A user's edits during an import are committed between its tickets, not after them all, and few imported tickets are uncommitted at a
 // time.
-//
-//holdfast:slow
 func TestAPersonWorksWhileAnImportRuns(t *testing.T) {
+	testtier.Slow(t)
 	const count, onTheWay = 6_000, scheduler.MaxUncommitted + 3*limit.BatchEdits
 	p := foundSite(t, t.TempDir())
 	defer closeProgram(t, p)

@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/site"
 	"holdfast/sync/enrol"
 )
 
@@ -30,7 +31,7 @@ func twoNodes(t *testing.T, invites func(first *Program) []string) (first, secon
 		return p
 	}
 	first, second = open(home), open(other)
-	if _, err := first.CreateSite(t.Context(), api.SiteOptions{Name: "Lyon office", Code: "LYO"}); err != nil {
+	if _, err := first.CreateSite(t.Context(), site.SiteOptions{Name: "Lyon office", Code: "LYO"}); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := second.Join(t.Context(), api.JoinOptions{Invite: inviteFor(t, first, "node")}); err != nil {

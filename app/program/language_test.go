@@ -4,10 +4,10 @@ import (
 	"slices"
 	"testing"
 
-	"holdfast/app/api"
-	"holdfast/app/datafolder"
+	"holdfast/app/device/datafolder"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/query"
+	"holdfast/backend/site"
 )
 
 func TestASiteBeginsInTheLanguageOfWhoStartsIt(t *testing.T) {
@@ -19,7 +19,7 @@ func TestASiteBeginsInTheLanguageOfWhoStartsIt(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer closeProgram(t, p)
-		if _, err := p.CreateSite(t.Context(), api.SiteOptions{
+		if _, err := p.CreateSite(t.Context(), site.SiteOptions{
 			Name: "Köln", Code: "CGN", Person: "Ana", Sample: true, Language: language, BerlinCalendar: true,
 		}); err != nil {
 			t.Fatal(err)

@@ -7,8 +7,8 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/drafts"
-	"holdfast/app/upgrade"
+	"holdfast/app/device/drafts"
+	"holdfast/app/device/upgrade"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
@@ -17,7 +17,7 @@ import (
 
 // leaveTeams erases restricted spaces that this device may no longer hold. It first hands this device's tentative edits in them over to
 // the nodes, and then reopens the site, which erases the spaces. After a crash at any point, the next start does the rest.
-func (p *Program) leaveTeams(ctx context.Context, s *site, spaces []record.Space) error {
+func (p *Program) leaveTeams(ctx context.Context, s *activeSite, spaces []record.Space) error {
 	if err := s.store.CheckWritable(); err != nil { // on a full disk, the site could be closed but not reopened
 		return err
 	}
@@ -54,7 +54,7 @@ func (p *Program) leaveTeams(ctx context.Context, s *site, spaces []record.Space
 
 // noteTeamRemovals leaves a notice for each of this device's people about each team whose spaces it is about to erase. edits are those that
 // it hands over. There is none if everybody is still a member, because a deactivation or a change of site is evident by itself.
-func (s *site) noteTeamRemovals(spaces []record.Space, edits []*record.Edit) error {
+func (s *activeSite) noteTeamRemovals(spaces []record.Space, edits []*record.Edit) error {
 	device, err := s.store.Committed(identity.DeviceRecord(s.program.folder.Device.ID()))
 	if err != nil || device == nil {
 		return err
@@ -94,7 +94,7 @@ func (s *site) noteTeamRemovals(spaces []record.Space, edits []*record.Edit) err
 
 // eraseRestrictedSpaces erases the spaces that leaveTeams has chosen, before any service reads the store. Everything derived from them
 // goes first, because nothing would look for it once they are gone.
-func (s *site) eraseRestrictedSpaces(ctx context.Context) error {
+func (s *activeSite) eraseRestrictedSpaces(ctx context.Context) error {
 	chosen := s.program.spacesToErase.Load()
 	if chosen == nil || s.store.ReadOnly() || len(s.store.EditsToHandOver(*chosen...)) > 0 {
 		return nil
@@ -115,7 +115,7 @@ func (s *site) eraseRestrictedSpaces(ctx context.Context) error {
 }
 
 // dropDraftsIn deletes the drafts of the records in the spaces, because a draft starts from a field's text.
-func (s *site) dropDraftsIn(spaces []record.Space) error {
+func (s *activeSite) dropDraftsIn(spaces []record.Space) error {
 	return s.program.drafts.DeleteFunc(func(draft *drafts.Draft) (bool, error) {
 		recordID, _, _ := strings.Cut(draft.Key, "/")
 		id, err := uuid.Parse(recordID)

@@ -16,6 +16,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/limit"
+	"holdfast/backend/core/testtier"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/query"
@@ -144,9 +145,8 @@ func saveSnapshot(t *testing.T, p *Program) {
 
 // A desktop is closed or killed repeatedly while it and its site work, online or offline. After each start, the lists from the snapshot
 // and later changes must equal rebuilt lists.
-//
-//holdfast:slow
 func TestListsFromTheDiskAreThoseMadeAnew(t *testing.T) {
+	testtier.Slow(t)
 	p := foundSite(t, t.TempDir())
 	defer func() { closeProgram(t, p) }()
 	service, err := p.site.desk.Create(t.Context(), p.site.actor(), desk.Creation{Kind: catalog.Service, Fields: map[string]record.Value{

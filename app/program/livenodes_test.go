@@ -6,11 +6,12 @@ import (
 	"testing"
 
 	"holdfast/app/api"
-	"holdfast/app/cluster"
-	"holdfast/app/recovery"
+	"holdfast/app/node/cluster"
+	"holdfast/app/node/recovery"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/waittest"
+	"holdfast/backend/site"
 )
 
 // TestNobodyRecoversWhileNodesAnswer closes a desktop whose node is healthy, and tries to recover the cluster from the desktop and from
@@ -91,7 +92,7 @@ func TestRejoinRefusesAHealthyNode(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer closeProgram(t, p)
-	if _, err := p.CreateSite(t.Context(), api.SiteOptions{Name: "Lyon", Code: "LYO", BerlinCalendar: true}); err != nil {
+	if _, err := p.CreateSite(t.Context(), site.SiteOptions{Name: "Lyon", Code: "LYO", BerlinCalendar: true}); err != nil {
 		t.Fatal(err)
 	}
 	config := silentConfig(t.TempDir())

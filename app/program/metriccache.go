@@ -4,13 +4,13 @@ import (
 	"slices"
 	"strings"
 
-	"holdfast/app/metriccache"
+	"holdfast/backend/site/metriccache"
 )
 
 const metricCacheFile = metriccache.FileName
 
 // newMetricCache returns the cache of report data, which is saved in the data folder and is valid while metricCacheKey stays the same.
-func (s *site) newMetricCache() *metriccache.Cache {
+func (s *activeSite) newMetricCache() *metriccache.Cache {
 	p := s.program
 	return &metriccache.Cache{Config: metriccache.Config{
 		Store: s.store, Desk: s.desk, Rules: s.metricCacheKey, File: p.folder.Path(metricCacheFile), Key: p.folder.Key, Now: p.config.Wall,
@@ -20,7 +20,7 @@ func (s *site) newMetricCache() *metriccache.Cache {
 
 // metricCacheKey returns a text that changes whenever cached report data becomes invalid: with the program's version, the configured
 // workflows, SLAs and custom fields, and the areas' metric inputs.
-func (s *site) metricCacheKey() string {
+func (s *activeSite) metricCacheKey() string {
 	rules := append([]string{s.program.config.Version, s.config.Published().SLAFingerprint()}, s.lists.MetricInputs(s.tables)...)
 	for kind, fields := range s.desk.Rulebook().Fields {
 		for _, field := range fields {

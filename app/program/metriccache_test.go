@@ -10,9 +10,10 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/metriccache"
+	"holdfast/backend/core/testtier"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/service/metrics"
+	"holdfast/backend/site/metriccache"
 )
 
 func broughtIn(t testing.TB, p *Program, file string) {
@@ -64,8 +65,8 @@ func TestReportsDuringErasuresNeverSeeAnEmptyCache(t *testing.T) {
 	running.Wait()
 }
 
-//holdfast:slow
 func TestCachedMetricsMatchRecomputedOnes(t *testing.T) {
+	testtier.Slow(t)
 	folder := t.TempDir()
 	p := foundSite(t, folder)
 	broughtIn(t, p, threeYearsOfTickets(2000))

@@ -7,9 +7,9 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/backend/engine/record"
-	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	ticketservice "holdfast/backend/itsm/ticket/service"
+	"holdfast/backend/site"
 )
 
 // What a newer version wrote is kept, and users are told that they need that version: on the record, on the pending edit and on the
@@ -33,12 +33,12 @@ func TestPeopleAreToldWhatNeedsANewerVersion(t *testing.T) {
 		record.Mutation{Op: record.OpTransition, Record: id, Field: "status", Value: record.Text("new")},
 	)
 	waitCommitted(t, p)
-	shown := func() ticketapi.TicketView {
-		return callAPIAndDecode[ticketapi.TicketView](t, p, http.MethodGet, "/tickets/"+id.String(), nil)
+	shown := func() ticketservice.TicketView {
+		return callAPIAndDecode[ticketservice.TicketView](t, p, http.MethodGet, "/tickets/"+id.String(), nil)
 	}
-	waits := func() (found api.Check) {
-		checks := callAPIAndDecode[api.ClusterHealth](t, p, http.MethodGet, "/sync/care", nil).Checks
-		if i := slices.IndexFunc(checks, func(c api.Check) bool { return c.Name == "needs_newer" }); i >= 0 {
+	waits := func() (found site.Check) {
+		checks := callAPIAndDecode[site.ClusterHealth](t, p, http.MethodGet, "/sync/care", nil).Checks
+		if i := slices.IndexFunc(checks, func(c site.Check) bool { return c.Name == "needs_newer" }); i >= 0 {
 			found = checks[i]
 		}
 		return found
@@ -52,7 +52,7 @@ func TestPeopleAreToldWhatNeedsANewerVersion(t *testing.T) {
 		t.Error("a field that is not known here is shown as if nothing were there, or as a change that waits")
 	}
 	write("edit", record.Mutation{Op: record.OpCreate, Record: uuid.Must(uuid.NewV7()), Kind: "hovercraft"})
-	waiting := callAPIAndDecode[api.PendingEdits](t, p, http.MethodGet, "/sync/waiting", nil)
+	waiting := callAPIAndDecode[site.PendingEdits](t, p, http.MethodGet, "/sync/waiting", nil)
 	if len(waiting.Edits) != 1 || !waiting.Edits[0].Newer {
 		t.Errorf("a kind of a newer version waits as %+v", waiting)
 	}

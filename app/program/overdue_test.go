@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/scheduler"
+	"holdfast/backend/scheduler"
 )
 
 // runBreachJob runs the SLA breach job twice, as a tick and a leadership change would.

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/scheduler"
+	"holdfast/backend/scheduler"
 )
 
 // TestPacedStoreWaitsForCommits ensures that an import of a million tickets does not pile up in memory while they are committed.

@@ -6,15 +6,15 @@ import (
 	"net/url"
 
 	"holdfast/app/gateway"
-	"holdfast/app/pager"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
+	"holdfast/backend/itsm/integration/pager"
 	"holdfast/sync/syncer"
 )
 
 // newPager builds the loop that sends pages and major incident updates through notification channels. It does not run yet.
-func (s *site) newPager() *pager.Pager {
+func (s *activeSite) newPager() *pager.Pager {
 	p := s.program
 	return pager.New(pager.Config{
 		Services: s.services, IsNode: s.replica.IsNode(), Contact: s.contact, Secret: s.connector.Secret, Log: p.config.Log,
@@ -23,7 +23,7 @@ func (s *site) newPager() *pager.Pager {
 }
 
 // contact returns this device's present contact with the leader and with other devices.
-func (s *site) contact() pager.Contact {
+func (s *activeSite) contact() pager.Contact {
 	status, node := s.cluster.Syncer().Status(), s.cluster.Node()
 	contact := pager.Contact{IsLeader: node != nil && node.IsDeciding(), NoLeaderSince: s.cluster.Syncer().NoLeaderSince()}
 	if status.State == syncer.Paused {

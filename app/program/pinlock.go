@@ -3,9 +3,9 @@ package program
 import (
 	"bytes"
 
-	"holdfast/app/api"
-	"holdfast/app/pinlock"
+	"holdfast/app/device/pinlock"
 	"holdfast/backend/desk"
+	"holdfast/backend/site"
 	"holdfast/sync/enrol"
 )
 
@@ -16,7 +16,7 @@ func (p *Program) PINLock() *pinlock.Lock { return p.pinLock }
 func (p *Program) openPINLock() *pinlock.Lock {
 	return pinlock.Open(pinlock.Config{
 		File: p.folder.Path("device", "pins.json"), Wall: p.config.Wall, Random: p.config.Random, Log: p.config.Log,
-		OnChange: func() { p.changes.Send(api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true}) },
+		OnChange: func() { p.changes.Send(site.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true}) },
 	})
 }
 

@@ -9,12 +9,12 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/problem"
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/itsm/ticket/tickettest"
+	"holdfast/backend/site"
 )
 
 // asProblems are as many problems, with the same words as the tickets of these numbers.
@@ -77,7 +77,7 @@ func BenchmarkProblemsBesideTickets(b *testing.B) {
 			if kind == ticket.Incident {
 				given = creationBody("title", fmt.Sprint("One more ", round), "caller", me, "channel", "phone")
 			}
-			callAPIAndDecode[api.RecordView](b, p, http.MethodPost, "/records/"+kind, given)
+			callAPIAndDecode[site.RecordView](b, p, http.MethodPost, "/records/"+kind, given)
 		}},
 	}
 	for _, work := range works {

@@ -19,22 +19,24 @@ import (
 	"time"
 
 	"holdfast/app/api"
-	"holdfast/app/broadcast"
-	"holdfast/app/cluster"
-	"holdfast/app/datafolder"
-	"holdfast/app/drafts"
-	"holdfast/app/logfile"
-	"holdfast/app/pinlock"
-	"holdfast/app/prefs"
-	"holdfast/app/recovery"
-	"holdfast/app/scheduler"
-	"holdfast/app/selfupdate"
-	"holdfast/app/upgrade"
+	"holdfast/app/device/datafolder"
+	"holdfast/app/device/drafts"
+	"holdfast/app/device/logfile"
+	"holdfast/app/device/pinlock"
+	"holdfast/app/device/prefs"
+	"holdfast/app/device/upgrade"
+	"holdfast/app/node/cluster"
+	"holdfast/app/node/recovery"
 	"holdfast/backend/core/clock"
+	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm"
+	"holdfast/backend/itsm/update/selfupdate"
+	"holdfast/backend/scheduler"
+	"holdfast/backend/site"
+	"holdfast/backend/site/broadcast"
 	"holdfast/sync/enrol"
 )
 
@@ -92,9 +94,9 @@ type Program struct {
 	spacesToErase atomic.Pointer[[]record.Space]
 	installer     *selfupdate.Installer
 
-	mu       sync.Mutex // held while the site is opened or closed
-	site     *site      // nil before the first run is done
-	lockedBy fault.Code // why the data folder is locked; "" if it is open. Guarded by mu.
+	mu       sync.Mutex  // held while the site is opened or closed
+	site     *activeSite // nil before the first run is done
+	lockedBy fault.Code  // why the data folder is locked; "" if it is open. Guarded by mu.
 	// reserved is the port that a joining device has announced, until the cluster service takes it over. Guarded by mu.
 	reserved net.Listener
 
@@ -180,9 +182,15 @@ func start(ctx context.Context, c Config) (*Program, error) {
 	return p, nil
 }
 
-// checkReadable refuses a data folder that this user may not read, because it belongs to somebody else.
+// checkReadable refuses a data folder that this user may not read, because it belongs to somebody else or has an inaccessible file.
 func checkReadable(folder string) error {
-	for _, part := range []string{"", "device", filepath.Join("device", "membership.json")} {
+	device := filepath.Join(folder, "device")
+	if info, err := os.Stat(device); err == nil && info.Mode()&0o400 == 0 { // it would not help to run as the owner
+		if err := diskfile.CheckAccess(folder, os.O_RDONLY, "device"); err != nil {
+			return err
+		}
+	}
+	for _, part := range []string{"", "device"} {
 		file, err := os.Open(filepath.Join(folder, part))
 		if errors.Is(err, fs.ErrPermission) {
 			return fault.Wrap(
@@ -200,7 +208,7 @@ func checkReadable(folder string) error {
 			file.Close()
 		}
 	}
-	return nil
+	return datafolder.CheckAccess(folder)
 }
 
 // openFolder loads the settings, finishes an interrupted wipe, unlocks the folder and opens its site; on a first run it only prepares the
@@ -358,7 +366,7 @@ func (p *Program) closeSite() error {
 func (p *Program) Handler() http.Handler { return p.handler }
 
 // Services returns the services of this device's site, or nil while no site is open, as before the first run or while the folder is locked.
-func (p *Program) Services() *api.Services {
+func (p *Program) Services() *site.Services {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.site == nil {
@@ -379,7 +387,7 @@ func (p *Program) DataFolder() string { return p.config.Data }
 func (p *Program) Version() string { return p.config.Version }
 
 // Changes returns a channel of change events that is closed when ctx ends.
-func (p *Program) Changes(ctx context.Context) <-chan api.ChangeEvent {
+func (p *Program) Changes(ctx context.Context) <-chan site.ChangeEvent {
 	return p.changes.Subscribe(ctx)
 }
 
@@ -400,3 +408,6 @@ func (p *Program) Cluster() *cluster.Service {
 	}
 	return nil
 }
+
+// FileCache returns the attachments on this device. It must not be called before the program has a site.
+func (p *Program) FileCache() api.FileCache { return p.currentSite().files }

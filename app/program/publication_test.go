@@ -4,13 +4,14 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/testtier"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/site"
 )
 
 // appendToDraftFile appends text to one file of p's draft.
@@ -30,7 +31,7 @@ func appendToDraftFile(t *testing.T, p *Program, name, text string) {
 	}
 }
 
-func publish(t *testing.T, p *Program) api.Publication {
+func publish(t *testing.T, p *Program) site.Publication {
 	t.Helper()
 	publication, err := p.Services().Config.Publish(t.Context(), "Try it")
 	if err != nil {
@@ -95,8 +96,8 @@ func TestAStopBetweenTwoBranchesLeavesADraftThatFollows(t *testing.T) {
 	}
 }
 
-//holdfast:slow
 func TestPublicationsThatMeetAreMerged(t *testing.T) {
+	testtier.Slow(t)
 	p := foundSite(t, t.TempDir())
 	defer closeProgram(t, p)
 	other := joinDesktop(t, p, t.TempDir())
@@ -138,9 +139,8 @@ func TestPublicationsThatMeetAreMerged(t *testing.T) {
 }
 
 // Publishing twice before either is decided causes no conflict with oneself, whether or not others publish meanwhile.
-//
-//holdfast:slow
 func TestSeveralPublicationsThatWait(t *testing.T) {
+	testtier.Slow(t)
 	for name, other := range map[string]string{"nobody else publishes": "", "somebody publishes meanwhile": category} {
 		t.Run(name, func(t *testing.T) {
 			p := foundSite(t, t.TempDir())
@@ -237,7 +237,7 @@ func TestPublishedCategoriesAreOffered(t *testing.T) {
 
 // publishConflicting makes two desktops publish different lines at the same place from the same version, the second one offline. It
 // returns both publications.
-func publishConflicting(t *testing.T, p, other *Program, name string) (first, second api.Publication) {
+func publishConflicting(t *testing.T, p, other *Program, name string) (first, second site.Publication) {
 	t.Helper()
 	makeAdministrator(t, p, other)
 	if err := other.Services().Sync.Pause(); err != nil {

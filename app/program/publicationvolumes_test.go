@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"holdfast/backend/core/testtier"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/config"
@@ -11,9 +12,8 @@ import (
 )
 
 // However often the configuration is published, each record holds few publications, and a device that joins late gets all of them.
-//
-//holdfast:slow
 func TestPublicationsFillOneVolumeAfterAnother(t *testing.T) {
+	testtier.Slow(t)
 	p := foundSite(t, t.TempDir())
 	defer closeProgram(t, p)
 	const most = desk.VolumePublications + 3

@@ -4,14 +4,14 @@ import (
 	"context"
 	"errors"
 
-	"holdfast/app/projection"
-	"holdfast/app/upgrade"
+	"holdfast/app/device/upgrade"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/site/projection"
 )
 
 // purgeDerived removes erased content from the list snapshot, the report cache, the drafts, the pre-upgrade copy and the search index.
-func (s *site) purgeDerived(ctx context.Context) error {
+func (s *activeSite) purgeDerived(ctx context.Context) error {
 	// A feed that is behind still holds the erased content, and could save it in a new snapshot. The files are deleted even if ctx ends.
 	s.feed.CatchUp(ctx)
 	if err := errors.Join(s.feed.DropSnapshot(), s.metricCache.Discard()); err != nil {

@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/broadcast"
-	"holdfast/app/projection"
-	"holdfast/app/scheduler"
 	"holdfast/backend/engine/search"
+	"holdfast/backend/scheduler"
+	"holdfast/backend/site/broadcast"
+	"holdfast/backend/site/projection"
 )
 
 // heldConfiguration keeps a feed from following the store until held is closed.
@@ -46,7 +46,7 @@ func TestPurgeWaitsForALaggingFeed(t *testing.T) {
 	release := sync.OnceFunc(func() { close(held) })
 	defer release()
 	feed.FlushIndex(t.Context())
-	lagging := &site{program: p, store: s.store, metricCache: s.metricCache, feed: feed, index: index}
+	lagging := &activeSite{program: p, store: s.store, metricCache: s.metricCache, feed: feed, index: index}
 	createTicket(t, p)
 
 	ctx, cancel := context.WithTimeout(t.Context(), time.Second)

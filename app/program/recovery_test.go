@@ -11,12 +11,13 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"holdfast/app/api"
-	"holdfast/app/recovery"
+	"holdfast/app/node/recovery"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/testtier"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/clusterrecovery"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/site"
 )
 
 // crashCopies copies a data folder as a crash would leave it at each step of a recovery.
@@ -126,8 +127,8 @@ func checkRecovered(t *testing.T, folder string, ids ...record.ID) {
 	}
 }
 
-//holdfast:slow
 func TestARecoveryThatCrashesAtAnyStepIsRunAgain(t *testing.T) {
+	testtier.Slow(t)
 	folder, key, agreed, waiting := siteWithLostNodes(t)
 	before := filepath.Join(t.TempDir(), "data")
 	copyFolder(t, folder, before)
@@ -212,8 +213,8 @@ func siteWithBackup(t *testing.T) (p *Program, file, key string, id record.ID) {
 	return p, file, key, id
 }
 
-//holdfast:slow
 func TestARestoreThatCrashesAtAnyStepIsRunAgain(t *testing.T) {
+	testtier.Slow(t)
 	p, file, key, id := siteWithBackup(t)
 	closeProgram(t, p)
 	folder := filepath.Join(t.TempDir(), "new")
@@ -256,7 +257,7 @@ func TestAnInterruptedBackupCanBeRepeated(t *testing.T) {
 	defer closeProgram(t, p)
 	file := filepath.Join(t.TempDir(), "tuesday.age")
 	broken := 0
-	var made api.Backup
+	var made site.Backup
 	for n := int64(1); ; n++ {
 		var err error
 		if made, err = p.Services().Sync.Backup(newCountdown(t, n), file); err == nil {

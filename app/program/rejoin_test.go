@@ -11,13 +11,14 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
-	"holdfast/app/recovery"
+	"holdfast/app/node/recovery"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
+	"holdfast/backend/site"
 )
 
 // clusterWithLeftBehindNode creates a cluster that was recovered on a desktop while its only node was away. Alone, that node committed
@@ -65,10 +66,10 @@ func clusterWithLeftBehindNode(t *testing.T) (home string, recovered *Program, o
 
 func inviteFor(t *testing.T, p *Program, role string) string {
 	t.Helper()
-	var invite api.Invite
+	var invite site.Invite
 	waittest.For(t, "an invite", func() (any, bool) {
 		var err error
-		invite, err = p.Services().Sync.Invite(t.Context(), api.InviteRequest{Role: role, Hours: 1})
+		invite, err = p.Services().Sync.Invite(t.Context(), site.InviteRequest{Role: role, Hours: 1})
 		return err, err == nil
 	})
 	return invite.Text

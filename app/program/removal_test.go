@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/site"
 	"holdfast/sync/node"
 )
 
@@ -22,7 +23,7 @@ func nodePair(t *testing.T) (p, other *Program) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := p.CreateSite(t.Context(), api.SiteOptions{Name: "Lyon office", Code: "LYO", BerlinCalendar: true}); err != nil {
+	if _, err := p.CreateSite(t.Context(), site.SiteOptions{Name: "Lyon office", Code: "LYO", BerlinCalendar: true}); err != nil {
 		t.Fatal(err)
 	}
 	if other, err = openWith(t, second); err != nil {
@@ -68,7 +69,7 @@ func TestARevokedNodeLeavesTheRaftCluster(t *testing.T) {
 			defer closeProgram(t, out)
 			id := out.folder.Device.ID()
 			if err := stays.Services().Sync.Revoke(
-				t.Context(), id.String(), api.RevokeDeviceRequest{As: identity.Compromised, Why: "Stolen"},
+				t.Context(), id.String(), site.RevokeDeviceRequest{As: identity.Compromised, Why: "Stolen"},
 			); err != nil {
 				t.Fatal(err)
 			}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"holdfast/app/api"
+	"holdfast/backend/site"
 	"holdfast/sync/enrol"
 )
 
@@ -26,10 +27,10 @@ func TestCertificatesAreRenewed(t *testing.T) {
 	}
 	folders := []string{filepath.Join(t.TempDir(), "founder"), filepath.Join(t.TempDir(), "desktop")}
 	founder, desktop := open(folders[0]), open(folders[1])
-	if _, err := founder.CreateSite(t.Context(), api.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana"}); err != nil {
+	if _, err := founder.CreateSite(t.Context(), site.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana"}); err != nil {
 		t.Fatal(err)
 	}
-	invite, err := founder.Services().Sync.Invite(t.Context(), api.InviteRequest{Role: "desktop", Hours: 1})
+	invite, err := founder.Services().Sync.Invite(t.Context(), site.InviteRequest{Role: "desktop", Hours: 1})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -82,7 +83,7 @@ func TestALongAbsentLaptopFindsAMovedNode(t *testing.T) {
 	}
 	home, away := filepath.Join(t.TempDir(), "node"), filepath.Join(t.TempDir(), "laptop")
 	node, laptop := open(home, "127.0.0.1:0", Node), open(away, "127.0.0.1:0", Desktop)
-	if _, err := node.CreateSite(t.Context(), api.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana"}); err != nil {
+	if _, err := node.CreateSite(t.Context(), site.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana"}); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := laptop.Join(t.Context(), api.JoinOptions{Invite: inviteFor(t, node, "desktop"), Person: "Ben"}); err != nil {

@@ -6,12 +6,12 @@ import (
 	"slices"
 	"time"
 
-	"holdfast/app/api"
-	"holdfast/app/broadcast"
-	"holdfast/app/projection"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/site"
+	"holdfast/backend/site/broadcast"
+	"holdfast/backend/site/projection"
 )
 
 const (
@@ -55,7 +55,7 @@ func (p *Program) watchSiteAssignment(ctx context.Context) {
 }
 
 // currentSite returns the open site, or nil.
-func (p *Program) currentSite() *site {
+func (p *Program) currentSite() *activeSite {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.site
@@ -64,7 +64,7 @@ func (p *Program) currentSite() *site {
 // applySiteAssignment renews the certificate when the device's committed record names other sites, then restarts the sync sessions, or
 // reopens the site if one is left or the home site changed. A site to be left is retired in the store at once, but left only when it has
 // no tentative edits. Nodes leave none. Restricted spaces are left first, because their edits are handed over through the site's space.
-func (p *Program) applySiteAssignment(ctx context.Context, s *site) error {
+func (p *Program) applySiteAssignment(ctx context.Context, s *activeSite) error {
 	if spaces := s.cluster.SpacesToErase(); len(spaces) > 0 {
 		return p.leaveTeams(ctx, s, spaces)
 	}
@@ -97,7 +97,7 @@ func (p *Program) applySiteAssignment(ctx context.Context, s *site) error {
 		return p.reopenSite(ctx)
 	}
 	s.cluster.Syncer().RestartSessions()
-	p.changes.Send(api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true})
+	p.changes.Send(site.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true})
 	return nil
 }
 
@@ -121,13 +121,13 @@ func (p *Program) reopenSite(ctx context.Context) error {
 		)
 	}
 	p.site = reopened
-	p.changes.Send(api.ChangeEvent{IDs: []string{}, Kinds: []string{broadcast.AllKinds}, Config: true, Sync: true})
+	p.changes.Send(site.ChangeEvent{IDs: []string{}, Kinds: []string{broadcast.AllKinds}, Config: true, Sync: true})
 	return nil
 }
 
 // dropForeignSpaces removes the spaces of sites that this device may no longer read. If there are any, it first deletes the files derived
 // from them. A space with tentative edits stays until they are committed. A read-only store only hides them.
-func (s *site) dropForeignSpaces(ctx context.Context) error {
+func (s *activeSite) dropForeignSpaces(ctx context.Context) error {
 	identity := s.replica.Trust.Identity()
 	foreign := slices.DeleteFunc(s.store.Spaces(), func(space record.Space) bool { return space.IsRestricted() || identity.MayRead(space) })
 	if len(foreign) == 0 {
@@ -150,7 +150,7 @@ func (s *site) dropForeignSpaces(ctx context.Context) error {
 }
 
 // removeDerivedFiles deletes the search index, the list snapshot and the report cache. None of them may be open.
-func (s *site) removeDerivedFiles() error {
+func (s *activeSite) removeDerivedFiles() error {
 	for _, derived := range []string{"search", projection.SnapshotFolder, metricCacheFile} {
 		if err := os.RemoveAll(s.program.folder.Path(derived)); err != nil {
 			return fault.Wrap(
@@ -185,7 +185,7 @@ func (p *Program) standDown() {
 	if p.site, err = p.openExistingSite(context.Background(), membership, true); err != nil {
 		p.config.Log.Error("this node could not continue after it stepped down; restart it", "error", err)
 	}
-	p.changes.Send(api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true, Config: true})
+	p.changes.Send(site.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true, Config: true})
 }
 
 // restartSite closes and reopens the site, which runs the repairs made at start-up. A failure is only logged.

@@ -5,9 +5,9 @@ import (
 	"path/filepath"
 	"testing"
 
-	"holdfast/app/datafolder"
-	"holdfast/app/recovery"
-	"holdfast/app/vault"
+	"holdfast/app/device/datafolder"
+	"holdfast/app/device/vault"
+	"holdfast/app/node/recovery"
 	"holdfast/backend/core/diskfile/diskfiletest"
 	"holdfast/backend/core/fault"
 )

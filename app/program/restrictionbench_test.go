@@ -9,9 +9,10 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/ticket/tickettest"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 const restrictionBenchTickets = 100_000
@@ -19,7 +20,9 @@ const restrictionBenchTickets = 100_000
 // fillRestricted fills a site with tickets, of which a percentage is restricted, and returns a member of their team and an outsider.
 func fillRestricted(b *testing.B, p *Program, percent int) (member, outsider record.ID) {
 	create := func(kind string, fields map[string]any) record.ID {
-		id, _ := api.ParseID(callAPIAndDecode[api.RecordView](b, p, http.MethodPost, "/records/"+kind, map[string]any{"fields": fields}).ID)
+		id, _ := site.ParseID(
+			callAPIAndDecode[site.RecordView](b, p, http.MethodPost, "/records/"+kind, map[string]any{"fields": fields}).ID,
+		)
 		return id
 	}
 	outsider = create("person", map[string]any{"title": "Olga", "active": true, "roles": []string{"technician"}})
@@ -72,7 +75,7 @@ func BenchmarkRestriction(b *testing.B) {
 				query := queries[(round/len(readers)+reader*len(queries)/len(readers))%len(queries)]
 				path := strings.Replace(work.path, "WORDS", url.QueryEscape(strings.Join(query.Words, " ")), 1)
 				response, start := httptest.NewRecorder(), time.Now()
-				readers[reader].ServeHTTP(response, httptest.NewRequest(http.MethodGet, api.Base+path, nil))
+				readers[reader].ServeHTTP(response, httptest.NewRequest(http.MethodGet, web.Base+path, nil))
 				if took[reader] = append(took[reader], time.Since(start)); response.Code != http.StatusOK {
 					b.Fatalf("%s: %d %s", path, response.Code, response.Body)
 				}

@@ -4,10 +4,10 @@ import (
 	"context"
 	"slices"
 
-	"holdfast/app/api"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm"
 	"holdfast/backend/itsm/sample"
+	"holdfast/backend/site"
 )
 
 // maxUncommittedSampleBatches limits the batches of sample history that wait to be committed.
@@ -15,7 +15,7 @@ const maxUncommittedSampleBatches = 2
 
 // addSampleHistory fills a new site with the sample organisation and three years of its history, and waits until all of it is
 // committed.
-func (s *site) addSampleHistory(ctx context.Context, options api.SiteOptions) error {
+func (s *activeSite) addSampleHistory(ctx context.Context, options site.SiteOptions) error {
 	var waiting [][]record.EditID
 	await := func(left int) error {
 		for ; len(waiting) > left; waiting = waiting[1:] {
@@ -54,7 +54,7 @@ func (s *site) addSampleHistory(ctx context.Context, options api.SiteOptions) er
 }
 
 // finishSample lets the areas add what they compute from the sample organisation's records, and waits until that is committed.
-func (s *site) finishSample(ctx context.Context) error {
+func (s *activeSite) finishSample(ctx context.Context) error {
 	s.feed.CatchUp(ctx)
 	ctx, cancel := context.WithTimeout(ctx, foundingTimeout)
 	defer cancel()

@@ -5,7 +5,7 @@ import (
 	"net/http"
 	"testing"
 
-	"holdfast/app/api"
+	"holdfast/backend/site"
 )
 
 // folderWithSample returns a data folder with the sample organisation and a number of tickets.
@@ -13,7 +13,7 @@ func folderWithSample(b *testing.B, tickets int) string {
 	b.Helper()
 	return cachedFolder(b, fmt.Sprint("sample-", tickets), func(folder string) *Program {
 		p := openAt(b, folder)
-		if _, err := p.CreateSite(b.Context(), api.SiteOptions{Name: "Lyon", Code: "LYO", Person: "Ana", Tickets: tickets}); err != nil {
+		if _, err := p.CreateSite(b.Context(), site.SiteOptions{Name: "Lyon", Code: "LYO", Person: "Ana", Tickets: tickets}); err != nil {
 			b.Fatal(err)
 		}
 		return p

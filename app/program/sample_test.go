@@ -9,11 +9,13 @@ import (
 	"time"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/testtier"
 	"holdfast/backend/core/waittest"
 	assetapi "holdfast/backend/itsm/asset/httpapi"
 	"holdfast/backend/itsm/problem"
-	reportingapi "holdfast/backend/itsm/reporting/httpapi"
+	reportingservice "holdfast/backend/itsm/reporting/service"
 	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/site"
 )
 
 // The sample organisation tells one story: similar incidents lead to a problem whose cause and workaround are known, and everything
@@ -23,7 +25,7 @@ func TestTheSampleOrganisationTellsOneStory(t *testing.T) {
 		p := openAt(t, t.TempDir())
 		defer closeProgram(t, p)
 		begun := time.Now()
-		if _, err := p.CreateSite(t.Context(), api.SiteOptions{
+		if _, err := p.CreateSite(t.Context(), site.SiteOptions{
 			Name: "Lyon", Code: "LYO", Person: "Ana", Sample: true, Language: language, BerlinCalendar: true,
 		}); err != nil {
 			t.Fatal(err)
@@ -100,20 +102,20 @@ func checkImpact(t *testing.T, p *Program, list func(query string) api.RecordLis
 		hit.Nodes[1].WorkCount != 5 {
 		t.Errorf("with the gateway break: %+v", hit)
 	}
-	incident := slices.IndexFunc(hit.Nodes[1].Work, func(work api.RecordSummary) bool { return work.Kind == ticket.Incident })
+	incident := slices.IndexFunc(hit.Nodes[1].Work, func(work site.RecordSummary) bool { return work.Kind == ticket.Incident })
 	needed := impactOf(hit.Nodes[1].Work[incident].ID, "direction=needs&depth=1&kind=asset")
 	if len(needed.Nodes) != 2 || len(needed.Edges) != 0 || !needed.Further || needed.Total <= 2 {
 		t.Errorf("what the incident is about needs %+v", needed)
 	}
 }
 
-//holdfast:slow
 func TestTheSamplesPastIsTheSameByItsSeed(t *testing.T) {
+	testtier.Slow(t)
 	const tickets = 300
 	withPast := func(seed uint32, language string) (*Program, string) {
 		p := openAt(t, t.TempDir())
 		t.Cleanup(func() { closeProgram(t, p) })
-		if _, err := p.CreateSite(t.Context(), api.SiteOptions{
+		if _, err := p.CreateSite(t.Context(), site.SiteOptions{
 			Name: "Berlin", Code: "BER", Person: "Ana", Tickets: tickets, Seed: seed, Language: language, BerlinCalendar: true,
 		}); err != nil {
 			t.Fatal(err)
@@ -138,7 +140,7 @@ func TestTheSamplesPastIsTheSameByItsSeed(t *testing.T) {
 			t.Errorf("there is no %s", kind)
 		}
 	}
-	if answers := getWhenListed[reportingapi.Report](t, p, "/reports/satisfaction?period=all"); answers.Total == nil {
+	if answers := getWhenListed[reportingservice.Report](t, p, "/reports/satisfaction?period=all"); answers.Total == nil {
 		t.Errorf("only %d callers have answered the survey", answers.Count)
 	}
 	checkContainsAll(t, callAPI(t, p, "GET", "/conflicts", nil).Body.String(), `"conflicts":[]`, `"parked":[]`)

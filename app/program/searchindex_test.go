@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"holdfast/app/api"
-	"holdfast/app/broadcast"
 	"holdfast/backend/engine/search"
+	"holdfast/backend/site/broadcast"
 )
 
 // TestInterfaceIsNotifiedAfterAnIndexRebuild checks that a search during a rebuild of the index, as after an upgrade, is repeated once

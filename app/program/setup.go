@@ -11,20 +11,21 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
-	"holdfast/app/cluster"
-	"holdfast/app/drafts"
+	"holdfast/app/device/drafts"
+	"holdfast/app/node/cluster"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/itsm/sample"
 	"holdfast/backend/service/sla"
+	"holdfast/backend/site"
 	"holdfast/sync/enrol"
 )
 
 // CreateSite sets up and opens a new site with this device as its first, the named person, if any, as its administrator, and any sample
 // data that the options ask for. It returns the recovery code if the folder is encrypted. With options.Keep it also creates the recovery
 // key, and keeps both secrets until they are written down.
-func (p *Program) CreateSite(ctx context.Context, options api.SiteOptions) (recoveryCode string, err error) {
+func (p *Program) CreateSite(ctx context.Context, options site.SiteOptions) (recoveryCode string, err error) {
 	const op = "program.Found"
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -100,7 +101,7 @@ func (p *Program) checkNoSite(op string) error {
 }
 
 // newFounding completes and validates what the user entered for the new site.
-func (p *Program) newFounding(options api.SiteOptions) (desk.Founding, error) {
+func (p *Program) newFounding(options site.SiteOptions) (desk.Founding, error) {
 	deviceName, err := cluster.ParseDeviceName(options.Device)
 	if err != nil {
 		return desk.Founding{}, err
@@ -158,7 +159,7 @@ func (p *Program) openNewSite(ctx context.Context, membership *enrol.Membership,
 
 // writeFirstRecords writes a new site's first records and configuration, and the starter pack and sample organisation if requested, and
 // waits until they are committed.
-func (p *Program) writeFirstRecords(ctx context.Context, founding desk.Founding, options api.SiteOptions) error {
+func (p *Program) writeFirstRecords(ctx context.Context, founding desk.Founding, options site.SiteOptions) error {
 	s := p.site
 	founding.Address = s.cluster.Address()
 	first, err := s.desk.Cluster().Found(ctx, founding)

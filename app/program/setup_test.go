@@ -9,8 +9,9 @@ import (
 	"testing"
 
 	"holdfast/app/api"
-	"holdfast/app/datafolder"
+	"holdfast/app/device/datafolder"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/site"
 )
 
 // TestASiteThatCannotBeReopenedIsNotReplaced ensures that founding another site in its folder is refused, because that would overwrite
@@ -29,7 +30,7 @@ func TestASiteThatCannotBeReopenedIsNotReplaced(t *testing.T) {
 	if err := p.reopenSite(over); err == nil || p.Services() != nil {
 		t.Fatalf("it was entered again: %v", err)
 	}
-	if _, err := p.CreateSite(t.Context(), api.SiteOptions{
+	if _, err := p.CreateSite(t.Context(), site.SiteOptions{
 		Name: "Bern office", Code: "BER", Person: "Ben",
 	}); !fault.Is(err, fault.Conflict) {
 		t.Errorf("another site is begun: %v", err)
@@ -54,7 +55,7 @@ func TestAHalfFoundedSiteIsFoundedAgain(t *testing.T) {
 	if err := os.MkdirAll(filepath.Join(inTheWay, "which cannot be removed"), 0o700); err != nil {
 		t.Fatal(err)
 	}
-	wish := api.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana"}
+	wish := site.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana"}
 	if _, err := p.CreateSite(t.Context(), wish); err == nil || p.Services() != nil {
 		t.Fatalf("it is entered, and says %v", err)
 	}
@@ -88,7 +89,7 @@ func TestAFounderWhoDoesNotWaitForTheAnswerHasASite(t *testing.T) {
 	defer closeProgram(t, p)
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	if _, err := p.CreateSite(&cancelOnFile{ctx, filepath.Join(folder, "device", "membership.json"), cancel}, api.SiteOptions{
+	if _, err := p.CreateSite(&cancelOnFile{ctx, filepath.Join(folder, "device", "membership.json"), cancel}, site.SiteOptions{
 		Name: "Lyon office", Code: "LYO", Person: "Ana",
 	}); err != nil {
 		t.Error(err)

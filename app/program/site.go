@@ -9,20 +9,11 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
-	"holdfast/app/apiimport"
-	"holdfast/app/backups"
-	"holdfast/app/bundles"
-	"holdfast/app/cluster"
-	"holdfast/app/configsync"
-	"holdfast/app/connector"
-	"holdfast/app/filecache"
-	"holdfast/app/healthmonitor"
-	"holdfast/app/imports"
-	"holdfast/app/metriccache"
-	"holdfast/app/pager"
-	"holdfast/app/projection"
-	"holdfast/app/scheduler"
+	"holdfast/app/device/filecache"
+	"holdfast/app/node/backups"
+	"holdfast/app/node/bundles"
+	"holdfast/app/node/cluster"
+	"holdfast/app/node/healthmonitor"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -32,16 +23,25 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/search"
 	"holdfast/backend/engine/store"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/format/markdown"
 	"holdfast/backend/itsm"
 	"holdfast/backend/itsm/finance/financeconfig"
+	"holdfast/backend/itsm/integration/connector"
+	"holdfast/backend/itsm/integration/pager"
+	"holdfast/backend/itsm/migration/apiimport"
+	"holdfast/backend/scheduler"
+	"holdfast/backend/site"
+	"holdfast/backend/site/configsync"
+	"holdfast/backend/site/metriccache"
+	"holdfast/backend/site/projection"
 	"holdfast/sync/enrol"
 	"holdfast/sync/node"
 	"holdfast/sync/syncer"
 )
 
-// site holds the parts that run while this device belongs to a site.
-type site struct {
+// activeSite holds the parts that run while this device belongs to a site.
+type activeSite struct {
 	program  *Program
 	founding bool // this start founds the cluster
 	kinds    record.Catalogue
@@ -69,16 +69,16 @@ type site struct {
 	bundles     *bundles.Bundles
 	connector   *connector.Connector
 	pager       *pager.Pager
-	services    *api.Services
+	services    *site.Services
 
-	crashWarnings []api.Check // warnings about a crash of the previous run
+	crashWarnings []site.Check // warnings about a crash of the previous run
 	closers       []func() error
 }
 
 // openSite starts the services of the site that the membership names. founding says that this device founds it now. If it fails,
 // nothing is left running.
-func (p *Program) openSite(ctx context.Context, membership *enrol.Membership, founding bool) (*site, error) {
-	s := &site{program: p, kinds: itsm.Kinds(), founding: founding}
+func (p *Program) openSite(ctx context.Context, membership *enrol.Membership, founding bool) (*activeSite, error) {
+	s := &activeSite{program: p, kinds: itsm.Kinds(), founding: founding}
 	err := s.start(ctx, membership)
 	if err != nil {
 		return nil, errors.Join(err, s.close())
@@ -87,7 +87,7 @@ func (p *Program) openSite(ctx context.Context, membership *enrol.Membership, fo
 }
 
 // start opens the store for writing and starts the site's services.
-func (s *site) start(ctx context.Context, membership *enrol.Membership) error {
+func (s *activeSite) start(ctx context.Context, membership *enrol.Membership) error {
 	if err := s.openReplica(ctx, cluster.ReplicaConfig{Membership: membership}); err != nil {
 		return err
 	}
@@ -95,7 +95,7 @@ func (s *site) start(ctx context.Context, membership *enrol.Membership) error {
 }
 
 // openReplica opens the store with the options in c, after setting their folder, kinds and role, and keeps it in s.replica and s.store.
-func (s *site) openReplica(ctx context.Context, c cluster.ReplicaConfig) error {
+func (s *activeSite) openReplica(ctx context.Context, c cluster.ReplicaConfig) error {
 	c.Folder, c.Kinds, c.Server = s.program.folder, s.kinds, s.program.config.Role == Node
 	replica, err := cluster.OpenReplica(ctx, c)
 	if err == nil {
@@ -106,7 +106,7 @@ func (s *site) openReplica(ctx context.Context, c cluster.ReplicaConfig) error {
 
 // startServices starts the site's services on the open store, in dependency order: the desk, lists, attachments, sync, imports, offline
 // bundles and finally the background jobs.
-func (s *site) startServices(ctx context.Context) error {
+func (s *activeSite) startServices(ctx context.Context) error {
 	steps := []func(context.Context) error{
 		s.replica.SetDamagedLogAside, s.startCrashReporting, s.replica.OpenGenerations, s.dropForeignSpaces, s.eraseRestrictedSpaces,
 		s.startDesk, s.startProjection, s.prepareJobs, s.startFiles, s.startCluster, s.replica.NoteRepairedFiles, s.startImports,
@@ -129,7 +129,7 @@ func (s *site) startServices(ctx context.Context) error {
 
 // startLocalJobs starts the background work that needs all other parts: the jobs that do not depend on leadership, the pager, the
 // report cache and, on a node, the connector and the imports by API.
-func (s *site) startLocalJobs() {
+func (s *activeSite) startLocalJobs() {
 	jobsCtx, cancel := context.WithCancel(context.Background())
 	var running sync.WaitGroup
 	scheduler.SetState(s.jobEnv, s.services)
@@ -148,10 +148,10 @@ func (s *site) startLocalJobs() {
 }
 
 // onClose registers a function that stopServices calls, before those registered earlier.
-func (s *site) onClose(closer func() error) { s.closers = append(s.closers, closer) }
+func (s *activeSite) onClose(closer func() error) { s.closers = append(s.closers, closer) }
 
 // close stops the services and then closes the store.
-func (s *site) close() error {
+func (s *activeSite) close() error {
 	err := s.stopServices()
 	if s.store == nil {
 		return err
@@ -160,7 +160,7 @@ func (s *site) close() error {
 }
 
 // stopServices stops the services in reverse order. On a read-only store it is no error that they cannot save their state.
-func (s *site) stopServices() error {
+func (s *activeSite) stopServices() error {
 	var errs []error
 	for len(s.closers) > 0 {
 		last := len(s.closers) - 1
@@ -173,7 +173,7 @@ func (s *site) stopServices() error {
 }
 
 // startDesk opens the configuration repository and builds the desk that works by its published rules.
-func (s *site) startDesk(ctx context.Context) error {
+func (s *activeSite) startDesk(ctx context.Context) error {
 	var err error
 	if s.config, err = configsync.Open(ctx, s.configsyncConfig()); err != nil {
 		return err
@@ -194,7 +194,7 @@ func (s *site) startDesk(ctx context.Context) error {
 
 // configsyncConfig returns the dependencies of the service that edits and publishes the configuration, including the configuration
 // schema and the hooks that the ITSM areas contribute.
-func (s *site) configsyncConfig() configsync.Config {
+func (s *activeSite) configsyncConfig() configsync.Config {
 	p := s.program
 	occurrences := map[string]configsync.Occurrences{}
 	var extensions []func(*config.Configuration, *desk.Rulebook)
@@ -217,7 +217,7 @@ func (s *site) configsyncConfig() configsync.Config {
 }
 
 // newDesk returns a desk that asks rulebook for the current rules each time.
-func (s *site) newDesk(saved desk.Store, rulebook func() *desk.Rulebook) (*desk.Desk, error) {
+func (s *activeSite) newDesk(saved desk.Store, rulebook func() *desk.Rulebook) (*desk.Desk, error) {
 	return desk.New(desk.Config{
 		Store: saved, Kinds: s.kinds, Rulebook: rulebook, NewID: uuid.NewV7, IsSystemDevice: s.replica.IsLatestFounder,
 		Log:             s.program.config.Log,
@@ -240,13 +240,13 @@ func (s *site) newDesk(saved desk.Store, rulebook func() *desk.Rulebook) (*desk.
 }
 
 // isLeaderless reports whether this device has no working leader. It is false until syncing has started.
-func (s *site) isLeaderless() bool {
+func (s *activeSite) isLeaderless() bool {
 	running := s.syncer.Load()
 	return running != nil && running.IsLeaderless()
 }
 
 // outdatedNodes names the nodes whose release predates provisional approvals. There are none until syncing has started.
-func (s *site) outdatedNodes() []string {
+func (s *activeSite) outdatedNodes() []string {
 	running := s.syncer.Load()
 	if running == nil {
 		return nil
@@ -256,7 +256,7 @@ func (s *site) outdatedNodes() []string {
 
 // startProjection fills the lists and the search index, and keeps them current. It also creates the report cache and the scheduler's
 // queue of pending work.
-func (s *site) startProjection(ctx context.Context) error {
+func (s *activeSite) startProjection(ctx context.Context) error {
 	s.metricCache = s.newMetricCache()
 	s.pending = scheduler.NewQueue(s.desk, s.program.config.Wall())
 	for _, module := range itsm.Areas() {
@@ -287,7 +287,7 @@ func (s *site) startProjection(ctx context.Context) error {
 }
 
 // prepareJobs builds the scheduler from the areas' jobs and the generic ones. Nothing runs yet.
-func (s *site) prepareJobs(context.Context) error {
+func (s *activeSite) prepareJobs(context.Context) error {
 	p := s.program
 	s.jobEnv = &scheduler.Env{
 		Desk: s.desk, Store: s.store, Tables: s.tables, Rulebook: s.config.Rulebook, Now: p.config.Wall, Log: p.config.Log,
@@ -309,12 +309,12 @@ func (s *site) prepareJobs(context.Context) error {
 }
 
 // provisionalNumber returns the temporary number that a record shows until the leader assigns its real one.
-func (s *site) provisionalNumber(state *record.State) string {
+func (s *activeSite) provisionalNumber(state *record.State) string {
 	return desk.ProvisionalNumber(s.kinds, state)
 }
 
 // startFiles starts the attachment cache. A node keeps all attachments, so that other devices may drop theirs.
-func (s *site) startFiles(context.Context) error {
+func (s *activeSite) startFiles(context.Context) error {
 	s.files = filecache.New(filecache.Config{
 		Store: s.store, Blobs: s.store.Blobs(), Prefs: s.program.prefs, KeepsAll: s.replica.Trust.Identity().Role == Node,
 		IsExcluded: s.replica.IsExcluded, Wall: s.program.config.Wall, Log: s.program.config.Log,
@@ -325,7 +325,7 @@ func (s *site) startFiles(context.Context) error {
 
 // startCluster starts listening for and syncing with peers, and Raft on a node. It gives the cluster service the hooks that run the
 // leader's jobs and that restart or wipe this device.
-func (s *site) startCluster(ctx context.Context) error {
+func (s *activeSite) startCluster(ctx context.Context) error {
 	p := s.program
 	var err error
 	s.cluster, err = cluster.Start(ctx, cluster.Config{
@@ -352,25 +352,22 @@ func (s *site) startCluster(ctx context.Context) error {
 }
 
 // actor returns the person who works on this device.
-func (s *site) actor() desk.Actor { return s.replica.Actor() }
+func (s *activeSite) actor() desk.Actor { return s.replica.Actor() }
 
 // startImports starts the service that imports and exports records, and has it closed with the site.
-func (s *site) startImports(context.Context) error {
+func (s *activeSite) startImports(context.Context) error {
 	var err error
 	s.imports, err = imports.New(imports.Config{
 		Dir: s.program.folder.Path("incoming"), Store: scheduler.NewPacedStore(s.store), Files: s.store.Blobs(), Kinds: s.desk.Kinds,
-		Actor: s.actor(), HasNumberGaps: s.desk.Cluster().HasNumberGaps,
+		Actor: s.actor(), HasNumberGaps: s.desk.Cluster().HasNumberGaps, HasOutdatedNode: s.desk.HasOutdatedNode,
+		Device: s.program.folder.Device.ID(),
 		Tables: func() *query.Tables { return s.tables }, CatchUp: func(ctx context.Context) { s.feed.CatchUp(ctx) },
 		Configuration: func() *config.Configuration { return s.config.Published().Configuration() },
-		May: func(person record.ID, permission string) (bool, error) {
-			may, err := s.desk.May(person, []string{permission})
-			return may[permission], err
+		May:           s.desk.Has,
+		Validate: func(draft record.Draft, newTeams ...record.ID) (i18n.Text, error) {
+			return s.desk.PredictRefusal(s.program.folder.Device.ID(), draft, clock.At(s.program.config.Wall()), newTeams...)
 		},
-		Validate: func(draft record.Draft) (i18n.Text, error) {
-			refusal, err := s.desk.PredictRefusal(s.program.folder.Device.ID(), draft, clock.At(s.program.config.Wall()))
-			return refusal, err
-		},
-		ValidateInput: func(ctx context.Context, draft record.Draft) error { return api.ValidateInput(ctx, s.services, draft) },
+		ValidateInput: func(ctx context.Context, draft record.Draft) error { return site.ValidateInput(ctx, s.services, draft) },
 		Zone:          s.zone, DefaultRestriction: s.desk.Restrictions().PredictDefault,
 		LogMapping: s.config.LogMapping, Initial: s.desk.InitialState, RequiredFields: s.desk.RequiredOnCreation, Phase: s.desk.Phase,
 		MappingsPath: s.savedMappingsFile(), Choices: s.choices, Wall: s.program.config.Wall, Log: s.program.config.Log,
@@ -384,7 +381,7 @@ func (s *site) startImports(context.Context) error {
 
 // savedMappingsFile returns the file with the mappings of earlier imports. It returns "" for an encrypted folder, because mappings
 // contain text from the imported tables.
-func (s *site) savedMappingsFile() string {
+func (s *activeSite) savedMappingsFile() string {
 	if s.program.folder.Key != nil {
 		return ""
 	}
@@ -392,7 +389,7 @@ func (s *site) savedMappingsFile() string {
 }
 
 // choices returns the values that a field can take: the configured choices or, for a status field, the states of the workflow in force.
-func (s *site) choices(kind, field string) []api.Choice {
+func (s *activeSite) choices(kind, field string) []site.Choice {
 	definition, known := s.desk.Kinds().Kind(kind)
 	machine, hasWorkflow := s.desk.Workflow(kind)
 	if !known || !hasWorkflow {
@@ -401,23 +398,24 @@ func (s *site) choices(kind, field string) []api.Choice {
 	if state, _ := definition.Field(field); state.Rule != record.RuleState {
 		return s.config.Published().Choices(kind, field)
 	}
-	var states []api.Choice
+	var states []site.Choice
 	for _, state := range machine.States() {
-		states = append(states, api.Choice{Key: state.Key, Label: machine.Label(state.Key)})
+		states = append(states, site.Choice{Key: state.Key, Label: machine.Label(state.Key)})
 	}
 	return states
 }
 
 // newServices collects the site's parts for the API.
-func (s *site) newServices() *api.Services {
-	return &api.Services{
+func (s *activeSite) newServices() *site.Services {
+	return &site.Services{
 		Desk: s.desk, Kinds: s.desk.Kinds(), Store: s.store, Tables: s.tables, Search: s.index, Config: s.config,
 		Sync: cluster.Admin{Service: s.cluster}, Exchange: s.imports, Audit: s.replica, Bundles: s.bundles, Backups: s.backups,
 		Files: s.files, Presence: s.cluster.Presence(), EmergencyPack: s.newPackWriter(), MetricCache: s.metricCache,
 		Actor: s.actor(), Device: s.program.folder.Device.ID(), Provisional: s.provisionalNumber, Now: s.program.config.Wall,
-		Markdown: markdown.NewForRecords(), ComputerZone: s.program.ComputerZone(), Extensions: api.NewExtensions(APIModules()),
-		Refresh: &api.RefreshTimer{}, Caches: &sync.Map{}, WithCompleteIndex: s.feed.WithCompleteIndex,
-		Currency: func(c *config.Configuration) string { return financeconfig.BooksOf(c).Currency },
+		Markdown: markdown.NewForRecords(), ComputerZone: s.program.ComputerZone(), Extensions: extensions(),
+		Refresh: &site.RefreshTimer{}, Caches: &sync.Map{}, WithCompleteIndex: s.feed.WithCompleteIndex,
+		Scheduler: s.scheduler,
+		Currency:  func(c *config.Configuration) string { return financeconfig.BooksOf(c).Currency },
 	}
 }
 

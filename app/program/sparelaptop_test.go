@@ -21,6 +21,7 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/site"
 	"holdfast/sync/enrol"
 )
 
@@ -41,7 +42,7 @@ func newSpareSite(t *testing.T) *spareSite {
 	t.Cleanup(func() { _ = log.Close() })
 	s := &spareSite{T: t, log: log}
 	s.node = s.open(t.TempDir(), Node)
-	if _, err := s.node.CreateSite(t.Context(), api.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana"}); err != nil {
+	if _, err := s.node.CreateSite(t.Context(), site.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana"}); err != nil {
 		t.Fatal(err)
 	}
 	if s.recoveryKey, err = s.node.Services().Sync.RecoveryKey(t.Context(), false); err != nil {
@@ -71,8 +72,8 @@ func (s *spareSite) open(folder string, role Role) *Program {
 // invite creates an invite on a device for the person of another.
 func (s *spareSite) invite(on, forUserOf *Program, recoveryKey string) string {
 	s.Helper()
-	request := api.InviteRequest{Role: "desktop", Person: forUserOf.site.actor().Person.String(), RecoveryKey: recoveryKey}
-	return callAPIAndDecode[api.Invite](s.T, on, http.MethodPost, "/sync/invites", request).Text
+	request := site.InviteRequest{Role: "desktop", Person: forUserOf.site.actor().Person.String(), RecoveryKey: recoveryKey}
+	return callAPIAndDecode[site.Invite](s.T, on, http.MethodPost, "/sync/invites", request).Text
 }
 
 func (s *spareSite) join(invite, name string) *Program {
@@ -102,13 +103,13 @@ func (s *spareSite) restartNode(running ...*Program) {
 }
 
 // listed returns a device as another one lists it, or the zero value.
-func (s *spareSite) listed(on, device *Program) api.Device {
+func (s *spareSite) listed(on, device *Program) site.Device {
 	for _, d := range callAPIAndDecode[api.Devices](s.T, on, http.MethodGet, "/sync/devices", nil).Devices {
 		if d.ID == device.folder.Device.ID().String() {
 			return d
 		}
 	}
-	return api.Device{}
+	return site.Device{}
 }
 
 // expectRefusal checks that a POST request fails with a code and a part of its message.
@@ -125,8 +126,8 @@ func (s *spareSite) awaitRefusedByAll(spare *Program) {
 	waittest.True(s.T, "every peer to refuse the spare laptop", func() bool {
 		spare.site.cluster.Syncer().Retry()
 		peers := spare.Services().Sync.Status().Peers
-		return !slices.ContainsFunc(peers, func(p api.Peer) bool { return p.Connected }) &&
-			slices.ContainsFunc(peers, func(p api.Peer) bool { return p.Error != nil && p.Error.Code == string(enrol.DeviceRevoked) })
+		return !slices.ContainsFunc(peers, func(p site.Peer) bool { return p.Connected }) &&
+			slices.ContainsFunc(peers, func(p site.Peer) bool { return p.Error != nil && p.Error.Code == string(enrol.DeviceRevoked) })
 	})
 }
 
@@ -179,7 +180,7 @@ func TestSpareLaptopsJoinWithoutANode(t *testing.T) {
 	if devices, err := s.ana.site.replica.ProvisionalDevices(); err != nil || len(devices) != 2 {
 		t.Errorf("the provisional devices are %v: %v", devices, err)
 	}
-	chained := api.InviteRequest{Role: "desktop", Person: ben.String(), RecoveryKey: s.recoveryKey}
+	chained := site.InviteRequest{Role: "desktop", Person: ben.String(), RecoveryKey: s.recoveryKey}
 	s.expectRefusal(first, "/sync/invites", chained, fault.Forbidden, "is provisional")
 	s.expectRefusal(s.ana, devicePath(first, "may-admit"), api.MayAdmitRequest{Allowed: true}, fault.Invalid, "nor provisional")
 	waitForRecord(t, second, identity.DeviceRecord(second.folder.Device.ID()))
@@ -257,7 +258,7 @@ func TestASpareLaptopIsRevokedDuringTheOutage(t *testing.T) {
 		t.Fatalf("after a technician's revocation the status is %v", status)
 	}
 
-	revocation := api.RevokeDeviceRequest{As: identity.Compromised, Why: "Left on the train"}
+	revocation := site.RevokeDeviceRequest{As: identity.Compromised, Why: "Left on the train"}
 	callAPIAndDecode[api.Devices](t, s.ana, http.MethodPost, devicePath(spare, "shut-out"), revocation)
 	s.awaitRefusedByAll(spare)
 
@@ -278,7 +279,7 @@ func TestTheLeaderRecordsARefusedSpareLaptopAsRevoked(t *testing.T) {
 		},
 		"admitting laptop stolen": {
 			func(s *spareSite) {
-				request := api.RevokeDeviceRequest{As: identity.Compromised, Why: "Stolen"}
+				request := site.RevokeDeviceRequest{As: identity.Compromised, Why: "Stolen"}
 				callAPIAndDecode[api.Devices](s.T, s.node, http.MethodPost, devicePath(s.ana, "shut-out"), request)
 			},
 			identity.Compromised, "admitting laptop is revoked", desk.DeviceCompromised,
@@ -286,7 +287,7 @@ func TestTheLeaderRecordsARefusedSpareLaptopAsRevoked(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newSpareSite(t)
-			callAPIAndDecode[api.SyncStatus](t, s.node, http.MethodPost, "/sync/pause", nil)
+			callAPIAndDecode[site.SyncStatus](t, s.node, http.MethodPost, "/sync/pause", nil)
 			spare := s.join(s.invite(s.ana, s.ben, ""), "Spare")
 			ticket := createTentativeTicket(t, spare)
 			waitForRecord(t, s.ben, ticket)
@@ -294,7 +295,7 @@ func TestTheLeaderRecordsARefusedSpareLaptopAsRevoked(t *testing.T) {
 			edit := s.creationOf(spare, ticket).Edit
 			c.act(s)
 			waitCommitted(t, s.node)
-			callAPIAndDecode[api.SyncStatus](t, s.node, http.MethodPost, "/sync/resume", nil)
+			callAPIAndDecode[site.SyncStatus](t, s.node, http.MethodPost, "/sync/resume", nil)
 			s.ben.site.cluster.Syncer().Retry()
 
 			if outcome := s.awaitOutcome(edit); outcome.Result != record.Parked || outcome.Reason.Code != c.got {
@@ -351,18 +352,18 @@ func TestAdmissionWithoutANodeIsRefused(t *testing.T) {
 	nobody := record.ID{15: 1}
 	for _, c := range []struct {
 		on      *Program
-		request api.InviteRequest
+		request site.InviteRequest
 		code    fault.Code
 		message string
 	}{
-		{s.ben, api.InviteRequest{Role: "desktop", Person: ben.String()}, fault.Forbidden, "not authorised"},
-		{s.ben, api.InviteRequest{Role: "desktop", Person: ben.String(), RecoveryKey: otherKey.Text()}, enrol.RecoveryKeyWrong, ""},
-		{s.ben, api.InviteRequest{Role: "desktop", Person: ben.String(), RecoveryKey: "HK1-typo"}, enrol.NotARecoveryKey, ""},
-		{s.node, api.InviteRequest{Role: "desktop", RecoveryKey: s.recoveryKey}, fault.Invalid, "on a laptop"},
-		{s.ana, api.InviteRequest{Role: "node", Person: ben.String()}, fault.Invalid, "only a desktop"},
-		{s.ana, api.InviteRequest{Role: "desktop"}, fault.Invalid, "existing person"},
-		{s.ana, api.InviteRequest{Role: "desktop", Person: nobody.String()}, fault.Forbidden, "has a role"},
-		{s.ana, api.InviteRequest{Role: "desktop", Person: ben.String(), Site: "BER"}, fault.Forbidden, "own sites"},
+		{s.ben, site.InviteRequest{Role: "desktop", Person: ben.String()}, fault.Forbidden, "not authorised"},
+		{s.ben, site.InviteRequest{Role: "desktop", Person: ben.String(), RecoveryKey: otherKey.Text()}, enrol.RecoveryKeyWrong, ""},
+		{s.ben, site.InviteRequest{Role: "desktop", Person: ben.String(), RecoveryKey: "HK1-typo"}, enrol.NotARecoveryKey, ""},
+		{s.node, site.InviteRequest{Role: "desktop", RecoveryKey: s.recoveryKey}, fault.Invalid, "on a laptop"},
+		{s.ana, site.InviteRequest{Role: "node", Person: ben.String()}, fault.Invalid, "only a desktop"},
+		{s.ana, site.InviteRequest{Role: "desktop"}, fault.Invalid, "existing person"},
+		{s.ana, site.InviteRequest{Role: "desktop", Person: nobody.String()}, fault.Forbidden, "has a role"},
+		{s.ana, site.InviteRequest{Role: "desktop", Person: ben.String(), Site: "BER"}, fault.Forbidden, "own sites"},
 	} {
 		s.expectRefusal(c.on, "/sync/invites", c.request, c.code, c.message)
 	}

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"holdfast/app/api"
-	"holdfast/app/datafolder"
-	"holdfast/app/vault"
+	"holdfast/app/device/datafolder"
+	"holdfast/app/device/vault"
 	"holdfast/backend/core/fault"
 	"holdfast/sync/enrol"
 )

@@ -5,10 +5,11 @@ import (
 	"testing"
 
 	"holdfast/app/api"
-	"holdfast/app/datafolder"
-	"holdfast/app/drafts"
-	"holdfast/app/vault"
+	"holdfast/app/device/datafolder"
+	"holdfast/app/device/drafts"
+	"holdfast/app/device/vault"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/site"
 )
 
 // openLikeTheWindow opens a folder as the desktop window does, so that it may stay locked.
@@ -26,7 +27,7 @@ func openLikeTheWindow(t *testing.T, folder string, keys datafolder.Keys) *Progr
 func TestAPassphraseIsGivenInTheWindow(t *testing.T) {
 	folder := t.TempDir()
 	p := openLikeTheWindow(t, folder, datafolder.Keys{})
-	first := api.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana", Encrypt: true}
+	first := site.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana", Encrypt: true}
 	if _, err := p.CreateSite(t.Context(), first); !fault.Is(err, vault.KeyringMissing) {
 		t.Fatalf("without a keyring it says %v", err)
 	}

@@ -3,8 +3,8 @@ package program
 import (
 	"bytes"
 
-	"holdfast/app/drafts"
-	"holdfast/app/vault"
+	"holdfast/app/device/drafts"
+	"holdfast/app/device/vault"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"

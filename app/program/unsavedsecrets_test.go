@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/app/api"
-	"holdfast/app/datafolder"
-	"holdfast/app/drafts"
-	"holdfast/app/vault"
+	"holdfast/app/device/datafolder"
+	"holdfast/app/device/drafts"
+	"holdfast/app/device/vault"
+	"holdfast/backend/site"
 )
 
 func unwritten(t *testing.T, p *Program) drafts.Secrets {
@@ -27,7 +27,7 @@ func TestSecretsAreKeptUntilTheyAreWrittenDown(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	code, err := p.CreateSite(t.Context(), api.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana", Encrypt: true, Keep: true})
+	code, err := p.CreateSite(t.Context(), site.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana", Encrypt: true, Keep: true})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -70,7 +70,7 @@ func TestAReplacedRecoveryKeyIsNotOffered(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer closeProgram(t, p)
-	if _, err := p.CreateSite(t.Context(), api.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana"}); err != nil {
+	if _, err := p.CreateSite(t.Context(), site.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana"}); err != nil {
 		t.Fatal(err)
 	}
 	if kept := unwritten(t, p); !kept.IsEmpty() {

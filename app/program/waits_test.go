@@ -3,10 +3,10 @@ package program
 import (
 	"testing"
 
-	"holdfast/app/storewatch"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/site/storewatch"
 )
 
 // waitCommitted waits until the leader has decided every tentative edit on the device.

@@ -9,12 +9,12 @@ import (
 	"slices"
 	"time"
 
-	"holdfast/app/api"
-	"holdfast/app/datafolder"
-	"holdfast/app/emergencypack"
+	"holdfast/app/device/datafolder"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/site"
+	"holdfast/backend/site/emergencypack"
 )
 
 // wipeMark is what remains in a folder whose data was erased.
@@ -34,13 +34,13 @@ func (p *Program) wipe() {
 	if p.site == nil {
 		return
 	}
-	site := p.site
+	open := p.site
 	p.site = nil
-	mark := wipeMark{At: p.config.Wall().UTC(), Cluster: site.replica.Trust.Membership().ClusterName}
-	if err := errors.Join(p.saveWipeMark(mark), site.close(), p.completeWipe(mark)); err != nil {
+	mark := wipeMark{At: p.config.Wall().UTC(), Cluster: open.replica.Trust.Membership().ClusterName}
+	if err := errors.Join(p.saveWipeMark(mark), open.close(), p.completeWipe(mark)); err != nil {
 		p.config.Log.Error("some of this device's data could not be removed; the rest will be removed at the next start", "error", err)
 	}
-	p.changes.Send(api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true, Config: true})
+	p.changes.Send(site.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true, Config: true})
 }
 
 // resumeWipe finishes a wipe that was interrupted, if there is one.

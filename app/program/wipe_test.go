@@ -6,13 +6,13 @@ import (
 	"path/filepath"
 	"testing"
 
-	"holdfast/app/cluster"
-	"holdfast/app/datafolder"
-	"holdfast/app/emergencypack"
-	"holdfast/app/projection"
-	"holdfast/app/recovery"
-	"holdfast/app/upgrade"
+	"holdfast/app/device/datafolder"
+	"holdfast/app/device/upgrade"
+	"holdfast/app/node/cluster"
+	"holdfast/app/node/recovery"
 	"holdfast/backend/engine/config"
+	"holdfast/backend/site/emergencypack"
+	"holdfast/backend/site/projection"
 )
 
 // TestNothingThatWasTypedStaysBehindAWipe checks that a wipe also erases what a recovery or a rejoin has set aside, because that holds

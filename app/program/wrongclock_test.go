@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/site"
 )
 
 // joinWithManualClock joins a desktop whose clock the test controls to a new site, with one ticket that both know.
@@ -25,7 +26,7 @@ func joinWithManualClock(t *testing.T) (p, q *Program, hands *manualClock, id re
 	if err != nil {
 		t.Fatal(err)
 	}
-	invite, err := p.Services().Sync.Invite(t.Context(), api.InviteRequest{Role: "desktop", Hours: 1})
+	invite, err := p.Services().Sync.Invite(t.Context(), site.InviteRequest{Role: "desktop", Hours: 1})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -21,8 +21,8 @@ const (
 	ActionReassign = "reassign" // by an administrator
 )
 
-// RerouteEdits returns the system edits that pass the pending approvals of inactive people on to others, and that route approvals
-// without an approver once somebody is eligible. They also report approvals that wait for people outside a restricted record's team.
+// RerouteEdits returns the system edits that pass the pending approvals of inactive people on to others and back, and that route
+// approvals without an approver once somebody is eligible. They also report those that wait for people outside a restricted record's team.
 func (d Approvals) RerouteEdits() ([]record.Draft, error) {
 	var drafts []record.Draft
 	records := d.CommittedRecords()
@@ -61,7 +61,7 @@ func (d Approvals) pendingRound(r record.Reader, state *record.State) *approval.
 	if state == nil || state.Archived || !d.awaitsApproval(state) || d.IsWorkedOnElsewhere(r, state) {
 		return nil
 	}
-	return approval.CurrentRound(state)
+	return d.currentRound(state)
 }
 
 // unfilledGroup returns the approver group that needs people when nobody in an approval round can decide: the first one in the record's
@@ -87,9 +87,13 @@ func (d *Decider) reroute(r record.Reader, state *record.State) (record.Mutation
 	}
 	machine, _ := d.desk.WorkflowOf(state)
 	approve, _, _ := machine.Decision(state.Text(trait.FieldStatus))
+	hasReturned := d.reseatReactivated(r, state, round)
 	result := approval.Tally(round, approval.VotesOn(state))
-	substitutes := d.substitutes(r, state, approve)
+	substitutes := d.substitutes(r, state, round, approve)
 	groups, changed := approval.Reroute(round, &result, substitutes)
+	groups, isStaffed := round.Staffed(groups, substitutes)
+	isRelaxed := approval.CurrentRound(state).Distinct && !round.Distinct
+	changed = changed || hasReturned || isStaffed || isRelaxed
 	if round.AsksOnlyImplementer(groups) {
 		groups, changed = round.WithIndependentApprovers(groups, substitutes.Fallback), true
 	}
@@ -114,31 +118,31 @@ func (d *Decider) isRerouteObsolete(r record.Reader, state *record.State, e *rec
 }
 
 // substitutes returns the lookups that find who replaces an inactive approver: their deputy, then whoever the group names today, such
-// as a service's new owner, and finally everybody whose role may take the approving transition.
-func (d *Decider) substitutes(r record.Reader, state *record.State, approve workflow.Transition) approval.Substitutes {
+// as a service's new owner, and finally the fallback approvers.
+func (d *Decider) substitutes(
+	r record.Reader, state *record.State, round *approval.Round, approve workflow.Transition,
+) approval.Substitutes {
+	members := func(group *approval.Group) (people []record.ID) {
+		if policy := d.desk.Approvals().approvalPolicy(state); policy != nil {
+			for i := range policy.Groups {
+				if rule := &policy.Groups[i]; rule.Label != "" && i18n.IsLabelOf(group.Label, rule.Label) {
+					people = append(people, d.resolveApprovers(r, state, rule)...)
+				}
+			}
+		}
+		return WithoutInactive(r, people)
+	}
 	return approval.Substitutes{
 		Inactive: func(person record.ID) bool { return isInactive(r, person) },
 		For: func(group *approval.Group, person record.ID) []record.ID {
-			candidates := deputiesOf(r, state, person)
-			if policy := d.desk.Approvals().approvalPolicy(state); policy != nil {
-				for i := range policy.Groups {
-					if rule := &policy.Groups[i]; rule.Label != "" && i18n.IsLabelOf(group.Label, rule.Label) {
-						candidates = append(candidates, d.resolveApprovers(r, state, rule)...)
-					}
-				}
-			}
-			return WithoutInactive(r, candidates)
+			return append(deputiesOf(r, state, person), members(group)...)
 		},
-		Fallback: func() []record.ID { return d.peopleAllowedTo(r, approve) },
+		Members: members,
+		Fallback: func() []record.ID {
+			hasVacancy := slices.ContainsFunc(round.Groups, func(group approval.Group) bool { return anyInactive(r, group.Seats) })
+			return d.fallbackApprovers(r, round, approve, hasVacancy || d.policyHasLostApprovers(r, state))
+		},
 	}
-}
-
-// peopleAllowedTo returns the active people who have one of the roles that a transition is restricted to.
-func (d *Decider) peopleAllowedTo(r record.Reader, transition workflow.Transition) (found []record.ID) {
-	for _, role := range transition.Roles {
-		found = append(found, d.peopleWithRole(r, role)...)
-	}
-	return found
 }
 
 // WithoutInactive removes inactive and archived people from ids, in place.
@@ -147,7 +151,7 @@ func WithoutInactive(r record.Reader, ids []record.ID) []record.ID {
 }
 
 // Reassign passes one approver's pending approval on to another person. The votes of the others still count.
-// With a zero from, it assigns an approver to an approval that has none.
+// With a zero from, it assigns an approver to an approval that has none, or too few.
 func (d Approvals) Reassign(ctx context.Context, actor Actor, id, from, to record.ID) (*record.State, error) {
 	const op = "desk.Reassign"
 	state, err := d.Find(op, id)
@@ -166,7 +170,7 @@ func (d Approvals) Reassign(ctx context.Context, actor Actor, id, from, to recor
 }
 
 // reassignment returns the mutation that moves an approval from one person to another, or the reason why it cannot be reassigned. item
-// becomes the id of the amended round. A zero from assigns an approver to a round in which nobody can decide.
+// becomes the id of the amended round. A zero from assigns an approver to a round that has none, or too few.
 func (d Approvals) reassignment(r record.Reader, state *record.State, item, from, to record.ID) (record.Mutation, *record.Reason) {
 	refuse := func(code fault.Code, message i18n.Text) (record.Mutation, *record.Reason) {
 		return record.Mutation{}, record.NewReason(code, message, nil)
@@ -175,8 +179,8 @@ func (d Approvals) reassignment(r record.Reader, state *record.State, item, from
 	if round == nil {
 		return refuse(RoundClosed, notPendingMessage)
 	}
-	unfilled := d.unfilledGroup(state, round)
-	assigns := from == (record.ID{}) && unfilled != nil
+	unfilled, understaffed := d.unfilledGroup(state, round), round.Understaffed(round.Groups)
+	assigns := from == (record.ID{}) && (unfilled != nil || len(understaffed) > 0)
 	if result := approval.Tally(round, approval.VotesOn(state)); !assigns && !slices.Contains(result.PendingSeats(), from) {
 		return refuse(RoundClosed, notPendingMessage)
 	}
@@ -195,8 +199,16 @@ func (d Approvals) reassignment(r record.Reader, state *record.State, item, from
 			fault.Invalid, i18n.T("desk.approverDuplicate", "This person is already an approver in the same group. Choose another person."),
 		)
 	}
-	if assigns {
+	tolerated := len(understaffed)
+	if assigns && unfilled == nil {
+		groups, tolerated = approval.WithSeats(groups, understaffed[0], to), tolerated-1
+	}
+	if len(round.Understaffed(groups)) > tolerated {
+		return refuse(fault.Invalid, i18n.T("desk.approverOfOtherGroup", "This person is needed for another group. Choose another person."))
+	}
+	if assigns && unfilled != nil {
 		groups = append(groups, approval.Group{Label: unfilled.Label, Quorum: approval.Any, Seats: []record.ID{to}})
+		groups = append(groups, d.furtherGroups(state, round)...)
 	}
 	if round.AsksOnlyImplementer(groups) {
 		return refuse(
@@ -225,9 +237,11 @@ func (d Approvals) validateReassignment(r record.Reader, m *record.Mutation) (*r
 	if round == nil {
 		return outdated, nil
 	}
-	from, to := round.Reassignment(approval.DecodeRound(m.Item, m.Value))
+	proposed := approval.DecodeRound(m.Item, m.Value)
+	proposed.Distinct = round.Distinct // earlier releases omit it, and recordRule restores it
+	from, to := round.Reassignment(proposed)
 	expected, reason := d.reassignment(r, state, m.Item, from, to)
-	if reason == nil && !expected.Value.Equal(m.Value) {
+	if reason == nil && !expected.Value.Equal(proposed.Encode()) {
 		reason = outdated
 	}
 	return reason, nil

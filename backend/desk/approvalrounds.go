@@ -20,16 +20,16 @@ import (
 // ApprovalOpen is the code of a transition that one person may not take, because other approvers have not decided yet.
 const ApprovalOpen fault.Code = "approval_open"
 
-// advanceApproval returns the mutations that an edit, unless it is an import, causes in a record's approval. It submits a new form request
+// advanceApproval returns the mutations that an edit other than a migration causes in a record's approval. It submits a new form request
 // that needs approval, starts a round on entering an approval state or when a field under approval changes, and otherwise takes the voted
 // transition (not on hold) or updates the pending approvers. An earlier rejection that arrives after the approval still rejects the record.
 func (d *Decider) advanceApproval(r record.Reader, e *record.Edit, state *record.State, derived []record.Mutation) []record.Mutation {
 	kind, known := d.desk.Kinds().Kind(state.Kind)
 	machine, hasWorkflow := d.desk.WorkflowOf(state)
-	if !known || !hasWorkflow || !kind.Has(trait.HasApprovals) || e.Action == ActionImport {
+	if !known || !hasWorkflow || !kind.Has(trait.HasApprovals) || d.desk.isMigration(r, e) {
 		return nil
 	}
-	round := approval.CurrentRound(state)
+	round := d.desk.Approvals().currentRound(state)
 	formless := len(state.Shown(trait.FieldForm)) == 0
 	if round == nil && formless && d.desk.Rulebook().Approvals[state.Kind] == nil {
 		return nil
@@ -71,10 +71,10 @@ func (d *Decider) advanceApproval(r record.Reader, e *record.Edit, state *record
 	result := approval.Tally(round, approval.VotesOn(state))
 	if result.Outcome != approval.Waiting && !d.desk.Approvals().isOnHold(state) {
 		if step := d.concludeRound(r, e, machine, state, now, &result); step != nil {
-			return append(step, updateDeciders(state, nil)...)
+			return slices.Concat(recordRule(state, round), step, updateDeciders(state, nil))
 		}
 	}
-	return updateDeciders(state, d.pendingVoters(r, state, round, &result))
+	return append(recordRule(state, round), updateDeciders(state, d.pendingVoters(r, state, round, &result))...)
 }
 
 // firstApprovalState returns the state that awaits approval and that anybody may reach from the initial state in one transition, or "".
@@ -141,6 +141,7 @@ func (d *Decider) newRound(
 ) approval.Round {
 	requester := cmp.Or(d.desk.RulesOf(state.Kind).Approval.RequesterField, trait.FieldCaller)
 	round := approval.Round{ID: roundID(state.ID, e.ID), Sequence: 1, Requester: state.Ref(requester)}
+	round.Distinct = !d.desk.Rulebook().Duties.SharedApprover
 	if d.desk.RulesOf(state.Kind).Approval.OwnerRequests {
 		round.Requester = state.Shown(trait.FieldOwner).AsRef()
 	}
@@ -165,9 +166,9 @@ func (d *Decider) newRound(
 	return round
 }
 
-// eligibleGroups returns the groups of a policy with the people who can currently approve in a round. A group that has nobody falls
-// back on the people whose role may approve, and is left out if none of those is eligible either. Inactive approvers are replaced,
-// and so is an implementer who would be the only approver.
+// eligibleGroups returns the groups of a policy with the people who can currently approve in a round. A group that has nobody gets
+// the fallback approvers, and so does one without a person of its own. If none of those is eligible either, it stays empty, or is left
+// out if it needs no person of its own. Inactive approvers are replaced, and so is an implementer who would be the only approver.
 func (d *Decider) eligibleGroups(
 	r record.Reader, state *record.State, round approval.Round, policy *approval.Policy, approve workflow.Transition,
 ) []approval.Group {
@@ -175,17 +176,21 @@ func (d *Decider) eligibleGroups(
 	for _, rule := range policy.Groups {
 		seats := round.EligibleApprovers(d.resolveApprovers(r, state, &rule))
 		if len(seats) == 0 {
-			seats = round.EligibleApprovers(d.peopleAllowedTo(r, approve))
+			seats = round.EligibleApprovers(d.fallbackApprovers(r, &round, approve, d.hasLostApprovers(r, state, &rule)))
 		}
-		if len(seats) > 0 {
+		if len(seats) > 0 || round.Distinct && !rule.Advisory {
 			round.Groups = append(round.Groups, approval.Group{
 				Label: rule.Label, Quorum: rule.Quorum, Advisory: rule.Advisory, Seats: seats,
 			})
 		}
 	}
+	if !approval.CanDecide(round.Groups) {
+		round.Groups = slices.DeleteFunc(round.Groups, func(group approval.Group) bool { return len(group.Seats) == 0 })
+	}
 	unanswered := approval.Tally(&round, nil)
-	substitutes := d.substitutes(r, state, approve)
+	substitutes := d.substitutes(r, state, &round, approve)
 	groups, _ := approval.Reroute(&round, &unanswered, substitutes)
+	groups, _ = round.Staffed(groups, substitutes)
 	return round.WithIndependentApprovers(groups, substitutes.Fallback)
 }
 
@@ -208,8 +213,12 @@ func approveAutomatically(state *record.State, round *approval.Round, approve wo
 // pendingVoters returns the approvers who have not voted yet, and their deputies.
 func (d *Decider) pendingVoters(r record.Reader, state *record.State, round *approval.Round, result *approval.Result) []record.ID {
 	var voters []record.ID
+	cannotDeputise := func(person record.ID) bool {
+		return round.IsImplementer(person) ||
+			round.NeedsSeveralPeople() && slices.ContainsFunc(result.Counted, func(v approval.Vote) bool { return v.By == person })
+	}
 	for _, seat := range result.PendingSeats() {
-		voters = append(append(voters, seat), slices.DeleteFunc(deputiesOf(r, state, seat), round.IsImplementer)...)
+		voters = append(append(voters, seat), slices.DeleteFunc(deputiesOf(r, state, seat), cannotDeputise)...)
 	}
 	return round.EligibleApprovers(voters)
 }
@@ -267,7 +276,7 @@ func (d *Decider) concludeRound(
 			Op: record.OpSet, Record: state.ID, Field: name, Value: record.Text(strings.Join(reasons, "; ")), Seen: state.SeenIn(name),
 		})
 	}
-	return append(derived, d.desk.Transitions().PhaseMutations(r, e, state, &step)...)
+	return append(derived, d.desk.PhaseMutations(r, e, state, &step)...)
 }
 
 // implicitVote returns the mutation that records a vote for an approver who decided by taking the transition directly, as releases from
@@ -322,24 +331,28 @@ func (d *Decider) withRoundOfEdit(r record.Reader, state *record.State, e *recor
 
 // approvalRefusal returns the reason why a person may not take a transition at an instant, or nil. A record on hold may only be cancelled.
 // Approving or rejecting is refused unless the person's vote would decide the round that way; after the round's deadline, this applies only
-// to their own request. An implementer never approves alone. edit holds all mutations of the edit that m belongs to.
+// to their own request and as mayStandIn says. An implementer never approves alone. edit holds all mutations of m's edit.
 func (d Approvals) approvalRefusal(
 	state *record.State, m *record.Mutation, edit []record.Mutation, person record.ID, at clock.Stamp,
 ) *record.Reason {
 	machine, hasWorkflow := d.WorkflowOf(state)
-	round := approval.CurrentRound(state)
+	round := d.currentRound(state)
 	if hasWorkflow && d.isOnHold(state) && !isCancellation(machine, m.Value.AsText()) {
 		return record.NewReason(OnHold, i18n.T("desk.onHold", "The record is on hold. Release the hold first, or cancel the record."), nil)
 	}
 	if reason := d.selfApprovalRefusal(state, m, edit, person); reason != nil {
 		return reason
 	}
-	if !hasWorkflow || round == nil || len(round.Groups) == 0 {
+	if !hasWorkflow || round == nil {
 		return nil
 	}
 	approve, reject, asks := machine.Decision(state.Shown(m.Field).AsText())
 	to := m.Value.AsText()
-	if !asks || to != approve.To && to != reject.To || round.Until != 0 && at >= round.Until && !round.IsOwnRequest(person) {
+	if !asks || to != approve.To && to != reject.To {
+		return nil
+	}
+	standsIn := len(round.Groups) == 0 || round.Until != 0 && at >= round.Until && !round.IsOwnRequest(person)
+	if standsIn && (to != approve.To || d.mayStandIn(state, round, person)) {
 		return nil
 	}
 	wanted := approval.Refused
@@ -349,6 +362,9 @@ func (d Approvals) approvalRefusal(
 	own := approval.Vote{Round: round.ID, Seat: person, By: person, Yes: to == approve.To, At: at}
 	if result := approval.Tally(round, append(approval.VotesOn(state), own)); result.Outcome == wanted {
 		return nil
+	}
+	if standsIn {
+		return record.NewReason(ApprovalOpen, sharedApproverMessage, nil)
 	}
 	return record.NewReason(
 		ApprovalOpen,
@@ -388,7 +404,7 @@ func (d Approvals) CheckApproval(state *record.State, person record.ID, mutation
 
 // OfferedTransitionsAt returns the transitions that a record offers a person, each marked as allowed or not. Unlike OfferedTransitions,
 // it also disallows those that other approvers still have to decide at now.
-func (d Transitions) OfferedTransitionsAt(state *record.State, field string, person record.ID, now time.Time) ([]OfferedTransition, error) {
+func (d *Desk) OfferedTransitionsAt(state *record.State, field string, person record.ID, now time.Time) ([]OfferedTransition, error) {
 	steps, err := d.OfferedTransitions(state, field, person)
 	state = d.Approvals().withPredictedRound(state)
 	for i := range steps {

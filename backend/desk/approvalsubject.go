@@ -133,12 +133,12 @@ func refuseChangedSubject(
 }
 
 // revertApproval returns the transition back to the state that awaits approval, if an edit changes a field under approval after the
-// decision and before the work has begun. Exempt are imports, system edits, edits that change the status, edits by somebody who decided
-// alone without a round, and form requests that keep their form and answers and need no approval.
+// decision and before the work has begun. Exempt are the system's own edits, administrators' imports and rules, edits that change the
+// status, edits by somebody who decided alone without a round, and form requests that keep their form and answers and need no approval.
 func (d *Decider) revertApproval(r record.Reader, e *record.Edit, state *record.State) []record.Mutation {
 	kind, known := d.desk.Kinds().Kind(state.Kind)
 	before, err := r.Committed(state.ID)
-	if !known || err != nil || before == nil || e.Author == (record.ID{}) || e.Action == ActionImport {
+	if !known || err != nil || before == nil || !isPersonsAction(e.Author, e.Action) && d.desk.hasFullAuthority(r, e) {
 		return nil
 	}
 	machine, hasWorkflow := d.desk.WorkflowOf(before) // the workflow under which it was approved

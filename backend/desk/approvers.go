@@ -71,6 +71,9 @@ func (d *Decider) resolveApprovers(r record.Reader, state *record.State, rule *a
 	if rule.Role != "" {
 		found = append(found, d.peopleWithRole(r, rule.Role)...)
 	}
+	for _, role := range rule.PeerRoles {
+		found = append(found, d.peopleWithRole(r, role)...)
+	}
 	if rule.Team != "" {
 		found = append(found, d.membersOfNamedTeam(r, rule.File, rule.Team)...)
 	}
@@ -158,5 +161,8 @@ func (d Approvals) FormOf(state *record.State) *form.Submission {
 		answers[question] = answer.AsText()
 	}
 	submission := requestForm.Fill(answers)
+	if len(submission.Errors) > 0 {
+		return cmp.Or(d.earlierSubmission(state, requestForm, answers), &submission)
+	}
 	return &submission
 }

@@ -58,38 +58,6 @@ func (d *Decider) assignmentTransition(r record.Reader, e *record.Edit, state *r
 	}}
 }
 
-// overridingAutomaticAssignments returns the edit as if its author had seen the automatic assignment of each record whose assignee it sets.
-// Their choice then replaces that assignee, where it would otherwise cause a sync conflict or be parked as a lost claim.
-func overridingAutomaticAssignments(r record.Reader, e *record.Edit) (*record.Edit, error) {
-	for i := range e.Mutations {
-		m := e.Mutations[i]
-		if !setsField(&m, trait.FieldAssignee) || m.Op != record.OpSet && m.Op != record.OpClaim && m.Op != record.OpTransition {
-			continue
-		}
-		state, err := r.Committed(m.Record)
-		if err != nil {
-			return nil, err
-		}
-		if state == nil {
-			continue
-		}
-		assignment, isAutomatic := trait.AutomaticAssignment(state)
-		if !isAutomatic {
-			continue
-		}
-		if m.Op == record.OpClaim {
-			m.Base = state.Shown(trait.FieldAssignee)
-		}
-		if !slices.Contains(m.Seen, assignment.Edit) {
-			m.Seen = append(slices.Clip(m.Seen), assignment.Edit)
-		}
-		informed := *e
-		informed.Mutations = slices.Clone(e.Mutations)
-		informed.Mutations[i], e = m, &informed
-	}
-	return e, nil
-}
-
 // Claim assigns a ticket to the actor. expected is the assignee that the actor saw, or zero; if somebody else is faster, the leader
 // parks the claim. If the actor is already the assignee, as after a double click, nothing changes.
 func (d *Desk) Claim(ctx context.Context, actor Actor, id, expected record.ID) (*record.State, error) {

@@ -2,11 +2,13 @@ package desk
 
 import (
 	"context"
+	"slices"
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/entryfile"
 	"holdfast/backend/engine/record"
 )
 
@@ -74,5 +76,16 @@ func attachmentIntent(d *Desk, actor Actor, id record.ID, f attachment.File) (*I
 	}}}
 	return intent, d.CheckLocally(op, record.Draft{
 		Space: state.Space, Author: actor.Person, Action: actionAttach, Mutations: intent.Mutations,
+	})
+}
+
+// AttachesFileOf reports whether an edit attaches a file that a reply or note of another edit lists. The two are one business action.
+func AttachesFileOf(attaching, comment *record.Edit) bool {
+	if attaching.Action != actionAttach || len(attaching.Mutations) == 0 || attaching.ID == comment.ID {
+		return false
+	}
+	file := &attaching.Mutations[0]
+	return slices.ContainsFunc(comment.Mutations, func(m record.Mutation) bool {
+		return m.Op == record.OpAppend && m.Record == file.Record && entryfile.Lists(m.Value, file.Item)
 	})
 }

@@ -6,38 +6,90 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/service/automation"
 )
 
-// protectAttestations refuses an edit that adds a personal statement under another name or date, or that overwrites what another person
-// has attested: a rating, a control test, an audit finding, a risk decision or the proof of an access. An import may still complete the
-// records that an import created.
-func (d Permissions) protectAttestations(
-	r record.Reader, author record.ID, action string, mutations []record.Mutation,
-) (*record.Reason, error) {
-	records := d.RecordsFrom(r)
-	for i := range mutations {
-		m := &mutations[i]
-		state := records.Get(m.Record)
-		if state == nil || m.Op.Redacts() || action == ActionImport && state.Created.On != 0 {
+// guardAttestations refuses an edit that overwrites what another person has attested: a rating, a control test, an audit finding, a risk
+// decision or the proof of an access. An administrator's import may still complete the records that an import created.
+func guardAttestations(c *GuardContext) (*record.Reason, error) {
+	edit := *c
+	for i := range c.Mutations {
+		m := &c.Mutations[i]
+		state := c.Existing(m.Record)
+		if state == nil || m.Op.Redacts() {
 			continue
 		}
-		forged := m.On != 0 || m.By != (record.ID{}) && m.By != author
-		if forged && action != ActionImport && slices.Contains(d.hooks.fields.Personal, m.Field) {
-			return record.NewReason(
-				"not_author", i18n.T("desk.answerForOther", "This answer cannot be given in the name of another person."), nil,
-			), nil
+		if c.Action == ActionImport && c.IsAdministrator && state.Created.On != 0 && (m.Op != record.OpSet || !isManagedHere(state)) {
+			continue
 		}
-		edit := GuardContext{Reader: r, Records: records, Author: author, Action: action, Mutations: mutations, Mutation: m}
-		if reason, err := d.guard(Ownership, edit); reason != nil || err != nil {
+		edit.Mutation = m
+		if reason, err := c.Desk.guard(Ownership, edit); reason != nil || err != nil {
 			return reason, err
 		}
 	}
-	return nil, records.Err()
+	return nil, nil
+}
+
+// guardAuthorship refuses to make a statement under another name, or a personal one under another date. Only an administrator's import may.
+func guardAuthorship(c *GuardContext) (*record.Reason, error) {
+	for i := range c.Mutations {
+		m := &c.Mutations[i]
+		byOther := m.By != (record.ID{}) && m.By != c.Author
+		isPersonal := slices.Contains(c.Desk.hooks.fields.Personal, m.Field)
+		switch {
+		case c.Action == ActionImport && c.IsAdministrator && (!isPersonal || c.RestoresHistory(m.Record)):
+		case m.By == record.BySystem && !c.IsAutomated:
+			message := i18n.T("desk.notSystem", "Only a sync node may make edits on behalf of the system.")
+			return record.NewReason("not_system", message, nil), nil
+		case (byOther || m.On != 0) && isPersonal, byOther && isStatement(c, m):
+			message := i18n.T("desk.answerForOther", "This answer cannot be given in the name of another person.")
+			if c.Action == ActionImport {
+				message = importedStatementMessage
+			}
+			return record.NewReason("not_author", message, nil), nil
+		}
+	}
+	return nil, nil
+}
+
+var importedStatementMessage = i18n.T(
+	"desk.importedStatement",
+	"Only an administrator can import votes, ratings and other statements of people, as the history of a new record. "+
+		"Remove them from the file, or ask an administrator.",
+)
+
+// isStatement reports whether a mutation's author counts as having decided, attested or set up something.
+func isStatement(c *GuardContext, m *record.Mutation) bool {
+	kind := c.KindOf(m.Record)
+	if c.Desk.RulesOf(kind).Protects != "" || kind == Repository || c.Desk.Kinds().Has(kind, trait.Privileged) {
+		return !slices.Contains(commentLists, m.Field)
+	}
+	machine, hasWorkflow := c.Desk.Workflow(kind)
+	return hasWorkflow && m.Op == record.OpTransition &&
+		slices.ContainsFunc(machine.States(), func(from workflow.State) bool { return machine.IsDecision(from.Key, m.Value.AsText()) })
+}
+
+// guardVotes lets people vote only in their own name and in an open round. Votes, rounds and rule runs are imported only as history.
+func guardVotes(c *GuardContext) (*record.Reason, error) {
+	mutations := c.Mutations
+	if c.Action == ActionImport {
+		mutations = slices.DeleteFunc(slices.Clone(mutations), func(m record.Mutation) bool { return c.RestoresHistory(m.Record) })
+	}
+	isForged := func(m record.Mutation) bool {
+		isVoting := m.Field == trait.FieldVotes || m.Field == trait.FieldApprovals || m.Field == trait.FieldDeciders
+		return c.Action == ActionImport && (isVoting || m.Field == automation.Field) || c.IsAutomated && isVoting
+	}
+	if slices.ContainsFunc(mutations, isForged) {
+		return Forbidden(importedStatementMessage), nil
+	}
+	return c.Desk.Approvals().validatePersonalStatements(c.Reader, c.Author, mutations)
 }
 
 // Overwrites reports whether a mutation gives one of the fields a new value. Choosing between conflicting values does not.
 func Overwrites(state *record.State, m *record.Mutation, fields ...string) bool {
-	return slices.ContainsFunc(append(slices.Clip(m.With), record.Pair{Field: m.Field, Value: m.Value}), func(pair record.Pair) bool {
+	return slices.ContainsFunc(m.Pairs(), func(pair record.Pair) bool {
 		return slices.Contains(fields, pair.Field) && !holdsValue(state, pair) && !state.Shown(pair.Field).Equal(pair.Value)
 	})
 }

@@ -13,7 +13,7 @@ const ActionAutoClose = "auto_close"
 
 // AutoClose returns the system edit that closes a committed record whose workflow says that it is due to close. Only the leader
 // proposes it, so that it happens once. If the record is reopened before the edit is decided, the edit has no effect.
-func (d Timers) AutoClose(state *record.State, now time.Time) (draft record.Draft, due bool) {
+func (d *Desk) AutoClose(state *record.State, now time.Time) (draft record.Draft, due bool) {
 	if at, closes := d.closesAt(state); !closes || at > clock.At(now) {
 		return record.Draft{}, false
 	}
@@ -27,7 +27,7 @@ func (d Timers) AutoClose(state *record.State, now time.Time) (draft record.Draf
 
 // closesAt returns when a resolved record closes automatically if it does not change. It reports false if it never does, which includes
 // major incidents and records whose status has conflicting values.
-func (d Timers) closesAt(state *record.State) (at clock.Stamp, closes bool) {
+func (d *Desk) closesAt(state *record.State) (at clock.Stamp, closes bool) {
 	status := state.Fields[trait.FieldStatus]
 	machine, ok := d.WorkflowOf(state)
 	if !ok || !d.Kinds().Has(state.Kind, trait.HasWorkflow) || state.Archived || d.IsWorkedOnElsewhere(d.Views(), state) ||

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/google/uuid"
 
@@ -20,13 +19,13 @@ import (
 const actionAutomate = "automate"
 
 // triggerRules returns the mutations that log a pending run for each automation rule that an edit triggers on a record with a workflow.
-// Imports, copied entries and edits that only log alerts trigger none. The rule's actions follow in a separate edit, so that the history
+// Imports, copied entries and mere bookkeeping trigger none. The rule's actions follow in a separate edit, so that the history
 // tells them apart. derived holds the edit's other consequences.
 func (d *Decider) triggerRules(
 	r record.Reader, e *record.Edit, touched map[record.ID]*record.State, derived []record.Mutation,
 ) []record.Mutation {
 	rules := d.desk.Rulebook().Automation
-	if len(rules) == 0 || e.Action == ActionImport || e.Action == ActionCopyEntries || OnlyLogsAlerts(e) {
+	if len(rules) == 0 || e.Action == ActionImport || e.Action == ActionCopyEntries || IsBookkeeping(e) {
 		return nil
 	}
 	var runs []record.Mutation
@@ -54,10 +53,12 @@ func (d *Decider) triggerRules(
 	return runs
 }
 
-// OnlyLogsAlerts reports whether an edit does nothing but record that alerts were sent or acknowledged. That is no work on the record,
-// so it triggers neither rules nor webhooks.
-func OnlyLogsAlerts(e *record.Edit) bool {
-	return len(e.Mutations) > 0 && !slices.ContainsFunc(e.Mutations, func(m record.Mutation) bool { return m.Field != trait.FieldAlertLog })
+// IsBookkeeping reports whether an edit does nothing but record that alerts were sent or acknowledged, or that double work is intended.
+// That is no work on the record, so it triggers neither rules nor webhooks.
+func IsBookkeeping(e *record.Edit) bool {
+	return len(e.Mutations) > 0 && !slices.ContainsFunc(e.Mutations, func(m record.Mutation) bool {
+		return m.Field != trait.FieldAlertLog && m.Field != trait.FieldIntendedWork
+	})
 }
 
 // momentOf describes an edit for automation rules: which fields of a record changed, their values including derived ones, and who
@@ -156,7 +157,7 @@ func (d *Desk) TitleLookup(r record.Reader) func(record.ID) string {
 
 // AutomationEdit returns the system edit that performs the next pending rule run on a committed record, or records why it failed. It
 // returns nil if no run is pending, or the record is archived or moved. Further runs build on this one, so they follow after its commit.
-func (d Automation) AutomationEdit(r record.Reader, state *record.State) *record.Draft {
+func (d *Desk) AutomationEdit(r record.Reader, state *record.State) *record.Draft {
 	pending := automation.PendingRuns(state)
 	if len(pending) == 0 || state.Archived || sitemove.MovedTo(state) != "" {
 		return nil
@@ -165,21 +166,35 @@ func (d Automation) AutomationEdit(r record.Reader, state *record.State) *record
 	rules := d.Rulebook().Automation
 	at := slices.IndexFunc(rules, func(rule automation.Rule) bool { return rule.Key == run.Rule })
 	failure := i18n.Verbatim(automation.FailureRuleRemoved)
-	var mutations []record.Mutation
+	draft := SystemDraft(state.Space, actionAutomate, nil)
 	if at >= 0 {
-		var err error
-		failure = i18n.Text{}
-		if mutations, err = d.ruleMutations(r, state, &rules[at], &run); err != nil {
-			mutations, failure = nil, fault.MessageOf(err)
+		if carriedOut, err := d.ruleDraft(r, state, &rules[at], &run); err != nil {
+			failure = fault.MessageOf(err)
+		} else {
+			draft, failure = carriedOut, i18n.Text{}
 		}
 	}
 	end := run.Completion(state.ID, failure)
-	draft := SystemDraft(state.Space, actionAutomate, append(mutations, end.Mutation(state.ID)))
+	completion := end.Mutation(state.ID)
+	completion.Seen = state.SeenIn(trait.FieldStatus) // for isRunOutdated
+	draft.Mutations = append(draft.Mutations, completion)
 	return &draft
 }
 
+// ruleDraft returns the edit of one rule run on behalf of the rule's publisher. It fails if they could not make it by hand.
+func (d *Desk) ruleDraft(r record.Reader, state *record.State, rule *automation.Rule, run *automation.Run) (record.Draft, error) {
+	mutations, err := d.ruleMutations(r, state, rule, run)
+	draft := SystemDraft(state.Space, actionAutomate, mutations)
+	if err != nil || len(mutations) == 0 {
+		return draft, err
+	}
+	writer := d.ruleWriter(rule, state.RestrictedTo() != record.ID{})
+	draft.OnBehalfOf = writer.OnBehalfOf(d)
+	return draft, d.checkPublisher(r, draft)
+}
+
 // ruleMutations returns the field updates, replies and notes of one rule run. It returns none if they would change nothing.
-func (d Automation) ruleMutations(
+func (d *Desk) ruleMutations(
 	r record.Reader, state *record.State, rule *automation.Rule, run *automation.Run,
 ) ([]record.Mutation, error) {
 	kind, known := d.Kinds().Kind(state.Kind)
@@ -194,15 +209,16 @@ func (d Automation) ruleMutations(
 			return nil, err
 		}
 	}
-	requested, err := d.actionMutations(kind, rule.Label, &rule.Do, record.ID{})
+	do := d.remainingAction(state, kind, rule.Do, run)
+	requested, err := d.actionMutations(kind, rule.Label, do, record.ID{})
 	if err != nil {
 		return nil, err
 	}
-	mutations, err := effectiveMutations(d.Desk, state, actionAutomate, requested)
+	mutations, err := EffectiveMutations(d, state, actionAutomate, requested)
 	if err != nil {
 		return nil, err
 	}
-	for _, comment := range actionComments(kind, &rule.Do, d.placeholdersFrom(r, state)) {
+	for _, comment := range actionComments(kind, do, d.placeholdersFrom(r, state)) {
 		comment.Item = uuid.NewSHA1(run.ID, []byte(comment.Field))
 		mutations = append(mutations, comment)
 	}
@@ -219,7 +235,7 @@ func actionComments(kind *record.Kind, do *automation.Action, placeholders func(
 		if entry.text == "" || !kind.Has(trait.HasComments) {
 			continue
 		}
-		text := automation.ExpandPlaceholders(strings.TrimSpace(entry.text), placeholders)
+		text := automation.ExpandInMarkdown(entry.text, placeholders)
 		comment = append(comment, record.Mutation{
 			Op: record.OpAppend, Field: entry.list, Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(text)}),
 		})
@@ -229,7 +245,7 @@ func actionComments(kind *record.Kind, do *automation.Action, placeholders func(
 
 // actionMutations turns the fields, status and tags of an automation action into mutations. label is the reason recorded for a priority
 // override. me is the person whom the value "me" stands for, or zero.
-func (d Automation) actionMutations(kind *record.Kind, label string, do *automation.Action, me record.ID) ([]record.Mutation, error) {
+func (d *Desk) actionMutations(kind *record.Kind, label string, do *automation.Action, me record.ID) ([]record.Mutation, error) {
 	var mutations []record.Mutation
 	var with []record.Pair
 	for _, field := range kind.Fields {
@@ -266,7 +282,7 @@ func (d Automation) actionMutations(kind *record.Kind, label string, do *automat
 
 // parseConfigValue parses text as a rule's value for a field; automation.EmptyValue gives nil. A reference is given by name, which is
 // resolved as written in the configuration file named file and must match exactly one record. It fails for types that rules cannot set.
-func (d Automation) parseConfigValue(field record.Definition, file, text string) (record.Value, error) {
+func (d *Desk) parseConfigValue(field record.Definition, file, text string) (record.Value, error) {
 	const op = "desk.automate"
 	if text == automation.EmptyValue {
 		return nil, nil
@@ -308,13 +324,13 @@ func (d Automation) parseConfigValue(field record.Definition, file, text string)
 }
 
 // Placeholders returns a function that fills in the placeholders of a text from a record, tentative edits included.
-func (d Automation) Placeholders(state *record.State) func(placeholder string) string {
+func (d *Desk) Placeholders(state *record.State) func(placeholder string) string {
 	return d.placeholdersFrom(d.Views(), state)
 }
 
 // placeholdersFrom returns a function that gives a record's value for the placeholders caller, service, number and title, and "" for any
 // other. It reads referenced records from r.
-func (d Automation) placeholdersFrom(r record.Reader, state *record.State) func(placeholder string) string {
+func (d *Desk) placeholdersFrom(r record.Reader, state *record.State) func(placeholder string) string {
 	return func(placeholder string) string {
 		switch placeholder {
 		case "caller":

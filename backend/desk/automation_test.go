@@ -28,7 +28,7 @@ func withAutomation(t *testing.T, rules ...automation.Rule) *desktest.Harness {
 func runAutomation(h *desktest.Harness, id record.ID) (edits int) {
 	h.T.Helper()
 	for range 20 {
-		draft := h.Automation().AutomationEdit(h, h.States[id])
+		draft := h.AutomationEdit(h, h.States[id])
 		if draft == nil {
 			return edits
 		}
@@ -83,7 +83,7 @@ func TestARuleRunsOnceOnANewTicket(t *testing.T) {
 	h.MustEdit(desktest.Admin, id, record.Mutation{
 		Op: record.OpSet, Field: "title", Value: record.Text("VPN drops often"), Seen: state.SeenIn("title"),
 	})
-	if h.Automation().AutomationEdit(h, h.States[id]) != nil {
+	if h.AutomationEdit(h, h.States[id]) != nil {
 		t.Error("a rule for new tickets acts on a changed one")
 	}
 }
@@ -131,7 +131,7 @@ func TestARuleThatCannotActSaysWhy(t *testing.T) {
 	}
 	h.Rules.Automation = nil
 	other := h.NewIncident().ID
-	if h.Automation().AutomationEdit(h, h.States[other]) != nil {
+	if h.AutomationEdit(h, h.States[other]) != nil {
 		t.Error("without rules something is owed")
 	}
 }
@@ -142,7 +142,7 @@ func TestRulesReactToTheRequestersRepliesButNotTheirOwn(t *testing.T) {
 	}
 	h := withAutomation(t, answer)
 	id := h.NewIncident().ID
-	if h.Automation().AutomationEdit(h, h.States[id]) != nil {
+	if h.AutomationEdit(h, h.States[id]) != nil {
 		t.Fatal("a new ticket counts as an answer")
 	}
 	h.Device = "a"
@@ -166,7 +166,7 @@ func TestInactivityTriggersARule(t *testing.T) {
 	look := func(hours int) bool {
 		h.T.Helper()
 		at := h.Clock.Add(time.Duration(hours) * time.Hour)
-		draft, due, next := h.Timers().TimedEdit(h, h.States[id], at)
+		draft, due, next := h.TimedEdit(h, h.States[id], at)
 		if !due {
 			if next == 0 && hours < 48 {
 				t.Error("nobody looks at it again")
@@ -192,5 +192,16 @@ func TestInactivityTriggersARule(t *testing.T) {
 	})
 	if !look(49) {
 		t.Error("after somebody has touched it, it is not asked again")
+	}
+}
+
+func TestATitleStaysLiteralInARulesNote(t *testing.T) {
+	h := withAutomation(t, automation.Rule{
+		Key: "a", On: []automation.Event{automation.Created}, Do: automation.Action{Note: "**New:** {title}"},
+	})
+	id := h.MustCreate(desktest.Admin, "incident", desktest.TicketFields(map[string]record.Value{"title": record.Text("[a](b) *c*")}))
+	runAutomation(h, id)
+	if got := h.States[id].Fields["notes"].Items[0].Value.AsNamed()["text"].AsText(); got != `**New:** [a]\(b) \*c\*` {
+		t.Errorf("the note is %q", got)
 	}
 }

@@ -64,7 +64,7 @@ func (d *Desk) BulkEdit(ctx context.Context, actor Actor, intents []Intent, dryR
 		state, err := d.Find("desk.ChangeTogether", intent.Record)
 		var mutations []record.Mutation
 		if err == nil {
-			mutations, err = effectiveMutations(d, state, intent.Action, intent.Mutations)
+			mutations, err = EffectiveMutations(d, state, intent.Action, intent.Mutations)
 		}
 		if err == nil && len(mutations) == 0 {
 			result.Unchanged++
@@ -96,7 +96,7 @@ func (d *Desk) BulkEdit(ctx context.Context, actor Actor, intents []Intent, dryR
 		drafts = append(drafts, own...)
 	}
 	var err error
-	if result.OpenTasks, err = d.Checklists().openTasksOfAll(finished); err != nil {
+	if result.OpenTasks, err = d.openTasksOfAll(finished); err != nil {
 		return nil, err
 	}
 	if dryRun || len(drafts) == 0 {
@@ -124,9 +124,9 @@ func endsWork(d *Desk, state *record.State, mutations []record.Mutation) bool {
 	})
 }
 
-// effectiveMutations drops the mutations that would change nothing, and bases the rest on the record's current values. Unless action is
+// EffectiveMutations drops the mutations that would change nothing, and bases the rest on the record's current values. Unless action is
 // ActionUndo, it fails if the workflow has no path to the status of a transition.
-func effectiveMutations(d *Desk, state *record.State, action string, mutations []record.Mutation) ([]record.Mutation, error) {
+func EffectiveMutations(d *Desk, state *record.State, action string, mutations []record.Mutation) ([]record.Mutation, error) {
 	var effective []record.Mutation
 	overrides := slices.ContainsFunc(mutations, func(m record.Mutation) bool {
 		return m.Field == trait.FieldPriority && !state.Shown(m.Field).Equal(m.Value)

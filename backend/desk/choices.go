@@ -38,7 +38,7 @@ func (d validator) validateChoices(r record.Reader, mutations []record.Mutation)
 			written = append(written, record.Pair{Field: m.Field, Value: m.Value})
 		}
 		for _, pair := range written {
-			if reason := d.validateChoice(kind, state, pair); reason != nil {
+			if reason := d.validateChoice(kind, state, pair); reason != nil && !(d.acceptsEarlier && d.wasChoiceEarlier(kind, pair)) {
 				return reason, nil
 			}
 		}

@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -11,7 +12,7 @@ import (
 
 // withClearedFields adds mutations that clear the fields which KindRules.Cleared names for the last transition, unless the edit sets
 // them.
-func (d Transitions) withClearedFields(state *record.State, mutations []record.Mutation) []record.Mutation {
+func (d *Desk) withClearedFields(state *record.State, mutations []record.Mutation) []record.Mutation {
 	cleared := d.RulesOf(state.Kind).Cleared
 	if cleared == nil {
 		return mutations
@@ -34,7 +35,7 @@ func (d Transitions) withClearedFields(state *record.State, mutations []record.M
 }
 
 // withRestoredFields adds to the undo of a transition the mutations that restore the fields which it cleared.
-func (d Transitions) withRestoredFields(state *record.State, mutations []record.Mutation) []record.Mutation {
+func (d *Desk) withRestoredFields(state *record.State, mutations []record.Mutation) []record.Mutation {
 	cleared := d.RulesOf(state.Kind).Cleared
 	at := slices.IndexFunc(mutations, func(m record.Mutation) bool { return m.Op == record.OpTransition })
 	if cleared == nil || d.history == nil || at < 0 {
@@ -61,57 +62,85 @@ var closingReasons = []string{trait.FieldResolutionCode, trait.FieldResolutionTe
 // clearExpiredReasons returns the mutations that clear the reason fields of the state that the transition m leaves, so that the next
 // hold or rejection needs its own. They also clear the end time of a hold that is over, and the resolution or cancellation reason of a
 // reopened record.
-func (d *Decider) clearExpiredReasons(r record.Reader, state *record.State, m *record.Mutation) []record.Mutation {
+func (d *Decider) clearExpiredReasons(r record.Reader, e *record.Edit, state *record.State, m *record.Mutation) []record.Mutation {
 	machine, ok := d.desk.WorkflowOf(state)
 	before, err := r.Committed(state.ID)
 	if !ok || err != nil || before == nil {
 		return nil
 	}
-	left, entered := machine.Required("", before.Shown(m.Field).AsText()), machine.Required("", m.Value.AsText())
+	from, to := before.Text(m.Field), m.Value.AsText()
+	expired := d.desk.hooks.expiredReasons(machine, from, to)
+	if reopensOnTheWay(machine, e, from, m) {
+		for _, field := range closingReasons {
+			if _, isSet := ValuesSetBy(e.Mutations)[state.ID][field]; !isSet && !slices.Contains(machine.Required("", to), field) {
+				expired = append(expired, field)
+			}
+		}
+	}
 	var derived []record.Mutation
-	if len(state.Shown(trait.FieldHeldUntil)) > 0 && machine.Phase(m.Value.AsText()) != workflow.Paused {
-		derived = append(derived, record.Mutation{
-			Op: record.OpSet, Record: state.ID, Field: trait.FieldHeldUntil, Seen: state.SeenIn(trait.FieldHeldUntil),
-		})
-	}
-	reopened := IsFinalPhase(machine.Phase(before.Shown(m.Field).AsText())) && !IsFinalPhase(machine.Phase(m.Value.AsText()))
-	empty := func(field string) {
-		if !slices.Contains(entered, field) && len(state.Shown(field)) > 0 {
-			derived = append(derived, record.Mutation{Op: record.OpSet, Record: state.ID, Field: field, Seen: state.SeenIn(field)})
-		}
-	}
-	for _, field := range d.desk.hooks.fields.StateReasons {
-		if slices.Contains(left, field) {
-			empty(field)
-		}
-	}
-	for _, field := range closingReasons {
-		if reopened {
-			empty(field)
+	for _, field := range expired {
+		if len(state.Shown(field)) > 0 {
+			derived = append(derived, state.SetMutation(field, nil))
 		}
 	}
 	return derived
 }
 
-// withReasonsForUndo completes the undo of a transition. It restores the fields that the transition cleared, and resends the reasons that
-// the earlier state requires and that the record still shows, because a tentative transition clears them once it is decided.
-func (d Transitions) withReasonsForUndo(state *record.State, mutations []record.Mutation) []record.Mutation {
+// expiredReasons returns the fields that lose their meaning with a change of status.
+func (h *hooks) expiredReasons(machine *workflow.Machine, from, to string) (fields []string) {
+	if machine.Phase(to) != workflow.Paused {
+		fields = append(fields, trait.FieldHeldUntil)
+	}
+	left, entered := machine.Required("", from), machine.Required("", to)
+	for _, field := range h.fields.StateReasons {
+		if slices.Contains(left, field) {
+			fields = append(fields, field)
+		}
+	}
+	if IsFinalPhase(machine.Phase(from)) && !IsFinalPhase(machine.Phase(to)) {
+		fields = append(fields, closingReasons...)
+	}
+	return slices.DeleteFunc(fields, func(field string) bool { return slices.Contains(entered, field) })
+}
+
+// reopensOnTheWay reports whether an edit reopens a finished record in order to finish it differently with its last transition.
+func reopensOnTheWay(machine *workflow.Machine, e *record.Edit, from string, last *record.Mutation) bool {
+	return IsFinalPhase(machine.Phase(from)) && IsFinalPhase(machine.Phase(last.Value.AsText())) &&
+		slices.ContainsFunc(e.Mutations, func(m record.Mutation) bool {
+			return m.Op == record.OpTransition && m.Record == last.Record && !IsFinalPhase(machine.Phase(m.Value.AsText()))
+		})
+}
+
+// withShownReasons resends the reasons that a transition requires and that the record still shows, because an earlier, tentative
+// transition clears them once it is decided.
+func (d *Desk) withShownReasons(state *record.State, mutations []record.Mutation) []record.Mutation {
 	machine, ok := d.WorkflowOf(state)
 	if !ok {
 		return mutations
 	}
-	back := slices.Clone(mutations)
+	back, reasons := slices.Clone(mutations), slices.Concat(d.hooks.fields.StateReasons, closingReasons)
 	for i, m := range back {
 		if m.Op != record.OpTransition {
 			continue
 		}
-		for _, field := range machine.Required("", m.Value.AsText()) {
-			values := slices.ContainsFunc(m.With, func(pair record.Pair) bool { return pair.Field == field })
-			emptied := slices.Contains(d.hooks.fields.StateReasons, field) || slices.Contains(closingReasons, field)
-			if shown := state.Shown(field); emptied && !values && len(shown) > 0 {
+		required := machine.Required(cmp.Or(m.From, state.Text(m.Field)), m.Value.AsText())
+		if more := d.RulesOf(state.Kind).Required; more != nil {
+			after := ValuesAfter(state, m.With)
+			for _, reason := range reasons { // the rule names only empty fields, and one reason may call for another
+				required = append(slices.Clip(required), more(m.Value.AsText(), func(field string) record.Value {
+					if field == reason {
+						return nil
+					}
+					return after(field)
+				})...)
+			}
+		}
+		for _, field := range reasons {
+			values := slices.ContainsFunc(mutations, func(other record.Mutation) bool { return other.Writes(field) })
+			if shown := state.Shown(field); slices.Contains(required, field) && !values && len(shown) > 0 {
 				back[i].With = append(slices.Clip(back[i].With), record.Pair{Field: field, Value: shown})
 			}
 		}
 	}
-	return d.withRestoredFields(state, back)
+	return back
 }

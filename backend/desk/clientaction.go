@@ -7,14 +7,17 @@ import (
 	"maps"
 	"slices"
 	"sync/atomic"
+	"time"
 
 	"holdfast/backend/engine/record"
 )
 
 // ForClientAction returns a copy of the desk for one action of a client. Its new ids follow from the action's, so that every node makes
-// the same records and entries. prepare may change or refuse the drafts of each save.
-func ForClientAction(d *Desk, action record.ID, prepare func([]record.Draft) error) *Desk {
+// the same records and entries. prepare may change or refuse the drafts of each save. The client may have been offline, so the
+// copy accepts what an earlier configuration allowed, as the leader does.
+func ForClientAction(d *Desk, action record.ID, at time.Time, prepare func([]record.Draft) error) *Desk {
 	own := *d
+	own.clientActedAt = at
 	var issued atomic.Uint32
 	own.newID = func() (record.ID, error) { return derivedID(action, issued.Add(1)), nil }
 	own.store = preparingStore{d.store, prepare}
@@ -51,13 +54,13 @@ func (s preparingStore) Append(ctx context.Context, drafts ...record.Draft) ([]r
 
 // AssumingStatus returns a copy of a record whose workflow field holds the status that a client last saw, and a desk that shows this copy.
 // A transition is then prepared as on a device that was offline, and the leader decides whether it still applies.
-func (d Transitions) AssumingStatus(state *record.State, field, status string) (*Desk, *record.State) {
+func (d *Desk) AssumingStatus(state *record.State, field, status string) (*Desk, *record.State) {
 	assumed := *state
 	assumed.Fields = maps.Clone(state.Fields)
 	assumed.Fields[field] = record.Field{
 		Rule: record.RuleState, Values: []record.Held{{Origin: state.Created, Value: record.Text(status)}},
 	}
-	own := *d.Desk
+	own := *d
 	own.store = assumingStore{d.store, &assumed}
 	return &own, &assumed
 }

@@ -18,7 +18,7 @@ const (
 )
 
 // HasDateRules reports whether records of a kind change automatically on some date.
-func (d Timers) HasDateRules(kind string) bool {
+func (d *Desk) HasDateRules(kind string) bool {
 	timer := d.RulesOf(kind).Timer
 	machine, hasWorkflow := d.Workflow(kind)
 	return timer != nil && len(timer.States) == 0 || hasWorkflow && slices.ContainsFunc(machine.States(), func(s workflow.State) bool {
@@ -33,7 +33,7 @@ func isDateTransition(step workflow.Transition) bool {
 
 // dateTransitionEdit returns the system edit that takes a transition whose date has come and whose required fields are filled in. If none
 // is due, next is when one will be if the record does not change, or zero. Archived records and those with conflicting statuses take none.
-func (d Timers) dateTransitionEdit(state *record.State, now time.Time) (draft record.Draft, due bool, next clock.Stamp) {
+func (d *Desk) dateTransitionEdit(state *record.State, now time.Time) (draft record.Draft, due bool, next clock.Stamp) {
 	machine, hasWorkflow := d.Workflow(state.Kind)
 	status := state.Fields[trait.FieldStatus]
 	if !hasWorkflow || state.Archived || len(status.Values) != 1 || !d.Kinds().Has(state.Kind, trait.HasWorkflow) {
@@ -57,7 +57,7 @@ func (d Timers) dateTransitionEdit(state *record.State, now time.Time) (draft re
 }
 
 // transitionDate returns the midnight, in the site's time zone, at which a transition is taken automatically, or the zero time.
-func (d Timers) transitionDate(state *record.State, step workflow.Transition) time.Time {
+func (d *Desk) transitionDate(state *record.State, step workflow.Transition) time.Time {
 	field, later := step.TakenOn, 0
 	if field == "" {
 		field, later = step.TakenAfter, 1
@@ -73,6 +73,6 @@ func (d Timers) transitionDate(state *record.State, step workflow.Transition) ti
 // isDateTransitionObsolete reports whether the date transition that e proposes is no longer due, because it was taken or its date was
 // changed. It checks at the edit's time or, if that is earlier, at received, when the leader received the edit.
 func (d *Decider) isDateTransitionObsolete(state *record.State, e *record.Edit, received clock.Stamp) bool {
-	pending, due, _ := d.desk.Timers().dateTransitionEdit(state, min(e.Time, received).Time())
+	pending, due, _ := d.desk.dateTransitionEdit(state, min(e.Time, received).Time())
 	return !due || !pending.Mutations[0].Value.Equal(e.Mutations[0].Value)
 }

@@ -65,27 +65,42 @@ func (d *Decider) decideOrdinary(
 		}
 		committed = reserved
 	}
-	if redundant, err := d.desk.hooks.isRedundant(committed, edit); err != nil || redundant && d.permitDevice(committed, edit) == nil {
-		return record.NoOpOutcome(edit, received), nil, err
-	}
-	if outdated, err := d.desk.Transitions().isOutdatedClaim(committed, edit); err != nil ||
-		outdated && d.permitDevice(committed, edit) == nil {
-		return record.NoOpOutcome(edit, received), nil, err
+	for _, isRedundant := range []func(record.Reader, *record.Edit) (bool, error){
+		d.isRedundant, d.repeatsImport, d.repeatsRetry, d.desk.isOutdatedClaim,
+	} {
+		if redundant, err := isRedundant(committed, edit); err != nil || redundant && d.permitDevice(committed, edit) == nil {
+			return record.NoOpOutcome(edit, received), nil, err
+		}
 	}
 	if repeats, err := d.desk.Approvals().onlyRepeatsLeader(committed, edit); err != nil ||
 		repeats && d.permitDevice(committed, edit) == nil {
-		return record.NoOpOutcome(edit, received), nil, err
+		if err != nil {
+			return nil, nil, err
+		}
+		return d.decideRepetition(committed, edit, received)
 	}
 	if edit.Author == (record.ID{}) && d.permitDevice(committed, edit) == nil {
 		if obsolete, err := d.isObsolete(committed, edit, received); err != nil || obsolete {
 			return record.NoOpOutcome(edit, received), nil, err
 		}
 	}
-	edit, err := overridingAutomaticAssignments(committed, edit)
-	if err != nil {
-		return nil, nil, err
+	return d.decideAsPartOfAction(committed, edit, received)
+}
+
+// decideRepetition commits an edit whose only mutation is a transition that the leader takes itself. A provisional approval that
+// has come true joins the status's lineage, because the work that followed it names no other edit.
+func (d *Decider) decideRepetition(
+	committed record.Reader, edit *record.Edit, received clock.Stamp,
+) (*record.Outcome, map[record.ID]*record.State, error) {
+	m := &edit.Mutations[0]
+	state, err := committed.Committed(m.Record)
+	if edit.Action == ActionAdvance && state != nil && state.Fields[m.Field].Rule == record.RuleState {
+		rules := d.desk.statusRules(state)
+		if rules.machine != nil && rules.leadsTo(m.Value.AsText(), state.Text(m.Field), rules.isStart) {
+			return record.JoinOutcome(committed, edit, received)
+		}
 	}
-	return record.Evaluate(committed, timedDecider{d, received}, d.desk.Kinds(), edit, received)
+	return record.NoOpOutcome(edit, received), nil, err
 }
 
 // Understands reports whether this release knows the kinds of the records that an edit creates.
@@ -130,15 +145,19 @@ func (d *Decider) Permit(r record.Reader, e *record.Edit) *record.Reason {
 	if reason := d.permitDevice(r, e); reason != nil {
 		return reason
 	}
-	reason, err := d.desk.Permissions().authorize(r, e.Author, e.Action, e.Mutations)
+	reason, err := d.desk.authorize(r, e.Author, e.Action, e.Mutations)
 	if err == nil && reason == nil {
 		reason = refuseOutsider(r, e)
+	}
+	if err == nil && reason == nil {
+		draft := record.Draft{Author: e.Author, OnBehalfOf: e.OnBehalfOf, Action: e.Action, Mutations: e.Mutations}
+		reason, err = d.desk.protectFacts(r, draft)
 	}
 	if err == nil && reason == nil {
 		reason, err = d.desk.Restrictions().validate(r, e.Author, e.Mutations)
 	}
 	if err == nil && reason == nil {
-		reason, err = d.desk.Permissions().refuseEditOfMoved(r, e.Author, e.Mutations)
+		reason, err = d.desk.refuseEditOfMoved(r, e.Author, e.Mutations)
 	}
 	if err == nil && reason == nil {
 		reason, err = d.desk.Approvals().refuseLateVote(r, e)
@@ -150,7 +169,7 @@ func (d *Decider) Permit(r record.Reader, e *record.Edit) *record.Reason {
 		reason, err = d.protectSystemFields(r, e)
 	}
 	if err == nil && reason == nil {
-		reason, err = d.desk.validator().validateEdit(r, e.Author, e.Action, e.Mutations)
+		reason, err = validator{Desk: d.desk, acceptsEarlier: true}.validateEdit(r, e.Author, e.Action, e.Mutations)
 	}
 	if err != nil {
 		return record.NewReason(
@@ -250,7 +269,7 @@ func (d *Decider) Consequences(r record.Reader, e *record.Edit, touched map[reco
 			derived = append(derived, d.derivePriority(r, e, state, m, fields)...)
 			effect := EffectContext{Reader: r, Edit: e, Touched: touched, State: state, Edited: fields}
 			derived = d.desk.applyEffects(BeforeDerivedFields, effect, derived)
-			derived = append(derived, d.deriveFields(r, state, fields)...)
+			derived = append(derived, d.withoutRestored(r, e, state, d.deriveFields(r, state, fields))...)
 			derived = d.desk.applyEffects(BeforeApproval, effect, derived)
 			derived = append(derived, d.revertApproval(r, e, state)...)
 			derived = append(derived, d.advanceApproval(r, e, state, derived)...)
@@ -261,9 +280,9 @@ func (d *Decider) Consequences(r record.Reader, e *record.Edit, touched map[reco
 			continue
 		}
 		if d.desk.Kinds().Has(state.Kind, trait.HasWorkflow) {
-			derived = append(derived, d.desk.Transitions().PhaseMutations(r, e, state, m)...)
+			derived = append(derived, d.desk.PhaseMutations(r, e, state, m)...)
 		}
-		derived = append(derived, d.clearExpiredReasons(r, state, m)...)
+		derived = append(derived, d.clearExpiredReasons(r, e, state, m)...)
 	}
 	return append(derived, d.triggerRules(r, e, touched, derived)...)
 }

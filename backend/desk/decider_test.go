@@ -355,7 +355,7 @@ func TestTheSystemClosesNothingThatIsNotDue(t *testing.T) {
 	h.Force("a", record.ID{}, id, desk.ActionAutoClose, closing)
 	expectNoEffect(h, id, "resolved")
 
-	draft, due := h.Timers().AutoClose(h.States[id], h.Clock.Add(10*24*time.Hour))
+	draft, due := h.AutoClose(h.States[id], h.Clock.Add(10*24*time.Hour))
 	if !due {
 		t.Fatal("ten days after its resolution it is not due")
 	}

@@ -22,8 +22,8 @@ func ValuesAfter(state *record.State, with []record.Pair) func(field string) rec
 }
 
 // withDerivedFields adds the cleared, corrected and derived fields to an edit, so that people see them before it is committed.
-func (d derivation) withDerivedFields(state *record.State, mutations []record.Mutation) []record.Mutation {
-	mutations = d.Transitions().withClearedFields(state, mutations)
+func (d *Desk) withDerivedFields(state *record.State, mutations []record.Mutation) []record.Mutation {
+	mutations = d.withClearedFields(state, mutations)
 	if rules := d.RulesOf(state.Kind); rules.Derived == nil && rules.DerivedDates == nil && d.Rulebook().Derived[state.Kind] == nil {
 		return mutations
 	}
@@ -33,7 +33,7 @@ func (d derivation) withDerivedFields(state *record.State, mutations []record.Mu
 }
 
 // normalise replaces the values that an edit sets in KindRules.Normalised fields with their derived equivalents.
-func (d derivation) normalise(state *record.State, mutations []record.Mutation) []record.Mutation {
+func (d *Desk) normalise(state *record.State, mutations []record.Mutation) []record.Mutation {
 	rules := d.RulesOf(state.Kind)
 	if len(rules.Normalised) == 0 {
 		return mutations
@@ -64,12 +64,29 @@ func (d *Decider) deriveFields(r record.Reader, state *record.State, edited map[
 	var derived []record.Mutation
 	var with []record.Pair
 	if before, err := r.Committed(state.ID); err == nil && before != nil {
-		derived = d.desk.derivation().corrections(r, before, edited, false)
+		derived = d.desk.corrections(r, before, edited, false)
 	}
 	for _, m := range derived {
 		with = append(with, record.Pair{Field: m.Field, Value: m.Value})
 	}
-	return append(derived, d.desk.derivation().derivedMutations(r, state, ValuesAfter(state, with))...)
+	return append(derived, d.desk.derivedMutations(r, state, ValuesAfter(state, with))...)
+}
+
+// withoutRestored drops the derived mutations of the fields that an administrator's import restores in a new record, with their authors.
+// The site, the records and the configuration that they were computed from may not be here yet.
+func (d *Decider) withoutRestored(r record.Reader, e *record.Edit, state *record.State, derived []record.Mutation) []record.Mutation {
+	if len(derived) == 0 || e.Action != ActionImport || !e.Creates(state.ID) {
+		return derived
+	}
+	if roles, err := RolesOf(r, e.Author); err != nil || !d.desk.includesAdministrator(roles) {
+		return derived
+	}
+	return slices.DeleteFunc(derived, func(computed record.Mutation) bool {
+		restores := func(m record.Mutation) bool {
+			return m.Record == state.ID && m.Field == computed.Field && m.By != record.ID{}
+		}
+		return slices.ContainsFunc(e.Mutations, restores) && !slices.Contains(d.desk.RulesOf(state.Kind).Normalised, computed.Field)
+	})
 }
 
 // DerivationInput is a record as the rules that compute derived fields see it.
@@ -83,7 +100,7 @@ type DerivationInput struct {
 }
 
 // computeDerived returns the derived field values of a record, by the rules of its area and of the configuration.
-func (d derivation) computeDerived(kind string, input DerivationInput) map[string]record.Value {
+func (d *Desk) computeDerived(kind string, input DerivationInput) map[string]record.Value {
 	values := map[string]record.Value{}
 	if rules := d.RulesOf(kind); rules.Derived != nil {
 		maps.Copy(values, rules.Derived(input.Value))
@@ -133,14 +150,17 @@ func fieldLookup(r record.Reader) func(id record.ID, field string) record.Value 
 	}
 }
 
-// derivedMutations returns a mutation for each derived field whose value differs from the record's.
-func (d derivation) derivedMutations(r record.Reader, state *record.State, value func(field string) record.Value) []record.Mutation {
+// derivedMutations returns a mutation for each derived field whose value differs from the record's, or has a conflict that only
+// repeats the one in its inputs.
+func (d *Desk) derivedMutations(r record.Reader, state *record.State, value func(field string) record.Value) []record.Mutation {
 	values := d.computeDerived(state.Kind, derivationInput(r, state, value))
 	var derived []record.Mutation
 	for _, field := range slices.Sorted(maps.Keys(values)) {
-		if !state.Shown(field).Equal(values[field]) {
+		held := state.Fields[field]
+		hasConflict, isNormalised := len(held.Conflicts()) > 0, slices.Contains(d.RulesOf(state.Kind).Normalised, field)
+		if !state.Shown(field).Equal(values[field]) || hasConflict && !isNormalised {
 			m := state.SetMutation(field, values[field])
-			if held := state.Fields[field]; slices.Contains(d.RulesOf(state.Kind).Normalised, field) && len(held.Conflicts()) > 0 {
+			if hasConflict && isNormalised {
 				m.Seen = []record.EditID{state.Origin(field).Edit}
 			}
 			derived = append(derived, m)
@@ -151,9 +171,9 @@ func (d derivation) derivedMutations(r record.Reader, state *record.State, value
 
 // corrections returns the further mutations that KindRules.Corrections makes because of the edited fields, or nil. tentative is true on
 // the author's device and false on the leader.
-func (d derivation) corrections(r record.Reader, before *record.State, edited map[string]record.Value, tentative bool) []record.Mutation {
+func (d *Desk) corrections(r record.Reader, before *record.State, edited map[string]record.Value, tentative bool) []record.Mutation {
 	if correct := d.RulesOf(before.Kind).Corrections; correct != nil {
-		return correct(d.Desk, r, before, edited, tentative)
+		return correct(d, r, before, edited, tentative)
 	}
 	return nil
 }

@@ -6,6 +6,7 @@ package desk
 import (
 	"cmp"
 	"context"
+	"iter"
 	"log/slog"
 	"slices"
 	"sync/atomic"
@@ -20,6 +21,7 @@ import (
 	"holdfast/backend/engine/priority"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/service/approval"
 	"holdfast/backend/service/automation"
@@ -55,6 +57,14 @@ type Rulebook struct {
 	SLATargets func(kind, named, priority string) (targets *sla.TargetSet, policy string, onChange sla.ChangeRule)
 	// At returns the rulebook that was in force at an instant. If it is nil, this one always was.
 	At func(time.Time) *Rulebook
+	// Earlier yields the rulebooks that an offline device may still have, newest first. It may be nil.
+	Earlier iter.Seq[*Rulebook]
+	// Publisher returns who published the present content of a configuration file, and a digest of that content. The person is zero for
+	// a node's operator. It may be nil.
+	Publisher func(file string) (person record.ID, digest string)
+	// ReadPublication reads the pack that moves the published commit, after the publications in r. It fails with fault.Invalid if a device
+	// could not read the pack. If it is nil, no person can publish.
+	ReadPublication func(r record.Reader, from, to string, pack []byte) (PublishedChange, error)
 	// Form returns the request form with a key, which names its approvers and tasks, or nil. If it is nil, there are no forms.
 	Form func(key string) *form.Form
 	// Approvals are the approval policies of records without a request form, by kind.
@@ -144,6 +154,7 @@ type Desk struct {
 	tables           func() *query.Tables
 	now              func() time.Time
 	creating         *recordLocks // a double click creates the same record twice at once
+	clientActedAt    time.Time    // zero unless the desk saves the action of a client; see ForClientAction
 
 }
 
@@ -313,10 +324,10 @@ func (d *Desk) Create(ctx context.Context, actor Actor, c Creation) (*record.Sta
 	if err != nil {
 		return nil, err
 	}
-	if err := d.Permissions().checkAssignee(&record.State{ID: id}, draft.Mutations); err != nil && c.Action != ActionImport {
+	if err := d.checkAssignee(&record.State{ID: id}, draft.Mutations); err != nil && c.Action != ActionImport {
 		return nil, err
 	}
-	tasks, err := d.Checklists().PlannedTasks(actor, id, c)
+	tasks, err := d.PlannedTasks(actor, id, c)
 	if err != nil {
 		return nil, err
 	}
@@ -326,7 +337,7 @@ func (d *Desk) Create(ctx context.Context, actor Actor, c Creation) (*record.Sta
 	}
 	drafts := []record.Draft{d.Approvals().withSubmission(draft, id)}
 	if c.StartsWorkOn != nil {
-		start, err := d.Transitions().startDraft(c.StartsWorkOn, c.StartsWorkOn, actor.Person, false)
+		start, err := d.startDraft(c.StartsWorkOn, c.StartsWorkOn, actor.Person, false)
 		if err != nil {
 			return nil, err
 		}
@@ -400,12 +411,12 @@ func (d *Desk) EditDrafts(actor Actor, intent Intent) ([]record.Draft, error) {
 	}
 	drafts, err := withCascade(d, actor, state, draft)
 	if err == nil && intent.AssignsOnStart {
-		drafts = d.Transitions().withClaimOnStart(state, drafts)
+		drafts = d.withClaimOnStart(state, drafts)
 	}
 	if err != nil || !intent.StartsWork {
 		return drafts, err
 	}
-	return d.Transitions().WithStartOfWork(state, drafts)
+	return d.WithStartOfWork(state, drafts)
 }
 
 // withCascade returns the draft of an edit, followed by the drafts that cascade to other records.
@@ -417,6 +428,9 @@ func withCascade(d *Desk, actor Actor, state *record.State, draft record.Draft) 
 	following, err := cascade(d, actor, state, draft.Mutations)
 	if err != nil {
 		return nil, err
+	}
+	for i := range following {
+		following[i].IsEffect = true
 	}
 	return append([]record.Draft{draft}, following...), nil
 }
@@ -431,10 +445,13 @@ func (d *Desk) PrepareMutations(
 	if err := refuseChosenSignInCode(mutations); err != nil {
 		return nil, err
 	}
+	if action == ActionUndo || state.Fields[trait.FieldStatus].Pending {
+		mutations = d.withShownReasons(state, mutations)
+	}
 	if action == ActionUndo {
-		mutations = d.Transitions().withReasonsForUndo(state, mutations)
+		mutations = d.withRestoredFields(state, mutations)
 	} else {
-		mutations = d.Transitions().withIntermediateTransitions(state, d.Transitions().withResumeOnReply(state, author, mutations))
+		mutations = d.withIntermediateTransitions(state, d.withResumeOnReply(state, author, mutations))
 	}
 	if at := slices.IndexFunc(mutations, func(m record.Mutation) bool { return m.Op == record.OpTransition }); at >= 0 {
 		// Scripts omit From, and without it a transition would not show until it is committed.
@@ -443,9 +460,12 @@ func (d *Desk) PrepareMutations(
 	for i := range mutations {
 		mutations[i].Record = state.ID
 		state.FillSeen(&mutations[i])
+		bindReplyToDecision(d, author, &mutations[i])
+		noteShownValue(d, state, &mutations[i])
 		if err := d.Approvals().bindToSubjectVersion(state, &mutations[i]); err != nil {
 			return nil, err
 		}
+		noteShownTexts(state, &mutations[i])
 	}
 	if err := d.validator().checkMutations(state, mutations); err != nil {
 		return nil, err
@@ -454,20 +474,23 @@ func (d *Desk) PrepareMutations(
 	if err != nil {
 		return nil, err
 	}
-	if err := d.Permissions().checkAssignee(state, mutations); err != nil && action != ActionUndo {
+	if err := d.checkAssignee(state, mutations); err != nil && action != ActionUndo {
 		return nil, err
 	}
-	if err := d.Transitions().checkTransitionsAllowed(state, mutations); err != nil && action != ActionUndo {
+	if err := d.checkTransitionsAllowed(state, mutations); err != nil && action != ActionUndo {
 		return nil, err
 	}
-	if err := d.Transitions().TransitionProblem(state, mutations, action == ActionUndo); err != nil {
+	if err := d.TransitionProblem(state, mutations, action == ActionUndo); err != nil {
 		return nil, err
 	}
-	mutations, err = d.derivation().withPriority(state, mutations)
+	if err := d.checkCustomFields(state, author, action, mutations); err != nil {
+		return nil, err
+	}
+	mutations, err = d.withPriority(state, mutations)
 	if err != nil {
 		return nil, err
 	}
-	return d.derivation().withDerivedFields(state, mutations), nil
+	return d.withDerivedFields(state, mutations), nil
 }
 
 // Find returns a record with its tentative edits applied. It fails with fault.NotFound, on behalf of op, if this device does not have

@@ -4,18 +4,27 @@ import (
 	"slices"
 
 	"holdfast/backend/core/clock"
+	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
 )
 
 // PredictRefusal evaluates a draft by the leader's rules against this replica's records, as if device had made it at the time at, and saves
 // nothing. It returns the message with which the leader would refuse it, or the empty text. For a simple new ticket it checks only the
-// permission, because an import may have a million of them.
-func (d *Desk) PredictRefusal(device record.DeviceID, draft record.Draft, at clock.Stamp) (i18n.Text, error) {
+// permission and the protected facts, because an import may have a million of them.
+// newTeams are the teams that earlier drafts will have created.
+func (d *Desk) PredictRefusal(device record.DeviceID, draft record.Draft, at clock.Stamp, newTeams ...record.ID) (i18n.Text, error) {
+	if refusal, err := d.Restrictions().predictRouting(draft); !refusal.IsZero() || err != nil {
+		return refusal, err
+	}
 	if existing, err := d.store.View(draft.Mutations[0].Record); err == nil && existing == nil &&
 		d.validator().isSimpleTicketCreation(draft.Mutations) {
-		reason, err := d.Permissions().authorize(d.Views(), draft.Author, draft.Action, draft.Mutations[:1])
+		reason, err := d.authorize(d.Views(), draft.Author, draft.Action, draft.Mutations[:1])
+		if reason == nil && err == nil {
+			reason, err = d.protectFacts(d.Views(), draft)
+		}
 		if reason == nil || err != nil {
 			return i18n.Text{}, err
 		}
@@ -29,13 +38,40 @@ func (d *Desk) PredictRefusal(device record.DeviceID, draft record.Draft, at clo
 			Space:  draft.Space,
 			Action: draft.Action,
 		},
-		Payload: record.Payload{Mutations: draft.Mutations, Blobs: draft.Blobs},
+		Payload: record.Payload{Mutations: draft.Mutations, Blobs: draft.Blobs, OnBehalfOf: draft.OnBehalfOf},
 	}
-	outcome, _, err := record.Evaluate(d.Views(), timedDecider{d.Decider(), at}, d.Kinds(), edit, at)
+	outcome, _, err := record.Evaluate(withNewTeams{d.Views(), newTeams}, timedDecider{d.Decider(), at}, d.Kinds(), edit, at)
 	if err != nil || outcome.Reason == nil {
 		return i18n.Text{}, err
 	}
 	return outcome.Reason.Message(), nil
+}
+
+// predictRouting returns why this device could not save a draft that restricts a record, or the empty text.
+func (d Restrictions) predictRouting(draft record.Draft) (i18n.Text, error) {
+	if !slices.ContainsFunc(draft.Mutations, func(m record.Mutation) bool { return m.Field == record.FieldRestrictedTo }) {
+		return i18n.Text{}, nil
+	}
+	_, _, err := d.Route([]record.Draft{draft})
+	if fault.Is(err, Restricted) || fault.Is(err, RestrictionUnavailable) {
+		return fault.MessageOf(err), nil
+	}
+	return i18n.Text{}, err
+}
+
+// withNewTeams is a record.Reader that also has teams which are not stored yet. They have no fields, so they give nobody access.
+type withNewTeams struct {
+	record.Reader
+	teams []record.ID
+}
+
+// Committed implements record.Reader.
+func (r withNewTeams) Committed(id record.ID) (*record.State, error) {
+	state, err := r.Reader.Committed(id)
+	if state == nil && err == nil && slices.Contains(r.teams, id) {
+		state = &record.State{ID: id, Kind: identity.Team, Space: record.Organisation}
+	}
+	return state, err
 }
 
 // isSimpleTicketCreation reports whether mutations, which must not be empty, only create one ticket and set its ordinary fields.
@@ -46,7 +82,7 @@ func (d validator) isSimpleTicketCreation(mutations []record.Mutation) bool {
 	kind, known := d.Kinds().Kind(mutations[0].Kind)
 	return known && !slices.ContainsFunc(mutations[1:], func(m record.Mutation) bool {
 		field, known := kind.Field(m.Field)
-		return m.Record != mutations[0].Record || !known || sitemove.IsMoveField(m.Field) ||
+		return m.Record != mutations[0].Record || !known || sitemove.IsMoveField(m.Field) || m.Field == record.FieldRestrictedTo ||
 			!slices.Contains(allowedOps[field.Rule], m.Op) || len(m.With) > 0
 	})
 }

@@ -62,7 +62,7 @@ func guardImplementer(c *GuardContext) (*record.Reason, error) {
 	if !c.Desk.Rulebook().Duties.ChangeApproval {
 		return nil, nil
 	}
-	records, approvals := c.Desk.RecordsFrom(c.Reader), c.Desk.Approvals()
+	records, approvals := c.Records, c.Desk.Approvals()
 	for id, values := range ValuesSetBy(c.Mutations) {
 		state := records.Get(id)
 		if state == nil {

@@ -121,6 +121,7 @@ type DeviceInfo struct {
 	Person  record.ID // zero if the device belongs to nobody
 	Address string
 	Invite  record.ID // the record of the invite that it joined with, or zero
+	Inviter record.ID // who created that invite, or zero
 }
 
 // deviceCreation returns the creation of a device's record.
@@ -160,7 +161,11 @@ func (d Cluster) Admit(ctx context.Context, f DeviceInfo, personName string, fir
 		return record.EditID{}, err
 	}
 	if device == nil {
-		creations = append(creations, deviceCreation(f))
+		creation := deviceCreation(f)
+		if f.Inviter != (record.ID{}) {
+			creation.Fields[identity.FieldInvitedBy] = record.Ref(f.Inviter)
+		}
+		creations = append(creations, creation)
 	}
 	if f.Invite != (record.ID{}) {
 		used, err := d.store.View(f.Invite)

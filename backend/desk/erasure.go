@@ -25,9 +25,9 @@ type ErasureRequest struct {
 	KeepInUse bool
 }
 
-// Erase permanently erases everything that a field ever held, or one list entry with its file. Once the edit is committed, every device
-// that receives it drops the content from records, history, log and disk. Earlier bundles, backups, exports and copies are not
-// affected. It fails with fault.Forbidden, fault.Invalid, or fault.Conflict if the content is not committed yet.
+// Erase permanently erases everything that a field ever held, or one list entry with its file and the leader's notes that repeat it.
+// Once that is committed, every device drops the content from records, history, log and disk. Earlier bundles, backups, exports and
+// copies are not affected. It fails with fault.Forbidden, fault.Invalid, or fault.Conflict if the content is not committed yet.
 func (d *Desk) Erase(ctx context.Context, actor Actor, id record.ID, r ErasureRequest) (*record.State, error) {
 	const op = "desk.Redact"
 	state, err := d.Find(op, id)
@@ -58,7 +58,13 @@ func (d *Desk) Erase(ctx context.Context, actor Actor, id record.ID, r ErasureRe
 	if err := d.CheckLocally(op, draft); err != nil {
 		return nil, err
 	}
-	if _, err := d.store.Append(ctx, draft); err != nil {
+	drafts := []record.Draft{draft}
+	for _, note := range notesRepeating(state, r.Field, r.Item) {
+		m.Field, m.Item = trait.FieldNotes, note
+		draft.Mutations = []record.Mutation{m}
+		drafts = append(drafts, draft)
+	}
+	if _, err := d.store.Append(ctx, drafts...); err != nil {
 		return nil, err
 	}
 	return d.store.View(id)

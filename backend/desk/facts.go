@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/service/metrics"
 )
@@ -50,7 +51,10 @@ func (r *FactReader) Fact(state *record.State, history func() ([]record.Change, 
 		}
 	}
 	if kind, known := d.Kinds().Kind(state.Kind); known {
-		f.AddFields(kind, state, d.PhaseOf(state))
+		phase := d.PhaseOf(state)
+		if f.AddFields(kind, state, phase); query.IsSuperseded(phase) {
+			f.ReplaceStatus(phase)
+		}
 	}
 	return f, nil
 }

@@ -15,11 +15,11 @@ const actionGiveUp = "give_up"
 // GiveUp abandons tentative edits that wait for a record which no longer exists. The leader then decides them as they are, which
 // unblocks the edits behind them. It saves one edit for each space. It fails with fault.Conflict if an edit waits for no missing
 // record, and with fault.Forbidden.
-func (d Review) GiveUp(ctx context.Context, actor Actor, edits []*record.Edit) error {
+func (d *Desk) GiveUp(ctx context.Context, actor Actor, edits []*record.Edit) error {
 	const op = "desk.GiveUp"
 	var drafts []record.Draft
 	for _, edit := range edits {
-		missingID, err := missingRecord(d.Desk, edit)
+		missingID, err := missingRecord(d, edit)
 		if err != nil {
 			return err
 		}

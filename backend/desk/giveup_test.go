@@ -51,11 +51,11 @@ func TestOnlyEditsThatWaitForAMissingRecordAreGivenUp(t *testing.T) {
 			Mutations: []record.Mutation{{Op: record.OpSet, Record: state.ID, Field: "title", Value: record.Text("Here")}},
 		},
 	)
-	if err := h.Review().GiveUp(t.Context(), desktest.Admin, []*record.Edit{e}); !fault.Is(err, fault.Conflict) {
+	if err := h.GiveUp(t.Context(), desktest.Admin, []*record.Edit{e}); !fault.Is(err, fault.Conflict) {
 		t.Errorf("%v, want a conflict", err)
 	}
 	e.Mutations[0].Record = uuid.Must(uuid.NewV7())
-	if err := h.Review().GiveUp(t.Context(), desktest.Admin, []*record.Edit{e}); err != nil {
+	if err := h.GiveUp(t.Context(), desktest.Admin, []*record.Edit{e}); err != nil {
 		t.Fatal(err)
 	}
 	if o := h.LastOutcome(); o.Result != record.Applied || len(o.Settles) != 1 || o.Settles[0] != e.ID {

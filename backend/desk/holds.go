@@ -15,29 +15,29 @@ import (
 const actionResume = "auto_resume"
 
 // Resume returns the system edit that resumes a committed record, for the leader to propose. due is false unless its hold has expired.
-func (d Timers) Resume(state *record.State, now time.Time) (draft record.Draft, due bool) {
+func (d *Desk) Resume(state *record.State, now time.Time) (draft record.Draft, due bool) {
 	at, resumes := d.resumesAt(state)
 	if !resumes || at > clock.At(now) {
 		return record.Draft{}, false
 	}
 	return record.Draft{
-		Space: state.Space, Action: actionResume, Mutations: []record.Mutation{d.Transitions().ResumeTransition(state)},
+		Space: state.Space, Action: actionResume, Mutations: []record.Mutation{d.ResumeTransition(state)},
 	}, true
 }
 
 // resumesAt returns when a record on hold resumes automatically. It reports false if a person has to resume it.
-func (d Timers) resumesAt(state *record.State) (at clock.Stamp, resumes bool) {
+func (d *Desk) resumesAt(state *record.State) (at clock.Stamp, resumes bool) {
 	until := state.Shown(trait.FieldHeldUntil)
 	if len(until) == 0 || state.Archived || sitemove.MovedTo(state) != "" || len(state.Fields[trait.FieldStatus].Values) != 1 ||
 		d.PhaseOf(state) != string(workflow.Paused) {
 		return 0, false
 	}
-	return until.AsInstant(), d.Transitions().ResumeTransition(state).Op != ""
+	return until.AsInstant(), d.ResumeTransition(state).Op != ""
 }
 
 // ResumeTransition returns the transition from a record's state to an open one that needs no role, or the zero mutation if there is
 // none.
-func (d Transitions) ResumeTransition(state *record.State) record.Mutation {
+func (d *Desk) ResumeTransition(state *record.State) record.Mutation {
 	machine, ok := d.WorkflowOf(state)
 	if !ok {
 		return record.Mutation{}
@@ -57,9 +57,12 @@ func (d Transitions) ResumeTransition(state *record.State) record.Mutation {
 
 // withResumeOnReply adds the transition that resumes a ticket on hold to an edit in which its requester replies. It adds none if the ticket
 // has no hold reason, the edit has a transition of its own, or ResumeTransition finds none.
-func (d Transitions) withResumeOnReply(state *record.State, author record.ID, mutations []record.Mutation) []record.Mutation {
+func (d *Desk) withResumeOnReply(state *record.State, author record.ID, mutations []record.Mutation) []record.Mutation {
 	if len(state.Shown(trait.FieldHoldReason)) == 0 || d.PhaseOf(state) != string(workflow.Paused) {
 		return mutations
+	}
+	if !d.clientActedAt.IsZero() && d.clientActedAt.Before(state.Origin(trait.FieldStatus).When().Time()) {
+		return mutations // a reply that was written before the hold does not answer it
 	}
 	requester := state.Shown(trait.FieldCaller).AsRef()
 	answers := false

@@ -26,10 +26,10 @@ func newHeldIncident(h *desktest.Harness, until time.Time) record.ID {
 func TestAHoldExpiresAutomatically(t *testing.T) {
 	h := desktest.New(t)
 	id := newHeldIncident(h, h.Clock.Add(48*time.Hour))
-	if _, due := h.Timers().Resume(h.States[id], h.Clock.Add(47*time.Hour)); due {
+	if _, due := h.Resume(h.States[id], h.Clock.Add(47*time.Hour)); due {
 		t.Error("it is resumed an hour early")
 	}
-	draft, due := h.Timers().Resume(h.States[id], h.Clock.Add(48*time.Hour))
+	draft, due := h.Resume(h.States[id], h.Clock.Add(48*time.Hour))
 	if !due {
 		t.Fatal("it stays on hold after its time")
 	}
@@ -46,7 +46,7 @@ func TestAHoldExpiresAutomatically(t *testing.T) {
 		state.Shown("held_until"); status != "in_progress" || len(until) > 0 || len(state.Shown("hold_reason")) > 0 {
 		t.Errorf("it is %s, held until %v for %v; want in progress and neither", status, until, state.Shown("hold_reason"))
 	}
-	if _, due := h.Timers().Resume(h.States[newHeldIncident(h, time.Time{})], h.Clock.Add(1000*time.Hour)); due {
+	if _, due := h.Resume(h.States[newHeldIncident(h, time.Time{})], h.Clock.Add(1000*time.Hour)); due {
 		t.Error("a hold without an end ends by itself")
 	}
 }

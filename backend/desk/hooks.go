@@ -7,6 +7,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
@@ -23,9 +24,10 @@ type hooks struct {
 	jobs        []Job
 	actions     map[string]SystemAction
 	facts       map[string]func(*FactContext, *metrics.Fact) error
-	redundancy  []func(record.Reader, *record.Edit) (bool, error)
+	redundancy  []func(*Desk, record.Reader, *record.Edit) (bool, error)
 	external    []func(*record.State) bool
 	activity    []func(*record.State) clock.Stamp
+	writers     []func(*RecordCache) []AutomatedWriter
 	linkHolders []func(from, to *record.State) bool
 }
 
@@ -34,8 +36,9 @@ func hooksOf(modules []Module) hooks {
 	h := hooks{
 		rules: map[string]*KindRules{}, actions: map[string]SystemAction{}, facts: map[string]func(*FactContext, *metrics.Fact) error{},
 		fields: FieldRules{
-			SystemOnly:   []string{trait.FieldApprovals, automation.Field},
+			SystemOnly:   []string{trait.FieldApprovals, automation.Field, identity.FieldLiftedRestrictions},
 			StateReasons: []string{trait.FieldHoldReason, trait.FieldRejectReason},
+			Credentials:  []string{identity.FieldSignInCodes},
 			SelfReported: map[string]i18n.Text{},
 		},
 	}
@@ -53,6 +56,7 @@ func (h *hooks) add(m *Module) {
 	}
 	h.fields.SystemOnly = append(h.fields.SystemOnly, m.Fields.SystemOnly...)
 	h.fields.Personal = append(h.fields.Personal, m.Fields.Personal...)
+	h.fields.Credentials = append(h.fields.Credentials, m.Fields.Credentials...)
 	h.fields.StateReasons = append(h.fields.StateReasons, m.Fields.StateReasons...)
 	maps.Copy(h.fields.SelfReported, m.Fields.SelfReported)
 	for _, guard := range m.Guards {
@@ -64,6 +68,9 @@ func (h *hooks) add(m *Module) {
 	h.jobs = append(h.jobs, m.Jobs...)
 	maps.Copy(h.actions, m.Actions)
 	maps.Copy(h.facts, m.Facts)
+	if m.AutomatedWriters != nil {
+		h.writers = append(h.writers, m.AutomatedWriters)
+	}
 	if m.IsRedundant != nil {
 		h.redundancy = append(h.redundancy, m.IsRedundant)
 	}
@@ -132,9 +139,9 @@ func (h *hooks) lastActivity(state *record.State) (last clock.Stamp) {
 }
 
 // isRedundant reports whether any module finds that an edit asks for something that has been achieved otherwise.
-func (h *hooks) isRedundant(r record.Reader, e *record.Edit) (bool, error) {
-	for _, check := range h.redundancy {
-		if redundant, err := check(r, e); redundant || err != nil {
+func (d *Decider) isRedundant(r record.Reader, e *record.Edit) (bool, error) {
+	for _, check := range d.desk.hooks.redundancy {
+		if redundant, err := check(d.desk, r, e); redundant || err != nil {
 			return redundant, err
 		}
 	}

@@ -24,7 +24,9 @@ func (d timedDecider) Consequences(r record.Reader, e *record.Edit, touched map[
 	if e.Action != ActionImport {
 		return derived
 	}
-	derived = append(derived, d.reapproveImported(r, e, touched)...)
+	if d.desk.isMigration(r, e) {
+		derived = append(derived, d.reapproveImported(r, e, touched)...)
+	}
 	now := min(e.Time, d.at)
 	for i := range e.Mutations {
 		state := touched[e.Mutations[i].Record]
@@ -36,14 +38,14 @@ func (d timedDecider) Consequences(r record.Reader, e *record.Edit, touched map[
 			derived = d.desk.applyEffects(AfterImport, effect, derived)
 			continue
 		}
-		derived = append(derived, d.desk.Timers().closeImported(state, now)...)
+		derived = append(derived, d.desk.closeImported(state, now)...)
 	}
 	return derived
 }
 
 // closeImported returns the mutations that close an imported ticket whose automatic closing is overdue, backdated to when it was due,
 // or nil.
-func (d Timers) closeImported(state *record.State, now clock.Stamp) []record.Mutation {
+func (d *Desk) closeImported(state *record.State, now clock.Stamp) []record.Mutation {
 	closing, due := d.AutoClose(state, now.Time())
 	if !due {
 		return nil

@@ -24,7 +24,7 @@ func TestTicketsResolvedLongAgoAreImportedAsClosed(t *testing.T) {
 		if got := state.Shown(trait.FieldStatus).AsText(); got != c.status || len(state.Fields[trait.FieldStatus].Values) != 1 {
 			t.Errorf("resolved %v ago: it is %q, want %q alone", c.ago, got, c.status)
 		}
-		if _, due := h.Timers().AutoClose(state, h.Clock); due {
+		if _, due := h.AutoClose(state, h.Clock); due {
 			t.Errorf("resolved %v ago: an edit of the system is still owed", c.ago)
 		}
 		if c.status != "closed" {

@@ -3,17 +3,9 @@ package desk
 import (
 	"slices"
 
-	"holdfast/backend/core/fault"
-	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/engine/workflow"
 	"holdfast/backend/service/approval"
-)
-
-var importNeedsApprovalMessage = i18n.T(
-	"desk.importNeedsApproval",
-	"This status needs an approval, which an import cannot give. Remove the status from the line and request approval.",
 )
 
 // isManagedHere reports whether a record was created or last changed its status in Holdfast, rather than in the tool that it was
@@ -26,48 +18,6 @@ func isManagedHere(state *record.State) bool {
 // wasImported reports whether a record came from an import: its creation is backdated, or it has a source system or source number.
 func wasImported(state *record.State) bool {
 	return state.Created.On != 0 || isFilled(state, trait.FieldSource) || isFilled(state, trait.FieldSourceNumber)
-}
-
-// validateImport returns the reason to refuse an import's updates of existing records under the rules for blackouts, approvals and
-// attestations, or nil.
-func (d validator) validateImport(r record.Reader, author record.ID, mutations []record.Mutation) (*record.Reason, error) {
-	if len(mutations) == 0 || mutations[0].Op == record.OpCreate {
-		return nil, nil
-	}
-	var values []record.Mutation
-	for _, m := range mutations {
-
-		state, err := r.Committed(m.Record)
-		if err != nil {
-			return nil, err
-		}
-		if state == nil || !isManagedHere(state) {
-			continue
-		}
-		if m.Op == record.OpSet {
-			values = append(values, m)
-		}
-		if m.Op == record.OpTransition && d.skipsApproval(state, m.Value.AsText()) {
-			return record.NewReason(fault.Forbidden, importNeedsApprovalMessage, nil), nil
-		}
-	}
-	if reason, err := d.guard(ImportUpdate, GuardContext{
-		Reader: r, Author: author, Action: ActionImport, Mutations: mutations,
-	}); reason != nil || err != nil {
-		return reason, err
-	}
-	return d.Permissions().protectAttestations(r, author, "edit", values)
-}
-
-// skipsApproval reports whether a record that is not approved would reach an open state that only an approval leads to.
-func (d validator) skipsApproval(state *record.State, to string) bool {
-	machine, hasWorkflow := d.WorkflowOf(state)
-	if !hasWorkflow || !d.Kinds().Has(state.Kind, trait.HasApprovals) {
-		return false
-	}
-	from := state.Text(trait.FieldStatus)
-	free := machine.Allowed(from, to) == nil && !machine.IsDecision(from, to)
-	return !free && machine.Phase(to) == workflow.Open && !machine.IsPastApproval(from) && machine.IsPastApproval(to)
 }
 
 // reapproveImported returns the mutations that request approval again for the records in which an import changes a field under approval.

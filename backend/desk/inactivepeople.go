@@ -51,7 +51,7 @@ func refuseInactiveAuthor(r record.Reader, author record.ID) *record.Reason {
 
 // endsLockout reports whether an edit only reactivates its author, an administrator, while no administrator is active. Earlier releases
 // allowed that state, and nobody else could end it.
-func (d Permissions) endsLockout(r record.Reader, author record.ID, mutations []record.Mutation) (bool, error) {
+func (d *Desk) endsLockout(r record.Reader, author record.ID, mutations []record.Mutation) (bool, error) {
 	if slices.ContainsFunc(mutations, func(m record.Mutation) bool { return m.Record != author || !reactivates(&m) }) {
 		return false, nil
 	}
@@ -69,12 +69,12 @@ func reactivates(m *record.Mutation) bool {
 }
 
 // includesAdministrator reports whether roles make an administrator: somebody who can grant roles, and so restore every other right.
-func (d Permissions) includesAdministrator(roles []string) bool {
+func (d *Desk) includesAdministrator(roles []string) bool {
 	return d.Rulebook().Policy.May(roles, policy.RoleGrant).Allowed
 }
 
 // remainsAdministrator reports whether a person is an active administrator both before and after the mutations.
-func (d Permissions) remainsAdministrator(person *record.State, mutations []record.Mutation) bool {
+func (d *Desk) remainsAdministrator(person *record.State, mutations []record.Mutation) bool {
 	roles := person.Texts(identity.FieldRoles)
 	if !identity.IsActive(person) || !d.includesAdministrator(roles) {
 		return false
@@ -98,7 +98,7 @@ func (d Permissions) remainsAdministrator(person *record.State, mutations []reco
 
 // hasOtherAdministrator reports whether anybody but except is an active administrator before and after the mutations. It reads every
 // person, because the index of roles may lag behind a role that was just granted.
-func (d Permissions) hasOtherAdministrator(r record.Reader, except record.ID, mutations []record.Mutation) (bool, error) {
+func (d *Desk) hasOtherAdministrator(r record.Reader, except record.ID, mutations []record.Mutation) (bool, error) {
 	for _, id := range d.Having(identity.Person, nil) {
 		person, err := r.Committed(id)
 		if err != nil {
@@ -112,7 +112,7 @@ func (d Permissions) hasOtherAdministrator(r record.Reader, except record.ID, mu
 }
 
 // IsLastAdministrator reports whether a person is the only active administrator, and so cannot be deactivated.
-func (d Permissions) IsLastAdministrator(id record.ID) (bool, error) {
+func (d *Desk) IsLastAdministrator(id record.ID) (bool, error) {
 	person, err := d.store.View(id)
 	if err != nil || person == nil || !d.remainsAdministrator(person, nil) {
 		return false, err
@@ -123,10 +123,10 @@ func (d Permissions) IsLastAdministrator(id record.ID) (bool, error) {
 
 // protectLastAdministrator refuses to deactivate, archive or demote the last active administrator. It also applies to imports and the
 // system.
-func (d Permissions) protectLastAdministrator(r record.Reader, mutations []record.Mutation) (*record.Reason, error) {
+func (d *Desk) protectLastAdministrator(r record.Reader, mutations []record.Mutation) (*record.Reason, error) {
 	for i := range mutations {
 		m := &mutations[i]
-		if m.Op != record.OpArchive && m.Field != identity.FieldRoles && !setsField(m, identity.FieldActive) {
+		if m.Op != record.OpArchive && m.Field != identity.FieldRoles && !m.Writes(identity.FieldActive) {
 			continue
 		}
 		person, err := r.Committed(m.Record)
@@ -152,14 +152,9 @@ func (d Permissions) protectLastAdministrator(r record.Reader, mutations []recor
 	return nil, nil
 }
 
-// setsField reports whether a mutation writes a field, directly or together with a transition.
-func setsField(m *record.Mutation, field string) bool {
-	return m.Field == field || slices.ContainsFunc(m.With, func(pair record.Pair) bool { return pair.Field == field })
-}
-
 // checkAssignee refuses to assign a record to an inactive person, in whose queue nobody would see it, or to one who may not read it. An
 // existing assignment may stay.
-func (d Permissions) checkAssignee(state *record.State, mutations []record.Mutation) error {
+func (d *Desk) checkAssignee(state *record.State, mutations []record.Mutation) error {
 	assignee := ValuesSetBy(mutations)[state.ID][trait.FieldAssignee].AsRef()
 	if assignee == (record.ID{}) || assignee == state.Ref(trait.FieldAssignee) || !d.IsInactive(assignee) {
 		return d.checkAssigneeIsMember(state, mutations)

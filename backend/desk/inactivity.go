@@ -24,7 +24,7 @@ func (r *Rulebook) HasInactivityRules() bool {
 // inactivityEdit returns the system edit that triggers the rules whose period of inactivity has passed on a record, or nil. Each is
 // triggered once until a person edits the record again, and never on a closed, archived or moved record. next is when the next rule is due,
 // or zero.
-func (d Automation) inactivityEdit(r record.Reader, state *record.State, now time.Time) (draft *record.Draft, next clock.Stamp) {
+func (d *Desk) inactivityEdit(r record.Reader, state *record.State, now time.Time) (draft *record.Draft, next clock.Stamp) {
 	kind, defined := d.Kinds().Kind(state.Kind)
 	if !defined || !kind.Has(trait.HasWorkflow) || state.Archived || sitemove.MovedTo(state) != "" ||
 		d.PhaseOf(state) == string(workflow.Closed) {
@@ -89,6 +89,6 @@ func lastEditByPerson(state *record.State) record.Origin {
 // isInactivityEditObsolete reports whether a proposed edit no longer triggers exactly the inactivity rules that are due, for example
 // because they were already triggered or a person has edited the record since. It judges at the edit's time, or at received if earlier.
 func (d *Decider) isInactivityEditObsolete(r record.Reader, state *record.State, e *record.Edit, received clock.Stamp) bool {
-	pending, _ := d.desk.Automation().inactivityEdit(r, state, min(e.Time, received).Time())
+	pending, _ := d.desk.inactivityEdit(r, state, min(e.Time, received).Time())
 	return pending == nil || !slices.EqualFunc(pending.Mutations, e.Mutations, func(a, b record.Mutation) bool { return a.Item == b.Item })
 }

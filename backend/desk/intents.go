@@ -57,13 +57,13 @@ func (d validator) completeCreation(actor Actor, kind *record.Kind, c *Creation)
 	}
 	if kind.Has(trait.Prioritised) {
 		if c.Action != ActionImport { // imported values are kept as they are
-			d.derivation().setPriorityDefaults(fields)
+			d.setPriorityDefaults(fields)
 		}
-		if err := d.derivation().setInitialPriority(fields); err != nil {
+		if err := d.setInitialPriority(fields); err != nil {
 			return err
 		}
 	}
-	for field, value := range d.derivation().computeDerived(kind.Name, DerivationInput{
+	for field, value := range d.computeDerived(kind.Name, DerivationInput{
 		Value:    func(field string) record.Value { return fields[field] },
 		Elements: func(field string) []record.Value { return c.Elements[field] }, Lookup: fieldLookup(d.Views()),
 		Space: record.SiteSpace(cmp.Or(c.Site, actor.Site)),
@@ -182,6 +182,10 @@ func (d validator) checkMutations(state *record.State, mutations []record.Mutati
 		}
 		if err := entryfile.Validate(state, &mutations[i]); err != nil {
 			return err
+		}
+		if mutations[i].Field == attachment.Field && i < len(mutations)-1 { // a later comment may list the file
+			attaching := &record.Edit{Header: record.Header{Space: state.Space}, Payload: record.Payload{Mutations: mutations[i : i+1]}}
+			state = record.Fold(state.ID, state, []*record.Edit{attaching})
 		}
 	}
 	return nil

@@ -63,22 +63,22 @@ type ProposalContext struct {
 }
 
 // MayHaveWork reports whether a record may need work by an automation rule or a job, or because of a restriction.
-func (d Jobs) MayHaveWork(state *record.State) bool {
+func (d *Desk) MayHaveWork(state *record.State) bool {
 	return d.Restrictions().mayHaveWork(state) || len(automation.PendingRuns(state)) > 0 ||
-		slices.ContainsFunc(d.hooks.jobs, func(job Job) bool { return job.MayHaveWork(d.Desk, state) })
+		slices.ContainsFunc(d.hooks.jobs, func(job Job) bool { return job.MayHaveWork(d, state) })
 }
 
 // HasPersistentWork reports whether a record must be queued for the jobs at start-up however long ago it changed, because of its
 // restriction or a pending automation run, or because a job says so.
-func (d Jobs) HasPersistentWork(state *record.State) bool {
+func (d *Desk) HasPersistentWork(state *record.State) bool {
 	return d.Restrictions().hasLastingWork(state) || len(automation.PendingRuns(state)) > 0 ||
 		slices.ContainsFunc(d.hooks.jobs, func(job Job) bool { return job.IsPersistent != nil && job.IsPersistent(state) })
 }
 
 // PendingWork returns the system edits that restrictions, jobs and automation rules call for on a committed record. A placeholder, an
 // internal record or one that is moving between spaces gets only those for restrictions.
-func (d Jobs) PendingWork(c JobContext) ([]record.Draft, error) {
-	c.Desk = d.Desk
+func (d *Desk) PendingWork(c JobContext) ([]record.Draft, error) {
+	c.Desk = d
 	early, err := d.Restrictions().followUp(&c)
 	// Other work waits until the record is in its space, and the transfer queues it again.
 	if err != nil || c.State.IsPlaceholder() || c.State.IsInTransit() || record.Internal(c.State.Kind) {
@@ -96,7 +96,7 @@ func (d Jobs) PendingWork(c JobContext) ([]record.Draft, error) {
 			early = append(early, drafts...)
 		}
 	}
-	if draft := d.Automation().AutomationEdit(c.Reader, c.State); draft != nil {
+	if draft := d.AutomationEdit(c.Reader, c.State); draft != nil {
 		early = append(early, *draft)
 	}
 	return append(early, late...), nil

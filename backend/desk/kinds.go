@@ -20,12 +20,14 @@ func BuiltIn() Module {
 		Kinds:     slices.Concat(identity.Kinds(), clusterrecovery.Kinds(), savedview.Kinds(), task.Kinds(), repositoryKinds()),
 		Workflows: task.Workflows(),
 		Rules: map[string]KindRules{
-			task.Task: {Cascade: openSuccessors},
+			task.Task: {Cascade: openSuccessors, Together: []string{trait.FieldAssignee, trait.FieldStart, trait.FieldEnd}},
 		},
 		Effects: []Effect{{Stage: AfterEdit, Derive: mirrorTeams}},
-		Guards:  []Guard{{Stage: WholeEdit, Check: guardImplementer}, {Stage: ImportUpdate, Check: guardImplementer}},
+		Guards:  protectedFactGuards(),
 
-		IsRedundant: isOutdatedStart,
+		AutomatedWriters: configuredWriters,
+
+		Jobs: []Job{{MayHaveWork: hasRescuedText, Propose: eraseLateCopies}, {MayHaveWork: hasCopyingNotes, Propose: eraseCopyingNotes}},
 	}
 }
 
@@ -45,9 +47,9 @@ func WithRestriction(kinds record.Catalogue) record.Catalogue {
 }
 
 // Actions returns the permissions of each kind that inherits another kind's (Kind.Like). The inherited permissions decide until some
-// role in the configuration names a permission of the kind itself. The export permissions, which inherit too, come first.
+// role in the configuration names a permission of the kind itself. The later permissions that belong to no kind come first.
 func Actions(kinds record.Catalogue) []policy.Action {
-	actions := policy.ExportActions()
+	actions := policy.LaterActions()
 	for _, kind := range kinds {
 		if kind.Like == "" {
 			continue

@@ -11,7 +11,7 @@ import (
 
 // MacroMutations returns the field updates, reply and note with which an actor applies a macro to a record. placeholders returns the value
 // for the name of one placeholder in the reply or note. It fails with fault.Invalid if the macro is not for the record's kind.
-func (d Automation) MacroMutations(
+func (d *Desk) MacroMutations(
 	actor Actor, state *record.State, macro *automation.Macro, placeholders func(placeholder string) string,
 ) ([]record.Mutation, error) {
 	const op = "desk.MacroChanges"

@@ -1,12 +1,13 @@
 package desk
 
 import (
+	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
 )
 
 // PhaseMerged is the phase of a ticket that was merged into another one, whatever its own status is.
-const PhaseMerged = "merged"
+const PhaseMerged = query.PhaseMerged
 
 // MergedInto returns the ticket that one was merged into, or the zero id.
 func (d *Desk) MergedInto(state *record.State) record.ID {

@@ -33,7 +33,7 @@ func missingFieldsFault(status string, names []string, labels i18n.Text) error {
 }
 
 // fieldLabels returns the comma-separated labels of the named fields of a kind.
-func (d Transitions) fieldLabels(kindName string, names []string) i18n.Text {
+func (d *Desk) fieldLabels(kindName string, names []string) i18n.Text {
 	labels := slices.Clone(names)
 	if kind, ok := d.Kinds().Kind(kindName); ok {
 		for i, name := range names {

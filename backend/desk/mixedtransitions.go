@@ -9,7 +9,7 @@ import (
 // InOwnWorkflow adapts a transition that was chosen for a mixed selection to one record. The target, a status of any of the kinds, becomes
 // the record's equivalent status, and values that only another kind's workflow asks for are dropped. Without an equivalent status the
 // target stays, so that the record is refused.
-func (d Transitions) InOwnWorkflow(state *record.State, m record.Mutation, kinds []string) record.Mutation {
+func (d *Desk) InOwnWorkflow(state *record.State, m record.Mutation, kinds []string) record.Mutation {
 	own, hasWorkflow := d.Workflow(state.Kind)
 	if m.Op != record.OpTransition || !hasWorkflow {
 		return m

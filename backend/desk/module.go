@@ -35,9 +35,12 @@ type Module struct {
 	// Facts add what reports need to know about a record, by kind. They are also called for archived records.
 	Facts map[string]func(*FactContext, *metrics.Fact) error
 
+	// AutomatedWriters returns the area's connections that may change protected facts, for the administrators' review.
+	AutomatedWriters func(records *RecordCache) []AutomatedWriter
+
 	// IsRedundant reports whether a person's edit asks for something that has been achieved otherwise. The leader then commits it without
 	// effect instead of parking it.
-	IsRedundant func(r record.Reader, e *record.Edit) (bool, error)
+	IsRedundant func(d *Desk, r record.Reader, e *record.Edit) (bool, error)
 	// IsExternal reports whether a record is worked on in another tool. It then has no transitions, SLA clocks or timed edits.
 	IsExternal func(state *record.State) bool
 	// LastActivity returns when a record last had activity that is no person's edit, or zero. Inactivity rules do not count earlier time.
@@ -79,8 +82,18 @@ type KindRules struct {
 	TransitionForm func(to string, state *record.State) (required, offered []record.Definition)
 	// PreviewTransition adds to an offered transition what it would do to other records.
 	PreviewTransition func(d *Desk, state *record.State, step *OfferedTransition, person record.ID) error
-	// Cascade returns the author's edits of other records that follow from an edit. They are saved in the same batch.
+	// Cascade returns the author's edits of other records that follow from an edit. They wait with it if it is parked.
 	Cascade func(d *Desk, actor Actor, state *record.State, mutations []record.Mutation) ([]record.Draft, error)
+	// Starts maps statuses to the one in which work on the record begins. Like the start of work on a ticket, such a transition gives way
+	// to a concurrent decision.
+	Starts map[string]string
+	// Together names the fields that make up one decision, such as who visits and when. The values of two people are never mixed in them.
+	Together []string
+	// Repeat is for a kind that documents an action on other records, such as a receipt. It returns the drafts that take the action of a
+	// parked edit's mutations again, from the records as they are now. document is the id of the record to create.
+	Repeat func(d *Desk, actor Actor, document record.ID, mutations []record.Mutation) ([]record.Draft, error)
+	// IsBookkeeping reports whether a new record only accounts for an action on other records, as a stock issue does.
+	IsBookkeeping func(*record.State) bool
 	// Due returns the deadline that lists show and sort by, or zero.
 	Due func(d *Desk, state *record.State) clock.Stamp
 	// IsDone reports whether a record of a kind without a workflow needs no more work, which ranks it lower in a search.
@@ -92,6 +105,8 @@ type KindRules struct {
 
 	Approval ApprovalRules
 
+	// Protects names the protected fact that the kind's records are. Only an administrator's import writes them in another person's name.
+	Protects ProtectedFact
 	// IsTicket makes the ticket permissions govern the kind.
 	IsTicket bool
 	// ImportedWithTickets lets whoever may import tickets import records of the kind too.
@@ -145,6 +160,8 @@ type FieldRules struct {
 	Personal []string
 	// SelfReported are lists that people add to without any permission, but only in their own name. The value is the refusal's message.
 	SelfReported map[string]i18n.Text
+	// Credentials hold the hash of a secret that only its author knows, so nobody else may apply their parked edit of one.
+	Credentials []string
 	// StateReasons are cleared when the record leaves the state that required them.
 	StateReasons []string
 }
@@ -152,13 +169,16 @@ type FieldRules struct {
 // GuardStage is the point in the validation of an edit at which a guard runs. The first refusal is the one that its author sees.
 type GuardStage int
 
-// The stages, in the order in which they run. Edits of the system pass only BeforeSave and AuthorsDevice.
+// The stages, in the order in which they run. Edits of the system pass only BeforeSave and AuthorsDevice, and those on a person's behalf
+// also ProtectedFacts and Ownership.
 const (
 	// BeforeSave runs on the author's device for an edit of an existing record, before permissions are checked. It refuses with an error.
 	BeforeSave GuardStage = iota
 	// Authorisation runs once for every edit of a person, imports included, after the roles have allowed it.
 	Authorisation
-	// Ownership runs for each mutation of an existing record, after the roles have allowed it. It protects what others have attested.
+	// ProtectedFacts runs once for every edit that has a responsible person, whatever its route. GuardContext.Author is that person.
+	ProtectedFacts
+	// Ownership is the part of ProtectedFacts that runs for each mutation of an existing record. It protects what others have attested.
 	Ownership
 	// AuthorsDevice runs once, on the author's device only. Conflicts that arise between devices are shown to people afterwards.
 	AuthorsDevice
@@ -189,7 +209,13 @@ type GuardContext struct {
 	Action    string
 	Mutations []record.Mutation
 
-	// Mutation and Records, which caches Reader, are set in the stages that run for each mutation.
+	// Roles and IsAdministrator describe Author, and IsAutomated says that the system acts on their behalf. They are set in the stages
+	// ProtectedFacts and Ownership.
+	Roles           []string
+	IsAdministrator bool
+	IsAutomated     bool
+
+	// Mutation is set in the stages that run for each mutation. Records, which caches Reader, is set in those and in ProtectedFacts.
 	Mutation *record.Mutation
 	Records  *RecordCache
 	// Edited holds all values that the edit sets on the record of Mutation. It is nil in the stage Ownership.

@@ -88,7 +88,7 @@ func (d *Decider) decideNumberClaim(r record.Reader, e *record.Edit, received cl
 
 // acceptsNumberClaim reports whether a copy of a record gets the claimed number. A restricted copy only ever follows its placeholder.
 func (d *Decider) acceptsNumberClaim(r record.Reader, state *record.State, e *record.Edit) (bool, error) {
-	if reason, err := d.desk.Permissions().authorize(r, e.Author, e.Action, e.Mutations); err != nil || reason != nil {
+	if reason, err := d.desk.authorize(r, e.Author, e.Action, e.Mutations); err != nil || reason != nil {
 		return false, err
 	}
 	number := e.Mutations[0].Value.AsText()

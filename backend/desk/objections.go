@@ -16,7 +16,7 @@ import (
 // objection checks whether open tasks or the kind's own check (KindRules.Objection) block a record's transition to the state to. It returns
 // the empty fields that this check requires in addition to the workflow's, and the reason why the transition is blocked, if it is. value
 // looks up the field values to check.
-func (d Transitions) objection(
+func (d *Desk) objection(
 	state *record.State, to string, value func(field string) record.Value,
 ) (missing []record.Definition, why i18n.Text) {
 	if why := d.openTasksObjection(state, to); !why.IsZero() {
@@ -26,7 +26,7 @@ func (d Transitions) objection(
 	if check == nil {
 		return nil, i18n.Text{}
 	}
-	names, why := check(d.Desk, state, to, value)
+	names, why := check(d, state, to, value)
 	kind, known := d.Kinds().Kind(state.Kind)
 	if !known {
 		return nil, why
@@ -43,7 +43,7 @@ func (d Transitions) objection(
 const maxTasksNamed = 3
 
 // openTasksObjection returns a message that names the tasks which must be finished before a record enters a state, if any.
-func (d Transitions) openTasksObjection(state *record.State, to string) i18n.Text {
+func (d *Desk) openTasksObjection(state *record.State, to string) i18n.Text {
 	machine, hasWorkflow := d.Workflow(state.Kind)
 	if !hasWorkflow {
 		return i18n.Text{}
@@ -53,7 +53,7 @@ func (d Transitions) openTasksObjection(state *record.State, to string) i18n.Tex
 	if at < 0 || states[at].TasksDone == "" {
 		return i18n.Text{}
 	}
-	tasks, err := d.Checklists().TasksWithMerged(state.ID)
+	tasks, err := d.TasksWithMerged(state.ID)
 	if err != nil {
 		return fault.MessageOf(err)
 	}
@@ -79,7 +79,7 @@ func (d Transitions) openTasksObjection(state *record.State, to string) i18n.Tex
 
 // addObjections completes a transition that is offered to a person: it adds the fields that the kind's rules require, and marks it as not
 // allowed, with the reason, if open tasks or those rules block it. A kind with its own transition form only gets that form's fields added.
-func (d Transitions) addObjections(state *record.State, step *OfferedTransition) {
+func (d *Desk) addObjections(state *record.State, step *OfferedTransition) {
 	if form := d.RulesOf(state.Kind).TransitionForm; form != nil {
 		required, offered := form(step.To, state)
 		step.Required, step.Optional = append(step.Required, required...), append(step.Optional, offered...)

@@ -24,20 +24,20 @@ func (d *Decider) isObsolete(r record.Reader, e *record.Edit, received clock.Sta
 		if state == nil {
 			return true, nil
 		}
-		at, closes := d.desk.Timers().closesAt(state)
+		at, closes := d.desk.closesAt(state)
 		return !closes || at > e.Time || state.Shown(trait.FieldStatus).AsText() != e.Mutations[0].From, nil
 	case actionResume:
 		if state == nil {
 			return true, nil
 		}
-		at, resumes := d.desk.Timers().resumesAt(state)
+		at, resumes := d.desk.resumesAt(state)
 		return !resumes || at > e.Time || state.Shown(trait.FieldStatus).AsText() != e.Mutations[0].From, nil
 	case actionDateTransition:
 		return state == nil || d.isDateTransitionObsolete(state, e, received), nil
 	case ActionReroute:
 		return d.isRerouteObsolete(r, state, e), nil
 	case actionAutomate:
-		return state == nil || isRunFinished(state, e), nil
+		return state == nil || isRunFinished(state, e) || isRunOutdated(state, e), nil
 	case actionInactivity:
 		return state == nil || d.isInactivityEditObsolete(r, state, e, received), nil
 	case actionRecur:

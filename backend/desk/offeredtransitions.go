@@ -27,7 +27,7 @@ type OfferedTransition struct {
 // OfferedTransitions returns the direct transitions from the workflow state that is stored in field, followed by shortcuts to resolved
 // states that are further away, each with the fields that it still requires. Those that the person may not take are included, marked as
 // not allowed and with the reason. It returns none for a moved or merged record.
-func (d Transitions) OfferedTransitions(state *record.State, field string, person record.ID) ([]OfferedTransition, error) {
+func (d *Desk) OfferedTransitions(state *record.State, field string, person record.ID) ([]OfferedTransition, error) {
 	machine, ok := d.WorkflowOf(state)
 	kind, known := d.Kinds().Kind(state.Kind)
 	if !ok || !known || d.IsWorkedOnElsewhere(d.Views(), state) {
@@ -37,7 +37,7 @@ func (d Transitions) OfferedTransitions(state *record.State, field string, perso
 	if err != nil {
 		return nil, err
 	}
-	open, err := d.Checklists().CountOpenTasks(state.ID)
+	open, err := d.CountOpenTasks(state.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -62,11 +62,11 @@ func (d Transitions) OfferedTransitions(state *record.State, field string, perso
 			step.Defaults = rules.Defaults(step.To, state.Shown)
 		}
 		if rules.PreviewTransition != nil {
-			if err := rules.PreviewTransition(d.Desk, state, &step, person); err != nil {
+			if err := rules.PreviewTransition(d, state, &step, person); err != nil {
 				return nil, err
 			}
 		}
-		reason, err := d.Permissions().authorize(d.Views(), person, "edit", []record.Mutation{{
+		reason, err := d.authorize(d.Views(), person, "edit", []record.Mutation{{
 			Op: record.OpTransition, Record: state.ID, Field: field, Value: record.Text(last.To),
 		}})
 		if err != nil {
@@ -77,7 +77,8 @@ func (d Transitions) OfferedTransitions(state *record.State, field string, perso
 		} else if err := machine.CheckRoles(last.From, last.To, roles, d.Rulebook().Policy.RoleLabel); err != nil {
 			step.Allowed, step.Why = false, fault.MessageOf(err)
 		}
-		d.Transitions().addObjections(state, &step)
+		d.addObjections(state, &step)
+		d.addCustomFields(state, &step)
 		steps = append(steps, step)
 	}
 	return steps, nil

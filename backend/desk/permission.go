@@ -19,13 +19,13 @@ import (
 const (
 	ActionImport  = "import"  // an import; needs ticket.import
 	ActionPublish = "publish" // a publication of the configuration; needs config.publish
-	ActionUndo    = "undo"    // undoes an earlier edit of the same person
+	ActionUndo    = record.ActionUndo
 )
 
 // permissionsForEdit returns the permissions that an edit needs, each once, in the order of its mutations. Some mutations need none: adding
 // a former number, reporting a cloned device, clearing a mention, votes and self-reported entries outside imports, and whatever the kind's
 // rules leave unrestricted.
-func (d Permissions) permissionsForEdit(r record.Reader, action string, mutations []record.Mutation) ([]string, error) {
+func (d *Desk) permissionsForEdit(r record.Reader, action string, mutations []record.Mutation) ([]string, error) {
 	created := map[record.ID]string{}
 	needed := map[string]bool{}
 	var ordered []string
@@ -69,10 +69,13 @@ func reportsClonedDevice(kind string, m *record.Mutation) bool {
 // permissionsForMutation returns the permissions that a mutation needs: the one for its field, and those of the fields in m.With that need
 // more than ordinary editing. Moving a ticket to another site also needs the permission to create tickets. action is the edit's action,
 // such as an import, and creating is true if the same edit creates the record.
-func (d Permissions) permissionsForMutation(kind, action string, m *record.Mutation, creating bool) []string {
+func (d *Desk) permissionsForMutation(kind, action string, m *record.Mutation, creating bool) []string {
 	needed := []string{d.permissionForField(kind, action, m, creating)}
 	if d.RulesOf(kind).IsTicket && sitemove.IsMoveField(m.Field) && action != ActionImport {
 		needed = append(needed, policy.TicketCreate) // a move creates a ticket at the other site
+	}
+	if needed[0] == policy.TicketImport && d.hasOwnPermissions(kind) {
+		return append(needed, d.permissionsForMutation(kind, "", m, creating)...)
 	}
 	ordinary := d.permissionForField(kind, action, &record.Mutation{Op: record.OpSet}, creating)
 	for _, pair := range m.With {
@@ -87,7 +90,7 @@ func (d Permissions) permissionsForMutation(kind, action string, m *record.Mutat
 // permissionForField returns the permission that a mutation of one field needs; creating is true if the same edit creates the record.
 // Erasures, ticket imports, approval reassignments, tickets, configuration, roles, devices and the cluster have permissions of their own.
 // For other records it is the one that the kind's rules name, or else one named after the kind, usually for editing.
-func (d Permissions) permissionForField(kind, action string, m *record.Mutation, creating bool) string {
+func (d *Desk) permissionForField(kind, action string, m *record.Mutation, creating bool) string {
 	if m.Op.Redacts() {
 		return policy.RecordRedact
 	}
@@ -95,7 +98,7 @@ func (d Permissions) permissionForField(kind, action string, m *record.Mutation,
 		return policy.TicketImport
 	}
 	switch {
-	case kind == "" && m.Op == record.OpSettle:
+	case kind == "":
 		return policy.TicketEdit // the kind of a missing record is unknown
 	case isReassignment(action, m):
 		return policy.ApprovalReassign
@@ -136,7 +139,7 @@ func (d Permissions) permissionForField(kind, action string, m *record.Mutation,
 }
 
 // permissionVerb returns the second part of the permission that a mutation needs, such as "create" or "resolve".
-func (d Permissions) permissionVerb(kind *record.Kind, m *record.Mutation, creating bool) string {
+func (d *Desk) permissionVerb(kind *record.Kind, m *record.Mutation, creating bool) string {
 	switch {
 	case kind.Has(trait.Prioritised) && m.Field == trait.FieldPriorityReason:
 		return policy.Override
@@ -150,9 +153,10 @@ func (d Permissions) permissionVerb(kind *record.Kind, m *record.Mutation, creat
 	return policy.Edit
 }
 
-// isCoveredByTicketImport reports whether the permission to import tickets is enough for a mutation. It covers tickets, what they refer
-// to, and new people and teams, but no roles. For anything else an import needs the ordinary permission.
-func (d Permissions) isCoveredByTicketImport(kind string, m *record.Mutation, creating bool) bool {
+// isCoveredByTicketImport reports whether importing a mutation needs the permission to import tickets. It covers tickets, what they refer
+// to, and new people and teams, but no roles or memberships. For anything else an import needs the ordinary permission, and for a kind
+// that hasOwnPermissions it needs both.
+func (d *Desk) isCoveredByTicketImport(kind string, m *record.Mutation, creating bool) bool {
 	if d.RulesOf(kind).ImportedWithTickets {
 		return true
 	}
@@ -160,15 +164,21 @@ func (d Permissions) isCoveredByTicketImport(kind string, m *record.Mutation, cr
 	case identity.Location:
 		return true
 	case identity.Person, identity.Team:
-		return creating && m.Field != identity.FieldRoles
+		grants := []string{identity.FieldRoles, identity.FieldTeam, identity.FieldMembers, identity.FieldLead}
+		return creating && !slices.Contains(grants, m.Field)
 	}
+	return d.hasOwnPermissions(kind)
+}
+
+// hasOwnPermissions reports whether a kind has permissions of its own that follow those of tickets until a role names them.
+func (d *Desk) hasOwnPermissions(kind string) bool {
 	definition, known := d.Kinds().Kind(kind)
 	return known && definition.Like == ticketArea
 }
 
 // ticketPermission returns the permission that a mutation of a ticket needs: to override the priority, create, resolve, assign or, for
 // anything else, edit. Resolving is a move to the status "resolved" or to any other of the resolved phase, such as "fulfilled".
-func (d Permissions) ticketPermission(kind string, m *record.Mutation, creating bool) string {
+func (d *Desk) ticketPermission(kind string, m *record.Mutation, creating bool) string {
 	switch {
 	case m.Field == trait.FieldPriorityReason:
 		return policy.TicketOverride
@@ -206,24 +216,27 @@ type views struct{ store Store }
 // Committed implements record.Reader. Despite its name, it returns the record with its tentative edits applied.
 func (v views) Committed(id record.ID) (*record.State, error) { return v.store.View(id) }
 
-// CheckLocally returns at once the error for a draft that lacks permissions, sets an invalid restriction, edits a moved ticket, fails a
-// guard or has invalid values, as far as this device can know. It does not check that the workflow allows a transition. op names the caller
-// in the error.
+// CheckLocally returns at once the error for a draft that lacks permissions, changes a protected fact without authority, sets an invalid
+// restriction, edits a moved ticket, fails a guard or has invalid values, as far as this device can know. It does not check that the
+// workflow allows a transition. op names the caller in the error.
 func (d *Desk) CheckLocally(op string, draft record.Draft) error {
-	reason, err := d.Permissions().authorize(d.Views(), draft.Author, draft.Action, draft.Mutations)
+	reason, err := d.authorize(d.Views(), draft.Author, draft.Action, draft.Mutations)
 	if err != nil {
 		return err
 	}
 	if reason != nil {
-		if code := fault.Code(reason.Code); code == PersonInactive || code == LastAdministrator || code == DutiesNotSeparated {
+		if code := fault.Code(reason.Code); code == PersonInactive || code == LastAdministrator {
 			return fault.New(code, op, reason.Message())
 		}
 		return fault.New(fault.Forbidden, op, reason.Message())
 	}
+	if err := d.CheckProtectedFacts(d.Views(), draft); err != nil {
+		return err
+	}
 	if err := d.Restrictions().checkLocally(op, draft); err != nil {
 		return err
 	}
-	if reason, err = d.Permissions().refuseEditOfMoved(d.Views(), draft.Author, draft.Mutations); err != nil {
+	if reason, err = d.refuseEditOfMoved(d.Views(), draft.Author, draft.Mutations); err != nil {
 		return err
 	}
 	if reason != nil {
@@ -254,9 +267,8 @@ func (d *Desk) CheckLocally(op string, draft record.Draft) error {
 
 // authorize returns the reason why a person may not make an edit, or nil. They must have the permissions, except for their own contact
 // details, personal views and sign-in on a shared device, and be active, unless endsLockout applies. It also protects the last
-// administrator, confidential teams, attestations, votes and the evidence of offline admissions. The zero author is the system, which only
-// must not remove the last administrator.
-func (d Permissions) authorize(r record.Reader, author record.ID, action string, mutations []record.Mutation) (*record.Reason, error) {
+// administrator and the evidence of offline admissions. The zero author is the system, which only must not remove the last administrator.
+func (d *Desk) authorize(r record.Reader, author record.ID, action string, mutations []record.Mutation) (*record.Reason, error) {
 	if author == (record.ID{}) {
 		return d.protectLastAdministrator(r, mutations)
 	}
@@ -283,25 +295,14 @@ func (d Permissions) authorize(r record.Reader, author record.ID, action string,
 		return nil, err
 	}
 	needed, err := d.permissionsForEdit(r, action, mutations)
-	if err != nil {
-		return nil, err
-	}
-	for _, permission := range needed {
-		if decision := d.Rulebook().Policy.May(roles, permission); !decision.Allowed {
-			return record.NewReason("forbidden", decision.Reason, nil), nil
-		}
+	if reason := d.requirePermissions(roles, needed); reason != nil || err != nil {
+		return reason, err
 	}
 	edit := GuardContext{Reader: r, Author: author, Action: action, Mutations: mutations}
 	if reason, err := d.guard(Authorisation, edit); reason != nil || err != nil {
 		return reason, err
 	}
 	if reason, err := d.protectLastAdministrator(r, mutations); reason != nil || err != nil {
-		return reason, err
-	}
-	if reason, err := d.protectConfidentialTeams(r, author, roles, action, mutations); reason != nil || err != nil {
-		return reason, err
-	}
-	if reason, err := d.protectAttestations(r, author, action, mutations); reason != nil || err != nil {
 		return reason, err
 	}
 	for i := range mutations {
@@ -312,10 +313,17 @@ func (d Permissions) authorize(r record.Reader, author record.ID, action string,
 			return reason, err
 		}
 	}
-	if action != ActionImport {
-		return d.Approvals().validatePersonalStatements(r, author, mutations)
-	}
 	return nil, nil
+}
+
+// requirePermissions refuses an edit that needs a permission which none of the roles has.
+func (d *Desk) requirePermissions(roles, needed []string) *record.Reason {
+	for _, permission := range needed {
+		if decision := d.Rulebook().Policy.May(roles, permission); !decision.Allowed {
+			return record.NewReason(fault.Forbidden, decision.Reason, nil)
+		}
+	}
+	return nil
 }
 
 // May reports for each permission whether the person has it, so that the interface shows only what they can do.
@@ -329,6 +337,12 @@ func (d *Desk) May(person record.ID, permissions []string) (map[string]bool, err
 		may[permission] = d.Rulebook().Policy.May(roles, permission).Allowed
 	}
 	return may, nil
+}
+
+// Has reports whether a person has a permission.
+func (d *Desk) Has(person record.ID, permission string) (bool, error) {
+	may, err := d.May(person, []string{permission})
+	return may[permission], err
 }
 
 // NameOf returns the name of a person, or the title of any other record. It returns "" if the record is missing or cannot be read.
@@ -347,11 +361,12 @@ func labelList(labels []string) i18n.Text { return i18n.Join(", ", i18n.Each(i18
 type Rights struct{ Create, Edit bool }
 
 // RightsIn returns whether a person may create and edit records of a kind.
-func (d Permissions) RightsIn(person record.ID, kind string) (Rights, error) {
+func (d *Desk) RightsIn(person record.ID, kind string) (Rights, error) {
 	plain := &record.Mutation{Op: record.OpSet}
 	create, edit := d.permissionForField(kind, "", plain, true), d.permissionForField(kind, "", plain, false)
 	may, err := d.May(person, []string{create, edit})
-	return Rights{Create: may[create], Edit: may[edit]}, err
+	// Only a publication creates a record of the repository; see guardPublications.
+	return Rights{Create: may[create] && kind != Repository, Edit: may[edit]}, err
 }
 
 // IsAgent reports whether a person's committed roles allow editing tickets.

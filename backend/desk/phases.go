@@ -3,6 +3,7 @@ package desk
 import (
 	"github.com/google/uuid"
 
+	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
@@ -28,7 +29,7 @@ func (d *Desk) IsActive(state *record.State) bool {
 
 // PhaseMutations returns the mutations that record which phase a transition enters and when the record was resolved or closed. Reopening a
 // resolved record clears that time and, unless it is an undo, is counted. It returns nil for a new record or if the phase stays the same.
-func (d Transitions) PhaseMutations(r record.Reader, e *record.Edit, state *record.State, m *record.Mutation) []record.Mutation {
+func (d *Desk) PhaseMutations(r record.Reader, e *record.Edit, state *record.State, m *record.Mutation) []record.Mutation {
 	machine, ok := d.WorkflowOf(state)
 	if !ok {
 		return nil
@@ -44,22 +45,28 @@ func (d Transitions) PhaseMutations(r record.Reader, e *record.Edit, state *reco
 	set := func(field string, value record.Value) record.Mutation {
 		return record.Mutation{Op: record.OpSet, Record: state.ID, Field: field, Value: value, Seen: state.SeenIn(field)}
 	}
-	derived := []record.Mutation{{
-		Op: record.OpAppend, Record: state.ID, Field: trait.FieldPhases, Item: uuid.NewSHA1(state.ID, []byte(e.ID.String())),
-		Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(string(to))}),
-	}}
-	switch {
-	case to == workflow.Resolved:
+	derived := []record.Mutation{logPhase(state, e, to)}
+	switch to {
+	case workflow.Resolved:
 		derived = append(derived, set(trait.FieldResolvedAt, record.Instant(e.Time)))
-	case to == workflow.Closed:
+	case workflow.Closed:
 		derived = append(derived, set(trait.FieldClosedAt, record.Instant(e.Time)))
-	case from == workflow.Resolved:
+	}
+	if from == workflow.Resolved && (to != workflow.Closed || reopensOnTheWay(machine, e, before.Text(m.Field), m)) {
 		derived = append(derived, set(trait.FieldResolvedAt, nil))
 		if e.Action != ActionUndo { // undoing a mistaken resolution is not a reopening
 			derived = append(derived, record.Mutation{Op: record.OpCount, Record: state.ID, Field: trait.FieldReopenCount, Delta: 1})
 		}
 	}
 	return derived
+}
+
+// logPhase returns the mutation which logs that an edit moved a record to a phase.
+func logPhase(state *record.State, e *record.Edit, to workflow.Phase) record.Mutation {
+	return record.Mutation{
+		Op: record.OpAppend, Record: state.ID, Field: trait.FieldPhases, Item: uuid.NewSHA1(state.ID, []byte(e.ID.String())),
+		Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(string(to))}),
+	}
 }
 
 // IsFinalPhase reports whether a phase is resolved or closed.
@@ -77,7 +84,7 @@ func (d *Desk) Phase(kind, state string) string {
 }
 
 // PhaseMoved is the phase of a ticket that was moved to another site.
-const PhaseMoved = "moved"
+const PhaseMoved = query.PhaseMoved
 
 // PhaseOf returns the workflow phase of a record, PhaseMoved, PhaseMerged, or "" if its kind has no workflow.
 func (d *Desk) PhaseOf(state *record.State) string {

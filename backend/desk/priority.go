@@ -11,7 +11,7 @@ import (
 
 // setInitialPriority derives a new record's priority from impact and urgency. An override stays if it has a reason, and is an error
 // otherwise.
-func (d derivation) setInitialPriority(fields map[string]record.Value) error {
+func (d *Desk) setInitialPriority(fields map[string]record.Value) error {
 	if len(fields[trait.FieldPriority]) > 0 {
 		if HasText(fields[trait.FieldPriorityReason]) {
 			return nil
@@ -40,7 +40,7 @@ func (d *Desk) DefaultValue(field string) string {
 }
 
 // setPriorityDefaults sets the default impact and urgency where they are empty.
-func (d derivation) setPriorityDefaults(fields map[string]record.Value) {
+func (d *Desk) setPriorityDefaults(fields map[string]record.Value) {
 	for _, field := range PriorityInputs {
 		if len(fields[field]) == 0 {
 			fields[field] = record.Text(d.DefaultValue(field))
@@ -50,14 +50,14 @@ func (d derivation) setPriorityDefaults(fields map[string]record.Value) {
 
 // priorityFromMatrix looks up the priority for an impact and an urgency in the configured matrix. known is false if it has no such
 // entry.
-func (d derivation) priorityFromMatrix(impact, urgency record.Value) (key string, known bool) {
+func (d *Desk) priorityFromMatrix(impact, urgency record.Value) (key string, known bool) {
 	return d.Rulebook().Priorities.Priority(impact.AsText(), urgency.AsText())
 }
 
 // withPriority adds the priority from the matrix to an edit of impact, urgency or the override reason, so that people see it before the
 // edit is committed. A priority with an override reason stays, and clearing the reason ends the override. It fails with ReasonMissing if
 // the edit sets the priority without setting a reason, unless that resolves a conflict.
-func (d derivation) withPriority(state *record.State, mutations []record.Mutation) ([]record.Mutation, error) {
+func (d *Desk) withPriority(state *record.State, mutations []record.Mutation) ([]record.Mutation, error) {
 	if !d.Kinds().Has(state.Kind, trait.Prioritised) {
 		return mutations, nil
 	}
@@ -109,7 +109,7 @@ func (d *Decider) backfillPriority(e *record.Edit, state *record.State, first *r
 	for _, field := range PriorityInputs {
 		fields[field] = state.Shown(field)
 	}
-	d.desk.derivation().setPriorityDefaults(fields)
+	d.desk.setPriorityDefaults(fields)
 	var derived []record.Mutation
 	for _, field := range PriorityInputs {
 		if len(state.Shown(field)) == 0 {
@@ -119,7 +119,7 @@ func (d *Decider) backfillPriority(e *record.Edit, state *record.State, first *r
 	if len(derived) == 0 || HasText(state.Shown(trait.FieldPriorityReason)) && len(state.Shown(trait.FieldPriority)) > 0 {
 		return derived
 	}
-	key, _ := d.desk.derivation().priorityFromMatrix(fields[trait.FieldImpact], fields[trait.FieldUrgency])
+	key, _ := d.desk.priorityFromMatrix(fields[trait.FieldImpact], fields[trait.FieldUrgency])
 	return append(derived, set(trait.FieldPriority, record.Text(key)))
 }
 
@@ -162,7 +162,7 @@ func (d *Decider) recomputePriority(
 	if err != nil || before != nil && resolvesPriorityConflict(before, edited) {
 		return nil
 	}
-	want, ok := d.desk.derivation().priorityFromMatrix(state.Shown(trait.FieldImpact), state.Shown(trait.FieldUrgency))
+	want, ok := d.desk.priorityFromMatrix(state.Shown(trait.FieldImpact), state.Shown(trait.FieldUrgency))
 	if !ok || HasText(state.Shown(trait.FieldPriorityReason)) {
 		want = ""
 		if before != nil {

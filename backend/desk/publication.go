@@ -19,6 +19,8 @@ const Repository = "repository"
 const (
 	FieldMain  = "main"  // the published commit, in hexadecimal
 	FieldPacks = "packs" // each publication's git objects
+	// FieldConfirmations lists the keys of the automated writers that administrators have confirmed.
+	FieldConfirmations = "confirmations"
 )
 
 // Names in the map of an item of FieldPacks.
@@ -39,6 +41,7 @@ func repositoryKinds() []record.Kind {
 			{Name: "title", Label: "Name", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldMain, Label: "Published version", Rule: record.RuleRegister, Type: record.TypeText, Claimable: true},
 			{Name: FieldPacks, Label: "Publications", Rule: record.RuleList, Type: record.TypeEntry},
+			{Name: FieldConfirmations, Label: "Confirmed automation", Rule: record.RuleList, Type: record.TypeEntry, Hidden: true},
 		},
 	}}
 }

@@ -16,6 +16,8 @@ type Reader struct {
 	Tables *query.Tables
 	// CheckDrafts, if not nil, may refuse drafts before they are saved.
 	CheckDrafts func(context.Context, []record.Draft) error
+	// AfterSave, if not nil, is called with the saved drafts and the ids of their edits.
+	AfterSave func(context.Context, []record.Draft, []record.EditID)
 }
 
 // ForReader returns a copy of the desk that knows only what a reader may see, as on a device that does not hold the other records. It
@@ -31,10 +33,8 @@ func (d Restrictions) ForReader(r Reader) *Desk {
 	}
 	if d.history != nil {
 		own.history = func(ctx context.Context, id record.ID) ([]record.Change, error) {
-			if r.Filter.HidesID(id) {
-				return nil, nil
-			}
-			return d.history(ctx, id)
+			rows, err := d.history(ctx, id)
+			return r.Filter.History(id, rows), err
 		}
 	}
 	return &own
@@ -75,5 +75,9 @@ func (s readersStore) Append(ctx context.Context, drafts ...record.Draft) ([]rec
 			return nil, err
 		}
 	}
-	return s.Store.Append(ctx, drafts...)
+	ids, err := s.Store.Append(ctx, drafts...)
+	if err == nil && s.AfterSave != nil {
+		s.AfterSave(ctx, drafts, ids)
+	}
+	return ids, err
 }

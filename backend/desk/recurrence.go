@@ -14,7 +14,7 @@ const actionRecur = "recur"
 
 // RecurrenceEdits returns the system edits that create the recurring records that are due, once for each site. Of the occurrences
 // missed while there was no leader, only the latest is created. errs holds the failures, by the recurrence's label.
-func (d Automation) RecurrenceEdits(r record.Reader, now time.Time) (drafts []record.Draft, errs map[string]error) {
+func (d *Desk) RecurrenceEdits(r record.Reader, now time.Time) (drafts []record.Draft, errs map[string]error) {
 	errs = map[string]error{}
 	for i := range d.Rulebook().Recurring {
 		recurring := &d.Rulebook().Recurring[i]
@@ -40,7 +40,7 @@ func (d Automation) RecurrenceEdits(r record.Reader, now time.Time) (drafts []re
 
 // wasConfiguredAt reports whether a recurrence was in the configuration at an instant. One that is added today does not create
 // yesterday's record.
-func (d Automation) wasConfiguredAt(key string, at time.Time) bool {
+func (d *Desk) wasConfiguredAt(key string, at time.Time) bool {
 	rules := d.Rulebook()
 	if rules.At != nil {
 		rules = rules.At(at)
@@ -49,8 +49,8 @@ func (d Automation) wasConfiguredAt(key string, at time.Time) bool {
 }
 
 // recurrenceDraft returns the system edit that creates one occurrence of a recurring record at a site, with the fields and tags of its
-// template. It fails if a configured value is invalid.
-func (d Automation) recurrenceDraft(recurring *automation.Recurring, site string, id record.ID) (record.Draft, error) {
+// template. It fails if a configured value is invalid, or its publisher could not create the record by hand.
+func (d *Desk) recurrenceDraft(recurring *automation.Recurring, site string, id record.ID) (record.Draft, error) {
 	kind, known := d.Kinds().Kind(recurring.Kind)
 	fields := map[string]record.Value{}
 	if known {
@@ -73,5 +73,10 @@ func (d Automation) recurrenceDraft(recurring *automation.Recurring, site string
 		creation.Elements[trait.FieldTags] = append(creation.Elements[trait.FieldTags], record.Text(tag))
 	}
 	draft, _, err := d.CreationDraft(Actor{Site: site}, creation)
-	return draft, err
+	if err != nil {
+		return draft, err
+	}
+	writer := d.recurrenceWriter(recurring)
+	draft.OnBehalfOf = writer.OnBehalfOf(d)
+	return draft, d.checkPublisher(d.store, draft)
 }

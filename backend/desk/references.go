@@ -99,3 +99,11 @@ func (d *Desk) RefersByID(r record.Reader, file string) func(id record.ID, name 
 		return err == nil && d.Refers(state, file, name)
 	}
 }
+
+// EverNamed returns the records of a kind that have or had a name. A person's login and email address count as names.
+func (c *RecordCache) EverNamed(kind, name string) (ids []record.ID) {
+	for _, tenure := range c.desk.names.OfName(kind, name) {
+		ids = append(ids, tenure.Record)
+	}
+	return ids
+}

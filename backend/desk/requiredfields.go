@@ -14,14 +14,14 @@ var assignmentFields = []string{trait.FieldAssignee, trait.FieldTeam, trait.Fiel
 
 // KeepExisting adapts a transition that was written for many records to one of them: a field that the status requires is filled only
 // where the record has no value. It also returns the values that were left out because the record has a different one.
-func (d Transitions) KeepExisting(state *record.State, mutations []record.Mutation) (adapted []record.Mutation, kept []record.Pair) {
+func (d *Desk) KeepExisting(state *record.State, mutations []record.Mutation) (adapted []record.Mutation, kept []record.Pair) {
 	return d.keepExisting(state, mutations, nil)
 }
 
 // KeepExistingInPreset adapts the mutations of a macro or canned response to a record, so that their transitions do not overwrite required
 // fields that are already filled, except the assignee, team and owner. kept lists the dropped values that differ from the record's. A
 // transition to the status that the record already has becomes plain updates of the fields that it sets.
-func (d Transitions) KeepExistingInPreset(
+func (d *Desk) KeepExistingInPreset(
 	state *record.State, mutations []record.Mutation,
 ) (adapted []record.Mutation, kept []record.Pair) {
 	mutations, kept = d.keepExisting(state, mutations, assignmentFields)
@@ -41,7 +41,7 @@ func (d Transitions) KeepExistingInPreset(
 
 // keepExisting drops, from the values that transitions set, the required fields that the record has already filled, except expired
 // reasons and the fields in replaced. kept lists the dropped values that differ from the record's.
-func (d Transitions) keepExisting(
+func (d *Desk) keepExisting(
 	state *record.State, mutations []record.Mutation, replaced []string,
 ) (adapted []record.Mutation, kept []record.Pair) {
 	adapted = slices.Clone(mutations)
@@ -54,6 +54,9 @@ func (d Transitions) keepExisting(
 			continue
 		}
 		required, expired := requiredToReach(machine, state.Text(m.Field), m.Value.AsText()), d.expiredReasons(machine, state, &m)
+		for _, field := range d.customFieldsDue(state, m.Value.AsText()) {
+			required = append(required, field.Name)
+		}
 		adapted[i].With = slices.DeleteFunc(slices.Clone(m.With), func(pair record.Pair) bool {
 			keep := slices.Contains(required, pair.Field) && isFilled(state, pair.Field) &&
 				!slices.Contains(expired, pair.Field) && !slices.Contains(replaced, pair.Field)
@@ -81,7 +84,7 @@ func requiredToReach(machine *workflow.Machine, from, to string) []string {
 
 // expiredReasons returns the names of the fields that explain a status, such as the reason for a hold, and become outdated because the
 // record leaves that status with transition m or with an earlier tentative one.
-func (d Transitions) expiredReasons(machine *workflow.Machine, state *record.State, m *record.Mutation) (expired []string) {
+func (d *Desk) expiredReasons(machine *workflow.Machine, state *record.State, m *record.Mutation) (expired []string) {
 	if state.Shown(m.Field).Equal(m.Value) {
 		return nil
 	}

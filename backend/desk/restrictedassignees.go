@@ -16,7 +16,7 @@ import (
 const actionUnassignOutsider = "unassign_outsider"
 
 // checkAssigneeIsMember refuses to assign a restricted record to somebody outside its team. state may be a new record that has only an id.
-func (d Permissions) checkAssigneeIsMember(state *record.State, mutations []record.Mutation) error {
+func (d *Desk) checkAssigneeIsMember(state *record.State, mutations []record.Mutation) error {
 	edited := ValuesSetBy(mutations)[state.ID]
 	assignee, team := edited[trait.FieldAssignee].AsRef(), state.RestrictedTo()
 	if assignee == (record.ID{}) || assignee == state.Ref(trait.FieldAssignee) {

@@ -178,7 +178,10 @@ func refuseOutsider(r record.Reader, e *record.Edit) *record.Reason {
 		"desk.authorNotMember",
 		"The author of this edit is not a member of the team that the record is restricted to. Comments were kept; review the rest.",
 	), nil)
-	reason.KeepComments = true
+	// Every list entry would be kept, and nothing has checked the others, such as votes.
+	reason.KeepComments = !slices.ContainsFunc(e.Mutations, func(m record.Mutation) bool {
+		return m.Op == record.OpAppend && needsMembership(m)
+	})
 	return reason
 }
 

@@ -68,7 +68,7 @@ func defaultRestrictionModule() Module {
 	return Module{
 		Guards:  []Guard{{Stage: WholeEdit, Check: guardDefaultRestrictions}},
 		Effects: []Effect{{Stage: BeforeDerivedFields, Derive: deriveDefaultRestriction}},
-		Jobs:    []Job{outsideAssigneeJob(), outsideApproversJob()},
+		Jobs:    []Job{outsideAssigneeJob(), outsideApproversJob(), distinctApproversJob()},
 		Actions: map[string]SystemAction{
 			actionRestrictKind: {IsObsolete: func(c *ProposalContext) (bool, error) {
 				return c.State == nil || c.State.RestrictedTo() != record.ID{} ||
@@ -77,6 +77,7 @@ func defaultRestrictionModule() Module {
 			actionUnassignOutsider: {IsObsolete: func(c *ProposalContext) (bool, error) {
 				return c.State == nil || !c.Desk.Restrictions().hasOutsideAssignee(c.Reader, c.State), nil
 			}},
+			actionReportLifted: {IsObsolete: func(c *ProposalContext) (bool, error) { return isSuperseded(c.State, c.Edit), nil }},
 			actionReportApprovers: {IsObsolete: func(c *ProposalContext) (bool, error) {
 				return c.State == nil || isSuperseded(c.State, c.Edit), nil
 			}},

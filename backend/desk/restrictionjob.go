@@ -117,7 +117,11 @@ func (d Restrictions) moveDrafts(c *JobContext) ([]record.Draft, error) {
 		return drafts, nil
 	}
 	history, err := d.spaces.HistoryIn(current.Space, current.ID)
-	return append(drafts, record.TransferDraft(current, atDestination, history, d.generation())), err
+	if err != nil {
+		return nil, err
+	}
+	report, err := d.reportLifted(c.Reader, current, history)
+	return append(append(drafts, report...), record.TransferDraft(current, atDestination, history, d.generation())), err
 }
 
 // clearingDrafts returns the next edits for the copy that a record has left behind, and whether nothing remains to be done. Late edits are
@@ -310,7 +314,8 @@ func (d Restrictions) undeliveredParts(e *record.Edit, reason *record.Reason) ([
 		at := slices.IndexFunc(parts, func(p pendingDelivery) bool { return p.draft.Space == space })
 		if at < 0 {
 			delivery.Part = uuid.NewSHA1(m.Record, []byte(e.ID.String()))
-			at, parts = len(parts), append(parts, pendingDelivery{record.Draft{Space: space, Author: e.Author, Action: e.Action}, delivery})
+			draft := record.Draft{Space: space, Author: e.Author, OnBehalfOf: e.OnBehalfOf, Action: e.Action}
+			at, parts = len(parts), append(parts, pendingDelivery{draft, delivery})
 		}
 		parts[at].draft.Mutations = append(parts[at].draft.Mutations, m)
 	}

@@ -126,8 +126,12 @@ func (r *router) routeParts(draft record.Draft) (int, error) {
 	}
 	position := -1
 	for _, p := range parts {
+		added := len(r.routed)
 		if err := r.add(p); err != nil {
 			return 0, err
+		}
+		for i := added; i < len(r.routed); i++ {
+			r.routed[i].IsEffect = draft.IsEffect || position >= 0 && isPersonsAction(draft.Author, draft.Action)
 		}
 		if position < 0 {
 			position = len(r.routed) - 1

@@ -1,85 +1,228 @@
 package desk
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 )
 
-// Retry saves a parked edit again, based on the record's current state, and marks the parked one as settled. Entries that the record
-// already has are skipped. It returns the record's id. It fails with the refusal's code if the edit would be refused again, with
-// fault.Conflict if it touches several records, and with fault.NotFound.
-func (d Review) Retry(ctx context.Context, actor Actor, parked *record.Edit) (record.ID, error) {
-	const op = "desk.Retry"
-	if len(parked.Mutations) == 0 {
-		return record.ID{}, fault.New(
-			fault.Conflict, op, i18n.T("desk.retryUnreadable", "This edit cannot be read on this device, so it cannot be retried."),
-		)
-	}
-	id, parked := parked.Mutations[0].Record, withoutTeamMirror(parked)
-	if slices.ContainsFunc(parked.Mutations, func(m record.Mutation) bool { return m.Record != id }) {
-		return id, fault.New(
-			fault.Conflict, op, i18n.T("desk.retrySeveral", "This edit affects several records. Repeat it on each record separately."),
-		)
-	}
-	settle := record.Mutation{Op: record.OpSettle, Record: id, Seen: []record.EditID{parked.ID}}
-	if parked.Creates(id) {
-		draft := record.Draft{
-			Space:     parked.Space,
-			Author:    actor.Person,
-			Action:    parked.Action,
-			Mutations: append(slices.Clone(parked.Mutations), settle),
-			Blobs:     parked.Blobs,
-		}
-		if err := d.CheckLocally(op, draft); err != nil {
-			return id, err
-		}
-		_, err := d.store.Append(ctx, draft)
-		return id, err
-	}
-	state, err := d.Find(op, id)
-	if err != nil {
-		return id, err
-	}
-	retried := []record.Mutation{}
-	for _, m := range withoutIntermediateTransitions(parked) { // the path led from a state that the record may have left
-		if m.Op == record.OpSettle || HasAllEntries(state, []record.Mutation{m}) {
+// Retry takes a parked business action again, based on the records as they are now, and marks it as settled. parked holds its first edit
+// and then those that wait with it, oldest first. corrections replace or add values of the first edit's record, whose id is returned. It
+// fails as RetryDrafts does. A later edit that is refused on its own stays parked.
+func (d *Desk) Retry(ctx context.Context, actor Actor, parked []*record.Edit, corrections ...record.Pair) (record.ID, error) {
+	var refused []*record.Edit
+	announcesRefused := func(m record.Mutation) bool { return isAgentsReply(&m) && retry{parked: refused}.buildsOnParked(&m) }
+	for i, edit := range parked {
+		isListed := slices.ContainsFunc(parked, func(comment *record.Edit) bool { return AttachesFileOf(edit, comment) })
+		if isListed || isEffectOf(edit, parked[:i]) || slices.ContainsFunc(edit.Mutations, announcesRefused) {
 			continue
 		}
-		if err := rebaseMutation(d.Desk, actor, parked, state, &m); err != nil {
-			return id, err
+		// Each action is saved by itself, because the next one must name it as seen.
+		drafts, err := retry{d, actor, parked}.actionDrafts(edit, corrections)
+		if corrections = nil; err != nil && i > 0 {
+			refused = append(refused, edit)
+			continue
+		}
+		if err == nil {
+			_, err = d.store.Append(ctx, drafts...)
+		}
+		if err != nil {
+			return record.ID{}, err
+		}
+	}
+	return parked[0].Mutations[0].Record, nil
+}
+
+// RetryDrafts is the dry run of Retry. It returns the drafts for the first edit and its effects, but not those for later edits. It fails
+// with the refusal's code if they would be refused again, and with fault.NotFound.
+func (d *Desk) RetryDrafts(actor Actor, parked []*record.Edit, corrections ...record.Pair) ([]record.Draft, error) {
+	drafts, err := retry{d, actor, parked}.actionDrafts(parked[0], corrections)
+	return drafts, d.namingFinalStatus(err, parked)
+}
+
+// DismissDrafts returns the drafts that mark an action's edits as settled without applying them. It fails with fault.Forbidden.
+func (d *Desk) DismissDrafts(actor Actor, parked []*record.Edit) (drafts []record.Draft, err error) {
+	for _, edit := range parked {
+		if len(edit.Mutations) == 0 {
+			continue
+		}
+		draft := settlingDraft(actor, edit)
+		draft.IsEffect = len(drafts) > 0
+		if err := d.CheckLocally("desk.Dismiss", draft); err != nil {
+			return nil, err
+		}
+		drafts = append(drafts, draft)
+	}
+	return drafts, nil
+}
+
+func settlingDraft(actor Actor, parked *record.Edit) record.Draft {
+	return record.Draft{Space: parked.Space, Author: actor.Person, Action: "settle", Mutations: []record.Mutation{
+		{Op: record.OpSettle, Record: parked.Mutations[0].Record, Seen: []record.EditID{parked.ID}},
+	}}
+}
+
+func isEffectOf(edit *record.Edit, others []*record.Edit) bool {
+	return edit.IsEffect() && slices.ContainsFunc(others, func(other *record.Edit) bool { return other.ID == edit.First })
+}
+
+const opRetry = "desk.Retry"
+
+// retry is one person's attempt to apply the edits that wait together.
+type retry struct {
+	*Desk
+	actor  Actor
+	parked []*record.Edit
+}
+
+// actionDrafts returns the drafts that repeat and settle a parked edit, its effects and the files that its comments list.
+func (r retry) actionDrafts(first *record.Edit, corrections []record.Pair) (drafts []record.Draft, err error) {
+	if len(first.Mutations) == 0 {
+		return nil, fault.New(
+			fault.Conflict, opRetry, i18n.T("desk.retryUnreadable", "This edit cannot be read on this device, so it cannot be retried."),
+		)
+	}
+	state, err := r.store.View(first.Mutations[0].Record)
+	if err != nil {
+		return nil, err
+	}
+	whole, settling := withoutTeamMirror(first.WithoutRoutingNotes()), []record.Draft{settlingDraft(r.actor, first)}
+	for _, file := range slices.Backward(r.parked) {
+		if AttachesFileOf(file, first) {
+			settling = append(settling, settlingDraft(r.actor, file))
+			whole.Mutations, whole.Blobs = slices.Concat(file.Mutations, whole.Mutations), slices.Concat(file.Blobs, whole.Blobs)
+		}
+	}
+	for _, effect := range r.parked {
+		if !effect.IsEffect() || effect.First != first.ID || len(effect.Mutations) == 0 {
+			continue
+		}
+		settling = append(settling, settlingDraft(r.actor, effect))
+		if state == nil || r.RulesOf(state.Kind).Cascade == nil { // a cascade is derived again, for the records that it concerns now
+			whole.Mutations, whole.Blobs = append(whole.Mutations, effect.Mutations...), slices.Concat(whole.Blobs, effect.Blobs)
+		}
+	}
+	whole.Mutations = slices.DeleteFunc(whole.Mutations, func(m record.Mutation) bool { return m.Op == record.OpSettle })
+	if first.Author != r.actor.Person && slices.ContainsFunc(whole.Mutations, r.issuesCredential) {
+		return nil, fault.New(fault.Forbidden, opRetry, i18n.T(
+			"desk.retryCredential", "This edit issues a secret that only its author knows. Dismiss it, and generate a new one if needed.",
+		))
+	}
+	if document := r.hooks.documentOf(whole.Mutations); document != nil {
+		drafts, err = r.RulesOf(document.Kind).Repeat(r.Desk, r.actor, document.Record, withValues(whole.Mutations, corrections))
+	} else {
+		drafts, err = r.recordDrafts(whole, corrections)
+	}
+	if err != nil {
+		return nil, err
+	}
+	drafts = AsOneAction(append(drafts, settling...))
+	drafts[0].Blobs = whole.Blobs
+	for _, draft := range drafts {
+		if err := r.CheckLocally(opRetry, draft); err != nil {
+			return nil, err
+		}
+		// An administrator who applies somebody's import does not turn it into a migration.
+		if draft.Author = first.Responsible(); first.Action == ActionImport {
+			if err := r.CheckProtectedFacts(r.Views(), draft); err != nil {
+				return nil, err
+			}
+		}
+	}
+	return drafts, nil
+}
+
+func (r retry) issuesCredential(m record.Mutation) bool {
+	return m.Op != record.OpRemove && slices.ContainsFunc(m.Pairs(), func(pair record.Pair) bool {
+		return len(pair.Value) > 0 && slices.Contains(r.hooks.fields.Credentials, pair.Field)
+	})
+}
+
+// recordDrafts returns the drafts that repeat an edit on each of its records. corrections concern the first of them.
+func (r retry) recordDrafts(edit *record.Edit, corrections []record.Pair) (all []record.Draft, err error) {
+	done := map[record.ID]bool{}
+	for _, m := range edit.Mutations {
+		if done[m.Record] {
+			continue
+		}
+		part, repeat := *edit, r.updateDrafts
+		part.Mutations = slices.DeleteFunc(slices.Clone(edit.Mutations), func(o record.Mutation) bool { return o.Record != m.Record })
+		if m.Op == record.OpCreate {
+			repeat = r.creationDrafts
+		}
+		drafts, err := repeat(&part, corrections)
+		if err != nil {
+			return nil, err
+		}
+		all, corrections, done[m.Record] = append(all, drafts...), nil, true
+	}
+	return all, nil
+}
+
+// creationDrafts repeats the mutations that create one record.
+func (r retry) creationDrafts(parked *record.Edit, corrections []record.Pair) ([]record.Draft, error) {
+	id := parked.Mutations[0].Record
+	if existing, err := r.store.View(id); err != nil || existing != nil && !existing.IsPlaceholder() {
+		message := i18n.T("record.exists", "This record has already been created.")
+		return nil, cmp.Or[error](err, fault.New(record.ReasonExists, opRetry, message))
+	}
+	creating := r.parked[slices.IndexFunc(r.parked, func(e *record.Edit) bool { return e.Creates(id) })]
+	mutations := withValues(parked.Mutations, corrections)
+	return []record.Draft{{Space: creating.Space, Author: r.actor.Person, Action: parked.Action, Mutations: mutations}}, nil
+}
+
+// updateDrafts repeats the mutations of one existing record. Entries that it already has are skipped.
+func (r retry) updateDrafts(parked *record.Edit, corrections []record.Pair) ([]record.Draft, error) {
+	state, err := r.Find(opRetry, parked.Mutations[0].Record)
+	if err != nil {
+		return nil, err
+	}
+	parked.Mutations = withoutIntermediateTransitions(parked) // the path led from a state that the record may have left
+	isDecision := r.hooks.isJointDecision(state, parked.Mutations) ||
+		slices.ContainsFunc(parked.Mutations, func(m record.Mutation) bool { return m.Op == record.OpTransition })
+	parked.Mutations = withoutErased(withValues(parked.Mutations, corrections))
+	_, overridesPriority := ValuesSetBy(parked.Mutations)[state.ID][trait.FieldPriorityReason]
+	derivesPriority := !overridesPriority && parked.Action != ActionImport && r.Kinds().Has(state.Kind, trait.Prioritised)
+	isCorrected := func(field string) bool {
+		return slices.ContainsFunc(corrections, func(c record.Pair) bool { return c.Field == field })
+	}
+	var retried []record.Mutation
+	for _, m := range parked.Mutations {
+		if HasAllEntries(state, []record.Mutation{m}) || m.Field == trait.FieldPriority && derivesPriority {
+			continue
+		}
+		if len(slices.DeleteFunc(r.Decider().erasedFields(state, &m), isCorrected)) > 0 {
+			return nil, fault.New(ReasonErased, opRetry, erasedMeanwhile)
+		}
+		if r.buildsOnParked(&m) || isCorrected(m.Field) {
+			r.replaceShown(state, &m)
+		}
+		if err := rebaseMutation(r.Desk, r.actor, parked, state, &m); err != nil {
+			return nil, err
 		}
 		retried = append(retried, m)
 	}
-	_, err = d.Edit(ctx, actor, Intent{Record: id, Action: parked.Action, Mutations: append(retried, settle), Blobs: parked.Blobs})
-	return id, err
+	if isDecision {
+		retried = r.asWholeDecision(state, retried)
+	}
+	if len(retried) == 0 {
+		return nil, nil
+	}
+	drafts, err := r.EditDrafts(r.actor, Intent{
+		Record: state.ID, Action: parked.Action, Mutations: retried, AssignsOnStart: parked.Author == r.actor.Person,
+	})
+	for i := 1; i < len(drafts); i++ {
+		drafts[i].IsEffect = true // a lost claim must not hold up the decision
+	}
+	return drafts, err
 }
 
-// rebaseMutation prepares mutation m of a parked edit for a retry: a workflow transition, or a claim (such as assigning a ticket to
-// oneself), is changed in place to start from the record's current value. It fails if the mutation would be refused again.
-func rebaseMutation(d *Desk, actor Actor, parked *record.Edit, state *record.State, m *record.Mutation) error {
-	const op = "desk.Retry"
-	switch m.Op {
-	case record.OpTransition:
-		m.From, m.Seen, m.Base = state.Shown(m.Field).AsText(), nil, nil
-		probe := &record.Edit{Header: record.Header{Author: actor.Person, Action: parked.Action, Space: parked.Space, Time: parked.Time}}
-		if reason := d.Decider().Transition(d.Views(), state, probe, m); reason != nil {
-			return fault.New(fault.Code(reason.Code), op, reason.Message())
-		}
-	case record.OpClaim:
-		if now := state.Shown(m.Field); len(now) > 0 && !now.Equal(m.Value) {
-			return fault.New(
-				record.ReasonClaimed, op,
-				i18n.T(
-					"desk.retryClaimed",
-					"The record has been assigned to someone in the meantime. Contact the assignee, or reassign the record.",
-				),
-			)
-		}
-		m.Base, m.Seen = state.Shown(m.Field), nil
-	}
-	return nil
+// buildsOnParked reports whether a mutation replaces a value of another edit that is being retried, which gets a new id.
+func (r retry) buildsOnParked(m *record.Mutation) bool {
+	return slices.ContainsFunc(r.parked, func(e *record.Edit) bool { return slices.Contains(m.Seen, e.ID) })
 }

@@ -31,14 +31,17 @@ func TestAParkedTransitionIsRetriedFromTheCurrentState(t *testing.T) {
 	id := h.NewIncident().ID
 	late := parkedTransition(h, id)
 	h.Force("a", desktest.Ana, id, "note", late.Mutations[1]) // the leader keeps the note of a transition that it parks
-	if _, err := h.Review().Retry(t.Context(), desktest.Admin, late); !fault.Is(err, "transition_refused") {
+	cancelled := h.NewIncident().ID
+	h.ForceTransition(cancelled, "new", "cancelled", desktest.TextPair("cancel_reason", "Duplicate"))
+	refused := []*record.Edit{parkedTransition(h, cancelled)}
+	if _, err := h.Retry(t.Context(), desktest.Admin, refused); !fault.Is(err, "transition_refused") {
 		t.Errorf("a step that is refused again gives %v", err)
 	}
 	h.ForceTransition(id, "new", "assigned", record.Pair{Field: "team", Value: record.Ref(desktest.Ben)}, record.Pair{
 		Field: "assignee", Value: record.Ref(desktest.Ben),
 	})
 	h.ForceTransition(id, "assigned", "in_progress")
-	if _, err := h.Review().Retry(t.Context(), desktest.Admin, late); err != nil {
+	if _, err := h.Retry(t.Context(), desktest.Admin, []*record.Edit{late}); err != nil {
 		t.Fatal(err)
 	}
 	h.Expect(record.Applied, "")
@@ -62,12 +65,12 @@ func TestAParkedClaimIsRetriedOnlyWhenUnassigned(t *testing.T) {
 		},
 	)
 	h.Force("b", desktest.Ben, id, "take", record.Mutation{Op: record.OpClaim, Field: "assignee", Value: record.Ref(desktest.Ben)})
-	if _, err := h.Review().Retry(t.Context(), desktest.Admin, claim); !fault.Is(err, record.ReasonClaimed) {
+	if _, err := h.Retry(t.Context(), desktest.Admin, []*record.Edit{claim}); !fault.Is(err, record.ReasonClaimed) {
 		t.Errorf("%v, want claimed", err)
 	}
 	state := h.States[id]
 	h.Force("b", desktest.Ben, id, "edit", record.Mutation{Op: record.OpSet, Field: "assignee", Seen: state.SeenIn("assignee")})
-	if _, err := h.Review().Retry(t.Context(), desktest.Admin, claim); err != nil {
+	if _, err := h.Retry(t.Context(), desktest.Admin, []*record.Edit{claim}); err != nil {
 		t.Fatal(err)
 	}
 	if got := h.States[id].Shown("assignee").AsRef(); got != desktest.Ana {
@@ -87,7 +90,7 @@ func TestARetrySkipsTheIntermediateTransitionsOfAParkedEdit(t *testing.T) {
 		Space: h.States[id].Space, Author: desktest.Ana, Action: "transition",
 		Mutations: []record.Mutation{start, parkedTransition(h, id).Mutations[0]},
 	})
-	if _, err := h.Review().Retry(t.Context(), desktest.Admin, late); err != nil {
+	if _, err := h.Retry(t.Context(), desktest.Admin, []*record.Edit{late}); err != nil {
 		t.Fatal(err)
 	}
 	if status := h.States[id].Text("status"); status != "resolved" {

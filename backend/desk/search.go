@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/search"
 	"holdfast/backend/engine/sitemove"
@@ -58,7 +59,7 @@ func isDone(d *Desk, state *record.State) bool {
 		return rule(state)
 	}
 	phase := d.PhaseOf(state)
-	return IsFinalPhaseName(phase) || phase == PhaseMoved || phase == PhaseMerged
+	return IsFinalPhaseName(phase) || query.IsSuperseded(phase)
 }
 
 // NormaliseNumberQuery rewrites a search for an abbreviated record number: "INC-896" and "inc896" find the incidents 00896 of all

@@ -76,6 +76,11 @@ func (s Sharing) Remove(ctx context.Context, actor Actor, device *record.State, 
 	))
 }
 
+// WithdrawCodes removes a person's sign-in codes from a device. They stay on the device, with any PIN that they have chosen.
+func (s Sharing) WithdrawCodes(ctx context.Context, actor Actor, device *record.State, person record.ID, action string) error {
+	return s.save(ctx, actor, device, action, codeRemovals(device, person))
+}
+
 // save checks and saves an edit of a device. It bypasses Desk.Edit, which refuses sign-in codes.
 func (s Sharing) save(ctx context.Context, actor Actor, device *record.State, action string, mutations []record.Mutation) error {
 	for i := range mutations {
@@ -93,7 +98,7 @@ func (s Sharing) save(ctx context.Context, actor Actor, device *record.State, ac
 // refuseChosenSignInCode refuses an ordinary edit that writes a sign-in code. With one, a passer-by or an API token could set the PIN of
 // the person in whose name they act.
 func refuseChosenSignInCode(mutations []record.Mutation) error {
-	if !slices.ContainsFunc(mutations, func(m record.Mutation) bool { return setsField(&m, identity.FieldSignInCodes) }) {
+	if !slices.ContainsFunc(mutations, func(m record.Mutation) bool { return m.Writes(identity.FieldSignInCodes) }) {
 		return nil
 	}
 	return fault.New(fault.Forbidden, "desk.Change", i18n.T(

@@ -32,7 +32,7 @@ var SiteCodePattern = regexp.MustCompile(`^[A-Za-z0-9_-]{1,32}$`)
 
 // refuseEditOfMoved refuses a person's edit of a ticket that was moved to another site, unless isAllowedAfterMove accepts its
 // mutations.
-func (d Permissions) refuseEditOfMoved(r record.Reader, author record.ID, mutations []record.Mutation) (*record.Reason, error) {
+func (d *Desk) refuseEditOfMoved(r record.Reader, author record.ID, mutations []record.Mutation) (*record.Reason, error) {
 	if author == (record.ID{}) {
 		return nil, nil
 	}
@@ -105,7 +105,7 @@ func (d *Decider) protectSystemFields(r record.Reader, e *record.Edit) (*record.
 	if e.Author == (record.ID{}) {
 		return nil, nil
 	}
-	created, set := map[record.ID]bool{}, map[record.ID]string{}
+	created, moved := map[record.ID]bool{}, map[record.ID]bool{}
 	for i := range e.Mutations {
 		m := &e.Mutations[i]
 		switch {
@@ -120,15 +120,15 @@ func (d *Decider) protectSystemFields(r record.Reader, e *record.Edit) (*record.
 			), nil
 		case !sitemove.IsMoveField(m.Field):
 		case e.Action == ActionImport && created[m.Record]:
-			set[m.Record] += m.Field
+			moved[m.Record] = moved[m.Record] || m.Field == sitemove.FieldMovedTo
 		default:
 			if reason, err := d.validateMove(r, e, m); reason != nil || err != nil {
 				return reason, err
 			}
 		}
 	}
-	for _, fields := range set { // an import may restore a completed move, but not start one
-		if fields == sitemove.FieldMovedTo {
+	for id, isMoved := range moved { // an import may restore a completed move, but not start one
+		if isMoved && valuesOf(id, e.Mutations)[sitemove.FieldMovedAs].AsText() == "" {
 			return invalidMoveRefusal(), nil
 		}
 	}
@@ -201,10 +201,7 @@ func isArrival(e *record.Edit) bool { return e.Action == ActionArrive && e.Autho
 func ArrivalOrigin(e *record.Edit) (from, id record.ID) {
 	for i := range e.Mutations {
 		if m := &e.Mutations[i]; m.Field == sitemove.FieldMovedFrom {
-			from, _ = sitemove.MovedFrom(&record.State{
-				Fields: map[string]record.Field{sitemove.FieldMovedFrom: {Values: []record.Held{{Value: m.Value}}}},
-			})
-			return from, m.Record
+			return sitemove.RecordIn(m.Value), m.Record
 		}
 	}
 	return record.ID{}, record.ID{}

@@ -10,7 +10,7 @@ import (
 
 // withClaimOnStart adds the edit that assigns an unassigned ticket to the author of the first draft, if that draft starts work on it or
 // resolves it. The claim is a separate edit, so that losing it to a colleague cannot cause the transition to be parked.
-func (d Transitions) withClaimOnStart(state *record.State, drafts []record.Draft) []record.Draft {
+func (d *Desk) withClaimOnStart(state *record.State, drafts []record.Draft) []record.Draft {
 	cause := &drafts[0]
 	edited := ValuesSetBy(cause.Mutations)[state.ID]
 	_, assigns := edited[trait.FieldAssignee]
@@ -22,15 +22,16 @@ func (d Transitions) withClaimOnStart(state *record.State, drafts []record.Draft
 		Op: record.OpClaim, Record: state.ID, Field: trait.FieldAssignee, Value: record.Ref(cause.Author),
 		Seen: state.SeenIn(trait.FieldAssignee),
 	}}}
-	if d.Permissions().checkAssignee(state, claim.Mutations) != nil || d.CheckLocally("desk.StartWork", claim) != nil {
+	if d.checkAssignee(state, claim.Mutations) != nil || d.CheckLocally("desk.StartWork", claim) != nil {
 		return drafts // the transition is saved all the same
 	}
+	claim.IsEffect = len(drafts) > 1       // the cascade behind it must still belong to the first draft
 	return slices.Insert(drafts, 1, claim) // undo looks for it directly after its cause
 }
 
 // startsOrResolves reports whether a draft starts work on a ticket, or moves it to a working or resolved status. Reopening, approving and
 // undoing do not count, because they do not say who does the work.
-func (d Transitions) startsOrResolves(state *record.State, draft *record.Draft) bool {
+func (d *Desk) startsOrResolves(state *record.State, draft *record.Draft) bool {
 	machine, hasWorkflow := d.WorkflowOf(state)
 	if !hasWorkflow || !d.RulesOf(state.Kind).IsTicket || draft.Action == ActionUndo {
 		return false
@@ -66,7 +67,7 @@ func isClaimOnStart(action string, mutations []record.Mutation) bool {
 
 // isOutdatedClaim reports whether e is a claim on start for a ticket that has been assigned since, or that is neither being worked on nor
 // was resolved or submitted for approval by the author of e. An automatic assignment gives way if that author was the one to start work.
-func (d Transitions) isOutdatedClaim(r record.Reader, e *record.Edit) (bool, error) {
+func (d *Desk) isOutdatedClaim(r record.Reader, e *record.Edit) (bool, error) {
 	if !isClaimOnStart(e.Action, e.Mutations) {
 		return false, nil
 	}
@@ -88,4 +89,14 @@ func (d Transitions) isOutdatedClaim(r record.Reader, e *record.Edit) (bool, err
 		return hasAssignee(state) && !isAutomatic, err
 	}
 	return hasAssignee(state) || !isWorkingStatus(machine, state.Text(trait.FieldStatus)), err
+}
+
+// isClaimOfDecided reports whether an edit is the claim on start of a ticket that is no longer being worked on. Nobody chose that
+// assignee, and the claim would have had no effect if a person's assignment had arrived first.
+func (d *Decider) isClaimOfDecided(state *record.State, edit record.EditID) bool {
+	if !d.desk.RulesOf(state.Kind).IsTicket || d.desk.PhaseOf(state) == string(workflow.Open) {
+		return false
+	}
+	rows, _ := d.desk.History(state.ID) // without it, the two assignments conflict
+	return slices.ContainsFunc(rows, func(row record.Change) bool { return row.Edit == edit && row.Action == ActionStartWork })
 }

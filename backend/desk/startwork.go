@@ -23,7 +23,7 @@ type StartOptions struct {
 }
 
 // StartWork moves a ticket out of its initial status and returns it. It changes nothing if startDraft finds no way to do so.
-func (d Transitions) StartWork(ctx context.Context, actor Actor, id record.ID, options StartOptions) (*record.State, error) {
+func (d *Desk) StartWork(ctx context.Context, actor Actor, id record.ID, options StartOptions) (*record.State, error) {
 	state, err := d.Find("desk.StartWork", id)
 	if err != nil {
 		return nil, err
@@ -43,7 +43,7 @@ func (d Transitions) StartWork(ctx context.Context, actor Actor, id record.ID, o
 }
 
 // CanAccept reports whether a ticket is assigned to a person but still new, as after an automatic assignment, and StartWork would move it.
-func (d Transitions) CanAccept(state *record.State, person record.ID) (bool, error) {
+func (d *Desk) CanAccept(state *record.State, person record.ID) (bool, error) {
 	if state.Shown(trait.FieldAssignee).AsRef() != person {
 		return false, nil
 	}
@@ -53,7 +53,7 @@ func (d Transitions) CanAccept(state *record.State, person record.ID) (bool, err
 
 // WithStartOfWork returns the drafts, followed by the edit that moves the ticket out of its initial status if the first of them assigns or
 // answers it. That edit has the same author, so a system edit that is made in a person's name is followed by another one.
-func (d Transitions) WithStartOfWork(state *record.State, drafts []record.Draft) ([]record.Draft, error) {
+func (d *Desk) WithStartOfWork(state *record.State, drafts []record.Draft) ([]record.Draft, error) {
 	cause := &drafts[0]
 	at := slices.IndexFunc(cause.Mutations, func(m record.Mutation) bool { return m.Record == state.ID && assignsOrAnswers(&m) })
 	if at < 0 || cause.Action == ActionUndo {
@@ -90,7 +90,7 @@ func assignsOrAnswers(m *record.Mutation) bool {
 // startDraft returns a person's edit that moves a ticket out of its initial status. state is the ticket as it is stored, and after as it
 // will be by then. It returns nil for any other record or status, if the person may not edit the ticket, if no status can follow, or
 // while a node runs a release that would reopen a ticket which a colleague has resolved in the meantime.
-func (d Transitions) startDraft(state, after *record.State, person record.ID, onlyAssigned bool) (*record.Draft, error) {
+func (d *Desk) startDraft(state, after *record.State, person record.ID, onlyAssigned bool) (*record.Draft, error) {
 	machine, hasWorkflow := d.WorkflowOf(after)
 	if !hasWorkflow || !d.RulesOf(after.Kind).IsTicket || after.Text(trait.FieldStatus) != machine.Initial() || d.HasOutdatedNode() {
 		return nil, nil
@@ -144,17 +144,6 @@ func approvalRequestStatus(direct *DirectApproval, offered []OfferedTransition) 
 // isImmediate reports whether a transition is allowed, direct and needs no further input.
 func isImmediate(step OfferedTransition) bool {
 	return step.Allowed && len(step.Required) == 0 && len(step.Through) == 0
-}
-
-// isOutdatedStart reports whether e starts work on a ticket that has left its initial status since.
-func isOutdatedStart(r record.Reader, e *record.Edit) (bool, error) {
-	at := slices.IndexFunc(e.Mutations, func(m record.Mutation) bool { return m.Op == record.OpTransition })
-	if e.Action != ActionStartWork || at < 0 {
-		return false, nil
-	}
-	transition := &e.Mutations[at]
-	state, err := r.Committed(transition.Record)
-	return state != nil && state.Shown(transition.Field).AsText() != transition.From, err
 }
 
 // startOfWorkAfter returns the edit in a record's history that started work because of another one, or else that other edit. The two are

@@ -17,7 +17,7 @@ import (
 )
 
 // Tasks returns the tasks of a record in their display order, without archived ones.
-func (d Checklists) Tasks(parent record.ID) ([]*record.State, error) {
+func (d *Desk) Tasks(parent record.ID) ([]*record.State, error) {
 	var tasks []*record.State
 	for _, id := range d.Having(task.Task, map[string][]string{task.FieldFor: {parent.String()}}) {
 		state, err := d.store.View(id)
@@ -34,14 +34,14 @@ func (d Checklists) Tasks(parent record.ID) ([]*record.State, error) {
 
 // TasksWithMerged returns the tasks of a record, followed by those of the tickets merged into it. If the record's kind has a
 // KindRules.Family hook, it returns the tasks of the records that the hook lists instead.
-func (d Checklists) TasksWithMerged(parent record.ID) ([]*record.State, error) {
+func (d *Desk) TasksWithMerged(parent record.ID) ([]*record.State, error) {
 	state, err := d.store.View(parent)
 	if err != nil || state == nil {
 		return nil, err
 	}
 	var merged []*record.State
 	if family := d.RulesOf(state.Kind).Family; family != nil {
-		merged, err = family(d.Desk, state)
+		merged, err = family(d, state)
 	} else {
 		merged, err = d.MergedFrom(state)
 		merged = slices.Insert(merged, 0, state)
@@ -61,13 +61,13 @@ func (d Checklists) TasksWithMerged(parent record.ID) ([]*record.State, error) {
 }
 
 // CountOpenTasks counts the open and paused tasks of a record, including those of the tickets merged into it; see TasksWithMerged.
-func (d Checklists) CountOpenTasks(parent record.ID) (int, error) {
+func (d *Desk) CountOpenTasks(parent record.ID) (int, error) {
 	tasks, err := d.TasksWithMerged(parent)
 	return len(d.onlyOpen(tasks)), err
 }
 
 // openTasksOfAll returns the open and paused tasks of many records with one search. It leaves out those of merged tickets.
-func (d Checklists) openTasksOfAll(parents []string) ([]*record.State, error) {
+func (d *Desk) openTasksOfAll(parents []string) ([]*record.State, error) {
 	if len(parents) == 0 {
 		return nil, nil
 	}
@@ -76,7 +76,7 @@ func (d Checklists) openTasksOfAll(parents []string) ([]*record.State, error) {
 	return open, records.Err()
 }
 
-func (d Checklists) onlyOpen(tasks []*record.State) (open []*record.State) {
+func (d *Desk) onlyOpen(tasks []*record.State) (open []*record.State) {
 	for _, state := range tasks {
 		if phase := d.PhaseOf(state); phase == string(workflow.Open) || phase == string(workflow.Paused) {
 			open = append(open, state)
@@ -87,7 +87,7 @@ func (d Checklists) onlyOpen(tasks []*record.State) (open []*record.State) {
 
 // PlannedTasks returns the mutations that create the tasks in c.Tasks for the new record parent, to be saved in the edit that creates
 // it. A task that names no known team gets the parent's.
-func (d Checklists) PlannedTasks(actor Actor, parent record.ID, c Creation) ([]record.Mutation, error) {
+func (d *Desk) PlannedTasks(actor Actor, parent record.ID, c Creation) ([]record.Mutation, error) {
 	var mutations []record.Mutation
 	for position, planned := range c.Tasks {
 		// Tasks are ordered by their creation time by default, so these small numbers come before all tasks that people add.
@@ -116,7 +116,7 @@ func (d Checklists) PlannedTasks(actor Actor, parent record.ID, c Creation) ([]r
 }
 
 // MoveTask puts a task before another one of the same record, or last where before is zero.
-func (d Checklists) MoveTask(ctx context.Context, actor Actor, id, before record.ID) error {
+func (d *Desk) MoveTask(ctx context.Context, actor Actor, id, before record.ID) error {
 	const op = "desk.MoveTask"
 	state, err := d.Find(op, id)
 	if err != nil {
@@ -145,7 +145,7 @@ func (d Checklists) MoveTask(ctx context.Context, actor Actor, id, before record
 	if len(intents) == 0 {
 		return nil
 	}
-	return editAllOrNone(ctx, d.Desk, actor, intents)
+	return editAllOrNone(ctx, d, actor, intents)
 }
 
 // editAllOrNone edits several records in one batch, and saves nothing if any of them would be refused.
@@ -167,7 +167,7 @@ const ActionFulfil = "fulfil"
 
 // IsTaskReady reports whether a task is still waiting although it has predecessors and all of them are finished. all lists the tasks of
 // its record; a predecessor that is not among them counts as finished.
-func (d Checklists) IsTaskReady(state *record.State, all []*record.State) bool {
+func (d *Desk) IsTaskReady(state *record.State, all []*record.State) bool {
 	after := state.Fields[task.FieldAfter].Elements
 	if state.Shown(trait.FieldStatus).AsText() != task.Waiting || len(after) == 0 {
 		return false
@@ -184,7 +184,7 @@ func openSuccessors(d *Desk, actor Actor, ended *record.State, mutations []recor
 	if to == "" || d.Phase(task.Task, to) != string(workflow.Closed) || len(ended.Shown(task.FieldFor)) == 0 {
 		return nil, nil
 	}
-	all, err := d.Checklists().Tasks(ended.Shown(task.FieldFor).AsRef())
+	all, err := d.Tasks(ended.Shown(task.FieldFor).AsRef())
 	if err != nil {
 		return nil, err
 	}
@@ -194,7 +194,7 @@ func openSuccessors(d *Desk, actor Actor, ended *record.State, mutations []recor
 		waited := slices.ContainsFunc(sibling.Fields[task.FieldAfter].Elements, func(e record.Element) bool {
 			return e.Value.AsRef() == ended.ID
 		})
-		if !waited || !d.Checklists().IsTaskReady(sibling, others) {
+		if !waited || !d.IsTaskReady(sibling, others) {
 			continue
 		}
 		draft := record.Draft{

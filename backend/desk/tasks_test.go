@@ -30,13 +30,13 @@ func TestTasksCanBeReordered(t *testing.T) {
 	if got := h.TaskTitles(of); !slices.Equal(got, []string{"Fetch", "Repair", "Bring back"}) {
 		t.Errorf("made as %v", got)
 	}
-	if err := h.Checklists().MoveTask(t.Context(), desktest.Admin, back, repair); err != nil {
+	if err := h.MoveTask(t.Context(), desktest.Admin, back, repair); err != nil {
 		t.Fatal(err)
 	}
 	if got := h.TaskTitles(of); !slices.Equal(got, []string{"Fetch", "Bring back", "Repair"}) {
 		t.Errorf("moved to %v", got)
 	}
-	if err := h.Checklists().MoveTask(t.Context(), desktest.Admin, back, newTask(h, h.NewIncident().ID, "Another ticket's")); err == nil {
+	if err := h.MoveTask(t.Context(), desktest.Admin, back, newTask(h, h.NewIncident().ID, "Another ticket's")); err == nil {
 		t.Error("put among the tasks of another ticket")
 	}
 }
@@ -48,7 +48,7 @@ func TestResolvingTransitionsCountOpenTasks(t *testing.T) {
 	done := newTask(h, of, "Fetch")
 	newTask(h, of, "Repair")
 	open := func() map[string]int {
-		steps, err := h.Transitions().OfferedTransitions(h.States[of], "status", desktest.Ana)
+		steps, err := h.OfferedTransitions(h.States[of], "status", desktest.Ana)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -105,7 +105,7 @@ func (t teamMirror) mutations() (derived []record.Mutation) {
 	moved := map[record.ID]bool{}
 	for i := range t.edit.Mutations {
 		switch m := &t.edit.Mutations[i]; {
-		case setsField(m, identity.FieldTeam) && !moved[m.Record]:
+		case m.Writes(identity.FieldTeam) && !moved[m.Record]:
 			moved[m.Record] = true
 			derived = append(derived, t.followPrimaryTeam(m.Record)...)
 		case m.Op == record.OpRemove && m.Field == identity.FieldMembers && t.edit.Action != ActionDirectory:

@@ -18,7 +18,7 @@ func StampOf(at time.Time) clock.Stamp {
 // TimedEdit returns the first system edit that is due on a record because time has passed, checking in this order: automatic closing,
 // resuming from a hold, the kind's timer, a transition on a date, and an inactivity rule. If none is due, next is when one will be if the
 // record does not change, or zero.
-func (d Timers) TimedEdit(r record.Reader, state *record.State, now time.Time) (draft record.Draft, due bool, next clock.Stamp) {
+func (d *Desk) TimedEdit(r record.Reader, state *record.State, now time.Time) (draft record.Draft, due bool, next clock.Stamp) {
 	if d.hooks.isExternal(state) {
 		return record.Draft{}, false, 0
 	}
@@ -30,7 +30,7 @@ func (d Timers) TimedEdit(r record.Reader, state *record.State, now time.Time) (
 	}
 	var timerNext clock.Stamp
 	if timer := d.RulesOf(state.Kind).Timer; timer != nil {
-		draft, due, timerNext = timer.Due(d.Desk, r, state, now)
+		draft, due, timerNext = timer.Due(d, r, state, now)
 	}
 	if !due {
 		var next clock.Stamp
@@ -40,7 +40,7 @@ func (d Timers) TimedEdit(r record.Reader, state *record.State, now time.Time) (
 	if due {
 		return draft, true, 0
 	}
-	inactivity, next := d.Automation().inactivityEdit(r, state, now)
+	inactivity, next := d.inactivityEdit(r, state, now)
 	if inactivity != nil {
 		return *inactivity, true, 0
 	}

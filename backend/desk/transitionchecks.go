@@ -33,23 +33,30 @@ func (d *Decider) Transition(r record.Reader, s *record.State, e *record.Edit, m
 	if current == to && to == assignedState(machine) {
 		return nil // an assignment that the author had not seen has already moved it there
 	}
+	rules := d.desk.statusRules(s)
+	if current != to && machine.Allowed(current, to) != nil && e.Author != (record.ID{}) &&
+		machine.Allowed(m.From, to) == nil && rules.leadsTo(m.From, current, rules.isStart) {
+		current = m.From // a start that the author had not seen does not prevent their decision
+	}
 	if current == to && isIntermediateTransition(e, m) {
 		return nil // somebody has already taken this intermediate transition
 	}
-	if values := s.Fields[m.Field].Values; current == to && e.Action == ActionFulfil && len(values) > 0 &&
-		values[0].Author == (record.ID{}) {
-		return nil // the leader has already opened the task
-	}
 	isUndo := undoesOwnTransition(machine, s, e, m)
 	if err := machine.Allowed(current, to); err != nil && !isUndo {
-		return staleTransitionRefusal(machine.Label(current), machine.Label(to))
+		isChosen := e.Author != (record.ID{}) && e.Action != ActionUndo
+		if !isChosen || current == to || !rules.leadsTo(m.From, current, rules.isStart) ||
+			!d.desk.outlastsRemoval(s, m.From, to) {
+			return staleTransitionRefusal(machine.Label(current), machine.Label(to))
+		}
+		current = m.From
 	}
-	if missing := d.desk.Transitions().MissingFields(machine, s, m, current, isUndo); len(missing) > 0 {
+	if missing := d.desk.MissingFields(machine, s, m, current, isUndo); len(missing) > 0 &&
+		!d.desk.wasCompleteEarlier(s, m, current) {
 		return record.NewReason(
 			"field_missing",
 			i18n.T(
 				"desk.statusRequires", "The status “{{.status}}” requires: {{.fields}}.", "status", i18n.Term(machine.Label(to)), "fields",
-				d.desk.Transitions().fieldLabels(s.Kind, missing),
+				d.desk.fieldLabels(s.Kind, missing),
 			),
 			nil,
 		)
@@ -75,7 +82,7 @@ func undoesOwnTransition(machine *workflow.Machine, s *record.State, e *record.E
 // mayHaveLackedFields reports whether a record may have been in a state without its required fields, which imports and the system can
 // cause. An undo back to that state then requires none either. Calling a transition an undo is still no way to resolve a record without
 // a resolution.
-func (d Transitions) mayHaveLackedFields(machine *workflow.Machine, s *record.State, state string) bool {
+func (d *Desk) mayHaveLackedFields(machine *workflow.Machine, s *record.State, state string) bool {
 	imported := wasImported(s)
 	if phase := machine.Phase(state); phase == workflow.Open || phase == workflow.Paused {
 		return imported || d.RulesOf(s.Kind).IsTicket || state == machine.Initial()
@@ -141,7 +148,7 @@ func (d *Decider) checkTransitionRoles(r record.Reader, machine *workflow.Machin
 // MissingFields returns the names of the fields that transition m from the state current requires, and that neither m nor
 // the record s fills. With isUndo, fields that explain a status, such as a hold reason, count as filled, and nothing is required if the
 // record may have been in the target state without its fields, as after an import.
-func (d Transitions) MissingFields(machine *workflow.Machine, s *record.State, m *record.Mutation, current string, isUndo bool) []string {
+func (d *Desk) MissingFields(machine *workflow.Machine, s *record.State, m *record.Mutation, current string, isUndo bool) []string {
 	if isUndo && d.mayHaveLackedFields(machine, s, m.Value.AsText()) {
 		return nil
 	}
@@ -168,7 +175,7 @@ func (d Transitions) MissingFields(machine *workflow.Machine, s *record.State, m
 // TransitionProblem returns an error about missing fields or objections for the transitions of an edit, if any, so that its author is
 // told at once. isUndo skips the objections and relaxes the required fields (see MissingFields). Transitions that do not fit the current
 // state are left to the leader, because others may have changed the state.
-func (d Transitions) TransitionProblem(state *record.State, mutations []record.Mutation, isUndo bool) error {
+func (d *Desk) TransitionProblem(state *record.State, mutations []record.Mutation, isUndo bool) error {
 	machine, ok := d.WorkflowOf(state)
 	if !ok {
 		return nil
@@ -188,7 +195,8 @@ func (d Transitions) TransitionProblem(state *record.State, mutations []record.M
 		now[m.Field] = to
 		m.With = slices.Concat(before, m.With)
 		before = m.With
-		if missing := d.MissingFields(machine, state, &m, current, isUndo); len(missing) > 0 {
+		if missing := d.MissingFields(machine, state, &m, current, isUndo); len(missing) > 0 &&
+			(d.clientActedAt.IsZero() || !d.wasCompleteEarlier(state, &m, current)) {
 			return missingFieldsFault(machine.Label(to), missing, d.fieldLabels(state.Kind, missing))
 		}
 		if isUndo {

@@ -12,7 +12,7 @@ import (
 // withIntermediateTransitions expands a transition that the workflow does not allow directly into a path of several, so that a new
 // ticket can be resolved in one edit. Transitions that are restricted to roles are never taken implicitly. If there is no path, the
 // transition stays as it is.
-func (d Transitions) withIntermediateTransitions(state *record.State, mutations []record.Mutation) []record.Mutation {
+func (d *Desk) withIntermediateTransitions(state *record.State, mutations []record.Mutation) []record.Mutation {
 	machine, ok := d.WorkflowOf(state)
 	if !ok {
 		return mutations
@@ -25,12 +25,13 @@ func (d Transitions) withIntermediateTransitions(state *record.State, mutations 
 			continue
 		}
 		current, to := state.Shown(m.Field).AsText(), m.Value.AsText()
-		path := machine.ShortestPath(current, to, nil)
-		if len(path) < 2 || machine.Allowed(current, to) == nil {
+		offering := cmp.Or(d.workflowOfClient(state, &m), machine)
+		path := offering.ShortestPath(current, to, nil)
+		if len(path) < 2 || offering.Allowed(current, to) == nil {
 			all = append(all, m)
 			continue
 		}
-		all = append(all, SplitTransition(machine, m, path)...)
+		all = append(all, SplitTransition(offering, m, path)...)
 	}
 	return all
 }
@@ -55,7 +56,7 @@ func withoutIntermediateTransitions(e *record.Edit) []record.Mutation {
 }
 
 // checkTransitionsAllowed refuses a transition that the workflow does not allow from the record's state. The leader would only park it.
-func (d Transitions) checkTransitionsAllowed(state *record.State, mutations []record.Mutation) error {
+func (d *Desk) checkTransitionsAllowed(state *record.State, mutations []record.Mutation) error {
 	machine, ok := d.WorkflowOf(state)
 	if !ok {
 		return nil
@@ -70,7 +71,7 @@ func (d Transitions) checkTransitionsAllowed(state *record.State, mutations []re
 		if now[m.Field] = to; current == "" || current == to {
 			continue
 		}
-		if err := machine.Allowed(current, to); err != nil {
+		if err := machine.Allowed(current, to); err != nil && (d.clientActedAt.IsZero() || !d.wasAllowedEarlier(state, current, to)) {
 			return err
 		}
 	}

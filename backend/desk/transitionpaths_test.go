@@ -36,7 +36,7 @@ func TestAnIncidentIsResolvedInOneStepFromAnywhere(t *testing.T) {
 		if from != "new" {
 			h.ForceTransition(id, "new", from, record.Pair{Field: "hold_reason", Value: record.Text("Parts")})
 		}
-		steps, err := h.Transitions().OfferedTransitions(h.States[id], "status", desktest.Ana)
+		steps, err := h.OfferedTransitions(h.States[id], "status", desktest.Ana)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -114,7 +114,7 @@ func TestNoPathSkipsAnApproval(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	steps, err := h.Transitions().OfferedTransitions(h.States[state.ID], "status", desktest.Ana)
+	steps, err := h.OfferedTransitions(h.States[state.ID], "status", desktest.Ana)
 	if err != nil {
 		t.Fatal(err)
 	}

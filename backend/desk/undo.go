@@ -112,3 +112,27 @@ func retractComments(state *record.State, edit record.EditID) []record.Mutation 
 	}
 	return mutations
 }
+
+// WithdrawDrafts returns the drafts that undo parked edits: they dismiss them, and retract the notes in which their texts were kept.
+func (d *Desk) WithdrawDrafts(actor Actor, parked []*record.Edit) ([]record.Draft, error) {
+	drafts, err := d.DismissDrafts(actor, parked)
+	if err != nil {
+		return nil, err
+	}
+	for _, edit := range parked {
+		state, err := d.store.View(edit.Mutations[0].Record)
+		if err != nil {
+			return nil, err
+		}
+		if state == nil {
+			continue
+		}
+		// This is refused if there are no notes, or if the author may no longer write any. The edit is withdrawn all the same.
+		retractions, _ := d.EditDrafts(actor, Intent{Record: state.ID, Action: ActionUndo, Mutations: retractComments(state, edit.ID)})
+		for _, draft := range retractions {
+			draft.IsEffect = true
+			drafts = append(drafts, draft)
+		}
+	}
+	return drafts, nil
+}

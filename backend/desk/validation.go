@@ -25,15 +25,18 @@ func (d validator) validateEdit(r record.Reader, author record.ID, action string
 	if author == (record.ID{}) {
 		return nil, nil
 	}
+	edit := GuardContext{Reader: r, Author: author, Action: action, Mutations: mutations}
 	if action == ActionImport {
-		return d.validateImport(r, author, mutations)
+		if len(RecordsUpdatedBy(&record.Edit{Payload: record.Payload{Mutations: mutations}})) == 0 {
+			return nil, nil
+		}
+		return d.guard(ImportUpdate, edit)
 	}
 	if action != ActionUndo {
 		if reason, err := d.validateChoices(r, mutations); reason != nil || err != nil {
 			return reason, err
 		}
 	}
-	edit := GuardContext{Reader: r, Author: author, Action: action, Mutations: mutations}
 	if reason, err := d.guard(WholeEdit, edit); reason != nil || err != nil {
 		return reason, err
 	}
@@ -51,7 +54,9 @@ func (d validator) validateEdit(r record.Reader, author record.ID, action string
 			}
 		}
 		if m.Op == record.OpCreate {
-			if reason := d.validateNewRecord(m.Kind, values[m.Record]); reason != nil {
+			d.acceptsIncomplete = action == ActionMailFile
+			reason := d.validateNewRecord(m.Kind, values[m.Record])
+			if reason != nil && !(d.acceptsEarlier && d.wasCreatableEarlier(m.Kind, values[m.Record])) {
 				return reason, nil
 			}
 		}
@@ -129,6 +134,9 @@ func (d validator) missingOnCreation(kind *record.Kind, values map[string]record
 		isNeeded[name] = true
 	}
 	for _, field := range kind.Fields {
+		if d.acceptsIncomplete && isCustomField(field) {
+			continue
+		}
 		if isNeeded[field.Name] || field.Required && len(values[field.Name]) == 0 &&
 			field.Shown(func(name string) record.Value { return values[name] }) {
 			missing = append(missing, field.Label)

@@ -166,9 +166,9 @@ func (d Approvals) representedInMeeting(r record.Reader, subject *record.State, 
 
 // IsEscalated reports whether the deadline of a record's approval has passed, and a person may decide in place of the approvers.
 func (d Approvals) IsEscalated(state *record.State, person record.ID, now time.Time) bool {
-	round := approval.CurrentRound(state)
+	round := d.currentRound(state)
 	if round == nil || round.Until == 0 || clock.At(now) < round.Until || round.IsOwnRequest(person) || !d.awaitsApproval(state) ||
-		d.isOnHold(state) || d.wouldApproveAlone(state, nil, person) {
+		d.isOnHold(state) || d.wouldApproveAlone(state, nil, person) || !d.mayStandIn(state, round, person) {
 		return false
 	}
 	machine, _ := d.WorkflowOf(state)
@@ -196,6 +196,8 @@ type Approval struct {
 	Seat   record.ID // the approver for whom the person may vote now, or zero
 	// NoApprover is set while the record needs approval and nobody is eligible to give it.
 	NoApprover bool
+	// TooFew is set while there are approvers, but not a different one for each group.
+	TooFew bool
 	// Predicted is set while the leader has not started the round. Provisional is set while the round, a counted vote or the deciding
 	// transition is not committed, so that the leader may still come to another result.
 	Predicted, Provisional bool
@@ -204,15 +206,16 @@ type Approval struct {
 // ApprovalOf returns the status of a record's latest approval round, as a person sees it. It returns nil if nobody was or has to be
 // asked.
 func (d Approvals) ApprovalOf(state *record.State, person record.ID) *Approval {
-	round := approval.CurrentRound(d.withPredictedRound(state))
+	round := d.currentRound(d.withPredictedRound(state))
 	if round == nil {
 		return nil
 	}
-	a := &Approval{Round: *round, Result: approval.Tally(round, approval.VotesOn(state))}
+	a := &Approval{Round: *round, Result: approval.Tally(round, d.VotesOn(state))}
 	a.Predicted = approval.RoundByID(state, round.ID) == nil
 	a.Provisional = d.isProvisional(state, a)
 	a.Open = d.awaitsApproval(state) && !state.Archived && !d.IsWorkedOnElsewhere(d.Views(), state)
 	a.NoApprover = a.Open && d.unfilledGroup(state, round) != nil
+	a.TooFew = a.Open && len(round.Understaffed(round.Groups)) > 0
 	if len(round.Groups) == 0 && !a.NoApprover {
 		return nil
 	}

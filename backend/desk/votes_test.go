@@ -133,7 +133,7 @@ func TestATransitionCountsAsAVoteIfOneVoteDecides(t *testing.T) {
 	); fault.CodeOf(err) != desk.ApprovalOpen {
 		t.Errorf("Ana hears of it later only: %v", err)
 	}
-	steps, err := h.Transitions().OfferedTransitionsAt(h.States[id], "status", desktest.Ana, h.Clock)
+	steps, err := h.OfferedTransitionsAt(h.States[id], "status", desktest.Ana, h.Clock)
 	desktest.Must(t, err)
 	for _, step := range steps {
 		if step.To == "approved" && step.Allowed {

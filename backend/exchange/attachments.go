@@ -1,6 +1,8 @@
 package exchange
 
 import (
+	"bytes"
+	"cmp"
 	"context"
 	"encoding/hex"
 	"encoding/json"
@@ -14,6 +16,7 @@ import (
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 )
 
 // kindFile is the kind of the export lines that carry attachments. The lines of one file are consecutive, and all follow the records.
@@ -29,6 +32,14 @@ type fileLine struct {
 	At     int64     `json:"at"`
 	Data   []byte    `json:"data,omitempty"`
 	Absent bool      `json:"absent,omitempty"`
+	Name   string    `json:"name,omitempty"` // of an absent file
+}
+
+// AbsentFile returns the name of the attachment whose absence a line of an export records, if it does.
+func AbsentFile(line []byte) (name string, isAbsent bool) {
+	var read fileLine
+	isAbsent = bytes.Contains(line, []byte(`"absent":true`)) && json.Unmarshal(line, &read) == nil && read.Kind == kindFile && read.Absent
+	return read.Name, isAbsent
 }
 
 // FileChunk is a part of an attachment.
@@ -48,20 +59,30 @@ type BlobOpener interface {
 
 // WriteFiles appends the attachments of all records to an export that Write produced. Each file is written once.
 func WriteFiles(ctx context.Context, from Walker, files BlobOpener, to io.Writer) error {
-	var attachments []attachment.File
+	type attached struct {
+		attachment.File
+		to string // the record's number or title
+	}
+	var attachments []attached
 	known := map[record.Hash]bool{}
 	err := from.EachView(ctx, func(state *record.State) error {
 		for _, file := range attachment.Of(state) {
 			if !known[file.Blob] {
 				known[file.Blob] = true
-				attachments = append(attachments, file)
+				attachments = append(attachments, attached{file, cmp.Or(state.Text(record.FieldNumber), state.Text(trait.FieldTitle))})
 			}
 		}
 		return nil
 	})
 	out := json.NewEncoder(to)
 	for i := 0; i < len(attachments) && err == nil; i++ {
-		err = writeFile(ctx, &attachments[i], files, out)
+		file := &attachments[i]
+		if err = writeFile(ctx, &file.File, files, out); err != nil && ctx.Err() == nil {
+			return fault.Wrap(err, fault.CodeOf(err), "exchange.WriteFiles", i18n.T(
+				"exchange.attachmentExportFailed", "The attachment “{{.name}}” of {{.record}} could not be exported. {{.cause}}",
+				"name", file.Name, "record", file.to, "cause", fault.MessageOf(err),
+			))
+		}
 	}
 	return err
 }
@@ -77,7 +98,7 @@ func writeFile(ctx context.Context, file *attachment.File, files BlobOpener, out
 	}
 	content, err := files.Open(file.Blob)
 	if fault.Is(err, fault.NotFound) {
-		line.Absent = true
+		line.Absent, line.Name = true, file.Name
 		return out.Encode(line)
 	}
 	if err != nil {

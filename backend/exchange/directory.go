@@ -20,6 +20,8 @@ import (
 type Directory struct {
 	// HasNumberGaps says that a recovery makes the sequences skip numbers, so that those of new records cannot be predicted.
 	HasNumberGaps bool
+	// MayReserveNumbers allows placeholders for the numbers that an export lacks, so that the records after them keep theirs.
+	MayReserveNumbers bool
 
 	each             func(yield func(*record.State) error) error
 	indexedKinds     map[string]bool // kinds that IndexKind has read

@@ -8,6 +8,7 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
+	"math"
 	"slices"
 
 	"github.com/google/uuid"
@@ -20,21 +21,27 @@ import (
 	"holdfast/backend/itsm/discovery"
 	"holdfast/backend/itsm/integration/connection"
 	"holdfast/backend/itsm/monitoring/check"
+	"holdfast/backend/itsm/ticket"
 )
 
 // exportLine is one record in the JSON Lines export.
 type exportLine struct {
-	Format   int                       `json:"format"`
-	Kind     string                    `json:"kind"`
-	ID       record.ID                 `json:"id"`
-	Space    record.Space              `json:"space"`
-	Archived bool                      `json:"archived,omitempty"`
-	Created  origin                    `json:"created"`
-	Values   []valueLine               `json:"values"`
-	Members  map[string][]any          `json:"members,omitempty"`
-	Items    map[string][]itemLine     `json:"items,omitempty"`
-	Sums     map[string]int64          `json:"sums,omitempty"`
-	Others   map[string][]conflictLine `json:"others,omitempty"` // values that lost a conflict, so that the export does not drop them
+	Format   int                      `json:"format"`
+	Kind     string                   `json:"kind"`
+	ID       record.ID                `json:"id"`
+	Space    record.Space             `json:"space"`
+	Archived bool                     `json:"archived,omitempty"`
+	Created  origin                   `json:"created"`
+	Values   []valueLine              `json:"values"`
+	Members  map[string][]any         `json:"members,omitempty"`
+	Items    map[string][]itemLine    `json:"items,omitempty"`
+	Sums     map[string]int64         `json:"sums,omitempty"`
+	Others   map[string][]versionLine `json:"others,omitempty"` // values that lost a conflict, so that the export does not drop them
+
+	Archival *origin `json:"archival,omitempty"` // who archived the record and when; earlier releases omit it
+	// History holds the earlier values of a ticket's historyFields, oldest first. Earlier releases omit and ignore it.
+	History map[string][]versionLine `json:"history,omitempty"`
+	Native  bool                     `json:"native,omitempty"` // see ticket.IsNative
 }
 
 // origin says who did something, when and on which device.
@@ -57,7 +64,8 @@ type itemLine struct {
 	origin
 }
 
-type conflictLine struct {
+// versionLine is a value that a field no longer shows: an earlier one, or one that lost a conflict.
+type versionLine struct {
 	Value any `json:"value"`
 	origin
 }
@@ -73,6 +81,12 @@ type Walker interface {
 	EachView(ctx context.Context, yield func(*record.State) error) error
 }
 
+// Exportable gives all records and their histories.
+type Exportable interface {
+	Walker
+	History(ctx context.Context, id record.ID) ([]record.Change, error)
+}
+
 // clusterKinds are the kinds that belong to one cluster and are neither exported nor imported.
 var clusterKinds = []string{
 	"device", "repository", "cluster", "sequence", "holder", identity.Invite, check.KindHistory,
@@ -83,7 +97,7 @@ var clusterKinds = []string{
 
 // Write exports every record as a line of JSON, except placeholders and those of clusterKinds. People and services come first, so that a
 // record precedes those that refer to it, and numbered records are sorted by number.
-func Write(ctx context.Context, from Walker, kinds record.Catalogue, to io.Writer) error {
+func Write(ctx context.Context, from Exportable, kinds record.Catalogue, to io.Writer) error {
 	var states []*record.State
 	err := from.EachView(ctx, func(state *record.State) error {
 		if !slices.Contains(clusterKinds, state.Kind) && !state.IsPlaceholder() {
@@ -99,7 +113,7 @@ func Write(ctx context.Context, from Walker, kinds record.Catalogue, to io.Write
 	}
 	slices.SortFunc(states, func(a, b *record.State) int {
 		return cmp.Or(cmp.Compare(rank(a.Kind), rank(b.Kind)), cmp.Compare(a.Space.Unrestricted(), b.Space.Unrestricted()),
-			cmp.Compare(a.Shown("number").AsText(), b.Shown("number").AsText()), bytes.Compare(a.ID[:], b.ID[:]))
+			cmp.Compare(numberRank(a), numberRank(b)), bytes.Compare(a.ID[:], b.ID[:]))
 	})
 	out := json.NewEncoder(to)
 	out.SetEscapeHTML(false)
@@ -107,7 +121,15 @@ func Write(ctx context.Context, from Walker, kinds record.Catalogue, to io.Write
 		if err := ctx.Err(); err != nil {
 			return err
 		}
-		if err := out.Encode(newExportLine(state)); err != nil {
+		line := newExportLine(state)
+		if ticket.IsTicket(state.Kind) {
+			rows, err := from.History(ctx, state.ID)
+			if err != nil {
+				return err
+			}
+			line.addHistory(state, rows)
+		}
+		if err := out.Encode(line); err != nil {
 			return fault.Wrap(
 				err, fault.DiskFull, "exchange.Write",
 				i18n.T(
@@ -118,6 +140,14 @@ func Write(ctx context.Context, from Walker, kinds record.Catalogue, to io.Write
 		}
 	}
 	return nil
+}
+
+// numberRank returns a record's position in its series of numbers. Records that have no number yet come last.
+func numberRank(state *record.State) int64 {
+	if number := state.Text(record.FieldNumber); number != "" {
+		return record.SequenceNumber(number)
+	}
+	return math.MaxInt64
 }
 
 // originOf converts an origin to its export form. A backdated value is exported with the backdated time, not that of its edit.
@@ -137,11 +167,14 @@ func newExportLine(state *record.State) exportLine {
 	l := exportLine{
 		Format: lineFormat, Kind: state.Kind, ID: state.ID, Space: state.Space, Archived: state.Archived, Created: originOf(state.Created),
 		Values: []valueLine{}, Members: map[string][]any{}, Items: map[string][]itemLine{}, Sums: map[string]int64{},
-		Others: map[string][]conflictLine{},
+		Others: map[string][]versionLine{},
+	}
+	if state.Archived {
+		l.Archival = new(originOf(state.Origin(record.FieldArchived)))
 	}
 	names := make([]string, 0, len(state.Fields))
 	for name := range state.Fields {
-		if name != record.FieldArchived && !record.IsPlacementField(name) {
+		if name != record.FieldArchived && name != ticket.FieldNative && !record.IsPlacementField(name) {
 			names = append(names, name)
 		}
 	}
@@ -160,7 +193,7 @@ func (l *exportLine) addField(name string, field *record.Field) {
 			l.Values = append(l.Values, valueLine{name, valueToJSON(version.Value), string(field.Rule), originOf(version.Origin)})
 			continue
 		}
-		l.Others[name] = append(l.Others[name], conflictLine{valueToJSON(version.Value), originOf(version.Origin)})
+		l.Others[name] = append(l.Others[name], versionLine{valueToJSON(version.Value), originOf(version.Origin)})
 	}
 	for _, element := range field.Elements {
 		l.Members[name] = append(l.Members[name], valueToJSON(element.Value))
@@ -255,6 +288,9 @@ func objectFromJSON(object map[string]any) (record.Value, error) {
 	}
 	return record.Named(named), nil
 }
+
+// author returns the value for Mutation.By, in which the zero id would stand for the importing person.
+func (o origin) author() record.ID { return cmp.Or(o.By, record.BySystem) }
 
 // stamp returns the time of the origin, or 0 if it cannot be parsed.
 func (o origin) stamp() clock.Stamp {

@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"slices"
 
+	"github.com/google/uuid"
+
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/ticket"
@@ -33,24 +35,37 @@ func mayBeMapped(raw []byte) bool {
 	}
 }
 
-// findEquivalent returns the one existing record that a line also describes: a site by its code, a person by address, login or name,
-// and any other record by its title. An ambiguous name matches nothing.
-func findEquivalent(directory *Directory, read *exportLine) (DirectoryEntry, bool) {
-	text := func(field string) string {
-		for _, value := range read.Values {
-			if stored, ok := value.Value.(string); ok && value.Field == field {
-				return stored
-			}
+// newIDMap maps each line to the one existing record that it also describes. An ambiguous name matches nothing, and if two lines match the
+// same record, the first wins. A record that has a line of its own is no other line's equivalent, so a second run finds the same matches.
+func newIDMap(views Views, directory *Directory, lines []exportLine) (idMap, error) {
+	ids, inFile, taken := idMap{}, map[record.ID]bool{}, map[record.ID]bool{}
+	for i := range lines {
+		inFile[lines[i].ID] = true
+	}
+	for i := range lines {
+		existing, err := views.View(lines[i].ID)
+		if err != nil {
+			return nil, err
 		}
-		return ""
+		others := slices.DeleteFunc(slices.Clone(equivalents(directory, &lines[i])), func(e DirectoryEntry) bool { return inFile[e.ID] })
+		if known, found := onlyMatch(others); existing == nil && found && !taken[known.ID] {
+			ids[lines[i].ID], taken[known.ID] = known, true
+		}
 	}
-	switch read.Kind {
+	return ids, nil
+}
+
+// equivalents returns the existing records that a line may describe: a site by its code, a person by address, login or name, and any other
+// record by its title.
+func equivalents(directory *Directory, line *exportLine) []DirectoryEntry {
+	text := func(field string) string { return line.value(field).AsText() }
+	switch line.Kind {
 	case identity.Site:
-		return onlyMatch(directory.Match(read.Kind, text(identity.FieldCode)))
+		return directory.Match(line.Kind, text(identity.FieldCode))
 	case identity.Person:
-		return onlyMatch(directory.Person(text(identity.FieldTitle), text(identity.FieldEmail), text(identity.FieldLogin)))
+		return directory.Person(text(identity.FieldTitle), text(identity.FieldEmail), text(identity.FieldLogin))
 	}
-	return onlyMatch(directory.Match(read.Kind, text(identity.FieldTitle)))
+	return directory.Match(line.Kind, text(identity.FieldTitle))
 }
 
 // fillMissingFields turns the item into an update that gives the equivalent existing record the values it lacks, such as an address, a
@@ -66,7 +81,7 @@ func (r *ExportReader) fillMissingFields(item *Item, kind *record.Kind, line *ex
 	}
 	item.Record, item.Space, item.Title, item.IsNew = equivalent.ID, existing.Space, equivalent.Title, false
 	for _, m := range mutations {
-		if fillsUnsetField(existing, &m) {
+		if fillsUnsetField(existing, &m) || r.importer.IsAdministrator && fillsUnusedSet(existing, &m) {
 			item.Mutations = append(item.Mutations, record.Mutation{
 				Op: m.Op, Record: equivalent.ID, Field: m.Field, Value: r.idMap.translateValue(m.Value),
 			})
@@ -85,26 +100,20 @@ func fillsUnsetField(existing *record.State, m *record.Mutation) bool {
 		m.Field != identity.FieldActive
 }
 
+// fillsUnusedSet reports whether a mutation adds to a set that the record never had, such as absences or members. A matching name is no
+// reason to give anybody a role, or access to the restricted records that a team already has.
+func fillsUnusedSet(existing *record.State, m *record.Mutation) bool {
+	_, isUsed := existing.Fields[m.Field]
+	return m.Op == record.OpAdd && !isUsed && m.Field != identity.FieldRoles && m.Field != identity.FieldDirectoryGrants &&
+		!identity.IsConfidential(existing)
+}
+
 // onlyMatch returns the single entry of a list, or false if there are none or several.
 func onlyMatch(known []DirectoryEntry) (DirectoryEntry, bool) {
 	if len(known) != 1 {
 		return DirectoryEntry{}, false
 	}
 	return known[0], true
-}
-
-// add maps the line's id to its equivalent existing record, if any. If two lines match the same record, the first wins.
-func (im idMap) add(directory *Directory, read *exportLine) {
-	known, found := findEquivalent(directory, read)
-	if !found || known.ID == read.ID {
-		return
-	}
-	for _, other := range im {
-		if other.ID == known.ID {
-			return
-		}
-	}
-	im[read.ID] = known
 }
 
 // translate replaces the export's ids in the mutations with those of the existing records.
@@ -121,19 +130,30 @@ func (im idMap) translate(mutations []record.Mutation) {
 	}
 }
 
-// translateValue replaces a mapped id in a reference, or in the named parts of a value, with that of the existing record.
+// The length of an id in binary and as text, and the position of the first hyphen in the text.
+const idBinaryBytes, idTextBytes, idHyphen = 16, 36, 8
+
+// translateValue replaces the mapped ids anywhere in a value. Approval rounds, rotas, saved filters and closes each embed ids in their own
+// way, in binary or as text. All ids have the same length, so replacing their bytes keeps every encoding valid.
 func (im idMap) translateValue(value record.Value) record.Value {
-	if known, is := im[value.AsRef()]; is {
-		return record.Ref(known.ID)
+	if len(value) < idBinaryBytes {
+		return value
 	}
-	named, changed := value.AsNamed(), false
-	for name, part := range named {
-		if known, is := im[part.AsRef()]; is {
-			named[name], changed = record.Ref(known.ID), true
+	replace := func(at int, id []byte) { value = slices.Concat(value[:at], id, value[at+len(id):]) }
+	isText := value.AsText() != ""
+	for at := 0; at+idBinaryBytes <= len(value); at++ {
+		if at+idTextBytes <= len(value) && value[at+idHyphen] == '-' {
+			id, err := uuid.ParseBytes(value[at : at+idTextBytes])
+			if known, is := im[id]; err == nil && is {
+				replace(at, []byte(known.ID.String()))
+			}
 		}
-	}
-	if changed {
-		return record.Named(named)
+		if isText {
+			continue
+		}
+		if known, is := im[record.ID(value[at:])]; is {
+			replace(at, known.ID[:])
+		}
 	}
 	return value
 }

@@ -3,6 +3,7 @@ package exchange
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"io"
 	"runtime"
@@ -11,7 +12,6 @@ import (
 	"sync/atomic"
 
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/record"
 )
 
@@ -27,6 +27,10 @@ type ExportReader struct {
 	ahead   []bufferedLine
 	endErr  error // io.EOF, or the error that follows the buffered lines
 	parsers []*fastParser
+
+	importer  Importer
+	survey    exportSurvey
+	keptSites []string // the sites whose records do not go to the importing site
 }
 
 // bufferedLine is a line that was read ahead, with its parsed item.
@@ -48,32 +52,6 @@ func ReadLines(from io.Reader, kinds record.Catalogue, views Views) *ExportReade
 	scanner := bufio.NewScanner(from)
 	scanner.Buffer(make([]byte, 64<<10), lineBytesMax)
 	return &ExportReader{scanner: scanner, kinds: kinds, views: views, seen: map[record.ID]bool{}}
-}
-
-// MapExistingRecords finds the records of the file that already exist under other ids, so that they are merged instead of duplicated.
-// The file must be at its start, and is rewound afterwards.
-func (r *ExportReader) MapExistingRecords(from io.ReadSeeker, directory *Directory) error {
-	r.idMap = idMap{}
-	scanner := bufio.NewScanner(from)
-	scanner.Buffer(make([]byte, 64<<10), lineBytesMax)
-	parser := newFastParser()
-	for scanner.Scan() {
-		raw := scanner.Bytes()
-		if !mayBeMapped(raw) {
-			continue
-		}
-		read, err := parseLine(parser, raw)
-		if err != nil {
-			continue // Next reports it later
-		}
-		if existing, err := r.views.View(read.ID); err != nil {
-			return err
-		} else if existing == nil {
-			r.idMap.add(directory, &read)
-		}
-	}
-	_, err := from.Seek(0, io.SeekStart)
-	return err // Next reports an overlong line later
 }
 
 // Next returns the item for the next line, or io.EOF. It reads and parses a batch of lines when its buffer is empty, and skips a record
@@ -161,8 +139,8 @@ func parseLine(parser *fastParser, raw []byte) (exportLine, error) {
 }
 
 // lineToItem turns one line into an item that creates its record, completes an equivalent existing one, or carries an attachment chunk;
-// existing records and clusterKinds are skipped. A line that is unreadable, of a newer format or an unknown kind, or too large for one edit
-// becomes an item with a Problem. Errors come from the store.
+// existing records and clusterKinds are skipped. A line that is unreadable, of a newer format or an unknown kind becomes an item with a
+// Problem. Errors come from the store.
 func (r *ExportReader) lineToItem(parser *fastParser, number int, raw []byte) (Item, error) {
 	item := Item{Line: number}
 	read, err := parseLine(parser, raw)
@@ -189,9 +167,13 @@ func (r *ExportReader) lineToItem(parser *fastParser, number int, raw []byte) (I
 		)
 		return item, nil
 	}
+	if item.Problem = r.survey.books.refusal(read.Kind); !item.Problem.IsZero() {
+		return item, nil
+	}
+	read.ID = cmp.Or(r.survey.books.renamed[read.ID], read.ID)
 	item.Kind, item.Record, item.Steps, item.IsNew = read.Kind, read.ID, 1, true
-	if read.Space == record.Organisation && kind.Shared {
-		item.Space = record.Organisation
+	if space := read.Space.Unrestricted(); space == record.Organisation && kind.Shared || slices.Contains(r.keptSites, space.Site()) {
+		item.Space = space // the store's router chooses the restricted space
 	}
 	existing, err := r.views.View(read.ID)
 	if err != nil {
@@ -204,23 +186,37 @@ func (r *ExportReader) lineToItem(parser *fastParser, number int, raw []byte) (I
 	if equivalent, mapped := r.idMap[read.ID]; mapped {
 		return item, r.fillMissingFields(&item, kind, &read, equivalent)
 	}
-	if item.Mutations, err = read.mutations(kind); err != nil {
+	if err := r.restore(&item, kind, &read); err != nil {
 		return Item{
 			Line:    number,
 			Problem: i18n.T("exchange.unreadableValue", "The line has a value that cannot be read: {{.detail}}.", "detail", err.Error()),
 		}, nil
 	}
-	r.idMap.translate(item.Mutations)
-	for _, value := range read.Values {
-		if title, ok := value.Value.(string); ok && value.Field == kind.Title {
-			item.Title = title
-		}
-		if number, ok := value.Value.(string); ok && value.Field == record.FieldNumber {
-			item.Number = number
-		}
-	}
-	if len(item.Mutations) > limit.MutationsMax {
-		item.Problem = i18n.T("exchange.tooManyEntries", "The record has too many entries to be imported.")
-	}
 	return item, nil
+}
+
+// restore gives an item the edits that create a line's record. It fails if a value cannot be read.
+func (r *ExportReader) restore(item *Item, kind *record.Kind, line *exportLine) (err error) {
+	r.survey.settleMove(line)
+	r.survey.settleRestriction(line, kind)
+	if item.Mutations, err = line.mutations(kind); err != nil {
+		return err
+	}
+	item.Title, item.Number = line.value(kind.Title).AsText(), line.value(record.FieldNumber).AsText()
+	item.restoreConflicts(line, kind)
+	if r.importer.IsAdministrator { // anybody else's line would be rejected for an earlier status that needs an approval
+		if err := item.restoreHistory(line); err != nil {
+			return err
+		}
+	}
+	item.splitConversation()
+	for _, mutations := range item.edits() {
+		r.idMap.translate(mutations)
+		for i := range mutations {
+			if mutations[i].By == record.BySystem && !r.importer.IsAdministrator {
+				mutations[i].By = record.ID{}
+			}
+		}
+	}
+	return nil
 }

@@ -64,6 +64,12 @@ func (p *fastParser) parse(raw []byte) (l exportLine, ok bool) {
 		case "items":
 			l.Items = parseListMap(p, p.parseItemLine)
 			return 1 << 8
+		case "history":
+			l.History = parseListMap(p, p.parseVersionLine)
+			return 1 << 9
+		case "native":
+			l.Native = p.parseBool()
+			return 1 << 10
 		}
 		return 0
 	})
@@ -110,6 +116,18 @@ func (p *fastParser) parseItemLine() (e itemLine) {
 		return p.originMember(name, &e.origin)
 	})
 	return e
+}
+
+// parseVersionLine parses one earlier value and its origin.
+func (p *fastParser) parseVersionLine() (v versionLine) {
+	p.parseStruct(func(name string) uint {
+		if name == "value" {
+			v.Value = p.parseAny(0)
+			return 1 << 8
+		}
+		return p.originMember(name, &v.origin)
+	})
+	return v
 }
 
 // originMember parses the value of the JSON member name ("by", "at" or "device") into o, which says who wrote a value, when and where. It

@@ -1,8 +1,12 @@
 package exchange
 
 import (
+	"cmp"
 	"slices"
+	"strconv"
 	"strings"
+
+	"github.com/google/uuid"
 
 	"holdfast/backend/engine/record"
 )
@@ -25,17 +29,18 @@ func (d *Directory) noteNumber(state *record.State) {
 // formerNumberSource predicts the numbers that new records will get.
 type formerNumberSource struct {
 	Source
-	kinds   record.Catalogue
-	space   record.Space
-	last    map[numberSeries]int64
-	hasGaps bool
+	kinds      record.Catalogue
+	space      record.Space
+	last       map[numberSeries]int64
+	hasGaps    bool
+	mayReserve bool
 }
 
 // WithFormerNumbers wraps a source so that a record keeps its exported number as a former number, unless it will get the same number
 // again, as predicted from the highest numbers in directory. space is for items that name none. It must wrap every source that rejects
 // items, because rejected items get no number.
 func WithFormerNumbers(source Source, kinds record.Catalogue, space record.Space, directory *Directory) Source {
-	return &formerNumberSource{source, kinds, space, directory.lastNumbers, directory.HasNumberGaps}
+	return &formerNumberSource{source, kinds, space, directory.lastNumbers, directory.HasNumberGaps, directory.MayReserveNumbers}
 }
 
 // Next returns the next item. For a new numbered record it advances the predicted number of its series, and adds the exported number to
@@ -51,7 +56,12 @@ func (s *formerNumberSource) Next() (Item, error) {
 		series.space = item.Space.Unrestricted()
 	}
 	s.last[series]++
-	if item.Number == "" || len(item.Mutations) == 0 || s.keepsNumber(item.Number, kind.Prefix, series) {
+	if item.Number == "" || len(item.Mutations) == 0 {
+		return item, nil
+	}
+	if missing, keeps := s.keepsNumber(item.Number, kind, series); keeps {
+		item.MissingNumbers = int(missing)
+		s.last[series] += missing
 		return item, nil
 	}
 	creation := item.Mutations[0]
@@ -67,11 +77,27 @@ func (s *formerNumberSource) Next() (Item, error) {
 	return item, nil
 }
 
-// keepsNumber reports whether the record being imported is expected to get the same number that it has in the export, such as
-// INC-LYO-00042. It compares the prefix, the site and the counter last predicted for series, the record's kind and space.
-func (s *formerNumberSource) keepsNumber(number, prefix string, series numberSeries) bool {
+// missingNumbersMax bounds the placeholders before one record, so that an excerpt of an export does not create thousands.
+const missingNumbersMax = 1000
+
+// keepsNumber reports whether the record being imported can get the same number that it has in the export, such as INC-LYO-00042, and how
+// many numbers must be reserved first. An export lacks those of the records that are restricted to other teams.
+func (s *formerNumberSource) keepsNumber(number string, kind *record.Kind, series numberSeries) (missing int64, keeps bool) {
+	prefix := kind.Prefix
 	if site := series.space.Site(); site != "" {
 		prefix += "-" + site
 	}
-	return !s.hasGaps && strings.HasPrefix(number, prefix+"-") && record.SequenceNumber(number) == s.last[series]
+	missing = record.SequenceNumber(number) - s.last[series]
+	_, hasPlaceholders := kind.Field(record.FieldRestrictedTo)
+	canReserve := s.mayReserve && hasPlaceholders && missing > 0 && missing <= missingNumbersMax
+	return missing, !s.hasGaps && strings.HasPrefix(number, prefix+"-") && (missing == 0 || canReserve)
+}
+
+// reservations returns the edits that create placeholders for the item's missing numbers, in space unless the item names its own.
+func (i *Item) reservations(space record.Space, author record.ID) (drafts []record.Draft) {
+	for n := range i.MissingNumbers {
+		id := uuid.NewSHA1(i.Record, []byte("missing number "+strconv.Itoa(n)))
+		drafts = append(drafts, record.ReservationDraft(cmp.Or(i.Space, space), author, id, i.Kind))
+	}
+	return drafts
 }

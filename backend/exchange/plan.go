@@ -40,6 +40,10 @@ type Item struct {
 	Kept          []string // labels of the fields that differ in the source but were edited locally
 	LeftOut       []string // labels of the source's values for which the new record's kind has no field
 
+	FollowUps      [][]record.Mutation // further edits that complete a new record; they are stored together with it
+	MissingNumbers int                 // how many numbers to reserve first, so that the record gets its exported one
+	LostConflicts  int                 // how many losing values of sync conflicts are not imported
+
 	RestrictedTo string // the name of the team to which a default restriction will restrict the record; set in a dry run
 
 	Warnings    []Warning
@@ -57,11 +61,24 @@ func (i *Item) addLeftOut(label string) {
 // recordBytesMax leaves room in an edit for the encoding around the values.
 const recordBytesMax = limit.EditBytesMax - limit.MutationsMax*64
 
-// checkSize sets Problem if the record does not fit into one edit.
+// edits returns the mutations of each edit that the item needs.
+func (i *Item) edits() [][]record.Mutation {
+	return append([][]record.Mutation{i.Mutations}, i.FollowUps...)
+}
+
+// valueBytes returns the size of the mutations' values.
+func valueBytes(mutations []record.Mutation) (bytes int) {
+	for n := range mutations {
+		bytes += len(mutations[n].Value)
+	}
+	return bytes
+}
+
+// checkSize sets Problem if one of the item's edits is too large.
 func (i *Item) checkSize() {
-	bytes := 0
-	for n := range i.Mutations {
-		bytes += len(i.Mutations[n].Value)
+	bytes := valueBytes(i.Mutations)
+	for _, mutations := range i.FollowUps {
+		bytes = max(bytes, valueBytes(mutations))
 	}
 	switch {
 	case !i.Problem.IsZero() || !i.Skip.IsZero():
@@ -166,15 +183,17 @@ func (s *Summary) count(item *Item) {
 		}
 		return
 	case !item.Skip.IsZero():
-		s.Skip++
-		reason := item.Skip.String()
-		s.Reasons[reason]++
-		s.ReasonTexts[reason] = item.Skip
+		s.countSkipped(item.Skip)
 		return
 	case item.IsNew:
 		s.Create[item.Kind]++
 	default:
 		s.Change++
+	}
+	for range item.LostConflicts {
+		s.countSkipped(i18n.T(
+			"exchange.conflictNotImported", "A field has an unresolved sync conflict. Only its displayed value is imported.",
+		))
 	}
 	if item.RestrictedTo != "" {
 		s.Restricted[item.RestrictedTo]++
@@ -193,6 +212,14 @@ func (s *Summary) count(item *Item) {
 	if item.Steps > 0 && len(s.Samples) < samplesMax {
 		s.Samples = append(s.Samples, item.Title)
 	}
+}
+
+// countSkipped counts something that is not imported, with its reason.
+func (s *Summary) countSkipped(reason i18n.Text) {
+	english := reason.String()
+	s.Skip++
+	s.Reasons[english]++
+	s.ReasonTexts[english] = reason
 }
 
 // Plan reads the whole source and counts what Run would do, without changing anything. progress receives the number of items done, not
@@ -303,11 +330,18 @@ func (r *runner) add(ctx context.Context, item *Item) error {
 	if r.space == "" {
 		return fault.New(fault.Invalid, "exchange.Run", i18n.T("exchange.siteMissing", "The import needs a site to store the records in."))
 	}
-	r.drafts = append(r.drafts, item.Draft(r.space, r.author))
-	r.pending = append(r.pending, *item)
-	for i := range item.Mutations {
-		r.bytes += len(item.Mutations[i].Value)
+	if item.MissingNumbers > 0 {
+		if err := r.flush(ctx); err != nil { // the store puts reservations at the start of their batch
+			return err
+		}
+		r.drafts = item.reservations(r.space, r.author)
 	}
+	for _, mutations := range item.edits() {
+		part := Item{Space: item.Space, Mutations: mutations}
+		r.drafts = append(r.drafts, part.Draft(r.space, r.author))
+		r.bytes += valueBytes(mutations)
+	}
+	r.pending = append(r.pending, *item)
 	if len(r.drafts) < batchDrafts && r.bytes < batchBytes {
 		return nil
 	}

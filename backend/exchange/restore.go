@@ -1,6 +1,7 @@
 package exchange
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -23,9 +24,13 @@ var opForRule = map[record.Rule]record.Op{
 func (l *exportLine) mutations(kind *record.Kind) ([]record.Mutation, error) {
 	b := restorer{line: l, mutations: make([]record.Mutation, 0, l.maxMutations())}
 	b.add(l.Created, record.Mutation{Op: record.OpCreate, Kind: kind.Name})
+	archival := *cmp.Or(l.Archival, &l.Created)
 	for _, value := range l.Values {
 		op, ok := opForRule[record.Rule(value.Rule)]
-		if !ok || value.Field == record.FieldArchived { // the line's Archived flag covers this
+		if value.Field == record.FieldArchived { // the first release exported the archiving as a value too
+			archival, ok = value.origin, false
+		}
+		if !ok {
 			continue
 		}
 		parsed, err := valueFromJSON(value.Value)
@@ -38,9 +43,37 @@ func (l *exportLine) mutations(kind *record.Kind) ([]record.Mutation, error) {
 		return nil, err
 	}
 	if l.Archived {
-		b.add(l.Created, record.Mutation{Op: record.OpArchive})
+		b.add(archival, record.Mutation{Op: record.OpArchive})
 	}
 	return b.mutations, nil
+}
+
+// value returns the current value of a field, or nil if it is missing or unreadable.
+func (l *exportLine) value(field string) record.Value {
+	for i := range l.Values {
+		if l.Values[i].Field == field {
+			if value, err := valueFromJSON(l.Values[i].Value); err == nil {
+				return value
+			}
+		}
+	}
+	return nil
+}
+
+// team returns the team to which the record is restricted, or zero.
+func (l *exportLine) team() record.ID {
+	return cmp.Or(l.value(record.FieldRestrictedTo).AsRef(), l.Space.Team())
+}
+
+// set replaces the value of a register, in the name of the record's creator.
+func (l *exportLine) set(field string, value record.Value) {
+	l.remove(field)
+	l.Values = append(l.Values, valueLine{field, valueToJSON(value), string(record.RuleRegister), l.Created})
+}
+
+// remove drops the value of a field.
+func (l *exportLine) remove(field string) {
+	l.Values = slices.DeleteFunc(l.Values, func(v valueLine) bool { return v.Field == field })
 }
 
 // maxMutations returns an upper bound on the number of mutations for the record.
@@ -67,7 +100,7 @@ func (r *restorer) add(o origin, m record.Mutation) {
 	if o.At != r.at { // most mutations of a record share one time
 		r.at, r.on = o.At, o.stamp()
 	}
-	m.Record, m.By, m.On = r.line.ID, o.By, r.on
+	m.Record, m.By, m.On = r.line.ID, o.author(), r.on
 	r.mutations = append(r.mutations, m)
 }
 
@@ -83,12 +116,19 @@ func (r *restorer) addCollections() error {
 		}
 	}
 	for _, field := range sortedKeys(r.line.Items) {
+		var previous clock.Stamp
 		for _, item := range r.line.Items[field] {
 			value, err := valueFromJSON(item.Value)
 			if err != nil {
 				return err
 			}
 			r.add(item.origin, record.Mutation{Op: record.OpAppend, Field: field, Item: item.ID, Value: value})
+			// Exported times end at the millisecond, so the stamp's counter has to keep the order within one.
+			m := &r.mutations[len(r.mutations)-1]
+			if previous != 0 && m.On.Time().Equal(previous.Time()) {
+				m.On = previous + 1
+			}
+			previous = m.On
 		}
 	}
 	for _, field := range sortedKeys(r.line.Sums) {

@@ -38,7 +38,7 @@ func contextualFields(header []string, kind *record.Kind, fields map[string]stri
 }
 
 // personNameFields returns corrections to fields, which maps the headings of a table of people to fields. First and last name columns
-// supply the name if no column has all of it. Beside a name column, "Title" is a job title and maps to "", so it is not imported.
+// supply the name if no column has all of it. Beside a name column, "Title" is the job title, unless another column holds that.
 func personNameFields(header []string, fields map[string]string) map[string]string {
 	found := map[string]string{}
 	isTitle := func(heading string) bool { return vocabulary.Normalise(heading) == "title" }
@@ -49,7 +49,10 @@ func personNameFields(header []string, fields map[string]string) map[string]stri
 	for _, heading := range header {
 		switch {
 		case isTitle(heading) && (hasWhole || hasParts):
-			found[heading] = ""
+			found[heading] = identity.FieldJobTitle
+			if slices.ContainsFunc(header, func(other string) bool { return other != heading && fields[other] == identity.FieldJobTitle }) {
+				found[heading] = ""
+			}
 		case vocabulary.IsNamePart(heading) && !hasWhole:
 			found[heading] = identity.FieldTitle
 		}

@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/finance"
+	"holdfast/backend/itsm/governance"
 	"holdfast/backend/itsm/ticket"
 )
 
@@ -183,8 +184,9 @@ func isKnownByName(kind *record.Kind) bool {
 
 // IsImportable reports whether a table can be imported as records of the kind: it has a title field and is not one of clusterKinds.
 func IsImportable(kind *record.Kind) bool {
-	isClose := kind.Name == finance.KindClose || kind.Name == finance.KindStatement // a table cannot hold their content
-	return !slices.Contains(clusterKinds, kind.Name) && kind.Title != "" && !isClose
+	// A table cannot hold the content of these.
+	opaque := []string{finance.KindClose, finance.KindStatement, governance.KindPrivacyRequest, governance.KindPrivacyTask}
+	return !slices.Contains(clusterKinds, kind.Name) && kind.Title != "" && !slices.Contains(opaque, kind.Name)
 }
 
 // canImportField reports whether a column can be mapped to the named field of the kind.

@@ -84,6 +84,9 @@ func suggestKinds(header []string, fits []kindFit) []string {
 	if len(candidates) == 1 {
 		return candidates
 	}
+	if (len(candidates) == 0 || slices.Contains(candidates, identity.Person)) && isStaffList(header, fits) {
+		return []string{identity.Person}
+	}
 	named := slices.DeleteFunc(slices.Clone(fits), func(fit kindFit) bool { return !fit.hasName })
 	if len(candidates) == 0 {
 		if kind := evidentKind(fits, named); kind != "" {
@@ -96,6 +99,24 @@ func suggestKinds(header []string, fits []kindFit) []string {
 		}
 	}
 	return candidates
+}
+
+// isStaffList reports whether a table lists people although it may have no logins or contact details.
+func isStaffList(header []string, fits []kindFit) bool {
+	person, device := fitOf(fits, identity.Person), fitOf(fits, asset.Asset)
+	fitsWhole := len(header) > 1 && len(person.fields) == len(header)
+	employed := person.mapsAnyOf(identity.FieldDepartment, identity.FieldEmployeeNumber)
+	switch {
+	case !person.hasName || device.mapsAnyOf(asset.FieldModel, asset.FieldManufacturer):
+		return false
+	case fitOf(fits, ticket.Incident).hasName: // "Title" may be a job title, but tickets have names and departments too
+		return fitsWhole && employed && person.mapsAnyOf(identity.FieldJobTitle)
+	case fitOf(fits, governance.KindGrant).mapsAnyOf(governance.FieldRight),
+		fitOf(fits, governance.KindRisk).mapsAnyOf(governance.FieldImpact):
+		return false
+	}
+	namesOnlyPeople := !device.hasName && !fitOf(fits, supplier.Supplier).hasName // a heading such as "Employee"
+	return fitsWhole || employed || namesOnlyPeople || person.mapsAnyOf(identity.FieldJobTitle, identity.FieldSuperior)
 }
 
 // evidentKind returns the kind that the mapped fields leave no doubt about, or "". A name alone is no evidence of a person. named holds

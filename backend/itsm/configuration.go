@@ -6,7 +6,10 @@ import (
 
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/change"
+	"holdfast/backend/itsm/change/release"
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/approval"
 )
@@ -20,11 +23,13 @@ var configSchema = sync.OnceValue(buildConfigSchema)
 // all areas.
 func buildConfigSchema() *config.Schema {
 	kinds := slices.DeleteFunc(slices.Clone(Kinds()), func(kind record.Kind) bool { return kind.Name == desk.Repository })
+	changeManagers := config.ApproverPeers{Role: change.ManagerRole, Permission: policy.CABApprove}
 	schema := &config.Schema{
 		Kinds:                kinds,
 		Workflows:            Workflows(),
 		Metrics:              Metrics(),
 		Actions:              desk.Actions(kinds),
+		ApproverPeers:        map[string]config.ApproverPeers{change.Change: changeManagers, release.Release: changeManagers},
 		DefaultApprovals:     map[string]func() *approval.Policy{},
 		DefaultTicketKind:    ticket.Incident,
 		DefaultRecurringKind: ticket.Request,

@@ -10,7 +10,7 @@ write_image_layer() {
   install -D -m 755 "$1" "$tree/usr/bin/holdfast"
   install -D -m 644 -t "$tree/usr/share/doc/holdfast" "$2"
   install -D -m 644 -t "$tree/usr/share/doc/ca-certificates" /usr/share/doc/ca-certificates/copyright
-  install -D -m 644 -t "$tree/etc/holdfast" app/daemon/node.yaml
+  install -D -m 644 -t "$tree/etc/holdfast" app/node/daemon/node.yaml
   # The build machine's own bundle may include private authorities, so only Mozilla's are used.
   awk 1 /usr/share/ca-certificates/mozilla/*.crt | install -D -m 644 /dev/stdin "$tree/etc/ssl/certs/ca-certificates.crt"
   echo "holdfast:x:$image_user:$image_user::/var/lib/holdfast:/sbin/nologin" | install -m 644 /dev/stdin "$tree/etc/passwd"

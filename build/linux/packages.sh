@@ -42,7 +42,7 @@ build_node_package() {
   install -D -m 644 -t "$tree/lib/systemd/system" build/linux/node/holdfast.service
   install -D -m 644 build/linux/node/sysusers.conf "$tree/usr/lib/sysusers.d/holdfast.conf"
   install -D -m 644 build/linux/node/tmpfiles.conf "$tree/usr/lib/tmpfiles.d/holdfast.conf"
-  install -D -m 644 -t "$tree/etc/holdfast" app/daemon/node.yaml
+  install -D -m 644 -t "$tree/etc/holdfast" app/node/daemon/node.yaml
   install -D -m 755 -t "$tree/DEBIAN" build/linux/node/{postinst,prerm,postrm}
   echo /etc/holdfast/node.yaml >"$tree/DEBIAN/conffiles"
   cat >"$tree/DEBIAN/control" <<CONTROL

@@ -1,6 +1,6 @@
 import { Exchange } from './pages/exchange';
 import { FirstRun } from './pages/firstRun';
-import { incidentLog } from './support/data';
+import { writeIncidentLog } from './support/data';
 import { Gallery } from './support/gallery';
 import {
   showPath,
@@ -31,12 +31,14 @@ journey('screenshots of the first run and of empty screens', async ({ world }) =
   ]);
   await new FirstRun(page).goOn();
   await frame.goTo('Import & export');
-  await new Exchange(page).check(incidentLog.path);
+  await new Exchange(page).check(writeIncidentLog(world.folder));
   await new Gallery(page, world.folder).take(emptySiteScreenshots);
 });
 
 journey('screenshots of every screen', async ({ world }) => {
-  const a = await world.site('A', { starter: true, sample: true }, (device) => device.importLog(incidentLog.path));
+  const a = await world.site('A', { starter: true, sample: true }, (device) =>
+    device.importLog(writeIncidentLog(world.folder)),
+  );
   const b = await world.fresh('B');
   await new FirstRun(b.page).join(await a.device.invite(), 'Blaise Pascal', 'Laptop of Blaise');
   const [ticket, conflict] = (

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/testtier"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
 	"holdfast/sync/bundle"
@@ -35,8 +36,8 @@ func smallBundle(t testing.TB) (raw []byte, a, b *device) {
 // refusals are the codes that a part that is not as it was written may be refused with.
 var refusals = []fault.Code{bundle.Altered, bundle.Truncated, bundle.NotABundle, fault.NewerFormat}
 
-//holdfast:slow
 func TestFlippedBitsInEveryByteAndEveryCutAreRefused(t *testing.T) {
+	testtier.Slow(t)
 	raw, _, b := smallBundle(t)
 	if _, err := bundle.Check(t.Context(), bytes.NewReader(raw)); err != nil {
 		t.Fatal(err)
@@ -257,9 +258,8 @@ func FuzzInside(f *testing.F) {
 }
 
 // A bundle is written and read in bounded memory, however large it is.
-//
-//holdfast:slow
 func TestMemoryDoesNotGrowWithTheBundle(t *testing.T) {
+	testtier.Slow(t)
 	w := newWorld(t)
 	a, b := w.add("Ana", enrol.Desktop, "LYO"), w.add("Ben", enrol.Desktop, "LYO")
 	const files, size = 6, 16 << 20

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"holdfast/backend/core/testtier"
 	"holdfast/sync/bundle"
 	"holdfast/sync/enrol"
 )
@@ -66,8 +67,8 @@ func TestADesktopsSnapshotDeliversNoCommitsThatCannotBeVerified(t *testing.T) {
 	}
 }
 
-//holdfast:slow
 func TestAReturnBundleHelpsADesktopThatIsBehindTheSnapshotsCommits(t *testing.T) {
+	testtier.Slow(t)
 	w := newWorld(t)
 	writer, reader := w.add("Ana", enrol.Desktop, "LYO"), w.add("Ben", enrol.Desktop, "LYO")
 	writer.commitEdits(2)

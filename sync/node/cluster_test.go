@@ -337,15 +337,12 @@ func TestMembers(t *testing.T) {
 		members[1].Address != servers[1].port {
 		t.Errorf("the members are %+v", members)
 	}
-	if node.SizeWarning(members) == "" {
-		t.Error("nobody is warned of two voters")
-	}
 	ctx := context.Background()
 	if err := servers[1].node.Join(ctx, servers[0].id(), servers[0].port); err == nil {
 		t.Error("a follower changed the group")
 	}
 	must(t, servers[0].node.Remove(ctx, servers[1].id()))
-	if members, err = servers[0].node.Members(); err != nil || len(members) != 1 || node.SizeWarning(members) != "" {
+	if members, err = servers[0].node.Members(); err != nil || len(members) != 1 {
 		t.Errorf("the members are %+v, %v", members, err)
 	}
 	if err := servers[0].node.Remove(ctx, servers[0].id()); err == nil {

@@ -14,6 +14,9 @@ const dependencyWaitMax = 10 * time.Second
 // starts and limits the wait. Edits travel device by device, so a transition can arrive before the transition or vote that it follows,
 // and would then be parked. Plain values need not wait, because they merge the same in any order.
 func (b *entryBuilder) awaitsDependency(e *record.Edit) bool {
+	if e.IsEffect() && e.First.Incarnation != e.ID.Incarnation && b.input.AwaitsFirst != nil && b.input.AwaitsFirst(e.First) {
+		return true
+	}
 	if b.input.Awaits == nil {
 		return false
 	}

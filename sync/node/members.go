@@ -72,23 +72,6 @@ func (n *Node) Members() ([]Member, error) {
 	return members, nil
 }
 
-// SizeWarning returns a warning for users if the number of voters is even, or "".
-func SizeWarning(members []Member) string {
-	voters := 0
-	for _, m := range members {
-		if m.Voter {
-			voters++
-		}
-	}
-	switch {
-	case voters == 2:
-		return "Two voting nodes are no safer than one: if either fails, no edits can be committed until it is back. Add a third."
-	case voters > 0 && voters%2 == 0:
-		return "An even number of voting nodes tolerates no more failures than one node fewer. Add or remove a node."
-	}
-	return ""
-}
-
 // Join adds the node at address ("host:port") as a non-voter. Only the leader can do it. Adding an existing member changes its address.
 func (n *Node) Join(ctx context.Context, device record.DeviceID, address string) error {
 	if n.Embedded() {

@@ -79,6 +79,9 @@ func (p *pipeline) planInput(now clock.Stamp) PlanInput {
 		Awaits: func(next record.EditID) bool {
 			return !st.HasCommitsElsewhere(p.space, next.Incarnation) && p.dependencies.shouldWait(next, time.Now())
 		},
+		AwaitsFirst: func(first record.EditID) bool {
+			return !st.IsDecided(first) && p.dependencies.shouldWait(first, time.Now())
+		},
 	}
 	if p.isolating > 0 {
 		s.EditsMax = 1

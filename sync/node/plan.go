@@ -69,6 +69,8 @@ type PlanInput struct {
 	// Awaits reports whether transitions and log entries of other devices should still wait for an incarnation's next edit. Nil means
 	// that they never wait.
 	Awaits func(next record.EditID) bool
+	// AwaitsFirst reports whether an effect should still wait for the first edit of its action, which is in another space. It may be nil.
+	AwaitsFirst func(first record.EditID) bool
 	// EditsMax bounds the entry's edits; 0 is limit.EntryEdits.
 	EditsMax int
 }

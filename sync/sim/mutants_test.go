@@ -49,7 +49,7 @@ var mutants = []mutant{
 	{
 		"the comment of a parked edit is lost",
 		"backend/engine/record/decision.go",
-		"\t\tif m.Op == OpAppend {\n\t\t\tp.applyFieldMutation(s, m)\n\t\t} else {",
+		"\t\tif m.Op == OpAppend {\n\t\t\tp.applyFieldMutation(s, withKeptFields(*m, e.edit.Mutations))\n\t\t} else {",
 		"\t\tif m.Op == OpAppend {\n\t\t\tcontinue\n\t\t} else {",
 	},
 	{

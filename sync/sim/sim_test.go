@@ -13,7 +13,7 @@ import (
 )
 
 var (
-	seeds     = flag.Int("seeds", 16, "how many seeds to run")
+	seeds     = flag.Int("seeds", 20, "how many seeds to run")
 	stepCount = flag.Int("steps", 250, "how many steps each seed runs")
 	first     = flag.Uint64("first", 1, "the first of the seeds")
 	twice     = flag.Int("twice", 6, "how many seeds to run twice, to see that a seed always runs the same way")

@@ -66,11 +66,12 @@ func (d *Dialer) connect(ctx context.Context, address string) (net.Conn, error) 
 // handshake performs the TLS handshake and the greeting on a dialled connection.
 func (d *Dialer) handshake(ctx context.Context, raw net.Conn, protocol string, expect record.DeviceID) (*Conn, error) {
 	defer interruptOnCancel(ctx, raw)()
+	own := handshakeClock{d.Wall, d.Wall()}
 	secured := tls.Client(raw, dialConfig(d.Credentials, protocol, expect))
 	if err := secured.HandshakeContext(ctx); err != nil {
 		return nil, err
 	}
-	peer, err := greetPeer(secured, d.Credentials, d.Wall(), d.EntryFormat)
+	peer, err := greetPeer(secured, d.Credentials, own, d.EntryFormat)
 	if err != nil {
 		return nil, err
 	}
@@ -80,12 +81,12 @@ func (d *Dialer) handshake(ctx context.Context, raw net.Conn, protocol string, e
 // greetPeer exchanges greetings with a peer whose certificate the TLS handshake has verified, and returns the peer. It fails if the
 // clocks differ too much or either side rejects the other, as when it is revoked or expired. entryFormat, the newest Raft entry format
 // that this program reads, is only announced to the peer.
-func greetPeer(secured *tls.Conn, credentials *enrol.Credentials, now time.Time, entryFormat uint64) (Peer, error) {
+func greetPeer(secured *tls.Conn, credentials *enrol.Credentials, own handshakeClock, entryFormat uint64) (Peer, error) {
 	identity, err := verifyPeer(credentials, secured.ConnectionState().PeerCertificates)
 	if err != nil {
 		return Peer{}, err
 	}
-	return greet(secured, identity, now, entryFormat, checkPeerAllowed(credentials, identity, now))
+	return greet(secured, identity, own, entryFormat, checkPeerAllowed(credentials, identity, own.wall()))
 }
 
 // interruptOnCancel makes blocked calls on conn fail when ctx ends. The returned function undoes that and clears the deadline.

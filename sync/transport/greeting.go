@@ -5,6 +5,7 @@ import (
 	"io"
 	"time"
 
+	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
@@ -24,10 +25,26 @@ type greeting struct {
 
 const greetingBytesMax = 1024
 
+// handshakeClock is this device's clock, with its reading from before the TLS handshake.
+type handshakeClock struct {
+	wall  clock.Wall
+	began time.Time
+}
+
+// skewOf returns how far a time that the peer read during the handshake lies outside it. A laptop may sleep between two readings, and
+// taking that for skew would misdate all its edits until the next connection.
+func (c handshakeClock) skewOf(peerTime time.Time) time.Duration {
+	if ahead := peerTime.Sub(c.wall()); ahead >= 0 {
+		return ahead
+	}
+	return min(peerTime.Sub(c.began), 0)
+}
+
 // greet exchanges greetings, the first message after the TLS handshake, and returns the peer with its clock skew and entry format.
 // entryFormat is the newest Raft entry format that this program reads. refusal, if not nil, is this side's reason to reject the peer
 // and is sent to it. A wrong clock is reported before either side's refusal, because it makes valid certificates look expired.
-func greet(conn io.ReadWriter, peer enrol.Identity, now time.Time, entryFormat uint64, refusal error) (Peer, error) {
+func greet(conn io.ReadWriter, peer enrol.Identity, own handshakeClock, entryFormat uint64, refusal error) (Peer, error) {
+	now := own.wall()
 	mine := greeting{Millis: now.UnixMilli(), EntryFormat: entryFormat}
 	if refusal != nil {
 		mine.Code, mine.Sentence = fault.CodeOf(refusal), fault.SentenceOf(refusal)
@@ -40,8 +57,8 @@ func greet(conn io.ReadWriter, peer enrol.Identity, now time.Time, entryFormat u
 	if err := receiveGreeting(conn, &theirs); err != nil {
 		return Peer{}, firstError(refusal, err)
 	}
-	clock := time.UnixMilli(theirs.Millis)
-	if err := firstError(enrol.CompareClocks(now, clock), refusal); err != nil {
+	peerTime := time.UnixMilli(theirs.Millis)
+	if err := firstError(enrol.CompareClocks(now, peerTime), refusal); err != nil {
 		return Peer{}, err
 	}
 	if theirs.Code == enrol.WipeAsked && peer.Role != enrol.Node {
@@ -50,7 +67,7 @@ func greet(conn io.ReadWriter, peer enrol.Identity, now time.Time, entryFormat u
 	if theirs.Code != "" {
 		return Peer{}, fault.New(theirs.Code, "transport.peer", enrol.RefusalMessage(theirs.Code, theirs.Sentence))
 	}
-	return Peer{Identity: peer, Skew: clock.Sub(now).Round(time.Second), EntryFormat: max(theirs.EntryFormat, 1)}, nil
+	return Peer{Identity: peer, Skew: own.skewOf(peerTime).Round(time.Second), EntryFormat: max(theirs.EntryFormat, 1)}, nil
 }
 
 // firstError returns first, or second if first is nil.

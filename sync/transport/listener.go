@@ -207,6 +207,7 @@ func (l *Listener) handleConn(ctx context.Context, tracked *trackedConn) {
 // greetings and returns a *Conn. It tells the limiter which device, if any, has connected.
 func (l *Listener) handshake(ctx context.Context, tracked *trackedConn) (net.Conn, string, error) {
 	defer interruptOnCancel(ctx, tracked)()
+	own := handshakeClock{l.config.Wall, l.config.Wall()}
 	secured := tls.Server(tracked, &tls.Config{MinVersion: tls.VersionTLS13, GetConfigForClient: l.configFor})
 	if err := secured.HandshakeContext(ctx); err != nil {
 		return nil, "", err
@@ -218,7 +219,7 @@ func (l *Listener) handshake(ctx context.Context, tracked *trackedConn) (net.Con
 	if !isPeerProtocol(protocol) {
 		return secured, protocol, tracked.identify(record.DeviceID{})
 	}
-	peer, err := greetPeer(secured, l.config.Credentials, l.config.Wall(), l.config.EntryFormat)
+	peer, err := greetPeer(secured, l.config.Credentials, own, l.config.EntryFormat)
 	if err != nil {
 		return nil, "", err
 	}

@@ -212,6 +212,23 @@ func TestSmallClockSkewIsReportedNotRefused(t *testing.T) {
 	}
 }
 
+func TestTimeThatPassesDuringAHandshakeIsNoSkew(t *testing.T) {
+	var readings atomic.Int64
+	shared := func() time.Time { return time.Now().Add(time.Duration(readings.Add(1)) * 10 * time.Minute) }
+	cluster := enroltest.New(t)
+	l := listen(t, cluster.Node(t, "node", "LYO"), func(c *transport.Config) { c.Wall = shared })
+	peers := echo(t, l, transport.Session)
+	d := &transport.Dialer{Credentials: cluster.Desktop(t, "laptop", "LYO"), Wall: shared}
+	conn, err := d.Dial(t.Context(), l.Addresses()[0], transport.Session, record.DeviceID{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer conn.Close()
+	if peer := <-peers; peer.Skew != 0 || conn.Peer().Skew != 0 {
+		t.Fatalf("two devices with one clock measure skews of %v and %v", peer.Skew, conn.Peer().Skew)
+	}
+}
+
 func TestCertificatesChangeWithoutARestart(t *testing.T) {
 	cluster := enroltest.New(t)
 	start := time.Now()

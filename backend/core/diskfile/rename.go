@@ -14,18 +14,18 @@ func Rename(from, to string) error {
 	if runtime.GOOS != "windows" {
 		return os.Rename(from, to)
 	}
-	return retryWhileLocked(time.Sleep, func() error { return os.Rename(from, to) })
+	return retryWhile(isLockedOnWindows, time.Sleep, func() error { return os.Rename(from, to) })
 }
 
 // pauseMax is the longest pause between two attempts. All pauses together take twice as long.
 const pauseMax = 1024 * time.Millisecond
 
-// retryWhileLocked retries try with exponential backoff while another Windows process has the file locked. It gives up after about two
-// seconds and returns the last error.
-func retryWhileLocked(wait func(time.Duration), try func() error) error {
+// retryWhile repeats try with exponential backoff while its error is temporary. It gives up after about two seconds and returns the last
+// error.
+func retryWhile(isTemporary func(error) bool, wait func(time.Duration), try func() error) error {
 	for pause := time.Millisecond; ; pause *= 2 {
 		err := try()
-		if !isLockedOnWindows(err) || pause > pauseMax {
+		if !isTemporary(err) || pause > pauseMax {
 			return err
 		}
 		wait(pause)

@@ -24,7 +24,7 @@ func TestRenameOfALockedFileIsRetried(t *testing.T) {
 		{"nothing there", []error{refusal(2)}, 1, true, 0},
 	} {
 		tries, waited := 0, time.Duration(0)
-		err := retryWhileLocked(func(pause time.Duration) { waited += pause }, func() error {
+		err := retryWhile(isLockedOnWindows, func(pause time.Duration) { waited += pause }, func() error {
 			tries++
 			return c.answers[min(tries, len(c.answers))-1]
 		})

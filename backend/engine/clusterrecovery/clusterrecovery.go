@@ -8,6 +8,7 @@ import (
 
 	"github.com/google/uuid"
 
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 )
 
@@ -76,6 +77,7 @@ func Kinds() []record.Kind {
 			{Name: FieldRecipient, Label: "Backup encryption key", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldCovered, Label: "Covered by backups", Rule: record.RuleSet, Type: record.TypeText},
 			{Name: FieldMetricsToken, Label: "Metrics token", Rule: record.RuleRegister, Type: record.TypeText},
+			identity.UseTrackedField(),
 		},
 	}}
 }

@@ -53,6 +53,9 @@ func (s *Schema) EditAccess(tree Tree, edit func(Access) (Access, error)) (Tree,
 	if after.Duties != before.Duties {
 		duties := files.content(FileDuties)
 		duties["change_approval"], duties["access_grants"] = after.Duties.ChangeApproval, after.Duties.AccessGrants
+		if after.Duties.SharedApprover != before.Duties.SharedApprover {
+			duties["shared_approver"] = after.Duties.SharedApprover
+		}
 		changed[FileDuties] = true
 	}
 	if after.Exports != before.Exports {

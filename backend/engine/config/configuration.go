@@ -180,7 +180,7 @@ func (c *Configuration) Kinds() record.Catalogue {
 }
 
 // Choices returns the values that people can choose in a field of a kind, in display order, or nil if the field takes any text. It also
-// returns nil for the status of a kind whose workflow no file defines.
+// returns nil for the status of a kind that uses its built-in workflow unchanged.
 func (c *Configuration) Choices(kind, field string) []Choice {
 	if choices := c.fixedChoices(kind, field); len(choices) > 0 {
 		return choices
@@ -223,7 +223,7 @@ func (c *Configuration) fixedChoices(kind, field string) []Choice {
 	return choices
 }
 
-// stateChoices returns the states of a kind's configured workflow as choices, or nil if no file defines that workflow.
+// stateChoices returns the states of a kind's configured workflow as choices, or nil if it uses the built-in one unchanged.
 func (c *Configuration) stateChoices(kind string) []Choice {
 	machine, known := c.Workflows[kind]
 	if !known {

@@ -72,6 +72,7 @@ func (s *Schema) Check(tree Tree) (loaded *Configuration, problems, notices []Pr
 	l.loadEach(filesMapping, l.loadMapping)
 	l.loadEach(filesRunbook, l.loadRunbook)
 	l.loadSections(StageLast)
+	l.addPeersToDefaultWorkflows()
 	tree.sortAndSuggest(l.problems)
 	tree.sortAndSuggest(l.config.Notices)
 	if len(l.problems) > 0 {
@@ -335,7 +336,7 @@ func (l *Loader) LoadWorkflow(kind, file string) {
 	if d.addFindings(workflow.Check(content)...); len(d.problems) > 0 {
 		return
 	}
-	loaded, err := workflow.New(content)
+	loaded, err := workflow.New(l.withPeers(content))
 	d.AddError("states", err)
 	l.config.Workflows[kind] = loaded
 }

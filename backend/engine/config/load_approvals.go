@@ -57,7 +57,11 @@ func (l *Loader) applyDefaultApprovals() {
 		if l.config.Approvals == nil {
 			l.config.Approvals = map[string]*approval.Policy{}
 		}
-		l.config.Approvals[kind] = newPolicy()
+		policy := newPolicy()
+		for i, group := range policy.Groups {
+			policy.Groups[i].PeerRoles = l.peersOf(kind, group.Role)
+		}
+		l.config.Approvals[kind] = policy
 	}
 }
 

@@ -9,6 +9,7 @@ func dutiesShape() Shape {
 	return Object("",
 		Optional("change_approval", Flag("the implementer of a change is not its only approver")),
 		Optional("access_grants", Flag("nobody approves or records their own access grant")),
+		Optional("shared_approver", Flag("one person may approve for several approver groups")),
 	)
 }
 

@@ -107,6 +107,34 @@ func (r *Repository) Unpack(ctx context.Context, pack []byte) error {
 	return nil
 }
 
+// CheckComplete fails with fault.Invalid unless a pack holds commit, and a device that has only base and its history can unpack it. Unpack
+// also accepts references to what only this device has, such as its draft.
+func (r *Repository) CheckComplete(pack []byte, base, commit Hash) error {
+	objects, order, err := readPack(pack)
+	if err != nil {
+		return err
+	}
+	if objects[commit.object()].kind != plumbing.CommitObject || commit.object().String() != string(commit) {
+		return invalidPackError("The pack lacks its commit.")
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	shared, err := revlist.Objects(r.storage(), []plumbing.Hash{base.object()}, nil)
+	if err != nil {
+		return wrapCorrupt(err, "config.CheckComplete")
+	}
+	available := map[plumbing.Hash]bool{}
+	for _, hash := range slices.Concat(shared, order) {
+		available[hash] = true
+	}
+	for _, o := range objects {
+		if slices.ContainsFunc(o.links, func(l link) bool { return !available[l.hash] }) {
+			return invalidPackError("The pack depends on an object that was never published.")
+		}
+	}
+	return nil
+}
+
 // readPack reads all objects of a pack. It also returns their hashes in dependency order.
 func readPack(pack []byte) (map[plumbing.Hash]packObject, []plumbing.Hash, error) {
 	const header, trailer = 12, sha1.Size

@@ -77,10 +77,16 @@ func readVerifiedLinks(s *objectStore, from link) ([]link, error) {
 }
 
 // Repair makes the repository readable and writable again by setting aside damaged pack files and a damaged packed-refs file, which
-// only native git creates. Damaged loose objects are replaced when Commit or Unpack writes them again.
+// only native git creates. Damaged loose objects are replaced when Commit or Unpack writes them again. It fails and changes nothing while
+// a file is inaccessible, because that file may be intact.
 func (r *Repository) Repair() error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	for _, folder := range []string{r.dir, r.backupFolder()} {
+		if err := diskfile.CheckAccess(folder, os.O_RDONLY, "*", "*/*", "*/*/*"); err != nil {
+			return err
+		}
+	}
 	packs, err := filepath.Glob(filepath.Join(r.dir, "objects", "pack", "pack-*.pack"))
 	if err != nil {
 		return fault.Wrap(

@@ -20,6 +20,8 @@ type Schema struct {
 	Workflows []workflow.Definition
 	// Actions are what roles may grant in addition to policy.Actions.
 	Actions []policy.Action
+	// ApproverPeers says, by kind, which further roles approve a record.
+	ApproverPeers map[string]ApproverPeers
 	// DefaultApprovals says, by kind, who approves a record unless a file says otherwise.
 	DefaultApprovals map[string]func() *approval.Policy
 	// DefaultTicketKind is the kind against which import mappings, and canned responses that name no kind, are validated.

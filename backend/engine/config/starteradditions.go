@@ -6,8 +6,6 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/goccy/go-yaml"
-
 	"holdfast/backend/core/i18n"
 )
 
@@ -15,9 +13,9 @@ import (
 // and SLAs, are deliberately not among them.
 var extensibleFolders = []string{"forms", "templates", "templates/kinds", "replies", "macros", "classes", "runbooks"}
 
-// StarterAdditions returns what the current starter configuration has and a tree lacks: new files in extensibleFolders, and roles.yaml
-// extended by the missing roles. It changes nothing that exists, and leaves out files that would not be valid in this tree. The files are
-// in the language that the tree started with.
+// StarterAdditions returns what the current starter configuration has and a tree lacks: new files in extensibleFolders, and the roles
+// as policy.Policy.WithStarterRoles updates them. It changes no other file, and leaves out those that would not be valid in this tree. The
+// files are in the language that the tree started with.
 func (s *Schema) StarterAdditions(tree Tree) (Tree, error) {
 	starter, err := StarterIn(languageOf(tree))
 	if err != nil {
@@ -29,8 +27,14 @@ func (s *Schema) StarterAdditions(tree Tree) (Tree, error) {
 			additions[file] = text
 		}
 	}
-	if roles := s.withNewRoles(tree[fileRoles], starter[fileRoles]); roles != tree[fileRoles] {
-		additions[fileRoles] = roles
+	first, err := FirstCommit()
+	if err != nil {
+		return nil, err
+	}
+	for file, text := range s.withStarterRoles(tree, starter, first) {
+		if text != tree[file] {
+			additions[file] = text
+		}
 	}
 	for len(additions) > 0 {
 		_, problems := s.Load(tree.with(additions))
@@ -91,39 +95,13 @@ func (t Tree) with(others Tree) Tree {
 	return both
 }
 
-// withNewRoles appends the starter's roles that a roles file lacks. It returns the text unchanged if it cannot be read or rewritten.
-func (s *Schema) withNewRoles(text, starter string) string {
-	own, ownRoles := parseRoles(text)
-	_, offered := parseRoles(starter)
-	if own == nil {
-		return text
-	}
-	known := map[any]bool{}
-	for _, role := range ownRoles {
-		known[roleKey(role)] = true
-	}
-	missing := slices.DeleteFunc(offered, func(role any) bool { return known[roleKey(role)] })
-	if len(missing) == 0 {
-		return text
-	}
-	own["roles"] = append(ownRoles, missing...)
-	if written, err := Rewrite(text, own, s.shapeOf(fileRoles)); err == nil {
-		return written
-	}
-	return text
-}
-
-// parseRoles returns a roles file as a map, and its list of roles. Both are nil if it is not valid YAML.
-func parseRoles(text string) (file map[string]any, roles []any) {
-	if yaml.Unmarshal([]byte(text), &file) != nil {
-		return nil, nil
-	}
-	roles, _ = file["roles"].([]any)
-	return file, roles
-}
-
-// roleKey returns the entry "key" of a role that was decoded from YAML, or nil.
-func roleKey(role any) any {
-	named, _ := role.(map[string]any)
-	return named["key"]
+// withStarterRoles returns a copy of a tree with its roles brought up to date, or nil if they have errors or cannot be rewritten.
+func (s *Schema) withStarterRoles(tree, starter, first Tree) Tree {
+	offered, _ := s.LoadAccess(starter)
+	original, _ := s.LoadAccess(first)
+	updated, _ := s.EditAccess(tree, func(access Access) (_ Access, err error) {
+		access.Policy, err = access.Policy.WithStarterRoles(offered.Policy, original.Policy)
+		return access, err
+	})
+	return updated
 }

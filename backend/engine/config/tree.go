@@ -79,7 +79,7 @@ func readBlobs(s *objectStore, commit Hash) (blobs, error) {
 	defer walker.Close()
 	for {
 		path, entry, err := walker.Next()
-		if errors.Is(err, io.EOF) {
+		if errors.Is(err, io.EOF) && path == "" { // with a path, go-git means that it could not read that folder
 			return files, nil
 		}
 		if err != nil {

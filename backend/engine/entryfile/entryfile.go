@@ -54,7 +54,9 @@ type entry struct {
 // entry that lists it or arrived with it. An entry without a list also gets the files of its author that its text embeds or, for a reply
 // that was not imported or moved, names. Retracted replies get no files, and no reply gets a file that a note had first. The
 // description also gets the files that it embeds, except those of notes.
-func Of(state *record.State) *Index {
+func Of(state *record.State) *Index { return indexOf(state, entriesOf(state)) }
+
+func indexOf(state *record.State, entries []entry) *Index {
 	x := &Index{
 		files: attachment.Of(state), byEntry: map[record.ID][]attachment.File{},
 		public: map[record.ID]bool{}, namedInNote: map[record.ID]bool{},
@@ -67,7 +69,7 @@ func Of(state *record.State) *Index {
 			x.assign(state.ID, f, false)
 		}
 	}
-	for _, e := range entriesOf(state) {
+	for _, e := range entries {
 		ids, hasList := listedIDs(e.Value)
 		text, _ := trait.SplitComment(e.Value)
 		var named []record.ID
@@ -94,20 +96,33 @@ func Of(state *record.State) *Index {
 	return x
 }
 
-// entriesOf returns the notes, and the replies that were not retracted, oldest first.
+// entriesOf returns the notes, and the replies that were not retracted, oldest first. It skips a record without files.
 func entriesOf(state *record.State) (entries []entry) {
+	if len(state.Fields[attachment.Field].Items) == 0 {
+		return nil
+	}
 	for _, item := range state.Fields[trait.FieldNotes].Items {
 		entries = append(entries, entry{item, true})
 	}
 	replies := state.Fields[trait.FieldReplies].Items
 	retracted := trait.Retracted(replies)
 	for _, item := range replies {
-		if _, void := retracted[item.ID]; !void {
+		if _, void := retracted[item.ID]; !void && !release(entries, item.ID) {
 			entries = append(entries, entry{item, false})
 		}
 	}
 	slices.SortStableFunc(entries, func(a, b entry) int { return cmp.Compare(a.When(), b.When()) })
 	return entries
+}
+
+// release turns the note that withheld a reply back into that reply, which thus gets its files. It reports whether there was such a note.
+func release(entries []entry, reply record.ID) bool {
+	id := trait.WithheldID(reply)
+	at := slices.IndexFunc(entries, func(e entry) bool { return e.ID == id })
+	if at >= 0 {
+		entries[at].ID, entries[at].note = reply, false
+	}
+	return at >= 0
 }
 
 // forwardsFromDescription reports whether the entry is an outgoing email and the description shows the file, which then stays public.
@@ -117,7 +132,7 @@ func (e *entry) forwardsFromDescription(f *attachment.File, state *record.State)
 
 // arrivedWith reports whether a file arrived together with the entry, in the same edit and from the same author, as the attachments of an
 // e-mail do. An imported or moved entry counts only if it is a note with the file's source time. Any other entry does not count if its edit
-// created the record.
+// created the record, or if the leader made it from a parked transition.
 func (e *entry) arrivedWith(f *attachment.File, state *record.State) bool {
 	if f.Origin.Edit != e.Edit || f.Origin.Author != e.Author {
 		return false
@@ -125,7 +140,7 @@ func (e *entry) arrivedWith(f *attachment.File, state *record.State) bool {
 	if e.On != 0 { // after an import or a move only the time connects them, which is too weak a reason to publish a file
 		return e.note && f.Origin.On == e.On
 	}
-	return e.Edit != state.Created.Edit
+	return e.Edit != state.Created.Edit && (!e.note || !record.IsKeptNote(state.ID, &e.Item))
 }
 
 // namedIn returns, for each file name in a text, the id of the newest such file that the text's author had attached when they wrote it.
@@ -190,7 +205,9 @@ func Validate(state *record.State, m *record.Mutation) error {
 	if len(ids) == 0 {
 		return nil
 	}
-	x, reply := Of(state), m.Field == trait.FieldReplies
+	entries := entriesOf(state)
+	release(entries, m.Item)
+	x, reply := indexOf(state, entries), m.Field == trait.FieldReplies
 	files := slices.DeleteFunc(slices.Clone(x.files), func(f attachment.File) bool { return !slices.Contains(ids, f.ID.String()) })
 	switch {
 	case len(files) < len(slices.Compact(slices.Sorted(slices.Values(ids)))):
@@ -210,4 +227,10 @@ func Validate(state *record.State, m *record.Mutation) error {
 		)
 	}
 	return nil
+}
+
+// Lists reports whether a reply or note lists a file.
+func Lists(entry record.Value, file record.ID) bool {
+	ids, _ := listedIDs(entry)
+	return slices.Contains(ids, file.String())
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 )
 
 // The names of the kinds.
@@ -138,9 +139,11 @@ func Kinds() []record.Kind {
 			{Name: "team", Label: "Team", Rule: record.RuleRegister, Type: record.TypeRef, Target: Team, Facet: true},
 			{Name: FieldRoles, Label: "Roles", Rule: record.RuleSet, Type: record.TypeChoice, Facet: true},
 			{Name: FieldActive, Label: "Active", Rule: record.RuleRegister, Type: record.TypeFlag, Filter: true},
-			{Name: FieldDeputy, Label: "Deputy", Rule: record.RuleRegister, Type: record.TypeRef, Target: Person},
+			{Name: FieldDeputy, Label: "Deputy", Rule: record.RuleRegister, Type: record.TypeRef, Target: Person, Filter: true},
 			{Name: FieldAbsences, Label: "Absences", Rule: record.RuleSet, Type: record.TypeText},
 			{Name: FieldPhoneArticles, Label: "Articles on the phone", Rule: record.RuleSet, Type: record.TypeText, Hidden: true},
+			{Name: FieldWasInactive, Label: "Was inactive", Rule: record.RuleRegister, Type: record.TypeFlag, Hidden: true},
+			trait.IntendedWork(),
 			{Name: FieldEmergencyPhone, Label: "Emergency phone", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldConfirmedAt, Label: "Contact details confirmed", Rule: record.RuleRegister, Type: record.TypeInstant},
 		}, slices.Concat(contactFields(), subscriptionFields(), employmentFields())...)},
@@ -163,6 +166,7 @@ func Kinds() []record.Kind {
 				},
 			},
 			directoryGrantsField(),
+			{Name: FieldLiftedRestrictions, Label: "Lifted restrictions", Rule: record.RuleList, Type: record.TypeEntry, Hidden: true},
 		}},
 		{Name: Site, Label: "Site", Shared: true, Title: FieldTitle, Fields: []record.Definition{
 			{Name: FieldTitle, Label: "Name", Rule: record.RuleRegister, Type: record.TypeText, Required: true, Searchable: true},
@@ -192,6 +196,7 @@ func Kinds() []record.Kind {
 			{Name: FieldMayAdmit, Label: "May admit spare laptops", Rule: record.RuleRegister, Type: record.TypeFlag},
 			{Name: FieldAdmissionGrant, Label: "Admission grant", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldAdmittedBy, Label: "Admitted by", Rule: record.RuleRegister, Type: record.TypeRef, Target: Person},
+			{Name: FieldInvitedBy, Label: "Invited by", Rule: record.RuleRegister, Type: record.TypeRef, Target: Person, Hidden: true},
 			{Name: FieldAdmittedOn, Label: "Admitting device", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldAdmittedWith, Label: "Admission method", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldAdmissionCertificate, Label: "Provisional certificate", Rule: record.RuleRegister, Type: record.TypeText},

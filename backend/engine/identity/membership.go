@@ -13,6 +13,9 @@ const FieldPeople = "people"
 // Devices outside the team cannot see those records, so the flag is how they know that its membership gives access.
 const FieldHoldsRestricted = "holds_restricted"
 
+// FieldLiftedRestrictions is the list in which the system tells a team of the records that are no longer restricted to it.
+const FieldLiftedRestrictions = "lifted_restrictions"
+
 // IsMember reports whether an active person belongs to a team: the team lists them, or it is their primary team. An archived team keeps
 // its members, so that its restricted records stay readable. A record that is missing or cannot be read grants nothing.
 func IsMember(r record.Reader, person, team record.ID) bool {

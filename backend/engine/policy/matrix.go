@@ -28,6 +28,9 @@ func (p *Policy) Actions() (actions []Action) {
 // Inherited returns the action whose grants currently decide an action, and false if that is the action itself.
 func (p *Policy) Inherited(action string) (Action, bool) {
 	from := p.effectiveAction(action)
+	if from == readRecords.Name {
+		return readRecords, true
+	}
 	if at := slices.IndexFunc(p.actions, func(a Action) bool { return a.Name == from }); at >= 0 {
 		return p.actions[at], from != action
 	}
@@ -38,6 +41,10 @@ func (p *Policy) Inherited(action string) (Action, bool) {
 func (p *Policy) Holders(action string) map[string]string {
 	requested, holders := p.effectiveAction(action), map[string]string{}
 	for _, role := range p.roles {
+		if requested == readRecords.Name {
+			holders[role.Key] = requested
+			continue
+		}
 		for _, entry := range role.May {
 			if held := holders[role.Key]; covers(entry, requested) && (held == "" || covers(entry, held)) {
 				holders[role.Key] = entry

@@ -104,6 +104,9 @@ func (p *Policy) Has(key string) bool { _, known := p.labels[key]; return known 
 func (p *Policy) May(roleKeys []string, action string) Decision {
 	var others []string
 	requested := p.effectiveAction(action)
+	if requested == readRecords.Name {
+		return Decision{true, i18n.T("policy.grantedToAll", "Everybody has this permission until a role names it.")}
+	}
 	for _, r := range p.roles {
 		if !slices.ContainsFunc(r.May, func(granted string) bool { return covers(granted, requested) }) {
 			continue

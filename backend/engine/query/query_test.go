@@ -13,6 +13,7 @@ import (
 	"pgregory.net/rapid"
 
 	"holdfast/backend/core/clock"
+	"holdfast/backend/core/testtier"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 )
@@ -101,8 +102,8 @@ func drawToy(t *rapid.T, n int) toy {
 	}
 }
 
-//holdfast:slow
 func TestListMatchesReferenceModel(t *testing.T) {
+	testtier.Slow(t)
 	rapid.Check(t, func(t *rapid.T) {
 		table, model := newTable(), map[int]toy{}
 		for range rapid.IntRange(1, 30).Draw(t, "rounds") {

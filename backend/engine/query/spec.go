@@ -19,6 +19,16 @@ const (
 	FacetMark  = "mark"  // MarkPending, MarkConflict, MarkParked
 )
 
+// The phases of a ticket that continues as another record, whatever its own status is.
+const (
+	PhaseMoved  = "moved"
+	PhaseMerged = "merged"
+)
+
+// IsSuperseded reports whether a phase is PhaseMoved or PhaseMerged. Lists, boards and reports filter and group such a ticket by that phase
+// instead of the status that it was left in, so that it never counts as open.
+func IsSuperseded(phase string) bool { return phase == PhaseMoved || phase == PhaseMerged }
+
 // None is the key of rows that have no value in a facet.
 const None = "-"
 
@@ -65,7 +75,11 @@ func SpecFor(kinds []record.Kind, phase Phase) Spec {
 			state = field.Name
 		}
 		if isCountedFacet(field) {
-			spec.Facets = append(spec.Facets, Facet{Name: field.Name, Values: facetValuesFunc(field), Set: field.Rule == record.RuleSet})
+			values := facetValuesFunc(field)
+			if field.Rule == record.RuleState {
+				values = statusValuesFunc(values, phase)
+			}
+			spec.Facets = append(spec.Facets, Facet{Name: field.Name, Values: values, Set: field.Rule == record.RuleSet})
 			spec.Orders = append(spec.Orders, Order{Name: field.Name, Facet: field.Name})
 		}
 		if field.Type == record.TypeInstant && field.Rule == record.RuleRegister {
@@ -107,6 +121,16 @@ func SpecFor(kinds []record.Kind, phase Phase) Spec {
 		}})
 	}
 	return spec
+}
+
+// statusValuesFunc returns the values of a status facet: the stored status, or the phase if IsSuperseded.
+func statusValuesFunc(stored func(*Source) []string, phase Phase) func(*Source) []string {
+	return func(s *Source) []string {
+		if key := phase(s.State); IsSuperseded(key) {
+			return []string{key}
+		}
+		return stored(s)
+	}
 }
 
 // isCountedFacet reports whether lists filter by a field and count its values. Single-valued choices and flags qualify even if their

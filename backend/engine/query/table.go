@@ -106,6 +106,7 @@ type tableData struct {
 	facets   []column
 	orders   []sortIndex
 	revision uint64
+	updates  *updateLog
 	tableOf  func(kind string) *Table // returns the table that holds a kind; nil for a standalone table
 
 	teamFacet   int                // the index of the facet record.FieldRestrictedTo, or -1
@@ -166,6 +167,7 @@ func (t *Table) clear() {
 	t.rows, t.index, t.free, t.live = chunkedSlice[packedRow]{}, map[record.ID]uint32{}, nil, roaring.New()
 	t.kinds, t.spaces, t.facets = dictionary{}, dictionary{}, make([]column, len(t.spec.Facets))
 	t.teamTallies = map[uint32][][]int{}
+	t.updates = &updateLog{}
 	for i := range t.orders {
 		t.orders[i].invalidate()
 	}
@@ -251,6 +253,7 @@ func (t *Table) Put(sources ...Source) {
 	bulk := len(prepared) > bulkRows
 	for i := range prepared {
 		t.replace(&prepared[i], bulk)
+		t.updates.add(own[i].State.ID)
 	}
 }
 
@@ -343,6 +346,7 @@ func (t *Table) Remove(ids ...record.ID) []string {
 
 // deleteRow deletes the row with the number at and frees that number for reuse. bulk defers updating the sort indexes to their next use.
 func (t *Table) deleteRow(at uint32, bulk bool) {
+	t.updates.add(t.rows.at(at).id())
 	t.unindexRow(at, bulk)
 	delete(t.index, t.rows.at(at).id())
 	*t.rows.at(at) = ""

@@ -37,8 +37,8 @@ func (f *Field) hasSurvivorCovering(id EditID) bool {
 	return false
 }
 
-// hasArrived reports whether the edit has already been applied to the field.
-func (f *Field) hasArrived(id EditID) bool {
+// HasArrived reports whether the edit has already been applied to the field.
+func (f *Field) HasArrived(id EditID) bool {
 	return f.hasSurvivorCovering(id) || anyCovers(f.Replaced, id)
 }
 
@@ -88,7 +88,7 @@ func addAllNewest(ids, more []EditID) []EditID {
 func (f *Field) awaitMissing(seen []EditID, self EditID) bool {
 	var missing []EditID
 	for _, id := range seen {
-		if !id.covers(self) && !f.hasArrived(id) {
+		if !id.covers(self) && !f.HasArrived(id) {
 			missing = append(missing, id)
 		}
 	}

@@ -29,7 +29,7 @@ func (e *editMerger) removeElement(f *Field, value Value, seen []EditID) {
 	self := e.edit.ID
 	var missing []EditID
 	for _, id := range seen {
-		if !id.covers(self) && !f.hasArrived(id) {
+		if !id.covers(self) && !f.HasArrived(id) {
 			missing = append(missing, id)
 		}
 	}

@@ -14,7 +14,7 @@ import (
 func (e *evaluation) buildOutcome(result Result, reason *Reason) *Outcome {
 	o := &Outcome{
 		Edit: e.edit.ID, Hash: e.edit.Sealed.Hash(), Result: result, Reason: reason, Effective: e.at,
-		Skewed: e.at != e.edit.Time,
+		Skewed: e.at < e.edit.Time,
 	}
 	if result == Parked || result == Poison {
 		return o
@@ -135,11 +135,25 @@ func (f *Field) hasConflict() bool {
 }
 
 // park returns the outcome for a rejected edit, and the records as that outcome leaves them. Nothing is applied except appended list
-// entries such as comments, and text entered in a rejected transition is kept as a note.
-func (e *evaluation) park(reason *Reason) (*Outcome, map[ID]*State, error) {
+// entries such as comments, and text entered in a rejected transition is kept as a note. If the edit was overtaken by someone else's, that
+// includes new text in mutations beside the transition, where a script may put its fields.
+func (e *evaluation) park(saved *Edit, reason *Reason, overtaken bool) (*Outcome, map[ID]*State, error) {
+	if reconciler, ok := e.rules.(Reconciler); ok {
+		kept, err := reconciler.AdaptParked(e.reader, saved, e.edit.Mutations, reason)
+		if err != nil {
+			return nil, nil, err
+		}
+		adapted := *saved
+		adapted.Mutations, e.edit = kept, &adapted
+	}
 	p := newEvaluation(e.reader, e.rules, e.kinds, e.edit, e.received)
 	for i := range e.edit.Mutations {
 		m := &e.edit.Mutations[i]
+		changesStatus := func(other Mutation) bool { return other.Op == OpTransition && other.Record == m.Record }
+		if overtaken && (m.Op == OpSet || m.Op == OpText) && len(m.Seen) == 0 && !e.edit.Creates(m.Record) &&
+			slices.ContainsFunc(e.edit.Mutations, changesStatus) {
+			m = &Mutation{Record: m.Record, By: m.By, On: m.On, With: []Pair{{Field: m.Field, Value: m.Value}}}
+		}
 		if m.Op != OpAppend && len(m.With) == 0 {
 			continue
 		}
@@ -151,7 +165,7 @@ func (e *evaluation) park(reason *Reason) (*Outcome, map[ID]*State, error) {
 			continue
 		}
 		if m.Op == OpAppend {
-			p.applyFieldMutation(s, m)
+			p.applyFieldMutation(s, withKeptFields(*m, e.edit.Mutations))
 		} else {
 			p.saveTextAsNotes(s, m, i)
 		}
@@ -162,8 +176,8 @@ func (e *evaluation) park(reason *Reason) (*Outcome, map[ID]*State, error) {
 	return o, p.states, nil
 }
 
-// saveTextAsNotes appends one note to the record for each text field that the rejected transition m would have set, if its kind has notes.
-// index is the position of m in the edit, and only serves to derive distinct, deterministic ids for the notes.
+// saveTextAsNotes appends one note to the record for each text field that the rejected transition m would have set, if its kind has notes
+// and the edit's own notes lack the text. index is the position of m in the edit, and only serves to derive distinct, deterministic ids.
 func (e *evaluation) saveTextAsNotes(s *State, m *Mutation, index int) {
 	kind, ok := e.kinds.Kind(s.Kind)
 	if !ok {
@@ -176,7 +190,7 @@ func (e *evaluation) saveTextAsNotes(s *State, m *Mutation, index int) {
 		definition, _ := kind.Field(pair.Field)
 		text := pair.Value.AsText()
 		typed := definition.Type == TypeText || definition.Type == TypeMarkdown
-		if text == "" || !typed || !opSuitsRule(OpSet, definition.Rule) {
+		if text == "" || !typed || !opSuitsRule(OpSet, definition.Rule) || e.edit.isInOwnNote(s.ID, text) {
 			continue
 		}
 		name := e.edit.ID.String() + "/" + strconv.Itoa(index) + "/" + strconv.Itoa(i)

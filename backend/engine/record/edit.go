@@ -1,6 +1,13 @@
 package record
 
-import "holdfast/backend/core/clock"
+import (
+	"cmp"
+	"slices"
+
+	"github.com/google/uuid"
+
+	"holdfast/backend/core/clock"
+)
 
 // FormatVersion is the edit format that this release writes. It reads every version up to this one. Version 1 is the first.
 const FormatVersion = 1
@@ -40,7 +47,8 @@ type Mutation struct {
 	Kind   string `cbor:"3,keyasint,omitempty"` // with OpCreate only
 	Field  string `cbor:"4,keyasint,omitempty"`
 	Value  Value  `cbor:"5,keyasint,omitzero"`
-	// OpText: the text that the author saw; OpClaim: the value that the field must still have
+	// OpText: the text that the author saw; OpSet: optionally the value that their device showed; OpClaim: the value that the
+	// field must still have; OpAppend: optionally a reference to the record that the entry reports on
 	Base Value `cbor:"6,keyasint,omitzero"`
 	// Seen lists the edits whose values the author saw in the field. For OpTransition it also covers the fields in With, and for
 	// OpArchive and OpRestore the whole record (State.SeenAll). On an archived record it includes the edits that archived it
@@ -61,6 +69,14 @@ type Pair struct {
 	Value Value  `cbor:"2,keyasint,omitzero"`
 }
 
+// Pairs returns the fields that a mutation writes, directly or together with a transition, with their values.
+func (m *Mutation) Pairs() []Pair { return append(slices.Clip(m.With), Pair{m.Field, m.Value}) }
+
+// Writes reports whether a mutation writes one of the fields, by any operation.
+func (m *Mutation) Writes(fields ...string) bool {
+	return slices.Contains(fields, m.Field) || slices.ContainsFunc(m.With, func(p Pair) bool { return slices.Contains(fields, p.Field) })
+}
+
 // Draft is an edit before the store assigns it an id, a time and a position in the chain.
 type Draft struct {
 	Space     Space
@@ -69,9 +85,13 @@ type Draft struct {
 	Mutations []Mutation
 	Blobs     []Hash
 	MaySkip   bool
+	// OnBehalfOf becomes Payload.OnBehalfOf.
+	OnBehalfOf ID
 	// Follows is the position, counted from 1, of an earlier draft of the same save whose only mutation restricts this draft's record.
 	// That draft has no id yet, so the store adds the AfterNote that names it.
 	Follows int
+	// IsEffect makes the draft part of the business action that the nearest earlier draft of the same save without this flag begins.
+	IsEffect bool
 	// Client is set if the draft is saved for a client action. The edit then gets Time instead of the store's time.
 	Client *ClientAction
 	Time   clock.Stamp
@@ -95,6 +115,10 @@ type Payload struct {
 	Salt      []byte     `cbor:"1,keyasint"` // 16 random bytes, so that an erased payload cannot be guessed from its hash
 	Mutations []Mutation `cbor:"2,keyasint"`
 	Blobs     []Hash     `cbor:"3,keyasint,omitempty"`
+	// First is the first edit of a business action that takes several, in each of them. Earlier releases ignore it.
+	First EditID `cbor:"4,keyasint,omitzero"`
+	// OnBehalfOf is the person who is responsible for a system edit, such as the publisher of its rule. Earlier releases ignore it.
+	OnBehalfOf ID `cbor:"5,keyasint,omitzero"`
 }
 
 // Edit is a decoded edit together with the bytes it came from.
@@ -106,12 +130,22 @@ type Edit struct {
 	Unreadable string
 }
 
+// BySystem is the value of Mutation.By with which an import restores what the system wrote. Rules treat such values differently from a
+// person's: an automatic reply is no response, for example.
+var BySystem = uuid.Max
+
+// Responsible returns the edit's author, or the person on whose behalf the system made it. It is zero for the system's own work.
+func (e *Edit) Responsible() ID { return cmp.Or(e.Author, e.OnBehalfOf) }
+
 // By returns the author of m: its own if it was imported, otherwise the edit's.
 func (e *Edit) By(m *Mutation) ID {
-	if m.By != (ID{}) {
-		return m.By
+	switch m.By {
+	case ID{}:
+		return e.Author
+	case BySystem:
+		return ID{}
 	}
-	return e.Author
+	return m.By
 }
 
 // Sealed is an edit in the form that is stored, hashed and forwarded. Its bytes are never re-encoded.

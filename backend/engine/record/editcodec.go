@@ -27,10 +27,16 @@ func appendHeader(out []byte, h *Header) []byte {
 	return appendBytes(out, 9, h.Payload[:])
 }
 
-// appendPayload appends the deterministic CBOR encoding of an edit's salt, mutations and blob hashes.
+// appendPayload appends the deterministic CBOR encoding of an edit's payload.
 func appendPayload(out []byte, p *Payload) []byte {
 	keys := uint64(2)
 	if len(p.Blobs) > 0 {
+		keys++
+	}
+	if !p.First.IsZero() {
+		keys++
+	}
+	if p.OnBehalfOf != (ID{}) {
 		keys++
 	}
 	out = appendHead(out, majorMap, keys)
@@ -44,6 +50,12 @@ func appendPayload(out []byte, p *Payload) []byte {
 		for _, hash := range p.Blobs {
 			out = append(appendHead(out, majorBytes, uint64(len(hash))), hash[:]...)
 		}
+	}
+	if !p.First.IsZero() {
+		out = appendEditID(append(out, 4), p.First)
+	}
+	if p.OnBehalfOf != (ID{}) {
+		out = appendBytes(out, 5, p.OnBehalfOf[:])
 	}
 	return out
 }
@@ -207,6 +219,10 @@ func decodePayload(raw []byte, p *Payload) error {
 			for i := range p.Blobs {
 				w.readFixed(p.Blobs[i][:])
 			}
+		case 4:
+			p.First = w.editID(2)
+		case 5:
+			w.readFixed(p.OnBehalfOf[:])
 		default:
 			return false
 		}

@@ -60,16 +60,20 @@ func Evaluate(r Reader, rules Rules, kinds Catalogue, e *Edit, received clock.St
 	}
 	if reason := rules.Permit(r, e); reason != nil {
 		if reason.KeepComments {
-			return v.park(reason)
+			return v.park(e, reason, false)
 		}
 		return v.buildOutcome(Parked, reason), nil, nil
 	}
-	reason, err := v.run()
+	reason, err := v.reconcile()
+	overtaken := reason != nil
+	if reason == nil && err == nil {
+		reason, err = v.run()
+	}
 	if err != nil {
 		return nil, nil, err
 	}
 	if reason != nil {
-		return v.park(reason)
+		return v.park(e, reason, overtaken)
 	}
 	return v.buildOutcome(v.appliedResult(), nil), v.states, nil
 }
@@ -81,10 +85,10 @@ func NoOpOutcome(e *Edit, received clock.Stamp) *Outcome {
 	return v.buildOutcome(Applied, nil)
 }
 
-// leavesNoHistory reports whether e is a system edit or comes from a client action, and its outcome has no effect.
+// leavesNoHistory reports whether e is a system edit or an undo, or comes from a client action, and its outcome has no effect.
 func (o *Outcome) leavesNoHistory(e *Edit) bool {
-	return o.Result == Applied && len(o.Writes) == 0 && len(o.Settles) == 0 && o.Redacts == nil &&
-		(e.Author == (ID{}) || e.ID.HoldsClientActions())
+	return o.Result == Applied && len(o.Writes) == 0 && o.Redacts == nil &&
+		(e.Action == ActionUndo || len(o.Settles) == 0 && (e.Author == (ID{}) || e.ID.HoldsClientActions()))
 }
 
 // evaluation holds the state for deciding one edit.
@@ -139,6 +143,7 @@ func (e *evaluation) run() (*Reason, error) {
 			return nil, err
 		}
 	}
+	e.continueLineages()
 	if err := e.assignNumbers(); err != nil {
 		return nil, err
 	}

@@ -25,7 +25,7 @@ func Changes(e *Edit, o *Outcome, before func(ID) *State) map[ID][]Change {
 	h := historyBuilder{edit: e, outcome: o, before: before, rows: map[ID][]Change{}, values: map[fieldKey]Value{}}
 	if o != nil && (o.Result == Parked || o.Result == Poison) {
 		h.addRejectedRows()
-	} else {
+	} else if !h.withdrawsParked() {
 		for i := range e.Mutations {
 			h.addMutationRows(&e.Mutations[i])
 		}
@@ -41,6 +41,14 @@ type historyBuilder struct {
 	before  func(ID) *State
 	rows    map[ID][]Change
 	values  map[fieldKey]Value // the current value of each field modified so far
+}
+
+// withdrawsParked reports whether the edit undoes a parked one, so that it had no values to restore.
+func (h *historyBuilder) withdrawsParked() bool {
+	return h.edit.Action == ActionUndo && h.outcome != nil && len(h.outcome.Settles) > 0 &&
+		!slices.ContainsFunc(h.edit.Mutations, func(m Mutation) bool {
+			return resolvesParkedEdit(&m) || m.Op != OpAppend && h.writtenField(m.Record, m.Field) != nil
+		})
 }
 
 // newRow returns a mutation's history row without its values. It uses the original author and time of an imported mutation, and marks
@@ -113,6 +121,7 @@ func (h *historyBuilder) addMutationRows(m *Mutation) {
 		c.From, c.To = h.currentValue(at), m.Value
 	}
 	h.setFieldResult(m, &c)
+	h.markIfIneffective(m, &c)
 	if m.Op != OpCreate && m.Op != OpAppend && m.Op != OpAdd && m.Op != OpRemove && !m.Op.Redacts() {
 		h.values[at] = c.To
 	}
@@ -120,6 +129,24 @@ func (h *historyBuilder) addMutationRows(m *Mutation) {
 	for _, pair := range m.With {
 		with := Mutation{Op: OpSet, Record: m.Record, Field: pair.Field, Value: pair.Value, By: m.By, On: m.On}
 		h.addMutationRows(&with)
+	}
+}
+
+// FieldOvertakenStatus is the field of a history row for a transition that changed nothing, because another edit came first. Whoever
+// follows a record's statuses through its history therefore never takes it for one.
+const FieldOvertakenStatus = "overtaken_status"
+
+// markIfIneffective corrects the row of a committed transition or text that the outcome did not write. Such a text may be an erased one.
+func (h *historyBuilder) markIfIneffective(m *Mutation, c *Change) {
+	isText := m.Op == OpText || m.Op == OpSet && m.Base.AsText() != "" && h.writtenField(m.Record, FieldNotes) != nil
+	if h.outcome == nil || m.Op != OpTransition && !isText {
+		return
+	}
+	switch f := h.writtenField(m.Record, m.Field); {
+	case m.Op == OpTransition && (f == nil || len(f.Values) > 0 && f.Values[0].Edit != h.edit.ID):
+		c.Field, c.From = FieldOvertakenStatus, Text(m.From)
+	case isText && f == nil && !c.From.Equal(c.To):
+		c.From, c.To, c.Result = Text(Removed), Text(Removed), Merged
 	}
 }
 

@@ -79,7 +79,7 @@ func (t *ResubmittedTransfer) Restriction() Origin { return t.Copy.Origin(FieldR
 // KnowsRestriction reports whether an edit that changed the record's restriction has been applied to this copy.
 func (s *State) KnowsRestriction(edit EditID) bool {
 	field := s.Fields[FieldRestrictedTo]
-	return field.hasArrived(edit)
+	return field.HasArrived(edit)
 }
 
 // IsSettledIn reports whether s, which may be nil, is the record's current copy, is in the space and is not about to leave it.
@@ -187,13 +187,13 @@ func mergeFields(ours, theirs Field) Field {
 		}
 	}
 	awaited := slices.SortedFunc(slices.Values(slices.Concat(ours.Awaited, theirs.Awaited)), EditID.Compare)
-	merged.Awaited = filterOut(slices.Compact(awaited), merged.hasArrived)
+	merged.Awaited = filterOut(slices.Compact(awaited), merged.HasArrived)
 	return merged
 }
 
 // knowsAll reports whether each of the edits has been applied to the field, or was replaced before it arrived.
 func (f *Field) knowsAll(edits []EditID) bool {
-	return !slices.ContainsFunc(edits, func(id EditID) bool { return !f.hasArrived(id) && !slices.Contains(f.Awaited, id) })
+	return !slices.ContainsFunc(edits, func(id EditID) bool { return !f.HasArrived(id) && !slices.Contains(f.Awaited, id) })
 }
 
 // hasRemoved reports whether the set has undone an edit's add of the value, before or after it arrived.
@@ -202,7 +202,7 @@ func (f *Field) hasRemoved(value Value, add EditID) bool {
 		at, found := findElement(elements, value)
 		return found && slices.Contains(elements[at].Adds, add)
 	}
-	return has(f.Withdrawn) || f.hasArrived(add) && !has(f.Elements)
+	return has(f.Withdrawn) || f.HasArrived(add) && !has(f.Elements)
 }
 
 // isInCopy reports whether the copy in a transfer's mutation holds data that the redaction erases.

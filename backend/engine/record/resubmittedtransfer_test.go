@@ -43,7 +43,7 @@ func TestMergingTwoCopiesKeepsWhatNeitherHasReplaced(t *testing.T) {
 			for _, element := range merged.Elements {
 				got = append(got, element.Value.AsText())
 			}
-			if !slices.Equal(got, c.want) || !merged.hasArrived(first[0]) {
+			if !slices.Equal(got, c.want) || !merged.HasArrived(first[0]) {
 				t.Errorf("%s: the merged field is %+v", name, merged)
 			}
 		}

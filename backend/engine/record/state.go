@@ -79,7 +79,7 @@ func (o Origin) When() clock.Stamp {
 type Held struct {
 	Origin
 	Value Value
-	// Merged lists the edits other than Origin.Edit whose text was merged into Value.
+	// Merged lists the edits other than Origin.Edit whose text was merged into Value. For a status, see Reconciler.
 	Merged []EditID
 	// Duplicate is the record that already holds this unique value, or zero.
 	Duplicate ID

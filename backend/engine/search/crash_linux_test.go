@@ -11,6 +11,8 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"holdfast/backend/core/testtier"
 )
 
 // childFolder names the environment variable that turns this test binary into the traced child; its value is the index folder. If
@@ -37,9 +39,8 @@ func TestMain(m *testing.M) {
 
 // The program is killed before each write to the search index, including while the index is built and rebuilt. After a restart, search
 // results match the records.
-//
-//holdfast:slow
 func TestCrashAtAnyWriteLeavesConsistentIndex(t *testing.T) {
+	testtier.Slow(t)
 	whole := func(dir string) {
 		if err := fillIndex(dir, nil); err != nil {
 			t.Fatal(err)
@@ -70,9 +71,8 @@ func TestCrashAtAnyWriteLeavesConsistentIndex(t *testing.T) {
 }
 
 // Wherever the program is killed, what is left of an encrypted index contains no plaintext.
-//
-//holdfast:slow
 func TestCrashAtAnyWriteLeavesNoPlaintext(t *testing.T) {
+	testtier.Slow(t)
 	t.Setenv(childEncrypts, "yes")
 	signs := plaintextMarkers()
 	dir, stops := filepath.Join(t.TempDir(), "search"), 0

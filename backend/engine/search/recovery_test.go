@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"holdfast/backend/core/testtier"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/search"
 )
@@ -136,9 +137,8 @@ func recoverAndCheck(t *testing.T, dir string, key []byte, steps int, when strin
 
 // Each file of an index is damaged in turn: truncated, or with wrong bytes or pages throughout. The index is reset each time. It never
 // crashes or blocks, and never claims to contain what it does not.
-//
-//holdfast:slow
 func TestDamagedIndexIsReset(t *testing.T) {
+	testtier.Slow(t)
 	dir := filepath.Join(t.TempDir(), "search")
 	if err := fillIndex(dir, nil); err != nil {
 		t.Fatal(err)

@@ -2,6 +2,7 @@ package search
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 
 	"holdfast/backend/engine/record"
@@ -104,4 +105,17 @@ func parseClause(text string) (d clause) {
 	}
 	d.words = d.words[:min(len(d.words), maxWords)]
 	return d
+}
+
+// Matches reports whether the request's text would find a document, which need not be in an index.
+func (q Request) Matches(d Document) bool {
+	only := newMemtable()
+	only.put(&d)
+	if q.Similar {
+		shared := slices.DeleteFunc(distinctWords(q.Text), func(word string) bool { _, found := only.lookup(word); return !found })
+		return len(shared) >= minSharedWords
+	}
+	top := topHits{limit: 1}
+	err := new(matcher).match(only, resolveCompounds([]part{only}, parseQuery(q.Text)), nil, !q.Exact, &top)
+	return err == nil && len(top.hits) > 0
 }

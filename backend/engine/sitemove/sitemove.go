@@ -43,6 +43,14 @@ func MovedToValue(site string) record.Value {
 // SiteIn returns the site in a value of FieldMovedTo or FieldMovedFrom, or "".
 func SiteIn(value record.Value) string { return value.AsNamed()[itemSite].AsText() }
 
+// RecordIn returns the old ticket in a value of FieldMovedFrom, or zero.
+func RecordIn(value record.Value) record.ID { return value.AsNamed()[itemRecord].AsRef() }
+
+// WasImported reports whether a ticket had been moved away already when an import created it.
+func WasImported(old *record.State) bool {
+	return len(old.Shown(FieldMovedAs)) > 0 && old.Origin(FieldMovedAs).Edit == old.Created.Edit
+}
+
 // MovedTo returns the code of the site that a ticket was moved to, or "" if it was not moved away.
 func MovedTo(state *record.State) string { return SiteIn(state.Shown(FieldMovedTo)) }
 
@@ -54,7 +62,7 @@ func MovedFromValue(old *record.State) record.Value {
 // MovedFrom returns the id and site of the ticket that this one was moved from, or the zero id if it was created here.
 func MovedFrom(state *record.State) (old record.ID, site string) {
 	value := state.Shown(FieldMovedFrom)
-	return value.AsNamed()[itemRecord].AsRef(), SiteIn(value)
+	return RecordIn(value), SiteIn(value)
 }
 
 // idAttemptsMax bounds the ids tried for a moved ticket. More than one is needed only if someone took the first on purpose.
@@ -73,7 +81,8 @@ func Destination(r record.Reader, old *record.State) (record.ID, *record.State, 
 		if state == nil {
 			return id, nil, nil
 		}
-		if from, _ := MovedFrom(state); from == old.ID && state.Space.Site() == MovedTo(old) {
+		// An import may have put the new ticket into the importing site.
+		if from, _ := MovedFrom(state); from == old.ID && (state.Space.Site() == MovedTo(old) || WasImported(old)) {
 			return id, state, nil
 		}
 	}

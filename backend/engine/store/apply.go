@@ -282,7 +282,7 @@ func (a *applier) applyOutcome(d *decision) error {
 		return err
 	}
 	if o.Redacts != nil {
-		if err := a.redact(o); err != nil {
+		if err := a.redact(d.edit, o); err != nil {
 			return err
 		}
 	}

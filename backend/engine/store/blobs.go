@@ -220,7 +220,7 @@ func (b *Blobs) notFoundError(err error) error {
 			),
 		)
 	}
-	return folderFault(err, "store.Blobs", b.folder)
+	return readFault(err, "store.Blobs", b.folder)
 }
 
 // Partial returns the number of bytes received so far of an unfinished download. It first repairs and registers a partial file that an

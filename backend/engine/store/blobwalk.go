@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
@@ -11,6 +12,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
@@ -23,7 +25,7 @@ func (b *Blobs) walk(ctx context.Context, op string, visit func(path string) err
 			err = ctx.Err()
 		}
 		if err != nil {
-			return folderFault(err, op, b.folder)
+			return readFault(err, op, b.folder)
 		}
 		if entry.IsDir() {
 			if entry.Name() == partialName || entry.Name() == holdersFolder {
@@ -83,11 +85,11 @@ func (b *Blobs) verifyFile(ctx context.Context, path string) (bool, error) {
 		return false, nil
 	}
 	if err != nil {
-		return false, folderFault(err, "store.Verify", b.folder)
+		return false, readFault(err, "store.Verify", path)
 	}
 	f, err := b.storage.openRead(path)
 	if err != nil {
-		return false, folderFault(err, "store.Verify", b.folder)
+		return false, readFault(err, "store.Verify", path)
 	}
 	defer f.Close()
 	sum := sha256.New()
@@ -95,7 +97,12 @@ func (b *Blobs) verifyFile(ctx context.Context, path string) (bool, error) {
 	if fault.Is(err, fault.Corrupt) {
 		return false, nil
 	}
-	return record.Hash(sum.Sum(nil)) == hash && filepath.Base(path) == b.storage.fileName(hash), folderFault(err, "store.Verify", b.folder)
+	return record.Hash(sum.Sum(nil)) == hash && filepath.Base(path) == b.storage.fileName(hash), readFault(err, "store.Verify", path)
+}
+
+// readFault wraps an error from reading a file or folder in a fault that names it. It returns nil for nil.
+func readFault(err error, op, path string) error {
+	return cmp.Or(diskfile.AccessFault(err, path), folderFault(err, op, path))
 }
 
 // encryptPlaintextBlobs migrates blobs that an older release stored unencrypted in an encrypted store. Complete files are encrypted one

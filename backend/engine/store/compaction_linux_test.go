@@ -18,6 +18,7 @@ import (
 	"github.com/dgraph-io/badger/v4"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/testtier"
 	"holdfast/backend/engine/record"
 )
 
@@ -36,9 +37,8 @@ const (
 
 // Scenario 17: other programs fill the disk during a compaction, which pauses until there is room. If they fill it just as a table is
 // written, the process dies as if killed. The store still opens read-only with all data. A compaction also waits for free inodes.
-//
-//holdfast:slow
 func TestACompactionOnAFullDiskLosesNothing(t *testing.T) {
+	testtier.Slow(t)
 	onSmallDisk(t, map[string]func(*testing.T, string){"all": compactOnAFullDisk, "compact": compactUntilFull})
 }
 
@@ -96,12 +96,13 @@ func onSmallDisk(t *testing.T, parts map[string]func(*testing.T, string)) {
 		if os.Geteuid() != 0 {
 			part.SysProcAttr.Cloneflags = syscall.CLONE_NEWUSER
 			part.SysProcAttr.UidMappings = []syscall.SysProcIDMap{{ContainerID: 0, HostID: os.Getuid(), Size: 1}}
+			part.SysProcAttr.GidMappings = []syscall.SysProcIDMap{{ContainerID: 0, HostID: os.Getgid(), Size: 1}}
 		}
 		said, err := part.CombinedOutput()
 		var exit *exec.ExitError
 		switch {
 		case err != nil && !errors.As(err, &exit), exit != nil && exit.ExitCode() == notAllowed:
-			reportNotChecked(t, fmt.Sprintf("a compaction on a full disk: this computer does not allow disks of one's own: %v", err))
+			testtier.ReportNotChecked(t, fmt.Sprintf("a compaction on a full disk: this computer does not allow disks of one's own: %v", err))
 		case err != nil:
 			t.Fatalf("%v: %s", err, said)
 		}
@@ -301,18 +302,4 @@ func closeWhenFull(t *testing.T, dir string) {
 		t.Errorf("opening it again says %v", err)
 	}
 	fillDisk(t, dir)
-}
-
-// reportNotChecked reports what this machine cannot check, in the test's output and in the file that build/test.sh prints.
-func reportNotChecked(t *testing.T, what string) {
-	t.Helper()
-	t.Log("NOT CHECKED: " + what)
-	name := os.Getenv("HOLDFAST_TEST_NOTES")
-	if name == "" {
-		return
-	}
-	file, err := os.OpenFile(name, os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o600)
-	must(t, err)
-	_, err = fmt.Fprintf(file, "%s: %s\n", t.Name(), what)
-	must(t, errors.Join(err, file.Close()))
 }

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/testtier"
 	"holdfast/backend/engine/record"
 )
 
@@ -83,9 +84,8 @@ func (l *saveLog) check(t *testing.T, s *Store) {
 }
 
 // TestACrashAtAnyWriteLosesNoAcknowledgedSave is scenario 16 for the journal, both with and without the database.
-//
-//holdfast:slow
 func TestACrashAtAnyWriteLosesNoAcknowledgedSave(t *testing.T) {
+	testtier.Slow(t)
 	for stopAt := 1; ; stopAt++ {
 		dir := t.TempDir()
 		disk := newFaultyDisk(uint64(stopAt), stopAt)

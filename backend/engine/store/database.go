@@ -11,7 +11,6 @@ import (
 	"os"
 	"path/filepath"
 	"sync"
-	"syscall"
 
 	"github.com/dgraph-io/badger/v4"
 	"github.com/dgraph-io/badger/v4/options"
@@ -88,7 +87,7 @@ func openDatabase(cfg *Config, folder string) (*database, error) {
 func openBadger(o badger.Options) (db *database, err error) {
 	defer func() {
 		if p := recover(); p != nil { // Badger panics on some kinds of damage
-			db, err = nil, errCorruptDatabase(fmt.Errorf("panic: %v", p), o.Dir)
+			db, err = nil, openFault(fmt.Errorf("panic: %v", p), o.Dir)
 		}
 	}()
 	if err := removeEmptyLogs(o.Dir); err != nil {
@@ -162,19 +161,6 @@ func databaseOptions(cfg *Config, folder string) badger.Options {
 		o = o.WithNumCompactors(0).WithNumLevelZeroTables(manualCompactionTables).WithNumLevelZeroTablesStall(2 * manualCompactionTables)
 	}
 	return o
-}
-
-// openFault converts an error from opening Badger into a wrong-key, folder or corrupt-database fault. Only real damage may be reported as
-// corrupt, because that causes the folder to be moved aside.
-func openFault(err error, folder string) error {
-	var number syscall.Errno
-	switch {
-	case errors.Is(err, badger.ErrEncryptionKeyMismatch):
-		return errWrongKey(err)
-	case errors.As(err, &number) && !errors.Is(err, fs.ErrNotExist):
-		return folderFault(err, "store.Open", folder)
-	}
-	return errCorruptDatabase(err, folder)
 }
 
 func errCorruptDatabase(err error, folder string) error {

@@ -105,12 +105,15 @@ func classifyKeyFault(err error, keyVerified bool, folder string) error {
 // repairRegistry restores a damaged or missing key registry from its backup and returns a message about the repair, if any. The key must
 // have been verified. Damage that it cannot repair is detected when the database opens.
 func repairRegistry(folder string, key []byte) (message i18n.Text, err error) {
-	if _, err := os.Stat(filepath.Join(folder, badger.ManifestFilename)); err != nil || canOpenRegistry(folder, key) {
+	if _, err := os.Stat(filepath.Join(folder, badger.ManifestFilename)); err != nil {
 		return i18n.Text{}, nil
+	}
+	if err := checkRegistry(folder, key); err == nil || diskfile.IsInaccessible(err) {
+		return i18n.Text{}, diskfile.AccessFault(err, folder)
 	}
 	backup, err := os.ReadFile(filepath.Join(folder, registryCopy))
 	if key != nil && (err != nil || !isRegistryIntact(backup)) {
-		return i18n.Text{}, nil
+		return i18n.Text{}, diskfile.AccessFault(err, folder)
 	}
 	name := filepath.Join(folder, badger.KeyRegistryFileName)
 	if err := diskfile.Rename(name, name+damagedMark+"0"); err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -127,18 +130,20 @@ func repairRegistry(folder string, key []byte) (message i18n.Text, err error) {
 	), nil
 }
 
-// canOpenRegistry reports whether Badger can read the folder's registry with key. The lengths are checked first, because Badger trusts
-// them.
-func canOpenRegistry(folder string, key []byte) bool {
+// checkRegistry fails if Badger cannot read the folder's registry with key. The lengths are checked first, because Badger trusts them.
+func checkRegistry(folder string, key []byte) error {
 	raw, err := os.ReadFile(filepath.Join(folder, badger.KeyRegistryFileName))
-	if err != nil || !isRegistryIntact(raw) {
-		return false
+	if err != nil {
+		return err
+	}
+	if !isRegistryIntact(raw) {
+		return errors.New("the key registry fails its checksums")
 	}
 	keys, err := badger.OpenKeyRegistry(badger.KeyRegistryOptions{Dir: folder, ReadOnly: true, EncryptionKey: key})
 	if err != nil {
-		return false
+		return withSystemCause(err, folder)
 	}
-	return keys.Close() == nil
+	return keys.Close()
 }
 
 // isRegistryIntact verifies a registry's checksums. The file has a 28-byte header, then entries that consist of a length and a CRC-32C,

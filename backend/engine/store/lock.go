@@ -4,12 +4,16 @@ import (
 	"os"
 	"path/filepath"
 
+	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 )
 
 // lockFolder takes the exclusive lock that keeps other processes out of the folder. Closing the file releases it.
 func lockFolder(dir string) (*os.File, error) {
+	if err := diskfile.CheckAccess(dir, os.O_RDWR, lockName); err != nil {
+		return nil, err
+	}
 	f, err := os.OpenFile(filepath.Join(dir, lockName), os.O_RDWR|os.O_CREATE, fileMode)
 	if err != nil {
 		return nil, folderFault(err, "store.Open", dir)

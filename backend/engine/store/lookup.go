@@ -7,6 +7,7 @@ import (
 	"encoding/hex"
 	"slices"
 
+	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
@@ -56,6 +57,15 @@ func (s *Store) Edit(id record.EditID) (*record.Edit, error) {
 		return nil, err
 	}
 	return record.Open(c.Sealed)
+}
+
+// DecidedAt returns when the leader committed or parked an edit, or zero if that is not known here.
+func (s *Store) DecidedAt(id record.EditID) (clock.Stamp, error) {
+	c, err := s.findCommit(id)
+	if err != nil || c == nil {
+		return 0, err
+	}
+	return c.Time, nil
 }
 
 // findCommit looks for an edit's commit in all spaces.
@@ -114,7 +124,7 @@ func (s *Store) Parked(ctx context.Context, cursor string) ([]ParkedEdit, string
 // decodeParkedEdit decodes a parked row into its edit and outcome. For an unreadable edit it returns only the header and the sealed
 // bytes.
 func decodeParkedEdit(row []byte) (ParkedEdit, error) {
-	var c Commit
+	var c parkedRow
 	p := ParkedEdit{Outcome: &record.Outcome{}}
 	if err := record.Decode(row, &c); err != nil {
 		return p, err
@@ -126,6 +136,9 @@ func decodeParkedEdit(row []byte) (ParkedEdit, error) {
 	if err != nil { // a poison edit may be unreadable, but its header still identifies it
 		edit = &record.Edit{Sealed: c.Sealed}
 		err = record.Decode(c.Sealed.Header, &edit.Header)
+	}
+	if c.Remains != nil {
+		edit.Payload = *c.Remains
 	}
 	p.Edit = edit
 	return p, err

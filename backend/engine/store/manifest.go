@@ -75,7 +75,9 @@ func (m *manifest) orphanTables(o badger.Options) ([]orphanTable, error) {
 	}
 	defer keys.Close()
 	for i := range all {
-		all[i].inspect(o, keys)
+		if all[i].inspect(o, keys); diskfile.IsInaccessible(all[i].err) {
+			return nil, all[i].err
+		}
 	}
 	slices.SortFunc(all, func(a, b orphanTable) int { return cmp.Compare(a.id, b.id) })
 	return all, nil
@@ -101,7 +103,7 @@ func (t *orphanTable) inspect(o badger.Options, keys *badger.KeyRegistry) {
 		}
 		t.newest, t.err = checkTable(table.NewFilename(t.id, o.Dir), o, o.Compression, key, indexes)
 		indexes.Close()
-		if t.err == nil {
+		if t.err == nil || diskfile.IsInaccessible(t.err) {
 			return
 		}
 	}
@@ -160,6 +162,9 @@ func newestListedVersion(o badger.Options) (newest uint64, err error) {
 // rebuilt from the existing tables.
 func prepareForSalvage(o badger.Options) error {
 	m, err := readManifest(o)
+	if diskfile.IsInaccessible(err) {
+		return err
+	}
 	if err != nil {
 		if err := renameAsDamaged(m.path); err != nil {
 			return err

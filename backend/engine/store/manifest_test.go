@@ -10,6 +10,7 @@ import (
 
 	"github.com/dgraph-io/badger/v4"
 
+	"holdfast/backend/core/testtier"
 	"holdfast/backend/engine/record"
 )
 
@@ -26,9 +27,8 @@ func changeSetOffsets(raw []byte) []int {
 
 // A manifest truncated at any point lists tables that are gone and omits newer ones, which Badger would delete. No commit may be lost,
 // and the visible data must be consistent.
-//
-//holdfast:slow
 func TestAManifestWithoutItsEndLosesNothing(t *testing.T) {
+	testtier.Slow(t)
 	for name, key := range map[string]string{"plain": "", "encrypted": "0123456789abcdef0123456789abcdef"} {
 		t.Run(name, func(t *testing.T) {
 			cfg := configIn(filepath.Join(t.TempDir(), "store"), newSigner("A"))

@@ -17,6 +17,7 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/diskfile/diskfiletest"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/testtier"
 	"holdfast/backend/engine/record"
 )
 
@@ -123,9 +124,8 @@ func TestADamagedDatabaseIsSetAsideAndFilledAgain(t *testing.T) {
 }
 
 // TestADamagedDatabaseIsSalvaged uses a device without peers, whose only database loses a bit or a file.
-//
-//holdfast:slow
 func TestADamagedDatabaseIsSalvaged(t *testing.T) {
+	testtier.Slow(t)
 	ctx := context.Background()
 	for name, spoil := range map[string]func(t testing.TB, dir string){
 		"one block": corruptFirstTable,

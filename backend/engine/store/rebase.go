@@ -133,7 +133,7 @@ func matchesHistoryRow(authored, stored *record.Change) bool {
 	switch {
 	case stored.Field == "" && (stored.Result == record.Parked || stored.Result == record.Poison):
 		return true
-	case authored.Field != stored.Field:
+	case authored.Field != stored.Field && stored.Field != record.FieldOvertakenStatus:
 		return false
 	}
 	return authored.To.Equal(stored.To) || stored.Result == record.Merged ||

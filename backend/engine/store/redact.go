@@ -153,6 +153,9 @@ func (s *Store) PlanRedaction(ctx context.Context, space record.Space, r *record
 		}
 		return err
 	})
+	if err == nil {
+		err = at.addParkedCommits(space, r, found)
+	}
 	if err == nil && len(found) > redactedCommitsMax {
 		return fault.New(
 			fault.Invalid, op,
@@ -206,7 +209,7 @@ func (r *reader) containsRedactedData(space record.Space, commit uint64, rows []
 }
 
 // redact removes the data that an outcome erases from this replica's rows. Purge later removes the old versions from the disk.
-func (a *applier) redact(o *record.Outcome) error {
+func (a *applier) redact(e *record.Edit, o *record.Outcome) (err error) {
 	r, space := o.Redacts, a.entry.Space
 	affectedEdits := map[record.EditID]bool{r.Edit: true}
 	row := redactionRow{Blobs: r.Blobs, Vacated: r.IsVacating(), commit: o.Commit}
@@ -216,11 +219,19 @@ func (a *applier) redact(o *record.Outcome) error {
 			return err
 		}
 	}
+	var kept map[record.EditID]bool
+	if !e.IsVacating() { // the parked edits of a record that leaves the space have been delivered to its new one
+		if kept, err = a.keepParkedRemains(r, affectedEdits); err != nil {
+			return a.reader.db.readFault(err, "store.Apply")
+		}
+	}
 	for id := range affectedEdits {
-		a.update.set.remove(editKey(famParked, space, id))
+		if !kept[id] {
+			a.update.set.remove(editKey(famParked, space, id))
+		}
 		a.update.set.remove(editKey(famOwn, space, id))
 	}
-	err := a.reader.scanHistory(space, r.Record, func(commit uint64, rows []record.Change) error {
+	err = a.reader.scanHistory(space, r.Record, func(commit uint64, rows []record.Change) error {
 		if clean, touched := r.EraseFromHistory(rows, func(id record.EditID) bool { return affectedEdits[id] }); touched {
 			a.update.set.put(historyKey(space, r.Record, commit), record.EncodeChanges(clean))
 		}
@@ -405,22 +416,22 @@ func (s *Store) purgeDatabaseAndBlobs(ctx context.Context) error {
 	if err := s.removeVacatedBlobs(); err != nil {
 		return err
 	}
-	vacated, err := s.vacatedRows()
+	erased, err := s.erasedCopies()
 	if err != nil {
 		return err
 	}
-	unlessVacated := func(key []byte) []byte {
-		if vacated[string(key)] {
+	unlessErased := func(key []byte) []byte {
+		if erased[string(key)] {
 			return nil
 		}
 		return key
 	}
 	return s.rebuild(func(fresh *database) error {
 		w := &rowCopier{fresh: fresh, diskGuard: s.diskGuard}
-		if err := s.copyRows(ctx, "store.Purge", w, unlessVacated); err != nil {
+		if err := s.copyRows(ctx, "store.Purge", w, unlessErased); err != nil {
 			return err
 		}
-		for _, name := range []string{purgedName, vacatedPurgedName} {
+		for _, name := range []string{purgedName, copiesPurgedName} {
 			if err := w.put(metaKey(name), binary.BigEndian.AppendUint64(nil, uint64(count))); err != nil {
 				return err
 			}

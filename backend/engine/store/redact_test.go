@@ -8,6 +8,7 @@ import (
 
 	"holdfast/backend/core/diskfile/diskfiletest"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/testtier"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
 )
@@ -84,9 +85,8 @@ func waitForPurge(t *testing.T, stores ...*Store) {
 
 // TestErasedDataLeavesEveryDisk erases a title with its history, and a comment with its file, from two replicas. A third imports their
 // state later.
-//
-//holdfast:slow
 func TestErasedDataLeavesEveryDisk(t *testing.T) {
+	testtier.Slow(t)
 	ctx := context.Background()
 	cfgA, cfgB := configIn(t.TempDir(), newSigner("A")), configIn(t.TempDir(), newSigner("B"))
 	a, err := Open(ctx, cfgA)

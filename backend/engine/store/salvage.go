@@ -29,8 +29,8 @@ type salvage struct {
 }
 
 // openSalvage prepares the files of a damaged database folder (see prepareForSalvage) and opens it so that its rows can be read. It logs a
-// warning and returns nil if the folder cannot be opened at all.
-func (s *Store) openSalvage(folder string) *salvage {
+// warning and returns nil if the folder is too damaged to open. An inaccessible file is an error, so that the next start salvages it.
+func (s *Store) openSalvage(folder string) (*salvage, error) {
 	o := databaseOptions(&s.cfg, folder).WithNumCompactors(0).WithChecksumVerificationMode(options.OnBlockRead)
 	var db *database
 	err := prepareForSalvage(o)
@@ -39,9 +39,9 @@ func (s *Store) openSalvage(folder string) *salvage {
 	}
 	if err != nil {
 		s.cfg.Log.Warn("nothing could be salvaged from the damaged database", "error", err)
-		return nil
+		return nil, diskfile.AccessFault(withSystemCause(err, folder), folder)
 	}
-	return &salvage{store: s, db: db}
+	return &salvage{store: s, db: db}, nil
 }
 
 // copyLocalRows copies the readable rows of localFamilies to a new database.
@@ -210,7 +210,14 @@ func interruptedSalvage(dir string) (string, error) {
 	if _, err := os.Stat(path); errors.Is(err, fs.ErrNotExist) {
 		return "", nil // even if the backup copy remains
 	}
-	return diskfile.Load(path, fileMode, readSalvage)
+	aside, err := diskfile.Load(path, fileMode, readSalvage)
+	if err != nil {
+		return "", err
+	}
+	if _, err := os.Stat(filepath.Join(dir, databasesName, aside)); errors.Is(err, fs.ErrNotExist) {
+		return "", nil // the database was never moved, so it is examined again
+	}
+	return aside, nil
 }
 
 // readSalvage returns the folder name in a SALVAGE file, or a Corrupt fault if the file is truncated or does not name a damaged

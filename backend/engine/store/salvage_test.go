@@ -63,10 +63,12 @@ func TestAnInterruptedSalvageStartsOver(t *testing.T) {
 			told := createCommittedStore(t, dir, device)
 			must(t, beginSalvage(dir, aside))
 			killed(t, filepath.Join(dir, databasesName))
+			_, notMoved := os.Stat(filepath.Join(dir, databasesName, aside))
 			s, err := Open(context.Background(), configIn(dir, device))
 			must(t, err)
 			told.check(t, s)
-			if commits := s.Frontier(lyon).Commit; commits != 3 || s.Health().Rebuilt == "" {
+			// A healthy database that is still in place is kept.
+			if commits := s.Frontier(lyon).Commit; commits != 3 || (s.Health().Rebuilt == "") != (notMoved != nil) {
 				t.Errorf("%d commits are left, and of the rebuilding it says %q", commits, s.Health().Rebuilt)
 			}
 			must(t, s.Close())

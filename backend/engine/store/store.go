@@ -3,7 +3,6 @@ package store
 import (
 	"context"
 	"errors"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"sync"
@@ -73,7 +72,8 @@ type Store struct {
 	purgeSignal      chan struct{} // asks purgeLoop to remove erased data from the disk
 	chainCheckpoints sync.Map      // the chain hash after each chainCheckpoint
 	reissueSignal    chan struct{} // asks the appender to reissue lost edits
-	reissueFailed    atomic.Bool   // reissuing failed and is retried after the next successful write
+	settlements      settlementIndex
+	reissueFailed    atomic.Bool // reissuing failed and is retried after the next successful write
 	settleRequests   chan chan struct{}
 	stop             chan struct{}
 	stopped          sync.WaitGroup
@@ -113,7 +113,10 @@ func Open(ctx context.Context, cfg Config) (*Store, error) {
 	if cfg.ReadOnly {
 		start = s.startReadOnly
 	}
-	if err := start(ctx); err != nil {
+	if err = checkAccess(&cfg); err == nil {
+		err = start(ctx)
+	}
+	if err != nil {
 		s.closeAfterFailedOpen()
 		return nil, err
 	}
@@ -218,7 +221,7 @@ func (s *Store) openCurrent() (damaged *salvage, err error) {
 		return nil, err
 	}
 	if aside != "" {
-		return s.replaceDamaged(name, aside)
+		return s.replaceDamaged(aside)
 	}
 	if err := removeStaleDatabases(s.cfg.Dir, name); err != nil {
 		return nil, folderFault(err, "store.Open", s.cfg.Dir)
@@ -235,7 +238,10 @@ func (s *Store) openCurrent() (damaged *salvage, err error) {
 	if err := beginSalvage(s.cfg.Dir, aside); err != nil {
 		return nil, err
 	}
-	return s.replaceDamaged(name, aside)
+	if err := diskfile.Rename(folder, filepath.Join(s.cfg.Dir, databasesName, aside)); err != nil {
+		return nil, folderFault(err, "store.Open", folder)
+	}
+	return s.replaceDamaged(aside)
 }
 
 // openWithKey opens a database with the configured key, distinguishing a wrong key from a damaged key registry. It repairs the registry
@@ -261,16 +267,10 @@ func (s *Store) openWithKey(folder string) error {
 	return classifyKeyFault(err, keyVerified, folder)
 }
 
-// replaceDamaged renames the database called name to asideName, unless that already happened, and switches to a new one with the salvaged
-// local rows. A replacement left by an earlier attempt is deleted. It returns the damaged database for further salvaging, or nil if that
-// cannot be opened.
-func (s *Store) replaceDamaged(name, asideName string) (*salvage, error) {
+// replaceDamaged switches to a new database with the local rows of the one that was renamed to asideName. A replacement left by an earlier
+// attempt is deleted. It returns the damaged database for further salvaging, or nil if that is too damaged to open.
+func (s *Store) replaceDamaged(asideName string) (*salvage, error) {
 	aside := filepath.Join(s.cfg.Dir, databasesName, asideName)
-	if _, err := os.Stat(aside); errors.Is(err, fs.ErrNotExist) {
-		if err := diskfile.Rename(filepath.Join(s.cfg.Dir, databasesName, name), aside); err != nil {
-			return nil, folderFault(err, "store.Open", aside)
-		}
-	}
 	fresh := nextDatabase(s.cfg.Dir)
 	if err := switchDatabase(s.cfg.Dir, fresh); err != nil {
 		return nil, err
@@ -283,9 +283,9 @@ func (s *Store) replaceDamaged(name, asideName string) (*salvage, error) {
 	if s.db, err = openDatabase(&s.cfg, filepath.Join(s.cfg.Dir, databasesName, fresh)); err != nil {
 		return nil, err
 	}
-	damaged := s.openSalvage(aside)
+	damaged, err := s.openSalvage(aside)
 	if damaged == nil {
-		return nil, nil
+		return nil, err
 	}
 	return damaged, damaged.copyLocalRows(s.db)
 }

@@ -8,6 +8,8 @@ import (
 	"os"
 	"runtime/debug"
 
+	"holdfast/backend/core/diskfile"
+
 	"github.com/dgraph-io/badger/v4"
 	"github.com/dgraph-io/badger/v4/fb"
 	"github.com/dgraph-io/badger/v4/options"
@@ -43,10 +45,13 @@ func checkTables(o badger.Options) error {
 }
 
 // eachTable opens every listed table according to o.ChecksumVerificationMode and calls found, concurrently, with the version of its
-// newest row or its error.
+// newest row or its damage. It fails if a table is inaccessible.
 func eachTable(o badger.Options, found func(id, newest uint64, tableErr error) error) error {
 	return readTables(o, func(id uint64, _ string, open func() (uint64, error)) error {
 		newest, tableErr := open()
+		if diskfile.IsInaccessible(tableErr) {
+			return tableErr
+		}
 		return found(id, newest, tableErr)
 	})
 }

@@ -74,19 +74,20 @@ func readVerifiedTables(folder string) *verifiedTables {
 }
 
 // verify records a table as intact if its checksum is unchanged since it was last verified, or else if check succeeds. It returns the
-// error of check.
+// error of reading the file or of check.
 func (t *verifiedTables) verify(id uint64, path string, check func() error) error {
 	s, err := checksumFile(path)
-	if before, known := t.previous[id]; err != nil || !known || before != s {
+	if err != nil {
+		return err
+	}
+	if before, known := t.previous[id]; !known || before != s {
 		if err := check(); err != nil {
 			return err
 		}
 	}
-	if err == nil {
-		t.mu.Lock()
-		t.current[id] = s
-		t.mu.Unlock()
-	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.current[id] = s
 	return nil
 }
 

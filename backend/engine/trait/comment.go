@@ -3,6 +3,8 @@ package trait
 import (
 	"strings"
 
+	"github.com/google/uuid"
+
 	"holdfast/backend/engine/record"
 )
 
@@ -20,6 +22,9 @@ func SplitComment(entry record.Value) (text, quoted string) {
 	}
 	return text, quoted
 }
+
+// WithheldID returns the id of the internal note that takes the place of a reply whose edit was parked.
+func WithheldID(reply record.ID) record.ID { return uuid.NewSHA1(reply, []byte("withheld")) }
 
 // CommentHeader returns the lines that list the recipients and the subject of a reply or note. SplitComment leaves them out.
 func CommentHeader(entry record.Value) string { return headerIn(entry.AsNamed()) }

@@ -24,6 +24,9 @@ type Filter struct {
 	member    record.ID // whose teams count; zero for nobody
 	requester record.ID // whose own tickets are shown whatever their team; zero for nobody
 
+	hidesNotes bool
+	kinds      record.Catalogue // set if hidesNotes is
+
 	mu    sync.Mutex
 	teams map[record.ID]bool
 }
@@ -78,16 +81,16 @@ func (f *Filter) HidesID(id record.ID) bool {
 	return err != nil || f.Hides(state)
 }
 
-// State returns a record as the reader sees it: unchanged, or its placeholder.
+// State returns a record as the reader sees it: unchanged, without its notes, or its placeholder.
 func (f *Filter) State(state *record.State) *record.State {
 	if f.Hides(state) {
 		return state.Placeholder()
 	}
-	return state
+	return f.withoutHiddenNotes(state)
 }
 
-// Edit returns an edit without its mutations of hidden records, or nil if none is left. If any are removed, the result is a copy with only
-// the header and the remaining mutations, without blobs or sealed bytes.
+// Edit returns an edit without its mutations of hidden records and notes, or nil if none is left. If any are removed, the result is a copy
+// with only the header and the remaining mutations, without blobs or sealed bytes.
 func (f *Filter) Edit(edit *record.Edit) *record.Edit {
 	if edit == nil || len(edit.Mutations) == 0 && f.HidesSpace(edit.Space) {
 		return nil
@@ -99,7 +102,7 @@ func (f *Filter) Edit(edit *record.Edit) *record.Edit {
 			hides = f.hidesTarget(edit, m.Record)
 			hidden[m.Record] = hides
 		}
-		return hides
+		return hides || f.hidesEntry(m.Record, m.Field, m.Value)
 	}
 	if !slices.ContainsFunc(edit.Mutations, isHidden) {
 		return edit

@@ -223,6 +223,16 @@ func (m *Machine) CheckRoles(from, to string, roles []string, roleLabel func(key
 	))
 }
 
+// HasDecisions reports whether any transition is reserved for certain roles.
+func (m *Machine) HasDecisions() bool {
+	for _, transitions := range m.transitions {
+		if slices.ContainsFunc(transitions, func(t Transition) bool { return len(t.Roles) > 0 }) {
+			return true
+		}
+	}
+	return false
+}
+
 // IsDecision reports whether a transition approves or rejects the record's content, that is, whether it is restricted to certain roles.
 func (m *Machine) IsDecision(from, to string) bool {
 	t, found := m.findTransition(from, to)

@@ -7,10 +7,11 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // ImportPath is the path parameter that identifies an import.
@@ -18,7 +19,7 @@ type ImportPath struct {
 	ID string `path:"id"`
 }
 
-type beginImportInput struct{ Body api.ImportRequest }
+type beginImportInput struct{ Body site.ImportRequest }
 
 type chunkInput struct {
 	ImportPath
@@ -30,38 +31,38 @@ type chunkInputBody struct {
 	Data []byte `json:"data" doc:"at most 256 KiB, base64" maxLength:"349528"`
 }
 
-// SetData implements api.ChunkBody.
+// SetData implements web.ChunkBody.
 func (b *chunkInputBody) SetData(data []byte) { b.Data = data }
 
 type planInput struct {
 	ImportPath
 	Body struct {
 		Mapping string `json:"mapping,omitempty" doc:"YAML or JSON; defaults to the mapping in use, or the built-in one"`
-		api.ImportCorrections
+		site.ImportCorrections
 	}
 }
 
 // registerImportsAndExport registers the routes that upload, dry-run, run, cancel and poll an import, and the full JSON Lines export.
-func (s routes) registerImportsAndExport(router *api.Router) {
-	api.Handle(router, http.MethodPost, "/imports", "begin-import", "Start a file import", s.beginImport)
-	api.HandleChunk(
+func (s routes) registerImportsAndExport(router *web.Router) {
+	web.Handle(router, http.MethodPost, "/imports", "begin-import", "Start a file import", s.beginImport)
+	web.HandleChunk(
 		router, http.MethodPut, "/imports/{id}/chunks/{number}", "import-chunk", "Upload the next chunk of the file", s.importChunk,
 	)
-	api.Handle(
+	web.Handle(
 		router, http.MethodPost, "/imports/{id}/dry-run", "plan-import", "Preview the import without changing anything", s.planImport,
 	)
-	api.Handle(router, http.MethodPost, "/imports/{id}/run", "run-import", "Run the import", s.runImport)
-	api.Handle(
+	web.Handle(router, http.MethodPost, "/imports/{id}/run", "run-import", "Run the import", s.runImport)
+	web.Handle(
 		router, http.MethodPost, "/imports/{id}/cancel", "cancel-import", "Cancel the import and keep the records imported so far",
 		s.cancelImport,
 	)
-	api.Handle(router, http.MethodGet, "/imports/{id}", "get-import", "Get the progress of an import", s.getImport)
-	api.HandleExport(router, "/exports", "export", "Export all records as JSON Lines", "application/x-ndjson", s.export)
+	web.Handle(router, http.MethodGet, "/imports/{id}", "get-import", "Get the progress of an import", s.getImport)
+	web.HandleExport(router, "/exports", "export", "Export all records as JSON Lines", "application/x-ndjson", s.export)
 }
 
 // withImport calls act with the import and export service, and then responds with the state of the import id. op names the operation in
 // errors.
-func (s routes) withImport(ctx context.Context, op, id string, act func(api.Exchange) error) (*api.Body[api.Import], error) {
+func (s routes) withImport(ctx context.Context, op, id string, act func(site.Exchange) error) (*web.Body[site.Import], error) {
 	v, err := s.Services(ctx, op)
 	if err != nil {
 		return nil, err
@@ -69,49 +70,49 @@ func (s routes) withImport(ctx context.Context, op, id string, act func(api.Exch
 	if err := act(v.Exchange); err != nil {
 		return nil, err
 	}
-	return api.Respond(v.Exchange.Import(id))
+	return web.Respond(v.Exchange.Import(id))
 }
 
 // beginImport registers a file that is about to be uploaded, and returns the new import.
-func (s routes) beginImport(ctx context.Context, in *beginImportInput) (*api.Body[api.Import], error) {
+func (s routes) beginImport(ctx context.Context, in *beginImportInput) (*web.Body[site.Import], error) {
 	v, err := s.Services(ctx, "api.beginImport")
 	if err != nil {
 		return nil, err
 	}
-	return api.Respond(v.Exchange.Begin(ctx, in.Body))
+	return web.Respond(v.Exchange.Begin(ctx, in.Body))
 }
 
 // importChunk appends a chunk to an import's file. A chunk larger than limit.BlobChunkBytes is rejected.
-func (s routes) importChunk(ctx context.Context, in *chunkInput) (*api.Body[api.Import], error) {
+func (s routes) importChunk(ctx context.Context, in *chunkInput) (*web.Body[site.Import], error) {
 	if len(in.Body.Data) > limit.BlobChunkBytes {
 		return nil, fault.New(
 			fault.Invalid, "api.importChunk",
 			i18n.T("exchange.chunkTooLarge", "A file chunk can be at most {{.limit}} KiB.", "limit", limit.BlobChunkBytes>>10),
 		)
 	}
-	return s.withImport(ctx, "api.importChunk", in.ID, func(x api.Exchange) error { return x.Chunk(ctx, in.ID, in.Number, in.Body.Data) })
+	return s.withImport(ctx, "api.importChunk", in.ID, func(x site.Exchange) error { return x.Chunk(ctx, in.ID, in.Number, in.Body.Data) })
 }
 
 // planImport starts a dry run of the uploaded file with a mapping and the user's corrections, and returns the import's state.
-func (s routes) planImport(ctx context.Context, in *planInput) (*api.Body[api.Import], error) {
-	return s.withImport(ctx, "api.planImport", in.ID, func(x api.Exchange) error {
+func (s routes) planImport(ctx context.Context, in *planInput) (*web.Body[site.Import], error) {
+	return s.withImport(ctx, "api.planImport", in.ID, func(x site.Exchange) error {
 		return x.Plan(ctx, in.ID, in.Body.Mapping, in.Body.ImportCorrections)
 	})
 }
 
 // runImport starts importing a planned file in the background, and returns the import's state.
-func (s routes) runImport(ctx context.Context, in *ImportPath) (*api.Body[api.Import], error) {
-	return s.withImport(ctx, "api.runImport", in.ID, func(x api.Exchange) error { return x.Run(ctx, in.ID) })
+func (s routes) runImport(ctx context.Context, in *ImportPath) (*web.Body[site.Import], error) {
+	return s.withImport(ctx, "api.runImport", in.ID, func(x site.Exchange) error { return x.Run(ctx, in.ID) })
 }
 
 // cancelImport stops an import and returns its state. Records that were already imported remain.
-func (s routes) cancelImport(ctx context.Context, in *ImportPath) (*api.Body[api.Import], error) {
-	return s.withImport(ctx, "api.cancelImport", in.ID, func(x api.Exchange) error { return x.Cancel(in.ID) })
+func (s routes) cancelImport(ctx context.Context, in *ImportPath) (*web.Body[site.Import], error) {
+	return s.withImport(ctx, "api.cancelImport", in.ID, func(x site.Exchange) error { return x.Cancel(in.ID) })
 }
 
 // getImport returns an import's current state, for polling.
-func (s routes) getImport(ctx context.Context, in *ImportPath) (*api.Body[api.Import], error) {
-	return s.withImport(ctx, "api.getImport", in.ID, func(api.Exchange) error { return nil })
+func (s routes) getImport(ctx context.Context, in *ImportPath) (*web.Body[site.Import], error) {
+	return s.withImport(ctx, "api.getImport", in.ID, func(site.Exchange) error { return nil })
 }
 
 type exportInput struct {
@@ -122,9 +123,9 @@ type exportInput struct {
 func (s routes) export(ctx context.Context, in *exportInput) (*huma.StreamResponse, error) {
 	v, err := s.Services(ctx, "api.export")
 	if err != nil {
-		return nil, api.ProblemFrom(err)
+		return nil, web.ProblemFrom(err)
 	}
-	return api.Download("application/x-ndjson", "holdfast.jsonl", func(ctx context.Context, w io.Writer) error {
+	return web.Download("application/x-ndjson", "holdfast.jsonl", func(ctx context.Context, w io.Writer) error {
 		return v.Exchange.Export(ctx, w, in.Files)
 	}), nil
 }

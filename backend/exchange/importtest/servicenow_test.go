@@ -2,7 +2,6 @@ package importtest
 
 import (
 	"context"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -17,9 +16,6 @@ import (
 )
 
 const space = record.Space("site/LYO")
-
-// sourceLog is the real log, which is stored outside the repository.
-var sourceLog = testinput.Shared("data/incident_event_log.csv")
 
 type emptyViews struct{}
 
@@ -57,12 +53,9 @@ func readLog(t testing.TB, text string) *exchange.Log {
 }
 
 func TestRealLogBecomesIncidentsWithEveryStep(t *testing.T) {
-	raw, err := os.ReadFile(sourceLog)
-	if err != nil {
-		t.Fatalf("the real log is missing: %v", err)
-	}
+	raw := testinput.ReadShared(t, "data/incident_event_log.csv")
 	to := &recordingAppender{}
-	summary, err := exchange.Run(t.Context(), readLog(t, string(raw)), to, space, record.ID{}, func(int) {})
+	summary, err := exchange.Run(t.Context(), readLog(t, raw), to, space, record.ID{}, func(int) {})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -27,6 +27,8 @@ func (r existingRecords) EachView(_ context.Context, yield func(*record.State) e
 	return nil
 }
 
+func (existingRecords) History(context.Context, record.ID) ([]record.Change, error) { return nil, nil }
+
 func (r existingRecords) View(id record.ID) (*record.State, error) {
 	for _, state := range r {
 		if state.ID == id {

@@ -1,7 +1,6 @@
 package importtest
 
 import (
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -9,15 +8,6 @@ import (
 	"holdfast/backend/core/testinput"
 	"holdfast/backend/exchange"
 )
-
-func sharedTable(t *testing.T, path string) string {
-	t.Helper()
-	raw, err := os.ReadFile(testinput.Shared(path))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return string(raw)
-}
 
 func TestTheKindIsDetectedOrAskedFor(t *testing.T) {
 	s := newTableFixture(t, nil)
@@ -29,6 +19,10 @@ func TestTheKindIsDetectedOrAskedFor(t *testing.T) {
 		"Name,Address": "?location", "Name,Manufacturer,Model,Fieldset": "?asset",
 		"Name,Contact Name,Email,Phone,URL": "?supplier", "Name,Seats,Serial,Licensed To": "?licence", "Name,Serial,Qty": "?supply",
 		"Subject,Description,Serial Number": "?incident", "Title,Root cause,Workaround,Colour": "?problem",
+		"Name,Department": "person", "Name,Abteilung": "person", "Name,Department,Notes": "person", "Name,Department,City": "person",
+		"Name,Job title,Room": "person", "Name,Team": "person", "Name,Site,Active": "person", "Employee,Room": "person",
+		"Name,Department,Model": "?person", "Name,Department,Description": "?incident", "Name,Department,Serial": "asset",
+		"Title,Department": "incident", "Name,Title,Email": "incident", "Name,Title,Department,Priority": "incident",
 	} {
 		row := strings.Repeat("a,", strings.Count(headings, ",")) + "a"
 		_, layout := s.read(t, headings+"\n"+row+"\n", exchange.TableMapping{})
@@ -42,6 +36,14 @@ func TestTheKindIsDetectedOrAskedFor(t *testing.T) {
 	}
 }
 
+func TestTheTitleInAStaffListIsAJobTitle(t *testing.T) {
+	const table = "Name,Title,Department,Email,Phone\nNoa Falk,Accountant,Finance,noa@example.org,555 0101\n"
+	items, _ := newTableFixture(t, nil).read(t, table, exchange.TableMapping{})
+	if got := formatItems(items); !strings.Contains(got, "person Noa Falk") || !strings.Contains(got, `job_title: "Accountant"`) {
+		t.Errorf("it became\n%s", got)
+	}
+}
+
 func TestTheSampleFilesOfSnipeITBecomeTheRightKind(t *testing.T) {
 	for name, want := range map[string][2]string{
 		"assets": {"asset", "Backhoe"}, "accessories": {"supply", "Dragline"}, "consumables": {"supply", "Dragline"},
@@ -49,7 +51,7 @@ func TestTheSampleFilesOfSnipeITBecomeTheRightKind(t *testing.T) {
 	} {
 		s := newTableFixture(t, nil)
 		s.around.Initial = nil
-		items, _ := s.read(t, sharedTable(t, "corpora/snipe-it/"+name+"-sample.csv"), exchange.TableMapping{})
+		items, _ := s.read(t, testinput.ReadShared(t, "corpora/snipe-it/"+name+"-sample.csv"), exchange.TableMapping{})
 		items = slices.DeleteFunc(items, func(item exchange.Item) bool { return item.Referenced })
 		slices.SortStableFunc(items, func(a, b exchange.Item) int { return a.Line - b.Line })
 		if len(items) == 0 || items[0].Title != want[1] {
@@ -79,11 +81,11 @@ func TestASavedGuessOfAnEarlierReleaseIsCorrected(t *testing.T) {
 	s := newTableFixture(t, nil)
 	s.around.SavedMapping, s.around.Outdated = true, true
 	asPeople := exchange.TableMapping{Kind: "person", Fields: map[string]string{"Name": "title"}}
-	if _, layout := s.read(t, sharedTable(t, "faults/consumables.csv"), asPeople); layout.Mapping.Kind != "supply" {
+	if _, layout := s.read(t, testinput.Read(t, "consumables.csv"), asPeople); layout.Mapping.Kind != "supply" {
 		t.Errorf("consumables are of kind %q", layout.Mapping.Kind)
 	}
 	withoutBody := exchange.TableMapping{Kind: "incident", Fields: map[string]string{"title": "title"}}
-	_, layout := s.read(t, sharedTable(t, "faults/body-column.csv"), withoutBody)
+	_, layout := s.read(t, testinput.Read(t, "body-column.csv"), withoutBody)
 	if layout.FieldOf("body") != "description" || layout.FieldOf("urgency") != "" {
 		t.Errorf("the columns are %v", layout.Mapping.Fields)
 	}
@@ -91,7 +93,7 @@ func TestASavedGuessOfAnEarlierReleaseIsCorrected(t *testing.T) {
 
 func TestABodyIsTheDescriptionAndGivesAMissingTitle(t *testing.T) {
 	long := strings.Repeat("Seven words make up this short sentence. ", 4)
-	items, _ := newTableFixture(t, nil).read(t, sharedTable(t, "faults/body-column.csv")+","+long+",1\n", exchange.TableMapping{})
+	items, _ := newTableFixture(t, nil).read(t, testinput.Read(t, "body-column.csv")+","+long+",1\n", exchange.TableMapping{})
 	for _, want := range []string{
 		"incident Screen flickers\n  description: \"It began after the move\"",
 		"incident The badge reader at the gate is dead\n  description: \"The badge reader at the gate is dead\"",

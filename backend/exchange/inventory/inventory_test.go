@@ -19,7 +19,7 @@ import (
 )
 
 func sample(t testing.TB) []byte {
-	raw, err := os.ReadFile(testinput.Shared("samples/assets/glpi-inventory.json"))
+	raw, err := os.ReadFile(testinput.Repository("backend/itsm/asset/module/testdata/glpi-inventory.json"))
 	if err != nil {
 		t.Fatal(err)
 	}

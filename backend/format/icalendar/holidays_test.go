@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"holdfast/backend/core/testinput"
 	"holdfast/backend/format/icalendar"
 	"holdfast/backend/service/sla"
 )
@@ -61,7 +62,7 @@ func holidayDates(t *testing.T, file string) (dates string, lastYear int) {
 func TestAHolidayByRuleIsExpandedForTenYears(t *testing.T) {
 	const want = "2025-05-05 2026-05-04 2027-05-03 2028-05-01 2029-05-07 2030-05-06 " +
 		"2031-05-05 2032-05-03 2033-05-02 2034-05-01 2035-05-07 2036-05-05"
-	if got, lastYear := holidayDates(t, sharedFile(t, "faults/holiday-by-rule.ics")); got != want || lastYear != 2036 {
+	if got, lastYear := holidayDates(t, testinput.Read(t, "holiday-by-rule.ics")); got != want || lastYear != 2036 {
 		t.Errorf("got %s, through %d", got, lastYear)
 	}
 }
@@ -86,7 +87,10 @@ func TestHolidayFeedsLoseNoDays(t *testing.T) {
 			t.Errorf("%q\ngot  %s, through %d\nwant %s", lines, got, lastYear, want)
 		}
 	}
-	germany := sharedFile(t, "corpora/icalendar/Germany.ics")
+}
+
+func TestARealFeedGivesEveryHoliday(t *testing.T) {
+	germany := testinput.ReadShared(t, "corpora/icalendar/Germany.ics")
 	if found, err := icalendar.ReadHolidays(germany, today); err != nil || len(found.Days) != strings.Count(germany, "BEGIN:VEVENT") {
 		t.Errorf("a real feed gives %d holidays, %v", len(found.Days), err)
 	}

@@ -17,24 +17,15 @@ import (
 
 const minuteLayout = "2006-01-02T15:04"
 
-func sharedFile(t *testing.T, name string) string {
-	t.Helper()
-	text, err := os.ReadFile(testinput.Shared(name))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return string(text)
-}
-
 func TestCorpusOccurrencesMatchTheReference(t *testing.T) {
 	expected, err := os.ReadFile("testdata/corpus-occurrences.txt")
-	files, _ := filepath.Glob(testinput.Shared("corpora/icalendar/*.ics"))
+	files, _ := filepath.Glob(testinput.Shared(t, "corpora/icalendar/*.ics"))
 	if err != nil || len(files) == 0 {
 		t.Fatalf("%d files, %v", len(files), err)
 	}
 	for _, path := range files {
 		name := filepath.Base(path)
-		times, unknownZone, err := icalendar.ReadTimes(sharedFile(t, "corpora/icalendar/"+name), time.UTC, nextYear)
+		times, unknownZone, err := icalendar.ReadTimes(testinput.ReadShared(t, "corpora/icalendar/"+name), time.UTC, nextYear)
 		first, last, lines := "-", "-", ""
 		for _, span := range times {
 			lines += span.From.UTC().Format(minuteLayout) + " " + span.To.UTC().Format(minuteLayout) + "\n"

@@ -14,7 +14,7 @@ import (
 
 // The expected files are model-labelled, from the status codes that they report.
 func TestOnlyBadAddressBouncesMarkAnAddressAsBad(t *testing.T) {
-	files, err := filepath.Glob(testinput.Shared("corpora/bounces/*.eml"))
+	files, err := filepath.Glob(testinput.Shared(t, "corpora/bounces/*.eml"))
 	if err != nil || len(files) == 0 {
 		t.Fatalf("the corpus is missing: %v", err)
 	}

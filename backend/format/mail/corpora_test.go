@@ -33,7 +33,7 @@ func compact(text string) string { return strings.Join(strings.Fields(text), "")
 func corpus(t *testing.T, pattern string) map[string]string {
 	t.Helper()
 	files := map[string]string{}
-	paths, _ := filepath.Glob(testinput.Shared("corpora/" + pattern))
+	paths, _ := filepath.Glob(testinput.Shared(t, "corpora/"+pattern))
 	for _, path := range paths {
 		content, err := os.ReadFile(path)
 		if err != nil {
@@ -82,6 +82,18 @@ func TestNoLineOfAMailIsLost(t *testing.T) {
 	for name, page := range corpus(t, "client-replies/*.html") {
 		mails[name] = "From: a@k.example\nContent-Type: text/html; charset=utf-8\n\n" + page
 	}
+	checkNoLineIsLost(t, mails)
+}
+
+func TestNoLineOfAReplyOrForwardIsLost(t *testing.T) {
+	mails := map[string]string{"dashes": "From: a@k.example\n\nIt says:\n--\nError 50.4\n-----\n5. Open __init__.py\n> 2*3*4\nPlease help."}
+	for _, name := range []string{"01-new-ticket", "02-reply-outlook", "03-reply-gmail", "10-html-only", "11-forwarded"} {
+		mails[name] = testinput.Read(t, name+".eml")
+	}
+	checkNoLineIsLost(t, mails)
+}
+
+func checkNoLineIsLost(t *testing.T, mails map[string]string) {
 	for name, raw := range mails {
 		m := Read([]byte(raw))
 		envelope, err := enmime.NewParser(enmime.DisableTextConversion(true)).ReadEnvelope(

@@ -21,11 +21,21 @@ func TestPeopleWhoWriteAboutBouncesOpenTickets(t *testing.T) {
 		"From: noreply@parcels.example\nSubject: Delivery failed\n\nYour parcel could not be delivered. Write to help@parcels.example.",
 		"From: no-reply@sns.amazonaws.com\nSubject: AWS Notification Message\n\n{\"AlarmName\":\"Disk\"}",
 	}
+	checkNoReports(t, mails)
+}
+
+func TestRealBouncesThatPeopleForwardOpenTickets(t *testing.T) {
+	var mails []string
 	for _, bounce := range corpus(t, "bounces/*-01.eml") {
 		mails = append(mails, "From: ben@k.example\nSubject: Why?\n\n"+bounce,
 			"From: ben@k.example\nSubject: Why?\nContent-Type: multipart/mixed; boundary=z\n\n"+
 				"--z\nContent-Type: message/rfc822\n\n"+bounce+"\n--z--")
 	}
+	checkNoReports(t, mails)
+}
+
+func checkNoReports(t *testing.T, mails []string) {
+	t.Helper()
 	for _, raw := range mails {
 		if m := Read([]byte(raw)); m.Reaction || m.NoReceipt || len(m.Bounces) > 0 {
 			t.Errorf("%.300q is taken for a report", raw)

@@ -5,14 +5,15 @@ import (
 	"context"
 	"io/fs"
 
-	"holdfast/app/api"
-	"holdfast/app/configsync"
-	"holdfast/app/projection"
-	"holdfast/app/scheduler"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/scheduler"
 	"holdfast/backend/service/metrics"
+	"holdfast/backend/site"
+	"holdfast/backend/site/configsync"
+	"holdfast/backend/site/projection"
+	"holdfast/backend/web"
 )
 
 // Module is everything that one ITSM area adds to the program. Every part is optional.
@@ -20,8 +21,11 @@ type Module struct {
 	// Desk holds the area's kinds, workflows, guards and effects.
 	Desk desk.Module
 
-	// API holds the area's routes and what it adds to the generic record routes.
-	API api.Module
+	// API holds the area's routes.
+	API web.Module
+
+	// Extension holds what the area tells the generic views and operations about its records.
+	Extension site.Extension
 
 	// Config holds the area's configuration files.
 	Config []config.Section
@@ -46,5 +50,5 @@ type Module struct {
 	Sample fs.FS
 
 	// FinishSample saves what has to be computed from the sample organisation's records, once they are committed. It returns its edits.
-	FinishSample func(context.Context, *api.Services) ([]record.EditID, error)
+	FinishSample func(context.Context, *site.Services) ([]record.EditID, error)
 }

@@ -55,7 +55,7 @@ func Kinds() []record.Kind {
 			{Name: "features", Label: "Features", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 			{Name: FieldCategory, Label: "Category", Rule: record.RuleRegister, Type: record.TypeText, Facet: true},
 			{Name: FieldOwner, Label: "Owner", Rule: record.RuleRegister, Type: record.TypeRef, Target: "person", Facet: true},
-			{Name: "deputy", Label: "Deputy", Rule: record.RuleRegister, Type: record.TypeRef, Target: "person"},
+			{Name: "deputy", Label: "Deputy", Rule: record.RuleRegister, Type: record.TypeRef, Target: "person", Filter: true},
 			{Name: FieldTeam, Label: "Support team", Rule: record.RuleRegister, Type: record.TypeRef, Target: "team", Facet: true},
 			{Name: "price_model", Label: "Price model", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
 				{

@@ -62,6 +62,7 @@ func TestOneBoxOfTheMatrixChangesNoOtherRight(t *testing.T) {
 
 func TestRemovingARoleWidensNoOtherRole(t *testing.T) {
 	tree := starter(t)
+	delete(tree, "rights/roles.yaml") // so that problems inherit
 	tree["rights/problems.yaml"] = "rights:\n  - role: problem-manager\n    may: [\"problem.*\"]\n"
 	tree["roles.yaml"] += "  - key: problem-manager\n    label: Problem manager\n    may: []\n"
 	tree, err := editRoles(tree, func(p *policy.Policy) (*policy.Policy, error) { return p.WithoutRole("problem-manager") })

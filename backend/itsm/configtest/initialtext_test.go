@@ -23,6 +23,7 @@ func TestInitialTextOfWorkflowFileIsTheBuiltInWorkflow(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+		delete(tree, "rights/roles.yaml") // it adds change managers to the approvers
 		tree[itsm.ConfigSchema().StoredPath(file)] = itsm.ConfigSchema().InitialText(file)
 		loaded, problems := itsm.ConfigSchema().Load(tree)
 		if len(problems) > 0 {

@@ -12,6 +12,7 @@ import (
 	"github.com/goccy/go-yaml"
 
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/core/testtier"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/priority"
 	"holdfast/backend/engine/workflow"
@@ -213,7 +214,7 @@ func TestStarterValues(t *testing.T) {
 		}
 	}
 	for field, want := range map[string]int{
-		"status": 7, "impact": 3, "priority": 5, "category": 11, "channel": 6, "roles": 6, "hours": 2, "sla": 3, "title": 0,
+		"status": 7, "impact": 3, "priority": 5, "category": 11, "channel": 6, "roles": 9, "hours": 2, "sla": 3, "title": 0,
 	} {
 		if got := made.Choices("incident", field); len(got) != want {
 			t.Errorf("%s: %d choices, want %d: %v", field, len(got), want, got)
@@ -369,6 +370,7 @@ func TestLaterWorkflowsAreStoredWhereOldDevicesIgnoreThem(t *testing.T) {
 // Whoever may work on tickets may work on problems too, until a role names them. That grant is in a folder that old devices ignore.
 func TestALaterKindInheritsItsRightsUntilARoleNamesIt(t *testing.T) {
 	tree := starter(t)
+	delete(tree, "rights/roles.yaml") // so that problems inherit
 	made := load(t, tree)
 	if !made.Policy.May([]string{"technician"}, "problem.edit").Allowed || made.Policy.May([]string{"requester"}, "problem.edit").Allowed {
 		t.Error("the rights on tickets do not hold for problems")
@@ -537,8 +539,8 @@ func nestedYAML(levels int) string {
 	return b.String()
 }
 
-//holdfast:slow
 func FuzzLoad(f *testing.F) {
+	testtier.Slow(f)
 	original, err := config.Starter()
 	if err != nil {
 		f.Fatal(err)

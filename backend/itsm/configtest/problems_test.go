@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"holdfast/backend/core/testtier"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/itsm"
 )
@@ -86,9 +87,8 @@ func TestFollowOnProblemsAreSuppressed(t *testing.T) {
 
 // However a line of the starter configuration is corrupted, loading reports problems and does not crash. No check relies on an earlier
 // one having rejected the input.
-//
-//holdfast:slow
 func TestCorruptedLinesDoNotCrashLoading(t *testing.T) {
+	testtier.Slow(t)
 	whole := starter(t)
 	const every = 53 // only a sample, because all lines would take minutes
 	for at, file := range slices.Sorted(maps.Keys(whole)) {

@@ -95,6 +95,7 @@ func Kinds() []record.Kind {
 			{Name: FieldAnnualCost, Label: "Annual cost", Rule: register, Type: record.TypeMoney},
 			{Name: trait.FieldRejectReason, Label: "Rejection reason", Rule: register, Type: record.TypeText},
 			{Name: FieldReminded, Label: "Reminder acknowledged", Rule: register, Type: record.TypeText},
+			trait.IntendedWork(),
 		}, trait.EffectiveDated(trait.FieldPriceFrom, trait.FieldServicesFrom)...),
 	}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.Owned, trait.Tagged, trait.HasComments, trait.HasApprovals, trait.Imported,
 		trait.Confidential, trait.Linked)}

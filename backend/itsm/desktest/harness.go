@@ -112,12 +112,11 @@ func (h *Harness) Append(ctx context.Context, drafts ...record.Draft) ([]record.
 		return nil, err
 	}
 	ids := make([]record.EditID, 0, len(drafts))
-	for i, draft := range drafts {
-		edit := h.Seal(draft)
+	for i, edit := range h.SealAll(drafts) {
 		if slices.Contains(positions, i) {
 			ids = append(ids, edit.ID)
 		}
-		outcome, states, err := h.Decider().Decide(ctx, h, edit, clock.At(h.Clock))
+		outcome, states, err := h.Decider().Decide(ctx, h, edit, edit.Time)
 		if err != nil {
 			return nil, err
 		}
@@ -130,18 +129,34 @@ func (h *Harness) Append(ctx context.Context, drafts ...record.Draft) ([]record.
 }
 
 // Seal turns a draft into the next edit of the current device, without deciding it. It advances the clock by a second.
-func (h *Harness) Seal(draft record.Draft) *record.Edit {
+func (h *Harness) Seal(draft record.Draft) *record.Edit { return h.SealAll([]record.Draft{draft})[0] }
+
+// SealAll is Seal for the drafts of one save.
+func (h *Harness) SealAll(drafts []record.Draft) (edits []*record.Edit) {
+	var ids []record.EditID
+	for range drafts {
+		edit := h.sealNext(drafts, ids)
+		edits, ids = append(edits, edit), append(ids, edit.ID)
+	}
+	return edits
+}
+
+// sealNext seals the draft behind those that have the earlier ids.
+func (h *Harness) sealNext(drafts []record.Draft, earlier []record.EditID) *record.Edit {
 	h.T.Helper()
+	draft := drafts[len(earlier)]
 	place := h.Device + string(draft.Space)
 	h.sequence[place]++
 	h.Clock = h.Clock.Add(time.Second)
+	id := record.EditID{
+		Incarnation: record.Incarnation{Device: h.DeviceID(h.Device), Number: uint64(len(draft.Space))}, Sequence: h.sequence[place],
+	}
 	sealed, err := record.Seal(record.Header{
 		Format: record.FormatVersion, Time: clock.At(h.Clock), Author: draft.Author, Space: draft.Space, Action: draft.Action,
-		Previous: h.previous[place],
-		ID: record.EditID{
-			Incarnation: record.Incarnation{Device: h.DeviceID(h.Device), Number: uint64(len(draft.Space))}, Sequence: h.sequence[place],
-		},
-	}, record.Payload{Salt: make([]byte, 16), Mutations: draft.Mutations})
+		Previous: h.previous[place], ID: id,
+	}, record.Payload{
+		Salt: make([]byte, 16), Mutations: draft.Mutations, First: record.FirstOfAction(drafts, earlier, id), OnBehalfOf: draft.OnBehalfOf,
+	})
 	if err != nil {
 		h.T.Fatal(err)
 	}
@@ -167,8 +182,8 @@ func (h *Harness) DeviceID(device string) record.DeviceID {
 	return record.DeviceOf(h.DeviceKey(device))
 }
 
-// backlinks returns the ids of the records that hold a link to the given record.
-func (h *Harness) backlinks(to record.ID) []record.ID {
+// Backlinks returns the ids of the records that hold a link to the given record.
+func (h *Harness) Backlinks(to record.ID) []record.ID {
 	var ids []record.ID
 	for id, state := range h.States {
 		for _, link := range record.LinksOf(state) {
@@ -223,7 +238,7 @@ func New(t *testing.T) *Harness {
 	h.Rules = &desk.Rulebook{Workflows: loaded.Workflows, Priorities: loaded.Priorities, Policy: loaded.Policy, Choices: choicesOf(loaded)}
 	h.Desk, err = desk.New(desk.Config{
 		Store: h, Kinds: itsm.Kinds(), Modules: itsm.DeskModules(), Rulebook: func() *desk.Rulebook { return h.Rules }, NewID: uuid.NewV7,
-		Log: slog.New(slog.DiscardHandler), Backlinks: h.backlinks, Having: h.having,
+		Log: slog.New(slog.DiscardHandler), Backlinks: h.Backlinks, Having: h.having,
 	})
 	if err != nil {
 		t.Fatal(err)

@@ -202,7 +202,7 @@ func (h *Harness) ForceTransition(id record.ID, from, to string, with ...record.
 // TaskTitles lists the tasks of a record, in order.
 func (h *Harness) TaskTitles(of record.ID) []string {
 	h.T.Helper()
-	tasks, err := h.Checklists().Tasks(of)
+	tasks, err := h.Tasks(of)
 	if err != nil {
 		h.T.Fatal(err)
 	}

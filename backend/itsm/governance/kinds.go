@@ -24,12 +24,12 @@ func Kinds() []record.Kind {
 		kind.Shared, kind.Curated, kind.Title, kind.Like = true, kind.Name != KindGrant, trait.FieldTitle,
 			cmp.Or(kind.Like, catalog.Service)
 	}
-	return kinds
+	return append(kinds, privacyRequestKinds()...) // these have no permissions of their own
 }
 
 // Workflows returns the workflows of this package.
 func Workflows() []workflow.Definition {
-	return slices.Concat(riskWorkflows(), accessWorkflows(), auditWorkflows(), privacyWorkflows())
+	return slices.Concat(riskWorkflows(), accessWorkflows(), auditWorkflows(), privacyWorkflows(), privacyRequestWorkflows())
 }
 
 // States that several kinds share.

@@ -42,6 +42,13 @@ const (
 // Assessing is the state in which the 72 hours of a data breach are running.
 const Assessing = "assessing"
 
+var retainedKinds = []record.Choice{
+	{Key: ticket.Incident, Label: "Incidents"}, {Key: "request", Label: "Requests"}, {Key: "problem", Label: "Problems"},
+	{Key: "change", Label: "Changes"},
+	{Key: "task", Label: "Tasks"}, {Key: "person", Label: "Inactive people"}, {Key: "visit", Label: "Field visits"},
+	{Key: "mail", Label: "Received emails"},
+}
+
 // privacyKinds returns the record kinds for processing activities, data breaches and retention rules.
 func privacyKinds() []record.Kind {
 	return []record.Kind{
@@ -88,18 +95,14 @@ func privacyKinds() []record.Kind {
 		ownedKind(record.Kind{Name: KindRetention, Label: "Retention rule", Fields: []record.Definition{
 			{
 				Name: FieldRetainedKind, Label: "Record type", Rule: record.RuleRegister, Type: record.TypeChoice, Required: true,
-				Open: true,
-				Choices: []record.Choice{
-					{Key: ticket.Incident, Label: "Incidents"}, {Key: "request", Label: "Requests"}, {Key: "problem", Label: "Problems"},
-					{Key: "change", Label: "Changes"},
-					{Key: "task", Label: "Tasks"}, {Key: "person", Label: "Inactive people"}, {Key: "visit", Label: "Field visits"},
-					{Key: "mail", Label: "Received emails"},
-				},
+				Open: true, Choices: retainedKinds,
 			},
 			{
 				Name: FieldRetentionMonths, Label: "Retention after closure (months)", Rule: record.RuleRegister, Type: record.TypeInteger,
 				Required: true,
 			},
+			{Name: FieldUnattended, Label: "Unattended runs", Rule: record.RuleRegister, Type: record.TypeText, Hidden: true},
+			hiddenEntry(FieldProgress, "Progress"),
 		}}, trait.HasReviewDate),
 	}
 }

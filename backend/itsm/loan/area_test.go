@@ -10,7 +10,7 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/loan"
-	reportingapi "holdfast/backend/itsm/reporting/httpapi"
+	reportingservice "holdfast/backend/itsm/reporting/service"
 )
 
 // lend creates a loan to the device's own user that is due back in two days, and waits until it is committed.
@@ -60,7 +60,7 @@ func TestTheMetricCountsLoansOnly(t *testing.T) {
 	lend(t, app)
 	app.CreateIncident(t, nil)
 	app.Settle(t)
-	report := apptest.Get[reportingapi.Report](t, app, "/reports/loans?period=7d&explain=true")
+	report := apptest.Get[reportingservice.Report](t, app, "/reports/loans?period=7d&explain=true")
 	if report.Total == nil || *report.Total != 2 {
 		t.Errorf("the report is %+v, want a value of 2", report)
 	}

@@ -3,11 +3,11 @@
 package loan
 
 import (
-	"holdfast/app/api"
-	"holdfast/app/scheduler"
 	"holdfast/backend/desk"
 	"holdfast/backend/itsm/area"
+	"holdfast/backend/scheduler"
 	"holdfast/backend/service/metrics"
+	"holdfast/backend/web"
 )
 
 // Module returns everything that the area adds to the program.
@@ -21,7 +21,7 @@ func Module() area.Module {
 			Actions:   map[string]desk.SystemAction{actionOverdue: {IsObsolete: isOverdueTagObsolete}},
 			Facts:     map[string]func(*desk.FactContext, *metrics.Fact) error{Kind: loanFact},
 		},
-		API:     api.Module{Routes: registerRoutes, Classes: api.RouteClasses{api.ForBrowser: {"overdue-loans"}}},
+		API:     web.Module{Routes: registerRoutes, Classes: web.RouteClasses{web.ForBrowser: {"overdue-loans"}}},
 		Jobs:    []scheduler.Job{{Name: "overdue loans", On: scheduler.OnLeader, Run: tagOverdueLoans}},
 		Metrics: []*metrics.Metric{loansMetric},
 	}

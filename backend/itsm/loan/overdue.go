@@ -6,10 +6,10 @@ import (
 	"slices"
 	"time"
 
-	"holdfast/app/scheduler"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
+	"holdfast/backend/scheduler"
 )
 
 const (

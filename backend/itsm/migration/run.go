@@ -65,6 +65,7 @@ type ImportProgress struct {
 // Run is the checkpoint of an import, from which any leader can continue.
 type Run struct {
 	Request, Scope string // the Request.ID and Settings.Scope that it works for
+	HasHeld        bool   // it left out tickets, and is repeated when an administrator confirms the import
 	Phase, Cursor  string
 	IsScheduled    bool // nobody has requested this run
 	Reconciles     bool

@@ -1,5 +1,6 @@
 // Package migration models the import of tickets through the API of another tool, either to move to Holdfast or to keep a read-only
-// offline copy. The API clients are in app/remote/ticketapi, the mapping in backend/exchange, and the leader's job in app/apiimport.
+// offline copy. The API clients are in backend/remote/ticketapi, the mapping in backend/exchange, and the leader's job in
+// backend/itsm/migration/apiimport.
 package migration
 
 import (

@@ -80,6 +80,20 @@ type DirectoryRun struct {
 	Devices   *DeviceRun  `json:"devices,omitempty" doc:"present if managed devices were read"`
 
 	ChangedFields [][]string `json:"changedFields,omitempty" doc:"for each name in changed, the fields that differ"`
+
+	Held       *NameSample `json:"held,omitempty" doc:"people with changes that wait until an administrator confirms the directory"`
+	HeldFields [][]string  `json:"heldFields,omitempty" doc:"for each name in held, the fields that are left unchanged"`
+}
+
+// AddHeld counts a change of a person's fields that the directory may not make. It does nothing without fields.
+func (r *DirectoryRun) AddHeld(name string, fields ...string) {
+	if len(fields) == 0 {
+		return
+	}
+	r.Held = cmp.Or(r.Held, &NameSample{})
+	if r.Held.Add(name); len(r.HeldFields) < len(r.Held.Names) {
+		r.HeldFields = append(r.HeldFields, fields)
+	}
 }
 
 // addChanged counts an existing person whom an update changes.
@@ -150,8 +164,23 @@ func Unlinked(person *record.State) *record.State {
 
 // PlanSync compares a directory's entries with the existing people and returns a summary and the updates that create, change or deactivate
 // people. People whose account is gone or disabled are deactivated, while ambiguous accounts are skipped and reported as conflicts. active
-// is the number of the directory's people who were active before the sync.
-func PlanSync(directory record.ID, entries []Entry, existing []*record.State) (run DirectoryRun, updates []Update, active int) {
+// is the number of the directory's people who were active before the sync. Each of limits returns the fields to hold back of an update.
+func PlanSync(
+	directory record.ID, entries []Entry, existing []*record.State, limits ...func(Update) []string,
+) (run DirectoryRun, updates []Update, active int) {
+	remains := func(name string, update Update) bool {
+		for _, limit := range limits {
+			held := limit(update)
+			for _, field := range held { // whoever confirms the directory must see where an account would go
+				if value := update.Fields[field].AsText(); value != "" && field != identity.FieldDirectoryID {
+					name += " → " + value
+				}
+			}
+			run.AddHeld(name, held...)
+			maps.DeleteFunc(update.Fields, func(field string, _ record.Value) bool { return slices.Contains(held, field) })
+		}
+		return len(update.Fields) > 0
+	}
 	run.Read = len(entries)
 	matched, ids, staying := match(directory, entries, existing), map[string]record.ID{}, map[record.ID]bool{}
 	if matched.conflicts.Count > 0 {
@@ -172,7 +201,7 @@ func PlanSync(directory record.ID, entries []Entry, existing []*record.State) (r
 		staying[ids[entry.ID]] = !entry.Disabled
 		update := entry.update(directory, ids, person)
 		switch {
-		case entry.Disabled || len(update.Fields) == 0:
+		case entry.Disabled || len(update.Fields) == 0 || !remains(entry.Texts[identity.FieldTitle], update):
 			continue
 		case person == nil:
 			run.New.Add(entry.Texts[identity.FieldTitle])
@@ -186,9 +215,10 @@ func PlanSync(directory record.ID, entries []Entry, existing []*record.State) (r
 		if !identity.IsActive(person) || !listed && !strings.HasPrefix(person.Text(identity.FieldDirectoryID), directory.String()) {
 			continue
 		}
-		if active++; !stays && !matched.contested[person.ID] {
+		leaving := Update{ID: person.ID, Fields: map[string]record.Value{identity.FieldActive: record.Flag(false)}}
+		if active++; !stays && !matched.contested[person.ID] && remains(person.Text(identity.FieldTitle), leaving) {
 			run.Leavers.Add(person.Text(identity.FieldTitle))
-			updates = append(updates, Update{ID: person.ID, Fields: map[string]record.Value{identity.FieldActive: record.Flag(false)}})
+			updates = append(updates, leaving)
 		}
 	}
 	return run, updates, active

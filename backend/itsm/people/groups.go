@@ -70,6 +70,8 @@ type GroupPlan struct {
 	Teams []*record.State
 	// Find returns a record, or nil.
 	Find func(record.ID) *record.State
+	// Holds, if not nil, reports whether a change of the person with a name must be left out.
+	Holds func(name string, person *record.State, change GrantChange) bool
 }
 
 // Changes returns what the directory's people gain and lose, with a summary. Inactive people lose everything that groups have given them.
@@ -97,7 +99,7 @@ func (p *GroupPlan) Changes() (run GroupRun, changes []GrantChange) {
 		if account.active {
 			grants = slices.Compact(slices.Sorted(slices.Values(wanted[account.link])))
 		}
-		own, gains, loses := p.changesOf(account.person, held, grants)
+		own, gains, loses := p.changesOf(account, held, grants)
 		if changes = append(changes, own...); gains {
 			run.Gaining.Add(account.name)
 		}
@@ -110,18 +112,22 @@ func (p *GroupPlan) Changes() (run GroupRun, changes []GrantChange) {
 
 // changesOf returns the changes from the grants that the directory has given a person to the wanted ones, and whether the person's
 // access grows or shrinks by that.
-func (p *GroupPlan) changesOf(person *record.State, held, wanted []identity.Grant) (changes []GrantChange, gains, loses bool) {
+func (p *GroupPlan) changesOf(account linkedPerson, held, wanted []identity.Grant) (changes []GrantChange, gains, loses bool) {
+	person := account.person
+	isAllowed := func(grant identity.Grant, gives bool) bool {
+		return p.Holds == nil || !p.Holds(account.name, person, GrantChange{person.ID, grant, gives})
+	}
 	origins := func(grant identity.Grant) (synced, manual bool) {
 		byDirectory, byHand := grant.Origins(person, p.Find(grant.Team()))
 		return len(byDirectory) > 0, len(byHand) > 0 || grant.Role() == "" && person.Ref(identity.FieldTeam) == grant.Team()
 	}
 	for _, grant := range wanted {
-		if synced, manual := origins(grant); !synced {
+		if synced, manual := origins(grant); !synced && isAllowed(grant, true) {
 			changes, gains = append(changes, GrantChange{person.ID, grant, true}), gains || !manual
 		}
 	}
 	for _, grant := range held {
-		if !slices.Contains(wanted, grant) {
+		if !slices.Contains(wanted, grant) && isAllowed(grant, false) {
 			synced, manual := origins(grant)
 			changes, loses = append(changes, GrantChange{person.ID, grant, false}), loses || synced && !manual
 		}

@@ -54,6 +54,22 @@ func Kinds() []record.Kind {
 // IsTicket reports whether a kind is an incident or a request.
 func IsTicket(kind string) bool { return kind == Incident || kind == Request }
 
+// SlotFields returns the fields in which a kind of job stores the start and end of its planned visit.
+func SlotFields(kind string) (start, end string) {
+	if IsTicket(kind) {
+		return FieldVisitStart, FieldVisitEnd
+	}
+	return trait.FieldStart, trait.FieldEnd
+}
+
+// FieldNative marks a ticket that a full export restored, and that was created in Holdfast, not in another tool.
+const FieldNative = "native"
+
+// IsNative reports whether a ticket was created in Holdfast, so that its responses are known.
+func IsNative(state *record.State) bool {
+	return state.Created.On == 0 || state.Shown(FieldNative).AsFlag()
+}
+
 // majorField returns the definition of the flag that marks a major incident.
 func majorField() record.Definition {
 	return record.Definition{Name: FieldMajor, Label: "Major incident", Rule: record.RuleRegister, Type: record.TypeFlag}
@@ -95,6 +111,8 @@ func withTicketFields(kind record.Kind) record.Kind {
 		{Name: FieldMergedInto, Label: "Merged into", Rule: record.RuleRegister, Type: record.TypeRef, Filter: true},
 		{Name: FieldVisitStart, Label: "Visit start", Rule: record.RuleRegister, Type: record.TypeInstant},
 		{Name: FieldVisitEnd, Label: "Visit end", Rule: record.RuleRegister, Type: record.TypeInstant},
+		{Name: FieldNative, Label: "Created in Holdfast", Rule: record.RuleRegister, Type: record.TypeFlag, Hidden: true},
+		trait.IntendedWork(),
 	}, sitemove.Fields(), kind.Fields)
 	kind.RestrictedWith = []string{FieldMergedInto}
 	return trait.Compose(

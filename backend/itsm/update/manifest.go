@@ -1,5 +1,5 @@
 // Package update models software updates of Holdfast itself: the signed manifest, the record that carries it, and whether a device may
-// install it. The trusted keys and the installation are in app/selfupdate.
+// install it. The trusted keys and the installation are in backend/itsm/update/selfupdate.
 package update
 
 import (

@@ -18,6 +18,7 @@ const (
 	itemFiler     = "filer"
 	itemDoneBy    = "implementer_field"
 	itemContinues = "continues"
+	itemDistinct  = "distinct"
 	itemGroups    = "groups"
 	itemLabel     = "label"
 	itemQuorum    = "quorum"
@@ -46,6 +47,9 @@ func (r *Round) Encode() record.Value {
 	}
 	if r.ImplementerField != "" {
 		named[itemDoneBy] = record.Text(r.ImplementerField)
+	}
+	if r.NeedsSeveralPeople() {
+		named[itemDistinct] = record.Flag(true)
 	}
 	if r.Until != 0 {
 		named[itemUntil] = record.Instant(r.Until)
@@ -112,6 +116,7 @@ func DecodeRound(id record.ID, entry record.Value) *Round {
 	named := entry.AsNamed()
 	round := &Round{
 		ID: id, Sequence: named[itemSequence].AsInteger(), Requester: named[itemRequester].AsRef(), Filer: named[itemFiler].AsRef(),
+		Distinct: named[itemDistinct].AsFlag(),
 	}
 	round.Continues, round.ImplementerField = decodeRefs(named[itemContinues]), named[itemDoneBy].AsText()
 	if until := named[itemUntil]; len(until) > 0 {

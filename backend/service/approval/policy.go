@@ -11,6 +11,7 @@ type GroupRule struct {
 	AssetOwner bool
 	Colleagues bool
 	Role       string   // everybody who has the role
+	PeerRoles  []string // everybody who has one of these roles, which count as Role
 	Team       string   // everybody in the team of that name
 	People     []string // by their login, e-mail address or name
 	Quorum     Quorum

@@ -12,7 +12,9 @@ type Substitutes struct {
 	Inactive func(person record.ID) bool
 	// For returns the active people who may take over a person's seat in a group, best first.
 	For func(group *Group, person record.ID) []record.ID
-	// Fallback returns the active people whose role may approve the record.
+	// Members returns the active people whom a group names today.
+	Members func(group *Group) []record.ID
+	// Fallback returns the active people who are asked if a group has too few approvers.
 	Fallback func() []record.ID
 }
 
@@ -36,9 +38,9 @@ func Reroute(round *Round, result *Result, s Substitutes) (groups []Group, chang
 	return groups, changed
 }
 
-// CanDecide reports whether any of the groups is binding rather than advisory.
+// CanDecide reports whether any of the groups has approvers and is binding rather than advisory.
 func CanDecide(groups []Group) bool {
-	return slices.ContainsFunc(groups, func(group Group) bool { return !group.Advisory })
+	return slices.ContainsFunc(groups, func(group Group) bool { return !group.Advisory && len(group.Seats) > 0 })
 }
 
 // refill returns the groups that replace an approver group with inactive members, for whom vacant returns true. Each is replaced by a
@@ -68,10 +70,30 @@ func refill(round *Round, status *GroupResult, vacant func(record.ID) bool, s Su
 			added = []Group{{Label: group.Label, Quorum: atLeast(missing), Seats: seats}}
 		}
 	}
-	if len(group.Seats) == 0 || possible == 0 && len(added) > 0 {
+	if len(group.Seats) == 0 && (!round.Distinct || group.Advisory) || possible == 0 && len(added) > 0 {
 		return added
 	}
 	return append([]Group{group}, added...)
+}
+
+// Reseat replaces, in place, the groups for which isOwn is true by restored with the returned approvers, and reports whether it did. It
+// does nothing if they all have a seat there, if those groups have decided, or if that would drop a vote.
+func (r *Round) Reseat(isOwn func(Group) bool, restored Group, returned []record.ID, votes []Vote) bool {
+	result, isWaiting := Tally(r, votes), false
+	var seated []record.ID
+	for _, status := range result.Groups {
+		if isOwn(status.Group) {
+			seated, isWaiting = append(seated, status.Seats...), isWaiting || status.Outcome == Waiting
+		}
+	}
+	restored.Seats = r.EligibleApprovers(slices.Concat(restored.Seats, returned))
+	isMissing := func(person record.ID) bool { return !slices.Contains(seated, person) }
+	isDropped := func(v Vote) bool { return slices.Contains(seated, v.Seat) && !slices.Contains(restored.Seats, v.Seat) }
+	if !isWaiting || !slices.ContainsFunc(returned, isMissing) || slices.ContainsFunc(result.Counted, isDropped) {
+		return false
+	}
+	r.Groups = slices.Insert(slices.DeleteFunc(slices.Clone(r.Groups), isOwn), slices.IndexFunc(r.Groups, isOwn), restored)
+	return true
 }
 
 // atLeast returns the quorum of n approvals.
@@ -108,13 +130,16 @@ func (r *Round) Reassigned(from, to record.ID) ([]Group, bool) {
 }
 
 // Reassignment returns the first approver of round r who is replaced in the next round, and their replacement, or zero ids if there is
-// none. If next adds an approver group, from is zero and to is that group's first member.
+// none. If next adds an approver, from is zero and to is that person.
 func (r *Round) Reassignment(next *Round) (from, to record.ID) {
 	if added := len(r.Groups); added < len(next.Groups) && len(next.Groups[added].Seats) > 0 {
 		return record.ID{}, next.Groups[added].Seats[0]
 	}
 	for i := range min(len(r.Groups), len(next.Groups)) {
 		before, after := r.Groups[i].Seats, next.Groups[i].Seats
+		if len(after) > len(before) {
+			return record.ID{}, after[len(before)]
+		}
 		for j := range min(len(before), len(after)) {
 			if before[j] != after[j] {
 				return before[j], after[j]

@@ -29,6 +29,8 @@ type Round struct {
 	ImplementerField string
 	// Implementer is that field's current value. It is not stored, so that the tally follows a reassignment on every device.
 	Implementer record.ID
+	// Distinct says that each binding group needs the approval of a different person.
+	Distinct bool
 }
 
 // Vote is one approval or rejection.
@@ -41,6 +43,8 @@ type Vote struct {
 	At      clock.Stamp // when it was cast, on whichever device
 	Meeting record.ID   // the meeting in which it was cast, or zero
 	Tie     string      // orders votes that have the same time
+	// Imported says that an import stated the vote. It is not stored, and is set only for display.
+	Imported bool
 }
 
 // Outcome is the result of the votes of a round or group.
@@ -60,6 +64,8 @@ type GroupResult struct {
 	Yes     int
 	No      int
 	Outcome Outcome
+	// SharesApprover says that the group waits because whoever approved for it is needed for another group.
+	SharesApprover bool
 }
 
 // Result is the tally of a round.
@@ -147,6 +153,7 @@ func evaluate(round *Round, counted []Vote) Result {
 		result.Outcome = Approved
 		round.requireIndependentApproval(&result)
 	}
+	round.requireDistinctApprovers(&result)
 	return result
 }
 
@@ -171,7 +178,9 @@ func (r *Result) PendingSeats() []record.ID {
 			continue
 		}
 		for _, seat := range group.Seats {
-			voted := slices.ContainsFunc(r.Counted, func(v Vote) bool { return v.Seat == seat })
+			voted := slices.ContainsFunc(r.Counted, func(v Vote) bool {
+				return v.Seat == seat && !(group.SharesApprover && v.isProxyApproval())
+			})
 			if !voted && !slices.Contains(open, seat) {
 				open = append(open, seat)
 			}

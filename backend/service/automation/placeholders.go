@@ -1,6 +1,10 @@
 package automation
 
-import "strings"
+import (
+	"strings"
+
+	"holdfast/backend/format/markdown"
+)
 
 // Placeholders returns the names that a text may use in braces to refer to its record.
 func Placeholders() []string { return []string{"caller", "service", "number", "title", "me"} }
@@ -16,4 +20,9 @@ func ExpandPlaceholders(text string, named func(placeholder string) string) stri
 		pairs = append(pairs, word, value)
 	}
 	return strings.NewReplacer(pairs...).Replace(text)
+}
+
+// ExpandInMarkdown is ExpandPlaceholders for a reply or note. Requesters write titles and names, so the values stay literal.
+func ExpandInMarkdown(text string, named func(placeholder string) string) string {
+	return ExpandPlaceholders(strings.TrimSpace(text), func(placeholder string) string { return markdown.Escape(named(placeholder)) })
 }

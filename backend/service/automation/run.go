@@ -6,6 +6,7 @@ import (
 
 	"github.com/google/uuid"
 
+	"holdfast/backend/core/clock"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
@@ -112,4 +113,31 @@ func (r *Run) FailureText() i18n.Text {
 		return i18n.T("automation.ruleRemoved", "The rule was removed from the configuration before it ran.")
 	}
 	return i18n.Decode(r.message, r.Failure)
+}
+
+// Time returns a run's place in time on a record: that of the edit which triggered it, or which triggered the first rule of its chain.
+func Time(state *record.State, run record.ID) clock.Stamp {
+	items := state.Fields[Field].Items
+	at := slices.IndexFunc(items, func(item record.Item) bool { return item.ID == run })
+	if at < 0 {
+		return 0
+	}
+	triggered, _ := TriggerTime(state, items[at].Origin)
+	return triggered
+}
+
+// TriggerTime reports whether a rule made an edit of a record, and returns the Time of its run. Any other edit has its own time.
+func TriggerTime(state *record.State, edit record.Origin) (at clock.Stamp, byRule bool) {
+	for _, item := range state.Fields[Field].Items {
+		// A moved ticket's whole log has the edit that created it.
+		if item.Edit != edit.Edit || edit.Author != (record.ID{}) || edit.Edit == state.Created.Edit {
+			continue
+		}
+		run := DecodeRun(item.ID, item.Value).Completes
+		isEarlier := func(other record.Item) bool { return other.ID == run && other.At < item.At }
+		if slices.ContainsFunc(state.Fields[Field].Items, isEarlier) {
+			return Time(state, run), true
+		}
+	}
+	return edit.At, false
 }

@@ -40,6 +40,7 @@ type Submission struct {
 	Title   string            // the title of the request
 	Text    string            // the answers in Markdown
 	Answers map[string]string // the valid answers to the questions that are shown
+	Open    []Question        // those that lack a valid answer because the form has changed; see FillAsAsked
 	form    *Form
 	// unescaped is Text without Markdown escaping, as older requests store it.
 	unescaped string

@@ -13,7 +13,7 @@ const firstYearMonths = 12
 // may leave none, only if the answers are valid and complete and text, the request's visible description, still matches them. Otherwise all
 // groups apply.
 func (s *Submission) Approvers(text string) *approval.Policy {
-	if s.form.Approval == nil || len(s.Errors) > 0 || !s.IsDescribedBy(text) {
+	if s.form.Approval == nil || len(s.Errors) > 0 || len(s.Open) > 0 || !s.IsDescribedBy(text) {
 		return s.form.Approval
 	}
 	return s.ApproversSoFar()
@@ -64,7 +64,7 @@ func (s *Submission) FulfilmentTasks() []Task {
 				}
 			}
 		}
-		if len(s.Errors) == 0 && !conditionsMet(task.When, s.Answers) {
+		if len(s.Errors) == 0 && !s.mayMeet(task.When) {
 			instead[task.Key] = after
 			continue
 		}

@@ -139,7 +139,7 @@ var standardMetrics = []*Metric{
 		[]Dimension{Service, Team, Category, Site, Customer},
 		i18n.T(
 			"metrics.changeSuccessDefinition",
-			"Share of the changes closed in the period that were successful, with or without issues. Each change counts towards its first service, and its type is its category.",
+			"Share of the changes closed in the period that were successful, with or without issues, and caused no incident. Each change counts towards its first service, and its type is its category.",
 		)},
 	{"cost", i18n.T("metrics.cost", "Cost"), Money, Spent, LowerIsBetter, []Dimension{Service, Category, Site},
 		i18n.T(

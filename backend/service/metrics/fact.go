@@ -156,7 +156,7 @@ const (
 	SLAOutcome   // 1 if the SLA target was met, 0 if breached; a future point is the breach that happens unless somebody acts
 	Rated        // the rating, from 1 to 5
 	Recommended  // the recommendation score, from 0 to 10
-	ChangeClosed // 1 if the change succeeded, otherwise 0
+	ChangeClosed // Query.PointValue gives 1 if the change succeeded, otherwise 0
 	Measured
 	Uptime        // Value is the uptime out of Weight, the agreed service time
 	Spent         // cents

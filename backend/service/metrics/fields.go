@@ -94,6 +94,14 @@ func (f *Fact) AddFields(kind *record.Kind, state *record.State, phase string) {
 	}
 }
 
+// ReplaceStatus sets the status by which reports group and filter a record. It must follow AddFields.
+func (f *Fact) ReplaceStatus(status string) {
+	f.Keys[Status] = status
+	if at := slices.IndexFunc(f.Fields, func(v FieldValue) bool { return v.Field == trait.FieldStatus }); at >= 0 {
+		f.Fields[at].Text = status
+	}
+}
+
 // addValue adds one value of a field, unless it is empty.
 func (f *Fact) addValue(field *record.Definition, value record.Value) {
 	if len(value) == 0 {

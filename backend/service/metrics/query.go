@@ -9,6 +9,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/record"
 )
 
 // Query describes how to compute a metric: over which period, with which filters and with which groupings.
@@ -25,6 +26,8 @@ type Query struct {
 	// RecordPoint returns the date and the value with which a record counts, if the metric's event is Listed. The date may be in the
 	// future. It returns false for a record that does not count.
 	RecordPoint func(f *Packed) (Point, bool)
+	// PointValue, if set, gives the value of a record's points. It is for values that depend on other records, which facts cannot hold.
+	PointValue func(id record.ID) int64
 }
 
 // MaxDimensions is the number of groupings that a query can have.

@@ -74,6 +74,9 @@ func (q *Query) appendPoints(into []Point, facts *Facts, f *Packed) []Point {
 		return into
 	}
 	for p := range facts.Points(f, q.Event) {
+		if q.PointValue != nil {
+			p.Value = q.PointValue(f.ID)
+		}
 		if q.Event != AreaEvent || p.Label == q.Name {
 			into = append(into, p)
 		}

@@ -40,6 +40,7 @@ func Kinds() []record.Kind {
 			{Name: FieldAfter, Label: "Preceding tasks", Rule: record.RuleSet, Type: record.TypeRef, Target: Task},
 			{Name: FieldPhase, Label: "Section", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldCompulsory, Label: "Mandatory", Rule: record.RuleRegister, Type: record.TypeFlag},
+			trait.IntendedWork(),
 		}, sitemove.Fields()...),
 	}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.Assignable, trait.Dated, trait.HasComments, trait.Linked, trait.Movable)}
 }

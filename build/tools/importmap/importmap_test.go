@@ -38,7 +38,7 @@ var forbiddenImports = []struct{ file, imported string }{
 	{"backend/engine/record/kind.go", "holdfast/backend/itsm/ticket"},
 	{"backend/core/clock/clock.go", "holdfast/backend/engine/record"},
 	{"app/desktop/run.go", "holdfast/app/program"},
-	{"app/prefs/prefs.go", "holdfast/backend/engine/store"},
+	{"app/device/prefs/prefs.go", "holdfast/backend/engine/store"},
 	{"backend/engine/query/table.go", "github.com/dgraph-io/badger/v4"},
 	{"backend/desk/desk.go", "github.com/go-git/go-git/v5"},
 	{"app/api/privacy.go", "github.com/klippa-app/go-pdfium"},
@@ -48,12 +48,12 @@ var forbiddenImports = []struct{ file, imported string }{
 	{"backend/itsm/discovery/service/run.go", "github.com/gosnmp/gosnmp"},
 	{"backend/engine/store/store.go", "go.etcd.io/bbolt"},
 	{"backend/engine/search/index.go", "holdfast/backend/itsm/ticket"},
-	{"app/browser/serve.go", "github.com/danielgtaylor/huma/v2"},
+	{"app/desktop/browser/serve.go", "github.com/danielgtaylor/huma/v2"},
 	{"app/program/program.go", "github.com/spf13/cobra"},
 	{"backend/engine/search/index.go", "holdfast/frontend"},
 	{"build/bench/bench.go", "holdfast/frontend"},
 	{"sync/syncer/sight.go", "golang.org/x/net/ipv4"},
-	{"app/imports/source.go", "github.com/xuri/excelize/v2"},
+	{"backend/exchange/imports/source.go", "github.com/xuri/excelize/v2"},
 	{"sync/discovery/nearby.go", "holdfast/backend/engine/record"},
 	{"sync/sim/sim.go", "math/rand"},
 	{"backend/desk/desk.go", "holdfast/backend/itsm/governance"},
@@ -67,6 +67,12 @@ var forbiddenImports = []struct{ file, imported string }{
 	{"backend/itsm/newarea/kinds.go", "holdfast/backend/desk"},
 	{"backend/exchange/table.go", "holdfast/app/api"},
 	{"backend/engine/config/load.go", "holdfast/backend/desk"},
+	{"backend/itsm/ticket/service/merge.go", "holdfast/backend/web"},
+	{"backend/itsm/ticket/httpapi/tickets.go", "holdfast/sync/node"},
+	{"backend/site/lists.go", "net/http"},
+	{"backend/desk/desk.go", "holdfast/backend/site"},
+	{"backend/exchange/table.go", "holdfast/backend/site"},
+	{"app/gateway/portal/orders.go", "holdfast/backend/itsm/catalog/httpapi"},
 }
 
 func TestForbiddenImportsAreFound(t *testing.T) {
@@ -93,7 +99,7 @@ func TestAllowedImportsAreAccepted(t *testing.T) {
 		{"backend/engine/store/badger.go", "github.com/dgraph-io/badger/v4"},
 		{"backend/engine/config/repo.go", "github.com/go-git/go-git/v5/plumbing"},
 		{"app/desktop/run.go", "github.com/wailsapp/wails/v2"},
-		{"app/desktop/run.go", "holdfast/app/prefs"},
+		{"app/desktop/run.go", "holdfast/app/device/prefs"},
 		{"sync/node/node.go", "github.com/hashicorp/raft"},
 		{"sync/node/raftlog/log.go", "go.etcd.io/bbolt"},
 		{"sync/transport/raftlayer.go", "github.com/hashicorp/raft"},
@@ -111,7 +117,7 @@ func TestAllowedImportsAreAccepted(t *testing.T) {
 		{"app/api/api.go", "github.com/danielgtaylor/huma/v2"},
 		{"sync/sim/sim.go", "math/rand/v2"},
 		{"backend/itsm/newarea/service/module.go", "holdfast/backend/desk"},
-		{"backend/itsm/newarea/service/jobs.go", "holdfast/app/scheduler"},
+		{"backend/itsm/newarea/service/jobs.go", "holdfast/backend/scheduler"},
 		{"backend/itsm/newarea/httpapi/routes.go", "github.com/danielgtaylor/huma/v2"},
 		{"backend/itsm/newarea/module/area_test.go", "holdfast/app/apptest"},
 		{"backend/itsm/areas.go", "holdfast/backend/itsm/newarea/module"},
@@ -206,7 +212,7 @@ func TestRepositoryIsReadThroughGit(t *testing.T) {
 	for path, content := range map[string]string{
 		"go.mod":                       "module example.org/thing\n\ngo 1.26\n",
 		".gitignore":                   "node_modules/\n",
-		"backend/itsm/ticket/a.go":     "// Package ticket is an example.\npackage ticket\nimport _ \"example.org/thing/app/api\"\n",
+		"backend/itsm/ticket/a.go":     "// Package ticket is an example.\npackage ticket\nimport _ \"example.org/thing/backend/desk\"\n",
 		"frontend/node_modules/x/a.go": "package util\n",
 	} {
 		full := filepath.Join(root, path)
@@ -228,7 +234,7 @@ func TestRepositoryIsReadThroughGit(t *testing.T) {
 	if count != 3 {
 		t.Errorf("looked at %d files", count)
 	}
-	expectFinding(t, found, "backend/itsm/ticket/a.go:3: backend/itsm/ticket may not import example.org/thing/app/api")
+	expectFinding(t, found, "backend/itsm/ticket/a.go:3: backend/itsm/ticket may not import example.org/thing/backend/desk")
 }
 
 func TestFolderWithoutGitIsAnError(t *testing.T) {
@@ -238,18 +244,13 @@ func TestFolderWithoutGitIsAnError(t *testing.T) {
 	}
 }
 
-func TestPackagesNeedADocCommentAndSmallTypes(t *testing.T) {
-	var methods strings.Builder
-	for i := range maxMethods + 1 {
-		fmt.Fprintf(&methods, "func (*Store) m%d() {}\n", i)
-	}
-	survey := newPackageSurvey()
-	survey.add("app/a/a.go", []byte("package a\n"+methods.String()))
+func TestPackagesNeedADocComment(t *testing.T) {
+	survey := packageSurvey{}
+	survey.add("app/a/a.go", []byte("package a\n"))
 	survey.add("app/a/a_test.go", []byte("// Package a is tested here.\npackage a\n"))
 	survey.add("backend/engine/store/doc.go", []byte("// Package store stores.\npackage store\n"))
-	survey.add("backend/engine/store/store.go", []byte("package store\n"+methods.String()))
-	found := survey.findings()
-	if len(found) != 2 || found[0].path != "app/a" || found[1].path != "app/a.Store" {
-		t.Errorf("found %v, want the missing doc comment and the large type of app/a", found)
+	survey.add("backend/engine/store/store.go", []byte("package store\n"))
+	if found := survey.findings(); len(found) != 1 || found[0].path != "app/a" {
+		t.Errorf("found %v, want the missing doc comment of app/a", found)
 	}
 }

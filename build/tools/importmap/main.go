@@ -1,5 +1,5 @@
-// Command importmap checks the structure of the repository: import rules, line widths, package names and doc comments, the number of
-// methods per type, and banned text. It prints one line per finding and fails if there is any.
+// Command importmap checks the structure of the repository: import rules, line widths, package names and doc comments, and banned
+// text. It prints one line per finding and fails if there is any.
 //
 //	go run ./importmap -root ../..
 package main
@@ -48,7 +48,7 @@ func checkRepository(root string) (found []finding, count int, err error) {
 	if err != nil {
 		return nil, 0, err
 	}
-	survey := newPackageSurvey()
+	survey := packageSurvey{}
 	for _, raw := range bytes.Split(bytes.TrimSuffix(out, []byte{0}), []byte{0}) {
 		source, err := fs.ReadFile(tree, string(raw))
 		if errors.Is(err, fs.ErrNotExist) {

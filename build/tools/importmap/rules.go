@@ -19,6 +19,8 @@ var areaAdapters = []string{
 	"./backend/itsm/*/service", "./backend/itsm/*/httpapi", "./backend/itsm/*/module", "./backend/itsm/*/*config",
 	"./backend/itsm/integration/integrationtest", "./backend/itsm/monitoring/probe",
 	"./backend/itsm/discovery/discoverytest", "./backend/itsm/discovery/scanner",
+	"./backend/itsm/integration/connector", "./backend/itsm/integration/pager", "./backend/itsm/migration/apiimport",
+	"./backend/itsm/update/selfupdate",
 }
 
 // purePackages only compute, except for those in areaAdapters. They return the same result on every replica, and can be tested without a
@@ -51,7 +53,7 @@ var importRules = slices.Concat(areaRules, layerRules, libraryRules)
 var areaRules = []rule{
 	{
 		importers: append([]string{
-			"./app/api/...", "./app/cluster", "./app/configsync", "./app/metriccache", "./app/projection", "./app/scheduler",
+			"./app/api/...", "./app/node/cluster", "./backend/site/...", "./backend/web", "./backend/scheduler",
 		}, genericPackages...),
 		forbidden: []string{"./backend/itsm/...", "./backend/exchange/..."},
 		reason:    "the desk, the engine and the generic API know no area; an area registers its rules through its module",
@@ -70,14 +72,21 @@ var areaRules = []rule{
 	},
 	{
 		importers: []string{"./backend/itsm/*/service", "./backend/itsm/*/*config"},
-		forbidden: []string{"./backend/itsm/*/httpapi", "./app/..."},
-		allowed:   []string{"./app/scheduler", "./app/projection"},
+		forbidden: []string{"./backend/itsm/*/httpapi", "./backend/web"},
 		reason:    "an area's rules and jobs do not depend on how it is served",
+	},
+	{
+		importers: []string{
+			"./app/gateway/portal", "./backend/itsm/integration/connector", "./backend/itsm/integration/pager",
+			"./backend/itsm/migration/apiimport",
+		},
+		forbidden: []string{"./backend/itsm/*/httpapi"},
+		reason:    "the portal, mail, paging and imports reach business rules through the areas' services",
 	},
 	{
 		importers:       []string{"./backend/itsm/...", "./backend/exchange/..."},
 		exceptImporters: []string{"./backend/itsm/*test", "./backend/itsm/*/*test"},
-		forbidden:       []string{"./app/program", "./app/command", "./app/cluster", "./sync/...", "./frontend/..."},
+		forbidden:       []string{"./sync/...", "./frontend/..."},
 		reason:          "the program wires the areas together, and they do not know how they are replicated or shown",
 	},
 }
@@ -89,9 +98,23 @@ var layerRules = []rule{
 		reason: "the service desk does not depend on how it is shown or replicated",
 	},
 	{
-		importers: []string{"./backend/exchange/..."}, exceptImporters: []string{"./backend/exchange/httpapi"},
+		importers: []string{"./backend/..."}, exceptImporters: []string{"./backend/itsm/*test", "./backend/itsm/*/*test"},
 		forbidden: []string{"./app/..."},
-		reason:    "importing and exporting work without the API",
+		reason:    "the program depends on the backend; where the backend needs the running program, it declares an interface",
+	},
+	{
+		importers: []string{"./backend/site/...", "./backend/scheduler"}, forbidden: []string{"./backend/web", "net/http/..."},
+		reason: "the desktop, the phone, the portal, mail and jobs share a site's services, so those know no HTTP",
+	},
+	{
+		importers: genericPackages, forbidden: []string{"./backend/site/...", "./backend/web", "./backend/scheduler"},
+		reason: "a site's services are built on the desk, not the other way round",
+	},
+	{
+		importers:       []string{"./backend/exchange/..."},
+		exceptImporters: []string{"./backend/exchange/httpapi", "./backend/exchange/imports"},
+		forbidden:       []string{"./backend/web", "./backend/site/..."},
+		reason:          "importing and exporting work without the API",
 	},
 	{
 		importers: []string{"./backend/engine/...", "./backend/service/...", "./backend/format/..."},
@@ -116,6 +139,7 @@ var layerRules = []rule{
 		forbidden: []string{
 			"./backend/engine/store/...", "./backend/engine/query/...", "./backend/engine/search/...", "./backend/engine/config/...",
 			"./backend/desk/...", "./backend/core/diskfile/...", "./backend/itsm/*/service", "./backend/itsm/*/httpapi", "./app/...",
+			"./backend/site/...", "./backend/web", "./backend/scheduler", "./backend/remote/...",
 		},
 		reason: "pure rules do not know where data is stored or how it is served",
 	},
@@ -138,8 +162,8 @@ var layerRules = []rule{
 		reason: "the core is the bottom layer",
 	},
 	{
-		importers: []string{"./app/desktop/...", "./app/prefs/..."}, forbidden: []string{"./..."},
-		allowed: []string{"./app/prefs/...", "./app/desktop/...", "./backend/core/..."},
+		importers: []string{"./app/desktop", "./app/device/prefs/..."}, forbidden: []string{"./..."},
+		allowed: []string{"./app/device/prefs/...", "./backend/core/..."},
 		reason:  "the window shows whatever handler it is given",
 	},
 	{
@@ -168,7 +192,7 @@ var libraryRules = []rule{
 	restrictLibraries("untrusted PDFs are opened in one place, within its limits",
 		[]string{"github.com/klippa-app/...", "github.com/tetratelabs/..."}, "./backend/format/textextract/..."),
 	restrictLibraries("everything else builds, runs and is tested without a window",
-		[]string{"github.com/wailsapp/..."}, "./app/desktop/..."),
+		[]string{"github.com/wailsapp/..."}, "./app/desktop"),
 	restrictLibraries("only the node takes part in the Raft cluster; the transport implements Raft's stream layer",
 		[]string{"github.com/hashicorp/raft/..."}, "./sync/node/...", "./sync/transport/..."),
 	restrictLibraries("one package sends SNMP requests, within a range's addresses and rate limit",
@@ -177,7 +201,7 @@ var libraryRules = []rule{
 	restrictLibraries("one package reads workbooks, within limits and without temporary files",
 		[]string{"github.com/xuri/..."}, "./backend/format/tabular/..."),
 	restrictLibraries("routes are described in the API and in the areas' httpapi packages", []string{"github.com/danielgtaylor/huma/..."},
-		"./app/api/...", "./backend/itsm/*/httpapi", "./backend/exchange/httpapi", "./backend/itsm/loan"),
+		"./app/api/...", "./backend/web", "./backend/itsm/*/httpapi", "./backend/exchange/httpapi", "./backend/itsm/loan"),
 	restrictLibraries("one package parses flags and commands; the others take a configuration value",
 		[]string{"github.com/spf13/..."}, "./app/command/..."),
 	restrictLibraries("math/rand/v2 has no shared state to seed", []string{"math/rand"}),

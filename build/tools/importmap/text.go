@@ -24,7 +24,7 @@ var bannedTexts = []bannedText{
 		"a registry's host: each machine configures its own registry"},
 	{regexp.MustCompile(`\b(TO` + `DO|FIX` + `ME)\b|not impl` + `emented|unimpl` + `emented`), isCode, nil,
 		"unfinished work: finish it or remove it"},
-	{regexp.MustCompile(`\bt\.Sk` + `ip(f|Now)?\(|\b(it|test|describe)\.(sk` + `ip|on` + `ly)\(`), isCode, nil,
+	{regexp.MustCompile(`\bt\.Sk` + `ip(f|Now)?\(|\b(it|test|describe)\.(sk` + `ip|on` + `ly)\(`), mustNotSkip, nil,
 		"a skipped or focused test: a test that does not run proves nothing"},
 	{regexp.MustCompile(`no` + `lint|(es|ox)lint-dis` + `able|@ts-ig` + `nore|@ts-noc` + `heck|\bas a` + `ny\b`), isCode,
 		isExplanatoryComment,
@@ -45,6 +45,11 @@ func isCode(file string) bool {
 		return true
 	}
 	return false
+}
+
+// mustNotSkip selects all code except the two files that leave a test to the extended checks, where it does run.
+func mustNotSkip(file string) bool {
+	return isCode(file) && file != "backend/core/testtier/testtier.go" && file != "backend/core/testinput/testinput.go"
 }
 
 // isScript reports whether a file's extension is that of TypeScript or JavaScript. Shell scripts do not count.

@@ -5,6 +5,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"slices"
 	"strings"
 )
@@ -27,17 +28,40 @@ func (p *goPackage) readDirectives(file string, source any) error {
 			p.serial = p.serial || hasDirective(group, serialDirective)
 		}
 	}
+	calls := len(p.slowTests)
+	for node := range ast.Preorder(tree) {
+		if isSlowCall(node) {
+			calls++
+		}
+	}
 	for _, declaration := range tree.Decls {
 		test, ok := declaration.(*ast.FuncDecl)
 		switch {
 		case !ok || test.Recv != nil || !strings.HasPrefix(test.Name.Name, "Test") && !strings.HasPrefix(test.Name.Name, "Fuzz"):
-		case hasDirective(test.Doc, slowDirective):
+		case isSlow(test):
 			p.slowTests = append(p.slowTests, test.Name.Name)
 		default:
 			p.otherTests = append(p.otherTests, test.Name.Name)
 		}
 	}
+	if calls != len(p.slowTests) {
+		return fmt.Errorf("%s: testtier.Slow must be the first statement of a top-level test, or no stage may run that test", file)
+	}
 	return nil
+}
+
+// isSlow reports whether a test begins with a call of testtier.Slow.
+func isSlow(test *ast.FuncDecl) bool {
+	if test.Body == nil || len(test.Body.List) == 0 {
+		return false
+	}
+	first, ok := test.Body.List[0].(*ast.ExprStmt)
+	return ok && isSlowCall(first.X)
+}
+
+func isSlowCall(node ast.Node) bool {
+	call, ok := node.(*ast.CallExpr)
+	return ok && types.ExprString(call.Fun) == "testtier.Slow"
 }
 
 func hasDirective(group *ast.CommentGroup, directive string) bool {

@@ -1,13 +1,14 @@
-// Command testplan tells build/test.sh which Go tests to run. It reads directives in the test files:
+// Command testplan tells build/test.sh which Go tests to run. It reads marks in the test files:
 //
-//	//holdfast:slow     above a test: it runs only in the stage "slow", without the race detector.
-//	//holdfast:slow     above a package clause: the same for every test of the package.
+//	testtier.Slow(t)    as a test's first statement: it runs only in the stage "slow", without the race detector.
+//	//holdfast:slow     above a package clause: the package has a stage of its own, without the race detector.
 //	//holdfast:serial   above a package clause: neither it nor its tests start goroutines, so the race detector is left out.
 //
 // The commands print one item a line:
 //
 //	testplan slow-tests          the -run pattern that matches the marked tests
-//	testplan with-slow-tests     the packages that have marked tests
+//	testplan with-slow-tests     the packages that have marked tests, except those of with-outside-inputs
+//	testplan with-outside-inputs the serial packages whose tests may need ../shared or a server
 //	testplan without-race        the packages that are slow or serial as a whole
 //	testplan affected            the packages that the files named on standard input affect, without the slow ones
 package main
@@ -36,18 +37,22 @@ func main() {
 }
 
 // run returns the output lines of a command for the module in root: the pattern of the slow tests ("slow-tests"), or package folders
-// ("with-slow-tests", "without-race", "affected"). Only "affected" reads input, which lists the changed files, one on each line.
+// (all others). Only "affected" reads input, which lists the changed files, one on each line.
 func run(root, command string, input io.Reader) ([]string, error) {
 	packages, err := listPackages(root)
 	if err != nil {
 		return nil, err
 	}
+	usesInputs := affectedBy(packages, []string{"backend/core/testinput/testinput.go"})
+	hasOutsideInputs := func(p *goPackage) bool { return p.serial && usesInputs[p.ImportPath] }
 	switch command {
+	case "with-outside-inputs":
+		return matchingFolders(packages, hasOutsideInputs), nil
 	case "slow-tests":
 		pattern, err := slowPattern(packages)
 		return []string{pattern}, err
 	case "with-slow-tests":
-		return matchingFolders(packages, func(p *goPackage) bool { return len(p.slowTests) > 0 && !p.slow && !p.serial }), nil
+		return matchingFolders(packages, func(p *goPackage) bool { return len(p.slowTests) > 0 && !hasOutsideInputs(p) }), nil
 	case "without-race":
 		return matchingFolders(packages, func(p *goPackage) bool { return p.slow || p.serial }), nil
 	case "affected":
@@ -55,7 +60,7 @@ func run(root, command string, input io.Reader) ([]string, error) {
 		affected := affectedBy(packages, strings.Split(strings.TrimSpace(string(changed)), "\n"))
 		return matchingFolders(packages, func(p *goPackage) bool { return affected[p.ImportPath] && !p.slow }), err
 	}
-	return nil, errors.New("name one of the commands slow-tests, with-slow-tests, without-race and affected")
+	return nil, errors.New("name one of the commands slow-tests, with-slow-tests, with-outside-inputs, without-race and affected")
 }
 
 // matchingFolders returns the folders of the wanted packages as arguments for go test, such as ./app/api.

@@ -44,9 +44,12 @@ func parsePackage(t *testing.T, source string) *goPackage {
 }
 
 func TestDirectivesMarkTestsAndPackages(t *testing.T) {
-	marked := parsePackage(t, "package a\n// It tries every byte.\n//\n"+slowDirective+"\nfunc TestA() {}\nfunc TestB() {}\n")
+	marked := parsePackage(t, "package a\nfunc TestA() { testtier.Slow(t) }\nfunc TestB() {}\n")
 	if pattern, err := slowPattern([]*goPackage{marked}); err != nil || pattern != "^(TestA)$" || marked.slow {
 		t.Errorf("the pattern is %q, %v, and the package is slow: %v", pattern, err, marked.slow)
+	}
+	if err := new(goPackage).readDirectives("a_test.go", "package a\nfunc TestA() { t.Parallel(); testtier.Slow(t) }\n"); err == nil {
+		t.Error("a misplaced mark was accepted")
 	}
 	if p := parsePackage(t, slowDirective+"\n\npackage a\n"); !p.slow || p.serial {
 		t.Errorf("the package is %+v, want slow only", p)

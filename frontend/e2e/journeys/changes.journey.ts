@@ -168,6 +168,9 @@ journey(
   'a release is deployed once its mandatory checks are done, and its notes list what it fixes',
   async ({ world }) => {
     const { a, b } = await world.office();
+    // Ada approves both for change management and as the service's owner.
+    await a.device.call('POST', '/config/roles', { op: 'enable', name: 'shared_approver' });
+    await a.device.call('POST', '/config/publish', { message: 'Let one person approve' });
     const problem = await b.device.call<Created>('POST', '/records/problem', { fields: { title: 'Calls drop' } });
     const service = await a.device.call<Created>('POST', '/records/service', {
       fields: { title: 'Telephony', owner: await personAt(a) },

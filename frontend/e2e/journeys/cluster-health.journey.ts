@@ -88,7 +88,7 @@ journey(
   },
 );
 
-journey('a transition that was not applied is retried, then kept as a note on the ticket', async ({ world }) => {
+journey('a transition that was not applied is kept as a note, and can be applied', async ({ world }) => {
   const { a, b } = await world.office();
   const [here, there] = await shared(a, b, 'Since Monday');
   await apart(a, b, async () => {
@@ -96,21 +96,16 @@ journey('a transition that was not applied is retried, then kept as a note on th
     await here.step('Cancel ticket', { text: 'Cancellation reason', words: 'Bought a new one, says Ada' });
   });
   await a.frame.goTo('Sync');
-  await expect(a.page.getByText('Everything is synced. 1 sync conflict needs your decision.')).toBeVisible();
+  await expect(a.page.getByText('Everything is synced. 1 sync conflict needs a decision.')).toBeVisible();
   await expect(a.page.getByText('Up to date.')).toHaveCount(0);
   await a.page.getByRole('button', { name: 'Resolve conflicts' }).press('Enter');
   const card = a.page.getByRole('group', { name: /could not be applied$/ });
   await expect(card).toContainText(/says (Ada|Blaise)/);
   await expect(card).toContainText('already been added to the ticket as a note');
-  await card.getByRole('button', { name: 'Retry' }).click();
-  const alert = a.page.getByRole('alert');
-  await expect(alert).toContainText('The status is already “Cancelled”.');
-  await alert.getByRole('button', { name: 'OK', exact: true }).click();
-  await expect(alert).toHaveCount(0);
-  await card.getByRole('button', { name: 'Dismiss' }).click();
+  await expect(card).toContainText('You changed Cancellation reason');
+  await card.getByRole('button', { name: /^Apply (my|this) decision$/ }).click();
   await expect(card).toHaveCount(0);
   await expect(a.frame.chip).toHaveText('Up to date');
-  expect(world.takeComplaints(), 'what was refused again').toEqual([expect.stringContaining('409')]);
   await open(a.page, (/[0-9a-f-]{36}/.exec(b.page.url()) ?? [''])[0]);
   await expect(here.conversation).toContainText(/says (Ada|Blaise)/);
 });

@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { TicketPage } from '../pages/ticket';
 import { accessibilityViolations } from '../support/accessibility';
+import { chooseOption } from '../support/select';
 import { expect, journey } from '../support/world';
 
 const open = (page: Page, path: string) => page.goto(new URL(path, page.url()).href);
@@ -88,7 +89,7 @@ journey(
     await page.getByRole('button', { name: 'Reopen month' }).click();
     await expect(months).toContainText('An invoice is missing');
     const period = page.getByRole('combobox', { name: 'Period' });
-    const [lastMonth = ''] = await period.selectOption({ index: 2 });
+    const lastMonth = await chooseOption(period, 2);
     await expect(page.getByRole('region', { name: 'Chargeback' })).toContainText('Not charged');
     await page
       .getByRole('row', { name: /^Site network/ })

@@ -1,15 +1,15 @@
 import { Exchange } from '../pages/exchange';
 import { TicketPage } from '../pages/ticket';
 import { TicketList } from '../pages/ticketList';
-import { incidentLog } from '../support/data';
+import { incidentLog, writeIncidentLog } from '../support/data';
 import { expect, journey } from '../support/world';
 
-journey('real incidents are checked, imported with their history, and not imported twice', async ({ world }) => {
+journey('logged incidents are checked, imported with their history, and not imported twice', async ({ world }) => {
   const { page, frame } = await world.site('A', { starter: true });
   const exchange = new Exchange(page);
   await frame.goTo('Import & export');
 
-  await exchange.check(incidentLog.path);
+  await exchange.check(writeIncidentLog(world.folder));
   await expect(exchange.figure(exchange.plan, 'Incidents to create')).toHaveText('890');
   await expect(exchange.figure(exchange.plan, 'History entries')).toHaveText('5,998');
   await exchange.run();
@@ -27,7 +27,7 @@ journey('real incidents are checked, imported with their history, and not import
 
   await frame.goTo('Import & export');
   await page.getByRole('button', { name: 'Import another file' }).click();
-  await exchange.check(incidentLog.path);
+  await exchange.check(writeIncidentLog(world.folder));
   await expect(
     page.getByText('Everything in this file already exists. Importing it would change nothing.'),
   ).toBeVisible();

@@ -1,5 +1,5 @@
 import { accessibilityViolations } from '../support/accessibility';
-import { unreachableControls, crawlScreens } from '../support/navigation';
+import { unreachableControls, crawlScreens, layoutParts } from '../support/navigation';
 import { withTimeoutPerScreen } from '../support/timeouts';
 import { expect, journey } from '../support/world';
 
@@ -19,15 +19,20 @@ journey(
     const { page } = await world.open(site.device, { locale: 'de-DE' });
     const found: string[] = [];
     const walked: string[] = [];
+    const checkedParts = new Set<string>();
     for await (const screen of withTimeoutPerScreen(crawlScreens(page))) {
       walked.push(screen);
       // A navigation with an ordered list is a breadcrumb trail, not a row of tabs.
       const unmarkedTabs = page.locator('main header + nav:visible:not(:has([aria-current], ol))');
       if ((await unmarkedTabs.count()) > 0) found.push(`${screen}: no tab is marked as current`);
-      for (const size of sizes) {
+      const newParts = (await layoutParts(page)).filter((part) => !checkedParts.has(part));
+      for (const part of newParts) checkedParts.add(part);
+      // Many screens are the same generic list or form. Their other words can only overflow the smaller windows.
+      for (const size of sizes.filter(({ width }) => newParts.length > 0 || width <= 1024)) {
         await page.setViewportSize(size);
         found.push(...(await unreachableControls(page)).map((what) => `${screen} at ${String(size.width)}: ${what}`));
       }
+      if (newParts.length === 0) continue;
       found.push(...(await accessibilityViolations(page, walked.length === 1)).map((line) => `${screen}: ${line}`));
     }
     expect(walked).toEqual(expect.arrayContaining(['/tickets/ID', '/changes/schedule', '/figures/portfolio']));

@@ -1,11 +1,11 @@
 import { TicketPage } from '../pages/ticket';
 import { TicketList } from '../pages/ticketList';
-import { incidentLog } from '../support/data';
+import { incidentLog, writeIncidentLog } from '../support/data';
 import { type Desktop, expect, journey, type World } from '../support/world';
 
-/** A desktop with the real incidents, at the list of all of them. */
+/** A desktop with many incidents, at the list of all of them. */
 async function listed(world: World): Promise<[Desktop, TicketList]> {
-  const desktop = await world.site('A', {}, (device) => device.importLog(incidentLog.path));
+  const desktop = await world.site('A', {}, (device) => device.importLog(writeIncidentLog(world.folder)));
   const list = new TicketList(desktop.page);
   await desktop.page.getByRole('heading', { level: 1, name: 'My work' }).waitFor();
   await list.open();

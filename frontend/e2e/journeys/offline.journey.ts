@@ -64,8 +64,8 @@ journey(
       const card = ticket.conflict('Title');
       await expect(card).toContainText('Blank pages, says Ada');
       await expect(card).toContainText('Blank pages, says Blaise');
-      await expect(card).toContainText('by Ada Lovelace');
-      await expect(card).toContainText('by Blaise Pascal');
+      await expect(card).toContainText('by you');
+      await expect(card).toContainText(ticket === here ? 'by Blaise Pascal' : 'by Ada Lovelace');
       await expect(card).toContainText('on Desktop A');
       await expect(ticket.conflict('Description')).toContainText(
         'Original textThe printer prints blank pages since this morning',
@@ -81,13 +81,13 @@ journey(
       await expect(ticket.conversation).toContainText('Blaise called the vendor');
     }
     await expect(there.parked).toContainText('The caller gave up, says Blaise');
-    await expect(there.parked).toContainText('by Blaise Pascal');
+    await expect(there.parked).toContainText('by you');
     await expect(b.frame.chip).toHaveText(/\d+ sync conflicts?/);
 
     await here.conflict('Title').getByRole('button', { name: 'Use “Blank pages, says Ada”' }).click();
     await expect(here.conflict('Title')).toHaveCount(0); // the card below moves up
     await here.conflict('Description').getByRole('button', { name: 'Keep the text by Blaise Pascal' }).click();
-    await there.parked.getByRole('button', { name: 'Dismiss' }).click();
+    await there.parked.getByRole('button', { name: 'Keep the current decision' }).click();
     for (const ticket of [here, there]) {
       await expect(ticket.conflict('Title')).toHaveCount(0);
       await expect(ticket.conflict('Description')).toHaveCount(0);

@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { accessibilityViolations } from '../support/accessibility';
+import { chooseOption } from '../support/select';
 import { expect, journey } from '../support/world';
 
 journey('a manager builds reports, opens a cell, and schedules a report', async ({ world }) => {
@@ -22,7 +23,7 @@ journey('a manager builds reports, opens a cell, and schedules a report', async 
     await pick('Group by', 'Category');
     await pick('Then by', 'Priority');
     await expect(heading).toContainText(/category.*priority/i);
-    await control('Chart type').selectOption('pivot');
+    await chooseOption(control('Chart type'), 'Pivot table');
     await result.getByRole('table').first().getByRole('cell').getByRole('link').first().press('Enter');
     await expect(page).toHaveURL(/row=.*column=/);
     await expect(records.getByRole('link', { name: /Franking machine jams/ })).toBeInViewport();
@@ -40,11 +41,11 @@ journey('a manager builds reports, opens a cell, and schedules a report', async 
     await page.getByRole('link', { name: 'Report builder' }).click();
     await pick('Metric', 'SLA compliance');
     await pick('Group by', 'Team');
-    await control('Period').selectOption('quarter');
+    await chooseOption(control('Period'), 'This quarter');
     await page.getByLabel('Compare with previous period').click();
     await expect(heading).toContainText('SLA compliance by team');
     await expect(page).toHaveURL(/period=quarter.*compare=true/);
-    await control('Period').selectOption('Custom range');
+    await chooseOption(control('Period'), 'Custom range');
     const from = page.getByLabel('From', { exact: true });
     await from.fill('2024-10-01');
     await expect(page).toHaveURL(/from=2024-10-01/);
@@ -66,15 +67,15 @@ journey('a manager builds reports, opens a cell, and schedules a report', async 
     expect(total).toBeGreaterThan(0);
     const totalLink = result.getByRole('link', { name: `Assets: ${String(total)}`, exact: true });
     await pick('Report on', 'Assets');
-    await expect(control('Period')).toHaveValue('all');
+    await expect(control('Period')).toHaveValue('All time');
     await pick('Group by', 'Site');
     await pick('Add filter', 'Warranty until');
-    await control('Warranty until').selectOption('Before today');
+    await chooseOption(control('Warranty until'), 'Before today');
     await expect(totalLink).toBeInViewport();
 
     await press('Save or schedule');
-    await control('Send by email').selectOption('Every Monday');
-    await control('Language').selectOption('de');
+    await chooseOption(control('Send by email'), 'Every Monday');
+    await chooseOption(control('Language'), 'Deutsch');
     await expect(page.getByRole('dialog').getByLabel('Name')).toHaveValue(/nach Standort/);
     await page.getByRole('dialog').getByLabel('Name').fill('Out of warranty');
     await expect(page.getByRole('dialog')).toContainText('No mailbox can send email');
@@ -85,7 +86,7 @@ journey('a manager builds reports, opens a cell, and schedules a report', async 
     const savedAddress = page.url();
 
     await press('Open in report builder');
-    await expect(control('Warranty until')).toHaveValue('..today-1');
+    await expect(control('Warranty until')).toHaveValue('Before today');
     await pick('Then by', 'Status');
     await press('Save or schedule');
     await press('Update report');
@@ -104,7 +105,7 @@ journey('a manager builds reports, opens a cell, and schedules a report', async 
     }
     await page.getByRole('menuitem', { name: 'Problems opened and MTTR' }).click();
     await expect(heading).toContainText('average');
-    await control('Statistic').selectOption('median');
+    await chooseOption(control('Statistic'), 'Median');
     await expect(heading).toContainText('median');
   });
 });

@@ -1,5 +1,6 @@
 import { accessibilityViolations } from '../support/accessibility';
 import { waitForContent } from '../support/navigation';
+import { chooseOption } from '../support/select';
 import { expect, journey } from '../support/world';
 
 journey('a dashboard is arranged, and a bar drills down to its tickets by keyboard', async ({ world }) => {
@@ -11,11 +12,11 @@ journey('a dashboard is arranged, and a bar drills down to its tickets by keyboa
   await page.getByRole('button', { name: 'Export service report' }).click();
   const report = page.getByRole('dialog', { name: 'Service report' });
   const [period, comment] = [report.getByLabel('Period', { exact: true }), report.getByLabel('Owner’s comment for')];
-  await period.selectOption('last_month');
+  await chooseOption(period, 'Last month');
   await comment.fill('A quiet month.');
-  await period.selectOption('month');
+  await chooseOption(period, 'This month');
   await expect(comment).toHaveValue('');
-  await period.selectOption('last_month');
+  await chooseOption(period, 'Last month');
   await expect(comment).toHaveValue('A quiet month.');
   const download = page.waitForEvent('download');
   await report.getByRole('button', { name: 'Export report' }).click();
@@ -25,13 +26,13 @@ journey('a dashboard is arranged, and a bar drills down to its tickets by keyboa
 
   // Scheduling keeps the chosen options, and says who will not get the report.
   await device.call('POST', '/records/person', { fields: { title: 'Nora Offline', active: true } });
-  await report.getByLabel('Language').selectOption('de');
-  await report.getByLabel('Format').selectOption('xlsx');
+  await chooseOption(report.getByLabel('Language'), 'Deutsch');
+  await chooseOption(report.getByLabel('Format'), 'Excel (XLSX)');
   await report.getByRole('button', { name: 'Schedule report' }).click();
   const schedule = page.getByRole('dialog', { name: 'Save or schedule report' });
   await expect(schedule.getByLabel('Name')).toHaveValue('Servicebericht');
-  await expect(schedule.getByLabel('Send by email')).toHaveValue('last_month');
-  await expect(schedule.getByLabel('File format')).toHaveValue('xlsx');
+  await expect(schedule.getByLabel('Send by email')).toHaveValue('On the first of each month');
+  await expect(schedule.getByLabel('File format')).toHaveValue('XLSX');
   for (const name of ['Nora Offline', 'chair@board.example']) {
     await schedule.getByLabel('Recipients').first().fill(name);
     await page.getByRole('option', { name }).click();
@@ -54,7 +55,7 @@ journey('a dashboard is arranged, and a bar drills down to its tickets by keyboa
   await expect(page.getByRole('main')).not.toContainText(/missed/i);
   await frame.goTo('Reports');
 
-  await page.getByRole('combobox', { name: 'Dashboard' }).selectOption('team-lead');
+  await chooseOption(page.getByRole('combobox', { name: 'Dashboard' }), 'Team lead');
   await page.getByRole('button', { name: 'Edit dashboard' }).click();
   const tiles = page.getByRole('main').getByRole('heading', { level: 2 });
   await page.getByRole('button', { name: 'Edit tile' }).nth(2).click();

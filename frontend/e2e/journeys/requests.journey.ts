@@ -48,6 +48,9 @@ journey(
   async ({ world }) => {
     const { a, b } = await world.office();
     await a.device.waitForUserOf(b.device);
+    // Blaise is the only approver, although the form also asks Finance.
+    await a.device.call('POST', '/config/roles', { op: 'enable', name: 'shared_approver' });
+    await a.device.call('POST', '/config/publish', { message: 'Let one person approve' });
     const service = await computers(a, b);
     await ask(a, service, 'Standard laptop');
     await expect(a.page.getByText('Total cost: 1,260.00 EUR one-off')).toBeVisible();

@@ -14,30 +14,28 @@ journey('an administrator builds a role in the matrix and checks what a person c
   await expect(box('Nobody approves or records their own access grant')).not.toBeChecked();
 
   await a.page.getByRole('button', { name: 'Add role' }).click();
-  await a.page.getByRole('dialog').getByRole('textbox', { name: 'Name' }).fill('Problem analyst');
+  await a.page.getByRole('dialog').getByRole('textbox', { name: 'Name' }).fill('Outage analyst');
   await a.page.getByRole('button', { name: 'Save role' }).click();
   await expect(a.page.getByRole('dialog')).toHaveCount(0);
-  await a.page.getByRole('button', { name: 'Problems', exact: true }).click();
-  await expect(a.page.getByRole('rowheader', { name: /^edit problems/ })).toContainText(
-    'inherited from “edit tickets”',
-  );
-  await box('Problem analyst: edit problems').click();
-  await expect(box('Problem analyst: edit problems')).toBeChecked();
-  await expect(a.page.getByRole('rowheader', { name: /^edit problems/ })).not.toContainText('inherited from');
-  await expect(box('Technician: Problems')).toBeChecked(); // what it had inherited stays
   await box('Finance: Tickets').click();
   await expect(a.page.getByText(/inherited permissions of this role have changed too/)).toBeVisible();
+  await a.page.getByRole('button', { name: 'Outages', exact: true }).click();
+  await expect(a.page.getByRole('rowheader', { name: /^edit outages/ })).toContainText('inherited from “edit tickets”');
+  await box('Outage analyst: edit outages').click();
+  await expect(box('Outage analyst: edit outages')).toBeChecked();
+  await expect(a.page.getByRole('rowheader', { name: /^edit outages/ })).not.toContainText('inherited from');
+  await expect(box('Technician: Outages')).toBeChecked(); // what it had inherited stays
   await configuration.review();
-  await configuration.publish('Add problem analysts');
+  await configuration.publish('Add outage analysts');
   await expect(configuration.outcome.filter({ hasText: /^(Published|Submitted)/ })).toBeVisible();
 
   const eva = await create('person', { title: 'Eva Kern', team: await create('team', { title: 'Analysts' }) });
   await a.page.goto(new URL(`/people/person/${eva}`, a.page.url()).href);
-  await box('Problem analyst').click();
+  await box('Outage analyst').click();
   const access = a.page.getByRole('region', { name: 'What this person can see and do' });
-  await expect(access).toContainText('Problem analyst assigned manually');
+  await expect(access).toContainText('Outage analyst assigned manually');
   await expect(access).toContainText('Analysts primary team');
   await access.getByText(/^1 of \d+ permissions$/).click();
-  await expect(access).toContainText('May edit problems Problem analyst');
+  await expect(access).toContainText('May edit outages Outage analyst');
   await expect(access).toContainText('May not edit tickets');
 });

@@ -58,3 +58,25 @@ export function unreachableControls(page: Page): Promise<string[]> {
     return [...wider, ...lost.map(name)];
   });
 }
+
+/**
+ * Describes each element of a screen by its own and its parent's tag, classes, role and attribute names, and by whether it has text. A
+ * screen whose parts all occur on earlier screens differs from them only in its words.
+ */
+export function layoutParts(page: Page): Promise<string[]> {
+  return page.locator('main').evaluate((main) => {
+    const describe = (element: Element) =>
+      [
+        element.tagName,
+        element.role,
+        // React generates a class for each element that has responsive styles.
+        [...element.classList].filter((name) => !name.startsWith('__m__')),
+        element.getAttributeNames(),
+        element.getAttribute('data-tone'),
+        element.getAttribute('style')?.match(/--mantine-color[\w-]+/g),
+        element.textContent === '',
+      ].join(' ');
+    const parts = [...main.querySelectorAll('*:not(svg, svg *)')];
+    return [...new Set(parts.map((part) => `${describe(part.parentElement ?? main)} > ${describe(part)}`))];
+  });
+}

@@ -30,7 +30,7 @@ export function PageBanner() {
 }
 
 /** Shows one on-call page with a link to its incident, and a button that acknowledges it and reports the result in a toast. */
-function PageLine({ page: { record } }: { page: OpenPage }) {
+function PageLine({ page: { record, failure } }: { page: OpenPage }) {
   const t = useText();
   const acknowledging = useMutation({
     mutationFn: () => post('/pages/{incident}/acknowledge', { path: { incident: record.id } }),
@@ -48,6 +48,7 @@ function PageLine({ page: { record } }: { page: OpenPage }) {
       <IconBellRinging size={18} stroke={1.5} aria-hidden />
       <strong>{t.notifications.occasions.call_out}</strong>
       <RecordLink record={record}>{[record.number, record.title].filter(Boolean).join(' ')}</RecordLink>
+      {failure !== undefined && <span>{failure}</span>}
       <Button
         size="xs"
         loading={acknowledging.isPending}

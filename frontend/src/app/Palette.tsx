@@ -43,7 +43,6 @@ import { numberOf } from '@/records/links';
 import { RestrictionBadge } from '@/records/restriction/RestrictionBadge';
 import { secondaryNavEntries, navEntries } from './features';
 import { Dialog } from '@/ui/Dialog';
-import { focusDialogBelow } from '@/ui/overlayFocus';
 import classes from './sheet.module.css';
 import { useLockCommands } from './useLockCommands';
 import { useToggleOffline } from './useOffline';
@@ -85,9 +84,8 @@ export function Palette({ opened, close, showShortcuts }: PaletteProps) {
       yOffset="12vh"
       zIndex={350} // above other dialogs and menus, and below the toasts
       attributes={{ content: { 'aria-label': t.palette.title } }}
-      returnFocus
     >
-      {opened && <PaletteBody close={close} showShortcuts={showShortcuts} />}
+      <PaletteBody close={close} showShortcuts={showShortcuts} />
     </Dialog>
   );
 }
@@ -414,10 +412,7 @@ function PaletteBody({ close, showShortcuts }: { close: () => void; showShortcut
     const to = moves[event.key];
     if (event.key === 'Enter' && settled) choose(items[active]);
     else if (event.key === 'Enter') setEntered(true);
-    else if (event.key === 'Escape' && !event.nativeEvent.isComposing) {
-      focusDialogBelow(event.currentTarget);
-      close();
-    } else if (to !== undefined && event.key !== 'Home' && event.key !== 'End') {
+    else if (to !== undefined && event.key !== 'Home' && event.key !== 'End') {
       setIndex(to);
       document.getElementById(`palette-${String(to)}`)?.scrollIntoView({ block: 'nearest' });
     } else return;
@@ -437,7 +432,6 @@ function PaletteBody({ close, showShortcuts }: { close: () => void; showShortcut
         data-type-ahead="palette"
         autoFocus
         data-autofocus
-        data-mantine-stop-propagation // Otherwise Escape would also close a dialog below.
         value={typed}
         onChange={(e) => {
           setTyped(e.currentTarget.value);

@@ -9,6 +9,7 @@ import { connected } from '@/state/connection';
 import { useText } from '@/state/language';
 import { waitForSaving } from '@/state/signIn';
 import { rescueUnsavedText, watchTyping } from '@/state/unsavedText';
+import { dialogOpened, overlayClosed } from '@/ui/overlays';
 import classes from './sessionLock.module.css';
 
 /** How often at most typing and clicking are reported, and how often an ended session is checked. */
@@ -93,7 +94,10 @@ function SessionEnded() {
   const title = useId();
   const isOtherPerson = useStore(otherPersonSignedIn);
   useEffect(() => {
-    dialog.current?.showModal();
+    if (dialog.current === null) return undefined;
+    dialog.current.showModal();
+    dialogOpened(dialog.current);
+    return overlayClosed;
   }, []);
   return (
     <dialog ref={dialog} className={classes.lock} aria-labelledby={title} onClose={() => dialog.current?.showModal()}>
@@ -106,10 +110,8 @@ function SessionEnded() {
         </p>
       )}
       <Group justify="center">
-        <Button data-mantine-stop-propagation onClick={() => window.open(signInAgainUrl)}>
-          {messages.signInAgain}
-        </Button>
-        <Button data-mantine-stop-propagation variant="default" onClick={leaveForSignIn}>
+        <Button onClick={() => window.open(signInAgainUrl)}>{messages.signInAgain}</Button>
+        <Button variant="default" onClick={leaveForSignIn}>
           {messages.otherPerson}
         </Button>
       </Group>

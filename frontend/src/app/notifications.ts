@@ -6,6 +6,7 @@ import { notify } from '@/bridge/window';
 import { useText } from '@/state/language';
 import { toast } from '@/state/toasts';
 import { useRecordPath } from '@/records/kinds';
+import { useConflictNotification } from './conflictNotification';
 import { takeUndelivered } from './slaNotifications';
 
 const dayMs = 86_400_000;
@@ -20,6 +21,7 @@ export function useNotifications(): void {
   const navigate = useNavigate();
   const pathOf = useRecordPath();
   const { data } = useQuery(connectionQueries.notifications());
+  useConflictNotification(data);
   useEffect(() => {
     if (data === undefined) return;
     const fresh = takeUndelivered(
@@ -36,11 +38,11 @@ export function useNotifications(): void {
       const title = [event, first.role, first.by].filter(Boolean).join(' · ');
       const more = others.length > 0 ? ` · ${messages.several({ count: others.length })}` : '';
       const to = pathOf(first.record);
-      if (channel === 'system') notify(first.id, title, first.record.title + more);
+      if (channel === 'system') notify(first.id, title, (first.text ?? first.record.title) + more);
       else if (others.length > 0 || location.pathname !== to)
         toast({
           tone: 'idle',
-          message: `${title}: ${first.record.number ?? first.record.title}${more}`,
+          message: `${title}: ${first.text ?? first.record.number ?? first.record.title}${more}`,
           action: { label: messages.open, run: () => void navigate({ to }) },
         });
     }

@@ -412,6 +412,40 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/background-jobs": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List this device's background jobs with their last results */
+        get: operations["list-background-jobs"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/background-jobs/{name}/run": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Run a background job now */
+        post: operations["run-background-job"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/backups": {
         parameters: {
             query?: never;
@@ -959,6 +993,24 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/config/automation-review": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the automation that may change protected facts */
+        get: operations["automation-review"];
+        put?: never;
+        /** Let a rule or integration change protected facts */
+        post: operations["confirm-automation"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/config/diff": {
         parameters: {
             query?: never;
@@ -1243,6 +1295,74 @@ export interface paths {
         };
         /** List sync conflicts and edits that were not applied */
         get: operations["list-conflicts"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/conflicts/files/{item}/content": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Download a parked edit's file */
+        get: operations["conflict-file-content"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/conflicts/files/{item}/fetch": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Fetch a parked edit's file from another device */
+        post: operations["fetch-conflict-file"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/conflicts/settle": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Settle one or many sync conflicts */
+        post: operations["settle-conflicts"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/conflicts/settled": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the parked edits that were applied or dismissed */
+        get: operations["list-settled-conflicts"];
         put?: never;
         post?: never;
         delete?: never;
@@ -2019,6 +2139,40 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/double-work": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the work that people did twice while apart */
+        get: operations["list-double-work"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/double-work/{finding}/accept": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Accept double work as intended, for everybody, and list what remains */
+        post: operations["accept-double-work"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/drafts": {
         parameters: {
             query?: never;
@@ -2527,6 +2681,40 @@ export interface paths {
         get: operations["list-kinds"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/leaver-credentials": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the credentials in use that inactive people issued */
+        get: operations["list-leaver-credentials"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/leaver-credentials/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Adopt or revoke a credential that an inactive person issued */
+        post: operations["settle-leaver-credential"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4086,6 +4274,91 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/privacy-requests": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Have other teams' restricted records searched */
+        post: operations["open-privacy-request"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/privacy-status/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the progress of a privacy request, task or retention rule */
+        get: operations["privacy-status"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/privacy-tasks/{id}/file": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Download the matches of your team's privacy task */
+        get: operations["privacy-task-file"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/privacy-tasks/{id}/matches": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the matches of your team's privacy task */
+        get: operations["privacy-task-matches"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/privacy-tasks/{id}/removals": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Have matches of a privacy task erased */
+        post: operations["privacy-task-removals"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/problems/behind": {
         parameters: {
             query?: never;
@@ -4917,6 +5190,23 @@ export interface paths {
         put?: never;
         /** Apply a retention rule and erase the data permanently */
         post: operations["retention-run"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/retention-rules/{id}/unattended": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Turn a rule's unattended runs on or off */
+        post: operations["retention-unattended"];
         delete?: never;
         options?: never;
         head?: never;
@@ -6218,6 +6508,24 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/tickets/{id}/answers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the form of an incomplete request */
+        get: operations["get-answers"];
+        put?: never;
+        /** Answer a request's open questions */
+        post: operations["complete-answers"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/tickets/{id}/availability": {
         parameters: {
             query?: never;
@@ -6756,13 +7064,13 @@ export interface components {
         AlertLogLine: {
             /** Format: date-time */
             at: string;
-            /** @description absent for an acknowledgement in Holdfast */
+            /** @description absent for an acknowledgement in Holdfast or a page that had no recipient */
             channel?: components["schemas"]["Ref"];
             /** @enum {string} */
             event: "sent" | "failed" | "acknowledged";
             /** @description it is a major incident update, not a page */
             isUpdate: boolean;
-            /** @description absent for a chat room or a channel's default recipient */
+            /** @description absent for a chat room, a channel's default recipient or a page that had no recipient */
             person?: components["schemas"]["Ref"];
             /** @description why it could not be sent */
             reason?: string;
@@ -6816,8 +7124,10 @@ export interface components {
             yes: number;
         };
         ApprovalView: {
-            /** @description it has no approver, and you may assign one */
+            /** @description it has no approver or too few, and you may assign one */
             assignable?: boolean;
+            /** @description each group needs the approval of a different person */
+            distinct?: boolean;
             /** @description the deadline has passed, and your vote alone decides */
             escalated?: boolean;
             /** @description the approver on whose behalf you would vote */
@@ -6844,6 +7154,8 @@ export interface components {
             reassignable?: string[];
             /** @description send it back with a vote, so that the vote applies to the round that was shown */
             round: string;
+            /** @description too few people are eligible to give each group an approver of its own */
+            tooFew?: boolean;
             /**
              * Format: date-time
              * @description the deadline, after which anybody with an approver role can decide alone
@@ -6892,11 +7204,15 @@ export interface components {
             helped: number;
             html: string;
             id: string;
+            /** @description the required fields that are empty, and the fields whose choice no longer exists */
+            incomplete?: string[];
             kind: string;
             /** @description it has data that only a newer Holdfast can show; that data is kept and synced unchanged */
             newer?: boolean;
             next: components["schemas"]["Transition"][];
             number: string | null;
+            /** @description the questions that lack a valid answer since the form changed */
+            openQuestions?: string[];
             /**
              * Format: int64
              * @description the number of tentative edits to this record
@@ -7115,6 +7431,24 @@ export interface components {
             findings: components["schemas"]["RecordSummary"][];
             /** @description empty if the audit has no seed */
             samples: components["schemas"]["AuditSample"][];
+        };
+        AutomationReview: {
+            items: components["schemas"]["ReviewedAutomation"][];
+            mayConfirm: boolean;
+        };
+        BackgroundJob: {
+            /** @description why the last run failed; absent if it succeeded */
+            cause?: string;
+            label: string;
+            /**
+             * Format: date-time
+             * @description absent if it has not run since the start
+             */
+            lastRun?: string;
+            name: string;
+        };
+        BackgroundJobs: {
+            jobs: components["schemas"]["BackgroundJob"][];
         };
         Backup: {
             /** Format: date-time */
@@ -7853,6 +8187,12 @@ export interface components {
              */
             waiting: number;
         };
+        CompleteAnswersInputBody: {
+            /** @description by question; the other questions keep their answers */
+            answers: {
+                [key: string]: string;
+            };
+        };
         ConcurrentValue: {
             /** Format: date-time */
             at: string;
@@ -8013,21 +8353,45 @@ export interface components {
             /** @description supported files that the draft does not have */
             unused: components["schemas"]["ConfigLocation"][];
         };
+        ConfirmAutomationInputBody: {
+            key: string;
+            /** @description ends its confirmation instead */
+            withdraw?: boolean;
+        };
         ConfirmInputBody: {
             phone: string;
         };
+        ConflictNotice: {
+            /**
+             * Format: date-time
+             * @description when it went to the reader; notify only of a later one than before
+             */
+            at: string;
+            /** @description it has been open for a day, and has passed to the reader */
+            escalated?: boolean;
+            /** @description the title of the record */
+            title: string;
+        };
         ConflictReview: {
             conflicts: components["schemas"]["ConflictView"][];
+            /** @description what people did twice while apart; it counts towards the total */
+            doubleWork?: components["schemas"]["DoubleWork"][];
             parked: components["schemas"]["ParkedEdit"][];
             /** Format: int64 */
             total: number;
         };
         ConflictView: {
+            /** @description the values are dates without a time */
+            day?: boolean;
+            /** @description it has been open for a day, and has passed to the reader */
+            escalated?: boolean;
             field: string;
             label: string;
             mine: boolean;
             others: components["schemas"]["ConcurrentValue"][];
             record: components["schemas"]["Ref"];
+            /** @description why the reader cannot settle it */
+            refusal?: string;
             /** @enum {string} */
             rule: "register" | "text" | "set" | "list" | "counter" | "state" | "number" | "unique";
             /** @description send it back with the edit that resolves the conflict */
@@ -8082,6 +8446,8 @@ export interface components {
              * @description when run last changed; a sync with the same result writes nothing
              */
             runSince?: string;
+            /** @description no administrator has chosen or confirmed its servers */
+            unconfirmed?: boolean;
             /**
              * Format: int64
              * @description the number of emails or webhook calls not sent yet
@@ -8155,6 +8521,18 @@ export interface components {
             text: string;
             /** @description a ticket's reply that has yet to leave for the requester */
             unsent?: boolean;
+        };
+        CorrectableField: {
+            choices?: components["schemas"]["Choice"][];
+            default?: components["schemas"]["FieldValue"];
+            display?: string;
+            label: string;
+            name: string;
+            required: boolean;
+            /** @description the field is shown only if one of these conditions is true */
+            shownWhen?: components["schemas"]["ShownWhen"][];
+            /** @enum {string} */
+            type: "text" | "markdown" | "choice" | "ref" | "instant" | "integer" | "flag" | "money" | "entry" | "link";
         };
         Correspondence: {
             /** @description a mailbox can send email */
@@ -8308,6 +8686,12 @@ export interface components {
             others: components["schemas"]["JobView"][];
             /** @description sorted by time and location */
             today: components["schemas"]["JobView"][];
+        };
+        DecisionConflict: {
+            /** @description who made the current decision; absent for the system */
+            by?: components["schemas"]["Ref"];
+            /** @description retrying the edit would succeed for the reader */
+            canApply: boolean;
         };
         Delay: {
             /**
@@ -8517,6 +8901,10 @@ export interface components {
             excluded?: number;
             /** @description present if groups are mapped to roles or teams, or were until this run */
             groups?: components["schemas"]["GroupRun"];
+            /** @description people with changes that wait until an administrator confirms the directory */
+            held?: components["schemas"]["NameSample"];
+            /** @description for each name in held, the fields that are left unchanged */
+            heldFields?: string[][];
             leavers: components["schemas"]["NameSample"];
             new: components["schemas"]["NameSample"];
             /** Format: int64 */
@@ -8731,6 +9119,24 @@ export interface components {
         DoctorReport: {
             checks: components["schemas"]["Check"][];
         };
+        DoubleWork: {
+            /** @description it has been open for a day, and has passed to the reader */
+            escalated?: boolean;
+            id: string;
+            mine: boolean;
+            /** @description who did the work */
+            people: components["schemas"]["Ref"][];
+            records: components["schemas"]["RecordSummary"][];
+            /** @description why the reader cannot accept it */
+            refusal?: string;
+            /** @description who did what, and how to correct it */
+            sentence: string;
+            /** @description such as renewal, email_address, technician, licence_seat, stock or major_incident */
+            type: string;
+        };
+        DoubleWorkList: {
+            doubleWork: components["schemas"]["DoubleWork"][];
+        };
         Draft: {
             /**
              * Format: date-time
@@ -8825,9 +9231,11 @@ export interface components {
             after: string[] | null;
         };
         EmailRequest: {
+            /** @description a transition that starts or resolves an unassigned ticket also claims it */
+            assignOnStart?: boolean;
             bcc?: components["schemas"]["Recipient"][];
             cc?: components["schemas"]["Recipient"][];
-            /** @description further operations of the same edit, such as mentions */
+            /** @description further operations of the same edit, such as mentions or a transition */
             changes?: components["schemas"]["MutationRequest"][];
             /** @description the item ids of its attachments */
             files?: string[];
@@ -9879,6 +10287,12 @@ export interface components {
              */
             unlisted: number;
         };
+        IncompleteAnswers: {
+            answers: {
+                [key: string]: string;
+            };
+            form: components["schemas"]["RequestForm"];
+        };
         IncompleteBundles: {
             bundles: components["schemas"]["BundleInfo"][];
         };
@@ -10098,6 +10512,21 @@ export interface components {
             at: string;
             by: components["schemas"]["Ref"] | null;
             byRequester: boolean;
+        };
+        LeaverCredential: {
+            id: string;
+            /** @description the name of the inactive person */
+            issuer: string;
+            label: string;
+            /** @description whom it lets in */
+            person?: components["schemas"]["Ref"];
+            /** @description revoking it revokes a whole device */
+            revokesDevice: boolean;
+            /** @description it is refused while that person is inactive */
+            suspended: boolean;
+        };
+        LeaverCredentials: {
+            credentials: components["schemas"]["LeaverCredential"][];
         };
         LicencePart: {
             /** @description the licence is valid today */
@@ -10372,7 +10801,7 @@ export interface components {
             major: components["schemas"]["RecordSummary"];
             /** @description no status update has been posted yet; the first is due on acceptance */
             noUpdates?: boolean;
-            /** @description proposals for the same incident that were made on offline devices */
+            /** @description the other major incidents for the same outage */
             others: components["schemas"]["RecordSummary"][];
             /** @description the status page shows an ongoing outage for it */
             public: boolean;
@@ -10638,14 +11067,18 @@ export interface components {
             /** @description a stable id, so that clients do not notify twice */
             id: string;
             /** @enum {string} */
-            occasion: "assigned" | "reply" | "mention" | "approval" | "call_out" | "shifts" | "role";
+            occasion: "assigned" | "reply" | "mention" | "approval" | "call_out" | "shifts" | "role" | "restriction";
             record: components["schemas"]["Ref"];
             /** @description for a role in a major incident: the labels of all the roles that the user has in it */
             role?: string;
             /** @description the reply is an answer in a side conversation */
             side?: boolean;
+            /** @description for a restriction: which record has left the team, and who or which rule did it */
+            text?: string;
         };
         Notifications: {
+            /** @description the open sync conflict that went to the user last */
+            conflict?: components["schemas"]["ConflictNotice"];
             /** @description the user's email address; empty if there is none */
             email: string;
             /** @description notifications of the last day, newest first, one per record; SLA notices are at /clock-notices */
@@ -10702,6 +11135,8 @@ export interface components {
              * @description when the user was last paged for the incident
              */
             at: string;
+            /** @description why the incident's pages go to a fallback, if they do */
+            failure?: string;
             /** @description the same on every device, before and after the leader has recorded the page */
             id: string;
             record: components["schemas"]["Ref"];
@@ -10877,18 +11312,58 @@ export interface components {
             by: components["schemas"]["Ref"] | null;
             /** @description the field changes that its author had not seen */
             changed?: components["schemas"]["DifferenceView"][];
+            /** @description set if it met a decision that somebody else made meanwhile */
+            decision?: components["schemas"]["DecisionConflict"];
             device: string;
             edit: string;
+            /** @description all edits of the action, which are applied or dismissed together */
+            edits?: string[];
+            /** @description it has been open for a day, and has passed to the reader */
+            escalated?: boolean;
+            files?: components["schemas"]["ParkedFile"][];
             /** @description it was entered on a phone, and device is the node that received it */
             fromPhone?: boolean;
             /** @description the typed text was already saved as a note on the record */
             kept: boolean;
             mine: boolean;
+            /** @description what the reader can do; absent once it is settled */
+            options?: components["schemas"]["ParkedOptions"];
             /** @description every field that the edit would change */
             proposed?: components["schemas"]["ProposedValue"][];
             reason: components["schemas"]["ReasonView"];
             record: components["schemas"]["Ref"];
+            settled?: components["schemas"]["Settlement"];
             texts: components["schemas"]["TypedText"][];
+        };
+        ParkedFile: {
+            item: string;
+            media: string;
+            name: string;
+            /** Format: int64 */
+            size: number;
+            /** @enum {string} */
+            state: "here" | "coming" | "waiting" | "elsewhere";
+        };
+        ParkedOptions: {
+            /** @description it can be applied as it is */
+            apply: boolean;
+            /** @description the values that can be corrected when it is applied */
+            form?: components["schemas"]["CorrectableField"][];
+            /** @description it can be dismissed, which keeps the records as they are */
+            keep: boolean;
+            /** @description the kind of the record that the form belongs to */
+            kind?: string;
+            /**
+             * @description absent if the choice is open
+             * @enum {string}
+             */
+            recommended?: "keep" | "apply" | "edit";
+            /** @description why it cannot be applied as it is */
+            refusal?: string;
+            /** @description the replies that applying it would send */
+            replies?: components["schemas"]["WaitingReply"][];
+            /** @description it comes from a compromised device, and is applied only on its own */
+            untrusted?: boolean;
         };
         PastSLACompliance: {
             /** Format: double */
@@ -10997,6 +11472,8 @@ export interface components {
             tokens: components["schemas"]["HeldToken"][];
         };
         PersonalData: {
+            /** @description says which records were not searched */
+            coverage: string;
             mayRemove: boolean;
             /** @description the names that were searched for */
             names: string[];
@@ -11016,7 +11493,7 @@ export interface components {
              * @description filed: attached to their ticket; former: an overwritten value; unread: a file that could not be searched
              * @enum {string}
              */
-            how: "own" | "named" | "wrote" | "filed" | "linked" | "former" | "unread";
+            how: "own" | "named" | "wrote" | "filed" | "linked" | "former" | "unread" | "expired";
             item?: string;
             label: string;
             record: components["schemas"]["RecordSummary"];
@@ -11332,6 +11809,10 @@ export interface components {
         PhoneActionResult: {
             /** @description why it was parked */
             detail?: string;
+            /** @description it was parked, and a text of it was erased; the phone must delete its copy */
+            erased?: boolean;
+            /** @description it was parked, and has been applied or dismissed since */
+            settled?: boolean;
             /**
              * @description repeat the action while it is tentative
              * @enum {string}
@@ -11453,6 +11934,8 @@ export interface components {
             kind: "reply" | "note";
         };
         PhoneCommentInput: {
+            /** @description the author of a reply knew that their change of status was parked */
+            sawConflict?: boolean;
             text: string;
         };
         PhoneDataPhoneApprovals: {
@@ -11614,9 +12097,11 @@ export interface components {
             /** @description the fields that the phone can edit, and those with a sync conflict */
             fields: components["schemas"]["FieldView"][];
             files: components["schemas"]["PhoneJobFile"][];
+            holdReason?: string;
             /** @description for an asset: the icon of its class, such as laptop */
             icon?: string;
             id: string;
+            incomplete?: components["schemas"]["PhoneMissingField"][];
             kind: string;
             number?: string;
             /**
@@ -11624,6 +12109,8 @@ export interface components {
              * @description the number of replies and notes that are left out
              */
             olderEntries: number;
+            /** @description the questions that lack a valid answer since the form changed */
+            openQuestions?: string[];
             /** @description it has edits that are not synced yet */
             pending: boolean;
             /** @description the ticket's location, such as a building or a room */
@@ -11693,7 +12180,9 @@ export interface components {
             to: string;
         };
         PhoneJobs: {
-            /** @description by kind and name, the fields that transitions ask for */
+            /** @description what the person did twice with somebody, or what concerns these jobs */
+            doubleWork?: components["schemas"]["DoubleWork"][];
+            /** @description by kind and name, the fields that the jobs ask for */
             formFields: {
                 [key: string]: {
                     [key: string]: components["schemas"]["PhoneFormField"];
@@ -11731,6 +12220,12 @@ export interface components {
             from: string;
             to: string;
         };
+        PhoneMissingField: {
+            /** @description the action set accepts it */
+            editable: boolean;
+            /** @description its key in formFields */
+            name: string;
+        };
         PhoneOnCall: {
             rotas: components["schemas"]["PhoneRota"][];
             /**
@@ -11749,6 +12244,8 @@ export interface components {
             descriptionHtml: string;
             /** @description the name of the person who was paged before */
             escalatedFrom?: string;
+            /** @description why the incident's pages go to a fallback, if they do */
+            failure?: string;
             /** @description the same on every device, before and after the leader has recorded the page */
             id: string;
             priority: string;
@@ -12231,6 +12728,34 @@ export interface components {
             overridden: boolean;
             reason: string;
         };
+        PrivacyRequestInputBody: {
+            /** @description further spellings, former names, numbers */
+            also?: string[];
+            /** @description the id of their record, where they have one */
+            person?: string;
+            /** @description the retention rule, for the type retention */
+            rule?: string;
+            /** @enum {string} */
+            type: "access" | "erasure" | "retention";
+        };
+        PrivacySelectionInputBody: {
+            /** @description those that are not among the task's matches are ignored */
+            places: components["schemas"]["ErasureTarget"][] | null;
+        };
+        PrivacyStatus: {
+            /** @description of a task: it is open, and no erasure is waiting */
+            actionable: boolean;
+            /** @description of a task: changes when matches are selected or erased */
+            revision?: string;
+            sentence: string;
+            /** @description of a retention rule: the value that turns unattended runs on, if the user may */
+            settings?: string;
+            /**
+             * @description of a retention rule; absent while unattended runs are off
+             * @enum {string}
+             */
+            unattended?: "on" | "paused";
+        };
         ProblemCandidate: {
             /** Format: date-time */
             from: string;
@@ -12292,6 +12817,8 @@ export interface components {
             state: "published" | "waiting" | "merged" | "conflict" | "refused" | "nothing";
         };
         PublishInputBody: {
+            /** @description also publish the changes by other people that the error shared_draft has named */
+            acceptOthers?: boolean;
             message: string;
         };
         RatedRisk: {
@@ -12394,12 +12921,16 @@ export interface components {
                 [key: string]: string;
             };
             id: string;
+            /** @description the required fields that are empty, and the fields whose choice no longer exists */
+            incomplete?: string[];
             kind: string;
             /** @description it has data that only a newer Holdfast can show; that data is kept and synced unchanged */
             newer?: boolean;
             /** @description the available transitions; empty for a kind without a workflow */
             next: components["schemas"]["Transition"][];
             number: string | null;
+            /** @description the questions that lack a valid answer since the form changed */
+            openQuestions?: string[];
             /** @description edits to the record that could not be applied */
             parked: components["schemas"]["ParkedEdit"][];
             /**
@@ -12533,10 +13064,14 @@ export interface components {
             duplicateOf: components["schemas"]["Ref"][];
             fields: components["schemas"]["FieldView"][];
             id: string;
+            /** @description the required fields that are empty, and the fields whose choice no longer exists */
+            incomplete?: string[];
             kind: string;
             /** @description it has data that only a newer Holdfast can show; that data is kept and synced unchanged */
             newer?: boolean;
             number: string | null;
+            /** @description the questions that lack a valid answer since the form changed */
+            openQuestions?: string[];
             /**
              * Format: int64
              * @description the number of tentative edits to this record
@@ -12790,6 +13325,8 @@ export interface components {
             total: number | null;
             /** @enum {string} */
             unit: "count" | "minutes" | "milliseconds" | "percent" | "score" | "money" | "number";
+            /** @description options of the request that had no effect */
+            warnings?: string[];
             /** @description as display text */
             where: string[];
             /** @description the second metric; its rows have the same keys in the same order */
@@ -12917,6 +13454,10 @@ export interface components {
             description?: string;
             key: string;
             label: string;
+            /** @description the category, subcategory and channel that the request gets */
+            presets?: {
+                [key: string]: string;
+            };
             questions: components["schemas"]["FormQuestion"][];
             /** @description the question whose answer becomes the request's title */
             titleQuestion?: string;
@@ -12971,6 +13512,8 @@ export interface components {
              * @description the cut-off: records closed, or people made inactive, before this time
              */
             before: string;
+            /** @description says which records were not counted */
+            coverage: string;
             mayRemove: boolean;
             /** @description the oldest 100, which one run processes */
             records: components["schemas"]["RecordSummary"][];
@@ -13004,6 +13547,24 @@ export interface components {
             record: components["schemas"]["RecordSummary"];
             /** @description who answered or is asked to; empty if nobody is eligible */
             reviewer: string;
+        };
+        ReviewedAutomation: {
+            /** Format: date-time */
+            confirmedAt?: string;
+            confirmedBy?: components["schemas"]["Ref"];
+            facts: string[];
+            /** @description the configuration file that defines it */
+            file?: string;
+            /** @description identifies it with its present settings */
+            key: string;
+            label: string;
+            /** @description it is not confirmed, and no active administrator is responsible for it */
+            needsReview: boolean;
+            /** @description the record that defines it */
+            record?: components["schemas"]["Ref"];
+            responsible?: components["schemas"]["Ref"];
+            /** @description what it is, such as a rule or a mailbox */
+            type: string;
         };
         RevokeDeviceRequest: {
             /**
@@ -13585,11 +14146,15 @@ export interface components {
                 [key: string]: string;
             };
             id: string;
+            /** @description the required fields that are empty, and the fields whose choice no longer exists */
+            incomplete?: string[];
             kind: string;
             /** @description it has data that only a newer Holdfast can show; that data is kept and synced unchanged */
             newer?: boolean;
             next: components["schemas"]["Transition"][];
             number: string | null;
+            /** @description the questions that lack a valid answer since the form changed */
+            openQuestions?: string[];
             /**
              * Format: int64
              * @description the number of tentative edits to this record
@@ -13616,6 +14181,58 @@ export interface components {
             nearby: boolean;
             /** @enum {string} */
             theme: "system" | "light" | "dark";
+        };
+        SettleConflictsInputBody: {
+            items: components["schemas"]["SettlementRequest"][] | null;
+        };
+        SettleCredentialInputBody: {
+            /** @enum {string} */
+            decision: "adopt" | "revoke";
+        };
+        SettledConflicts: {
+            parked: components["schemas"]["ParkedEdit"][];
+            /** Format: int64 */
+            total: number;
+        };
+        Settlement: {
+            /** @description it was applied, not dismissed; proposed then holds the applied values */
+            applied?: boolean;
+            /** Format: date-time */
+            at: string;
+            by: components["schemas"]["Ref"] | null;
+        };
+        SettlementRequest: {
+            /**
+             * @description keep the current version, apply the other one, or use the reader's own
+             * @enum {string}
+             */
+            choice: "keep" | "apply" | "mine";
+            /** @description for a parked action: any of its edits */
+            edit?: string;
+            field?: string;
+            /** @description for a field: its record */
+            record?: string;
+            /** @description for applying: new texts of waiting replies by item; an empty one is not sent */
+            replies?: {
+                [key: string]: string;
+            };
+            /** @description for a field: the conflict's seen value; a version that arrived later is never dropped */
+            seen?: string[];
+            /** @description for applying a parked action: corrected values of its record's fields */
+            values?: {
+                [key: string]: unknown;
+            };
+        };
+        SettlementResult: {
+            reason?: components["schemas"]["ReasonView"];
+            /**
+             * @description not_open: it was settled before, so nothing was changed
+             * @enum {string}
+             */
+            result: "settled" | "not_open" | "refused";
+        };
+        SettlementResults: {
+            results: components["schemas"]["SettlementResult"][];
         };
         Setup: {
             dataFolder: string;
@@ -14396,6 +15013,8 @@ export interface components {
             duplicateOf: components["schemas"]["Ref"][];
             fields: components["schemas"]["FieldView"][];
             id: string;
+            /** @description the required fields that are empty, and the fields whose choice no longer exists */
+            incomplete?: string[];
             kind: string;
             /** @description the tickets merged into this one */
             merged?: components["schemas"]["MergedTicket"][];
@@ -14409,6 +15028,8 @@ export interface components {
             newer?: boolean;
             next: components["schemas"]["Transition"][];
             number: string | null;
+            /** @description the questions that lack a valid answer since the form changed */
+            openQuestions?: string[];
             parked: components["schemas"]["ParkedEdit"][];
             /**
              * Format: int64
@@ -14571,9 +15192,15 @@ export interface components {
             yearly: number | null;
         };
         TypedText: {
+            /** @description the text is the key of a choice */
+            choice?: boolean;
             field: string;
             label: string;
             text: string;
+        };
+        UnattendedInputBody: {
+            /** @description the settings from the rule's status turn unattended runs on; an empty text turns them off */
+            settings: string;
         };
         UndoneMessage: {
             /**
@@ -14730,12 +15357,18 @@ export interface components {
             at?: string;
             /** @description the delegate who voted on their behalf */
             by?: components["schemas"]["Ref"];
+            /** @description an import stated the vote; it was not cast here */
+            imported?: boolean;
             /** @description not committed yet */
             pending?: boolean;
             person: components["schemas"]["Ref"];
             reason?: string;
             /** @enum {string} */
             vote?: "yes" | "no";
+        };
+        WaitingReply: {
+            item: string;
+            text: string;
         };
         WorkaroundInputBody: {
             /** @description the ids of the incidents to notify; defaults to all open ones */
@@ -14829,6 +15462,9 @@ export type AttentionList = components['schemas']['AttentionList'];
 export type AttentionView = components['schemas']['AttentionView'];
 export type AuditSample = components['schemas']['AuditSample'];
 export type AuditView = components['schemas']['AuditView'];
+export type AutomationReview = components['schemas']['AutomationReview'];
+export type BackgroundJob = components['schemas']['BackgroundJob'];
+export type BackgroundJobs = components['schemas']['BackgroundJobs'];
 export type Backup = components['schemas']['Backup'];
 export type BackupInputBody = components['schemas']['BackupInputBody'];
 export type BackupRetention = components['schemas']['BackupRetention'];
@@ -14893,6 +15529,7 @@ export type ClusterHealth = components['schemas']['ClusterHealth'];
 export type CommandToken = components['schemas']['CommandToken'];
 export type CommitWaitInputBody = components['schemas']['CommitWaitInputBody'];
 export type CommitWaitResult = components['schemas']['CommitWaitResult'];
+export type CompleteAnswersInputBody = components['schemas']['CompleteAnswersInputBody'];
 export type ConcurrentValue = components['schemas']['ConcurrentValue'];
 export type ConfigCommit = components['schemas']['ConfigCommit'];
 export type ConfigDiff = components['schemas']['ConfigDiff'];
@@ -14913,7 +15550,9 @@ export type ConfigProblem = components['schemas']['ConfigProblem'];
 export type ConfigRemoval = components['schemas']['ConfigRemoval'];
 export type ConfigRemovals = components['schemas']['ConfigRemovals'];
 export type ConfigStatus = components['schemas']['ConfigStatus'];
+export type ConfirmAutomationInputBody = components['schemas']['ConfirmAutomationInputBody'];
 export type ConfirmInputBody = components['schemas']['ConfirmInputBody'];
+export type ConflictNotice = components['schemas']['ConflictNotice'];
 export type ConflictReview = components['schemas']['ConflictReview'];
 export type ConflictView = components['schemas']['ConflictView'];
 export type ConflictingChange = components['schemas']['ConflictingChange'];
@@ -14927,6 +15566,7 @@ export type ControlList = components['schemas']['ControlList'];
 export type ControlResult = components['schemas']['ControlResult'];
 export type ControlView = components['schemas']['ControlView'];
 export type ConversationEntry = components['schemas']['ConversationEntry'];
+export type CorrectableField = components['schemas']['CorrectableField'];
 export type Correspondence = components['schemas']['Correspondence'];
 export type CostAdjustment = components['schemas']['CostAdjustment'];
 export type CostOmission = components['schemas']['CostOmission'];
@@ -14942,6 +15582,7 @@ export type DashboardSaved = components['schemas']['DashboardSaved'];
 export type DataQualityIssue = components['schemas']['DataQualityIssue'];
 export type DataQualityIssues = components['schemas']['DataQualityIssues'];
 export type DayOfJobs = components['schemas']['DayOfJobs'];
+export type DecisionConflict = components['schemas']['DecisionConflict'];
 export type Delay = components['schemas']['Delay'];
 export type Delays = components['schemas']['Delays'];
 export type DepreciationSchedule = components['schemas']['DepreciationSchedule'];
@@ -14975,6 +15616,8 @@ export type DispatchBoard = components['schemas']['DispatchBoard'];
 export type DispatchJob = components['schemas']['DispatchJob'];
 export type DispatchRow = components['schemas']['DispatchRow'];
 export type DoctorReport = components['schemas']['DoctorReport'];
+export type DoubleWork = components['schemas']['DoubleWork'];
+export type DoubleWorkList = components['schemas']['DoubleWorkList'];
 export type Draft = components['schemas']['Draft'];
 export type DraftInputBody = components['schemas']['DraftInputBody'];
 export type DraftStatus = components['schemas']['DraftStatus'];
@@ -15073,6 +15716,7 @@ export type ImportValueMapping = components['schemas']['ImportValueMapping'];
 export type ImportWarning = components['schemas']['ImportWarning'];
 export type ImportedValue = components['schemas']['ImportedValue'];
 export type IncidentAlerts = components['schemas']['IncidentAlerts'];
+export type IncompleteAnswers = components['schemas']['IncompleteAnswers'];
 export type IncompleteBundles = components['schemas']['IncompleteBundles'];
 export type InitialSyncProgress = components['schemas']['InitialSyncProgress'];
 export type Invite = components['schemas']['Invite'];
@@ -15091,6 +15735,8 @@ export type KindView = components['schemas']['KindView'];
 export type KnownError = components['schemas']['KnownError'];
 export type KnownErrorList = components['schemas']['KnownErrorList'];
 export type LastReply = components['schemas']['LastReply'];
+export type LeaverCredential = components['schemas']['LeaverCredential'];
+export type LeaverCredentials = components['schemas']['LeaverCredentials'];
 export type LicencePart = components['schemas']['LicencePart'];
 export type LicencePosition = components['schemas']['LicencePosition'];
 export type LicencePositions = components['schemas']['LicencePositions'];
@@ -15179,6 +15825,8 @@ export type PairedPhones = components['schemas']['PairedPhones'];
 export type PairingLink = components['schemas']['PairingLink'];
 export type PaperNumberIssuer = components['schemas']['PaperNumberIssuer'];
 export type ParkedEdit = components['schemas']['ParkedEdit'];
+export type ParkedFile = components['schemas']['ParkedFile'];
+export type ParkedOptions = components['schemas']['ParkedOptions'];
 export type PastSLACompliance = components['schemas']['PastSLACompliance'];
 export type Peer = components['schemas']['Peer'];
 export type PendingApproval = components['schemas']['PendingApproval'];
@@ -15254,6 +15902,7 @@ export type PhoneJobTransition = components['schemas']['PhoneJobTransition'];
 export type PhoneJobs = components['schemas']['PhoneJobs'];
 export type PhoneListedAsset = components['schemas']['PhoneListedAsset'];
 export type PhoneLocationUpdate = components['schemas']['PhoneLocationUpdate'];
+export type PhoneMissingField = components['schemas']['PhoneMissingField'];
 export type PhoneOnCall = components['schemas']['PhoneOnCall'];
 export type PhonePage = components['schemas']['PhonePage'];
 export type PhonePages = components['schemas']['PhonePages'];
@@ -15305,6 +15954,9 @@ export type PresentPerson = components['schemas']['PresentPerson'];
 export type PreviewInputBody = components['schemas']['PreviewInputBody'];
 export type PreviousValue = components['schemas']['PreviousValue'];
 export type PriorityView = components['schemas']['PriorityView'];
+export type PrivacyRequestInputBody = components['schemas']['PrivacyRequestInputBody'];
+export type PrivacySelectionInputBody = components['schemas']['PrivacySelectionInputBody'];
+export type PrivacyStatus = components['schemas']['PrivacyStatus'];
 export type ProblemCandidate = components['schemas']['ProblemCandidate'];
 export type ProblemCandidates = components['schemas']['ProblemCandidates'];
 export type ProblemFixEffect = components['schemas']['ProblemFixEffect'];
@@ -15370,6 +16022,7 @@ export type RetentionInputBody = components['schemas']['RetentionInputBody'];
 export type RetryInputBody = components['schemas']['RetryInputBody'];
 export type ReviewAnswer = components['schemas']['ReviewAnswer'];
 export type ReviewLine = components['schemas']['ReviewLine'];
+export type ReviewedAutomation = components['schemas']['ReviewedAutomation'];
 export type RevokeDeviceRequest = components['schemas']['RevokeDeviceRequest'];
 export type Right = components['schemas']['Right'];
 export type RightArea = components['schemas']['RightArea'];
@@ -15418,6 +16071,13 @@ export type ServiceRecovery = components['schemas']['ServiceRecovery'];
 export type ServiceStatus = components['schemas']['ServiceStatus'];
 export type ServiceView = components['schemas']['ServiceView'];
 export type Settings = components['schemas']['Settings'];
+export type SettleConflictsInputBody = components['schemas']['SettleConflictsInputBody'];
+export type SettleCredentialInputBody = components['schemas']['SettleCredentialInputBody'];
+export type SettledConflicts = components['schemas']['SettledConflicts'];
+export type Settlement = components['schemas']['Settlement'];
+export type SettlementRequest = components['schemas']['SettlementRequest'];
+export type SettlementResult = components['schemas']['SettlementResult'];
+export type SettlementResults = components['schemas']['SettlementResults'];
 export type Setup = components['schemas']['Setup'];
 export type SetupLink = components['schemas']['SetupLink'];
 export type SharedStatus = components['schemas']['SharedStatus'];
@@ -15493,6 +16153,7 @@ export type TrafficLine = components['schemas']['TrafficLine'];
 export type Transition = components['schemas']['Transition'];
 export type TreatmentOption = components['schemas']['TreatmentOption'];
 export type TypedText = components['schemas']['TypedText'];
+export type UnattendedInputBody = components['schemas']['UnattendedInputBody'];
 export type UndoneMessage = components['schemas']['UndoneMessage'];
 export type UnknownCode = components['schemas']['UnknownCode'];
 export type UnlockInputBody = components['schemas']['UnlockInputBody'];
@@ -15511,6 +16172,7 @@ export type VersionInputBody = components['schemas']['VersionInputBody'];
 export type VisitView = components['schemas']['VisitView'];
 export type VoteInputBody = components['schemas']['VoteInputBody'];
 export type Voter = components['schemas']['Voter'];
+export type WaitingReply = components['schemas']['WaitingReply'];
 export type WorkaroundInputBody = components['schemas']['WorkaroundInputBody'];
 export type WorkaroundSent = components['schemas']['WorkaroundSent'];
 export type WorkaroundView = components['schemas']['WorkaroundView'];
@@ -16344,6 +17006,66 @@ export interface operations {
                 };
                 content: {
                     "text/html": unknown;
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "list-background-jobs": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BackgroundJobs"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "run-background-job": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BackgroundJobs"];
                 };
             };
             /** @description An error, with a code and a message for users */
@@ -17508,6 +18230,68 @@ export interface operations {
             };
         };
     };
+    "automation-review": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AutomationReview"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "confirm-automation": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ConfirmAutomationInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AutomationReview"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "config-diff": {
         parameters: {
             query?: {
@@ -18129,6 +18913,143 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ConflictReview"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "conflict-file-content": {
+        parameters: {
+            query: {
+                /** @description any edit of the action */
+                edit: string;
+            };
+            header?: never;
+            path: {
+                item: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Download a parked edit's file */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/octet-stream": unknown;
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "fetch-conflict-file": {
+        parameters: {
+            query: {
+                /** @description any edit of the action */
+                edit: string;
+            };
+            header?: never;
+            path: {
+                item: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ParkedFile"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "settle-conflicts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SettleConflictsInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SettlementResults"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "list-settled-conflicts": {
+        parameters: {
+            query?: {
+                /** @description only those that the reader made or settled */
+                mine?: boolean;
+                /** @description only the action that this edit belongs to */
+                edit?: string;
+                offset?: number;
+                limit?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SettledConflicts"];
                 };
             };
             /** @description An error, with a code and a message for users */
@@ -19751,6 +20672,66 @@ export interface operations {
             };
         };
     };
+    "list-double-work": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DoubleWorkList"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "accept-double-work": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                finding: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DoubleWorkList"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     drafts: {
         parameters: {
             query?: never;
@@ -20771,6 +21752,73 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["KindList"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "list-leaver-credentials": {
+        parameters: {
+            query?: {
+                /** @description the id of a person or of their offboarding request; without it, everybody's working credentials */
+                about?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LeaverCredentials"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "settle-leaver-credential": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SettleCredentialInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["None"];
                 };
             };
             /** @description An error, with a code and a message for users */
@@ -23939,6 +24987,188 @@ export interface operations {
             };
         };
     };
+    "open-privacy-request": {
+        parameters: {
+            query?: {
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
+                language?: string;
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
+                zone?: string;
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
+                words?: string[];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PrivacyRequestInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecordSummary"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "privacy-status": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PrivacyStatus"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "privacy-task-file": {
+        parameters: {
+            query?: {
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
+                language?: string;
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
+                zone?: string;
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
+                words?: string[];
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Download the matches of your team's privacy task */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/html": unknown;
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "privacy-task-matches": {
+        parameters: {
+            query?: {
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
+                language?: string;
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
+                zone?: string;
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
+                words?: string[];
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PersonalData"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "privacy-task-removals": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PrivacySelectionInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PrivacyStatus"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "make-problem": {
         parameters: {
             query?: never;
@@ -25883,6 +27113,48 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ErasureResult"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "retention-unattended": {
+        parameters: {
+            query?: {
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
+                language?: string;
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
+                zone?: string;
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
+                words?: string[];
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["UnattendedInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PrivacyStatus"];
                 };
             };
             /** @description An error, with a code and a message for users */
@@ -28574,6 +29846,72 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["IncidentAlerts"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "get-answers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["IncompleteAnswers"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "complete-answers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CompleteAnswersInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TicketView"];
                 };
             };
             /** @description An error, with a code and a message for users */

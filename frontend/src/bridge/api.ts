@@ -230,7 +230,6 @@ export const api = {
     for (let at = 0; at < edits.length; at += discardBatchMax)
       await post('/sync/give-up', { body: { edits: edits.slice(at, at + discardBatchMax) } });
   },
-  retryParked: (edit: string) => post('/sync/retry', { body: { edit } }),
   renumbered: (signal?: Signal) => get('/sync/renumbered', { signal }),
   clusterHealth: (signal?: Signal) => get('/sync/care', { signal }),
   backUp: (file: string) => post('/sync/backup', { body: { file } }),
@@ -273,7 +272,7 @@ export const api = {
   configDiff: (from: string, until: string, signal?: Signal) =>
     get('/config/diff', { query: { from, to: until }, signal }),
   /** Publishes the configuration draft. */
-  publish: (message: string) => post('/config/publish', { body: { message } }),
+  publish: (body: BodyOf<'/config/publish'>) => post('/config/publish', { body }),
   /** Reverts a published configuration version in the draft. */
   revert: (commit: string) => post('/config/revert', { body: { commit } }),
   /** Discards the configuration draft. */

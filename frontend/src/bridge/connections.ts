@@ -11,6 +11,7 @@ export const connectionQueries = {
   /** The unassigned incidents whose paging was stopped, and who stopped it. */
   pageAnswers: () => liveQuery('/pages/answers', {}),
   signInMethods: (id: string) => liveQuery('/people/{id}/sign-in-methods', { path: { id } }),
+  leaverCredentials: (about: string) => liveQuery('/leaver-credentials', { query: { about } }),
   phones: () => liveQuery('/phones', {}),
   onCall: () => liveQuery('/on-call', {}, () => true),
 };
@@ -28,6 +29,8 @@ export const connectionApi = {
     post('/connections/{id}/google-consent/finish', { path: { id }, body: { address } }),
   createSetupLink: (id: string) => post('/people/{id}/setup-link', { path: { id } }),
   createPairingLink: (id: string) => post('/people/{id}/pairing-link', { path: { id } }),
+  settleLeaverCredential: (id: string, decision: 'adopt' | 'revoke') =>
+    post('/leaver-credentials/{id}', { path: { id }, body: { decision } }),
   setRotaOrder: (id: string, members: readonly string[]) =>
     put('/on-call/{id}/order', { path: { id }, body: { members } }),
   saveNotificationSettings: (body: BodyOf<'/notifications/wishes', 'put'>) => put('/notifications/wishes', { body }),

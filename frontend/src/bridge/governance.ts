@@ -27,6 +27,7 @@ export const governanceQueries = {
   soa: (language: Language) => liveQuery('/soa', { query: { language } }),
   review: (id: string) => liveQuery('/access-reviews/{id}', { path: { id } }),
   audit: (id: string) => liveQuery('/audits/{id}', { path: { id } }),
+  privacyStatus: (id: string) => liveQuery('/privacy-status/{id}', { path: { id } }),
   policy: (id: string) => liveQuery('/policies/{id}', { path: { id } }),
 };
 
@@ -45,6 +46,15 @@ export const governanceApi = {
   dryRunRetentionRule: (id: string) => get('/retention-rules/{id}/run', { path: { id } }),
   runRetentionRule: (id: string, records: string[], language: Language) =>
     post('/retention-rules/{id}/run', { path: { id }, body: { records }, query: { language } }),
+  /** Turns unattended runs on for the settings from the rule's status, or off with ''. */
+  setUnattended: (id: string, settings: string, language: Language) =>
+    post('/retention-rules/{id}/unattended', { path: { id }, body: { settings }, query: { language } }),
+  openPrivacyRequest: (body: BodyOf<'/privacy-requests'>, language: Language) =>
+    post('/privacy-requests', { body, query: { language } }),
+  findTaskMatches: (id: string, language: Language) =>
+    get('/privacy-tasks/{id}/matches', { path: { id }, query: { language } }),
+  eraseTaskMatches: (id: string, places: ErasureTarget[]) =>
+    post('/privacy-tasks/{id}/removals', { path: { id }, body: { places } }),
   /** Erases data permanently, stopping at the first target that is refused. */
   erase: (places: ErasureTarget[], why: string) => post('/removals', { body: { places, why } }),
 };
@@ -56,6 +66,8 @@ export const governanceFiles = {
   riskRegister: (query: DocumentQuery) => urlOf('/risk-register/file', { query }),
   pack: (id: string, language: Language, restricted: boolean) =>
     urlOf('/audits/{id}/pack', { path: { id }, query: { language, restricted } }),
+  privacyTask: (id: string, language: Language) =>
+    urlOf('/privacy-tasks/{id}/file', { path: { id }, query: { language } }),
   person: (person: string, also: string[], language: Language) =>
     urlOf('/personal-data/file', { query: { person, also, language } }),
 };

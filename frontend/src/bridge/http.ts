@@ -195,6 +195,7 @@ const quickRoutes = [
   '/conflicts',
   '/continuity/now',
   '/contracts/reminders',
+  '/double-work',
   '/due',
   '/handovers',
   '/jobs',

@@ -84,6 +84,7 @@ export const keys = {
   members: ['sync', 'members'] as const,
   clusterHealth: ['sync', 'care'] as const,
   nodeHealth: ['sync', 'health'] as const,
+  backgroundJobs: ['backgroundJobs'] as const,
   renumbered: ['sync', 'renumbered'] as const,
   invites: ['sync', 'invites'] as const,
   incompleteBundles: ['sync', 'bundles'] as const,

@@ -27,6 +27,8 @@ export interface StoredAction {
   isInData?: boolean;
   /** Why it was parked or refused. */
   reason?: string;
+  /** It was parked, and has been applied or dismissed at a desktop. */
+  isSettled?: boolean;
 }
 
 /** Whose work the phone holds, as of the last contact with a node. */

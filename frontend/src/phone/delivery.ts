@@ -46,3 +46,29 @@ export async function sendOutbox(): Promise<void> {
     }
   }
 }
+
+const removed = '[removed]';
+
+/** Returns an action's text and input without what was typed. The input keeps its shape, so that the action can still be repeated. */
+function erasedContent({ input }: StoredAction): Pick<StoredAction, 'text' | 'input'> {
+  const blanks: Record<string, unknown> = { text: '', with: {}, value: removed, saw: {} };
+  const entries = Object.entries(input as Record<string, unknown>).map(([key, value]) => [key, blanks[key] ?? value]);
+  return { text: removed, input: Object.fromEntries(entries) };
+}
+
+/** Repeats the parked actions to learn which have been settled or erased. A text can still be erased after its action is settled. */
+export async function checkParked(): Promise<void> {
+  for (const action of stored.get().actions) {
+    const hasText = ![removed, ''].includes(action.text ?? '');
+    if (action.state !== 'parked' || (action.isSettled === true && !hasText)) continue;
+    try {
+      const { settled, erased, detail: reason = action.reason } = await phoneApi.send(action);
+      const content = erased === true && hasText ? erasedContent(action) : undefined;
+      // The reason may quote a colleague's text, which can be erased too.
+      if (content !== undefined || settled !== action.isSettled || reason !== action.reason)
+        await updateAction(action.id, { state: 'parked', isSettled: settled, reason, ...content });
+    } catch (error) {
+      if (!isRefusal(error)) throw error;
+    }
+  }
+}

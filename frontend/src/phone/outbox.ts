@@ -94,8 +94,18 @@ export function enqueue<Name extends ActionName>(name: Name, action: NewAction<N
   return result;
 }
 
-/** Reports whether an action was not applied, so that the person must look at it. */
+/** Reports whether an action was not applied when it was sent. */
 export const hasFailed = ({ state }: StoredAction): boolean => state === 'refused' || state === 'parked';
+
+/** Reports whether the person must still look at a failed action. */
+export const needsAttention = (action: StoredAction): boolean => hasFailed(action) && action.isSettled !== true;
+
+/** Reports whether the phone knows that the last change of a record's status was parked. */
+export const isStatusParked = (id: string): boolean =>
+  stored
+    .get()
+    .actions.filter(({ name, record }) => name === 'transition' && record === id)
+    .at(-1)?.state === 'parked';
 
 /** Returns the actions with these names whose effect is not in the datasets yet, oldest first. Screens show them on top of the data. */
 export function useUnsent<Name extends ActionName>(...names: Name[]): Action<Name>[] {
@@ -119,7 +129,10 @@ export function useActionFile(id: string): string | undefined {
 }
 
 /** Changes an action's state, unless it has been discarded meanwhile. */
-export const updateAction = (id: string, update: Pick<StoredAction, 'state' | 'reason' | 'isInData'>): Promise<void> =>
+export const updateAction = (
+  id: string,
+  update: Partial<Pick<StoredAction, 'state' | 'reason' | 'isInData' | 'isSettled' | 'text' | 'input'>>,
+): Promise<void> =>
   write(async (transaction) => {
     const action = await transaction.objectStore('actions').get(id);
     if (action !== undefined) await transaction.objectStore('actions').put({ ...action, ...update });

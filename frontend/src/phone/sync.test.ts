@@ -5,7 +5,7 @@ import { phoneApi } from '@/bridge/phone';
 import { pairingApi } from '@/bridge/phonePairing';
 import { clearDatabase, database, stored, writeFailed } from './database';
 import { drafts, loadDrafts, saveDraft } from './drafts';
-import { enqueue } from './outbox';
+import { enqueue, needsAttention } from './outbox';
 import { connection, syncOnce } from './sync';
 
 const session = (now = new Date()) => ({
@@ -105,6 +105,31 @@ test('a tentative action is kept until the leader has decided it', async () => {
   expect(stored.get().actions).toMatchObject([{ state: 'tentative', isInData: true }]);
   await syncOnce(['jobs']);
   expect(stored.get().actions).toMatchObject([{ text: 'note', state: 'parked', reason: 'Too late.' }]);
+});
+
+test('a parked action stops counting once it is settled, and keeps its text', async () => {
+  await act('note');
+  node.send.mockResolvedValue({ state: 'parked' });
+  await syncOnce(['jobs']);
+  node.send.mockRejectedValueOnce(new ApiError('It is restricted.', 'restricted', 403));
+  await syncOnce(['jobs']);
+  expect(stored.get().actions.map(needsAttention)).toEqual([true]);
+  node.send.mockClear().mockResolvedValue({ state: 'parked', settled: true });
+  await syncOnce(['jobs']);
+  await syncOnce(['jobs']);
+  expect([outbox(), stored.get().actions.map(needsAttention)]).toEqual([['note: parked'], [false]]);
+});
+
+test.each([undefined, true])('an erased text leaves a parked action (settled: %s)', async (settled) => {
+  await act('hunter2');
+  node.send.mockResolvedValue({ state: 'parked', settled, detail: 'Held: hunter2' });
+  await syncOnce(['jobs']);
+  node.send.mockClear().mockResolvedValue({ state: 'parked', settled, erased: true, detail: 'Held' });
+  await syncOnce(['jobs']);
+  await syncOnce(['jobs']);
+  expect(outbox()).toEqual(['[removed]: parked']);
+  expect(JSON.stringify(await (await database()).getAll('actions'))).not.toContain('hunter2');
+  expect(node.send.mock.calls).toHaveLength(settled ? 1 : 2);
 });
 
 test('a draft survives an action that cannot be stored, and goes with one that can', async () => {

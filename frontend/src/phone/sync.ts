@@ -3,7 +3,7 @@ import { phoneApi } from '@/bridge/phone';
 import { pairingApi } from '@/bridge/phonePairing';
 import { createStore } from '@/lib/store';
 import { loadStored, stored, type StoredDataset, write } from './database';
-import { sendOutbox } from './delivery';
+import { checkParked, sendOutbox } from './delivery';
 import { deleteAction } from './outbox';
 import { syncPictures } from './pictures';
 import { wipe } from './wipe';
@@ -84,6 +84,7 @@ export async function syncOnce(datasets: readonly string[]): Promise<void> {
     await loadStored(); // another tab may have written
     await refreshSession();
     await sendOutbox();
+    await checkParked();
     await refreshDatasets(datasets);
     connection.set({ state: 'online' });
     await syncPictures(hasUnsent);

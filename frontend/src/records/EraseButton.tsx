@@ -1,14 +1,15 @@
-import { Button, Group, TextInput } from '@mantine/core';
+import { TextInput } from '@mantine/core';
 import { IconEraser } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { type SubmitEvent, useState } from 'react';
+import { useState } from 'react';
 import { api } from '@/bridge/api';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
-import { toast, toastError } from '@/state/toasts';
+import { toast } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
 import { IconButton } from '@/ui/buttons';
+import { Form, useForm } from '@/ui/Form';
 
 interface EraseButtonProps {
   record: string;
@@ -61,20 +62,25 @@ function EraseForm({ record, field, item, close }: EraseButtonProps & { close: (
   const t = useText();
   const client = useQueryClient();
   const [reason, setReason] = useState('');
-  const submit = (event: SubmitEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    api.eraseContent(record, { field, why: reason.trim(), ...(item === undefined ? {} : { item }) }).then(() => {
-      close();
-      toast({ tone: 'good', message: t.erasure.done });
-      return client.invalidateQueries({ queryKey: keys.record(record) });
-    }, toastError);
-  };
+  const form = useForm(async () => {
+    await api.eraseContent(record, { field, why: reason.trim(), ...(item === undefined ? {} : { item }) });
+    close();
+    toast({ tone: 'good', message: t.erasure.done });
+    await client.invalidateQueries({ queryKey: keys.record(record) });
+  });
   return (
-    <form onSubmit={submit}>
-      <p>{t.erasure.effect}</p>
-      <p className="muted">{t.erasure.remainingCopies}</p>
+    <Form
+      form={form}
+      disabled={reason.trim() === ''}
+      submitLabel={t.erasure.erase}
+      submitProps={{ color: 'red' }}
+      onCancel={close}
+    >
+      <div>
+        <p>{t.erasure.effect}</p>
+        <p className="muted">{t.erasure.remainingCopies}</p>
+      </div>
       <TextInput
-        mt="md"
         label={t.erasure.reason}
         description={t.erasure.reasonHint}
         value={reason}
@@ -85,14 +91,6 @@ function EraseForm({ record, field, item, close }: EraseButtonProps & { close: (
           setReason(event.currentTarget.value);
         }}
       />
-      <Group mt="lg">
-        <Button type="submit" color="red" disabled={reason.trim() === ''}>
-          {t.erasure.erase}
-        </Button>
-        <Button variant="default" onClick={close}>
-          {t.common.cancel}
-        </Button>
-      </Group>
-    </form>
+    </Form>
   );
 }

@@ -1,10 +1,10 @@
 import { screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, it, vi } from 'vitest';
-import { mockApi, makeRecord, renderWithProviders } from '@test/world';
+import { mockApi, makeField, makeRecord, renderWithProviders } from '@test/world';
 import type { BulkEditResult } from '@/bridge/api.gen';
 import { toasts } from '@/state/toasts';
-import { pushIrreversible, pushUndo, undoStack } from '@/state/undo';
+import { describeEdit, pushIrreversible, pushUndo, undoStack } from '@/state/undo';
 import { useToastWithUndo, useUndo } from './useUndo';
 
 afterEach(() => {
@@ -112,4 +112,22 @@ it('says that a bulk edit which restricted records cannot be undone, and keeps t
     expect(toasts.get().at(-1)?.message).toContain('changed a restriction and cannot be undone');
   });
   expect(undoStack.get()).toEqual([earlier]);
+});
+
+it('withdraws an edit that was parked', async () => {
+  const status = (value: string) => [makeField('status', { rule: 'state', value, seen: [`edit-${value}`] })];
+  const requests = mockApi({
+    'GET /records/r1': { ...makeRecord(status('on_hold')), parked: [{ edits: ['edit-resolved'] }] },
+    'POST /records/changes/undo': { ...bulkResult('r1'), edits: [] },
+  });
+  await renderUndo();
+  const changes = [{ op: 'transition', from: 'new', to: 'resolved', with: {} }] as const;
+  pushUndo({ action: 'transition', done: [describeEdit(makeRecord(status('resolved')), changes, status('new'))] });
+  await userEvent.click(await screen.findByRole('button', { name: 'Undo' }));
+  await waitFor(() => {
+    expect(toasts.get().map(({ message, action }) => [message, action])).toEqual([['Undone on 1 record', undefined]]);
+  });
+  expect(requests.find(({ method }) => method === 'POST')?.body).toEqual({
+    edits: [{ record: 'r1', edit: 'edit-resolved' }],
+  });
 });

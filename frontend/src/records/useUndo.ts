@@ -64,7 +64,8 @@ function useUndoEntry(): (entry?: Undoable) => void {
 
   /** Undoes an entry's edits, reports those that were skipped, and returns the edits that this made. */
   const revertEdits = async (entry: Undoable) => {
-    const { done, skipped } = await applyUndo(client, entry, updateCachedRecord);
+    const { done, skipped, parked } = await applyUndo(client, entry, updateCachedRecord);
+    if (parked.length > 0) await revertBulk(entry, parked, false);
     for (const { record, field } of skipped) {
       toast({
         tone: 'idle',
@@ -79,9 +80,10 @@ function useUndoEntry(): (entry?: Undoable) => void {
     return done;
   };
 
-  const revertMessage = async ({ retract, followUps }: NonNullable<Undoable['message']>) => {
+  const revertMessage = async ({ retract, followUps, savedWith }: NonNullable<Undoable['message']>) => {
     const rest = { action: 'transition', done: followUps };
     if (await retract()) await revertEdits(rest);
+    else if (savedWith !== undefined) pushUndo({ ...rest, done: [savedWith] });
     else if (followUps.length > 0) pushUndo(rest);
   };
 
@@ -127,7 +129,7 @@ function useUndoEntry(): (entry?: Undoable) => void {
     toast({
       tone: 'good',
       message: (isRedo ? t.undo.manyRedone : t.undo.manyUndone)({ count: changed }),
-      ...(isRedo ? {} : { action: redo }),
+      ...(isRedo || undoEdits.length === 0 ? {} : { action: redo }),
     });
   };
 

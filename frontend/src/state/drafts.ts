@@ -1,4 +1,5 @@
 import { useCallback, useState } from 'react';
+import type { Values } from '@/bridge/types';
 import { useStore } from '@/lib/store';
 import { allDrafts, draftErrors, setDraft } from './draftSync';
 import { useText } from './language';
@@ -100,4 +101,9 @@ function load<T>(
 ): { key: string; value: T; restored: boolean } {
   const saved = readDraft(key);
   return accept(saved) ? { key, value: saved, restored: true } : { key, value: initial, restored: false };
+}
+
+/** Reports whether a stored draft is an object that can hold a form's values by field name. They are not checked. */
+export function isValues(value: unknown): value is Values {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -7,15 +7,13 @@ import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { type Baseline, mutationsFor, seenOfAll, resolveConflict, withMutations } from './mutations';
 import { describeError, toastError } from './toasts';
-import { describeEdit, trackEdit, pushFollowUp, pushIrreversible, pushUndo } from './undo';
+import { describeEdit, trackEdit, noteSavedWithMessage, pushIrreversible, pushUndo } from './undo';
 
 interface SaveOptions {
   /** The label of the new value, for the optimistic update. */
   display?: string | undefined;
   /** The edit cannot be undone. */
   final?: boolean;
-  /** The edit is undone together with the message that was just saved. */
-  followsMessage?: boolean;
   /** The user assigns the ticket to themselves for a later time, so work does not start. */
   startsLater?: boolean;
   /** Receives the reason why a value is invalid, which is then not shown as a toast. */
@@ -34,8 +32,6 @@ export interface RecordEdits {
   ) => Promise<boolean>;
   /** Resolves a field's conflict in favour of `value`. This cannot be undone. */
   resolveConflict: (field: FieldView, value: FieldValue, display?: string) => Promise<boolean>;
-  /** Dismisses a parked edit. This cannot be undone. */
-  dismiss: (edit: string) => Promise<boolean>;
 }
 
 /** Reports whether a value has the shape of a full record, such as a ticket, as the API returns it. */
@@ -103,7 +99,6 @@ async function storeEdit(
       fieldsOf(before),
     );
     if (options.final === true) pushIrreversible(action, stored);
-    else if (options.followsMessage === true) pushFollowUp(action, applied);
     else pushUndo({ action, done: [applied] });
   } catch (error) {
     for (const [key, value] of before) client.setQueryData(key, value);
@@ -114,6 +109,27 @@ async function storeEdit(
     return false;
   }
   return true;
+}
+
+/** Saves a reply or note in one edit with a transition. It resolves to the saved record, or to null after showing why that failed. */
+export type SendWithTransition = (transition: readonly Mutation[]) => Promise<RecordView | null>;
+
+/** Has `send` save a transition of the record `id` with its message, and returns whether that succeeded. */
+export async function saveWithMessage(
+  client: QueryClient,
+  id: string,
+  send: SendWithTransition,
+  changes: Mutation[],
+  options: SaveOptions = {},
+): Promise<boolean> {
+  const queryKey = keys.record(id);
+  const before = client.getQueriesData<unknown>({ queryKey });
+  const stored = await send(changes.map((change) => withSight(change, before)));
+  if (stored === null) void client.invalidateQueries({ queryKey }); // The cached record may be out of date.
+  else if (options.final === true) pushIrreversible('transition', stored);
+  else
+    noteSavedWithMessage(describeEdit(stored, withClaim(client, changes, fieldsOf(before), stored), fieldsOf(before)));
+  return stored !== null;
 }
 
 /** Adds the transition that the program made because of an assignment, so that undoing the assignment undoes it too. */
@@ -156,7 +172,7 @@ function fieldsOf(data: readonly (readonly [unknown, unknown])[]): FieldView[] {
   return data.flatMap(([, value]) => (isRecord(value) ? value.fields : []));
 }
 
-/** Returns functions that edit a record: they save mutations, set one field, resolve a sync conflict or dismiss a parked edit. */
+/** Returns functions that edit a record: they save mutations, set one field or resolve a sync conflict. */
 export function useRecordEdits(id: string): RecordEdits {
   const client = useQueryClient();
   return useMemo(() => {
@@ -171,7 +187,6 @@ export function useRecordEdits(id: string): RecordEdits {
         ),
       resolveConflict: (field, value, display) =>
         save('settle', [resolveConflict(field, seenOfAll(field), value)], { final: true, display }),
-      dismiss: (edit) => save('settle', [{ op: 'settle', edit }], { final: true }),
     };
   }, [client, id]);
 }

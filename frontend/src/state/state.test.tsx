@@ -123,7 +123,7 @@ describe('saveEdit', () => {
 
   it('is undone by a new edit based on the current field', async () => {
     const client = clientWith();
-    const asked = mockApi({ 'POST /records/r1/changes': changed, 'GET /records/r1': changed });
+    const asked = mockApi({ 'POST /records/r1/changes': changed, 'GET /records/r1': { ...changed, parked: [] } });
     await saveEdit(client, 'r1', 'edit', [set]);
     const entry = popUndo();
     if (entry !== null) await applyUndo(client, entry, updateCachedRecord);

@@ -24,7 +24,7 @@ export interface Undoable {
   /** The edits of a bulk edit, which the program undoes together. */
   bulkEdits?: readonly RecordEditRef[];
   /** A reply or note. `retract` resolves to whether it was undone, and only then are the edits that followed from it undone too. */
-  message?: { record: string; retract: () => Promise<boolean>; followUps: AppliedEdit[] };
+  message?: { record: string; retract: () => Promise<boolean>; followUps: AppliedEdit[]; savedWith?: AppliedEdit };
   /** The action cannot be undone, like creating a record. Undo stops here and says so. */
   irreversible?: boolean;
   /** A bulk edit that changed a restriction. Undo stops here too, without naming them, because the user may no longer read them. */
@@ -45,6 +45,12 @@ export function pushFollowUp(action: string, edit: AppliedEdit): void {
   const message = undoStack.get().at(-1)?.message;
   if (message?.record === edit.record.id) message.followUps.unshift(edit);
   else pushUndo({ action, done: [edit] });
+}
+
+/** Remembers the transition that was just saved with a message, so that it can be undone alone once the message has been emailed. */
+export function noteSavedWithMessage(transition: AppliedEdit): void {
+  const message = undoStack.get().at(-1)?.message;
+  if (message?.record === transition.record.id) message.savedWith = transition;
 }
 
 /** The user's edits that are awaiting a response. */
@@ -179,6 +185,14 @@ export interface UndoResult {
   done: AppliedEdit[];
   /** The fields that were skipped because they have been edited since. */
   skipped: { record: Ref; field: FieldView }[];
+  /** The edits that were not applied and wait in a conflict. The program withdraws them. */
+  parked: RecordEditRef[];
+}
+
+/** Reports whether an edit id is that of an applied edit, which is the one that it added to its fields. */
+function hasEditId({ before, after }: AppliedEdit, id: string): boolean {
+  const isNamed = (field: FieldView) => field.seen.includes(id);
+  return after.some(isNamed) && !before.some(isNamed);
 }
 
 /**
@@ -190,11 +204,13 @@ export async function applyUndo(
   entry: Undoable,
   onSaved: (client: QueryClient, record: RecordView) => void,
 ): Promise<UndoResult> {
-  const result: UndoResult = { done: [], skipped: [] };
+  const result: UndoResult = { done: [], skipped: [], parked: [] };
   for (const applied of entry.done) {
     const record = await api.record(applied.record.id);
     const plan = planUndo(applied, record.fields);
-    if ('since' in plan) result.skipped.push({ record: refOf(record), field: plan.since });
+    const edit = record.parked.flatMap(({ edits }) => edits ?? []).find((id) => hasEditId(applied, id));
+    if (edit !== undefined) result.parked.push({ record: record.id, edit });
+    else if ('since' in plan) result.skipped.push({ record: refOf(record), field: plan.since });
     else if (plan.changes.length > 0) {
       const stored = await api.edit(applied.record.id, { action: 'undo', changes: plan.changes });
       onSaved(client, stored);

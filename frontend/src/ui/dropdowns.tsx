@@ -44,7 +44,7 @@ export function DropdownPanel({ position, width, ...props }: DropdownProps) {
     <>
       {button}
       {state !== undefined && (
-        <Popover {...state} position={position} width={width} trapFocus returnFocus>
+        <Popover {...state} position={position} width={width} trapFocus>
           <Popover.Target>
             <Anchor buttonId={state.id} />
           </Popover.Target>
@@ -64,7 +64,7 @@ function useDropdown({ button, opened, defaultOpened, onChange }: DropdownProps,
     finalValue: false,
     onChange,
   });
-  // Mantine notes where to return the focus when `opened` changes, so the dropdown is mounted closed and opened before the next paint.
+  // Mantine notes where Escape returns the focus when `opened` changes, so the dropdown is mounted closed and opened before the next paint.
   const [isMounted, setMounted] = useState(false);
   useIsomorphicEffect(() => {
     if (isOpen) setMounted(true);

@@ -14,7 +14,7 @@ import {
   Tooltip,
 } from '@mantine/core';
 import { baseTheme } from './baseTheme';
-import { focusMenu, focusPopover } from './overlayFocus';
+import { menuRef, popoverRef } from './overlays';
 import { type } from './tokens';
 
 /**
@@ -47,10 +47,10 @@ export const theme = createTheme({
       defaultProps: { openDelay: tooltipDelayMs, withArrow: false, events: { hover: true, focus: true, touch: false } },
     }),
     Menu: Menu.extend({
-      defaultProps: { withInitialFocusPlaceholder: false, shadow: 'md', transitionProps },
+      defaultProps: { withInitialFocusPlaceholder: false, returnFocus: false, shadow: 'md', transitionProps },
     }),
-    MenuDropdown: { defaultProps: { ref: focusMenu } },
-    PopoverDropdown: { defaultProps: { ref: focusPopover } },
+    MenuDropdown: { defaultProps: { ref: menuRef } },
+    PopoverDropdown: { defaultProps: { ref: popoverRef } },
     Popover: Popover.extend({ defaultProps: { shadow: 'md', transitionProps } }),
     // A list grows as search results arrive, and must then move to the side that has room.
     Combobox: { defaultProps: { preventPositionChangeWhenVisible: false } },

@@ -15,6 +15,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/testtier"
 )
 
 // crashVariable names the file to which a copy of this test program writes until it is killed.
@@ -114,9 +115,8 @@ func killAfter(t *testing.T, path string, acknowledgements int) (last uint64) {
 }
 
 // A flipped bit anywhere in the file never crashes the program, and no entry is ever read incorrectly.
-//
-//holdfast:slow
 func TestFlippedBitsAreDetected(t *testing.T) {
+	testtier.Slow(t)
 	path := filepath.Join(t.TempDir(), "log")
 	s := openAt(t, path)
 	if err := s.StoreLogs(entries(1, 300)); err != nil {

@@ -48,6 +48,8 @@ type Store struct {
 	path string
 	mu   sync.RWMutex // held for writing while Rewrite changes db
 	db   *bbolt.DB
+	// closed keeps a late Rewrite from opening and locking the file again.
+	closed bool
 }
 
 // Open opens or creates the file at path; the folder must exist. A file that has grown far beyond its content is compacted first.
@@ -88,14 +90,18 @@ func openChecked(path string) (*bbolt.DB, error) {
 func (s *Store) Close() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	s.closed = true
 	return wrapError(s.db.Close(), "raftlog.Close", s.path)
 }
 
 // Rewrite copies the file without its unused pages, so that nothing is left of entries that were deleted. Other calls wait. A crash
-// leaves the old file or the new.
+// leaves the old file or the new. It fails after Close.
 func (s *Store) Rewrite() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if s.closed {
+		return wrapError(bolterrors.ErrDatabaseNotOpen, "raftlog.Rewrite", s.path)
+	}
 	err := buildAtomically(s.path, func(target *bbolt.DB) error {
 		// The source is closed before it is replaced, because Windows cannot replace an open file.
 		return errors.Join(bbolt.Compact(target, s.db, compactTransactionBytes), s.db.Close())

@@ -337,3 +337,16 @@ func TestRefusals(t *testing.T) {
 		})
 	}
 }
+
+// The purge after an erasure runs in the background, and may reach the log after the node has closed it.
+func TestARewriteAfterClosingLeavesTheFileUnlocked(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "log")
+	s := openAt(t, path)
+	if err := s.Close(); err != nil {
+		t.Fatal(err)
+	}
+	if s.Rewrite() == nil {
+		t.Error("a closed log was rewritten")
+	}
+	openAt(t, path)
+}

@@ -14,8 +14,20 @@ roles:
     may: ["ticket.*", service.edit, "article.*"]
   - key: finance
     label: Finanzen
-    description: Genehmigt zusätzlich Anfragen, die die Kostengrenze eines Formulars überschreiten.
+    description: Verwaltet Budgets und Ausgaben, schließt Monate ab und genehmigt Anfragen, die die Kostengrenze eines Formulars überschreiten.
     may: [ticket.create]
+  - key: change-manager
+    label: Change-Manager
+    description: Plant und genehmigt Changes und Releases und leitet CAB-Sitzungen.
+    may: [ticket.create, ticket.edit]
+  - key: auditor
+    label: Auditor
+    description: Führt Audits durch, erfasst Feststellungen und exportiert Auditpakete.
+    may: [ticket.create]
+  - key: privacy-officer
+    label: Datenschutzbeauftragte Person
+    description: Sucht und löscht personenbezogene Daten und verwaltet Verarbeitungstätigkeiten, Datenschutzverletzungen und Aufbewahrung.
+    may: [ticket.create, record.redact]
   - key: service-manager
     label: Service-Manager
     description: Verantwortet den Service Desk einschließlich Personal, SLAs und Konfiguration.

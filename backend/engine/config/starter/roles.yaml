@@ -14,8 +14,20 @@ roles:
     may: ["ticket.*", service.edit, "article.*"]
   - key: finance
     label: Finance
-    description: Also approves requests that exceed the cost limit of a form.
+    description: Manages budgets and expenses, closes months and approves requests that exceed the cost limit of a form.
     may: [ticket.create]
+  - key: change-manager
+    label: Change manager
+    description: Plans and approves changes and releases, and runs CAB meetings.
+    may: [ticket.create, ticket.edit]
+  - key: auditor
+    label: Auditor
+    description: Conducts audits, records findings and exports audit packs.
+    may: [ticket.create]
+  - key: privacy-officer
+    label: Privacy officer
+    description: Finds and erases personal data, and manages processing activities, data breaches and retention.
+    may: [ticket.create, record.redact]
   - key: service-manager
     label: Service manager
     description: Is accountable for the service desk, including its staff, SLAs and configuration.

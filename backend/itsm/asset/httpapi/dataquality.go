@@ -5,41 +5,28 @@ import (
 	"context"
 	"net/http"
 	"slices"
-	"strings"
-	"time"
 
-	"holdfast/app/api"
-	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
-	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/link"
-	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/asset"
+	assetservice "holdfast/backend/itsm/asset/service"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
-
-// DataQualityIssue is an asset whose data is inconsistent.
-type DataQualityIssue struct {
-	What     string             `json:"what" enum:"duplicate,left,retired,warranty" doc:"left: its user has left; retired: it was seen after retirement; warranty: it ended before the purchase"`
-	Asset    CountedAsset       `json:"asset"`
-	Other    *api.RecordSummary `json:"other" doc:"for duplicate: the older asset with the same tag or serial number; for left: the user"`
-	Bought   *time.Time         `json:"bought,omitempty" doc:"warranty: the day of the purchase"`
-	Warranty *time.Time         `json:"warranty,omitempty" doc:"warranty: its last day"`
-}
 
 // DataQualityIssues lists the assets whose data needs correcting.
 type DataQualityIssues struct {
-	Total int                `json:"total"`
-	Found []DataQualityIssue `json:"found" doc:"the first issues"`
+	Total int                             `json:"total"`
+	Found []assetservice.DataQualityIssue `json:"found" doc:"the first issues"`
 }
 
 type mergeAssetInput struct {
-	api.ByID
+	web.ByID
 	Language string `query:"language" default:"en" doc:"the language of the merge note, such as de"`
 	Body     struct {
 		Into string `json:"into" format:"uuid" doc:"the asset that is kept"`
@@ -47,8 +34,8 @@ type mergeAssetInput struct {
 }
 
 // registerDataQuality adds the routes that list duplicate and implausible assets, and merge two assets.
-func (s routes) registerDataQuality(router *api.Router) {
-	api.Handle(
+func (s routes) registerDataQuality(router *web.Router) {
+	web.Handle(
 		router,
 		http.MethodGet,
 		"/assets/untidy",
@@ -56,7 +43,7 @@ func (s routes) registerDataQuality(router *api.Router) {
 		"List assets that are duplicates, were seen after retirement, or belong to people who have left",
 		s.listDataQualityIssues,
 	)
-	api.Handle(
+	web.Handle(
 		router,
 		http.MethodPost,
 		"/assets/{id}/merge",
@@ -71,14 +58,14 @@ const maxIssuesShown = 200
 
 // listDataQualityIssues finds assets that are duplicates, are assigned to leavers, were seen after retirement, or have a warranty that
 // ends before their purchase. It counts all and lists up to maxIssuesShown.
-func (s routes) listDataQualityIssues(ctx context.Context, _ *api.None) (*api.Body[DataQualityIssues], error) {
+func (s routes) listDataQualityIssues(ctx context.Context, _ *web.None) (*web.Body[DataQualityIssues], error) {
 	v, err := s.Services(ctx, "api.untidyAssets")
 	if err != nil {
 		return nil, err
 	}
-	found := findDuplicates(v)
-	found = append(found, findAssignedToLeavers(v)...)
-	again, err := findSeenAfterRetirement(v)
+	found := assetservice.FindDuplicates(v)
+	found = append(found, assetservice.FindAssignedToLeavers(v)...)
+	again, err := assetservice.FindSeenAfterRetirement(v)
 	if err != nil {
 		return nil, err
 	}
@@ -87,142 +74,25 @@ func (s routes) listDataQualityIssues(ctx context.Context, _ *api.None) (*api.Bo
 	for _, id := range table.DatesOutOfOrder(asset.FieldWarrantyUntil, asset.FieldPurchasedAt) {
 		row, _ := table.Row(id)
 		bought, warranty := table.Date(&row, asset.FieldPurchasedAt).Time(), table.Date(&row, asset.FieldWarrantyUntil).Time()
-		found = append(found, DataQualityIssue{What: "warranty", Asset: countedAssetView(v, id, nil), Bought: &bought, Warranty: &warranty})
+		found = append(
+			found,
+			assetservice.DataQualityIssue{
+				What: "warranty", Asset: assetservice.CountedAssetView(v, id, nil), Bought: &bought, Warranty: &warranty,
+			},
+		)
 	}
-	slices.SortStableFunc(found, func(a, b DataQualityIssue) int {
+	slices.SortStableFunc(found, func(a, b assetservice.DataQualityIssue) int {
 		return cmp.Or(cmp.Compare(a.What, b.What), cmp.Compare(a.Asset.Title, b.Asset.Title), cmp.Compare(a.Asset.ID, b.Asset.ID))
 	})
-	return api.Respond(
-		DataQualityIssues{Total: len(found), Found: append([]DataQualityIssue{}, found[:min(len(found), maxIssuesShown)]...)}, nil,
+	return web.Respond(
+		DataQualityIssues{Total: len(found), Found: append([]assetservice.DataQualityIssue{}, found[:min(len(found), maxIssuesShown)]...)},
+		nil,
 	)
-}
-
-// findDuplicates returns the assets with the same tag or serial number as an older one, at any site.
-func findDuplicates(v *api.Services) []DataQualityIssue {
-	var found []DataQualityIssue
-	known := map[record.ID]bool{}
-	table := v.Tables.For(asset.Asset)
-	for _, ids := range append(table.Duplicates(asset.FieldSerial), table.Duplicates(asset.FieldTag)...) {
-		oldest := slices.MinFunc(ids, v.CompareCreated)
-		for _, id := range ids {
-			if id != oldest && !known[id] {
-				known[id] = true
-				other := v.RecordSummary(oldest)
-				found = append(found, DataQualityIssue{What: "duplicate", Asset: countedAssetView(v, id, nil), Other: &other})
-			}
-		}
-	}
-	return found
-}
-
-// findAssignedToLeavers returns the assets whose user is inactive or archived, in any open or paused status, such as in use or in repair.
-func findAssignedToLeavers(v *api.Services) []DataQualityIssue {
-	var found []DataQualityIssue
-	left := v.Tables.For(identity.Person).Matching(map[string][]string{identity.FieldActive: {query.No}})
-	for _, key := range v.Tables.For(asset.Asset).Keys(asset.FieldUser) {
-		person, err := api.ParseID(key)
-		if err != nil || v.HasRecord(key) {
-			continue
-		}
-		if _, archived := v.LookupRow(person); archived {
-			left = append(left, person)
-		}
-	}
-	for _, person := range left {
-		for _, id := range v.Tables.For(asset.Asset).Matching(map[string][]string{
-			asset.FieldUser: {person.String()}, query.FacetPhase: {string(workflow.Open), string(workflow.Paused)},
-		}) {
-			who := v.RecordSummary(person)
-			found = append(found, DataQualityIssue{What: "left", Asset: countedAssetView(v, id, nil), Other: &who})
-		}
-	}
-	return found
-}
-
-// findSeenAfterRetirement returns the assets that a stock-take found, or that reported an inventory, after they were retired.
-func findSeenAfterRetirement(v *api.Services) ([]DataQualityIssue, error) {
-	var found []DataQualityIssue
-	table := v.Tables.For(asset.Asset)
-	rounds := slices.DeleteFunc(table.Keys(asset.FieldSeenIn), func(key string) bool { return key == query.None })
-	closed := []string{string(workflow.Closed)}
-	ids := table.WithDate(asset.FieldReportedAt, map[string][]string{query.FacetPhase: closed})
-	if len(rounds) > 0 {
-		ids = append(ids, table.Matching(map[string][]string{asset.FieldSeenIn: rounds, query.FacetPhase: closed})...)
-	}
-	slices.SortFunc(ids, v.CompareCreated)
-	for _, id := range slices.Compact(ids) {
-		state, err := v.Store.View(id)
-		if err != nil {
-			return nil, err
-		}
-		if state != nil && max(lastStocktakeTime(v, state), state.Shown(asset.FieldReportedAt).AsInstant()) > retiredAt(state) {
-			found = append(found, DataQualityIssue{What: "retired", Asset: countedAssetView(v, id, nil)})
-		}
-	}
-	return found, nil
-}
-
-// lastStocktakeTime returns the start of the newest stock-take that found an asset.
-func lastStocktakeTime(v *api.Services, state *record.State) (last clock.Stamp) {
-	for _, element := range state.Fields[asset.FieldSeenIn].Elements {
-		if row, listed := v.Tables.Row(element.Value.AsRef()); listed {
-			last = max(last, row.Created)
-		}
-	}
-	return last
-}
-
-// retiredAt returns when an asset's status was last set, which for a retired asset is its retirement. It returns 0 without a status.
-func retiredAt(state *record.State) clock.Stamp {
-	values := state.Fields[asset.FieldStatus].Values
-	if len(values) == 0 {
-		return 0
-	}
-	return values[0].When()
-}
-
-// unmergedFields are not copied by a merge, because they describe the record itself or are merged separately.
-var unmergedFields = []string{
-	record.FieldLinks, record.FieldFormerNumbers, trait.FieldSource, trait.FieldSourceNumber, trait.FieldMentioned, asset.FieldReason,
-	asset.FieldReportedAt,
-}
-
-// mergeMutations returns the mutations that clear the duplicate's unique values, and those that fill the survivor's empty fields and add
-// the set members that it lacks. It skips unmergedFields, lists such as notes, and references to the survivor itself.
-func mergeMutations(v *api.Services, duplicate, survivor *record.State) (clearDuplicate, fillSurvivor []record.Mutation) {
-	kind, _ := v.Kinds.Kind(asset.Asset)
-	for _, field := range kind.Fields {
-		if slices.Contains(unmergedFields, field.Name) {
-			continue
-		}
-		for _, element := range duplicate.Fields[field.Name].Elements {
-			if !slices.ContainsFunc(survivor.Fields[field.Name].Elements, func(own record.Element) bool {
-				return own.Value.Equal(element.Value)
-			}) {
-				fillSurvivor = append(fillSurvivor, record.Mutation{Op: record.OpAdd, Field: field.Name, Value: element.Value})
-			}
-		}
-		value := duplicate.Shown(field.Name)
-		if len(value) == 0 || value.AsRef() == survivor.ID {
-			continue
-		}
-		if field.Rule == record.RuleUnique {
-			clearDuplicate = append(clearDuplicate, record.Mutation{Op: record.OpSet, Field: field.Name})
-		}
-		switch {
-		case len(survivor.Shown(field.Name)) > 0:
-		case field.Rule == record.RuleText:
-			fillSurvivor = append(fillSurvivor, record.Mutation{Op: record.OpText, Field: field.Name, Value: value})
-		case field.Rule == record.RuleRegister, field.Rule == record.RuleUnique:
-			fillSurvivor = append(fillSurvivor, record.Mutation{Op: record.OpSet, Field: field.Name, Value: value})
-		}
-	}
-	return clearDuplicate, fillSurvivor
 }
 
 // mergeAsset merges a duplicate asset into another. The survivor gets the duplicate's links, the values that it lacks and a note; the
 // duplicate loses its unique values and is archived.
-func (s routes) mergeAsset(ctx context.Context, in *mergeAssetInput) (*api.Body[api.RecordView], error) {
+func (s routes) mergeAsset(ctx context.Context, in *mergeAssetInput) (*web.Body[site.RecordView], error) {
 	const op = "api.mergeAsset"
 	v, duplicate, err := s.LoadRecord(ctx, op, in.ID)
 	if err != nil {
@@ -240,10 +110,10 @@ func (s routes) mergeAsset(ctx context.Context, in *mergeAssetInput) (*api.Body[
 	if err != nil {
 		return nil, err
 	}
-	free, fill := mergeMutations(v, duplicate, survivor)
-	localizer := api.Localizer{Locale: i18n.For(in.Language)}
+	free, fill := assetservice.MergeMutations(v, duplicate, survivor)
+	localizer := site.Localizer{Locale: i18n.For(in.Language)}
 	note := localizer.Text(i18n.T("asset.mergeNote", "Merged with a duplicate record of this asset")) + ": " +
-		assetIdentifiers(v, duplicate)
+		assetservice.AssetIdentifiers(v, duplicate)
 	fill = append(
 		fill,
 		record.Mutation{
@@ -274,14 +144,5 @@ func (s routes) mergeAsset(ctx context.Context, in *mergeAssetInput) (*api.Body[
 	if survivor, err = v.Store.View(survivor.ID); err != nil {
 		return nil, err
 	}
-	return api.Respond(v.RecordView(survivor), nil)
-}
-
-// assetIdentifiers joins an asset's number, name, tag and serial number, so that a search for any of them finds the merge note.
-func assetIdentifiers(v *api.Services, state *record.State) string {
-	names := []string{
-		v.NumberOf(state), state.Shown(asset.FieldName).AsText(), state.Shown(asset.FieldTag).AsText(),
-		state.Shown(asset.FieldSerial).AsText(),
-	}
-	return strings.Join(slices.DeleteFunc(names, func(name string) bool { return name == "" }), " · ")
+	return web.Respond(v.RecordView(survivor), nil)
 }

@@ -1,49 +1,34 @@
 package httpapi
 
 import (
-	"cmp"
 	"context"
 	"net/http"
 	"slices"
 
-	"holdfast/app/api"
 	"holdfast/backend/engine/impact"
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/engine/trait"
-	"holdfast/backend/engine/workflow"
-	"holdfast/backend/itsm/asset"
-	"holdfast/backend/itsm/contract"
-	"holdfast/backend/itsm/problem"
-	"holdfast/backend/itsm/ticket"
+	assetservice "holdfast/backend/itsm/asset/service"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // ImpactView is the dependency graph of a record: what depends on it, or what it depends on.
 type ImpactView struct {
-	Record    api.RecordSummary `json:"record" doc:"the requested record"`
-	Direction string            `json:"direction" enum:"breaks,needs"`
-	Depth     int               `json:"depth"`
+	Record    site.RecordSummary `json:"record" doc:"the requested record"`
+	Direction string             `json:"direction" enum:"breaks,needs"`
+	Depth     int                `json:"depth"`
 	// Nodes start with the record itself, or with the assets and services that a ticket refers to.
-	Nodes     []ImpactNode     `json:"nodes" doc:"the roots, then the records reached: hard dependencies before loose ones, nearest first"`
-	Edges     []ImpactEdge     `json:"edges" doc:"the edges between the returned nodes"`
-	Total     int              `json:"total" doc:"the number of records reached, without the roots"`
-	Kinds     []api.FacetCount `json:"kinds" doc:"the same count by kind"`
-	Further   bool             `json:"further" doc:"there are more records beyond the depth"`
-	Truncated bool             `json:"cut" doc:"the graph was truncated at its size limit"`
+	Nodes     []assetservice.ImpactNode `json:"nodes" doc:"the roots, then the records reached: hard dependencies before loose ones, nearest first"`
+	Edges     []ImpactEdge              `json:"edges" doc:"the edges between the returned nodes"`
+	Total     int                       `json:"total" doc:"the number of records reached, without the roots"`
+	Kinds     []site.FacetCount         `json:"kinds" doc:"the same count by kind"`
+	Further   bool                      `json:"further" doc:"there are more records beyond the depth"`
+	Truncated bool                      `json:"cut" doc:"the graph was truncated at its size limit"`
 	// People are the users of the nodes, including those beyond the limit, and the requesters of their open tickets.
-	People      []api.Ref `json:"people" doc:"the first affected users and requesters"`
-	PeopleCount int       `json:"peopleCount"`
-}
-
-// ImpactNode is an asset or a service, with the open work on it.
-type ImpactNode struct {
-	Record    api.RecordSummary   `json:"record"`
-	Class     string              `json:"class,omitempty" doc:"for an asset: the key of its class"`
-	Steps     int                 `json:"steps" doc:"the distance from the roots"`
-	Loose     bool                `json:"loose" doc:"it keeps working, and only loses a backup or a connection"`
-	Work      []api.RecordSummary `json:"work" doc:"its open tickets, problems, changes and similar records, at most five: incidents, problems, then the newest"`
-	WorkCount int                 `json:"workCount"`
+	People      []site.Ref `json:"people" doc:"the first affected users and requesters"`
+	PeopleCount int        `json:"peopleCount"`
 }
 
 // ImpactEdge leads from a record to a dependant or a dependency.
@@ -57,7 +42,7 @@ type ImpactEdge struct {
 }
 
 type impactInput struct {
-	api.ByID
+	web.ByID
 	Direction string   `query:"direction" enum:"breaks,needs" default:"breaks" doc:"breaks: the records affected if it fails; needs: its dependencies"`
 	Depth     int      `query:"depth" default:"5" minimum:"1" maximum:"20" doc:"the maximum distance"`
 	Kind      []string `query:"kind,explode" doc:"only records of these kinds, such as service; the edges are left out then"`
@@ -65,8 +50,8 @@ type impactInput struct {
 }
 
 // registerImpact adds the route that lists the records that are affected if a record fails, or those on which it depends.
-func (s routes) registerImpact(router *api.Router) {
-	api.Handle(
+func (s routes) registerImpact(router *web.Router) {
+	web.Handle(
 		router, http.MethodGet, "/records/{id}/impact", "impact",
 		"List the records that are affected if a record fails, or its dependencies", s.getImpact,
 	)
@@ -74,20 +59,23 @@ func (s routes) registerImpact(router *api.Router) {
 
 // getImpact walks the dependency graph from a record, towards its dependants or its dependencies. It returns the records reached, with
 // the open work on them and the affected people.
-func (s routes) getImpact(ctx context.Context, in *impactInput) (*api.Body[ImpactView], error) {
+func (s routes) getImpact(ctx context.Context, in *impactInput) (*web.Body[ImpactView], error) {
 	v, state, err := s.LoadRecord(ctx, "api.impact", in.ID)
 	if err != nil {
 		return nil, err
 	}
-	from, err := impactRoots(v, state)
+	from, err := assetservice.ImpactRoots(v, state)
 	if err != nil {
 		return nil, err
 	}
 	direction := impact.Direction(in.Direction)
-	graph := impact.Walk(from, direction, relationsWithUplinks(v.Tables), impact.Limits{Steps: in.Depth, Records: impact.RecordsMax})
+	graph := impact.Walk(
+		from, direction, assetservice.RelationsWithUplinks(v.Tables), impact.Limits{Steps: in.Depth, Records: impact.RecordsMax},
+	)
 	view := ImpactView{
-		Record: v.RecordSummary(state.ID), Direction: in.Direction, Depth: in.Depth, Nodes: []ImpactNode{}, Edges: []ImpactEdge{},
-		Kinds: []api.FacetCount{}, Further: graph.DepthExceeded, Truncated: graph.Truncated,
+		Record: v.RecordSummary(state.ID), Direction: in.Direction, Depth: in.Depth, Nodes: []assetservice.ImpactNode{},
+		Edges: []ImpactEdge{},
+		Kinds: []site.FacetCount{}, Further: graph.DepthExceeded, Truncated: graph.Truncated,
 	}
 	selected := map[string][]query.Row{} // by kind, regardless of the limit
 	counts := map[string]int{}
@@ -107,18 +95,18 @@ func (s routes) getImpact(ctx context.Context, in *impactInput) (*api.Body[Impac
 		selected[row.Kind] = append(selected[row.Kind], row)
 		if len(view.Nodes) < in.Limit {
 			included[node.ID] = true
-			view.Nodes = append(view.Nodes, impactNode(v, node, &row, openWorkOn(v, row.Kind, row)))
+			view.Nodes = append(view.Nodes, assetservice.BuildImpactNode(v, node, &row, assetservice.OpenWorkOn(v, row.Kind, row)))
 		}
 	}
 	affected := map[string]bool{}
 	for kind, rows := range selected {
-		for _, related := range slices.Concat(rows, openWorkOn(v, kind, rows...)) {
-			addPeople(v, affected, &related)
+		for _, related := range slices.Concat(rows, assetservice.OpenWorkOn(v, kind, rows...)) {
+			assetservice.AddPeople(v, affected, &related)
 		}
 	}
 	for _, kind := range v.Kinds {
 		if counts[kind.Name] > 0 {
-			view.Kinds = append(view.Kinds, api.FacetCount{Key: kind.Name, Label: kind.PluralLabel(), Count: counts[kind.Name]})
+			view.Kinds = append(view.Kinds, site.FacetCount{Key: kind.Name, Label: kind.PluralLabel(), Count: counts[kind.Name]})
 		}
 	}
 	for _, edge := range graph.Edges {
@@ -129,126 +117,6 @@ func (s routes) getImpact(ctx context.Context, in *impactInput) (*api.Body[Impac
 			})
 		}
 	}
-	view.People, view.PeopleCount = firstPeopleByName(v, affected), len(affected)
-	return api.Respond(view, nil)
-}
-
-// impactRoots returns the start of the graph: the record itself if it can have dependencies, such as an asset or a service, and
-// otherwise all such records that it refers to.
-func impactRoots(v *api.Services, state *record.State) ([]record.ID, error) {
-	if v.Kinds.Has(state.Kind, trait.HasDependencies) {
-		return []record.ID{state.ID}, nil
-	}
-	var about []record.ID
-	add := func(id record.ID) {
-		if row, here := v.Tables.Row(id); here && v.Kinds.Has(row.Kind, trait.HasDependencies) && !slices.Contains(about, id) {
-			about = append(about, id)
-		}
-	}
-	links, err := v.Desk.Links(state)
-	for _, linked := range links {
-		add(linked.To)
-	}
-	if kind, known := v.Kinds.Kind(state.Kind); known {
-		for _, field := range kind.Fields {
-			if v.Kinds.Has(field.Target, trait.HasDependencies) && field.Rule == record.RuleRegister {
-				add(state.Shown(field.Name).AsRef())
-			}
-		}
-	}
-	return about, err
-}
-
-// maxWorkShown limits the open records listed on a node.
-const maxWorkShown = 5
-
-// impactNode returns the view of a node of the dependency graph. row is the node's own list row and supplies its asset class. work holds
-// the open tickets, changes and similar records about it; all are counted, and up to maxWorkShown are listed.
-func impactNode(v *api.Services, node impact.Node, row *query.Row, work []query.Row) ImpactNode {
-	view := ImpactNode{Record: v.RecordSummary(node.ID), Steps: node.Steps, Loose: node.Degraded, Work: []api.RecordSummary{}}
-	if keys := v.Tables.For(row.Kind).Values(row, asset.FieldClass); len(keys) > 0 && keys[0] != query.None {
-		view.Class = keys[0]
-	}
-	view.WorkCount = len(work)
-	for _, workRow := range work[:min(len(work), maxWorkShown)] {
-		view.Work = append(view.Work, v.RecordSummary(workRow.ID))
-	}
-	return view
-}
-
-// addPeople adds a row's user or requester to the set.
-func addPeople(v *api.Services, affected map[string]bool, row *query.Row) {
-	for _, field := range []string{asset.FieldUser, trait.FieldCaller} {
-		for _, id := range v.Tables.For(row.Kind).Values(row, field) {
-			if id != query.None {
-				affected[id] = true
-			}
-		}
-	}
-}
-
-// maxPeopleShown limits the affected users listed by name.
-const maxPeopleShown = 12
-
-// firstPeopleByName returns up to maxPeopleShown people, sorted by name.
-func firstPeopleByName(v *api.Services, people map[string]bool) []api.Ref {
-	named := make([]api.Ref, 0, len(people))
-	for key := range people {
-		if id, err := api.ParseID(key); err == nil {
-			named = append(named, *v.Ref(id))
-		}
-	}
-	slices.SortFunc(named, func(a, b api.Ref) int { return cmp.Or(cmp.Compare(a.Title, b.Title), cmp.Compare(a.ID, b.ID)) })
-	return named[:min(len(named), maxPeopleShown)]
-}
-
-// urgencyByKind ranks the kinds that report a failure above planned work.
-var urgencyByKind = map[string]int{ticket.Incident: 2, problem.Problem: 1}
-
-// openWorkOn returns the open or paused tickets, problems, changes and similar records, but not contracts, that refer to any of the given
-// assets or services by a link or a filterable field, or that these link to. All rows in about must be of aboutKind.
-func openWorkOn(v *api.Services, aboutKind string, about ...query.Row) []query.Row {
-	underWay := []string{string(workflow.Open), string(workflow.Paused)}
-	var ids []record.ID
-	var keys []string
-	for i := range about {
-		keys = append(keys, about[i].ID.String())
-	}
-	for _, kind := range v.Kinds {
-		if !kind.Has(trait.HasWorkflow) || !kind.Has(trait.Linked) {
-			continue
-		}
-		for _, field := range kind.Fields {
-			if field.Name != record.FieldLinks && (field.Target != aboutKind || !field.Facet && !field.Filter) {
-				continue
-			}
-			ids = append(ids, v.Tables.For(kind.Name).Matching(map[string][]string{
-				field.Name: keys, query.FacetPhase: underWay, query.FacetKind: {kind.Name},
-			})...)
-		}
-	}
-	for i := range about {
-		for _, key := range v.Tables.For(aboutKind).Values(&about[i], record.FieldLinks) {
-			if id, err := api.ParseID(key); err == nil {
-				ids = append(ids, id)
-			}
-		}
-	}
-	var work []query.Row
-	seen := map[record.ID]bool{}
-	for _, id := range ids {
-		row, here := v.Tables.Row(id)
-		// an active contract is not open work
-		if !here || seen[id] || !v.Kinds.Has(row.Kind, trait.HasWorkflow) || row.Kind == contract.Contract {
-			continue
-		}
-		seen[id] = true
-		if phases := v.Tables.For(row.Kind).Values(&row, query.FacetPhase); len(phases) > 0 && slices.Contains(underWay, phases[0]) {
-			work = append(work, row)
-		}
-	}
-	slices.SortFunc(work, func(a, b query.Row) int {
-		return cmp.Or(cmp.Compare(urgencyByKind[b.Kind], urgencyByKind[a.Kind]), cmp.Compare(b.Created, a.Created))
-	})
-	return work
+	view.People, view.PeopleCount = assetservice.FirstPeopleByName(v, affected), len(affected)
+	return web.Respond(view, nil)
 }

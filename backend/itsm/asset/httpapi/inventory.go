@@ -5,74 +5,29 @@ import (
 	"maps"
 	"net/http"
 	"slices"
-	"time"
 
-	"holdfast/app/api"
-	"holdfast/app/imports"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/asset/assetconfig"
+	assetservice "holdfast/backend/itsm/asset/service"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // AssetInventory is what sources report about an asset, and where its values come from.
 type AssetInventory struct {
-	Sources    []AssetObservation          `json:"sources" doc:"the last report of each source"`
-	Attributes []AssetAttribute            `json:"attributes"`
-	Sections   map[string]AssetObservation `json:"sections" doc:"the source of ports, supplies, counters, volumes and components"`
-	Ports      []AssetPort                 `json:"ports,omitempty"`
-	Supplies   []AssetSupplyLevel          `json:"supplies,omitempty"`
-	Counters   map[string]int64            `json:"counters,omitempty" doc:"page counters"`
-	Volumes    []AssetVolume               `json:"volumes,omitempty"`
-	Components []AssetComponent            `json:"components,omitempty"`
-	Properties map[string]string           `json:"properties,omitempty" doc:"reported facts for which assets have no field"`
-}
-
-// AssetObservation says which source supplied something, and when it last did.
-type AssetObservation struct {
-	Source string    `json:"source" doc:"agent, intune, google, discovery, host, import or manual"`
-	At     time.Time `json:"at"`
-}
-
-// AssetAttribute is a field's value with its source.
-type AssetAttribute struct {
-	AssetObservation
-	Field     string               `json:"field"`
-	Label     string               `json:"label"`
-	Type      string               `json:"type" doc:"the field's type"`
-	Value     string               `json:"value" doc:"as text; an instant is in RFC 3339 format"`
-	By        *api.Ref             `json:"by,omitempty" doc:"who made a manual entry"`
-	Differing []AssetReportedValue `json:"differing,omitempty" doc:"the other values that sources report, by precedence"`
-}
-
-// AssetReportedValue is a reported value that an asset does not have.
-type AssetReportedValue struct {
-	AssetObservation
-	Value     string `json:"value"`
-	Adoptable bool   `json:"adoptable" doc:"its source wins among the inventories"`
-}
-
-// AssetPort is a network interface.
-type AssetPort struct {
-	Name        string           `json:"name"`
-	Description string           `json:"description,omitempty"`
-	MAC         string           `json:"mac,omitempty"`
-	Addresses   []string         `json:"addresses,omitempty"`
-	VLANs       []string         `json:"vlans,omitempty"`
-	SpeedMbps   int64            `json:"speedMbps,omitempty"`
-	Status      string           `json:"status,omitempty" doc:"up, down or disabled"`
-	Virtual     bool             `json:"virtual,omitempty"`
-	Neighbours  []AssetNeighbour `json:"neighbours,omitempty"`
-}
-
-// AssetNeighbour is the device at the other end of a port.
-type AssetNeighbour struct {
-	Name    string   `json:"name,omitempty"`
-	MAC     string   `json:"mac,omitempty"`
-	Address string   `json:"address,omitempty"`
-	Port    string   `json:"port,omitempty"`
-	Asset   *api.Ref `json:"asset,omitempty"`
+	Sources    []assetservice.AssetObservation          `json:"sources" doc:"the last report of each source"`
+	Attributes []assetservice.AssetAttribute            `json:"attributes"`
+	Sections   map[string]assetservice.AssetObservation `json:"sections" doc:"the source of ports, supplies, counters, volumes and components"`
+	Ports      []assetservice.AssetPort                 `json:"ports,omitempty"`
+	Supplies   []AssetSupplyLevel                       `json:"supplies,omitempty"`
+	Counters   map[string]int64                         `json:"counters,omitempty" doc:"page counters"`
+	Volumes    []AssetVolume                            `json:"volumes,omitempty"`
+	Components []AssetComponent                         `json:"components,omitempty"`
+	Properties map[string]string                        `json:"properties,omitempty" doc:"reported facts for which assets have no field"`
 }
 
 // AssetSupplyLevel is a consumable inside a device.
@@ -88,26 +43,26 @@ type AssetComponent struct {
 }
 
 type adoptValueInput struct {
-	api.ByID
+	web.ByID
 	Body struct {
 		Field string `json:"field"`
 	}
 }
 
 // registerInventory adds the routes that show an asset's inventory and adopt a reported value.
-func (s routes) registerInventory(router *api.Router) {
-	api.Handle(
+func (s routes) registerInventory(router *web.Router) {
+	web.Handle(
 		router, http.MethodGet, "/assets/{id}/inventory", "get-asset-inventory",
 		"Get an asset's ports, supplies and components, and the source and age of each attribute", s.getInventory,
 	)
-	api.Handle(
+	web.Handle(
 		router, http.MethodPost, "/assets/{id}/adopt", "adopt-reported-value",
 		"Replace an attribute with the reported value, so that it follows the inventories again", s.adoptValue,
 	)
 }
 
 // loadAsset is LoadRecord for an asset.
-func (s routes) loadAsset(ctx context.Context, op, id string) (*api.Services, *record.State, error) {
+func (s routes) loadAsset(ctx context.Context, op, id string) (*site.Services, *record.State, error) {
 	v, state, err := s.LoadRecord(ctx, op, id)
 	if err == nil && state.Kind != asset.Asset {
 		err = fault.New(fault.Invalid, op, i18n.T("asset.inventoryNeedsAsset", "Only assets have an inventory. Choose an asset."))
@@ -116,7 +71,7 @@ func (s routes) loadAsset(ctx context.Context, op, id string) (*api.Services, *r
 }
 
 // adoptValue adopts a reported value and responds with the updated asset.
-func (s routes) adoptValue(ctx context.Context, in *adoptValueInput) (*api.Body[api.RecordView], error) {
+func (s routes) adoptValue(ctx context.Context, in *adoptValueInput) (*web.Body[site.RecordView], error) {
 	v, state, err := s.loadAsset(ctx, "api.adoptValue", in.ID)
 	if err != nil {
 		return nil, err
@@ -127,22 +82,22 @@ func (s routes) adoptValue(ctx context.Context, in *adoptValueInput) (*api.Body[
 	if state, err = v.Store.View(state.ID); err != nil {
 		return nil, err
 	}
-	return api.Respond(v.RecordView(state), nil)
+	return web.Respond(v.RecordView(state), nil)
 }
 
 // getInventory responds with an asset's inventory. Each section comes from the source that wins it.
-func (s routes) getInventory(ctx context.Context, in *api.ByID) (*api.Body[AssetInventory], error) {
+func (s routes) getInventory(ctx context.Context, in *web.ByID) (*web.Body[AssetInventory], error) {
 	v, state, err := s.loadAsset(ctx, "api.assetInventory", in.ID)
 	if err != nil {
 		return nil, err
 	}
 	rules, reports := assetconfig.SourceRules(v.Config.Published().Configuration()), asset.ReportsOf(state)
 	view := AssetInventory{
-		Sources: []AssetObservation{}, Attributes: attributeSources(v, rules, state, reports),
-		Sections: map[string]AssetObservation{}, Properties: map[string]string{},
+		Sources: []assetservice.AssetObservation{}, Attributes: assetservice.AttributeSources(v, rules, state, reports),
+		Sections: map[string]assetservice.AssetObservation{}, Properties: map[string]string{},
 	}
 	for _, source := range rules.Sources(reports, asset.FieldKeys) {
-		view.Sources = append(view.Sources, AssetObservation{source, reports[source].LastObserved()})
+		view.Sources = append(view.Sources, assetservice.AssetObservation{Source: source, At: reports[source].LastObserved()})
 	}
 	for _, source := range slices.Backward(rules.Sources(reports, asset.SectionProperties)) {
 		maps.Copy(view.Properties, reports[source].Properties)
@@ -152,12 +107,12 @@ func (s routes) getInventory(ctx context.Context, in *api.ByID) (*api.Body[Asset
 		if len(sources) == 0 {
 			return &asset.Report{}
 		}
-		view.Sections[section] = AssetObservation{sources[0], reports[sources[0]].ObservedAt(section)}
+		view.Sections[section] = assetservice.AssetObservation{Source: sources[0], At: reports[sources[0]].ObservedAt(section)}
 		return reports[sources[0]]
 	}
 	view.Counters = winner(asset.SectionCounters).Counters
 	for _, port := range winner(asset.SectionPorts).Ports {
-		view.Ports = append(view.Ports, portView(v, port))
+		view.Ports = append(view.Ports, assetservice.PortView(v, port))
 	}
 	for _, level := range winner(asset.SectionSupplies).Supplies {
 		view.Supplies = append(view.Supplies, AssetSupplyLevel(level))
@@ -170,59 +125,11 @@ func (s routes) getInventory(ctx context.Context, in *api.ByID) (*api.Body[Asset
 		// A partial inventory renews only some types, and the list is as old as its oldest.
 		if at, shown := report.ObservedAt(asset.ComponentSection(componentType)), view.Sections[asset.SectionComponents]; !at.IsZero() &&
 			at.Before(shown.At) {
-			view.Sections[asset.SectionComponents] = AssetObservation{shown.Source, at}
+			view.Sections[asset.SectionComponents] = assetservice.AssetObservation{Source: shown.Source, At: at}
 		}
 		for _, component := range report.Components[componentType] {
 			view.Components = append(view.Components, AssetComponent{component, componentType})
 		}
 	}
-	return api.Respond(view, nil)
-}
-
-// attributeSources returns the source of each single-valued field that has a value or for which one is reported.
-func attributeSources(v *api.Services, rules asset.SourceRules, state *record.State, reports asset.Reports) []AssetAttribute {
-	kind, _ := v.Kinds.Kind(asset.Asset)
-	importer, attributes := imports.Inventories(v), []AssetAttribute{}
-	for _, field := range kind.Fields {
-		value, origin, sources := state.Shown(field.Name), state.Origin(field.Name), rules.Sources(reports, field.Name)
-		if field.Rule != record.RuleRegister && field.Rule != record.RuleUnique || v.IsReadOnly(asset.Asset, field) ||
-			record.IsPlacementField(field.Name) || len(value) == 0 && len(sources) == 0 {
-			continue
-		}
-		attribute := AssetAttribute{
-			AssetObservation: AssetObservation{rules.SourceOf(state, reports, field), origin.When().Time()},
-			Field:            field.Name, Label: field.Label, Type: string(field.Type), Value: importer.FormatValue(field, value),
-		}
-		if attribute.Source == asset.SourceManual {
-			attribute.By = v.Ref(origin.Author)
-		}
-		for i, source := range sources {
-			observation := AssetObservation{source, reports[source].ObservedAt(field.Name)}
-			reported := asset.ParseValue(field, reports[source].Values[field.Name])
-			if reported != nil && !rules.Agrees(field.Name, value, reported) {
-				differing := AssetReportedValue{observation, importer.FormatValue(field, reported), i == 0}
-				attribute.Differing = append(attribute.Differing, differing)
-			} else if source == attribute.Source {
-				attribute.At = observation.At
-			}
-		}
-		attributes = append(attributes, attribute)
-	}
-	return attributes
-}
-
-// portView converts a port. A neighbour refers to its asset only if the reader can open that.
-func portView(v *api.Services, port asset.Port) AssetPort {
-	view := AssetPort{
-		Name: port.Name, Description: port.Description, MAC: port.MAC, Addresses: port.Addresses, VLANs: port.VLANs,
-		SpeedMbps: port.SpeedMbps, Status: port.Status, Virtual: port.Virtual,
-	}
-	for _, neighbour := range port.Neighbours {
-		other := AssetNeighbour{Name: neighbour.Name, MAC: neighbour.MAC, Address: neighbour.Address, Port: neighbour.Port}
-		if _, listed := v.Tables.Row(neighbour.Asset); listed {
-			other.Asset = v.Ref(neighbour.Asset)
-		}
-		view.Neighbours = append(view.Neighbours, other)
-	}
-	return view
+	return web.Respond(view, nil)
 }

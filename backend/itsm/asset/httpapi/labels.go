@@ -7,12 +7,13 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/engine/record"
 	"holdfast/backend/format/pdf"
 	"holdfast/backend/itsm/asset"
+	assetservice "holdfast/backend/itsm/asset/service"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // maxLabels limits the labels printed at once.
@@ -25,13 +26,13 @@ type labelsInput struct {
 	Q      string   `query:"q"`
 	Sheet  string   `query:"sheet" enum:"L4731,L7159,L7160,3475" default:"L7160" doc:"the manufacturer's code of the label sheet"`
 	First  int      `query:"first" minimum:"1" default:"1" doc:"the position of the first unused label on the sheet"`
-	api.LocaleParams
+	site.LocaleParams
 }
 
 // registerLabels adds the route to print asset labels with a QR code and a barcode.
-func (s routes) registerLabels(router *api.Router) {
-	api.HandleDownload(
-		router, "/assets/labels", "asset-labels", "Print asset labels with a QR code and a barcode on label sheets", api.MediaPDF,
+func (s routes) registerLabels(router *web.Router) {
+	web.HandleDownload(
+		router, "/assets/labels", "asset-labels", "Print asset labels with a QR code and a barcode on label sheets", site.MediaPDF,
 		s.printAssetLabels,
 	)
 }
@@ -42,15 +43,15 @@ func (s routes) printAssetLabels(ctx context.Context, in *labelsInput) (*huma.St
 	const op = "api.assetLabels"
 	v, err := s.Services(ctx, op)
 	if err != nil {
-		return nil, api.ProblemFrom(err)
+		return nil, web.ProblemFrom(err)
 	}
 	localizer, err := in.Localizer(v)
 	if err != nil {
-		return nil, api.ProblemFrom(err)
+		return nil, web.ProblemFrom(err)
 	}
-	sheet := api.LabelSheet(in.Sheet)
+	sheet := site.LabelSheet(in.Sheet)
 	if places := sheet.Across * sheet.Down; in.First > places {
-		return nil, api.ProblemFrom(fault.New(
+		return nil, web.ProblemFrom(fault.New(
 			fault.Invalid, op,
 			i18n.T(
 				"asset.invalidFirstLabel", "This sheet has {{.labels}} labels. Choose a starting position from 1 to {{.labels}}.", "labels",
@@ -58,16 +59,16 @@ func (s routes) printAssetLabels(ctx context.Context, in *labelsInput) (*huma.St
 			),
 		))
 	}
-	var list *api.BulkSelection
+	var list *site.BulkSelection
 	if len(in.Record) == 0 {
-		list = &api.BulkSelection{Kind: []string{asset.Asset}, View: in.View, Filter: in.Filter, Q: in.Q, Zone: in.Zone}
+		list = &site.BulkSelection{Kind: []string{asset.Asset}, View: in.View, Filter: in.Filter, Q: in.Q, Zone: in.Zone}
 	}
 	ids, err := v.SelectedIDs(ctx, op, in.Record, list)
 	if err != nil {
-		return nil, api.ProblemFrom(err)
+		return nil, web.ProblemFrom(err)
 	}
 	if len(ids) == 0 || len(ids) > maxLabels {
-		return nil, api.ProblemFrom(
+		return nil, web.ProblemFrom(
 			fault.New(
 				fault.Invalid, op,
 				i18n.T(
@@ -80,7 +81,7 @@ func (s routes) printAssetLabels(ctx context.Context, in *labelsInput) (*huma.St
 	}
 	labels := make([]pdf.Label, 0, len(ids))
 	for _, id := range ids {
-		labels = append(labels, assetLabel(v, id))
+		labels = append(labels, assetservice.AssetLabel(v, id))
 	}
 	slices.SortStableFunc(labels, func(a, b pdf.Label) int { return cmp.Compare(a.Code, b.Code) })
 	title := localizer.Text(i18n.T("asset.labels", "Labels"))
@@ -88,23 +89,10 @@ func (s routes) printAssetLabels(ctx context.Context, in *labelsInput) (*huma.St
 		pdf.Options{Title: title, Locale: localizer.Locale, Printed: v.Now().In(localizer.Location)}, sheet, in.First-1, labels,
 	)
 	if err != nil {
-		return nil, api.ProblemFrom(fault.Wrap(
+		return nil, web.ProblemFrom(fault.Wrap(
 			err, fault.Invalid, op,
 			i18n.T("asset.tagTooLong", "One of these assets has an asset tag that does not fit in a barcode. Shorten the asset tag."),
 		))
 	}
-	return api.DownloadPDF(title, p)
-}
-
-// assetLabel returns an asset's label. Its code is the first of these that exists: asset tag, number, serial number, id.
-func assetLabel(v *api.Services, id record.ID) pdf.Label {
-	view := countedAssetView(v, id, nil)
-	serial := ""
-	table := v.Tables.For(asset.Asset)
-	if row, listed := table.Row(id); listed {
-		if keys := table.Values(&row, asset.FieldSerial); len(keys) > 0 && keys[0] != "-" {
-			serial = keys[0]
-		}
-	}
-	return pdf.Label{Code: cmp.Or(view.Tag, view.Number, serial, view.ID), Name: view.Title}
+	return web.DownloadPDF(title, p)
 }

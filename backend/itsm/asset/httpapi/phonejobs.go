@@ -3,42 +3,41 @@ package httpapi
 import (
 	"cmp"
 	"context"
-	"math/big"
 	"slices"
-	"strings"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/asset"
+	assetservice "holdfast/backend/itsm/asset/service"
 	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 	"holdfast/backend/itsm/ticket/visit"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 const phoneSuppliesMax = 2000
 
 // registerPhoneJobs adds what a phone needs from the asset area during a visit: consumables, and linking a scanned asset.
-func (s routes) registerPhoneJobs(router *api.Router) {
-	api.HandlePhoneData(router, "parts", "Get the consumables that can be used on a visit", s.phoneParts)
-	api.HandlePhoneAction(router, "book-part", "Take a visit's part from stock, or return it", s.bookPartFromPhone)
-	api.HandlePhoneAction(router, "link-asset", "Link a scanned asset to a job", s.linkAssetFromPhone)
+func (s routes) registerPhoneJobs(router *web.Router) {
+	web.HandlePhoneData(router, "parts", "Get the consumables that can be used on a visit", s.phoneParts)
+	web.HandlePhoneAction(router, "book-part", "Take a visit's part from stock, or return it", s.bookPartFromPhone)
+	web.HandlePhoneAction(router, "link-asset", "Link a scanned asset to a job", s.linkAssetFromPhone)
 }
 
 // PhoneParts lists the consumables for a phone.
 type PhoneParts struct {
-	Supplies []SupplyView `json:"supplies"`
-	Omitted  int          `json:"omitted" doc:"the number of consumables beyond the limit"`
+	Supplies []assetservice.SupplyView `json:"supplies"`
+	Omitted  int                       `json:"omitted" doc:"the number of consumables beyond the limit"`
 }
 
 // phoneParts builds the dataset "parts". It is empty for a person who may not record visits.
-func (s routes) phoneParts(ctx context.Context, v *api.Services) (PhoneParts, error) {
-	rights, err := v.Desk.Permissions().RightsIn(v.Actor.Person, visit.Visit)
+func (s routes) phoneParts(ctx context.Context, v *site.Services) (PhoneParts, error) {
+	rights, err := v.Desk.RightsIn(v.Actor.Person, visit.Visit)
 	if err != nil || !rights.Edit {
-		return PhoneParts{Supplies: []SupplyView{}}, err
+		return PhoneParts{Supplies: []assetservice.SupplyView{}}, err
 	}
 	list, err := s.listSupplies(ctx, nil)
 	if err != nil {
@@ -56,7 +55,7 @@ type PhoneBookingInput struct {
 }
 
 // bookPartFromPhone changes a consumable's stock and the visit's parts together.
-func (s routes) bookPartFromPhone(ctx context.Context, v *api.Services, action api.PhoneAction, in *PhoneBookingInput) error {
+func (s routes) bookPartFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneBookingInput) error {
 	const op = "api.bookPartFromPhone"
 	usedFor, err := ticketapi.LoadVisit(ctx, s.Server, action.Record)
 	if err != nil {
@@ -66,30 +65,20 @@ func (s routes) bookPartFromPhone(ctx context.Context, v *api.Services, action a
 	if err != nil {
 		return err
 	}
-	movement, err := stockIntent(from, -in.Used)
+	movement, err := assetservice.StockIntent(from, -in.Used)
 	if err != nil {
 		return err
 	}
-	if in.Used < 0 && !holdsBookedPieces(usedFor, from, -in.Used) {
+	if in.Used < 0 && !assetservice.HoldsBookedPieces(usedFor, from, -in.Used) {
 		return fault.New(fault.Invalid, op, i18n.T(
 			"asset.partNotOnVisit", "The visit no longer lists these parts, so they were not returned to stock. Check its parts.",
 		))
 	}
-	usage, err := usageIntent(v, usedFor, from, in.Used)
+	usage, err := assetservice.UsageIntent(v, usedFor, from, in.Used)
 	if err != nil {
 		return err
 	}
-	return saveMovement(ctx, v.NewReadContext(), []desk.Intent{movement, usage}, nil)
-}
-
-// holdsBookedPieces reports whether a visit lists at least count pieces of a supply. It does not if the booking was refused, or if
-// somebody has already returned them.
-func holdsBookedPieces(usedFor, from *record.State, count int64) bool {
-	covers := func(part visit.Part) bool {
-		return strings.EqualFold(part.Name, from.Text(trait.FieldTitle)) && part.Amount.Cmp(big.NewRat(count, 1)) >= 0
-	}
-	parts := visit.SumParts([]visit.Report{visit.Read(usedFor)})
-	return slices.Contains(usedFor.Refs(visit.FieldFromStock), from.ID) && slices.ContainsFunc(parts, covers)
+	return assetservice.SaveMovement(ctx, v.NewReadContext(), []desk.Intent{usage, movement}, nil)
 }
 
 // PhoneAssetLinkInput is the input of the action "link-asset", whose record is the job.
@@ -99,14 +88,14 @@ type PhoneAssetLinkInput struct {
 }
 
 // linkAssetFromPhone links an asset to a job, unless the two are already linked in any way.
-func (s routes) linkAssetFromPhone(ctx context.Context, v *api.Services, action api.PhoneAction, in *PhoneAssetLinkInput) error {
+func (s routes) linkAssetFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneAssetLinkInput) error {
 	job, err := ticketapi.LoadJob(ctx, s.Server, action.Record.String())
 	if err != nil {
 		return err
 	}
-	found := findAssetByCode(v, cmp.Or(in.Asset, in.Code))
+	found := assetservice.FindAssetByCode(v, cmp.Or(in.Asset, in.Code))
 	if found == (record.ID{}) && in.Asset != "" { // it may have been merged into another asset
-		found = findAssetByCode(v, in.Code)
+		found = assetservice.FindAssetByCode(v, in.Code)
 	}
 	if found == (record.ID{}) {
 		return fault.New(fault.NotFound, "api.linkAssetFromPhone", i18n.T(

@@ -1,25 +1,22 @@
 package httpapi
 
 import (
-	"cmp"
 	"context"
 	"net/http"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/desk"
 	"holdfast/backend/engine/attachment"
-	"holdfast/backend/engine/record"
-	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/pdf"
 	"holdfast/backend/itsm/asset"
+	assetservice "holdfast/backend/itsm/asset/service"
 	"holdfast/backend/itsm/asset/supply"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 type handOverInput struct {
@@ -34,8 +31,8 @@ type handOverInput struct {
 }
 
 // registerReceipts adds the routes that check assets out to a person or back in, and print the receipt.
-func (s routes) registerReceipts(router *api.Router) {
-	api.Handle(
+func (s routes) registerReceipts(router *web.Router) {
+	web.Handle(
 		router,
 		http.MethodPost,
 		"/assets/hand-over",
@@ -43,44 +40,42 @@ func (s routes) registerReceipts(router *api.Router) {
 		"Check assets out to a person, permanently or on loan, or check them in. Returns the receipt, to which a signature can be attached",
 		s.handOver,
 	)
-	api.HandleDownload(
+	web.HandleDownload(
 		router,
 		"/records/{id}/receipt",
 		"receipt-paper",
 		"Download a check-out or check-in receipt with the person, the assets and the signature",
-		api.MediaPDF,
+		site.MediaPDF,
 		s.receiptPDF,
 	)
 }
 
-// handOver marks assets as issued to a person or as returned, in one atomic edit, and then creates and returns a receipt. If a receipt with
+// handOver marks assets as issued to a person or as returned, and returns the receipt that it creates with them. If a receipt with
 // the given id exists, it returns that and changes nothing. It fails with fault.NotFound, before any change, if one of the assets is not
 // available on this device.
-func (s routes) handOver(ctx context.Context, in *handOverInput) (*api.Body[api.RecordView], error) {
+func (s routes) handOver(ctx context.Context, in *handOverInput) (*web.Body[site.RecordView], error) {
 	const op = "api.handOver"
 	v, err := s.Services(ctx, op)
 	if err != nil {
 		return nil, err
 	}
-	receipt := desk.Creation{Kind: supply.Receipt, Fields: map[string]record.Value{supply.FieldDirection: record.Text(in.Body.Direction)}}
+	handover := assetservice.Handover{Direction: in.Body.Direction, Location: in.Body.Location}
 	if in.Body.ID != "" {
-		if receipt.ID, err = api.ParseID(in.Body.ID); err != nil {
+		if handover.Receipt, err = site.ParseID(in.Body.ID); err != nil {
 			return nil, err
 		}
-		if created, err := v.Store.View(receipt.ID); err != nil || created != nil {
-			return api.Respond(v.RecordView(created), err)
+		if created, err := v.Store.View(handover.Receipt); err != nil || created != nil {
+			return web.Respond(v.RecordView(created), err)
 		}
 	}
 	_, person, err := s.LoadRecord(ctx, op, in.Body.Person)
 	if err != nil {
 		return nil, err
 	}
-	devices, err := api.ParseIDs(in.Body.Devices)
+	devices, err := site.ParseIDs(in.Body.Devices)
 	if err != nil {
 		return nil, err
 	}
-	intents := make([]desk.Intent, 0, len(devices))
-	names, handed := make([]string, 0, len(devices)), make([]record.Value, 0, len(devices))
 	for _, id := range devices {
 		row, here := v.Tables.Row(id)
 		if !here || row.Kind != asset.Asset {
@@ -89,60 +84,33 @@ func (s routes) handOver(ctx context.Context, in *handOverInput) (*api.Body[api.
 				i18n.T("asset.someNotFound", "One of these assets was not found. It may belong to a site that this device does not sync."),
 			)
 		}
-		if state, err := v.Store.View(id); err != nil || state == nil || state.RestrictedTo() != (record.ID{}) {
-			row.Title = cmp.Or(row.Number, row.Provisional) // everybody can read the receipt
-		}
-		names = append(names, row.Title)
-		intents = append(intents, desk.Intent{Record: id, Mutations: handOverMutations(v, in, person.ID)})
-		handed = append(handed, record.Ref(id))
 	}
-	if err := v.EditAtomically(ctx, intents); err != nil {
-		return nil, err
-	}
-	receipt.Elements = map[string][]record.Value{supply.FieldDevices: handed}
-	receipt.Fields[trait.FieldTitle] = record.Text(strings.Join(names, ", "))
-	receipt.Fields[supply.FieldPerson] = record.Ref(person.ID)
+	handover.Person, handover.Assets = person.ID, devices
 	if in.Body.Until != nil {
-		receipt.Fields[supply.FieldReturnBy] = v.DateValueFrom(*in.Body.Until)
+		handover.Until = v.DateValueFrom(*in.Body.Until)
 	}
-	created, err := v.Desk.Create(ctx, v.Actor, receipt)
+	drafts, id, err := handover.Drafts(v.Desk, v.Actor)
 	if err != nil {
 		return nil, err
 	}
-	return api.Respond(v.RecordView(created), nil)
-}
-
-// handOverMutations returns the mutations that record an asset as handed out to a person, or as returned.
-func handOverMutations(v *api.Services, in *handOverInput, person record.ID) []record.Mutation {
-	set := func(field string, value record.Value) record.Mutation {
-		return record.Mutation{Op: record.OpSet, Field: field, Value: value}
+	if _, err := v.Desk.Store().Append(ctx, drafts...); err != nil {
+		return nil, err
 	}
-	status, user := asset.InStock, record.Value(nil)
-	var until, by record.Value
-	if in.Body.Direction == supply.Issued {
-		status, user = asset.InUse, record.Ref(person)
-		if in.Body.Until != nil {
-			until, by = v.DateValueFrom(*in.Body.Until), record.Ref(v.Actor.Person)
-		}
+	created, err := v.Desk.Find(op, id)
+	if err != nil {
+		return nil, err
 	}
-	mutations := []record.Mutation{
-		{Op: record.OpTransition, Field: asset.FieldStatus, Value: record.Text(status)},
-		set(asset.FieldUser, user), set(asset.FieldLentUntil, until), set(asset.FieldLentBy, by),
-	}
-	if in.Body.Location != "" {
-		mutations = append(mutations, set(asset.FieldLocation, record.Text(in.Body.Location)))
-	}
-	return mutations
+	return web.Respond(v.RecordView(created), nil)
 }
 
 // receiptPDF returns a receipt as a PDF with its assets and signatures, or with a line to sign on if it has no signature.
-func (s routes) receiptPDF(ctx context.Context, in *api.PDFInput) (*huma.StreamResponse, error) {
+func (s routes) receiptPDF(ctx context.Context, in *web.PDFInput) (*huma.StreamResponse, error) {
 	v, state, localizer, p, err := s.BeginPDF(ctx, "api.receiptPaper", in)
 	if err != nil {
-		return nil, api.ProblemFrom(err)
+		return nil, web.ProblemFrom(err)
 	}
 	if state.Kind != supply.Receipt {
-		return nil, api.ProblemFrom(fault.New(
+		return nil, web.ProblemFrom(fault.New(
 			fault.Invalid, "api.receiptPaper", i18n.T("asset.notAReceipt", "This record is not a receipt."),
 		))
 	}
@@ -164,9 +132,9 @@ func (s routes) receiptPDF(ctx context.Context, in *api.PDFInput) (*huma.StreamR
 		})
 	}
 	p.Fields(facts)
-	table, err := receiptTable(v, state, localizer)
+	table, err := assetservice.ReceiptTable(v, state, localizer)
 	if err != nil {
-		return nil, api.ProblemFrom(err)
+		return nil, web.ProblemFrom(err)
 	}
 	p.Table(table)
 	p.Markdown(localizer.Text(confirmed), false)
@@ -177,30 +145,5 @@ func (s routes) receiptPDF(ctx context.Context, in *api.PDFInput) (*huma.StreamR
 	if len(signed) == 0 {
 		p.SignHere(person)
 	}
-	return api.DownloadPDF(localizer.Text(what)+" "+person, p)
-}
-
-// receiptTable returns a table of the assets on a receipt, sorted by name. Assets that are not on this device are left out.
-func receiptTable(v *api.Services, receipt *record.State, localizer api.Localizer) (pdf.Table, error) {
-	table := pdf.Table{}
-	for _, heading := range []i18n.Text{
-		i18n.T("asset.name", "Name"), i18n.T("asset.model", "Model"), i18n.T("asset.tag", "Asset tag"),
-		i18n.T("asset.serialNumber", "Serial number"),
-	} {
-		table.Headings = append(table.Headings, localizer.Text(heading))
-	}
-	for _, element := range receipt.Fields[supply.FieldDevices].Elements {
-		device, err := v.Store.View(element.Value.AsRef())
-		if err != nil {
-			return table, err
-		}
-		if device == nil {
-			continue
-		}
-		text := func(field string) string { return device.Shown(field).AsText() }
-		model := strings.TrimSpace(text(asset.FieldManufacturer) + " " + text(asset.FieldModel))
-		table.Rows = append(table.Rows, []string{text(asset.FieldName), model, text(asset.FieldTag), text(asset.FieldSerial)})
-	}
-	slices.SortFunc(table.Rows, func(a, b []string) int { return cmp.Compare(a[0], b[0]) })
-	return table, nil
+	return web.DownloadPDF(localizer.Text(what)+" "+person, p)
 }

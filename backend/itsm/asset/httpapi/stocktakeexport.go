@@ -7,29 +7,31 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/app/api"
 	"holdfast/backend/format/tabular"
+	assetservice "holdfast/backend/itsm/asset/service"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 type stocktakeExportInput struct {
-	api.ByID
-	api.TableFile
+	web.ByID
+	site.TableFile
 }
 
 // exportStocktake returns all assets and unknown codes of a stock-take as a table download, grouped by outcome.
 func (s routes) exportStocktake(ctx context.Context, in *stocktakeExportInput) (*huma.StreamResponse, error) {
 	v, state, err := s.LoadRecord(ctx, "api.exportStocktake", in.ID)
 	if err != nil {
-		return nil, api.ProblemFrom(err)
+		return nil, web.ProblemFrom(err)
 	}
-	tally, err := loadTally(v, state)
+	tally, err := assetservice.LoadTally(v, state)
 	if err != nil {
-		return nil, api.ProblemFrom(err)
+		return nil, web.ProblemFrom(err)
 	}
-	result := tally.view(math.MaxInt)
-	localizer := api.Localizer{Overrides: api.ParseOverrides(in.Words)}
+	result := tally.View(math.MaxInt)
+	localizer := site.Localizer{Overrides: site.ParseOverrides(in.Words)}
 	var rows [][]tabular.Cell
-	add := func(outcome string, devices ...CountedAsset) {
+	add := func(outcome string, devices ...assetservice.CountedAsset) {
 		for _, device := range devices {
 			rows = append(rows, []tabular.Cell{
 				{Text: localizer.Override(outcome)}, {Text: device.Number}, {Text: device.Title}, {Text: device.Tag},
@@ -43,9 +45,11 @@ func (s routes) exportStocktake(ctx context.Context, in *stocktakeExportInput) (
 	add("Elsewhere", result.Elsewhere.Assets...)
 	add("Retired", result.Retired.Assets...)
 	for _, unknown := range result.Unknown {
-		add("Unknown", CountedAsset{Tag: unknown.Code, By: []string{unknown.By}})
+		add("Unknown", assetservice.CountedAsset{Tag: unknown.Code, By: []string{unknown.By}})
 	}
 	add("On loan", result.Lent.Assets...)
 	add("Found", result.Found.Assets...)
-	return in.Download("stock-take", []string{"Outcome", "Number", "Name", "Asset tag", "Location", "User", "Seen by"}, rows), nil
+	return web.DownloadTable(
+		&in.TableFile, "stock-take", []string{"Outcome", "Number", "Name", "Asset tag", "Location", "User", "Seen by"}, rows,
+	), nil
 }

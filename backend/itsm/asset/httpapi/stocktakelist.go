@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/asset/stocktake"
+	"holdfast/backend/web"
 )
 
 // ListedStocktake summarises all rounds of one stock-take.
@@ -24,7 +24,7 @@ type StocktakeList struct {
 }
 
 // listStocktakes groups all rounds into stock-takes and returns them newest first. A stock-take is open while any of its rounds is.
-func (s routes) listStocktakes(ctx context.Context, _ *api.None) (*api.Body[StocktakeList], error) {
+func (s routes) listStocktakes(ctx context.Context, _ *web.None) (*web.Body[StocktakeList], error) {
 	v, err := s.Services(ctx, "api.listStocktakes")
 	if err != nil {
 		return nil, err
@@ -53,5 +53,5 @@ func (s routes) listStocktakes(ctx context.Context, _ *api.None) (*api.Body[Stoc
 		list.Stocktakes = append(list.Stocktakes, entry)
 	}
 	slices.Reverse(list.Stocktakes)
-	return api.Respond(list, nil)
+	return web.Respond(list, nil)
 }

@@ -11,14 +11,17 @@ import (
 	"time"
 
 	"holdfast/app/apptest"
+	"holdfast/app/device/hostinventory"
 	"holdfast/app/gateway"
-	"holdfast/app/hostinventory"
+	"holdfast/backend/core/testinput"
+	"holdfast/backend/core/testtier"
 	"holdfast/backend/itsm/asset"
 )
 
 // runAgent runs one of Debian's agents with only the modules of testdata/LocalAgent.pm, and only tools that do not use the network.
 func runAgent(t *testing.T, arguments ...string) {
 	t.Helper()
+	testinput.RequirePrograms(t, arguments[0])
 	folder := t.TempDir()
 	for _, tool := range strings.Fields("uname hostname cut tail which dpkg dpkg-query") {
 		path, err := exec.LookPath(tool)
@@ -37,8 +40,8 @@ func runAgent(t *testing.T, arguments ...string) {
 	}
 }
 
-//holdfast:slow
 func TestRealAgentsReportThroughTheGateway(t *testing.T) {
+	testtier.Slow(t)
 	for client, report := range map[string]func(t *testing.T, address string){
 		"FusionInventory": func(t *testing.T, address string) {
 			runAgent(t, "/usr/bin/fusioninventory-agent", "--config=none", "--tasks=inventory", "--no-httpd", "--server="+address)

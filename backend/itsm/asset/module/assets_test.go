@@ -16,6 +16,7 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/site"
 )
 
 func readTestdata(t *testing.T, name string) string {
@@ -171,8 +172,8 @@ func TestSnipeITListWithoutSerialNumbersIsImported(t *testing.T) {
 // An asset's workflow asks for a reason where required, and its class limits which links it can have.
 func TestAssetWorkflowAndLinkRules(t *testing.T) {
 	p := apptest.New(t)
-	post := func(path string, in any) api.RecordView {
-		return apptest.Post[api.RecordView](t, p, path, in)
+	post := func(path string, in any) site.RecordView {
+		return apptest.Post[site.RecordView](t, p, path, in)
 	}
 	laptop := post("/records/asset", apptest.CreateBody("name", "lyo-nb-020", "class", "laptop"))
 	host := post("/records/asset", apptest.CreateBody("name", "lyo-srv-03", "class", "server"))

@@ -15,13 +15,13 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/app/gateway"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange/inventory"
 	"holdfast/backend/itsm/asset"
+	"holdfast/backend/site"
 )
 
 // laptopInventory returns the report of an inventory agent for a laptop with one screen.
@@ -78,7 +78,7 @@ func TestPostedInventoryUpdatesAssetAndKeepsManualEdits(t *testing.T) {
 	post(address, []byte("<REQUEST><QUERY>INVENTORY</QUERY></REQUEST>"), http.StatusBadRequest)
 	post(address, laptopInventory("nb-1", "Book", "Editor", "Game", "Zip"), http.StatusOK)
 	text := func(name string) string { return asset.Program{Name: name}.Text() }
-	apptest.Post[api.RecordView](t, p, "/records/"+assetNamed(t, p, "nb-1").ID.String()+"/changes", map[string]any{
+	apptest.Post[site.RecordView](t, p, "/records/"+assetNamed(t, p, "nb-1").ID.String()+"/changes", map[string]any{
 		"changes": []map[string]any{
 			{"op": "set", "field": "model", "value": "Book, repaired"},
 			{"op": "add", "field": "software", "value": text("Portable")},

@@ -8,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/testinput"
@@ -16,6 +15,7 @@ import (
 	"holdfast/backend/exchange"
 	"holdfast/backend/exchange/inventory"
 	"holdfast/backend/itsm/asset"
+	"holdfast/backend/site"
 )
 
 // expectAssets compares the number of assets, and fields of some of them by name.
@@ -40,18 +40,41 @@ func expectAssets(t *testing.T, p *apptest.App, count int, want map[string]map[s
 	}
 }
 
+func importWithoutWarnings(t *testing.T, p *apptest.App, file string) {
+	t.Helper()
+	if plan := p.ImportDetected(t, file).Plan; plan.Failed > 0 || len(plan.Warnings) > 0 {
+		t.Errorf("%.200s: errors %+v, warnings %+v", file, plan.Errors, plan.Warnings)
+	}
+}
+
+func TestSmallInventoriesAreImported(t *testing.T) {
+	p := apptest.New(t)
+	for _, name := range []string{"switch.json", "placeholder-tag-1.json", "placeholder-tag-2.json"} {
+		importWithoutWarnings(t, p, testinput.Read(t, name))
+	}
+	expectAssets(t, p, 3, map[string]map[string]string{
+		"sw-hall": {
+			"class": "Network device", "serial": "FX100A", "model": "M1", "manufacturer": "Maker", "own_ip_address": "192.0.2.7",
+		},
+		"pc1": {"class": "Laptop", "serial": "PF77K1", "asset_tag": ""},
+		"pc2": {"class": "Laptop", "serial": "PF77K2", "asset_tag": ""},
+	})
+
+	empty, err := inventory.Read(strings.NewReader(`{"deviceid": "new-2026-01-01-10-00-00", "content": {"versionclient": "1"}}`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := p.ImportInventories(t.Context(), empty...)[0]; !strings.Contains(fault.SentenceOf(err), "no device name") {
+		t.Errorf("an empty inventory is answered with %v", err)
+	}
+}
+
 // The expected values are model-labelled from the files.
 func TestInventoriesOfComputersSwitchesAndPrintersAreImported(t *testing.T) {
 	p := apptest.New(t)
-	files := []string{"faults/switch.json", "faults/placeholder-tag-1.json", "faults/placeholder-tag-2.json"}
 	for name := range strings.FieldsSeq(`computer_1 computer_1_partial_cpu computer_1_partial_softs computer_2 computer_2_partial_vms
 		networkequipment_3 networkequipment_5 printer_1 printer_3`) {
-		files = append(files, "corpora/glpi-inventory/"+name+".json")
-	}
-	for _, file := range files {
-		if plan := p.ImportDetected(t, testinput.ReadShared(t, file)).Plan; plan.Failed > 0 || len(plan.Warnings) > 0 {
-			t.Errorf("%s: errors %+v, warnings %+v", file, plan.Errors, plan.Warnings)
-		}
+		importWithoutWarnings(t, p, testinput.ReadShared(t, "corpora/glpi-inventory/"+name+".json"))
 	}
 	for _, partial := range []string{`"bios": {"ssn": "640HP72"}`, `"hardware": {"name": "glpixps"}`, `"versionclient": "1"`} {
 		file := `{"deviceid": "glpixps-2018-07-09-09-07-13", "partial": true, "content": {` + partial + `}}`
@@ -59,13 +82,8 @@ func TestInventoriesOfComputersSwitchesAndPrintersAreImported(t *testing.T) {
 			t.Errorf("an inventory of only %s would do %+v", partial, plan)
 		}
 	}
-	expectAssets(t, p, 11, map[string]map[string]string{
-		"'T": {"class": "Virtual machine"},
-		"sw-hall": {
-			"class": "Network device", "serial": "FX100A", "model": "M1", "manufacturer": "Maker", "own_ip_address": "192.0.2.7",
-		},
-		"pc1":     {"class": "Laptop", "serial": "PF77K1", "asset_tag": ""},
-		"pc2":     {"class": "Laptop", "serial": "PF77K2", "asset_tag": ""},
+	expectAssets(t, p, 8, map[string]map[string]string{
+		"'T":      {"class": "Virtual machine"},
 		"glpixps": {"class": "Laptop", "serial": "640HP72", "model": "XPS 13 9350", "own_disk": "256", "own_memory": "8"},
 		"COMP1":   {"asset_tag": "COMP1", "serial": "2FAGP34"},
 		"HP-2530-48G": {
@@ -79,19 +97,11 @@ func TestInventoriesOfComputersSwitchesAndPrintersAreImported(t *testing.T) {
 	if got := inventoryOf(t, p, "DGS-3420-52T").Components; len(got) != 8 {
 		t.Errorf("want the firmware, two modules, two power supplies and three fans, got %+v", got)
 	}
-
-	empty, err := inventory.Read(strings.NewReader(`{"deviceid": "new-2026-01-01-10-00-00", "content": {"versionclient": "1"}}`))
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := p.ImportInventories(t.Context(), empty...)[0]; !strings.Contains(fault.SentenceOf(err), "no device name") {
-		t.Errorf("an empty inventory is answered with %v", err)
-	}
 }
 
 func TestPlaceholdersAndSharedTagsBlockNoDevice(t *testing.T) {
 	p := apptest.New(t)
-	report := func(name, serial, tag string) *api.ImportPlan {
+	report := func(name, serial, tag string) *site.ImportPlan {
 		const file = `{"deviceid": "a", "content": {"hardware": {"name": %q}, "bios": {"ssn": %q, "assettag": %q}}}`
 		return p.ImportDetected(t, fmt.Sprintf(file, name, serial, tag)).Plan
 	}

@@ -19,6 +19,7 @@ func Module() area.Module {
 	return area.Module{
 		Desk:           assetservice.Module(),
 		API:            assetapi.Module(),
+		Extension:      assetservice.Extension(),
 		Config:         []config.Section{assetconfig.Section(), assetconfig.PrecedenceSection()},
 		ExtendRulebook: assetservice.ExtendRulebook,
 		Sample:         sample,

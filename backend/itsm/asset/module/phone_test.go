@@ -7,9 +7,9 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
-	assetapi "holdfast/backend/itsm/asset/httpapi"
+	assetservice "holdfast/backend/itsm/asset/service"
+	"holdfast/backend/site"
 )
 
 func TestPhoneScansJoinTheDesktopsStocktake(t *testing.T) {
@@ -36,12 +36,12 @@ func TestPhoneScansJoinTheDesktopsStocktake(t *testing.T) {
 		phone.Do(t, "stocktake-code", round, apptest.Fields{"code": "X-9"}),
 		phone.Do(t, "stocktake-code", round, apptest.Fields{"code": "X-8", "misread": true}),
 	} {
-		if result := phone.Send(t, action); result.State != api.PhoneCommitted {
+		if result := phone.Send(t, action); result.State != site.PhoneCommitted {
 			t.Errorf("repeated, %+v is %+v", action, result)
 		}
 	}
 
-	view := apptest.Get[assetapi.Stocktake](t, p, "/records/"+desktop+"/stocktake")
+	view := apptest.Get[assetservice.Stocktake](t, p, "/records/"+desktop+"/stocktake")
 	if !slices.Equal(titles(view.Found), []string{"A-1", "A-2", "A-4"}) || !slices.Equal(titles(view.Missing), []string{"A-5"}) ||
 		len(view.Rounds) != 2 || len(view.Unknown) != 1 || view.Unknown[0].Code != "X-9" {
 		t.Errorf("the desktop shows %+v", view)
@@ -51,12 +51,12 @@ func TestPhoneScansJoinTheDesktopsStocktake(t *testing.T) {
 			t.Errorf("the location has %d concurrent values, want %d", len(values), want)
 		}
 	}
-	for _, listed := range apptest.PhoneData[assetapi.PhoneAssetList](t, phone, "assets").Assets {
+	for _, listed := range apptest.PhoneData[assetservice.PhoneAssetList](t, phone, "assets").Assets {
 		if shown := len(listed.Conflicts) == 1 && listed.Conflicts[0].Name == "location"; shown != (listed.ID == contested) {
 			t.Errorf("the phone shows the conflicts %+v for %s", listed.Conflicts, listed.Title)
 		}
 	}
-	open := apptest.PhoneData[assetapi.PhoneStocktakes](t, phone, "stocktakes").Stocktakes
+	open := apptest.PhoneData[assetservice.PhoneStocktakes](t, phone, "stocktakes").Stocktakes
 	if len(open) != 1 || len(open[0].Seen) != 3 {
 		t.Errorf("the phone shows %+v", open)
 	}
@@ -66,7 +66,7 @@ func TestPhoneScansJoinTheDesktopsStocktake(t *testing.T) {
 	for _, id := range []string{desktop, round} {
 		phone.Send(t, phone.Do(t, "transition", id, apptest.Fields{"from": "going_on", "to": "finished"}))
 	}
-	if open = apptest.PhoneData[assetapi.PhoneStocktakes](t, phone, "stocktakes").Stocktakes; len(open) != 0 {
+	if open = apptest.PhoneData[assetservice.PhoneStocktakes](t, phone, "stocktakes").Stocktakes; len(open) != 0 {
 		t.Errorf("a completed stocktake stays on the phone: %+v", open)
 	}
 }
@@ -76,9 +76,9 @@ func TestPhoneHoldsOnlyUnrestrictedAssetsOfItsSiteAndWork(t *testing.T) {
 	me, team := p.Actor().Person, p.CreateTeam(t, "Security", p)
 	p.Create(t, "site", apptest.Fields{"title": "Berlin", "code": "BER"})
 	p.WaitCommitted(t)
-	create := func(site, name string, fields apptest.Fields) string {
+	create := func(code, name string, fields apptest.Fields) string {
 		fields["name"], fields["class"], fields["location"] = name, "laptop", "Hall"
-		return apptest.Post[api.RecordView](t, p, "/records/asset", apptest.Fields{"site": site, "fields": fields}).ID
+		return apptest.Post[site.RecordView](t, p, "/records/asset", apptest.Fields{"site": code, "fields": fields}).ID
 	}
 	create("", "local-laptop", apptest.Fields{"serial": "SN-1", "warranty_until": "2030-05-01T12:00:00Z"})
 	create("BER", "distant-laptop", apptest.Fields{})
@@ -98,14 +98,16 @@ func TestPhoneHoldsOnlyUnrestrictedAssetsOfItsSiteAndWork(t *testing.T) {
 	apptest.AssertOmits(t, data, "distant-laptop", "secret-", secret)
 	scan := phone.NewAction("stocktake-scan", secret, apptest.Fields{"round": round})
 	phone.AssertRefused(t, scan.Path(), scan, "restricted")
-	allowed := p.OnPhoneAs(api.Principal{Person: me, Phone: uuid.New(), Scope: &api.Scope{Restricted: true}})
+	allowed := p.OnPhoneAs(site.Principal{Person: me, Phone: uuid.New(), Scope: &site.Scope{Restricted: true}})
 	apptest.AssertContains(t, allowed.Body(t, "/phone/data/assets"), "secret-laptop")
 }
 
 func TestPhoneUndoesAScanOnce(t *testing.T) {
 	p := apptest.New(t)
 	laptop := p.Create(t, "asset", apptest.Fields{"name": "A-1", "class": "laptop", "location": "Hall"})
-	round, other := p.Create(t, "stocktake", apptest.Fields{"location": "Hall"}), p.Create(t, "stocktake", apptest.Fields{"location": "Hall"})
+	round, other := p.Create(
+		t, "stocktake", apptest.Fields{"location": "Hall"},
+	), p.Create(t, "stocktake", apptest.Fields{"location": "Hall"})
 	phone := p.OnPhone(p.Actor().Person.String())
 	var sent []apptest.PhoneAction
 	for _, step := range []struct {
@@ -123,8 +125,8 @@ func TestPhoneUndoesAScanOnce(t *testing.T) {
 		sent = append(sent, phone.Do(t, "stocktake-scan", laptop, apptest.Fields{"round": step.round, "undo": step.undo}))
 		for i, repeated := range sent {
 			phone.Send(t, repeated)
-			onPhone := apptest.PhoneData[assetapi.PhoneStocktakes](t, phone, "stocktakes").Stocktakes[0]
-			onDesktop := apptest.Get[assetapi.Stocktake](t, p, "/records/"+round+"/stocktake")
+			onPhone := apptest.PhoneData[assetservice.PhoneStocktakes](t, phone, "stocktakes").Stocktakes[0]
+			onDesktop := apptest.Get[assetservice.Stocktake](t, p, "/records/"+round+"/stocktake")
 			if len(onPhone.Seen) != step.found || len(onPhone.Rounds[0].Seen) != step.inRound || onDesktop.Found.Total != step.found {
 				t.Fatalf("after %s and a repetition of action %d, the phone shows %+v and the desktop %+v", step.name, i, onPhone, onDesktop)
 			}
@@ -165,7 +167,7 @@ func TestUndoingAScanReversesItsLocationUpdate(t *testing.T) {
 		for _, step := range c.steps {
 			do(step)
 		}
-		from, movesBack := apptest.PhoneData[assetapi.PhoneStocktakes](t, phone, "stocktakes").Stocktakes[0].Rounds[0].MovedFrom[id]
+		from, movesBack := apptest.PhoneData[assetservice.PhoneStocktakes](t, phone, "stocktakes").Stocktakes[0].Rounds[0].MovedFrom[id]
 		if movesBack != c.movesBack || movesBack && from != c.want {
 			t.Errorf("%s: the phone expects a move back (%t) to %q", c.name, movesBack, from)
 		}

@@ -5,13 +5,13 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
-	"holdfast/app/imports"
 	"holdfast/backend/core/testinput"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/exchange/inventory"
 	"holdfast/backend/itsm/asset"
 	assetapi "holdfast/backend/itsm/asset/httpapi"
+	"holdfast/backend/site"
 )
 
 func reported(source string, row inventory.Row) *inventory.Inventory {
@@ -77,7 +77,7 @@ func TestPrecedenceOfSourcesAndManualEntries(t *testing.T) {
 	report("agent", "A2")
 	expectModel(t, p, "manual=Mine agent=A2 discovery=D2")
 	p.AssertRefused(t, "/assets/"+id+"/adopt", apptest.Fields{"field": "price"}, "No inventory reports")
-	apptest.Post[api.RecordView](t, p, "/assets/"+id+"/adopt", apptest.Fields{"field": "model"})
+	apptest.Post[site.RecordView](t, p, "/assets/"+id+"/adopt", apptest.Fields{"field": "model"})
 	report("agent", "A3")
 	expectModel(t, p, "agent=A3 discovery=D2")
 
@@ -98,17 +98,28 @@ func TestPrecedenceOfSourcesAndManualEntries(t *testing.T) {
 }
 
 func TestDailyReportsUpdateLevelsAndAgeWithoutHistory(t *testing.T) {
+	checkDailyReports(t, "hall-printer", "PR400", `{"deviceid": "a", "itemtype": "Printer", "content": {
+		"network_device": {"type": "Printer", "name": "hall-printer", "serial": "PR400"},
+		"cartridges": [{"tonerblack": "71"}], "pagecounters": {"total": 1802},
+		"network_ports": [{"ifname": "eth0", "ifnumber": 1, "iftype": 6, "mac": "00:00:5e:00:53:01"}]}}`)
+}
+
+func TestDailyReportsOfARealPrinter(t *testing.T) {
+	checkDailyReports(t, "NPIF2BE10", "PHCVN191TG", testinput.ReadShared(t, "corpora/glpi-inventory/printer_1.json"))
+}
+
+// checkDailyReports takes the inventory of a printer with one port, 71 % of its toner and 1,802 pages.
+func checkDailyReports(t *testing.T, name, serial, file string) {
 	p := apptest.New(t)
-	file := testinput.ReadShared(t, "corpora/glpi-inventory/printer_1.json")
 	p.ImportDetected(t, file)
-	path := "/records/" + assetNamed(t, p, "NPIF2BE10").ID.String()
-	history, before := p.Body(t, path+"/history"), inventoryOf(t, p, "NPIF2BE10")
+	path := "/records/" + assetNamed(t, p, name).ID.String()
+	history, before := p.Body(t, path+"/history"), inventoryOf(t, p, name)
 	for range 2 {
 		p.Clock.AdvanceDays(1)
 		p.Import(t, strings.NewReplacer("71", "9", "1802", "1900").Replace(file))
 	}
-	p.Import(t, `{"deviceid": "a", "partial": true, "content": {"network_device": {"serial": "PHCVN191TG"}}}`)
-	after := inventoryOf(t, p, "NPIF2BE10")
+	p.Import(t, `{"deviceid": "a", "partial": true, "content": {"network_device": {"serial": "`+serial+`"}}}`)
+	after := inventoryOf(t, p, name)
 	if *before.Supplies[0].Percent != 71 || *after.Supplies[0].Percent != 9 || after.Counters["total"] != 1900 || len(after.Ports) != 1 ||
 		after.Attributes[0].At.Before(before.Attributes[0].At.AddDate(0, 0, 2)) {
 		t.Errorf("it went from %+v to %+v", before, after)
@@ -152,6 +163,14 @@ func TestNeighboursBecomeRelations(t *testing.T) {
 	applyInventories(t, p, core, edge)
 	expectLinks(t, p, "core", "")
 
+	p.ImportDetected(t, `{"deviceid": "a", "content": {"network_device": {"type": "Networking", "name": "sw-hall", "serial": "FX100A"},
+		"network_ports": [{"ifname": "2", "iftype": 6, "lldp": true, "connections": [{"sysmac": "00:00:5e:00:53:02"}]}]}}`)
+	applyInventories(t, p, reported("discovery", inventory.Row{"name": "Hall phone", asset.FieldMACAddress: "00-00-5E-00-53-02"}))
+	expectLinks(t, p, "Hall phone", "connected_to sw-hall")
+}
+
+func TestNeighboursOfARealSwitchBecomeRelations(t *testing.T) {
+	p := apptest.New(t)
 	p.ImportDetected(t, testinput.ReadShared(t, "corpora/glpi-inventory/networkequipment_3.json"))
 	applyInventories(t, p, reported("discovery", inventory.Row{"name": "Reception", asset.FieldMACAddress: "38-1C-1A-B5-73-22"}))
 	expectLinks(t, p, "Reception", "connected_to HP-2530-48G")
@@ -163,7 +182,9 @@ func TestNeighboursBecomeRelations(t *testing.T) {
 func TestGuestsBecomeRelatedAssets(t *testing.T) {
 	p := apptest.New(t)
 	report := func(name string, partial bool, sections string) {
-		p.ImportDetected(t, fmt.Sprintf(`{"deviceid": "a", "partial": %t, "content": {"hardware": {"name": %q}%s}}`, partial, name, sections))
+		p.ImportDetected(
+			t, fmt.Sprintf(`{"deviceid": "a", "partial": %t, "content": {"hardware": {"name": %q}%s}}`, partial, name, sections),
+		)
 	}
 	const guest = `, "virtualmachines": [{"name": "Web", "uuid": "c37f7ce8-af95-4676-b454-0959f2c5e162"}]`
 	report("host-1", false, guest)
@@ -276,5 +297,20 @@ func TestComponentsKeepTheirAgeAndAreRemovedByAFullInventory(t *testing.T) {
 	p.ImportDetected(t, full)
 	if got := inventoryOf(t, p, "glpixps").Components; len(got) != 1 || got[0].State != "off" {
 		t.Errorf("after a full inventory and an older one it has %+v", got)
+	}
+}
+
+func TestOnlyAFullInventoryRemovesComponents(t *testing.T) {
+	p := apptest.New(t)
+	const file = `{"deviceid": "a", "partial": %t, "content": {"hardware": {"name": "nb-1"}, %q: [{"name": "Part"}]}}`
+	for _, report := range []struct {
+		partial bool
+		section string
+		want    int
+	}{{false, "storages", 1}, {true, "cpus", 2}, {false, "videos", 1}} {
+		p.ImportDetected(t, fmt.Sprintf(file, report.partial, report.section))
+		if got := inventoryOf(t, p, "nb-1").Components; len(got) != report.want {
+			t.Errorf("after %+v it has %+v", report, got)
+		}
 	}
 }

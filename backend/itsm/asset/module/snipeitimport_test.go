@@ -9,12 +9,13 @@ import (
 	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/testinput"
+	"holdfast/backend/site"
 )
 
 func TestSnipeITReportsAndUpdateListsAreImported(t *testing.T) {
 	p := apptest.New(t)
-	p.ImportDetected(t, testinput.ReadShared(t, "faults/item-name.csv"))
-	report := testinput.ReadShared(t, "faults/snipe-it-custom-export.csv") +
+	p.ImportDetected(t, testinput.Read(t, "item-name.csv"))
+	report := testinput.Read(t, "snipe-it-custom-export.csv") +
 		"4,Acme,,A-4,Book 13,B13,Laptops,Maker,SN444A,,,,,,Lyon,Room 4,location,,Ready to Deploy (deployed),\n" +
 		"5,Acme,nb-5,A-5,Book 13,B13,Laptops,Maker,SN555A,,,,,,Lyon,,,,Out for Repair (undeployable),\n"
 	if plan := p.ImportDetected(t, report).Plan; plan.Failed > 0 || plan.Create["person"] != 1 || len(plan.Warnings) > 0 {
@@ -36,14 +37,14 @@ func TestSnipeITReportsAndUpdateListsAreImported(t *testing.T) {
 		!strings.Contains(plan.Errors[0].Reason.String(), "“A-9” in the column Tag matches no asset") {
 		t.Errorf("the list of moves would do %+v", plan)
 	}
-	want := api.ImportWarning{Cause: "unreadable", Column: "Location", Count: 1, Line: 4, Sample: "#REF!"}
+	want := site.ImportWarning{Cause: "unreadable", Column: "Location", Count: 1, Line: 4, Sample: "#REF!"}
 	if !slices.Contains(plan.Warnings, want) {
 		t.Errorf("the warnings are %+v", plan.Warnings)
 	}
 	expectAssets(t, p, 6, map[string]map[string]string{
 		"nb-1": {"location": "Berlin", "user": "Tom Baker", "serial": "SN111A"}, "nb-2": {"location": "Desk"}, "nb-3": {"location": "Lyon"},
 	})
-	p.ImportTable(t, "", moves, api.ImportCorrections{Answers: map[string]string{"edited": "replace"}})
+	p.ImportTable(t, "", moves, site.ImportCorrections{Answers: map[string]string{"edited": "replace"}})
 	expectAssets(t, p, 6, map[string]map[string]string{"nb-2": {"location": "Berlin"}})
 	p.CommitEdit(t, assetNamed(t, p, "nb-2").ID.String(), map[string]any{"op": "set", "field": "location", "value": "Desk"})
 	if plan := p.ImportDetected(t, moves).Plan; plan.Change > 0 {
@@ -53,7 +54,7 @@ func TestSnipeITReportsAndUpdateListsAreImported(t *testing.T) {
 
 func TestConsumablesBecomeSuppliesAndAreCountedOnce(t *testing.T) {
 	p := apptest.New(t)
-	file := testinput.ReadShared(t, "faults/consumables.csv")
+	file := testinput.Read(t, "consumables.csv")
 	if created := p.ImportDetected(t, file).Plan.Create; !maps.Equal(created, map[string]int{"supply": 1}) {
 		t.Fatalf("it creates %v", created)
 	}
@@ -81,7 +82,7 @@ func TestAnUncertainKindIsAskedFor(t *testing.T) {
 	if len(questions) != 1 || questions[0].About != "kind" || questions[0].Answer != "" || open.Result != nil {
 		t.Fatalf("it asks %+v and did %+v", questions, open.Result)
 	}
-	answer := api.ImportCorrections{Answers: map[string]string{"kind": "location"}}
+	answer := site.ImportCorrections{Answers: map[string]string{"kind": "location"}}
 	if created := p.ReplanImport(t, open.ID, answer).Plan.Create; !maps.Equal(created, map[string]int{"location": 1}) {
 		t.Errorf("after the answer it creates %v", created)
 	}

@@ -5,26 +5,27 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/testinput"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/itsm/asset"
 	assetapi "holdfast/backend/itsm/asset/httpapi"
+	assetservice "holdfast/backend/itsm/asset/service"
+	"holdfast/backend/site"
 )
 
-func dataQualityFindings(t *testing.T, p *apptest.App, what string) []assetapi.DataQualityIssue {
+func dataQualityFindings(t *testing.T, p *apptest.App, what string) []assetservice.DataQualityIssue {
 	t.Helper()
 	return slices.DeleteFunc(
 		apptest.Get[assetapi.DataQualityIssues](t, p, "/assets/untidy").Found,
-		func(one assetapi.DataQualityIssue) bool { return one.What != what },
+		func(one assetservice.DataQualityIssue) bool { return one.What != what },
 	)
 }
 
 func TestRepeatedImportsFromSeveralSourcesApplyOnlyNewValues(t *testing.T) {
 	p := apptest.New(t)
 	files := []string{readTestdata(t, "snipe-it.csv"), readTestdata(t, "glpi-computers.csv"), readTestdata(t, "glpi-inventory.json")}
-	importFile := func(file string) *api.ImportPlan { return p.ImportDetected(t, file).Plan }
+	importFile := func(file string) *site.ImportPlan { return p.ImportDetected(t, file).Plan }
 	assertReimportChangesNothing := func() {
 		t.Helper()
 		for i, file := range files {
@@ -92,7 +93,7 @@ func TestReportingAssetIsInUseOrFlaggedIfRetired(t *testing.T) {
 func TestUpdateListsKeepStatusAndUserOfAssetsInAgreement(t *testing.T) {
 	p := apptest.New(t)
 	files := []string{
-		testinput.ReadShared(t, "faults/snipe-it-custom-export.csv"), "Asset Tag,Status\nA-1,In stock\n", "Asset Tag,User\nA-2,Tom Baker\n",
+		testinput.Read(t, "snipe-it-custom-export.csv"), "Asset Tag,Status\nA-1,In stock\n", "Asset Tag,User\nA-2,Tom Baker\n",
 		"Name,Asset Tag,User\nnb-4,A-4,Tom Baker\nnb-5,A-5,Tom Baker\n", "Asset Tag,Status,User\nA-5,In stock,Tom Baker\n",
 	}
 	for _, file := range files {
@@ -103,7 +104,7 @@ func TestUpdateListsKeepStatusAndUserOfAssetsInAgreement(t *testing.T) {
 			t.Errorf("%q again gives %+v", file, plan)
 		}
 	}
-	p.ImportTable(t, "", files[4], api.ImportCorrections{Answers: map[string]string{"edited": "replace"}})
+	p.ImportTable(t, "", files[4], site.ImportCorrections{Answers: map[string]string{"edited": "replace"}})
 	stocked, used := map[string]string{"status": "In stock", "user": ""}, map[string]string{"status": "In use", "user": "Tom Baker"}
 	expectAssets(t, p, 5, map[string]map[string]string{"nb-1": stocked, "nb-2": used, "nb-4": used, "nb-5": stocked})
 }

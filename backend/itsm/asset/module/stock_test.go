@@ -6,10 +6,11 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	assetapi "holdfast/backend/itsm/asset/httpapi"
+	assetservice "holdfast/backend/itsm/asset/service"
+	"holdfast/backend/site"
 )
 
 // Parts used on a visit are deducted from stock, and the visit lists each part once with its total.
@@ -24,8 +25,8 @@ func TestPartsOfAVisitAreTakenFromTheStore(t *testing.T) {
 	}{
 		{-1, 4, false, []string{"1 × Toner 26X"}}, {-2, 2, true, []string{"3 × Toner 26X"}}, {3, 5, false, nil},
 	} {
-		got := apptest.Post[assetapi.SupplyView](t, p, "/supplies/"+toner+"/book", map[string]any{"amount": step.amount, "for": job})
-		view := apptest.Get[api.RecordView](t, p, "/records/"+job)
+		got := apptest.Post[assetservice.SupplyView](t, p, "/supplies/"+toner+"/book", map[string]any{"amount": step.amount, "for": job})
+		view := apptest.Get[site.RecordView](t, p, "/records/"+job)
 		var parts []string
 		for _, field := range view.Fields {
 			if held, many := field.Value.([]any); many && field.Name == "parts" {
@@ -52,7 +53,7 @@ func TestDevicesAreLentAndReturned(t *testing.T) {
 		"id": receipt, "direction": "out", "person": who, "devices": []string{laptop, screen}, "until": "2027-01-15T00:00:00Z",
 	}
 	for range 2 {
-		if got := apptest.Post[api.RecordView](t, p, "/assets/hand-over", request); got.ID != receipt || got.Title != "nb-1, scr-1" {
+		if got := apptest.Post[site.RecordView](t, p, "/assets/hand-over", request); got.ID != receipt || got.Title != "nb-1, scr-1" {
 			t.Fatalf("the receipt is %s, %q", got.ID, got.Title)
 		}
 	}
@@ -67,7 +68,7 @@ func TestDevicesAreLentAndReturned(t *testing.T) {
 			t.Errorf("the receipt does not say %q: %s", want, text)
 		}
 	}
-	apptest.Post[api.RecordView](t, p, "/assets/hand-over", map[string]any{
+	apptest.Post[site.RecordView](t, p, "/assets/hand-over", map[string]any{
 		"direction": "back", "person": who, "devices": []string{laptop}, "location": "Store",
 	})
 	waittest.For(t, "the laptop to be back in stock", func() (any, bool) {
@@ -99,14 +100,14 @@ func TestDuplicateAssetsAreMerged(t *testing.T) {
 		got := findings()
 		return got, maps.Equal(got, want)
 	})
-	apptest.Post[api.RecordView](t, p, "/assets/"+second+"/merge", map[string]any{"into": first})
+	apptest.Post[site.RecordView](t, p, "/assets/"+second+"/merge", map[string]any{"into": first})
 	waittest.For(t, "the merged asset", func() (any, bool) {
 		here := listAssets(t, p, "")
 		return here, len(here) == 2 && here["nb-1"]["asset_tag"] == "A-1" && here["nb-1"]["serial"] == "SN-1" &&
 			here["nb-1"]["location"] == "Room 2" &&
 			findings()["duplicate"] == ""
 	})
-	if gone := apptest.Get[api.RecordView](t, p, "/records/"+second); !gone.Archived {
+	if gone := apptest.Get[site.RecordView](t, p, "/records/"+second); !gone.Archived {
 		t.Error("the other record is still worked with")
 	}
 }
@@ -121,7 +122,7 @@ func TestReturnToStockClearsUserAndLoan(t *testing.T) {
 		t.Error("it is still lent")
 	}
 	undo := map[string]any{"action": "undo", "changes": []map[string]any{{"op": "transition", "from": "in_stock", "to": "in_use"}}}
-	apptest.Post[api.RecordView](t, p, "/records/"+laptop+"/changes", undo)
+	apptest.Post[site.RecordView](t, p, "/records/"+laptop+"/changes", undo)
 	if lent := assetNamed(t, p, "nb-1"); lent.Shown("user").AsRef().String() != who || len(lent.Shown("lent_until")) == 0 {
 		t.Error("undoing the step does not bring the loan back")
 	}
@@ -132,7 +133,7 @@ func TestMergedAssetsKeepAttributesAndSoftware(t *testing.T) {
 	first := p.Create(t, "asset", map[string]any{"name": "nb-1", "class": "laptop"})
 	second := p.Create(t, "asset", map[string]any{"name": "nb-one", "class": "laptop", "own_memory": 16, "software": []string{"Editor"}})
 	p.WaitCommitted(t)
-	apptest.Post[api.RecordView](t, p, "/assets/"+second+"/merge", map[string]any{"into": first})
+	apptest.Post[site.RecordView](t, p, "/assets/"+second+"/merge", map[string]any{"into": first})
 	waittest.Equal(t, "the number of assets", 1, func() int { return len(listAssets(t, p, "")) })
 	one := listAssets(t, p, "&sort=asset_tag")["nb-1"]
 	if one["own_memory"] != "16" || one["software"] != "Editor" || one["links"] != "is duplicated by AST-LYO-00002" {

@@ -6,13 +6,14 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	assetapi "holdfast/backend/itsm/asset/httpapi"
+	assetservice "holdfast/backend/itsm/asset/service"
+	"holdfast/backend/site"
 )
 
-func titles(list assetapi.CountedAssets) []string {
+func titles(list assetservice.CountedAssets) []string {
 	var titles []string
 	for _, one := range list.Assets {
 		titles = append(titles, one.Title)
@@ -36,14 +37,14 @@ func TestStocktakeClassifiesScannedAssets(t *testing.T) {
 		ids[name] = p.Create(t, "asset", fields)
 	}
 	for name, step := range map[string]string{"old": "retired", "repaired": "in_repair"} {
-		apptest.Post[api.RecordView](t, p, "/records/"+ids[name]+"/changes", map[string]any{
+		apptest.Post[site.RecordView](t, p, "/records/"+ids[name]+"/changes", map[string]any{
 			"changes": []map[string]any{{"op": "transition", "to": step, "with": map[string]any{"status_reason": "Worn out"}}},
 		})
 	}
 	first, second := p.Create(t, "stocktake", map[string]any{"location": "Building 1"}),
 		p.Create(t, "stocktake", map[string]any{"location": "building 1"})
-	current := func() assetapi.Stocktake {
-		return apptest.Get[assetapi.Stocktake](t, p, "/records/"+first+"/stocktake")
+	current := func() assetservice.Stocktake {
+		return apptest.Get[assetservice.Stocktake](t, p, "/records/"+first+"/stocktake")
 	}
 	waittest.For(t, "two expected assets in two rounds", func() (any, bool) {
 		view := current()
@@ -54,7 +55,7 @@ func TestStocktakeClassifiesScannedAssets(t *testing.T) {
 		{first, "A-1", "found"}, {second, " a-1\r\n", "found"}, {second, "sn-3", "elsewhere"}, {first, "Aß4", "elsewhere"},
 		{first, "A-5", "retired"}, {first, "X-9", "unknown"}, {second, "x-9", "unknown"},
 	} {
-		if got := apptest.Post[assetapi.ScanResult](
+		if got := apptest.Post[assetservice.ScanResult](
 			t, p, "/records/"+scan.round+"/scans", map[string]any{"code": scan.code},
 		); got.Outcome != scan.outcome {
 			t.Errorf("%q is %s, want %s", scan.code, got.Outcome, scan.outcome)
@@ -85,7 +86,7 @@ func TestStocktakeClassifiesScannedAssets(t *testing.T) {
 
 	// The unknown device is added at another desk, and a missing one is seen without its label.
 	p.Create(t, "asset", map[string]any{"name": "new", "class": "laptop", "asset_tag": "X-9", "location": "Building 1"})
-	apptest.Post[assetapi.ScanResult](t, p, "/records/"+first+"/scans", map[string]any{"asset": ids["unseen"]})
+	apptest.Post[assetservice.ScanResult](t, p, "/records/"+first+"/scans", map[string]any{"asset": ids["unseen"]})
 	waittest.For(t, "all three assets to be found", func() (any, bool) {
 		view := current()
 		return view, len(view.Unknown) == 0 && view.Missing.Total == 0 &&
@@ -109,7 +110,7 @@ func TestStocktakeReportsNeitherLoansNorDuplicatesAsMissing(t *testing.T) {
 	})
 	p.CommitEdit(t, lent, map[string]any{"op": "transition", "to": "in_use"})
 	waittest.For(t, "one asset on loan and one found", func() (any, bool) {
-		view := apptest.Get[assetapi.Stocktake](t, p, "/records/"+round+"/stocktake")
+		view := apptest.Get[assetservice.Stocktake](t, p, "/records/"+round+"/stocktake")
 		return view, view.Lent.Total == 1 && view.Found.Total == 1 && view.Missing.Total == 0 && view.Expected == 1
 	})
 	if all := apptest.Get[assetapi.StocktakeList](t, p, "/stocktakes").Stocktakes; len(all) != 1 || all[0].Open {

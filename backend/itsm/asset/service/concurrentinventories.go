@@ -10,7 +10,7 @@ import (
 
 // repeatsInventoryCreation reports whether an inventory creates an asset that another device has created from the same source, with all
 // of its attributes, software and links. Only the reports can then differ, and the next one replaces them, so there is nothing to decide.
-func repeatsInventoryCreation(r record.Reader, e *record.Edit) (bool, error) {
+func repeatsInventoryCreation(_ *desk.Desk, r record.Reader, e *record.Edit) (bool, error) {
 	if e.Action != desk.ActionImport || len(e.Mutations) == 0 || e.Mutations[0].Op != record.OpCreate ||
 		e.Mutations[0].Kind != asset.Asset {
 		return false, nil

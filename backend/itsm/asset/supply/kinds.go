@@ -59,6 +59,7 @@ func Kinds() []record.Kind {
 				{Name: FieldUsers, Label: "Checked out to", Rule: record.RuleSet, Type: record.TypeRef, Target: "person", Filter: true},
 				{Name: FieldDevices, Label: "Assigned assets", Rule: record.RuleSet, Type: record.TypeRef, Target: "asset", Filter: true},
 				trait.OtherDetails(),
+				trait.IntendedWork(),
 			}, trait.EffectiveDated(trait.FieldPriceFrom)...),
 		}, trait.HasComments),
 		trait.Extend(record.Kind{

@@ -2,71 +2,19 @@ package httpapi
 
 import (
 	"context"
-	"maps"
 	"net/http"
 
-	"holdfast/app/api"
-	"holdfast/backend/core/fault"
-	"holdfast/backend/core/i18n"
-	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/engine/trait"
-	"holdfast/backend/engine/workflow"
-	"holdfast/backend/itsm/catalog"
-	"holdfast/backend/itsm/ticket"
+	catalogservice "holdfast/backend/itsm/catalog/service"
 	ticketapi "holdfast/backend/itsm/ticket/httpapi"
-	"holdfast/backend/service/approval"
-	"holdfast/backend/service/form"
+	ticketservice "holdfast/backend/itsm/ticket/service"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
-
-// RequestForm is a form for ordering something from a service.
-type RequestForm struct {
-	Key         string         `json:"key"`
-	Label       string         `json:"label"`
-	Description string         `json:"description,omitempty"`
-	Questions   []FormQuestion `json:"questions"`
-	Approvers   []string       `json:"approvers" doc:"the approver groups, as the form labels them"`
-
-	TitleQuestion string `json:"titleQuestion,omitempty" doc:"the question whose answer becomes the request's title"`
-}
-
-// FormQuestion is one question of a form.
-type FormQuestion struct {
-	Key      string              `json:"key"`
-	Label    string              `json:"label"`
-	Hint     string              `json:"hint,omitempty"`
-	Type     string              `json:"type" enum:"text,long,choice,number,date,flag"`
-	Required bool                `json:"required"`
-	Price    string              `json:"price,omitempty"`
-	Cost     *ticketapi.FormCost `json:"cost,omitempty"`
-	Min      int64               `json:"min,omitempty" doc:"for a number: the minimum"`
-	Max      int64               `json:"max,omitempty" doc:"for a number: the maximum; absent if there is none"`
-	Choices  []FormChoice        `json:"choices,omitempty"`
-}
-
-// FormChoice is one answer that can be chosen.
-type FormChoice struct {
-	Key   string              `json:"key"`
-	Label string              `json:"label"`
-	Price string              `json:"price,omitempty"`
-	Cost  *ticketapi.FormCost `json:"cost,omitempty"`
-}
 
 // RequestForms lists the forms of a service.
 type RequestForms struct {
-	Forms []RequestForm `json:"forms"`
-}
-
-// FormState is the result of validating a form's current answers.
-type FormState struct {
-	Asked []string          `json:"asked" doc:"the questions that are shown for these answers"`
-	Wrong map[string]string `json:"wrong" valueEnum:"missing,no_choice,no_number,out_of_bounds,no_date,too_long" doc:"by question: missing, no_choice, no_number, out_of_bounds, no_date or too_long"`
-	Price string            `json:"price" doc:"the total price; empty if there is none"`
-
-	Cost        *ticketapi.FormCost `json:"cost,omitempty"`
-	CostPending bool                `json:"costPending,omitempty" doc:"a question with a price is still unanswered"`
-
-	Approvers []string `json:"approvers" doc:"the approver groups for these answers"`
+	Forms []catalogservice.RequestForm `json:"forms"`
 }
 
 type formsInput struct {
@@ -93,124 +41,40 @@ type requestInput struct {
 	}
 }
 
-// registerForms adds the routes that list request forms, validate their answers, and submit a request.
-func (s routes) registerForms(router *api.Router) {
-	api.Handle(router, http.MethodGet, "/forms", "list-forms", "List a service's request forms", s.listForms)
-	api.Handle(
+// registerForms adds the routes that list request forms, validate their answers, and submit or complete a request.
+func (s routes) registerForms(router *web.Router) {
+	web.Handle(router, http.MethodGet, "/forms", "list-forms", "List a service's request forms", s.listForms)
+	web.Handle(
 		router, http.MethodPost, "/forms/{key}/check", "check-form",
 		"Validate a form's answers, and return the visible questions and the price",
 		s.checkForm,
 	)
-	api.Handle(router, http.MethodPost, "/forms/{key}/request", "request-form", "Submit a request form", s.submitForm)
+	web.Handle(router, http.MethodPost, "/forms/{key}/request", "request-form", "Submit a request form", s.submitForm)
+	web.Handle(router, http.MethodGet, "/tickets/{id}/answers", "get-answers", "Get the form of an incomplete request", s.getAnswers)
+	web.Handle(router, http.MethodPost, "/tickets/{id}/answers", "complete-answers", "Answer a request's open questions", s.completeAnswers)
 }
 
 // listForms returns the request forms of the service in.Service, or none if it cannot be ordered.
-func (s routes) listForms(ctx context.Context, in *formsInput) (*api.Body[RequestForms], error) {
+func (s routes) listForms(ctx context.Context, in *formsInput) (*web.Body[RequestForms], error) {
 	v, service, err := s.LoadRecord(ctx, "api.forms", in.Service)
 	if err != nil {
 		return nil, err
 	}
-	return api.Respond(RequestForms{FormsOf(v, service)}, nil)
-}
-
-// FormsOf returns the request forms of a service, or none if it cannot be ordered.
-func FormsOf(v *api.Services, service *record.State) []RequestForm {
-	all := []RequestForm{}
-	if !catalog.IsOrderable(service) {
-		return all
-	}
-	forms := v.Config.Published().Forms()
-	for i := range forms {
-		if offersForm(v, service, &forms[i]) {
-			all = append(all, formView(&forms[i]))
-		}
-	}
-	return all
-}
-
-// offersForm reports whether a form belongs to a service.
-func offersForm(v *api.Services, service *record.State, f *form.Form) bool {
-	return f.ForAllServices() || v.Desk.Refers(service, f.File, f.Services...)
-}
-
-// formView converts a configured request form to its API view, with formatted prices.
-func formView(f *form.Form) RequestForm {
-	view := RequestForm{Key: f.Key, Label: f.Label, Description: f.Description, Questions: []FormQuestion{}}
-	for _, q := range f.Questions {
-		question := FormQuestion{
-			Key: q.Key, Label: q.Label, Hint: q.Hint, Type: string(q.Type), Required: q.Required, Price: f.FormatPrice(q.Price),
-		}
-		question.Min, question.Max, question.Cost = q.Min, q.Max, ticketapi.CostOf(f.Currency, q.Price)
-		for _, option := range q.Options {
-			question.Choices = append(question.Choices, FormChoice{
-				Key: option.Key, Label: option.Label, Price: f.FormatPrice(option.Price), Cost: ticketapi.CostOf(f.Currency, option.Price),
-			})
-		}
-		view.Questions = append(view.Questions, question)
-	}
-	view.Approvers, view.TitleQuestion = approverLabels(f.Approval), f.TitleQuestion()
-	return view
-}
-
-// approverLabels returns the labels of a policy's approver groups.
-func approverLabels(policy *approval.Policy) []string {
-	labels := []string{}
-	if policy != nil {
-		for _, group := range policy.Groups {
-			labels = append(labels, group.Label)
-		}
-	}
-	return labels
-}
-
-// findForm returns the published request form with a key, or fails with fault.NotFound.
-func findForm(v *api.Services, op, key string) (*form.Form, error) {
-	forms := v.Config.Published().Forms()
-	for i := range forms {
-		if forms[i].Key == key {
-			return &forms[i], nil
-		}
-	}
-	return nil, fault.New(
-		fault.NotFound, op,
-		i18n.T(
-			"catalog.formNotFound", "The request form “{{.form}}” no longer exists. Choose one of the service's current forms.", "form",
-			key,
-		),
-	)
+	return web.Respond(RequestForms{catalogservice.FormsOf(v, service)}, nil)
 }
 
 // checkForm validates a request form's answers and returns the errors, visible questions, price and approvers. It saves nothing.
-func (s routes) checkForm(ctx context.Context, in *answersInput) (*api.Body[FormState], error) {
+func (s routes) checkForm(ctx context.Context, in *answersInput) (*web.Body[catalogservice.FormState], error) {
 	const op = "api.checkForm"
 	v, err := s.Services(ctx, op)
 	if err != nil {
 		return nil, err
 	}
-	return api.Respond(CheckForm(v, in.Key, in.Body.Answers))
+	return web.Respond(catalogservice.CheckForm(v, in.Key, in.Body.Answers))
 }
-
-// CheckForm validates answers and computes the price and the approvers. It fails with fault.NotFound for an unknown form.
-func CheckForm(v *api.Services, key string, answers map[string]string) (FormState, error) {
-	f, err := findForm(v, "api.CheckForm", key)
-	if err != nil {
-		return FormState{}, err
-	}
-	filled := f.Fill(answers)
-	state := FormState{Asked: append([]string{}, filled.Asked...), Wrong: map[string]string{}, Price: f.FormatPrice(filled.Price)}
-	state.Cost, state.CostPending = ticketapi.CostOf(f.Currency, filled.Price), filled.HasUnansweredPrice()
-	state.Approvers = approverLabels(filled.ApproversSoFar())
-	for key, wrong := range filled.Errors {
-		state.Wrong[key] = string(wrong)
-	}
-	return state, nil
-}
-
-// selfServiceChannel is the channel of requests submitted through a form.
-const selfServiceChannel = "self_service"
 
 // submitForm validates the answers to a form and creates a service request from them. The requester defaults to the user.
-func (s routes) submitForm(ctx context.Context, in *requestInput) (*api.Body[ticketapi.TicketView], error) {
+func (s routes) submitForm(ctx context.Context, in *requestInput) (*web.Body[ticketservice.TicketView], error) {
 	const op = "api.requestForm"
 	v, service, err := s.LoadRecord(ctx, op, in.Body.Service)
 	if err != nil {
@@ -218,24 +82,24 @@ func (s routes) submitForm(ctx context.Context, in *requestInput) (*api.Body[tic
 	}
 	requester := v.Actor.Person
 	if in.Body.Caller != "" {
-		if requester, err = api.ParseID(in.Body.Caller); err != nil {
+		if requester, err = site.ParseID(in.Body.Caller); err != nil {
 			return nil, err
 		}
 	}
-	c, err := BuildRequest(v, service, in.Key, requester, in.Body.Answers)
+	c, err := catalogservice.BuildRequest(v, service, in.Key, requester, in.Body.Answers)
 	if err != nil {
 		return nil, err
 	}
-	if err := addOwnInput(v, &c, in.Body.Details, in.Body.Fields); err != nil {
+	if err := catalogservice.AddOwnInput(v, &c, in.Body.Details, in.Body.Fields); err != nil {
 		return nil, err
 	}
 	if in.Body.ID != "" {
-		if c.ID, err = api.ParseID(in.Body.ID); err != nil {
+		if c.ID, err = site.ParseID(in.Body.ID); err != nil {
 			return nil, err
 		}
 	}
 	if in.Body.RestrictedTo != "" {
-		team, err := api.ParseID(in.Body.RestrictedTo)
+		team, err := site.ParseID(in.Body.RestrictedTo)
 		if err != nil {
 			return nil, err
 		}
@@ -245,87 +109,45 @@ func (s routes) submitForm(ctx context.Context, in *requestInput) (*api.Body[tic
 	if err != nil {
 		return nil, err
 	}
-	return api.Respond(ticketapi.BuildTicketView(ctx, v, state))
+	return web.Respond(ticketapi.BuildTicketView(ctx, v, state))
 }
 
-// formFields are the fields of a request that its form and its service determine.
-var formFields = []string{trait.FieldDescription, trait.FieldForm, trait.FieldAnswers, trait.FieldService, trait.FieldCaller}
-
-// addOwnInput adds what was entered besides the answers to a request from a form. The values replace the form's, except formFields.
-func addOwnInput(v *api.Services, c *desk.Creation, details string, fields map[string]any) error {
-	if fields[ticket.FieldCategory] != nil {
-		delete(c.Fields, ticket.FieldSubcategory) // it belongs to the form's category
-	}
-	fromForm := maps.Clone(c.Fields)
-	if err := api.SetCreationFields(v, c, fields); err != nil {
-		return err
-	}
-	for _, name := range formFields {
-		c.Fields[name] = fromForm[name]
-	}
-	c.Fields[trait.FieldDescription] = record.Text(form.WithDetails(fromForm[trait.FieldDescription].AsText(), details))
-	return nil
+// IncompleteAnswers is the current version of a request's form, with the answers that are still valid.
+type IncompleteAnswers struct {
+	Form    catalogservice.RequestForm `json:"form"`
+	Answers map[string]string          `json:"answers"`
 }
 
-// BuildRequest returns the request record for a completed form, without saving it. It fails with fault.NotFound for an unknown form,
-// fault.Conflict if the service does not offer it, and workflow.FieldMissing for an invalid answer.
-func BuildRequest(
-	v *api.Services, service *record.State, key string, requester record.ID, submitted map[string]string,
-) (desk.Creation, error) {
-	const op = "api.Order"
-	f, err := findForm(v, op, key)
+type getAnswersInput struct {
+	ID string `path:"id"`
+}
+
+type completeAnswersInput struct {
+	ID   string `path:"id"`
+	Body struct {
+		Answers map[string]string `json:"answers" doc:"by question; the other questions keep their answers"`
+	}
+}
+
+func (s routes) getAnswers(ctx context.Context, in *getAnswersInput) (*web.Body[IncompleteAnswers], error) {
+	v, request, err := s.LoadRecord(ctx, "api.answers", in.ID)
 	if err != nil {
-		return desk.Creation{}, err
+		return nil, err
 	}
-	if !catalog.IsOrderable(service) || !offersForm(v, service, f) {
-		return desk.Creation{}, fault.New(
-			fault.Conflict, op,
-			i18n.T("catalog.formNotOffered", "This request is currently not available for the service. Contact the service owner."),
-		)
+	f, submitted, err := catalogservice.ChangedForm(v.Desk, request)
+	if err != nil {
+		return nil, err
 	}
-	withRequester := maps.Clone(submitted)
-	if person := v.Ref(requester); person != nil && withRequester != nil && withRequester[form.RequesterKey] == "" {
-		withRequester[form.RequesterKey] = person.Title
-	}
-	filled := f.Fill(withRequester)
-	for _, q := range f.Questions {
-		if filled.Errors[q.Key] != "" {
-			return desk.Creation{}, fault.New(
-				workflow.FieldMissing, op,
-				i18n.T(
-					"catalog.invalidAnswer", "The request was not submitted. Check “{{.question}}”: {{.error}}", "question", q.Label,
-					"error", AnswerErrorMessage(filled.Errors[q.Key]),
-				),
-			)
-		}
-	}
-	c := desk.Creation{Kind: ticket.Request, Fields: map[string]record.Value{
-		trait.FieldTitle: record.Text(filled.Title), trait.FieldDescription: record.Text(filled.Text), trait.FieldForm: record.Text(f.Key),
-		trait.FieldService: record.Ref(service.ID), trait.FieldCaller: record.Ref(requester), ticket.FieldCategory: record.Text(f.Category),
-		ticket.FieldSubcategory: record.Text(f.Subcategory), trait.FieldTeam: service.Shown(catalog.FieldTeam),
-	}}
-	answers := map[string]record.Value{}
-	for question, withRequester := range filled.Answers {
-		answers[question] = record.Text(withRequester)
-	}
-	c.Fields[trait.FieldAnswers] = record.Named(answers)
-	channels := v.Choices(ticket.Request, ticket.FieldChannel)
-	for _, choice := range channels {
-		if choice.Key == selfServiceChannel || len(c.Fields[ticket.FieldChannel]) == 0 {
-			c.Fields[ticket.FieldChannel] = record.Text(choice.Key)
-		}
-	}
-	return c, nil
+	return web.Respond(IncompleteAnswers{catalogservice.FormView(f), submitted.KeptAnswers()}, nil)
 }
 
-// AnswerErrorMessage returns the message for the code of an invalid answer, or the empty text for no code.
-func AnswerErrorMessage(code form.AnswerError) i18n.Text {
-	return map[form.AnswerError]i18n.Text{
-		form.Missing:     i18n.T("catalog.answerMissing", "This field is required."),
-		form.NoChoice:    i18n.T("catalog.answerNoChoice", "Select one of the options."),
-		form.NoNumber:    i18n.T("catalog.answerNoNumber", "Enter a whole number."),
-		form.OutOfBounds: i18n.T("catalog.answerOutOfRange", "The number is outside the allowed range."),
-		form.NoDate:      i18n.T("catalog.answerNoDate", "Select a date."),
-		form.TooLong:     i18n.T("catalog.answerTooLong", "The text is too long."),
-	}[code]
+func (s routes) completeAnswers(ctx context.Context, in *completeAnswersInput) (*web.Body[ticketservice.TicketView], error) {
+	v, request, err := s.LoadRecord(ctx, "api.answers", in.ID)
+	if err != nil {
+		return nil, err
+	}
+	if request, err = catalogservice.CompleteAnswers(ctx, v.Desk, v.Actor, request, in.Body.Answers); err != nil {
+		return nil, err
+	}
+	return web.Respond(ticketapi.BuildTicketView(ctx, v, request))
 }

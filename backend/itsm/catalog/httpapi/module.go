@@ -1,25 +1,18 @@
 // Package httpapi serves the service catalogue, request forms, the service portfolio and the phone app's approvals.
 package httpapi
 
-import (
-	"holdfast/app/api"
-	"holdfast/backend/itsm/catalog"
-)
+import "holdfast/backend/web"
 
 // Module returns what the catalog area adds to the API.
-func Module() api.Module {
-	return api.Module{
-		Routes:  register,
-		Classes: routeClasses,
-		Kinds:   map[string]api.Presenter{catalog.Service: {ExportedByTitle: true}},
-	}
+func Module() web.Module {
+	return web.Module{Routes: register, Classes: routeClasses}
 }
 
 // routes carries the handlers of this package.
-type routes struct{ *api.Server }
+type routes struct{ *web.Server }
 
 // register adds all of the area's routes.
-func register(router *api.Router, server *api.Server) {
+func register(router *web.Router, server *web.Server) {
 	s := routes{server}
 	s.registerForms(router)
 	s.registerPortfolio(router)
@@ -28,6 +21,8 @@ func register(router *api.Router, server *api.Server) {
 }
 
 // routeClasses says who may call each of these routes.
-var routeClasses = api.RouteClasses{
-	api.ForBrowser: {"check-form", "get-service", "list-forms", "list-services", "portfolio", "request-form"},
+var routeClasses = web.RouteClasses{
+	web.ForBrowser: {
+		"check-form", "complete-answers", "get-answers", "get-service", "list-forms", "list-services", "portfolio", "request-form",
+	},
 }

@@ -7,11 +7,11 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
-	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	ticketservice "holdfast/backend/itsm/ticket/service"
+	"holdfast/backend/site"
 )
 
 // requestLaptop creates a service request whose description is a price, and submits it for approval.
@@ -81,7 +81,7 @@ func TestEditedRequestNeedsNewApproval(t *testing.T) {
 	p.WaitCommitted(t)
 	q.GoOnline(t)
 	q.WaitCommitted(t)
-	ticket := apptest.Get[ticketapi.TicketView](t, q, "/tickets/"+id.String())
+	ticket := apptest.Get[ticketservice.TicketView](t, q, "/tickets/"+id.String())
 	if ticket.Status.Key != "awaiting_approval" || len(ticket.Parked) != 1 {
 		t.Fatalf("the request is %s with %d parked changes", ticket.Status.Key, len(ticket.Parked))
 	}
@@ -94,7 +94,7 @@ func TestEditedRequestNeedsNewApproval(t *testing.T) {
 	p.WaitCommitted(t)
 	reprice(t, p, id, "90,000")
 	q.WaitForStatus(t, id.String(), "awaiting_approval")
-	if changed := apptest.Get[ticketapi.TicketView](t, q, "/tickets/"+id.String()).SinceDecided; len(changed) != 1 ||
+	if changed := apptest.Get[ticketservice.TicketView](t, q, "/tickets/"+id.String()).SinceDecided; len(changed) != 1 ||
 		changed[0].Then != "9,000" ||
 		changed[0].Now != "90,000" {
 		t.Errorf("since the approval, it says, this changed: %+v", changed)
@@ -105,7 +105,7 @@ func TestEditedRequestNeedsNewApproval(t *testing.T) {
 func TestAnApprovalIsBoundToWhatThePageShowed(t *testing.T) {
 	p := apptest.New(t)
 	id := requestLaptop(t, p, "900")
-	page := apptest.Get[ticketapi.TicketView](t, p, "/tickets/"+id.String())
+	page := apptest.Get[ticketservice.TicketView](t, p, "/tickets/"+id.String())
 	approve := func(sight string) map[string]any {
 		return map[string]any{"changes": []map[string]any{{"op": "transition", "to": "approved", "sight": sight}}}
 	}
@@ -118,11 +118,11 @@ func TestAnApprovalIsBoundToWhatThePageShowed(t *testing.T) {
 	if answer := p.Request(t, http.MethodPost, path, approve("nonsense")); answer.Code != http.StatusUnprocessableEntity {
 		t.Errorf("something else than a sight gave %d %s", answer.Code, answer.Body)
 	}
-	p.Request(t, http.MethodPost, path, approve(apptest.Get[ticketapi.TicketView](t, p, "/tickets/"+id.String()).Sight))
+	p.Request(t, http.MethodPost, path, approve(apptest.Get[ticketservice.TicketView](t, p, "/tickets/"+id.String()).Sight))
 	p.WaitForStatus(t, id.String(), "approved")
 	p.WaitCommitted(t)
 
 	earlier := requestLaptop(t, p, "900") // clients that send no "sight" keep working
-	apptest.Post[api.RecordView](t, p, "/records/"+earlier.String()+"/changes", approve(""))
+	apptest.Post[site.RecordView](t, p, "/records/"+earlier.String()+"/changes", approve(""))
 	p.WaitForStatus(t, earlier.String(), "approved")
 }

@@ -4,10 +4,10 @@ package module
 import (
 	"embed"
 
-	"holdfast/app/projection"
 	"holdfast/backend/itsm/area"
 	catalogapi "holdfast/backend/itsm/catalog/httpapi"
 	catalogservice "holdfast/backend/itsm/catalog/service"
+	"holdfast/backend/site/projection"
 )
 
 //go:embed sample
@@ -16,9 +16,10 @@ var sample embed.FS
 // Module returns everything that the catalog area adds to the program.
 func Module() area.Module {
 	return area.Module{
-		Desk:   catalogservice.Module(),
-		API:    catalogapi.Module(),
-		Lists:  projection.Module{MetricInputs: catalogservice.SLAAssignments},
-		Sample: sample,
+		Desk:      catalogservice.Module(),
+		API:       catalogapi.Module(),
+		Extension: catalogservice.Extension(),
+		Lists:     projection.Module{MetricInputs: catalogservice.SLAAssignments},
+		Sample:    sample,
 	}
 }

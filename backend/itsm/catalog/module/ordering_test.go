@@ -4,19 +4,19 @@ import (
 	"slices"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	catalogapi "holdfast/backend/itsm/catalog/httpapi"
-	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	ticketservice "holdfast/backend/itsm/ticket/service"
+	"holdfast/backend/site"
 )
 
 func TestStarterServicesCanBeOrderedOnANewSite(t *testing.T) {
 	for _, language := range []string{"en", "de"} {
 		t.Run(language, func(t *testing.T) {
-			site := api.SiteOptions{Name: "Lyon", Code: "LYO", Person: "Ana", Starter: true, Language: language}
-			p := apptest.New(t, apptest.WithSite(site))
+			options := site.SiteOptions{Name: "Lyon", Code: "LYO", Person: "Ana", Starter: true, Language: language}
+			p := apptest.New(t, apptest.WithSite(options))
 			var offered []string
-			for _, service := range apptest.Get[struct{ Rows []api.Row }](t, p, "/services").Rows {
+			for _, service := range apptest.Get[struct{ Rows []site.Row }](t, p, "/services").Rows {
 				forms := apptest.Get[catalogapi.RequestForms](t, p, "/forms?service="+service.ID).Forms
 				if len(forms) == 0 || service.Conflicts > 0 {
 					t.Errorf("%s has %d forms and %d conflicts", service.Title, len(forms), service.Conflicts)
@@ -33,7 +33,7 @@ func TestStarterServicesCanBeOrderedOnANewSite(t *testing.T) {
 func TestAFormKeepsWhatWasTypedBesidesItsAnswers(t *testing.T) {
 	p := apptest.New(t)
 	service := createLiveService(t, p, "Computers", p.Create(t, "team", apptest.Fields{"title": "Workshop"}))
-	request := apptest.Post[ticketapi.TicketView](t, p, "/forms/laptop/request", apptest.Fields{
+	request := apptest.Post[ticketservice.TicketView](t, p, "/forms/laptop/request", apptest.Fields{
 		"service": service, "answers": apptest.Fields{"reason": "new", "model": "standard"},
 		"details": "For the trade fair.\n\n- **Model:** Golden laptop",
 		"fields":  apptest.Fields{"title": "Laptop for Eva", "tags": []string{"fair"}, "form": "phone", "description": "Nothing"},
@@ -57,17 +57,17 @@ func TestAFormKeepsWhatWasTypedBesidesItsAnswers(t *testing.T) {
 func TestTheFounderOfANewSiteFulfilsOrdinaryRequestsWithoutAnApprover(t *testing.T) {
 	for _, language := range []string{"en", "de"} {
 		t.Run(language, func(t *testing.T) {
-			site := api.SiteOptions{Name: "Lyon", Code: "LYO", Person: "Ana", Starter: true, Language: language}
-			p := apptest.New(t, apptest.WithSite(site))
+			options := site.SiteOptions{Name: "Lyon", Code: "LYO", Person: "Ana", Starter: true, Language: language}
+			p := apptest.New(t, apptest.WithSite(options))
 			services := map[string]string{}
-			for _, service := range apptest.Get[struct{ Rows []api.Row }](t, p, "/services").Rows {
+			for _, service := range apptest.Get[struct{ Rows []site.Row }](t, p, "/services").Rows {
 				for _, form := range apptest.Get[catalogapi.RequestForms](t, p, "/forms?service="+service.ID).Forms {
 					services[form.Key] = service.ID
 				}
 			}
 			order := func(form string, answers apptest.Fields) string {
 				body := apptest.Fields{"service": services[form], "answers": answers}
-				return apptest.Post[ticketapi.TicketView](t, p, "/forms/"+form+"/request", body).ID
+				return apptest.Post[ticketservice.TicketView](t, p, "/forms/"+form+"/request", body).ID
 			}
 			for form, answers := range map[string]apptest.Fields{
 				"something-else": {"what": "A cable"}, "laptop": {"reason": "new", "model": "standard"}, "phone": {"what": "both"},

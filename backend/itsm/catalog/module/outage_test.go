@@ -13,7 +13,8 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	continuityapi "holdfast/backend/itsm/continuity/httpapi"
-	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	ticketservice "holdfast/backend/itsm/ticket/service"
+	"holdfast/backend/site"
 )
 
 const tokenForm = `label: Request a token
@@ -45,7 +46,7 @@ func waitForDelays(t *testing.T, p *apptest.App, want map[string]int) {
 func spareLaptopCapability(t *testing.T, p *apptest.App) string {
 	t.Helper()
 	all := apptest.Get[api.Delays](t, p, "/sync/delays").Capabilities
-	return all[slices.IndexFunc(all, func(c api.Capability) bool { return c.Key == "spare_laptops" })].Sentence.String()
+	return all[slices.IndexFunc(all, func(c site.Capability) bool { return c.Key == "spare_laptops" })].Sentence.String()
 }
 
 func TestLaptopsApproveARequestAndReportWhatIsDelayedWithoutANode(t *testing.T) {
@@ -64,33 +65,33 @@ func TestLaptopsApproveARequestAndReportWhatIsDelayedWithoutANode(t *testing.T) 
 	for _, p := range []*apptest.App{ben, cem} {
 		waittest.True(t, "an outage with a reachable laptop", func() bool {
 			ana.Clock.Advance(time.Second)
-			status := apptest.Get[api.SyncStatus](t, p, "/sync")
+			status := apptest.Get[site.SyncStatus](t, p, "/sync")
 			return status.Outage != nil && status.Outage.Cause == "no_node" &&
-				slices.ContainsFunc(status.Peers, func(peer api.Peer) bool { return peer.Connected && peer.Role == "desktop" })
+				slices.ContainsFunc(status.Peers, func(peer site.Peer) bool { return peer.Connected && peer.Role == "desktop" })
 		})
 	}
-	if checks := apptest.Get[api.Status](t, ben, "/status").Checks; !slices.ContainsFunc(checks, func(check api.Check) bool {
+	if checks := apptest.Get[api.Status](t, ben, "/status").Checks; !slices.ContainsFunc(checks, func(check site.Check) bool {
 		return check.Name == "node_contact" && !check.OK
 	}) {
 		t.Errorf("no check fails: %+v", checks)
 	}
 
 	order := apptest.Fields{"service": service, "answers": apptest.Fields{"why": "Travel"}}
-	id := apptest.Post[ticketapi.TicketView](t, ben, "/forms/token/request", order).ID
+	id := apptest.Post[ticketservice.TicketView](t, ben, "/forms/token/request", order).ID
 	round := cem.ApprovePending(t).Round
 	ben.WaitForStatus(t, id, "approved")
-	if view := apptest.Get[ticketapi.TicketView](t, ben, "/tickets/"+id).Approval; view.Outcome != "approved" || !view.Provisional {
+	if view := apptest.Get[ticketservice.TicketView](t, ben, "/tickets/"+id).Approval; view.Outcome != "approved" || !view.Provisional {
 		t.Errorf("the approval is %+v", view)
 	}
 
 	incident := ben.Create(t, "incident", apptest.Fields{
 		"title": "No network", "caller": cem.Actor().Person, "service": service, "channel": "phone",
 	})
-	major := apptest.Post[api.RecordView](t, ben, "/tickets/"+incident+"/major", nil).ID
-	apptest.Post[api.RecordView](t, ben, "/majors/"+major+"/updates", apptest.Fields{"text": "On it", "callers": true, "public": true})
+	major := apptest.Post[site.RecordView](t, ben, "/tickets/"+incident+"/major", nil).ID
+	apptest.Post[site.RecordView](t, ben, "/majors/"+major+"/updates", apptest.Fields{"text": "On it", "callers": true, "public": true})
 	unsent := func() (*continuityapi.UnsentUpdate, bool) {
 		return apptest.Get[continuityapi.MajorView](t, ben, "/majors/"+major).Updates[0].Unsent,
-			apptest.Get[ticketapi.TicketView](t, ben, "/tickets/"+incident).Conversation[0].Unsent
+			apptest.Get[ticketservice.TicketView](t, ben, "/tickets/"+incident).Conversation[0].Unsent
 	}
 	if update, reply := unsent(); update == nil || !update.Requesters || !update.StatusPage || !reply {
 		t.Errorf("unsent are the update %+v and the reply %v", update, reply)
@@ -103,7 +104,7 @@ func TestLaptopsApproveARequestAndReportWhatIsDelayedWithoutANode(t *testing.T) 
 	ana.GoOnline(t)
 	cem.WaitCommitted(t)
 	ben.WaitCommitted(t)
-	view := apptest.Get[ticketapi.TicketView](t, ben, "/tickets/"+id)
+	view := apptest.Get[ticketservice.TicketView](t, ben, "/tickets/"+id)
 	if view.Status.Key != "approved" || view.Approval.Round != round || view.Approval.Provisional || len(view.Parked) > 0 {
 		t.Errorf("the request is %s with the approval %+v, and parked are %+v", view.Status.Key, view.Approval, view.Parked)
 	}
@@ -111,7 +112,7 @@ func TestLaptopsApproveARequestAndReportWhatIsDelayedWithoutANode(t *testing.T) 
 		t.Errorf("there are %d rounds", len(rounds))
 	}
 	history := apptest.Get[api.History](t, ben, "/records/"+id+"/history").Changes
-	history = slices.DeleteFunc(history, func(row api.HistoryEntry) bool { return row.Field != "status" || row.To != "approved" })
+	history = slices.DeleteFunc(history, func(row site.HistoryEntry) bool { return row.Field != "status" || row.To != "approved" })
 	if len(history) != 1 {
 		t.Errorf("the history has the approval %d times: %+v", len(history), history)
 	}
@@ -121,5 +122,5 @@ func TestLaptopsApproveARequestAndReportWhatIsDelayedWithoutANode(t *testing.T) 
 	}
 	waitForDelays(t, ben, map[string]int{"approvals": 0, "fulfilment": 0, "major_updates": 0, "numbers": 0})
 	// The commits may have come through Cem's laptop, before Ben's reached the node.
-	waittest.True(t, "the outage to end", func() bool { return apptest.Get[api.SyncStatus](t, ben, "/sync").Outage == nil })
+	waittest.True(t, "the outage to end", func() bool { return apptest.Get[site.SyncStatus](t, ben, "/sync").Outage == nil })
 }

@@ -5,16 +5,16 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/engine/record"
-	catalogapi "holdfast/backend/itsm/catalog/httpapi"
-	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	catalogservice "holdfast/backend/itsm/catalog/service"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/service/approval"
+	"holdfast/backend/site"
 )
 
-func approvalsOn(t *testing.T, phone *apptest.Phone) []catalogapi.PhoneApproval {
-	return apptest.PhoneData[catalogapi.PhoneApprovals](t, phone, "approvals").Approvals
+func approvalsOn(t *testing.T, phone *apptest.Phone) []catalogservice.PhoneApproval {
+	return apptest.PhoneData[catalogservice.PhoneApprovals](t, phone, "approvals").Approvals
 }
 
 // voteOffline returns an unsent vote on a phone's only pending approval.
@@ -24,7 +24,9 @@ func voteOffline(t *testing.T, phone *apptest.Phone, approve bool) apptest.Phone
 	if len(pending) != 1 {
 		t.Fatalf("the phone has %+v", pending)
 	}
-	return phone.NewAction("vote", pending[0].Record.ID, catalogapi.PhoneVote{Approve: approve, Comment: "My view", Seen: pending[0].Seen})
+	return phone.NewAction(
+		"vote", pending[0].Record.ID, catalogservice.PhoneVote{Approve: approve, Comment: "My view", Seen: pending[0].Seen},
+	)
 }
 
 // sendTwice sends a vote twice, and checks its state and the number of votes on its record.
@@ -54,43 +56,44 @@ func TestAPhonesVoteCountsOnlyForWhatItShowed(t *testing.T) {
 
 	ana.Set(t, id, "end", start.Add(5*time.Hour))
 	ana.Settle(t)
-	sendTwice(t, bens, outdated, api.PhoneParked, 0)
+	sendTwice(t, bens, outdated, site.PhoneParked, 0)
 	apptest.AssertContains(t, ana.Body(t, "/records/"+id), "edited before this vote arrived")
 
 	ana.Clock.Advance(time.Minute)
 	lateRejection := voteOffline(t, cems, false)
-	sendTwice(t, bens, voteOffline(t, bens, true), api.PhoneCommitted, 1)
+	sendTwice(t, bens, voteOffline(t, bens, true), site.PhoneCommitted, 1)
 	ana.WaitForStatus(t, id, "scheduled")
 	apptest.AssertOmits(t, ana.Body(t, "/records/"+id), "edited before this vote arrived")
-	sendTwice(t, cems, lateRejection, api.PhoneParked, 1)
+	sendTwice(t, cems, lateRejection, site.PhoneParked, 1)
 	apptest.AssertContains(t, ana.Body(t, "/records/"+id), "decided before this vote arrived", "My view")
 }
 
 func TestAPhoneDecidesRequestsButGetsNoRestrictedOne(t *testing.T) {
 	ana, ben, _ := apptest.NewOffice(t)
+	ana.AllowSelfApproval(t) // she is asked both as the owner and for Finance
 	team := ana.CreateTeam(t, "Workshop", ana, ben)
 	service, phone := createLiveService(t, ana, "Computers", team), ana.OnPhone(ana.Actor().Person.String())
 	order := func(fields apptest.Fields) string {
 		defer ana.Settle(t)
-		return apptest.Post[ticketapi.TicketView](t, ana.As(ben.Actor().Person.String()), "/forms/laptop/request", apptest.Fields{
+		return apptest.Post[ticketservice.TicketView](t, ana.As(ben.Actor().Person.String()), "/forms/laptop/request", apptest.Fields{
 			"service": service, "answers": apptest.Fields{"reason": "new", "model": "light"}, "fields": fields,
 		}).ID
 	}
 	order(apptest.Fields{record.FieldRestrictedTo: team})
 	rejected := order(apptest.Fields{})
-	if all := apptest.Get[api.PendingApprovals](t, ana, "/approvals").Records; len(all) != 2 {
+	if all := apptest.Get[site.PendingApprovals](t, ana, "/approvals").Records; len(all) != 2 {
 		t.Fatalf("the desktop has %+v", all)
 	}
 	rejection, shown := voteOffline(t, phone, false), approvalsOn(t, phone)[0]
 	apptest.AssertContains(t, fmt.Sprint(shown.Requester, shown.Cost, shown.Texts), "Ben", "one-off", "Model")
-	withoutReason := phone.NewAction("vote", rejected, catalogapi.PhoneVote{Seen: shown.Seen})
+	withoutReason := phone.NewAction("vote", rejected, catalogservice.PhoneVote{Seen: shown.Seen})
 	phone.AssertRefused(t, withoutReason.Path(), withoutReason, "Enter a reason")
-	sendTwice(t, phone, rejection, api.PhoneCommitted, 1)
+	sendTwice(t, phone, rejection, site.PhoneCommitted, 1)
 	ana.WaitForStatus(t, rejected, "rejected")
 
 	overdue := order(apptest.Fields{})
 	ana.Clock.AdvanceDays(30)
-	sendTwice(t, phone, voteOffline(t, phone, true), api.PhoneCommitted, 1) // she decides alone, which the leader records as a vote
+	sendTwice(t, phone, voteOffline(t, phone, true), site.PhoneCommitted, 1) // she decides alone, which the leader records as a vote
 	if notes := ana.Record(t, overdue).Fields["notes"].Items; len(notes) != 1 || len(approvalsOn(t, phone)) > 0 {
 		t.Errorf("want the request approved with the comment as a note, got %+v", notes)
 	}

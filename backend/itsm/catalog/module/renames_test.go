@@ -6,13 +6,13 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	catalogapi "holdfast/backend/itsm/catalog/httpapi"
 	"holdfast/backend/itsm/change/changeconfig"
 	changeservice "holdfast/backend/itsm/change/service"
-	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	ticketservice "holdfast/backend/itsm/ticket/service"
+	"holdfast/backend/site"
 )
 
 func formKeys(t *testing.T, p *apptest.App, service string) (keys []string) {
@@ -63,7 +63,7 @@ func TestFormsAndTheirApproversSurviveRenames(t *testing.T) {
 			t.Errorf("%s offers %v, want %v", p.Record(t, id).Text("title"), got, want)
 		}
 	}
-	request := apptest.Post[ticketapi.TicketView](t, p, "/forms/badge/request", apptest.Fields{
+	request := apptest.Post[ticketservice.TicketView](t, p, "/forms/badge/request", apptest.Fields{
 		"service": service, "answers": apptest.Fields{"why": "New"},
 	})
 	p.WaitForStatus(t, request.ID, "awaiting_approval")
@@ -102,7 +102,7 @@ func TestRulesMacrosTemplatesAgreementsAndBlackoutsSurviveRenames(t *testing.T) 
 	for _, request := range []apptest.Fields{{"macro": "escalate"}, {"reply": "passed-on"}} {
 		id := p.CreateIncident(t, apptest.Fields{})
 		request["records"] = []string{id}
-		if done := apptest.Post[api.BulkEditResult](t, p, "/records/changes", request); p.Record(t, id).Ref("team").String() != team {
+		if done := apptest.Post[site.BulkEditResult](t, p, "/records/changes", request); p.Record(t, id).Ref("team").String() != team {
 			t.Fatalf("%v did not reach the renamed team: %+v", request, done)
 		}
 	}
@@ -111,15 +111,15 @@ func TestRulesMacrosTemplatesAgreementsAndBlackoutsSurviveRenames(t *testing.T) 
 		t.Fatal(err)
 	}
 	fields := apptest.Fields{"title": "No signal", "caller_name": "Eva", "channel": "phone", "service": template.Fields["service"].AsRef()}
-	id := apptest.Post[api.RecordView](t, p, "/records/incident", apptest.Fields{"template": "ap", "fields": fields}).ID
+	id := apptest.Post[site.RecordView](t, p, "/records/incident", apptest.Fields{"template": "ap", "fields": fields}).ID
 	waittest.Equal(t, "the ticket's team", team, func() string { return p.Record(t, id).Ref("team").String() })
 	p.AwaitLists(t.Context())
 	if tasks := p.Desk().Records().Find("task", nil); len(tasks) != 1 || tasks[0].Ref("team").String() != team {
 		t.Errorf("the template's task is not with the renamed team")
 	}
 	for ticket, want := range map[string]bool{id: true, p.CreateIncident(t, apptest.Fields{"team": otherTeam}): false} {
-		clocks := apptest.Get[ticketapi.TicketView](t, p, "/tickets/"+ticket).Clocks
-		at := slices.IndexFunc(clocks, func(c ticketapi.SLAClock) bool { return c.Name == "agreement Network" })
+		clocks := apptest.Get[ticketservice.TicketView](t, p, "/tickets/"+ticket).Clocks
+		at := slices.IndexFunc(clocks, func(c ticketservice.SLAClock) bool { return c.Name == "agreement Network" })
 		if want != (at >= 0) || want && clocks[at].Label.String() != "Connectivity" {
 			t.Errorf("want an agreement: %t; the clocks are %+v", want, clocks)
 		}

@@ -1,4 +1,5 @@
 // Package service applies the service catalogue and customer agreements to other records.
+// It also computes the area's views and documents.
 package service
 
 import (

@@ -1,34 +1,18 @@
 // Package httpapi serves changes, with risk, schedule conflicts, CAB meetings and releases.
 package httpapi
 
-import (
-	"holdfast/app/api"
-	"holdfast/backend/itsm/change"
-	"holdfast/backend/itsm/change/meeting"
-	ticketapi "holdfast/backend/itsm/ticket/httpapi"
-)
+import "holdfast/backend/web"
 
 // Module returns what the change area adds to the API.
-func Module() api.Module {
-	return api.Module{
-		Routes:  register,
-		Classes: routeClasses,
-		Kinds: map[string]api.Presenter{
-			change.Change: {
-				PDFSection:      ticketapi.PrintTimeSpent,
-				TemplateField:   change.FieldProcedure,
-				ApprovalSummary: changeSummary,
-			},
-			meeting.Meeting: {HostsVotes: true},
-		},
-	}
+func Module() web.Module {
+	return web.Module{Routes: register, Classes: routeClasses}
 }
 
 // routes carries the handlers of this package.
-type routes struct{ *api.Server }
+type routes struct{ *web.Server }
 
 // register adds all of the area's routes.
-func register(router *api.Router, server *api.Server) {
+func register(router *web.Router, server *web.Server) {
 	s := routes{server}
 	s.registerOutcomes(router)
 	s.registerChangeCalendar(router)
@@ -39,8 +23,8 @@ func register(router *api.Router, server *api.Server) {
 }
 
 // routeClasses says who may call each of these routes.
-var routeClasses = api.RouteClasses{
-	api.ForBrowser: {
+var routeClasses = web.RouteClasses{
+	web.ForBrowser: {
 		"add-minute", "answer-risk", "attend", "change-calendar", "change-schedule", "change-success", "draft-notice",
 		"draft-release-notes", "get-aftermath", "get-agenda", "get-risk", "list-clashes", "list-clashing-changes", "list-due-reviews",
 		"list-recent-changes", "read-period-times", "send-notice",

@@ -1,31 +1,23 @@
 package httpapi
 
 import (
-	"cmp"
 	"context"
-	"iter"
-	"slices"
-	"strings"
 	"time"
 
-	"holdfast/app/api"
-	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/engine/query"
-	"holdfast/backend/engine/record"
-	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/change"
 	"holdfast/backend/itsm/change/changeconfig"
 	changeservice "holdfast/backend/itsm/change/service"
 	"holdfast/backend/service/sla"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // Schedule is the change schedule for a period.
 type Schedule struct {
-	Rows     []ScheduleRow     `json:"rows" doc:"sorted by name; a change with several values appears in several rows"`
-	Periods  []SchedulePeriod  `json:"periods" doc:"maintenance windows and change freezes"`
-	Holidays []ScheduleHoliday `json:"holidays" doc:"the holidays of the calendar named office"`
+	Rows     []changeservice.ScheduleRow `json:"rows" doc:"sorted by name; a change with several values appears in several rows"`
+	Periods  []SchedulePeriod            `json:"periods" doc:"maintenance windows and change freezes"`
+	Holidays []ScheduleHoliday           `json:"holidays" doc:"the holidays of the calendar named office"`
 }
 
 // ScheduleHoliday is a day on which the office is closed.
@@ -34,40 +26,18 @@ type ScheduleHoliday struct {
 	Name string `json:"name"`
 }
 
-// ScheduleRow holds the changes of one asset, service, team or person.
-type ScheduleRow struct {
-	About   *api.Ref          `json:"about" doc:"null for changes without a value"`
-	Changes []ScheduledChange `json:"changes" doc:"earliest start first"`
-	Periods []int             `json:"periods" doc:"the indexes of the periods that apply to any of these changes"`
-}
-
-// ScheduledChange is a change with its time.
-type ScheduledChange struct {
-	api.RecordSummary
-	Start   time.Time `json:"start"`
-	End     time.Time `json:"end"`
-	Outage  bool      `json:"outage" doc:"the change causes an outage"`
-	Clashes int       `json:"clashes" doc:"the number of schedule conflicts"`
-}
-
 // SchedulePeriod is a maintenance window or a blackout.
 type SchedulePeriod struct {
-	Label    string         `json:"label"`
-	Blackout bool           `json:"blackout"`
-	Spans    []api.TimeSpan `json:"spans"`
-}
-
-type scheduleInput struct {
-	From time.Time `query:"from" required:"true"`
-	To   time.Time `query:"to" required:"true" doc:"at most 100 days later"`
-	By   string    `query:"by" enum:"assets,services,team,implementer" default:"services"`
+	Label    string          `json:"label"`
+	Blackout bool            `json:"blackout"`
+	Spans    []site.TimeSpan `json:"spans"`
 }
 
 const maxScheduleLength = 100 * 24 * time.Hour
 
 // getSchedule returns the changes of a period grouped into rows, with its maintenance windows, blackouts and holidays. The period is
 // limited to maxScheduleLength.
-func (s routes) getSchedule(ctx context.Context, in *scheduleInput) (*api.Body[Schedule], error) {
+func (s routes) getSchedule(ctx context.Context, in *changeservice.ScheduleInput) (*web.Body[Schedule], error) {
 	const op = "api.schedule"
 	v, err := s.Services(ctx, op)
 	if err != nil {
@@ -80,7 +50,8 @@ func (s routes) getSchedule(ctx context.Context, in *scheduleInput) (*api.Body[S
 	}
 	rules := changeconfig.Rules(v.Config.Published().Configuration())
 	schedule := Schedule{
-		Rows: scheduleRows(v, in, changeservice.ScheduleContextOf(v.Desk, v.Tables, rules, in.From)), Periods: []SchedulePeriod{},
+		Rows:     changeservice.ScheduleRows(v, in, changeservice.ScheduleContextOf(v.Desk, v.Tables, rules, in.From)),
+		Periods:  []SchedulePeriod{},
 		Holidays: []ScheduleHoliday{},
 	}
 	zone := v.Zone()
@@ -91,85 +62,11 @@ func (s routes) getSchedule(ctx context.Context, in *scheduleInput) (*api.Body[S
 		}
 	}
 	for _, period := range rules.Periods {
-		shown := SchedulePeriod{Label: period.Label, Blackout: period.Blackout, Spans: []api.TimeSpan{}}
+		shown := SchedulePeriod{Label: period.Label, Blackout: period.Blackout, Spans: []site.TimeSpan{}}
 		for _, span := range period.Times.SpansBetween(in.From, in.To) {
-			shown.Spans = append(shown.Spans, api.TimeSpan{From: span.From, To: span.To})
+			shown.Spans = append(shown.Spans, site.TimeSpan{From: span.From, To: span.To})
 		}
 		schedule.Periods = append(schedule.Periods, shown)
 	}
-	return api.Respond(schedule, nil)
-}
-
-// changesBetween yields the changes whose planned time overlaps [from, to), including cancelled ones.
-func changesBetween(v *api.Services, from, to time.Time) iter.Seq2[*query.Row, *change.Planned] {
-	return func(yield func(*query.Row, *change.Planned) bool) {
-		table := v.Tables.For(change.Change)
-		for _, id := range table.Matching(nil) {
-			row, listed := table.Row(id)
-			if !listed {
-				continue
-			}
-			start, end := clock.TimeOrZero(table.Date(&row, trait.FieldStart)), clock.TimeOrZero(table.Date(&row, trait.FieldEnd))
-			if start.IsZero() || !start.Before(to) || !end.After(from) || end.Before(start) {
-				continue
-			}
-			if !yield(&row, new(changeservice.PlannedRow(table, &row))) {
-				return
-			}
-		}
-	}
-}
-
-// scheduleRows groups the period's changes, except cancelled ones, by the field in.By. Each row has its changes with their conflict
-// counts, and the windows and blackouts that apply to them.
-func scheduleRows(v *api.Services, in *scheduleInput, schedule *change.Schedule) []ScheduleRow {
-	conflictCounts := map[record.ID]int{}
-	for planned, conflicts := range schedule.AllConflicts(func(planned *change.Planned) bool { return planned.Start.Before(in.To) }) {
-		conflictCounts[planned.ID] = len(conflicts)
-	}
-	table := v.Tables.For(change.Change)
-	byKey := map[string]*ScheduleRow{}
-	for row, planned := range changesBetween(v, in.From, in.To) {
-		scheduled := ScheduledChange{
-			RecordSummary: v.RecordSummary(row.ID), Start: planned.Start, End: planned.End,
-			Outage:  slices.Contains(table.Values(row, change.FieldOutage), query.Yes),
-			Clashes: conflictCounts[row.ID],
-		}
-		if scheduled.Status == change.Cancelled {
-			continue
-		}
-		keys := table.Values(row, in.By)
-		if len(keys) == 0 {
-			keys = []string{""}
-		}
-		for _, key := range keys {
-			if byKey[key] == nil {
-				id, _ := api.ParseID(key) // the zero id for changes without a value
-				byKey[key] = &ScheduleRow{About: v.Ref(id), Periods: []int{}}
-			}
-			line := byKey[key]
-			line.Changes = append(line.Changes, scheduled)
-			for index, window := range schedule.Windows {
-				if !slices.Contains(line.Periods, index) &&
-					(window.AssetFilter == nil || slices.ContainsFunc(planned.Assets, window.AssetFilter)) {
-					line.Periods = append(line.Periods, index)
-				}
-			}
-		}
-	}
-	rows := make([]ScheduleRow, 0, len(byKey))
-	for _, row := range byKey {
-		slices.SortFunc(row.Changes, func(a, b ScheduledChange) int { return cmp.Or(a.Start.Compare(b.Start), cmp.Compare(a.ID, b.ID)) })
-		rows = append(rows, *row)
-	}
-	slices.SortFunc(rows, func(a, b ScheduleRow) int {
-		switch { // the row of changes without a value comes last
-		case a.About == nil:
-			return 1
-		case b.About == nil:
-			return -1
-		}
-		return cmp.Or(cmp.Compare(strings.ToLower(a.About.Title), strings.ToLower(b.About.Title)), cmp.Compare(a.About.ID, b.About.ID))
-	})
-	return rows
+	return web.Respond(schedule, nil)
 }

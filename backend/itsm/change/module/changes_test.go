@@ -17,8 +17,11 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
+	"holdfast/backend/itsm/change"
 	changeapi "holdfast/backend/itsm/change/httpapi"
 	"holdfast/backend/itsm/change/release"
+	changeservice "holdfast/backend/itsm/change/service"
+	"holdfast/backend/site"
 )
 
 // createChange creates a change of a service that starts in 30 hours and has every field that its approval requires. more overrides
@@ -66,10 +69,10 @@ func TestCABChairVotesOnlyForAttendingMembers(t *testing.T) {
 	if !fault.Is(forCem(highRisk), fault.Forbidden) {
 		t.Fatal("the chair answers for a member who is not there")
 	}
-	apptest.Post[api.RecordView](t, cem, "/meetings/"+meeting+"/attendance", map[string]any{"present": true})
+	apptest.Post[site.RecordView](t, cem, "/meetings/"+meeting+"/attendance", map[string]any{"present": true})
 	cem.WaitCommitted(t)
-	apptest.Post[api.RecordView](t, ana, "/records/"+highRisk+"/vote", map[string]any{"approve": true, "meeting": meeting})
-	apptest.Post[api.RecordView](t, ana, "/meetings/"+meeting+"/minutes", map[string]any{"change": highRisk, "text": "Agreed: at night"})
+	apptest.Post[site.RecordView](t, ana, "/records/"+highRisk+"/vote", map[string]any{"approve": true, "meeting": meeting})
+	apptest.Post[site.RecordView](t, ana, "/meetings/"+meeting+"/minutes", map[string]any{"change": highRisk, "text": "Agreed: at night"})
 	ana.Transition(t, meeting, "held")
 	ana.WaitForStatus(t, highRisk, "scheduled")
 	ben.WaitForStatus(t, highRisk, "scheduled")
@@ -92,7 +95,7 @@ func TestOverdueApprovalIsEscalated(t *testing.T) {
 	ben.Transition(t, id, "assess", "authorize")
 	ben.WaitCommitted(t)
 	ana.WaitForStatus(t, id, "authorize")
-	if early := apptest.Get[api.PendingApprovals](t, ana, "/approvals").Records; len(early) > 0 {
+	if early := apptest.Get[site.PendingApprovals](t, ana, "/approvals").Records; len(early) > 0 {
 		t.Fatalf("she is asked while Cem has time: %+v", early)
 	}
 	ana.Clock.Advance(49 * time.Hour)
@@ -150,10 +153,10 @@ func TestIncidentCausedByChangeRaisesRiskOfTheNext(t *testing.T) {
 		if notice.Sent || !strings.Contains(notice.Text, step[1]) || !slices.Equal(notice.Addresses, []string{"mia@example.org"}) {
 			t.Errorf("the notice in %s is %+v", step[0], notice)
 		}
-		apptest.Post[api.RecordView](t, p, "/changes/"+id+"/notice", map[string]any{"text": notice.Text})
+		apptest.Post[site.RecordView](t, p, "/changes/"+id+"/notice", map[string]any{"text": notice.Text})
 	}
 	soon, late := incident(71), incident(2)
-	if tasks, _ := p.Desk().Checklists().Tasks(uuid.MustParse(id)); len(tasks) != 1 {
+	if tasks, _ := p.Desk().Tasks(uuid.MustParse(id)); len(tasks) != 1 {
 		t.Errorf("its procedure brought %d tasks", len(tasks))
 	}
 	if found := apptest.Get[changeapi.ChangeOutcome](t, p, "/changes/"+id+"/aftermath").Suspects; len(found) != 1 || found[0].ID != soon {
@@ -168,12 +171,22 @@ func TestIncidentCausedByChangeRaisesRiskOfTheNext(t *testing.T) {
 		p.Transition(t, disk(), "scheduled", "implement", "review")
 	}
 	link(soon, "caused_by", id)
-	if got := apptest.Get[changeapi.TrackRecordView](t, p, "/changes/success"); got != (changeapi.TrackRecordView{Done: 3, Successful: 2}) {
+	if got := apptest.Get[changeservice.TrackRecordView](
+		t, p, "/changes/success",
+	); got != (changeservice.TrackRecordView{Done: 3, Successful: 2}) {
 		t.Errorf("the success rate is %+v", got)
 	}
-	risk := apptest.Post[changeapi.RiskView](t, p, "/changes/"+disk()+"/risk", map[string]any{"answers": map[string]int{"history": 0}})
+	risk := apptest.Post[changeservice.RiskView](t, p, "/changes/"+disk()+"/risk", map[string]any{"answers": map[string]int{"history": 0}})
 	if history := risk.Questions[4]; *history.Answer != 2 || history.Past.By != "procedure" {
 		t.Errorf("two of three count as %d: %+v", *history.Answer, history.Past)
+	}
+	p.Edit(t, id, apptest.Fields{"op": "text", "field": change.FieldResult, "value": "The wrong disk was replaced."})
+	tasks, _ := p.Desk().Tasks(uuid.MustParse(id))
+	p.Transition(t, tasks[0].ID.String(), "done")
+	p.Transition(t, id, "closed")
+	p.Settle(t)
+	if got := apptest.Get[struct{ Text string }](t, p, "/reports/change_success").Text; !strings.HasPrefix(got, "0") {
+		t.Errorf("the only closed change caused an incident, and the report says %s", got)
 	}
 }
 
@@ -250,7 +263,7 @@ func TestStaleVoteIsParkedUntilItIsCastAgain(t *testing.T) {
 	id := createChange(t, ana, "normal", ana.Create(t, "service", map[string]any{"title": "Files"}), nil)
 	ana.Transition(t, id, "assess", "authorize")
 	waittest.Equal(t, "the number of Ben's pending approvals", 1, func() int {
-		return len(apptest.Get[api.PendingApprovals](t, ben, "/approvals").Records)
+		return len(apptest.Get[site.PendingApprovals](t, ben, "/approvals").Records)
 	})
 	ben.GoOffline(t)
 	ben.ApprovePending(t)
@@ -258,7 +271,7 @@ func TestStaleVoteIsParkedUntilItIsCastAgain(t *testing.T) {
 	ana.WaitCommitted(t)
 	ben.GoOnline(t)
 	ben.WaitCommitted(t)
-	parked := func() []api.ParkedEdit { return apptest.Get[api.RecordDetail](t, ben, "/records/"+id).Parked }
+	parked := func() []site.ParkedEdit { return apptest.Get[api.RecordDetail](t, ben, "/records/"+id).Parked }
 	if got := parked(); len(got) != 1 || len(got[0].Changed) != 1 || got[0].Changed[0].Now != "Other firmware" {
 		t.Fatalf("parked is %+v", got)
 	}

@@ -5,10 +5,10 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/site"
 )
 
 // setImplementer returns the body of a request that changes the implementer.
@@ -19,7 +19,7 @@ func setImplementer(person any) apptest.Fields {
 // approve casts a person's approving vote and waits for the commit.
 func approve(t *testing.T, p *apptest.App, id string) {
 	t.Helper()
-	apptest.Post[api.RecordView](t, p, "/records/"+id+"/vote", apptest.Fields{"approve": true})
+	apptest.Post[site.RecordView](t, p, "/records/"+id+"/vote", apptest.Fields{"approve": true})
 	p.WaitCommitted(t)
 }
 
@@ -96,14 +96,14 @@ func TestSeparationOfDutiesHoldsOffline(t *testing.T) {
 	cem.CatchUpWith(t, ana)
 	ben.GoOffline(t)
 	cem.GoOffline(t)
-	apptest.Post[api.RecordView](t, ben, "/records/"+own+"/vote", apptest.Fields{"approve": true})
+	apptest.Post[site.RecordView](t, ben, "/records/"+own+"/vote", apptest.Fields{"approve": true})
 	if status := ben.Record(t, own).Text("status"); status != "authorize" {
 		t.Errorf("the implementer's vote alone leads to %s", status)
 	}
 
 	// Cem approves while Ben makes him the implementer. The approval is committed first, so the leader parks the reassignment.
-	apptest.Post[api.RecordView](t, ben, "/records/"+other+"/changes", setImplementer(cem.Actor().Person))
-	apptest.Post[api.RecordView](t, cem, "/records/"+other+"/vote", apptest.Fields{"approve": true})
+	apptest.Post[site.RecordView](t, ben, "/records/"+other+"/changes", setImplementer(cem.Actor().Person))
+	apptest.Post[site.RecordView](t, cem, "/records/"+other+"/vote", apptest.Fields{"approve": true})
 	cem.GoOnline(t)
 	cem.RequireStatus(t, other, "scheduled")
 	ben.GoOnline(t)

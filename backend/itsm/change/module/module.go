@@ -4,12 +4,12 @@ package module
 import (
 	"embed"
 
-	"holdfast/app/configsync"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/itsm/area"
 	"holdfast/backend/itsm/change/changeconfig"
 	changeapi "holdfast/backend/itsm/change/httpapi"
 	changeservice "holdfast/backend/itsm/change/service"
+	"holdfast/backend/site/configsync"
 )
 
 //go:embed sample
@@ -20,9 +20,10 @@ func Module() area.Module {
 	return area.Module{
 		Desk:           changeservice.Module(),
 		API:            changeapi.Module(),
+		Extension:      changeservice.Extension(),
 		Config:         []config.Section{changeconfig.Section()},
 		ExtendRulebook: changeservice.ExtendRulebook,
-		Occurrences:    map[string]configsync.Occurrences{"changes/periods": changeapi.UpcomingPeriods},
+		Occurrences:    map[string]configsync.Occurrences{"changes/periods": changeservice.UpcomingPeriods},
 		Sample:         sample,
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
+	"holdfast/backend/site"
 )
 
 func TestAChangeOutlivesItsApprover(t *testing.T) {
@@ -25,7 +26,7 @@ func TestAChangeOutlivesItsApprover(t *testing.T) {
 	waitsFor(owner, deputy)
 	p.Set(t, owner, "active", false)
 	waitsFor(deputy)
-	apptest.Post[api.RecordView](t, p, "/records/"+id+"/reassign-approval", apptest.Fields{"from": deputy, "to": colleague})
+	apptest.Post[site.RecordView](t, p, "/records/"+id+"/reassign-approval", apptest.Fields{"from": deputy, "to": colleague})
 	waitsFor(colleague)
 }
 
@@ -36,22 +37,22 @@ func TestAnApprovalWithoutAnApproverWarnsAndIsRoutedToANewOwner(t *testing.T) {
 	p.PublishFile(t, "approvals/change.yaml", "groups:\n  - {label: Owner, owner: true}\n")
 	service := p.Create(t, "service", apptest.Fields{"title": "Mail"})
 	id := createChange(t, p, "normal", service, nil)
-	shows := func(holds func(*api.ApprovalView) bool) {
+	shows := func(holds func(*site.ApprovalView) bool) {
 		t.Helper()
 		waittest.For(t, "the expected approval", func() (any, bool) {
 			approval := apptest.Get[api.RecordDetail](t, p, "/records/"+id).Approval
 			return approval, approval != nil && holds(approval)
 		})
 	}
-	warning := func(a *api.ApprovalView) bool { return a.NoApprover && a.Assignable }
+	warning := func(a *site.ApprovalView) bool { return a.NoApprover && a.Assignable }
 	p.Transition(t, id, "assess", "authorize")
 	shows(warning)
-	apptest.Post[api.RecordView](t, p, "/records/"+id+"/reassign-approval", apptest.Fields{"to": colleague})
-	shows(func(a *api.ApprovalView) bool {
+	apptest.Post[site.RecordView](t, p, "/records/"+id+"/reassign-approval", apptest.Fields{"to": colleague})
+	shows(func(a *site.ApprovalView) bool {
 		return !a.NoApprover && slices.Equal(a.Reassignable, []string{colleague})
 	})
 	p.Set(t, colleague, "active", false)
 	shows(warning)
 	p.Set(t, service, "owner", owner)
-	shows(func(a *api.ApprovalView) bool { return !a.NoApprover && slices.Equal(a.Reassignable, []string{owner}) })
+	shows(func(a *site.ApprovalView) bool { return !a.NoApprover && slices.Equal(a.Reassignable, []string{owner}) })
 }

@@ -49,7 +49,7 @@ func TestAReleaseIsNotDeployedWhileAMandatoryTaskIsOpen(t *testing.T) {
 		strings.Contains(err.Error(), "Tell everybody") {
 		t.Fatalf("with an open check: %v", err)
 	}
-	tasks, err := h.Checklists().Tasks(state.ID)
+	tasks, err := h.Tasks(state.ID)
 	if err != nil {
 		t.Fatal(err)
 	}

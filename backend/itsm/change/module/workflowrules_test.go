@@ -55,7 +55,7 @@ func newPlannedChange(h *desktest.Harness, kind string) record.ID {
 
 func offeredStates(h *desktest.Harness, id record.ID) string {
 	h.T.Helper()
-	steps, err := h.Transitions().OfferedTransitions(h.States[id], "status", desktest.Ben)
+	steps, err := h.OfferedTransitions(h.States[id], "status", desktest.Ben)
 	if err != nil {
 		h.T.Fatal(err)
 	}

@@ -104,7 +104,7 @@ func unschedule(d *desk.Desk, state *record.State, now time.Time) (draft record.
 		Op: record.OpTransition, Record: state.ID, Field: trait.FieldStatus, From: change.Scheduled, Value: record.Text(machine.Initial()),
 	}
 	state.FillSeen(&step)
-	if d.Transitions().TransitionProblem(state, []record.Mutation{step}, false) != nil {
+	if d.TransitionProblem(state, []record.Mutation{step}, false) != nil {
 		return record.Draft{}, false // a custom workflow requires something that only a person can enter
 	}
 	text := i18n.T(

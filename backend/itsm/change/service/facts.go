@@ -2,7 +2,6 @@ package service
 
 import (
 	"cmp"
-	"slices"
 
 	"github.com/google/uuid"
 
@@ -13,7 +12,7 @@ import (
 	"holdfast/backend/service/metrics"
 )
 
-// changeFact records in f a closed change's type and first service, when it was closed and whether it succeeded, with or without issues.
+// changeFact records in f a closed change's type and first service, and when it was closed. TrackRecord says whether it succeeded.
 // It records nothing for a change that is archived or has no closure code.
 func changeFact(c *desk.FactContext, f *metrics.Fact) error {
 	state := c.State
@@ -22,8 +21,7 @@ func changeFact(c *desk.FactContext, f *metrics.Fact) error {
 	}
 	f.Keys[metrics.Category] = state.Text(change.FieldType)
 	f.Keys[metrics.Service] = cmp.Or(uuid.UUIDs(state.Refs(change.FieldServices)).Strings()...)
-	succeeded := slices.Contains([]string{change.Successful, change.WithIssues}, state.Text(change.FieldClosureCode))
 	closed := cmp.Or(state.Time(trait.FieldClosedAt), state.Origin(trait.FieldStatus).When().Time())
-	f.AddValue(metrics.ChangeClosed, closed, metrics.BoolValue(succeeded))
+	f.AddValue(metrics.ChangeClosed, closed, 0)
 	return nil
 }

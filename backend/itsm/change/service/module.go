@@ -1,4 +1,5 @@
 // Package service holds the rules of change and release management that need other records: schedule conflicts and blackouts.
+// It also computes the area's views and documents.
 package service
 
 import (
@@ -6,6 +7,7 @@ import (
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/change"
 	"holdfast/backend/itsm/change/meeting"
 	"holdfast/backend/itsm/change/release"
@@ -21,6 +23,7 @@ func Module() desk.Module {
 			change.Change: {
 				Required:  change.MissingFields,
 				Objection: changeObjection,
+				Together:  []string{trait.FieldStart, trait.FieldEnd},
 				Timer:     &desk.Timer{States: []string{change.Scheduled}, Due: unscheduleWhenDue},
 				Approval: desk.ApprovalRules{
 					Default: change.DefaultApproval, OwnerRequests: true, IsUrgent: change.IsEmergency, HoldField: change.FieldOnHold,
@@ -29,6 +32,7 @@ func Module() desk.Module {
 			},
 			release.Release: {
 				Objection: releaseObjection, Approval: desk.ApprovalRules{Default: release.DefaultApproval, OwnerRequests: true},
+				Starts: map[string]string{release.Plan: release.Build}, Together: []string{trait.FieldStart, trait.FieldEnd},
 			},
 		},
 		Fields: desk.FieldRules{

@@ -4,18 +4,18 @@ import (
 	"context"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/continuity/major"
 	"holdfast/backend/itsm/continuity/outage"
 	continuityservice "holdfast/backend/itsm/continuity/service"
 	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/site"
 )
 
 // listDelays counts the continuity work that waits for a leader: major incident updates not yet sent to requesters, outage records with
 // uncommitted edits and, if a mailbox can send, the emails to status subscribers that those cause.
-func listDelays(_ context.Context, r *api.ReadContext, _ time.Time) ([]api.Delay, error) {
+func listDelays(_ context.Context, r *site.ReadContext, _ time.Time) ([]site.Delay, error) {
 	var updates, entries, mails int
 	for _, state := range r.TentativeRecords() {
 		switch state.Kind {
@@ -30,7 +30,7 @@ func listDelays(_ context.Context, r *api.ReadContext, _ time.Time) ([]api.Delay
 			mails += countStatusMails(r, state)
 		}
 	}
-	all := []api.Delay{
+	all := []site.Delay{
 		{
 			Key: "major_updates", Label: i18n.T("continuity.delayUpdates", "Major incident updates that are not sent to requesters yet"),
 			Count: &updates,
@@ -42,15 +42,15 @@ func listDelays(_ context.Context, r *api.ReadContext, _ time.Time) ([]api.Delay
 	}
 	if integrationservice.HasOutgoingMailbox(r.Cache) {
 		label := i18n.T("continuity.delayStatusMail", "Emails to status subscribers that are not sent yet")
-		all = append(all, api.Delay{Key: "status_mail", Label: label, Count: &mails})
+		all = append(all, site.Delay{Key: "status_mail", Label: label, Count: &mails})
 	}
 	return all, r.Cache.Err()
 }
 
 // countStatusMails counts the emails that the tentative updates of an outage cause, except those that a fallback account has sent.
-func countStatusMails(r *api.ReadContext, state *record.State) (count int) {
-	subscribers := continuityservice.Subscribers(r.Cache, AffectedServices(r, state))
-	for _, update := range continuityservice.OutageUpdates(r.Cache, state, false) {
+func countStatusMails(r *site.ReadContext, state *record.State) (count int) {
+	subscribers := continuityservice.Subscribers(r.Cache, continuityservice.AffectedServices(r, state))
+	for _, update := range continuityservice.UpdatesToSend(r.Cache, state, false) {
 		if !r.Desk.IsTentative(state.ID, update.Edit) {
 			continue
 		}
@@ -65,8 +65,8 @@ func countStatusMails(r *api.ReadContext, state *record.State) (count int) {
 
 // unsentRecipients converts to API form the recipients to whom a major incident update has not been sent yet: requesters, the status page
 // and notification channels.
-func unsentRecipients(r *api.ReadContext, unsent integrationservice.UnsentUpdate) *UnsentUpdate {
-	view := &UnsentUpdate{Requesters: unsent.Requesters, StatusPage: unsent.StatusPage, Channels: []api.Ref{}}
+func unsentRecipients(r *site.ReadContext, unsent integrationservice.UnsentUpdate) *UnsentUpdate {
+	view := &UnsentUpdate{Requesters: unsent.Requesters, StatusPage: unsent.StatusPage, Channels: []site.Ref{}}
 	for _, id := range unsent.Channels {
 		view.Channels = append(view.Channels, *r.Ref(id))
 	}

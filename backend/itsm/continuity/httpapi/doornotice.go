@@ -7,54 +7,36 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/format/markdown"
 	"holdfast/backend/format/pdf"
+	continuityservice "holdfast/backend/itsm/continuity/service"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
-
-// noticeContact labels the blank on a door notice for the number to call.
-var noticeContact = i18n.T("pack.noticeContact", "For urgent matters, call:")
-
-// withBlank returns a label above a line to fill in by hand.
-func withBlank(label string) string { return label + "\n" + strings.Repeat("_", 44) }
 
 // downloadStatusPDF returns the current and planned outages as a door notice in large type. A current outage has a blank for the number
 // to call, because the usual one may be affected.
-func downloadStatusPDF(_ context.Context, r *api.ReadContext, _ *api.LocaleParams, localizer api.Localizer) (*huma.StreamResponse, error) {
+func downloadStatusPDF(
+	_ context.Context, r *site.ReadContext, _ *site.LocaleParams, localizer site.Localizer,
+) (*huma.StreamResponse, error) {
 	letter, err := r.Letterhead(localizer.Text(i18n.T("continuity.itStatus", "IT status")), "", localizer)
 	if err != nil {
 		return nil, err
 	}
 	letter.Large = true
-	notice, board := pdf.New(letter), buildStatusBoard(r, 1)
+	notice, board := pdf.New(letter), continuityservice.BuildStatusBoard(r, 1)
 	notice.Title("", letter.Title+" · "+localizer.DateTimeWithZone(board.At))
 	if len(board.Current) == 0 {
 		notice.Poster(localizer.Text(i18n.T("continuity.noOutages", "No known outages.")))
 	}
 	for i, view := range slices.Concat(board.Current, board.Coming) {
 		message := markdown.Unescape(markdown.StripMarkers(view.Message))
-		texts := append(view.sentences(board.At, localizer), strings.Split(message, "\n")...)
+		texts := append(view.Sentences(board.At, localizer), strings.Split(message, "\n")...)
 		if i < len(board.Current) {
-			texts = append(texts, withBlank(localizer.Text(noticeContact)))
+			texts = append(texts, continuityservice.WithBlank(localizer.Text(continuityservice.NoticeContact)))
 		}
 		notice.Poster(view.Outage.Title, texts...)
 	}
-	return api.DownloadPDF(letter.Title, notice)
-}
-
-// addDoorNotice adds a chapter to the emergency pack: an "IT outage" poster with blanks, to be filled in by hand when nothing can be
-// printed.
-func (p *packBuilder) addDoorNotice() {
-	var fields []string
-	for _, label := range []i18n.Text{
-		i18n.T("pack.noticeAffected", "Affected services:"), i18n.T("pack.noticeSince", "Since:"),
-		i18n.T("pack.noticeExpected", "Expected until:"), i18n.T("pack.noticeWorkaround", "In the meantime, please:"),
-		noticeContact, i18n.T("pack.noticeNextUpdate", "Next update:"),
-	} {
-		fields = append(fields, withBlank(p.localizer.Text(label)))
-	}
-	p.chapters = append(p.chapters, chapter{label: p.localizer.Text(i18n.T("pack.doorNotice", "Door notice")), write: func(d api.Document) {
-		d.Poster(p.localizer.Text(i18n.T("pack.noticeHeadline", "IT outage")), fields...)
-	}})
+	return web.DownloadPDF(letter.Title, notice)
 }

@@ -4,47 +4,18 @@ import (
 	"cmp"
 	"context"
 	"net/http"
-	"slices"
 	"time"
 
-	"holdfast/app/api"
-	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/link"
-	"holdfast/backend/engine/record"
-	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/continuity/major"
 	"holdfast/backend/itsm/continuity/plan"
 	continuityservice "holdfast/backend/itsm/continuity/service"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
-// EventView is the progress or the outcome of a continuity event.
-type EventView struct {
-	RecoverySchedule
-	Records  []api.RecordSummary `json:"records" doc:"several if people started the event separately while offline"`
-	Real     bool                `json:"real" doc:"it is not an exercise"`
-	Start    time.Time           `json:"start" doc:"the start of the outage"`
-	Ended    time.Time           `json:"ended,omitzero"`
-	Open     int                 `json:"open" doc:"the number of steps that are neither done nor skipped"`
-	DataLost *int                `json:"dataLost,omitempty" doc:"minutes from the last restorable copy to the start"`
-	Free     []api.Ref           `json:"free" doc:"role holders who have no step to work on"`
-	Timeline []TimelineLine      `json:"timeline" nullable:"true" doc:"oldest first"`
-}
-
-// TimelineLine is one entry in an event's timeline.
-type TimelineLine struct {
-	ID        string    `json:"id"`
-	At        time.Time `json:"at"`
-	By        *api.Ref  `json:"by,omitempty"`
-	EnteredBy *api.Ref  `json:"enteredBy,omitempty" doc:"who entered it, if that was somebody else"`
-	What      string    `json:"what" enum:"started,begun,done,skipped,reopened,noted,attached,ended"`
-	Step      int       `json:"step" doc:"the step's number; 0 for the whole event"`
-	Answer    string    `json:"answer"`
-	Text      string    `json:"text"`
-	Record    string    `json:"record,omitempty" doc:"the record to which the file is attached"`
-}
-
 type startEventInput struct {
-	api.ByID
+	web.ByID
 	Body struct {
 		Occasion string `json:"occasion" enum:"exercise,real"`
 		Major    string `json:"major,omitempty" format:"uuid" doc:"the related major incident; the event then starts when its ticket was created"`
@@ -63,43 +34,43 @@ type StepUpdateRequest struct {
 }
 
 type stepUpdateInput struct {
-	api.ByID
+	web.ByID
 	Body StepUpdateRequest
 }
 
 // registerEvents adds the routes that activate a plan, return the event's steps and timeline, update a step, and print the report.
-func (s routes) registerEvents(router *api.Router) {
-	api.Handle(
+func (s routes) registerEvents(router *web.Router) {
+	web.Handle(
 		router, http.MethodPost, "/plans/{id}/start", "start-event", "Activate a plan, or get the event that is already in progress",
-		api.WithReadContext(s.Server, startEvent),
+		web.WithReadContext(s.Server, startEvent),
 	)
-	api.Handle(
+	web.Handle(
 		router, http.MethodGet, "/continuity/events/{id}", "get-event", "Get an event's steps, forecast and timeline",
-		api.WithReadContext(s.Server, getEvent),
+		web.WithReadContext(s.Server, getEvent),
 	)
-	api.Handle(
+	web.Handle(
 		router, http.MethodPost, "/continuity/events/{id}/ticks", "tick", "Start, complete or comment on a step",
-		api.WithReadContext(s.Server, updateStep),
+		web.WithReadContext(s.Server, updateStep),
 	)
-	api.HandleDownload(
-		router, "/continuity/events/{id}/report", "event-report", "Download the report of an exercise or emergency", api.MediaPDF,
-		api.WithDocument(s.Server, eventReport),
+	web.HandleDownload(
+		router, "/continuity/events/{id}/report", "event-report", "Download the report of an exercise or emergency", site.MediaPDF,
+		web.WithDocument(s.Server, eventReport),
 	)
 }
 
 // startEvent starts a recovery plan as an exercise or a real event, or returns the event that is already running. With a major
 // incident, the event starts when that ticket was created and is linked as caused by it.
-func startEvent(ctx context.Context, r *api.ReadContext, in *startEventInput) (api.RecordView, error) {
+func startEvent(ctx context.Context, r *site.ReadContext, in *startEventInput) (site.RecordView, error) {
 	recoveryPlan, err := r.Find(ctx, plan.KindPlan, in.ID)
 	if err != nil {
-		return api.RecordView{}, err
+		return site.RecordView{}, err
 	}
 	if in.Body.Major == "" {
 		return r.RecordResponse(continuityservice.StartEvent(ctx, r.Desk, r.Actor, recoveryPlan, in.Body.Occasion, r.AsOf))
 	}
 	cause, err := r.Find(ctx, major.Kind, in.Body.Major)
 	if err != nil {
-		return api.RecordView{}, err
+		return site.RecordView{}, err
 	}
 	reported := cmp.Or(r.Cache.Get(cause.Shown(major.FieldIncident).AsRef()), cause).Created.When().Time()
 	event, err := continuityservice.StartEvent(ctx, r.Desk, r.Actor, recoveryPlan, in.Body.Occasion, reported)
@@ -109,100 +80,34 @@ func startEvent(ctx context.Context, r *api.ReadContext, in *startEventInput) (a
 	return r.RecordResponse(event, err)
 }
 
-// findEvent loads a continuity event, combining the records of all who started it separately.
-func findEvent(ctx context.Context, r *api.ReadContext, id string) (*plan.Event, error) {
-	state, err := r.Find(ctx, plan.KindEvent, id)
-	if err != nil {
-		return nil, err
-	}
-	return plan.EventOf(plan.RecordsOf(r.Cache, state)), nil
-}
-
 // getEvent returns a continuity event with its rendered instructions and its timeline.
-func getEvent(ctx context.Context, r *api.ReadContext, in *api.ByID) (EventView, error) {
-	event, err := findEvent(ctx, r, in.ID)
+func getEvent(ctx context.Context, r *site.ReadContext, in *web.ByID) (continuityservice.EventView, error) {
+	event, err := continuityservice.FindEvent(ctx, r, in.ID)
 	if err != nil {
-		return EventView{}, err
+		return continuityservice.EventView{}, err
 	}
-	view := eventView(r, event)
-	view.RecoverySchedule, view.Timeline = withRenderedInstructions(r, view.RecoverySchedule), eventTimeline(r, event)
+	view := continuityservice.BuildEventView(r, event)
+	view.RecoverySchedule, view.Timeline = continuityservice.WithRenderedInstructions(
+		r, view.RecoverySchedule,
+	), continuityservice.EventTimeline(r, event)
 	return view, nil
 }
 
 // updateStep adds a step's progress or a note to an event's timeline. It then resets r, so that the returned event includes the new
 // entry.
-func updateStep(ctx context.Context, r *api.ReadContext, in *stepUpdateInput) (EventView, error) {
-	event, err := findEvent(ctx, r, in.ID)
+func updateStep(ctx context.Context, r *site.ReadContext, in *stepUpdateInput) (continuityservice.EventView, error) {
+	event, err := continuityservice.FindEvent(ctx, r, in.ID)
 	if err != nil {
-		return EventView{}, err
+		return continuityservice.EventView{}, err
 	}
-	id, _ := api.ParseID(in.Body.ID) // the desk generates an id if there is none
-	by, _ := api.ParseID(in.Body.By)
+	id, _ := site.ParseID(in.Body.ID) // the desk generates an id if there is none
+	by, _ := site.ParseID(in.Body.By)
 	entry := plan.TimelineEntry{
 		ID: id, By: by, Step: in.Body.Step, Action: in.Body.What, Answer: in.Body.Answer, Text: in.Body.Text, At: in.Body.At,
 	}
 	if err := continuityservice.AddTimelineEntry(ctx, r.Desk, r.Actor, event, entry, r.AsOf); err != nil {
-		return EventView{}, err
+		return continuityservice.EventView{}, err
 	}
 	*r = *r.Services.NewReadContext()
 	return getEvent(ctx, r, &in.ByID)
-}
-
-// eventView returns a continuity event's progress: the actual or forecast times of its steps and services, its data loss and the idle role
-// holders. It leaves out the timeline and the rendered instructions.
-func eventView(r *api.ReadContext, event *plan.Event) EventView {
-	roles := plan.RolesOf(r.Cache, event.Steps)
-	forecast := event.Forecast(roles, cmp.Or(event.Ended, r.AsOf))
-	view := EventView{
-		RecoverySchedule: buildSchedule(r, forecast, event.RTO, event.Services), Records: r.RecordSummaries(event.Records),
-		Start: event.Start, Ended: event.Ended, Real: event.Records[0].Shown(plan.FieldOccasion).AsText() == plan.Real,
-		Free: r.Refs(forecast.IdlePeople(roles)),
-	}
-	slices.SortFunc(view.Free, func(a, b api.Ref) int { return cmp.Compare(a.Title, b.Title) })
-	for i := range forecast.Steps {
-		if forecast.Steps[i].IsOpen() {
-			view.Open++
-		}
-	}
-	if !event.LastBackup.IsZero() {
-		view.DataLost = new(max(plan.Minutes(event.Start.Sub(event.LastBackup)), 0))
-	}
-	return view
-}
-
-// eventTimeline returns an event's starts, attachments, notes, step updates and end in time order. Retracted notes are left out.
-func eventTimeline(r *api.ReadContext, event *plan.Event) (lines []TimelineLine) {
-	for _, state := range event.Records {
-		add := func(id record.ID, origin record.Origin, what, text string) {
-			lines = append(lines, TimelineLine{
-				ID: id.String(), At: origin.When().Time(), By: r.Ref(origin.Author), What: what, Text: text, Record: state.ID.String(),
-			})
-		}
-		add(state.ID, state.Created, "started", "")
-		for _, file := range attachment.Of(state) {
-			add(file.ID, file.Origin, "attached", file.Name)
-		}
-		notes := state.Fields[trait.FieldNotes].Items
-		retracted := trait.Retracted(notes)
-		for _, note := range notes {
-			if text := note.Value.AsNamed()[trait.ItemText].AsText(); text != "" && !retracted[note.ID] {
-				add(note.ID, note.Origin, plan.Noted, text)
-			}
-		}
-	}
-	if !event.Ended.IsZero() {
-		lines = append(lines, TimelineLine{ID: "ended", At: event.Ended, What: "ended"})
-	}
-	numbers := map[string]int{}
-	for i := range event.Steps {
-		numbers[event.Steps[i].Key] = i + 1
-	}
-	for _, entry := range event.Timeline {
-		lines = append(lines, TimelineLine{
-			ID: entry.ID.String(), At: entry.At, By: r.Ref(entry.By), EnteredBy: r.Ref(entry.EnteredBy),
-			What: cmp.Or(entry.Action, plan.Noted), Step: numbers[entry.Step], Answer: entry.Answer, Text: entry.Text,
-		})
-	}
-	slices.SortStableFunc(lines, func(a, b TimelineLine) int { return a.At.Compare(b.At) })
-	return lines
 }

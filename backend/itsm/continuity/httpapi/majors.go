@@ -6,10 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/change/changeconfig"
 	"holdfast/backend/itsm/continuity/continuityconfig"
 	"holdfast/backend/itsm/continuity/major"
 	"holdfast/backend/itsm/continuity/outage"
@@ -17,33 +15,26 @@ import (
 	"holdfast/backend/itsm/integration/channel"
 	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
-
-// OpenMajor is a major incident with its next deadlines.
-type OpenMajor struct {
-	Major     api.RecordSummary `json:"major"`
-	UpdateDue time.Time         `json:"updateDue,omitzero"`
-	NoUpdates bool              `json:"noUpdates,omitempty" doc:"no status update has been posted yet; the first is due on acceptance"`
-	ReviewDue time.Time         `json:"reviewDue,omitzero"`
-	Yours     bool              `json:"yours" doc:"you lead it, or are responsible for communication while it is active"`
-}
 
 // MajorView is a major incident with its tickets and updates.
 type MajorView struct {
-	OpenMajor
-	Incident       api.RecordSummary   `json:"incident"`
-	Reports        []api.RecordSummary `json:"reports" doc:"the incident and its child tickets"`
-	Others         []api.RecordSummary `json:"others" doc:"proposals for the same incident that were made on offline devices"`
-	Public         bool                `json:"public" doc:"the status page shows an ongoing outage for it"`
-	Updates        []MajorUpdate       `json:"updates" doc:"oldest first, including those of the other proposals"`
-	Channels       []string            `json:"channels,omitempty" doc:"the names of the notification channels that receive every new update"`
-	DefaultHeading string              `json:"defaultHeading,omitempty" doc:"the name of the incident's service; without it, the first public update needs a heading"`
+	continuityservice.OpenMajor
+	Incident       site.RecordSummary   `json:"incident"`
+	Reports        []site.RecordSummary `json:"reports" doc:"the incident and its child tickets"`
+	Others         []site.RecordSummary `json:"others" doc:"the other major incidents for the same outage"`
+	Public         bool                 `json:"public" doc:"the status page shows an ongoing outage for it"`
+	Updates        []MajorUpdate        `json:"updates" doc:"oldest first, including those of the other proposals"`
+	Channels       []string             `json:"channels,omitempty" doc:"the names of the notification channels that receive every new update"`
+	DefaultHeading string               `json:"defaultHeading,omitempty" doc:"the name of the incident's service; without it, the first public update needs a heading"`
 }
 
 // MajorUpdate is a status update that was sent for a major incident.
 type MajorUpdate struct {
 	At       time.Time     `json:"at"`
-	By       *api.Ref      `json:"by,omitempty"`
+	By       *site.Ref     `json:"by,omitempty"`
 	Text     string        `json:"text"`
 	Tickets  int           `json:"tickets" doc:"the number of tickets that received it as a reply"`
 	Public   bool          `json:"public"`
@@ -54,9 +45,9 @@ type MajorUpdate struct {
 
 // UnsentUpdate names the recipients for whom a status update has yet to leave.
 type UnsentUpdate struct {
-	Requesters bool      `json:"requesters"`
-	StatusPage bool      `json:"statusPage"`
-	Channels   []api.Ref `json:"channels" doc:"notification channels"`
+	Requesters bool       `json:"requesters"`
+	StatusPage bool       `json:"statusPage"`
+	Channels   []site.Ref `json:"channels" doc:"notification channels"`
 }
 
 // MajorUpdateRequest is a status update to send for a major incident.
@@ -69,65 +60,47 @@ type MajorUpdateRequest struct {
 }
 
 type majorUpdateInput struct {
-	api.ByID
+	web.ByID
 	Body MajorUpdateRequest
 }
 
 // registerMajors adds the routes that list and check candidates for major incidents, propose one, return one, and post a status update.
-func (s routes) registerMajors(router *api.Router) {
-	api.Handle(
+func (s routes) registerMajors(router *web.Router) {
+	web.Handle(
 		router, http.MethodGet, "/majors/candidates", "major-candidates", "List the incidents that the rules propose as major incidents",
-		api.WithReadContext(s.Server, listMajorCandidates),
+		web.WithoutInput(s.Server, continuityservice.ListMajorCandidates),
 	)
-	api.Handle(
+	web.Handle(
 		router, http.MethodGet, "/tickets/{id}/major", "ticket-major", "Get whether an incident is a major incident or a candidate",
-		api.WithReadContext(s.Server, getMajorCandidate),
+		web.WithID(s.Server, continuityservice.GetMajorCandidate),
 	)
-	api.Handle(
+	web.Handle(
 		router, http.MethodPost, "/tickets/{id}/major", "propose-major", "Propose an incident as a major incident",
-		api.WithReadContext(s.Server, proposeMajor),
+		web.WithID(s.Server, proposeMajor),
 	)
-	api.Handle(
+	web.Handle(
 		router, http.MethodGet, "/majors/{id}", "get-major", "Get a major incident's timers and updates",
-		api.WithReadContext(s.Server, getMajor),
+		web.WithID(s.Server, getMajor),
 	)
-	api.Handle(
+	web.Handle(
 		router, http.MethodPost, "/majors/{id}/updates", "tell", "Send a status update on a major incident",
-		api.WithReadContext(s.Server, postMajorUpdate),
+		web.WithReadContext(s.Server, postMajorUpdate),
 	)
 }
 
-// openMajorView returns a major incident's summary, the deadlines of its next update and its review, and whether it is the user's
-// responsibility.
-func openMajorView(r *api.ReadContext, state *record.State) OpenMajor {
-	published := r.Config.Published()
-	view := OpenMajor{
-		Major: r.RecordSummary(state.ID), UpdateDue: continuityconfig.MajorIncidentRules(published.Configuration()).UpdateDue(state),
-		NoUpdates: len(state.Fields[major.FieldUpdates].Items) == 0,
-	}
-	if resolved := major.InStateSince(state, major.Resolved); !resolved.IsZero() {
-		view.ReviewDue = changeconfig.Rules(published.Configuration()).ReviewDue(resolved)
-	}
-	hasRole := func(role string) bool { return state.Shown(role).AsRef() == r.Actor.Person }
-	view.Yours = hasRole(major.FieldLead) || hasRole(major.FieldCommunication) && !view.UpdateDue.IsZero()
-	return view
-}
-
-// getMajor returns a major incident with its tickets, other proposals for the same incident, and the status updates of all of them.
-func getMajor(ctx context.Context, r *api.ReadContext, in *api.ByID) (MajorView, error) {
-	state, err := r.Find(ctx, major.Kind, in.ID)
+// getMajor returns a major incident with its tickets, the other declarations of its outage, and the status updates of all of them.
+func getMajor(ctx context.Context, r *site.ReadContext, idText string) (MajorView, error) {
+	state, err := r.Find(ctx, major.Kind, idText)
 	if err != nil {
 		return MajorView{}, err
 	}
 	incident := state.Shown(major.FieldIncident).AsRef()
-	others := slices.DeleteFunc(r.Cache.Referring(major.Kind, major.FieldIncident, incident), func(other *record.State) bool {
-		return other.ID == state.ID
-	})
+	others := slices.DeleteFunc(continuityservice.Declarations(r.Cache, state), func(s *record.State) bool { return s.ID == state.ID })
 	view := MajorView{
-		OpenMajor: openMajorView(r, state), Incident: r.RecordSummary(incident), Others: r.RecordSummaries(others),
+		OpenMajor: continuityservice.OpenMajorView(r, state), Incident: r.RecordSummary(incident), Others: r.RecordSummaries(others),
 		Updates: []MajorUpdate{},
 	}
-	view.Public = slices.ContainsFunc(r.Cache.Linked(outage.Kind, state), func(linked *record.State) bool {
+	view.Public = slices.ContainsFunc(continuityservice.MajorOutages(r.Cache, state), func(linked *record.State) bool {
 		return !outage.FromRecord(linked).HasEnded(r.AsOf)
 	})
 	for _, config := range integrationservice.UpdateChannels(channel.Active(r.Cache.Find(channel.Kind, nil))) {
@@ -157,20 +130,20 @@ func getMajor(ctx context.Context, r *api.ReadContext, in *api.ByID) (MajorView,
 }
 
 // proposeMajor proposes an incident as a major incident and returns the major incident's record.
-func proposeMajor(ctx context.Context, r *api.ReadContext, in *api.ByID) (api.RecordView, error) {
-	incident, err := r.Find(ctx, ticket.Incident, in.ID)
+func proposeMajor(ctx context.Context, r *site.ReadContext, id string) (site.RecordView, error) {
+	incident, err := r.Find(ctx, ticket.Incident, id)
 	if err != nil {
-		return api.RecordView{}, err
+		return site.RecordView{}, err
 	}
 	return r.RecordResponse(continuityservice.ProposeMajor(ctx, r.Desk, r.Actor, incident))
 }
 
 // postMajorUpdate records a status update on a major incident. On request, it also sends the update to the requesters and publishes it
 // on the status page.
-func postMajorUpdate(ctx context.Context, r *api.ReadContext, in *majorUpdateInput) (api.RecordView, error) {
+func postMajorUpdate(ctx context.Context, r *site.ReadContext, in *majorUpdateInput) (site.RecordView, error) {
 	state, err := r.Find(ctx, major.Kind, in.ID)
 	if err != nil {
-		return api.RecordView{}, err
+		return site.RecordView{}, err
 	}
 	update := continuityservice.MajorUpdate{
 		Update:       major.Update{Text: in.Body.Text, Public: in.Body.Public, Others: in.Body.Others},
@@ -178,7 +151,7 @@ func postMajorUpdate(ctx context.Context, r *api.ReadContext, in *majorUpdateInp
 		Next: r.AsOf.Add(continuityconfig.MajorIncidentRules(r.Config.Published().Configuration()).Interval(state)),
 	}
 	if err := continuityservice.PostMajorUpdate(ctx, r.Desk, r.Actor, state, update); err != nil {
-		return api.RecordView{}, err
+		return site.RecordView{}, err
 	}
 	return r.RecordResponse(r.Store.View(state.ID))
 }

@@ -2,33 +2,39 @@
 package httpapi
 
 import (
-	"holdfast/app/api"
 	"holdfast/backend/itsm/continuity/major"
 	"holdfast/backend/itsm/continuity/outage"
 	"holdfast/backend/itsm/continuity/plan"
-	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	continuityservice "holdfast/backend/itsm/continuity/service"
+	ticketservice "holdfast/backend/itsm/ticket/service"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // Module returns what the continuity area adds to the API.
-func Module() api.Module {
-	return api.Module{
-		Routes:  register,
-		Classes: routeClasses,
-		Delays:  listDelays,
-		Kinds: map[string]api.Presenter{
-			outage.Kind:    {SearchStatus: outageStatus},
-			plan.KindEvent: {PDF: eventPDF},
-			plan.KindPlan:  {PDFSection: printPlan},
-			major.Kind:     {PDFSection: ticketapi.PrintTimeSpent},
+func Module() web.Module {
+	return web.Module{Routes: register, Classes: routeClasses}
+}
+
+// Extension returns what the area tells the generic views and operations about its records.
+func Extension() site.Extension {
+	return site.Extension{
+		DoubleWork: site.DoubleWorkRules(continuityservice.DoubleDeclarations()),
+		Delays:     listDelays,
+		Kinds: map[string]site.Presenter{
+			outage.Kind:    {SearchStatus: continuityservice.OutageStatus},
+			plan.KindEvent: {PDF: continuityservice.EventPDF},
+			plan.KindPlan:  {PDFSection: continuityservice.PrintPlan},
+			major.Kind:     {PDFSection: ticketservice.PrintTimeSpent},
 		},
 	}
 }
 
 // routes carries the handlers of this package.
-type routes struct{ *api.Server }
+type routes struct{ *web.Server }
 
 // register adds all of the area's routes.
-func register(router *api.Router, server *api.Server) {
+func register(router *web.Router, server *web.Server) {
 	s := routes{server}
 	s.registerAnalyses(router)
 	s.registerContacts(router)
@@ -44,12 +50,12 @@ func register(router *api.Router, server *api.Server) {
 }
 
 // routeClasses says who may call each of these routes.
-var routeClasses = api.RouteClasses{
-	api.LocalOnly: {"get-pack-order", "order-pack"},
-	api.ForBrowser: {
+var routeClasses = web.RouteClasses{
+	web.LocalOnly: {"get-pack-order", "order-pack"},
+	web.ForBrowser: {
 		"call-tree", "confirm-contact", "emergencies", "event-report", "get-analysis", "get-event", "get-major", "major-candidates",
 		"number-keeper", "pack-page", "pack-paper", "paper-numbers", "plan-course", "plan-from-runbook", "plan-runbooks",
 		"propose-major", "readiness", "start-event", "status-feed", "status-page", "status-paper", "tell", "tick", "ticket-major",
 	},
-	api.ForUnscopedToken: {"service-status"},
+	web.ForUnscopedToken: {"service-status"},
 }

@@ -7,63 +7,37 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/engine/identity"
-	"holdfast/backend/engine/record"
 	"holdfast/backend/format/pdf"
 	"holdfast/backend/itsm/continuity/plan"
+	continuityservice "holdfast/backend/itsm/continuity/service"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
-// PaperNumberIssuer is the desktop that issues ticket numbers on paper, elected among the site's connected desktops.
-type PaperNumberIssuer struct {
-	Device api.Ref  `json:"device"`
-	Person *api.Ref `json:"person,omitempty"`
-	You    bool     `json:"you"`
-}
-
 // registerPaperNumbers adds the routes that say who issues ticket numbers on paper, and print a sheet of them.
-func (s routes) registerPaperNumbers(router *api.Router) {
-	api.Handle(
+func (s routes) registerPaperNumbers(router *web.Router) {
+	web.Handle(
 		router, http.MethodGet, "/continuity/numbers", "number-keeper", "Get who issues paper ticket numbers at this site",
-		api.WithReadContext(s.Server, getPaperNumberIssuer),
+		web.WithoutInput(s.Server, continuityservice.GetPaperNumberIssuer),
 	)
-	api.HandleDownload(
-		router, "/continuity/numbers/labels", "paper-numbers", "Print a new sheet of paper ticket numbers", api.MediaPDF,
-		api.WithDocument(s.Server, printPaperNumbers),
+	web.HandleDownload(
+		router, "/continuity/numbers/labels", "paper-numbers", "Print a new sheet of paper ticket numbers", site.MediaPDF,
+		web.WithDocument(s.Server, printPaperNumbers),
 	)
-}
-
-// getPaperNumberIssuer returns which desktop issues paper ticket numbers, among this device and the connected desktops of its site,
-// with its user and whether it is this device. The choice is computed and not saved.
-func getPaperNumberIssuer(_ context.Context, r *api.ReadContext, _ *api.None) (PaperNumberIssuer, error) {
-	own := identity.DeviceRecord(r.Device)
-	desktops := []record.ID{own}
-	for _, peer := range r.Sync.Status().Peers {
-		id, _ := api.ParseID(peer.Device) // an invalid id matches no record
-		device := r.Cache.Get(id)
-		if peer.Connected && device != nil && device.Shown(identity.FieldSite).AsText() == r.Actor.Site &&
-			len(device.Shown(identity.FieldPerson)) > 0 {
-			desktops = append(desktops, id)
-		}
-	}
-	elected := plan.ElectNumberIssuer(desktops)
-	issuer := PaperNumberIssuer{Device: *r.Ref(elected), You: elected == own}
-	if device := r.Cache.Get(elected); device != nil {
-		issuer.Person = r.Ref(device.Shown(identity.FieldPerson).AsRef())
-	}
-	return issuer, nil
 }
 
 // printPaperNumbers generates a new random batch of paper ticket numbers and returns them as a PDF of label sheets. Each number is on three
 // labels: for the requester, for the paper form and for the faulty device. Nothing is saved.
-func printPaperNumbers(_ context.Context, r *api.ReadContext, _ *api.LocaleParams, localizer api.Localizer) (*huma.StreamResponse, error) {
+func printPaperNumbers(
+	_ context.Context, r *site.ReadContext, _ *site.LocaleParams, localizer site.Localizer,
+) (*huma.StreamResponse, error) {
 	const pages = 3
 	var lot [5]byte
 	if _, err := rand.Read(lot[:]); err != nil {
 		return nil, err
 	}
-	sheet := api.LabelSheet("L7160")
+	sheet := site.LabelSheet("L7160")
 	var labels []pdf.Label
 	for _, number := range plan.PaperNumbers(r.Actor.Site, lot, pages*sheet.Down) {
 		for _, name := range []i18n.Text{
@@ -80,5 +54,5 @@ func printPaperNumbers(_ context.Context, r *api.ReadContext, _ *api.LocaleParam
 	if err != nil {
 		return nil, err
 	}
-	return api.DownloadPDF(letter.Title, p)
+	return web.DownloadPDF(letter.Title, p)
 }

@@ -58,6 +58,7 @@ func Kinds() []record.Kind {
 			role(FieldLead, "Incident lead"), role(FieldTechnical, "Technical lead"), role(FieldCommunication, "Communications lead"),
 			role(FieldScribe, "Scribe"),
 			{Name: FieldUpdateMinutes, Label: "Update interval (minutes)", Rule: record.RuleRegister, Type: record.TypeInteger},
+			trait.IntendedWork(),
 			{Name: FieldUpdates, Label: "Status updates", Rule: record.RuleList, Type: record.TypeEntry, Searchable: true},
 			{Name: FieldResult, Label: "Outcome and lessons learnt", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 		},

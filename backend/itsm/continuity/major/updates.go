@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"time"
 
+	"holdfast/backend/core/clock"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 )
@@ -70,10 +71,21 @@ func (r *Rules) Interval(state *record.State) time.Duration {
 }
 
 // UpdateDue returns when the next update is due; the first is due on acceptance. It is zero unless the major incident is active.
-func (r *Rules) UpdateDue(state *record.State) time.Time {
-	accepted, updates := InStateSince(state, Active), state.Fields[FieldUpdates].Items
-	if accepted.IsZero() || len(updates) == 0 {
+// The updates of all declarations of the outage count.
+func (r *Rules) UpdateDue(state *record.State, declarations []*record.State) time.Time {
+	accepted, last := InStateSince(state, Active), LastUpdate(declarations)
+	if accepted.IsZero() || last.IsZero() {
 		return accepted
 	}
-	return updates[len(updates)-1].When().Time().Add(r.Interval(state))
+	return last.Add(r.Interval(state))
+}
+
+// LastUpdate returns the time of the newest update of any of the major incidents, or zero.
+func LastUpdate(states []*record.State) (last time.Time) {
+	for _, state := range states {
+		if updates := state.Fields[FieldUpdates].Items; len(updates) > 0 {
+			last = clock.Later(last, updates[len(updates)-1].When().Time())
+		}
+	}
+	return last
 }

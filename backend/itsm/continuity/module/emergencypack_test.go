@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"holdfast/app/apptest"
-	"holdfast/app/emergencypack"
 	"holdfast/backend/format/pdf/pdftest"
-	continuityapi "holdfast/backend/itsm/continuity/httpapi"
+	continuityservice "holdfast/backend/itsm/continuity/service"
+	"holdfast/backend/site/emergencypack"
 )
 
 func TestAnEmergencyPackKeepsItselfCurrent(t *testing.T) {
@@ -28,7 +28,7 @@ func TestAnEmergencyPackKeepsItselfCurrent(t *testing.T) {
 	createPlanStep(t, p, p.Create(t, "plan", apptest.Fields{"title": "Press"}), "Of another role", 5, nil)
 	p.Create(t, "asset", apptest.Fields{"name": "sw-01", "class": "network_device", "own_ip_address": "192.0.2.7"})
 	order := apptest.Fields{"site": p.Actor().Site, "role": role, "folder": drive}
-	apptest.Call[continuityapi.PackSettings](t, p, "PUT", "/continuity/pack", order)
+	apptest.Call[continuityservice.PackSettings](t, p, "PUT", "/continuity/pack", order)
 	fileAfter := func(days time.Duration, name string) string {
 		p.Clock.Advance(days * 24 * time.Hour)
 		p.Services().EmergencyPack.Refresh(t.Context())
@@ -46,7 +46,7 @@ func TestAnEmergencyPackKeepsItselfCurrent(t *testing.T) {
 	apptest.AssertContains(t, fileAfter(1, emergencypack.HTMLName), "Open the window")
 
 	order["encrypted"], order["passphrase"] = true, "four words open it"
-	apptest.Call[continuityapi.PackSettings](t, p, "PUT", "/continuity/pack", order)
+	apptest.Call[continuityservice.PackSettings](t, p, "PUT", "/continuity/pack", order)
 	first, next := fileAfter(0, emergencypack.HTMLName), fileAfter(7, emergencypack.HTMLName)
 	if next == first || strings.Contains(first+next, "Pull the lever") || fileAfter(0, emergencypack.PDFName) != "" {
 		t.Error("an encrypted pack is not renewed, or lies open")
@@ -55,7 +55,7 @@ func TestAnEmergencyPackKeepsItselfCurrent(t *testing.T) {
 		t.Fatal(err)
 	}
 	fileAfter(7, emergencypack.HTMLName)
-	apptest.AssertContains(t, apptest.Get[continuityapi.Emergencies](t, p, "/continuity/now").Pack.String(), "Plug in the USB drive")
+	apptest.AssertContains(t, apptest.Get[continuityservice.Emergencies](t, p, "/continuity/now").Pack.String(), "Plug in the USB drive")
 }
 
 func TestAGermanPackHasTheRebuildRunbookInGerman(t *testing.T) {

@@ -8,9 +8,10 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	continuityapi "holdfast/backend/itsm/continuity/httpapi"
+	continuityservice "holdfast/backend/itsm/continuity/service"
+	"holdfast/backend/site"
 )
 
 func TestMajorIncidentFromProposalToReview(t *testing.T) {
@@ -27,13 +28,13 @@ func TestMajorIncidentFromProposalToReview(t *testing.T) {
 	for range 2 {
 		apptest.Post[any](t, p, "/records/"+reportIncident()+"/links", apptest.Fields{"as": "part_of", "to": incident})
 	}
-	candidates := func() []continuityapi.MajorCandidate {
-		return apptest.Get[continuityapi.MajorCandidates](t, p, "/majors/candidates").Candidates
+	candidates := func() []continuityservice.MajorCandidate {
+		return apptest.Get[continuityservice.MajorCandidates](t, p, "/majors/candidates").Candidates
 	}
 	if found := candidates(); len(found) != 3 || !slices.Equal(found[2].Reasons, []string{"priority", "service", "parts"}) {
 		t.Fatalf("proposed are %+v", found)
 	}
-	id := apptest.Post[api.RecordView](t, p, "/tickets/"+incident+"/major", nil).ID
+	id := apptest.Post[site.RecordView](t, p, "/tickets/"+incident+"/major", nil).ID
 	if found := candidates(); len(found) > 0 {
 		t.Errorf("still proposed: %+v", found)
 	}
@@ -43,7 +44,7 @@ func TestMajorIncidentFromProposalToReview(t *testing.T) {
 		t.Error("its ticket would close by itself")
 	}
 	postUpdate := func(text string) continuityapi.MajorView {
-		apptest.Post[api.RecordView](t, p, "/majors/"+id+"/updates", apptest.Fields{
+		apptest.Post[site.RecordView](t, p, "/majors/"+id+"/updates", apptest.Fields{
 			"text": text, "callers": true, "public": true, "heading": "<b>No mail",
 		})
 		return apptest.Get[continuityapi.MajorView](t, p, "/majors/"+id)
@@ -64,7 +65,7 @@ func TestMajorIncidentFromProposalToReview(t *testing.T) {
 	if view := postUpdate("It works"); view.Public || view.ReviewDue.IsZero() || !view.UpdateDue.IsZero() {
 		t.Errorf("%+v", view)
 	}
-	if board := apptest.Get[continuityapi.StatusBoard](t, p, "/continuity/status"); len(board.Past) != 1 ||
+	if board := apptest.Get[continuityservice.StatusBoard](t, p, "/continuity/status"); len(board.Past) != 1 ||
 		*board.Services[0].Availability != 99.861 {
 		t.Errorf("%+v", board)
 	}
@@ -73,4 +74,27 @@ func TestMajorIncidentFromProposalToReview(t *testing.T) {
 	p.AssertRefused(t, "/records/"+id+"/changes", apptest.EditBody(apptest.Fields{"op": "transition", "to": "closed"}), "Watch the disk")
 	p.Transition(t, action, "done")
 	p.Transition(t, id, "closed")
+}
+
+func TestAnOutageThatWasDeclaredTwiceEndsWithTheRemainingMajorIncident(t *testing.T) {
+	p := apptest.New(t, apptest.Frozen())
+	me, incident := p.Actor().Person, p.CreateIncident(t, apptest.Fields{"service": p.CreateLiveService(t, "Mail")})
+	roles := apptest.Fields{"major_lead": me, "major_technical": me, "major_communication": me, "major_scribe": me}
+	var majors [2]string
+	for i := range majors {
+		majors[i] = p.Create(t, "major_incident", apptest.Fields{"title": "No mail", "of_incident": incident})
+		p.CommitEdit(t, majors[i], apptest.Fields{"op": "transition", "to": "active", "with": roles})
+	}
+	apptest.Post[any](t, p, "/majors/"+majors[1]+"/updates", apptest.Fields{"text": "Mail is down", "public": true})
+	p.Transition(t, majors[1], "rejected")
+	if !p.Record(t, incident).Shown("major").AsFlag() {
+		t.Error("rejecting the duplicate cleared the ticket's flag")
+	}
+	p.Clock.Advance(time.Hour)
+	p.Transition(t, majors[0], "resolved")
+	p.Clock.Advance(time.Minute)
+	apptest.Post[any](t, p, "/majors/"+majors[0]+"/updates", apptest.Fields{"text": "It works", "public": true})
+	if board := apptest.Get[continuityservice.StatusBoard](t, p, "/continuity/status"); len(board.Current) > 0 {
+		t.Errorf("the status page still shows %+v", board.Current)
+	}
 }

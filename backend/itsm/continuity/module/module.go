@@ -4,12 +4,12 @@ package module
 import (
 	"embed"
 
-	"holdfast/app/scheduler"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/itsm/area"
 	"holdfast/backend/itsm/continuity/continuityconfig"
 	continuityapi "holdfast/backend/itsm/continuity/httpapi"
 	continuityservice "holdfast/backend/itsm/continuity/service"
+	"holdfast/backend/scheduler"
 )
 
 //go:embed sample
@@ -18,10 +18,11 @@ var sample embed.FS
 // Module returns everything that the continuity area adds to the program.
 func Module() area.Module {
 	return area.Module{
-		Desk:   continuityservice.Module(),
-		API:    continuityapi.Module(),
-		Config: []config.Section{continuityconfig.Section()},
-		Jobs:   []scheduler.Job{continuityapi.EmergencyPackJob()},
-		Sample: sample,
+		Desk:      continuityservice.Module(),
+		API:       continuityapi.Module(),
+		Extension: continuityapi.Extension(),
+		Config:    []config.Section{continuityconfig.Section()},
+		Jobs:      []scheduler.Job{continuityservice.EmergencyPackJob()},
+		Sample:    sample,
 	}
 }

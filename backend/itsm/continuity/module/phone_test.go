@@ -8,9 +8,9 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
-	continuityapi "holdfast/backend/itsm/continuity/httpapi"
+	continuityservice "holdfast/backend/itsm/continuity/service"
+	"holdfast/backend/site"
 )
 
 func TestOfflinePhoneActivationJoinsTheLaptopsEvent(t *testing.T) {
@@ -18,7 +18,7 @@ func TestOfflinePhoneActivationJoinsTheLaptopsEvent(t *testing.T) {
 	plan := p.Create(t, "plan", apptest.Fields{"title": "Power cut"})
 	alert, servers := createPlanStep(t, p, plan, "Alert", 5, nil), createPlanStep(t, p, plan, "Servers", 5, nil)
 	phone := p.OnPhone(p.Actor().Person.String())
-	steps := apptest.PhoneData[continuityapi.PhonePlans](t, phone, "plans").Plans[0].Steps
+	steps := apptest.PhoneData[continuityservice.PhonePlans](t, phone, "plans").Plans[0].Steps
 	start, own := p.Clock.Now(), uuid.NewString()
 	var outbox []apptest.PhoneAction
 	offline := func(name string, input apptest.Fields) string {
@@ -38,12 +38,12 @@ func TestOfflinePhoneActivationJoinsTheLaptopsEvent(t *testing.T) {
 	offline("plan-step", apptest.Fields{"what": "noted", "text": "Power is back"})
 	p.Clock.Advance(time.Hour)
 	for _, action := range slices.Concat(outbox, outbox) {
-		if result := phone.Send(t, action); result.State != api.PhoneCommitted {
+		if result := phone.Send(t, action); result.State != site.PhoneCommitted {
 			t.Fatalf("%+v is %+v", action, result)
 		}
 	}
 
-	view := apptest.Get[continuityapi.EventView](t, p, event)
+	view := apptest.Get[continuityservice.EventView](t, p, event)
 	var lines []string
 	for _, line := range view.Timeline {
 		lines = append(lines, fmt.Sprintf("%.0f %s", line.At.Sub(start).Minutes(), line.What))
@@ -54,7 +54,7 @@ func TestOfflinePhoneActivationJoinsTheLaptopsEvent(t *testing.T) {
 	if view.Steps[0].Status != "begun" || view.Steps[1].Status != "left_out" {
 		t.Errorf("reopening must undo only what the phone showed: %+v", view.Steps)
 	}
-	events := apptest.PhoneData[continuityapi.PhoneEvents](t, phone, "events").Events
+	events := apptest.PhoneData[continuityservice.PhoneEvents](t, phone, "events").Events
 	if len(events) != 1 || len(events[0].Records) != 2 || len(events[0].Progress) != 2 {
 		t.Fatalf("want one event with two records and two entries that count: %+v", events)
 	}

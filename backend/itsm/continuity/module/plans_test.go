@@ -9,10 +9,10 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/format/pdf/pdftest"
-	continuityapi "holdfast/backend/itsm/continuity/httpapi"
+	continuityservice "holdfast/backend/itsm/continuity/service"
+	"holdfast/backend/site"
 )
 
 func createPlanStep(t *testing.T, p *apptest.App, plan, title string, minutes int, more apptest.Fields) string {
@@ -25,7 +25,7 @@ func createPlanStep(t *testing.T, p *apptest.App, plan, title string, minutes in
 func startExercise(t *testing.T, p *apptest.App, plan string) string {
 	t.Helper()
 	p.AwaitLists(t.Context())
-	return apptest.Post[api.RecordView](t, p, "/plans/"+plan+"/start", apptest.Fields{"occasion": "exercise"}).ID
+	return apptest.Post[site.RecordView](t, p, "/plans/"+plan+"/start", apptest.Fields{"occasion": "exercise"}).ID
 }
 
 func TestPlanValidationReportsCyclesAndGaps(t *testing.T) {
@@ -51,21 +51,21 @@ func TestPlanValidationReportsCyclesAndGaps(t *testing.T) {
 	)
 	p.Edit(t, role, apptest.Fields{"op": "set", "field": "held_by", "value": me})
 	p.Transition(t, outer, "in_force")
-	view := apptest.Get[continuityapi.PlanView](t, p, "/plans/"+outer+"/course")
+	view := apptest.Get[continuityservice.PlanView](t, p, "/plans/"+outer+"/course")
 	if view.Recovery != 260 || len(view.Findings) != 2 || !slices.Equal(view.Steps[3].After, []int{2, 3}) {
 		t.Fatalf("%+v", view)
 	}
 	apptest.AssertContains(t, view.Findings[1].Sentence.String(), "both “Network” and “Storage”, which delays the latter by 60 min")
 
 	p.Edit(t, basics, apptest.Fields{"op": "archive"})
-	if view = apptest.Get[continuityapi.PlanView](t, p, "/plans/"+outer+"/course"); view.Recovery != 155 ||
+	if view = apptest.Get[continuityservice.PlanView](t, p, "/plans/"+outer+"/course"); view.Recovery != 155 ||
 		!slices.Equal(view.Steps[1].After, []int{1}) {
 		t.Errorf("without the step between: %+v", view)
 	}
 
-	for _, runbook := range apptest.Get[api.Runbooks](t, p, "/plans/runbooks").Runbooks {
-		id := apptest.Post[api.RecordView](t, p, "/plans/from-runbook", apptest.Fields{"path": runbook.Path}).ID
-		steps := apptest.Get[continuityapi.PlanView](t, p, "/plans/"+id+"/course").Steps
+	for _, runbook := range apptest.Get[site.Runbooks](t, p, "/plans/runbooks").Runbooks {
+		id := apptest.Post[site.RecordView](t, p, "/plans/from-runbook", apptest.Fields{"path": runbook.Path}).ID
+		steps := apptest.Get[continuityservice.PlanView](t, p, "/plans/"+id+"/course").Steps
 		if len(steps) == 0 || steps[len(steps)-1].HTML == "" || runbook.Path == "holdfast/lost-majority.md" && len(steps) != 5 {
 			t.Errorf("%s gives %+v", runbook.Path, steps)
 		}
@@ -92,18 +92,18 @@ func TestStepsAreLateFromActivationButRecoveryCountsFromTheOutage(t *testing.T) 
 	p := apptest.New(t, apptest.Frozen())
 	plan := p.Create(t, "plan", apptest.Fields{"title": "VPN"})
 	confirm := createPlanStep(t, p, plan, "Confirm", 10, nil)
-	major := apptest.Post[api.RecordView](t, p, "/tickets/"+p.CreateIncident(t, apptest.Fields{"title": "No VPN"})+"/major", nil).ID
+	major := apptest.Post[site.RecordView](t, p, "/tickets/"+p.CreateIncident(t, apptest.Fields{"title": "No VPN"})+"/major", nil).ID
 	outageStart := p.Clock.Now()
 	p.Clock.Advance(55 * time.Minute)
-	started := apptest.Post[api.RecordView](t, p, "/plans/"+plan+"/start", apptest.Fields{"occasion": "real", "major": major})
-	running := apptest.Get[continuityapi.Emergencies](t, p, "/continuity/now").Events
+	started := apptest.Post[site.RecordView](t, p, "/plans/"+plan+"/start", apptest.Fields{"occasion": "real", "major": major})
+	running := apptest.Get[continuityservice.Emergencies](t, p, "/continuity/now").Events
 	if len(running) != 1 || running[0].Plan != plan || len(running[0].Majors) != 1 || running[0].Majors[0] != major {
 		t.Errorf("the running event does not name its plan and major incident: %+v", running)
 	}
 	event := "/continuity/events/" + started.ID
 	expect := func(late, recovery int) {
 		t.Helper()
-		if view := apptest.Get[continuityapi.EventView](t, p, event); view.Steps[0].Late != late || view.Recovery != recovery {
+		if view := apptest.Get[continuityservice.EventView](t, p, event); view.Steps[0].Late != late || view.Recovery != recovery {
 			t.Errorf("%d min late and recovered after %d, want %d and %d", view.Steps[0].Late, view.Recovery, late, recovery)
 		}
 	}
@@ -124,7 +124,7 @@ func TestPlanActivatedOnTwoOfflineDevicesIsOneEvent(t *testing.T) {
 		"title": "Power", "owner": ana.Actor().Person, "lead_role": role, "restores": []string{service},
 	})
 	call, boot := createPlanStep(t, ana, plan, "Call", 10, nil), createPlanStep(t, ana, plan, "Boot", 30, nil)
-	if unproven := apptest.Get[continuityapi.Readiness](t, ana, "/continuity/readiness").Unproven; len(unproven) != 1 ||
+	if unproven := apptest.Get[continuityservice.Readiness](t, ana, "/continuity/readiness").Unproven; len(unproven) != 1 ||
 		!unproven[0].Planned {
 		t.Errorf("never exercised: %+v", unproven)
 	}
@@ -142,7 +142,7 @@ func TestPlanActivatedOnTwoOfflineDevicesIsOneEvent(t *testing.T) {
 	extra := createPlanStep(t, cem, plan, "Air the room", 70, nil)
 	tick := func(p *apptest.App, event, step, text string, after time.Duration) {
 		ana.Clock.Advance(after)
-		apptest.Post[continuityapi.EventView](t, p, "/continuity/events/"+event+"/ticks", apptest.Fields{
+		apptest.Post[continuityservice.EventView](t, p, "/continuity/events/"+event+"/ticks", apptest.Fields{
 			"step": step, "what": "done", "text": text,
 		})
 	}
@@ -156,13 +156,14 @@ func TestPlanActivatedOnTwoOfflineDevicesIsOneEvent(t *testing.T) {
 	ben.WaitCommitted(t)
 	cem.WaitCommitted(t)
 
-	view := apptest.Get[continuityapi.EventView](t, ana, "/continuity/events/"+cems)
+	view := apptest.Get[continuityservice.EventView](t, ana, "/continuity/events/"+cems)
 	if len(view.Records) != 2 || len(view.Timeline) != 6 || view.Open != 0 || len(view.Steps[0].People) != 2 ||
 		startExercise(t, ana, plan) != bens {
 		t.Fatalf("%+v", view)
 	}
 	ana.Transition(t, bens, "cancelled")
-	if left := apptest.Get[continuityapi.EventView](t, ana, "/continuity/events/"+cems); !left.Ended.IsZero() || len(left.Timeline) != 6 {
+	if left := apptest.Get[continuityservice.EventView](t, ana, "/continuity/events/"+cems); !left.Ended.IsZero() ||
+		len(left.Timeline) != 6 {
 		t.Errorf("after a double was called off: %+v", left)
 	}
 	ana.Transition(t, bens, "active")
@@ -172,24 +173,24 @@ func TestPlanActivatedOnTwoOfflineDevicesIsOneEvent(t *testing.T) {
 	ana.WaitForStatus(t, bens, "closed")
 	apptest.AssertContains(t, pdftest.Text(ana.Request(t, "GET", "/continuity/events/"+bens+"/report", nil).Body.Bytes()),
 		"1 h 5 min", "1 h, missed by 5 min", "2. Boot Ben 25 min", "No key for the rack", "Hang a key by the door")
-	if ready := apptest.Get[continuityapi.Readiness](t, ana, "/continuity/readiness"); len(ready.Unproven) > 0 ||
+	if ready := apptest.Get[continuityservice.Readiness](t, ana, "/continuity/readiness"); len(ready.Unproven) > 0 ||
 		ready.Plans[0].Due.Year() != ana.Clock.Now().Year()+1 {
 		t.Errorf("after the exercise: %+v", ready)
 	}
 
 	// The cycle that the two offline edits created is reported, but does not block the plan.
 	apptest.AssertContains(
-		t, apptest.Get[continuityapi.PlanView](t, ana, "/plans/"+plan+"/course").Findings[0].Sentence.String(), "depend on each other",
+		t, apptest.Get[continuityservice.PlanView](t, ana, "/plans/"+plan+"/course").Findings[0].Sentence.String(), "depend on each other",
 	)
 	ana.Clock.Advance(time.Hour)
-	if next := apptest.Get[continuityapi.EventView](
+	if next := apptest.Get[continuityservice.EventView](
 		t, ana, "/continuity/events/"+startExercise(t, ana, plan),
 	); len(next.Records) != 1 || next.Open != 3 {
 		t.Errorf("the next event: %+v", next)
 	}
 
-	apptest.Post[api.RecordView](t, ana, "/plans/"+plan+"/start", apptest.Fields{"occasion": "real"})
-	if current := apptest.Get[continuityapi.StatusBoard](t, ana, "/continuity/status").Current; len(current) != 1 ||
+	apptest.Post[site.RecordView](t, ana, "/plans/"+plan+"/start", apptest.Fields{"occasion": "real"})
+	if current := apptest.Get[continuityservice.StatusBoard](t, ana, "/continuity/status").Current; len(current) != 1 ||
 		current[0].Expected.Sub(current[0].Start) != 110*time.Minute {
 		t.Errorf("the status in an exercise and an emergency: %+v", current)
 	}
@@ -200,15 +201,17 @@ func TestPlanActivatedOnTwoOfflineDevicesIsOneEvent(t *testing.T) {
 	ana.WaitCommitted(t)
 	cem.CatchUpWith(t, ana)
 	fromPaper := apptest.Fields{"step": extra, "what": "done", "by": ben.Actor().Person}
-	view = apptest.Post[continuityapi.EventView](t, cem, "/continuity/events/"+startExercise(t, cem, plan)+"/ticks", fromPaper)
+	view = apptest.Post[continuityservice.EventView](t, cem, "/continuity/events/"+startExercise(t, cem, plan)+"/ticks", fromPaper)
 	if line := view.Timeline[1]; line.By.Title != "Ben" || line.EnteredBy.Title != "Cem" {
 		t.Errorf("a requester enters what Ben did: %+v", line)
 	}
 	cem.AssertRefused(t, "/records/plan_step", apptest.Fields{"fields": apptest.Fields{"title": "Go home", "of_plan": plan}}, "forbidden")
 
-	asksBen := func() bool { return apptest.Get[continuityapi.Emergencies](t, ben, "/continuity/now").Confirm != nil }
+	asksBen := func() bool {
+		return apptest.Get[continuityservice.Emergencies](t, ben, "/continuity/now").Confirm != nil
+	}
 	before := asksBen()
-	apptest.Post[api.RecordView](t, ben, "/continuity/contacts/confirm", apptest.Fields{"phone": "0170 555"})
+	apptest.Post[site.RecordView](t, ben, "/continuity/contacts/confirm", apptest.Fields{"phone": "0170 555"})
 	ben.WaitCommitted(t)
 	after := asksBen()
 	cem.AssertRefused(
@@ -229,7 +232,7 @@ func TestImpactAnalysisReportsConflictingObjectives(t *testing.T) {
 	p.Create(t, "bia", apptest.Fields{"title": "Stock", "service": stock, "rpo_minutes": 30})
 	id := p.Create(t, "bia", apptest.Fields{"title": "Shop", "service": shop, "rto_minutes": 60, "rpo_minutes": 0, "law_unbearable": "15"})
 	var got []string
-	for _, one := range apptest.Get[continuityapi.ImpactAnalysis](t, p, "/continuity/analyses/"+id).Contradictions {
+	for _, one := range apptest.Get[continuityservice.ImpactAnalysis](t, p, "/continuity/analyses/"+id).Contradictions {
 		got = append(got, fmt.Sprintf("%s %s %d %d", one.Kind, cmp.Or(one.On, &one.Analysis).Title, one.Wanted, one.Promised))
 	}
 	if want := []string{"harm Shop 15 60", "rpo Stock 0 30", "rto Database 60 480"}; !slices.Equal(got, want) {

@@ -13,20 +13,21 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	continuityapi "holdfast/backend/itsm/continuity/httpapi"
+	continuityservice "holdfast/backend/itsm/continuity/service"
+	"holdfast/backend/site"
 )
 
 func TestAMajorIncidentAndItsPlanAreOneEntry(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	service, plan := p.CreateLiveService(t, "Mail"), p.Create(t, "plan", apptest.Fields{"title": "Mail server"})
 	createPlanStep(t, p, plan, "Restore", 90, apptest.Fields{"restores": []string{service}})
-	id := apptest.Post[api.RecordView](t, p, "/tickets/"+p.CreateIncident(t, apptest.Fields{"service": service})+"/major", nil).ID
+	id := apptest.Post[site.RecordView](t, p, "/tickets/"+p.CreateIncident(t, apptest.Fields{"service": service})+"/major", nil).ID
 	apptest.Post[any](t, p, "/plans/"+plan+"/start", apptest.Fields{"occasion": "real"})
 	for _, text := range []string{"We are **investigating**", "We are restoring the backup"} {
 		p.Clock.Advance(10 * time.Minute)
 		apptest.Post[any](t, p, "/majors/"+id+"/updates", apptest.Fields{"text": text, "public": true, "heading": "No mail"})
 	}
-	board := apptest.Get[continuityapi.StatusBoard](t, p, "/continuity/status")
+	board := apptest.Get[continuityservice.StatusBoard](t, p, "/continuity/status")
 	if len(board.Current) != 1 || strings.Contains(board.Text, "do not yet know") {
 		t.Fatalf("%+v", board)
 	}
@@ -64,7 +65,7 @@ func TestWithdrawnUpdatesLeaveThePageAndTheFeed(t *testing.T) {
 		t.Helper()
 		p.WaitCommitted(t)
 		var got []string
-		for _, update := range apptest.Get[continuityapi.StatusBoard](t, p, "/continuity/status").Current[0].Updates {
+		for _, update := range apptest.Get[continuityservice.StatusBoard](t, p, "/continuity/status").Current[0].Updates {
 			got = append(got, update.Message)
 		}
 		feed := p.Body(t, "/continuity/status/feed")
@@ -77,7 +78,7 @@ func TestWithdrawnUpdatesLeaveThePageAndTheFeed(t *testing.T) {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}
-	done := apptest.Post[api.BulkEditResult](t, p, "/records/changes", apptest.Fields{
+	done := apptest.Post[site.BulkEditResult](t, p, "/records/changes", apptest.Fields{
 		"records": []string{id}, "changes": []apptest.Fields{{"op": "set", "field": "public_message", "value": "mistake"}},
 	})
 	expect("mistake", "first")

@@ -13,6 +13,9 @@ import (
 // ActionUpdate is the action of an edit that posts a status update. It is an update even if it repeats the previous text.
 const ActionUpdate = "update"
 
+// ActionAlign is the action of an edit that gives a duplicate the status or the end of the record that it repeats. It is no news.
+const ActionAlign = "align_duplicate"
+
 // updateFields are the fields whose edits are news.
 var updateFields = []string{FieldMessage, FieldExtent, FieldExpected, trait.FieldStart, trait.FieldEnd}
 
@@ -20,6 +23,7 @@ var updateFields = []string{FieldMessage, FieldExtent, FieldExpected, trait.Fiel
 type Update struct {
 	Outage
 	Edit     record.EditID
+	Commit   uint64 // zero while the edit is tentative
 	Author   record.ID
 	At       time.Time // when it was written, not when it was committed
 	Text     string    // Markdown; empty unless this edit wrote the message
@@ -31,7 +35,7 @@ type Update struct {
 // rows. Its creation is an update, and so is each edit of its message, extent, start, end or expected recovery. Edits of an outage that is
 // over before and after them count only with a message. Emptying the message withdraws all earlier texts.
 func Updates(history []record.Change) (updates []Update) {
-	history = slices.DeleteFunc(slices.Clone(history), func(row record.Change) bool {
+	history = slices.DeleteFunc(withoutSettlements(history), func(row record.Change) bool {
 		isCreation := row.Field == ""
 		return !isCreation && row.Field != FieldNextUpdate && !slices.Contains(updateFields, row.Field)
 	})
@@ -43,6 +47,7 @@ func Updates(history []record.Change) (updates []Update) {
 			count++
 		}
 		current.Edit, current.Author, current.At, current.Text = history[0].Edit, history[0].Author, history[0].At.Time(), ""
+		current.Commit = history[0].Commit
 		wasOver, changed := first || current.HasEnded(current.At), first
 		for _, row := range history[:count] {
 			if row.From.Equal(row.To) && (row.Action != ActionUpdate || row.Field != FieldMessage) {
@@ -54,16 +59,51 @@ func Updates(history []record.Change) (updates []Update) {
 				}
 			} else {
 				current.apply(row)
-				changed = changed || row.Field != FieldNextUpdate
+				changed = changed || row.Field != FieldNextUpdate && row.Action != ActionAlign
 			}
 		}
 		current.Extent, current.From = cmp.Or(current.Extent, Down), cmp.Or(current.From, current.At)
 		if changed && (current.Text != "" || !wasOver || !current.HasEnded(current.At)) {
-			updates = append(updates, current)
+			update, values := current, valuesOf(history[:count])
+			if update.HasEnded(update.At) && IsProgressReport(history[0].Action, values) {
+				update.To = time.Time{} // its author did not know of the end
+			} else if update.To.IsZero() && history[0].Action == ActionUpdate && len(values) == 1 {
+				// Only an author who knows of the end posts a bare message, even if clocks that differ put it first.
+				update.To = timeOf(valuesOf(history)[trait.FieldEnd])
+			}
+			updates = append(updates, update)
 		}
 		history = history[count:]
 	}
 	return updates
+}
+
+// IsProgressReport reports whether an edit that sets these values is a major incident's update that calls the outage ongoing.
+func IsProgressReport(action string, values map[string]record.Value) bool {
+	return action == ActionUpdate && !timeOf(values[FieldNextUpdate]).IsZero() && len(values[trait.FieldEnd]) == 0
+}
+
+func valuesOf(rows []record.Change) map[string]record.Value {
+	values := map[string]record.Value{}
+	for _, row := range rows {
+		values[row.Field] = row.To
+	}
+	return values
+}
+
+// withoutSettlements returns each edit's first row for a field. In a second one, the leader has put a newer update's value back.
+func withoutSettlements(history []record.Change) (rows []record.Change) {
+	type key struct {
+		edit  record.EditID
+		field string
+	}
+	seen := map[key]bool{}
+	for _, row := range history {
+		if at := (key{row.Edit, row.Field}); !seen[at] {
+			seen[at], rows = true, append(rows, row)
+		}
+	}
+	return rows
 }
 
 // apply copies a history row's new value to the corresponding field of the update: the public message, the extent (unavailable, degraded

@@ -42,7 +42,7 @@ func GroupEventRecords(states []*record.State) (events [][]*record.State) {
 	for _, state := range states {
 		at := slices.IndexFunc(events, func(event []*record.State) bool {
 			first := max(slices.IndexFunc(event, isNotCancelled), 0)
-			ended := EndOf(event[first : first+1])
+			ended := cmp.Or(EndOf(event), EndOf(event[first:first+1]))
 			return event[0].Shown(FieldOccasion).Equal(state.Shown(FieldOccasion)) &&
 				(ended.IsZero() || state.Created.When().Time().Before(ended))
 		})
@@ -63,9 +63,21 @@ func isNotCancelled(state *record.State) bool {
 // IsCancelled reports whether all records of an event are cancelled.
 func IsCancelled(states []*record.State) bool { return !slices.ContainsFunc(states, isNotCancelled) }
 
-// EndOf returns when the last of an event's records ended, or zero if one is still active.
+// IsRestored reports whether a person has marked an event record as restored, or closed it.
+func IsRestored(state *record.State) bool {
+	status := state.Text(trait.FieldStatus)
+	return (status == Validated || status == Closed) && state.Origin(trait.FieldStatus).Author != (record.ID{})
+}
+
+// EndOf returns when the last of an event's records ended, or zero if one is still active. Once one is restored, those that people have
+// only activated or have cancelled no longer count.
 func EndOf(states []*record.State) (ended time.Time) {
+	isRestored := slices.ContainsFunc(states, IsRestored)
 	for _, state := range states {
+		by := state.Origin(trait.FieldStatus)
+		if isRestored && !IsRestored(state) && (by.Edit == state.Created.Edit || by.Author == record.ID{} || !isNotCancelled(state)) {
+			continue
+		}
 		status := state.Fields[trait.FieldStatus].Values
 		if len(status) == 0 || status[0].Value.AsText() == Active {
 			return time.Time{}

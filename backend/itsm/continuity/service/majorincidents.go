@@ -31,15 +31,36 @@ func ProposeMajor(ctx context.Context, d *desk.Desk, actor desk.Actor, incident 
 	}})
 }
 
+// majorRecords returns the major incidents that share their tasks with one.
+func majorRecords(d *desk.Desk, state *record.State) ([]*record.State, error) {
+	records := d.Records()
+	return Declarations(records, state), records.Err()
+}
+
+// cascadeMajorStatus returns the edits of other records that follow from a major incident's change of status.
+func cascadeMajorStatus(d *desk.Desk, actor desk.Actor, state *record.State, mutations []record.Mutation) ([]record.Draft, error) {
+	flag, err := cascadeMajorFlag(d, actor, state, mutations)
+	if err != nil {
+		return nil, err
+	}
+	shared, err := cascadeToPrimary(d, actor, state, mutations)
+	return append(flag, shared...), err
+}
+
+func isRejected(state *record.State) bool { return state.Text(trait.FieldStatus) == major.Rejected }
+
 // cascadeMajorFlag returns the edit that follows from a major incident's change of status. It sets the major flag on its ticket, so
-// that the ticket never closes automatically, or clears it if the proposal is rejected.
+// that the ticket never closes automatically, or clears it if the last proposal is rejected.
 func cascadeMajorFlag(d *desk.Desk, actor desk.Actor, state *record.State, mutations []record.Mutation) ([]record.Draft, error) {
 	to := desk.ValuesSetBy(mutations)[state.ID][trait.FieldStatus].AsText()
 	if to == "" {
 		return nil, nil
 	}
 	incident, err := d.Store().View(state.Shown(major.FieldIncident).AsRef())
-	marked := to != major.Rejected
+	proposals := d.Records().Referring(major.Kind, major.FieldIncident, state.Ref(major.FieldIncident))
+	marked := to != major.Rejected || slices.ContainsFunc(proposals, func(other *record.State) bool {
+		return other.ID != state.ID && !isRejected(other) && other.Text(trait.FieldStatus) != major.Candidate
+	})
 	if incident == nil || incident.Kind != ticket.Incident || d.PhaseOf(incident) == desk.PhaseMoved ||
 		incident.Shown(ticket.FieldMajor).AsFlag() == marked {
 		return nil, err
@@ -96,26 +117,26 @@ func PostMajorUpdate(ctx context.Context, d *desk.Desk, actor desk.Actor, state 
 	return err
 }
 
-// MajorTickets returns the ticket of a major incident, followed by the child tickets of that ticket and of the major incident.
-func MajorTickets(d *desk.Desk, state *record.State) ([]*record.State, error) {
-	incident, err := d.Store().View(state.Shown(major.FieldIncident).AsRef())
-	if incident == nil {
-		return nil, err
-	}
-	tickets, seen := []*record.State{incident}, map[record.ID]bool{incident.ID: true}
-	for _, parent := range []*record.State{incident, state} {
-		children, err := ticketservice.ChildTickets(d, parent)
-		if err != nil {
-			return nil, err
+// MajorTickets returns the ticket of a major incident, the child tickets of both, and then those of the other declarations.
+func MajorTickets(d *desk.Desk, state *record.State) (tickets []*record.State, err error) {
+	records, seen := d.Records(), map[record.ID]bool{}
+	own := declarationOf(records, state)
+	for _, member := range slices.Insert(own.group(), 0, own) {
+		if member.ticket.ID == member.ID || !own.isLinkedWith(member) { // only a link shows that its requesters are affected
+			continue
 		}
-		for _, child := range children {
-			if !seen[child.ID] {
-				seen[child.ID] = true
-				tickets = append(tickets, child)
+		for _, parent := range []*record.State{member.ticket, member.State} {
+			children, err := ticketservice.ChildTickets(d, parent)
+			records.Fail(err)
+			for _, related := range slices.Insert(children, 0, member.ticket) {
+				if !seen[related.ID] {
+					seen[related.ID] = true
+					tickets = append(tickets, related)
+				}
 			}
 		}
 	}
-	return tickets, nil
+	return tickets, records.Err()
 }
 
 // requesterReplies returns the unsaved edits that add text as a reply to each active ticket of a major incident. It skips tickets that the
@@ -125,6 +146,7 @@ func requesterReplies(d *desk.Desk, actor desk.Actor, state *record.State, text 
 	if err != nil {
 		return nil, err
 	}
+	isProgressReport := overSince(d.Records(), state).IsZero()
 	for _, related := range d.Restrictions().CascadeTargets(actor.Person, state, tickets) {
 		if !d.IsActive(related) {
 			continue
@@ -132,6 +154,9 @@ func requesterReplies(d *desk.Desk, actor desk.Actor, state *record.State, text 
 		entry, err := d.NewEntry(related, trait.FieldReplies, text)
 		if err != nil {
 			return nil, err
+		}
+		if isProgressReport {
+			entry.Base = record.Ref(state.ID) // for isOutdatedReply
 		}
 		reply, err := d.EditDrafts(actor, desk.Intent{Record: related.ID, Action: "reply", Mutations: []record.Mutation{entry}})
 		if err != nil {
@@ -151,22 +176,31 @@ func statusPageDrafts(
 	fields := map[string]record.Value{
 		outage.FieldMessage: record.Text(update.Text), outage.FieldNextUpdate: record.Instant(clock.At(update.Next)),
 	}
-	resolved := major.InactiveSince(state)
+	records := d.Records()
+	resolved := overSince(records, state)
 	if !resolved.IsZero() {
 		fields[trait.FieldEnd] = record.Instant(clock.At(resolved))
 	}
-	records := d.Records()
-	known := records.Linked(outage.Kind, state)
+	known := MajorOutages(records, state)
+	var informed []*record.State
 	for _, related := range known {
 		over := len(related.Shown(trait.FieldEnd)) > 0
 		if over && resolved.IsZero() {
 			continue
 		}
 		intent := desk.Intent{Record: related.ID, Action: outage.ActionUpdate}
-		for _, name := range slices.Sorted(maps.Keys(fields)) {
-			if !over || name == outage.FieldMessage {
-				intent.Mutations = append(intent.Mutations, related.SetMutation(name, fields[name]))
-			}
+		names := slices.Sorted(maps.Keys(fields))
+		switch isRepeat := containsRecord(informed, related); {
+		case isRepeat && (over || resolved.IsZero()):
+			continue
+		case isRepeat:
+			intent.Action, names = outage.ActionAlign, []string{trait.FieldEnd}
+		case over:
+			names = []string{outage.FieldMessage}
+		}
+		informed = append(informed, CombinedOutage(records, related).Records...)
+		for _, name := range names {
+			intent.Mutations = append(intent.Mutations, related.SetMutation(name, fields[name]))
 		}
 		edits, err := d.EditDrafts(actor, intent)
 		if err != nil {
@@ -185,12 +219,20 @@ func statusPageDrafts(
 		)
 	}
 	fields[trait.FieldTitle], fields[outage.FieldExtent] = record.Text(heading), record.Text(outage.Down)
-	if len(known) == 0 { // a recurrence starts now instead
-		fields[trait.FieldStart] = record.Instant(incident.Created.When())
-	}
 	elements := map[string][]record.Value{record.FieldLinks: {record.Link{As: link.RelatesTo, To: state.ID}.Value()}}
-	if service := incident.Shown(trait.FieldService); len(service) > 0 {
-		elements[outage.FieldServices] = []record.Value{service}
+	start := incident.Created.When()
+	for _, member := range declarationOf(records, state).group() {
+		if member.isWithdrawn && member.ID != state.ID {
+			continue
+		}
+		start = min(start, member.ticket.Created.When())
+		service := member.ticket.Shown(trait.FieldService)
+		if len(service) > 0 && !slices.ContainsFunc(elements[outage.FieldServices], service.Equal) {
+			elements[outage.FieldServices] = append(elements[outage.FieldServices], service)
+		}
+	}
+	if len(known) == 0 { // a recurrence starts now instead
+		fields[trait.FieldStart] = record.Instant(start)
 	}
 	draft, _, err := d.CreationDraft(actor, desk.Creation{Kind: outage.Kind, Fields: fields, Elements: elements})
 	if err != nil {

@@ -1,4 +1,5 @@
 // Package service holds the operations of continuity plans, their events, and major incidents.
+// It also computes the area's views and documents.
 package service
 
 import (
@@ -20,8 +21,13 @@ func Module() desk.Module {
 			plan.KindPlan:  {Objection: planObjection},
 			plan.KindEvent: {Cascade: cascadeEventStatus, Family: eventRecords, Permission: eventPermission},
 			outage.Kind:    {IsDone: outage.HasEnd},
-			major.Kind:     {Cascade: cascadeMajorFlag},
+			major.Kind:     {Cascade: cascadeMajorStatus, Family: majorRecords},
 		},
-		Guards: []desk.Guard{{Stage: desk.AuthorsDevice, Check: refuseCycles}},
+		Guards:  []desk.Guard{{Stage: desk.AuthorsDevice, Check: refuseCycles}},
+		Effects: []desk.Effect{{Stage: desk.BeforeDerivedFields, Derive: settleConcurrentUpdates}},
+		Jobs:    []desk.Job{{MayHaveWork: mayHaveDuplicates, Propose: alignDuplicates}},
+		Actions: map[string]desk.SystemAction{outage.ActionAlign: {IsObsolete: isAlignmentObsolete, SkipsWorkflow: true}},
+
+		IsRedundant: isOutdatedReply,
 	}
 }

@@ -10,10 +10,10 @@ import (
 	"holdfast/backend/itsm/continuity/outage"
 )
 
-// OutageUpdates returns the status updates of an outage record, oldest first, without edits that were undone and texts that were erased.
+// writtenUpdates returns the status updates of an outage record, oldest first, without edits that were undone and texts that were erased.
 // committedOnly also leaves out tentative edits. An archived outage has none. If the history cannot be read, it returns nil and r.Err
 // reports that.
-func OutageUpdates(r *desk.RecordCache, state *record.State, committedOnly bool) []outage.Update {
+func writtenUpdates(r *desk.RecordCache, state *record.State, committedOnly bool) []outage.Update {
 	if state.Archived {
 		return nil
 	}

@@ -2,28 +2,24 @@
 package httpapi
 
 import (
-	"holdfast/app/api"
 	"holdfast/backend/engine/policy"
-	"holdfast/backend/itsm/contract"
+	"holdfast/backend/web"
 )
 
 // Module returns what the contract area adds to the API.
-func Module() api.Module {
-	return api.Module{
+func Module() web.Module {
+	return web.Module{
 		Routes:  register,
 		Classes: routeClasses,
 		Exports: map[string]string{"export-endings": policy.ListExport},
-		Kinds: map[string]api.Presenter{
-			contract.Contract: {ComputedFields: []string{contract.FieldNoticeDeadline, contract.FieldAnnualCost, contract.FieldReminded}},
-		},
 	}
 }
 
 // routes carries the handlers of this package.
-type routes struct{ *api.Server }
+type routes struct{ *web.Server }
 
 // register adds all of the area's routes.
-func register(router *api.Router, server *api.Server) {
+func register(router *web.Router, server *web.Server) {
 	s := routes{server}
 	s.registerContracts(router)
 	s.registerExpiries(router)
@@ -32,8 +28,8 @@ func register(router *api.Router, server *api.Server) {
 }
 
 // routeClasses says who may call each of these routes.
-var routeClasses = api.RouteClasses{
-	api.ForBrowser: {
+var routeClasses = web.RouteClasses{
+	web.ForBrowser: {
 		"export-endings", "get-licence-position", "get-score", "get-terms", "list-contract-reminders", "list-endings",
 		"list-licence-positions", "note-reminder", "renew-contract",
 	},

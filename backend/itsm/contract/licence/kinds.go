@@ -76,6 +76,7 @@ func Kinds() []record.Kind {
 			{Name: FieldPerServer, Label: "Minimum cores per server", Rule: register, Type: record.TypeInteger, ShownWhen: forCores},
 			{Name: "publisher", Label: "Publisher", Rule: register, Type: record.TypeText, Searchable: true},
 			trait.OtherDetails(),
+			trait.IntendedWork(),
 		}, trait.EffectiveDated(trait.FieldPriceFrom, trait.FieldServicesFrom)...),
 	}, trait.Numbered, trait.Titled, trait.Owned, trait.Tagged, trait.HasComments, trait.Imported, trait.Linked, trait.Confidential)}
 }

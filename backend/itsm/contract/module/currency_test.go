@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"holdfast/app/apptest"
-	contractapi "holdfast/backend/itsm/contract/httpapi"
+	contractservice "holdfast/backend/itsm/contract/service"
 )
 
 func TestTotalsConvertForeignCurrenciesAndCountMissingRates(t *testing.T) {
@@ -19,12 +19,12 @@ func TestTotalsConvertForeignCurrenciesAndCountMissingRates(t *testing.T) {
 		}, "under_review", "approved", "active")
 	}
 	p.Settle(t)
-	score := apptest.Get[contractapi.SupplierScorecard](t, p, "/suppliers/"+supplier+"/score?zone=UTC")
+	score := apptest.Get[contractservice.SupplierScorecard](t, p, "/suppliers/"+supplier+"/score?zone=UTC")
 	if score.Yearly != 150_000 || score.Unconverted != 1 {
 		t.Errorf("the supplier costs %d with %d left out, want 150000 with 1", score.Yearly, score.Unconverted)
 	}
-	list := apptest.Get[contractapi.ExpiryList](t, p, "/endings?zone=UTC")
-	want := contractapi.ExpiryTotal{What: "contract", Count: 3, Cost: 150_000, Unconverted: 1}
+	list := apptest.Get[contractservice.ExpiryList](t, p, "/endings?zone=UTC")
+	want := contractservice.ExpiryTotal{What: "contract", Count: 3, Cost: 150_000, Unconverted: 1}
 	if len(list.Sums) != 1 || list.Sums[0] != want {
 		t.Errorf("the totals are %+v, want %+v", list.Sums, want)
 	}

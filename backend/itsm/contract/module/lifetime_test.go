@@ -44,7 +44,7 @@ func advanceDaily(h *desktest.Harness, id record.ID, until time.Time) (edits int
 	h.T.Helper()
 	for ; !h.Clock.After(until); h.Clock = h.Clock.Add(24 * time.Hour) {
 		for {
-			draft, due, _ := h.Timers().TimedEdit(h, h.States[id], h.Clock)
+			draft, due, _ := h.TimedEdit(h, h.States[id], h.Clock)
 			if !due {
 				break
 			}

@@ -15,8 +15,9 @@ var sample embed.FS
 // Module returns everything that the contract area adds to the program.
 func Module() area.Module {
 	return area.Module{
-		Desk:   contractservice.Module(),
-		API:    contractapi.Module(),
-		Sample: sample,
+		Desk:      contractservice.Module(),
+		API:       contractapi.Module(),
+		Extension: contractservice.Extension(),
+		Sample:    sample,
 	}
 }

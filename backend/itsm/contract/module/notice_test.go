@@ -4,9 +4,9 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
-	contractapi "holdfast/backend/itsm/contract/httpapi"
+	contractservice "holdfast/backend/itsm/contract/service"
+	"holdfast/backend/site"
 )
 
 // renewedContract returns a contract whose first term of three years ended with 2026 and was renewed by a year on 1 October.
@@ -29,7 +29,7 @@ func renewAutomatically(t *testing.T, leader *apptest.App, id string) {
 
 func endOfContract(t *testing.T, p *apptest.App, id string) string {
 	t.Helper()
-	terms := apptest.Get[contractapi.TermsView](t, p, "/contracts/"+id+"/terms?zone=UTC")
+	terms := apptest.Get[contractservice.TermsView](t, p, "/contracts/"+id+"/terms?zone=UTC")
 	return terms.End + " " + terms.NoticeUntil
 }
 
@@ -104,7 +104,7 @@ func TestARenewalKeepsThePriceAndItsCurrency(t *testing.T) {
 		"start": "2026-01-01T00:00:00Z", "end": "2026-12-31T00:00:00Z", "price": 120000, "currency": "USD",
 	})
 	p.WaitCommitted(t)
-	renewal := p.Record(t, apptest.Post[api.RecordView](t, p, "/contracts/"+id+"/renew?zone=UTC", nil).ID)
+	renewal := p.Record(t, apptest.Post[site.RecordView](t, p, "/contracts/"+id+"/renew?zone=UTC", nil).ID)
 	if price, currency := renewal.Shown("price").AsInteger(), renewal.Shown("currency").AsText(); price != 120000 || currency != "USD" {
 		t.Errorf("the renewal costs %d %q, want 120000 USD", price, currency)
 	}

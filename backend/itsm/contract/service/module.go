@@ -1,4 +1,5 @@
 // Package service holds the rules of contracts that depend on time and history: automatic renewal, notice and reactivation.
+// It also computes the area's views and documents.
 package service
 
 import (
@@ -21,7 +22,8 @@ func Module() desk.Module {
 			Timer:        &desk.Timer{Due: renewAutomatically},
 			Approval:     desk.ApprovalRules{CostField: contract.FieldAnnualCost},
 		}},
-		Effects: []desk.Effect{{Stage: desk.AfterEdit, Derive: reactivateContracts}},
+		Effects:     []desk.Effect{{Stage: desk.AfterEdit, Derive: reactivateContracts}},
+		IsRedundant: repeatsRenewal,
 		Actions: map[string]desk.SystemAction{desk.ActionRenew: {IsObsolete: func(c *desk.ProposalContext) (bool, error) {
 			return c.State == nil || isRenewalObsolete(c.Desk, c.Reader, c.State, c.Edit, c.Received), nil
 		}}},

@@ -38,7 +38,7 @@ func reactivateContracts(c *desk.EffectContext) (steps []record.Mutation) {
 			Seen: state.SeenIn(trait.FieldStatus),
 		}
 		steps = append(
-			append(steps, step, state.SetMutation(trait.FieldClosedAt, nil)), d.Transitions().PhaseMutations(r, e, state, &step)...,
+			append(steps, step, state.SetMutation(trait.FieldClosedAt, nil)), d.PhaseMutations(r, e, state, &step)...,
 		)
 	}
 	return steps

@@ -13,6 +13,7 @@ import (
 	"sync"
 	"testing"
 
+	"holdfast/backend/core/testinput"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/itsm/discovery"
 	"holdfast/backend/itsm/discovery/mib"
@@ -39,6 +40,7 @@ func Listen(t testing.TB) (socket net.PacketConn, port int64) {
 // Simulate serves devices with snmpsim until stop is called or the test ends. Reserve the port with Listen.
 func Simulate(t testing.TB, port int64, devices []*Device) (stop func()) {
 	t.Helper()
+	testinput.RequirePrograms(t, "snmpsimd")
 	dir, err := os.MkdirTemp("", "snmpsim") // snmpsim gives up root, and could then not enter t.TempDir
 	must(t, err)
 	t.Cleanup(func() { _ = os.RemoveAll(dir) })
@@ -65,6 +67,7 @@ func Simulate(t testing.TB, port int64, devices []*Device) (stop func()) {
 // StartSNMPD runs Net-SNMP's agent under the name "files-1", and returns where it listens.
 func StartSNMPD(t testing.TB) discovery.Scope {
 	t.Helper()
+	testinput.RequirePrograms(t, "/usr/sbin/snmpd")
 	_, port := Listen(t)
 	scope, file := discovery.Scope{Addresses: "127.0.38.1", Port: port}, filepath.Join(t.TempDir(), "agent.conf")
 	must(t, os.WriteFile(file, fmt.Appendf(

@@ -4,22 +4,12 @@ import (
 	"context"
 	"slices"
 
-	"holdfast/app/api"
-	"holdfast/app/imports"
-	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
-	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/asset"
-	"holdfast/backend/itsm/discovery"
-)
-
-// The decisions about a finding.
-const (
-	Accept  = "accept"
-	Ignore  = "ignore"
-	Restore = "restore"
+	"holdfast/backend/exchange/imports"
+	discoveryservice "holdfast/backend/itsm/discovery/service"
+	"holdfast/backend/site"
 )
 
 // DiscoveryReview is one decision about several findings.
@@ -28,46 +18,32 @@ type DiscoveryReview struct {
 	Findings []string `json:"findings" minItems:"1"`
 }
 
-// DiscoveryReviewResult says for how many findings a decision was saved, and why not for the others.
-type DiscoveryReviewResult struct {
-	Done     int         `json:"done"`
-	Failures []i18n.Text `json:"failures"`
-}
-
 type reviewInput struct {
 	Language string `header:"Accept-Language" hidden:"true"`
 	Body     DiscoveryReview
 }
 
-// add counts the outcome for one finding.
-func (result *DiscoveryReviewResult) add(p *proposal, err error) {
-	if err == nil {
-		result.Done++
-	} else {
-		result.Failures = append(result.Failures, i18n.Join(": ", i18n.Verbatim(p.Device.Title()), fault.MessageOf(err)))
-	}
-}
-
 // reviewFindings carries out a decision. It changes nothing if a scan has replaced one of the findings.
-func reviewFindings(ctx context.Context, r *api.ReadContext, in *reviewInput) (DiscoveryReviewResult, error) {
-	result := DiscoveryReviewResult{Failures: []i18n.Text{}}
-	chosen, err := chosenProposals(ctx, r, in.Body.Findings)
+func reviewFindings(ctx context.Context, r *site.ReadContext, in *reviewInput) (discoveryservice.DiscoveryReviewResult, error) {
+	result := discoveryservice.DiscoveryReviewResult{Failures: []i18n.Text{}}
+	chosen, err := discoveryservice.ChosenProposals(ctx, r, in.Body.Findings)
 	if err != nil {
 		return result, err
 	}
-	var accepted []*proposal
+	var accepted []*discoveryservice.Proposal
 	var drafts []record.Draft
 	for _, p := range chosen {
-		if in.Body.Decision == Restore && p.state() != StateIgnored || in.Body.Decision == Ignore && p.state() == StateUnchanged {
+		if in.Body.Decision == discoveryservice.Restore && p.State() != discoveryservice.StateIgnored ||
+			in.Body.Decision == discoveryservice.Ignore && p.State() == discoveryservice.StateUnchanged {
 			continue
 		}
-		if in.Body.Decision == Accept && !p.Missing {
+		if in.Body.Decision == discoveryservice.Accept && !p.Missing {
 			accepted = append(accepted, p)
 			continue
 		}
-		more, err := decisionDrafts(r, p, in.Body.Decision, i18n.For(in.Language))
+		more, err := discoveryservice.DecisionDrafts(r, p, in.Body.Decision, i18n.For(in.Language))
 		drafts = append(drafts, more...)
-		result.add(p, err)
+		result.Add(p, err)
 	}
 	for batch := range slices.Chunk(drafts, limit.BatchEdits) {
 		if _, err := r.Desk.Store().Append(ctx, batch...); err != nil {
@@ -77,53 +53,9 @@ func reviewFindings(ctx context.Context, r *api.ReadContext, in *reviewInput) (D
 	if len(accepted) == 0 {
 		return result, nil
 	}
-	effects, err := imports.Inventories(r.Services).Apply(ctx, inventoriesOf(accepted)...)
+	effects, err := imports.Inventories(r.Services).Apply(ctx, discoveryservice.InventoriesOf(accepted)...)
 	for i, effect := range effects {
-		result.add(accepted[i], effect.Err)
+		result.Add(accepted[i], effect.Err)
 	}
 	return result, err
-}
-
-// chosenProposals returns the proposals with the ids. It fails with fault.Conflict if one no longer exists.
-func chosenProposals(ctx context.Context, r *api.ReadContext, ids []string) ([]*proposal, error) {
-	wanted := map[string]bool{}
-	for _, id := range ids {
-		wanted[id] = true
-	}
-	all, err := proposals(ctx, r)
-	if all = slices.DeleteFunc(all, func(p *proposal) bool { return !wanted[p.id()] }); err == nil && len(all) < len(wanted) {
-		err = fault.New(fault.Conflict, "api.reviewFindings", i18n.T(
-			"netscan.outdated", "Some of these findings have changed in the meantime, so nothing was saved. Review them again.",
-		))
-	}
-	return all, err
-}
-
-// decisionDrafts returns the edits that ignore or restore a finding, or that retire the asset of a missing device.
-func decisionDrafts(r *api.ReadContext, p *proposal, decision string, locale i18n.Locale) ([]record.Draft, error) {
-	edit := func(id record.ID, action string, m record.Mutation) ([]record.Draft, error) {
-		return r.Desk.EditDrafts(r.Actor, desk.Intent{Record: id, Action: action, Mutations: []record.Mutation{m}})
-	}
-	mark := p.fingerprint()
-	switch decision {
-	case Accept:
-		reason := locale.Text(i18n.T("netscan.retireReason", "No longer found by network discovery"))
-		return edit(p.effect.Asset, "transition", record.Mutation{
-			Op: record.OpTransition, Field: asset.FieldStatus, From: r.RecordSummary(p.effect.Asset).Status,
-			Value: record.Text(asset.Retired), With: []record.Pair{{Field: asset.FieldReason, Value: record.Text(reason)}},
-		})
-	case Ignore:
-		return edit(p.Records[0].ID, "edit", record.Mutation{Op: record.OpAdd, Field: discovery.FieldIgnored, Value: record.Text(mark)})
-	}
-	var drafts []record.Draft
-	for _, state := range p.Records {
-		if slices.Contains(state.Texts(discovery.FieldIgnored), mark) {
-			more, err := edit(state.ID, "edit", removal(state, discovery.FieldIgnored, record.Text(mark)))
-			if err != nil {
-				return nil, err
-			}
-			drafts = append(drafts, more...)
-		}
-	}
-	return drafts, nil
 }

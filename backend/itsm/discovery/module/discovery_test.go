@@ -17,6 +17,7 @@ import (
 	"holdfast/backend/itsm/discovery"
 	"holdfast/backend/itsm/discovery/discoverytest"
 	"holdfast/backend/itsm/discovery/httpapi"
+	discoveryservice "holdfast/backend/itsm/discovery/service"
 	"holdfast/backend/itsm/integration/connection"
 )
 
@@ -30,23 +31,23 @@ const (
 func deviceOf(p *apptest.App) string { return identity.DeviceRecord(p.Services().Device).String() }
 
 // officeRange uses neither ping, which every loopback address answers, nor DNS.
-func officeRange(node *apptest.App, scope discovery.Scope) httpapi.SaveDiscoveryRange {
-	return httpapi.SaveDiscoveryRange{
+func officeRange(node *apptest.App, scope discovery.Scope) discoveryservice.SaveDiscoveryRange {
+	return discoveryservice.SaveDiscoveryRange{
 		Credentials: []discovery.SNMPCredential{discoverytest.Community},
-		Settings: httpapi.DiscoverySettings{
+		Settings: discoveryservice.DiscoverySettings{
 			Name: "Office", Addresses: scope.Addresses, Port: scope.Port, Rate: 1000, Enabled: true, Node: deviceOf(node),
 		},
 	}
 }
 
-func save(t *testing.T, p *apptest.App, request httpapi.SaveDiscoveryRange) {
+func save(t *testing.T, p *apptest.App, request discoveryservice.SaveDiscoveryRange) {
 	t.Helper()
 	apptest.Call[any](t, p, http.MethodPut, rangePath, request)
 }
 
-func scans(t *testing.T, p *apptest.App) []httpapi.DiscoveryScan {
+func scans(t *testing.T, p *apptest.App) []discoveryservice.DiscoveryScan {
 	t.Helper()
-	return apptest.Get[httpapi.DiscoveryRanges](t, p, "/discovery/ranges").Ranges[0].Scans
+	return apptest.Get[discoveryservice.DiscoveryRanges](t, p, "/discovery/ranges").Ranges[0].Scans
 }
 
 func runScans(t *testing.T, p *apptest.App) {
@@ -67,30 +68,32 @@ func scanHere(t *testing.T, p *apptest.App) {
 }
 
 // findings requires that a number of findings have a state, and returns them.
-func findings(t *testing.T, p *apptest.App, state string, want int) []httpapi.DiscoveryFinding {
+func findings(t *testing.T, p *apptest.App, state string, want int) []discoveryservice.DiscoveryFinding {
 	t.Helper()
-	all := apptest.Get[httpapi.DiscoveryFindings](t, p, "/discovery/findings").Findings
-	found := slices.DeleteFunc(slices.Clone(all), func(f httpapi.DiscoveryFinding) bool { return f.State != state })
+	all := apptest.Get[discoveryservice.DiscoveryFindings](t, p, "/discovery/findings").Findings
+	found := slices.DeleteFunc(slices.Clone(all), func(f discoveryservice.DiscoveryFinding) bool { return f.State != state })
 	if len(found) != want {
 		t.Fatalf("%d findings are %s, want %d: %+v", len(found), state, want, all)
 	}
 	return found
 }
 
-func review(t *testing.T, p *apptest.App, decision string, chosen ...httpapi.DiscoveryFinding) {
+func review(t *testing.T, p *apptest.App, decision string, chosen ...discoveryservice.DiscoveryFinding) {
 	t.Helper()
 	request := httpapi.DiscoveryReview{Decision: decision}
 	for _, f := range chosen {
 		request.Findings = append(request.Findings, f.ID)
 	}
-	if result := apptest.Post[httpapi.DiscoveryReviewResult](t, p, "/discovery/findings/review", request); result.Done != len(chosen) {
+	if result := apptest.Post[discoveryservice.DiscoveryReviewResult](
+		t, p, "/discovery/findings/review", request,
+	); result.Done != len(chosen) {
 		t.Fatalf("%s: %+v", decision, result)
 	}
 }
 
 func assertMap(t *testing.T, p *apptest.App, devices, links int) {
 	t.Helper()
-	if m := apptest.Get[httpapi.NetworkMap](t, p, "/discovery/map"); len(m.Devices) != devices || len(m.Links) != links {
+	if m := apptest.Get[discoveryservice.NetworkMap](t, p, "/discovery/map"); len(m.Devices) != devices || len(m.Links) != links {
 		t.Fatalf("the map has %d devices and %d links, want %d and %d", len(m.Devices), len(m.Links), devices, links)
 	}
 }
@@ -106,7 +109,7 @@ func TestDiscoveryDrawsTheMapAndASecondRunChangesNothing(t *testing.T) {
 
 	p.Stop(t)
 	p = p.OpenFolder(t, p.Folder)
-	found := findings(t, p, httpapi.StateNew, size)
+	found := findings(t, p, discoveryservice.StateNew, size)
 	for i, f := range found {
 		if f.Name != network[i].Name || f.Type != network[i].Type || f.Type == discovery.Printer && f.Levels[0].Percent != 25 {
 			t.Errorf("%s was found as %+v", network[i].Type, f)
@@ -114,11 +117,11 @@ func TestDiscoveryDrawsTheMapAndASecondRunChangesNothing(t *testing.T) {
 	}
 	neighbours := found[2].Differences[len(found[2].Differences)-1]
 	apptest.AssertContains(t, neighbours.Label+" "+neighbours.There, "Connected to 00:00:5e:00:53:01, 00:00:5e:00:53:04")
-	review(t, p, httpapi.Ignore, found[size-1])
-	review(t, p, httpapi.Accept, found[:size-1]...)
-	findings(t, p, httpapi.StateUnchanged, size-1)
-	review(t, p, httpapi.Restore, findings(t, p, httpapi.StateIgnored, 1)...)
-	review(t, p, httpapi.Accept, findings(t, p, httpapi.StateNew, 1)...)
+	review(t, p, discoveryservice.Ignore, found[size-1])
+	review(t, p, discoveryservice.Accept, found[:size-1]...)
+	findings(t, p, discoveryservice.StateUnchanged, size-1)
+	review(t, p, discoveryservice.Restore, findings(t, p, discoveryservice.StateIgnored, 1)...)
+	review(t, p, discoveryservice.Accept, findings(t, p, discoveryservice.StateNew, 1)...)
 	assertMap(t, p, size, size-1)
 
 	stored := func() any {
@@ -127,7 +130,7 @@ func TestDiscoveryDrawsTheMapAndASecondRunChangesNothing(t *testing.T) {
 	}
 	before := stored()
 	scanHere(t, p)
-	review(t, p, httpapi.Accept, findings(t, p, httpapi.StateUnchanged, size)...)
+	review(t, p, discoveryservice.Accept, findings(t, p, discoveryservice.StateUnchanged, size)...)
 	if !reflect.DeepEqual(before, stored()) {
 		t.Error("the second run has edited an asset or a finding")
 	}
@@ -136,17 +139,17 @@ func TestDiscoveryDrawsTheMapAndASecondRunChangesNothing(t *testing.T) {
 	network[1].Objects[discoverytest.Location], network[3].Objects[discoverytest.TonerLevel] = "4|Basement", "2|400"
 	discoverytest.Simulate(t, port, network[:size-1])
 	scanHere(t, p)
-	outdated := httpapi.DiscoveryReview{Decision: httpapi.Accept, Findings: []string{found[1].ID}}
+	outdated := httpapi.DiscoveryReview{Decision: discoveryservice.Accept, Findings: []string{found[1].ID}}
 	p.AssertRefused(t, "/discovery/findings/review", outdated, "changed in the meantime")
-	moved, missing := findings(t, p, httpapi.StateChanged, 1)[0], findings(t, p, httpapi.StateMissing, 1)[0]
+	moved, missing := findings(t, p, discoveryservice.StateChanged, 1)[0], findings(t, p, discoveryservice.StateMissing, 1)[0]
 	if d := moved.Differences; len(d) != 1 || d[0].Here != "Floor 1" || d[0].There != "Basement" {
 		t.Errorf("the differences are %+v", d)
 	}
-	review(t, p, httpapi.Accept, moved, missing, findings(t, p, httpapi.StateReadings, 1)[0])
+	review(t, p, discoveryservice.Accept, moved, missing, findings(t, p, discoveryservice.StateReadings, 1)[0])
 	p.Settle(t)
 	p.RequireStatus(t, missing.Asset.ID, asset.Retired)
-	findings(t, p, httpapi.StateUnchanged, size-1)
-	findings(t, p, httpapi.StateMissing, 0)
+	findings(t, p, discoveryservice.StateUnchanged, size-1)
+	findings(t, p, discoveryservice.StateMissing, 0)
 	assertMap(t, p, size-1, size-2)
 }
 
@@ -174,19 +177,19 @@ func TestLaptopScansOfflineAndAnotherDesktopReviews(t *testing.T) {
 
 	ben.GoOffline(t)
 	scanHere(t, ben)
-	review(t, ben, httpapi.Ignore, findings(t, ben, httpapi.StateNew, 1)...)
+	review(t, ben, discoveryservice.Ignore, findings(t, ben, discoveryservice.StateNew, 1)...)
 	apptest.Post[any](t, cem, rangePath+"/scans", httpapi.StartDiscoveryScan{})
 	cem.WaitForText(t, "/discovery/ranges", discovery.Completed)
-	findings(t, cem, httpapi.StateNew, 1)
+	findings(t, cem, discoveryservice.StateNew, 1)
 
 	ben.GoOnline(t)
 	ben.WaitCommitted(t)
 	cem.CatchUpWith(t, node)
 	cem.GoOffline(t)
-	review(t, cem, httpapi.Accept, findings(t, cem, httpapi.StateIgnored, 1)...)
+	review(t, cem, discoveryservice.Accept, findings(t, cem, discoveryservice.StateIgnored, 1)...)
 	cem.GoOnline(t)
 	cem.WaitCommitted(t)
-	findings(t, node, httpapi.StateUnchanged, 1)
+	findings(t, node, discoveryservice.StateUnchanged, 1)
 	apptest.AssertContains(t, node.Body(t, "/conflicts"), `"total":0`)
 	secret := node.Record(t, connection.SecretID(uuid.MustParse(rangeID)).String()).Shown(connection.FieldSealed)
 	apptest.AssertOmits(t, node.Body(t, "/discovery/ranges")+string(secret), discoverytest.User.AuthPassword)
@@ -208,18 +211,18 @@ func TestIgnoredDeviceStaysIgnoredWhenItIsIdentifiedOrFoundInAnotherRange(t *tes
 		p.Clock.AdvanceDays(1)
 	}
 	scanAs("unknown", rangePath)
-	review(t, p, httpapi.Ignore, findings(t, p, httpapi.StateNew, 1)...)
+	review(t, p, discoveryservice.Ignore, findings(t, p, discoveryservice.StateNew, 1)...)
 	scanAs(discoverytest.User.User, rangePath)
-	findings(t, p, httpapi.StateNew, 0)
+	findings(t, p, discoveryservice.StateNew, 0)
 
 	request.Settings.Name = "Servers"
 	scanAs(discoverytest.User.User, "/discovery/ranges/"+uuid.NewString())
-	ignored := findings(t, p, httpapi.StateIgnored, 1)[0]
+	ignored := findings(t, p, discoveryservice.StateIgnored, 1)[0]
 	if ignored.Name != "files-1" || ignored.Range != "Servers" {
 		t.Errorf("the finding is not that of the newest scan: %+v", ignored)
 	}
-	review(t, p, httpapi.Restore, ignored)
-	findings(t, p, httpapi.StateNew, 1)
+	review(t, p, discoveryservice.Restore, ignored)
+	findings(t, p, discoveryservice.StateNew, 1)
 }
 
 func TestScheduleRunsOnlyWhenScansAreAllowed(t *testing.T) {
@@ -243,7 +246,7 @@ func TestScheduleRunsOnlyWhenScansAreAllowed(t *testing.T) {
 		expect(min(1+day/2, 5)) // older scans are archived
 	}
 	apptest.Post[any](t, p, rangePath+"/archive", nil)
-	findings(t, p, httpapi.StateNew, 0)
+	findings(t, p, discoveryservice.StateNew, 0)
 }
 
 func TestCredentialsDoNotFollowAnEditedRange(t *testing.T) {
@@ -267,7 +270,7 @@ func TestCancelStopsARunningScan(t *testing.T) {
 	request := officeRange(p, discoverytest.StartSNMPD(t))
 	request.Settings.Rate = 1
 	save(t, p, request)
-	scan := apptest.Post[httpapi.DiscoveryScan](t, p, rangePath+"/scans", httpapi.StartDiscoveryScan{})
+	scan := apptest.Post[discoveryservice.DiscoveryScan](t, p, rangePath+"/scans", httpapi.StartDiscoveryScan{})
 	p.WaitForText(t, "/discovery/ranges", discovery.Running)
 	apptest.Post[any](t, p, "/discovery/scans/"+scan.ID+"/cancel", nil)
 	runScans(t, p) // waits for the running scan

@@ -2,13 +2,14 @@
 package module
 
 import (
-	"holdfast/app/scheduler"
 	"holdfast/backend/itsm/area"
 	discoveryapi "holdfast/backend/itsm/discovery/httpapi"
 	discoveryservice "holdfast/backend/itsm/discovery/service"
+	"holdfast/backend/scheduler"
 )
 
 // Module returns everything that the discovery area adds to the program.
 func Module() area.Module {
-	return area.Module{Desk: discoveryservice.Module(), API: discoveryapi.Module(), Jobs: []scheduler.Job{discoveryapi.ScanJob()}}
+	return area.Module{Desk: discoveryservice.Module(), API: discoveryapi.Module(),
+		Extension: discoveryservice.Extension(), Jobs: []scheduler.Job{discoveryservice.ScanJob()}}
 }

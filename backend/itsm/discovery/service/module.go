@@ -1,4 +1,5 @@
 // Package service runs the scans of discovery ranges and stores their progress and findings.
+// It also computes the area's views and documents.
 package service
 
 import (

@@ -6,13 +6,13 @@ import (
 	"sync"
 	"time"
 
-	"holdfast/app/scheduler"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/discovery"
+	"holdfast/backend/scheduler"
 )
 
 // Unseal decrypts a range's secret.

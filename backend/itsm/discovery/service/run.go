@@ -5,7 +5,6 @@ import (
 	"context"
 	"time"
 
-	"holdfast/app/scheduler"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
@@ -14,6 +13,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/discovery"
 	"holdfast/backend/itsm/discovery/scanner"
+	"holdfast/backend/scheduler"
 )
 
 const (

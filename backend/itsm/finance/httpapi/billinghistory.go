@@ -4,17 +4,12 @@ import (
 	"cmp"
 	"context"
 	"net/http"
-	"strconv"
 	"time"
 
-	"holdfast/app/api"
-	"holdfast/backend/core/i18n"
-	"holdfast/backend/engine/identity"
-	"holdfast/backend/itsm/catalog/customer"
-	"holdfast/backend/itsm/contract"
 	"holdfast/backend/itsm/finance"
-	"holdfast/backend/itsm/finance/financeconfig"
 	financeservice "holdfast/backend/itsm/finance/service"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // BillingHistory lists the effective-dated prices and shares of a record.
@@ -37,14 +32,14 @@ type BillingVersion struct {
 }
 
 // registerBillingHistory adds the route to return a record's prices, rates and cost shares over time.
-func (s routes) registerBillingHistory(router *api.Router) {
-	api.Handle(router, http.MethodGet, "/records/{id}/billing-history", "get-billing-history",
+func (s routes) registerBillingHistory(router *web.Router) {
+	web.Handle(router, http.MethodGet, "/records/{id}/billing-history", "get-billing-history",
 		"Get the history of prices, rates and shares of a contract, licence, consumable, budget or customer",
-		api.WithReadContext(s.Server, api.Localized(billingHistory)))
+		web.WithReadContext(s.Server, web.Localized(billingHistory)))
 }
 
 // billingHistory returns the effective-dated versions of each of a record's billing inputs, such as its price or shares.
-func billingHistory(ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, localizer api.Localizer) (BillingHistory, error) {
+func billingHistory(ctx context.Context, r *site.ReadContext, in *web.LocalizedByID, localizer site.Localizer) (BillingHistory, error) {
 	history := BillingHistory{Inputs: []BillingInput{}}
 	state, err := r.FindAny(ctx, in.ID)
 	if err != nil {
@@ -53,7 +48,9 @@ func billingHistory(ctx context.Context, r *api.ReadContext, in *api.LocalizedBy
 	for _, input := range finance.InputsOf(state.Kind) {
 		entry := BillingInput{Field: input.Date, Versions: []BillingVersion{}}
 		for _, v := range financeservice.Timeline(r.Cache, state, input, r.AsOf) {
-			version := BillingVersion{From: api.FormatDate(v.From), Text: cmp.Or(versionText(r, state.Kind, input, v, localizer), "–")}
+			version := BillingVersion{
+				From: site.FormatDate(v.From), Text: cmp.Or(financeservice.VersionText(r, state.Kind, input, v, localizer), "–"),
+			}
 			if !v.From.IsZero() {
 				version.Value = v.From.Stored(r.Desk.ZoneOf(state.Space))
 			}
@@ -62,43 +59,4 @@ func billingHistory(ctx context.Context, r *api.ReadContext, in *api.LocalizedBy
 		history.Inputs = append(history.Inputs, entry)
 	}
 	return history, nil
-}
-
-// versionText describes the values of one version of a billing input in a localised line, or says that the record was archived then.
-func versionText(r *api.ReadContext, kind string, input finance.Input, v finance.Version, localizer api.Localizer) string {
-	if v.Archived() {
-		return localizer.Text(i18n.T("finance.archived", "Archived"))
-	}
-	books := financeconfig.BooksOf(r.Config.Published().Configuration())
-	var parts []string
-	for _, field := range input.Fields {
-		if len(v.Values[field]) == 0 {
-			continue
-		}
-		switch field {
-		case contract.FieldPrice, finance.FieldHourlyRate:
-			amount := localizer.Number(float64(v.Integer(field))/api.MoneyScale, 2)
-			parts = append(parts, api.JoinNonEmpty(" ", amount, cmp.Or(v.Text(finance.FieldCurrency), books.Currency)))
-		case contract.FieldPeriod, finance.FieldAllocation:
-			parts = append(parts, localizer.Term(r.Label(kind, field, v.Text(field))))
-		case finance.FieldLinkedServices, customer.FieldServices:
-			var names []string
-			for _, id := range v.Refs(field) {
-				names = append(names, r.Ref(id).TitleOrEmpty())
-			}
-			parts = append(parts, api.JoinNonEmpty(", ", names...))
-		case identity.FieldMembers:
-			parts = append(parts, localizer.Labelled(i18n.T("finance.members", "Members"), strconv.Itoa(len(v.Texts(field)))))
-		case customer.FieldContacts:
-			parts = append(parts, localizer.Labelled(i18n.T("finance.contacts", "Contacts"), strconv.Itoa(len(v.Texts(field)))))
-		case customer.FieldGroups:
-			parts = append(parts, api.JoinNonEmpty(", ", v.Texts(field)...))
-		}
-	}
-	if end := v.Day(input.End); v.IsOneOff() && !end.IsZero() {
-		parts = append(
-			parts, localizer.Text(i18n.T("finance.until", "until {{.date}}", "date", localizer.Date(end.Midnight(localizer.Location)))),
-		)
-	}
-	return api.JoinNonEmpty(" · ", parts...)
 }

@@ -1,89 +1,16 @@
 package httpapi
 
 import (
-	"context"
 	"net/http"
-	"slices"
-	"time"
 
-	"holdfast/app/api"
-	"holdfast/backend/itsm/finance"
-	"holdfast/backend/itsm/finance/financeconfig"
 	financeservice "holdfast/backend/itsm/finance/service"
-	"holdfast/backend/service/metrics"
-	"holdfast/backend/service/sla"
+	"holdfast/backend/web"
 )
 
-// BudgetList compares budgets with actual spending.
-type BudgetList struct {
-	Currency string       `json:"currency"`
-	Budgets  []BudgetLine `json:"budgets" doc:"the newest months first"`
-	Notes    []string     `json:"notes,omitempty" doc:"costs that are not included, and why"`
-}
-
-// BudgetLine is one budget with its spending and forecast.
-type BudgetLine struct {
-	Budget  api.Ref  `json:"budget"`
-	Service *api.Ref `json:"service,omitempty"`
-	From    string   `json:"from"`
-	To      string   `json:"to" doc:"the end of the period, exclusive"`
-	Period  string   `json:"period" doc:"as display text"`
-	finance.Spending
-}
-
-type BudgetsInput struct {
-	api.LocaleParams
-	On string `query:"on" default:"today" doc:"report the state at the end of this day"`
-}
-
 // registerBudgets adds the route to list budgets with their actual and forecast spending.
-func (s routes) registerBudgets(router *api.Router) {
-	api.Handle(
+func (s routes) registerBudgets(router *web.Router) {
+	web.Handle(
 		router, http.MethodGet, "/budgets", "list-budgets", "List budgets with actual and forecast amounts, in cents",
-		api.WithReadContext(s.Server, api.Localized(ListBudgets)),
+		web.WithReadContext(s.Server, web.Localized(financeservice.ListBudgets)),
 	)
-}
-
-// ListBudgets returns each budget with its spending and forecast as of the day in.On. It sets r.Archived, so that the costs of archived
-// records count too.
-func ListBudgets(ctx context.Context, r *api.ReadContext, in *BudgetsInput, localizer api.Localizer) (BudgetList, error) {
-	books := financeconfig.BooksOf(r.Config.Published().Configuration())
-	list, budgets := BudgetList{Currency: books.Currency, Budgets: []BudgetLine{}}, loadBudgets(r, localizer.Location)
-	on, err := api.ParsePeriodBound(in.On, r.AsOf, localizer.Location)
-	if err != nil || len(budgets) == 0 {
-		return list, err
-	}
-	slices.SortStableFunc(budgets, func(a, b finance.Budget) int { return a.From.DaysUntil(b.From) })
-	last := slices.MinFunc(budgets, func(a, b finance.Budget) int { return a.End().DaysUntil(b.End()) })
-	var ledger *Books
-	if err := withBooks(ctx, r, localizer.Location, func(b *Books, _ *metrics.Facts) { ledger = b }); err != nil {
-		return list, err
-	}
-	list.Notes = ledger.Notes(finance.Period{From: budgets[len(budgets)-1].From, To: last.End()}, localizer)
-	for _, b := range budgets {
-		period := localizer.Period(metrics.Period{From: b.From.Midnight(localizer.Location), To: b.End().Midnight(localizer.Location)})
-		list.Budgets = append(list.Budgets, BudgetLine{
-			*r.Ref(b.ID), r.Ref(b.Service), b.From.String(), b.End().String(), period,
-			b.SpendingOn(sla.DateOf(on), ledger.Entries(finance.Period{From: b.From, To: b.End()})),
-		})
-	}
-	return list, nil
-}
-
-// loadBudgets returns the budgets that are not archived, without the history of their cost models.
-func loadBudgets(r *api.ReadContext, zone *time.Location) (all []finance.Budget) {
-	for _, state := range r.Cache.Find(finance.KindBudget, nil) {
-		all = append(all, finance.BudgetOf(state, zone))
-	}
-	return all
-}
-
-// costModels returns all budgets, including archived ones, each with the history of its hourly rate and cost allocation method.
-func (b *Books) costModels() (all []finance.Budget) {
-	for _, state := range b.r.AllWithArchived(finance.KindBudget) {
-		budget := finance.BudgetOf(state, b.zone)
-		budget.Models = financeservice.Timeline(b.r.Cache, state, finance.CostModel, b.r.AsOf)
-		all = append(all, budget)
-	}
-	return all
 }

@@ -2,28 +2,20 @@
 package httpapi
 
 import (
-	"holdfast/app/api"
 	"holdfast/backend/engine/policy"
-	"holdfast/backend/itsm/finance"
+	"holdfast/backend/web"
 )
 
 // Module returns what the finance area adds to the API.
-func Module() api.Module {
-	return api.Module{
-		Routes: register, Classes: routeClasses, Exports: map[string]string{"export-costs": policy.ListExport},
-		Kinds: map[string]api.Presenter{
-			finance.KindClose:      {HiddenFromActivity: true, CreatedByArea: true},
-			finance.KindStatement:  {HiddenFromActivity: true, CreatedByArea: true},
-			finance.KindLabourRate: {Validate: api.RequireUpgradedNodes},
-		},
-	}
+func Module() web.Module {
+	return web.Module{Routes: register, Classes: routeClasses, Exports: map[string]string{"export-costs": policy.ListExport}}
 }
 
 // routes carries the handlers of this package.
-type routes struct{ *api.Server }
+type routes struct{ *web.Server }
 
 // register adds all of the area's routes.
-func register(router *api.Router, server *api.Server) {
+func register(router *web.Router, server *web.Server) {
 	s := routes{server}
 	s.registerBillingHistory(router)
 	s.registerBudgets(router)
@@ -32,7 +24,7 @@ func register(router *api.Router, server *api.Server) {
 }
 
 // routeClasses says who may call each of these routes.
-var routeClasses = api.RouteClasses{
-	api.ForBrowser:       {"get-billing-history", "list-budgets", "close-month", "reopen-month"},
-	api.ForUnscopedToken: {"get-costs", "export-costs", "list-months"},
+var routeClasses = web.RouteClasses{
+	web.ForBrowser:       {"get-billing-history", "list-budgets", "close-month", "reopen-month"},
+	web.ForUnscopedToken: {"get-costs", "export-costs", "list-months"},
 }

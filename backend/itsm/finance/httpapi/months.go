@@ -5,44 +5,16 @@ import (
 	"context"
 	"net/http"
 	"strings"
-	"time"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/finance"
 	financeservice "holdfast/backend/itsm/finance/service"
 	"holdfast/backend/service/metrics"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
-
-// AccountingMonths lists the months with their status.
-type AccountingMonths struct {
-	Currency string            `json:"currency"`
-	Months   []AccountingMonth `json:"months" doc:"the newest first, back to the first closed month, and at least 13"`
-	Obstacle string            `json:"obstacle,omitempty" doc:"why the reader cannot close a month on this device"`
-}
-
-// AccountingMonth is one month of the books. Amounts are in cents.
-type AccountingMonth struct {
-	Month     string       `json:"month" doc:"such as 2026-10"`
-	Status    string       `json:"status" enum:"open,closed,earlier" doc:"earlier: before the first closed month"`
-	Total     int64        `json:"total" doc:"the cost up to today, including adjustments"`
-	Adjusted  int64        `json:"adjusted" doc:"the part of the total that is adjustments"`
-	CanClose  bool         `json:"canClose"`
-	CanReopen bool         `json:"canReopen"`
-	Events    []MonthEvent `json:"events" doc:"when it was closed and reopened, the oldest first"`
-}
-
-// MonthEvent is a close or a reopening.
-type MonthEvent struct {
-	Month    string    `json:"month"`
-	Reopened bool      `json:"reopened"`
-	At       time.Time `json:"at"`
-	By       *api.Ref  `json:"by,omitempty"`
-	Reason   string    `json:"reason,omitempty"`
-	Pending  bool      `json:"pending" doc:"it has not been committed yet"`
-}
 
 // CloseMonthRequest confirms a preview.
 type CloseMonthRequest struct {
@@ -65,105 +37,62 @@ type reopenInput struct {
 }
 
 // registerMonths adds the routes that list, close and reopen months.
-func (s routes) registerMonths(router *api.Router) {
-	api.Handle(
+func (s routes) registerMonths(router *web.Router) {
+	web.Handle(
 		router, http.MethodGet, "/finance/months", "list-months", "List the open and closed months with their costs, in cents",
-		api.WithReadContext(s.Server, api.Localized(listMonths)),
+		web.WithReadContext(s.Server, web.Localized(financeservice.ListMonths)),
 	)
-	api.Handle(
+	web.Handle(
 		router, http.MethodPost, "/finance/months/{month}/close", "close-month",
-		"Close a month, so that later corrections are booked as adjustments", api.WithReadContext(s.Server, closeMonth),
+		"Close a month, so that later corrections are booked as adjustments", web.WithReadContext(s.Server, closeMonth),
 	)
-	api.Handle(
+	web.Handle(
 		router, http.MethodPost, "/finance/months/{month}/reopen", "reopen-month", "Reopen the last closed month",
-		api.WithReadContext(s.Server, reopenMonth),
+		web.WithReadContext(s.Server, reopenMonth),
 	)
-}
-
-// listMonths returns the months with their totals, their events and what the reader can do with them.
-func listMonths(ctx context.Context, r *api.ReadContext, _ *api.LocaleParams, localizer api.Localizer) (AccountingMonths, error) {
-	list := AccountingMonths{Currency: r.Currency(r.Config.Published().Configuration())}
-	mayReopen := checkPermissions(r, financeservice.MayClose, financeservice.MayReopen) == nil
-	err := withBooks(ctx, r, localizer.Location, func(b *Books, _ *metrics.Facts) {
-		obstacle, current := b.checkReadyToClose(), finance.MonthOf(b.today())
-		if obstacle != nil {
-			list.Obstacle = localizer.Text(fault.MessageOf(obstacle))
-		}
-		for month := current; month >= min(current-12, cmp.Or(b.Closed.First, current)); month-- {
-			view := b.monthView(month)
-			view.CanClose = obstacle == nil && b.checkIsNext(month) == nil
-			view.CanReopen = mayReopen && month == b.journal.LastClose().Month
-			list.Months = append(list.Months, view)
-		}
-	})
-	return list, err
-}
-
-// monthView returns the status, the totals and the events of a month.
-func (b *Books) monthView(month finance.Month) AccountingMonth {
-	_, sum := b.serviceCosts(b.untilToday(month.Period()))
-	view := AccountingMonth{Month: month.String(), Status: "open", Total: sum.Total, Adjusted: sum.Adjusted, Events: []MonthEvent{}}
-	if b.journal.IsClosed(month) {
-		view.Status = "closed"
-	} else if month < b.Closed.First {
-		view.Status = "earlier"
-	}
-	for _, event := range b.journal.Events {
-		if event.Month == month {
-			view.Events = append(view.Events, eventView(b.r, event))
-		}
-	}
-	return view
-}
-
-// eventView returns an event with its author, time and reason.
-func eventView(r *api.ReadContext, event finance.Event) MonthEvent {
-	view := MonthEvent{Month: event.Month.String(), Reopened: event.Reopens}
-	if state := financeservice.EventRecord(r.Desk.Records(), finance.EventID(event.Sequence)); state != nil {
-		view.At, view.By = state.Created.When().Time().UTC(), r.Ref(state.Created.Author)
-		view.Reason, view.Pending = state.Text(finance.FieldReason), state.Pending > 0
-	}
-	return view
 }
 
 // closeMonth closes a month with the amounts that this device computes now.
-func closeMonth(ctx context.Context, r *api.ReadContext, in *closeInput) (MonthEvent, error) {
-	month, err := parseMonth(in.Month)
+func closeMonth(ctx context.Context, r *site.ReadContext, in *closeInput) (financeservice.MonthEvent, error) {
+	month, err := financeservice.ParseMonth(in.Month)
 	if err == nil { // wait for the lists, so that what was saved just before the close is part of it
 		err = r.WithCompleteIndex(ctx, func() error { return nil })
 	}
 	if err != nil {
-		return MonthEvent{}, err
+		return financeservice.MonthEvent{}, err
 	}
 	var event finance.Event
 	var statements []record.Draft
-	cacheErr := withBooks(ctx, r, r.Zone(), func(b *Books, cached *metrics.Facts) {
-		event, statements, err = b.prepareClose(month, in.Body.Total, cached)
+	cacheErr := financeservice.WithBooks(ctx, r, r.Zone(), func(b *financeservice.Books, cached *metrics.Facts) {
+		event, statements, err = b.PrepareClose(month, in.Body.Total, cached)
 	})
 	if err = cmp.Or(cacheErr, err); err == nil {
-		_, err = saveEvent(ctx, r, event, "", statements)
+		_, err = financeservice.SaveEvent(ctx, r, event, "", statements)
 	}
-	return eventView(r, event), err
+	return financeservice.EventView(r, event), err
 }
 
 // reopenMonth reopens the last closed month. Its statements stay in the store, but no longer count.
-func reopenMonth(ctx context.Context, r *api.ReadContext, in *reopenInput) (MonthEvent, error) {
+func reopenMonth(ctx context.Context, r *site.ReadContext, in *reopenInput) (financeservice.MonthEvent, error) {
 	const op = "finance.reopenMonth"
-	month, err := parseMonth(in.Month)
+	month, err := financeservice.ParseMonth(in.Month)
 	journal, reason := financeservice.Journal(r.Cache), strings.TrimSpace(in.Body.Reason)
 	switch {
 	case err != nil:
-		return MonthEvent{}, err
+		return financeservice.MonthEvent{}, err
 	case month != journal.LastClose().Month:
-		return MonthEvent{}, fault.New(fault.Conflict, op, i18n.T(
-			"finance.notLastClosed", "Only the last closed month can be reopened, and that is not {{.month}}.", "month", MonthLabel(month),
+		return financeservice.MonthEvent{}, fault.New(fault.Conflict, op, i18n.T(
+			"finance.notLastClosed", "Only the last closed month can be reopened, and that is not {{.month}}.", "month",
+			financeservice.MonthLabel(month),
 		))
 	case reason == "":
-		return MonthEvent{}, fault.New(fault.Invalid, op, i18n.T("finance.reasonRequired", "Enter the reason for reopening the month."))
+		return financeservice.MonthEvent{}, fault.New(
+			fault.Invalid, op, i18n.T("finance.reasonRequired", "Enter the reason for reopening the month."),
+		)
 	}
-	event, err := nextEvent(r, journal, month)
+	event, err := financeservice.NextEvent(r, journal, month)
 	if event.Reopens = true; err == nil {
-		_, err = saveEvent(ctx, r, event, reason, nil)
+		_, err = financeservice.SaveEvent(ctx, r, event, reason, nil)
 	}
-	return eventView(r, event), err
+	return financeservice.EventView(r, event), err
 }

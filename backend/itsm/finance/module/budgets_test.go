@@ -5,10 +5,10 @@ package module_test
 import (
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/itsm/finance"
-	financeapi "holdfast/backend/itsm/finance/httpapi"
+	financeservice "holdfast/backend/itsm/finance/service"
+	"holdfast/backend/site"
 )
 
 // Reference cases 21 and 22, computed from records.
@@ -37,7 +37,7 @@ func TestBudgetIsComparedWithSpending(t *testing.T) {
 	p.Create(t, "budget", apptest.Fields{
 		"title": "Year", "service": service, "amount": 1200000, "valid_from": on("01-01"), "hourly_rate": 5500,
 	})
-	got := apptest.Get[financeapi.BudgetList](t, p, "/budgets?on=2025-09-30").Budgets[0].Spending
+	got := apptest.Get[financeservice.BudgetList](t, p, "/budgets?on=2025-09-30").Budgets[0].Spending
 	if got != (finance.Spending{Amount: 1200000, Due: 900000, Actual: 920000, Paid: 1000000, Forecast: 1233333}) {
 		t.Errorf("%+v", got)
 	}
@@ -65,7 +65,7 @@ func TestImportSkipsExistingExpense(t *testing.T) {
 	p.WaitCommitted(t)
 	rows := "title,paid_on,amount,service\nToner,2025-03-03,100.00,Printing\n" +
 		"Toner,2025-03-03,20.00,Printing\nToner,2025-04-03,100.00,Printing\nToner,2025-03-03,100.00,Scanning\n"
-	p.ImportTable(t, "expense", rows, api.ImportCorrections{})
+	p.ImportTable(t, "expense", rows, site.ImportCorrections{})
 	apptest.AssertContains(
 		t, p.ReportText(t, "cost?from=2025-01-01&to=2026-01-01&by=service"), "|320.00", "|Printing 220.00", "|Scanning 100.00",
 	)

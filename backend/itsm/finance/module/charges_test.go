@@ -10,7 +10,7 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
-	reportingapi "holdfast/backend/itsm/reporting/httpapi"
+	reportingservice "holdfast/backend/itsm/reporting/service"
 )
 
 // chargingSite is a site whose service costs 100.00 a month from January on and is charged to the customer Ward. Today is 10 March.
@@ -55,7 +55,7 @@ func (s chargingSite) assertMonths(query, want string) {
 func monthlyAmounts(t *testing.T, p *apptest.App, query string) string {
 	t.Helper()
 	var amounts []string
-	for _, row := range apptest.Get[reportingapi.Report](t, p, "/reports/"+query+"&by=month&from=2026-01-01&to=2026-04-01").Rows {
+	for _, row := range apptest.Get[reportingservice.Report](t, p, "/reports/"+query+"&by=month&from=2026-01-01&to=2026-04-01").Rows {
 		amounts = append(amounts, strings.TrimSuffix(row.Text, ".00 EUR"))
 	}
 	return strings.Join(amounts, " ")

@@ -7,13 +7,13 @@ import (
 	"testing"
 
 	"holdfast/app/apptest"
-	catalogapi "holdfast/backend/itsm/catalog/httpapi"
-	financeapi "holdfast/backend/itsm/finance/httpapi"
+	catalogservice "holdfast/backend/itsm/catalog/service"
+	financeservice "holdfast/backend/itsm/finance/service"
 )
 
-func costsOf(t *testing.T, p *apptest.App, month string) financeapi.CostOverview {
+func costsOf(t *testing.T, p *apptest.App, month string) financeservice.CostOverview {
 	t.Helper()
-	return apptest.Get[financeapi.CostOverview](t, p, "/finance/costs?month="+month)
+	return apptest.Get[financeservice.CostOverview](t, p, "/finance/costs?month="+month)
 }
 
 // assertServices checks each service's cents for work, parts, depreciation, contracts, licences and expenses in a month.
@@ -116,7 +116,7 @@ func TestTheSampleShowsAllCostsAnAdjustmentAndAPortfolio(t *testing.T) {
 	if slices.Contains(costs.Total.Amounts, 0) || costs.AdjustmentCount != 1 || len(costs.Notes) > 0 {
 		t.Errorf("%+v with %d adjustments and the notes %q", costs.Total, costs.AdjustmentCount, costs.Notes)
 	}
-	portfolio := apptest.Get[catalogapi.Portfolio](t, p, "/portfolio")
+	portfolio := apptest.Get[catalogservice.Portfolio](t, p, "/portfolio")
 	for _, stage := range portfolio.Stages {
 		for _, service := range stage.Services {
 			if service.Value == "" || service.Risk == "" || service.Effort == 0 || service.Team == nil {
@@ -124,7 +124,7 @@ func TestTheSampleShowsAllCostsAnAdjustmentAndAPortfolio(t *testing.T) {
 			}
 		}
 	}
-	if len(portfolio.Teams) != 4 || slices.ContainsFunc(portfolio.Teams, func(l catalogapi.TeamLoad) bool { return l.Capacity == 0 }) {
+	if len(portfolio.Teams) != 4 || slices.ContainsFunc(portfolio.Teams, func(l catalogservice.TeamLoad) bool { return l.Capacity == 0 }) {
 		t.Errorf("%+v", portfolio.Teams)
 	}
 }

@@ -4,12 +4,12 @@ package module
 import (
 	"embed"
 
-	"holdfast/app/scheduler"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/itsm/area"
 	"holdfast/backend/itsm/finance/financeconfig"
 	financeapi "holdfast/backend/itsm/finance/httpapi"
 	financeservice "holdfast/backend/itsm/finance/service"
+	"holdfast/backend/scheduler"
 )
 
 //go:embed sample
@@ -20,9 +20,10 @@ func Module() area.Module {
 	return area.Module{
 		Desk:         financeservice.Module(),
 		API:          financeapi.Module(),
+		Extension:    financeservice.Extension(),
 		Config:       []config.Section{financeconfig.Section()},
-		Jobs:         []scheduler.Job{financeapi.DelegatedCloseJob()},
+		Jobs:         []scheduler.Job{financeservice.DelegatedCloseJob()},
 		Sample:       sample,
-		FinishSample: financeapi.CloseSampleMonth,
+		FinishSample: financeservice.CloseSampleMonth,
 	}
 }

@@ -8,12 +8,12 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/itsm/finance"
-	financeapi "holdfast/backend/itsm/finance/httpapi"
+	financeservice "holdfast/backend/itsm/finance/service"
 )
 
 func closeMonth(t *testing.T, p *apptest.App, month string) {
 	t.Helper()
-	apptest.Post[financeapi.MonthEvent](t, p, "/finance/months/"+month+"/close", apptest.Fields{})
+	apptest.Post[financeservice.MonthEvent](t, p, "/finance/months/"+month+"/close", apptest.Fields{})
 }
 
 // assertAdjustments checks a month's adjustments, each given as the corrected month, the source, the service and the cents. It also checks
@@ -68,7 +68,7 @@ func TestCorrectionsOfAClosedMonthAreAdjustments(t *testing.T) {
 	b.assertMonths("charge?where=customer=Ward", "120 110 78")
 	assertAdjustments(t, b.p, "2026-02", "2026-01 Repair Mail 1000")
 	assertAdjustments(t, b.p, "2026-03", "2026-01 Repair Mail -3000", "2026-02 Hosting Mail 400")
-	if got := apptest.Get[financeapi.BudgetList](t, b.p, "/budgets").Budgets[0]; got.Actual != 30800 || got.Paid != 30800 {
+	if got := apptest.Get[financeservice.BudgetList](t, b.p, "/budgets").Budgets[0]; got.Actual != 30800 || got.Paid != 30800 {
 		t.Errorf("%+v", got)
 	}
 
@@ -78,7 +78,7 @@ func TestCorrectionsOfAClosedMonthAreAdjustments(t *testing.T) {
 	b.assertMonths("cost?", "120 84 104")
 	closeMonth(t, b.p, "2026-02")
 	b.assertMonths("cost?", "120 84 104")
-	february := apptest.Get[financeapi.AccountingMonths](t, b.p, "/finance/months").Months[1]
+	february := apptest.Get[financeservice.AccountingMonths](t, b.p, "/finance/months").Months[1]
 	if !february.CanReopen || february.Adjusted != -2000 || len(february.Events) != 3 || february.Events[1].Reason != "Wrong price" {
 		t.Errorf("%+v", february)
 	}

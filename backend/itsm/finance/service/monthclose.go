@@ -44,34 +44,34 @@ func EventRecord(records *desk.RecordCache, id record.ID) *record.State {
 // guardBooks refuses an event that does not continue the journal, and every edit of an existing event or statement. Only their texts
 // can be erased, because no amount depends on them.
 func guardBooks(c *desk.GuardContext) (*record.Reason, error) {
-	m := c.Mutation
-	if m.Op == record.OpCreate && m.Kind == finance.KindClose {
-		event := finance.EventIn(c.Edited[finance.FieldEvent])
-		if m.Record != finance.EventID(event.Sequence) {
-			return desk.Invalid(i18n.T("finance.closeOnFinanceScreen", "To close a month, open Reports and select Finance.")), nil
-		}
-		if !finance.ReadJournal(c.Records.Get).Accepts(event) {
-			return record.NewReason(fault.Conflict, i18n.T(
-				"finance.concurrentClose",
-				"Somebody else has closed or reopened a month in the meantime, and their version applies. Check the Finance screen.",
-			), nil), nil
-		}
-	}
-	if m.Op == record.OpSettle || m.Op.Redacts() && (m.Field == finance.FieldReason || m.Field == trait.FieldTitle) {
-		return nil, nil
-	}
-	return refuseEditOfBooks(c.Records.Get(m.Record)), c.Records.Err()
-}
-
-// guardBooksFromImports refuses an import that would update an event or a statement.
-func guardBooksFromImports(c *desk.GuardContext) (*record.Reason, error) {
-	records := c.Desk.RecordsFrom(c.Reader)
 	for i := range c.Mutations {
-		if reason := refuseEditOfBooks(records.Get(c.Mutations[i].Record)); reason != nil {
+		var reason *record.Reason
+		switch m := &c.Mutations[i]; {
+		case m.Op == record.OpCreate && m.Kind == finance.KindClose && !c.RestoresHistory(m.Record):
+			reason = refuseEvent(c.Records, m.Record, finance.EventIn(desk.ValuesSetBy(c.Mutations)[m.Record][finance.FieldEvent]))
+		case m.Op == record.OpSettle, m.Op.Redacts() && (m.Field == finance.FieldReason || m.Field == trait.FieldTitle):
+		default:
+			reason = refuseEditOfBooks(c.Existing(m.Record))
+		}
+		if reason != nil {
 			return reason, nil
 		}
 	}
-	return nil, records.Err()
+	return nil, nil
+}
+
+// refuseEvent returns a refusal unless the new record id with an event continues the journal.
+func refuseEvent(records *desk.RecordCache, id record.ID, event finance.Event) *record.Reason {
+	if id != finance.EventID(event.Sequence) {
+		return desk.Invalid(i18n.T("finance.closeOnFinanceScreen", "To close a month, open Reports and select Finance."))
+	}
+	if !finance.ReadJournal(records.Get).Accepts(event) {
+		return record.NewReason(fault.Conflict, i18n.T(
+			"finance.concurrentClose",
+			"Somebody else has closed or reopened a month in the meantime, and their version applies. Check the Finance screen.",
+		), nil)
+	}
+	return nil
 }
 
 // refuseEditOfBooks returns a refusal if a record, which may be nil, is an event or a statement.

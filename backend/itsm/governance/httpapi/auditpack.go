@@ -3,47 +3,34 @@ package httpapi
 import (
 	"cmp"
 	"context"
-	"errors"
 	"io"
 	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/audit"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/governance"
-	"holdfast/backend/service/approval"
+	governanceservice "holdfast/backend/itsm/governance/service"
 	"holdfast/backend/service/task"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
-// dossierBuilder collects the sheets of a dossier. It keeps the first error in err, for the caller to report at the end.
-type dossierBuilder struct {
-	*api.ReadContext
-	localizer api.Localizer
-	audit.Dossier
-	shown map[record.ID]bool // the records that addRecord has added
-	bytes int64              // total size of the enclosed files
-	err   error
-}
-
-// maxDossierFileBytes limits the total size of the enclosed files, so that a browser can still open the page. Further files are listed
-// by name and hash.
-const maxDossierFileBytes = 100 << 20
-
 type auditPackInput struct {
-	api.LocalizedByID
+	web.LocalizedByID
 	Restricted bool `query:"restricted" doc:"also include the restricted records that you may read"`
 }
 
 // downloadAuditPack returns a signed HTML page with an audit's plan, controls, evidence, samples and findings. The
 // page embeds the committed history of those records for verification. Its readers are outside the teams, so it has restricted records only
 // on request.
-func downloadAuditPack(ctx context.Context, r *api.ReadContext, in *auditPackInput, localizer api.Localizer) (*huma.StreamResponse, error) {
+func downloadAuditPack(
+	ctx context.Context, r *site.ReadContext, in *auditPackInput, localizer site.Localizer,
+) (*huma.StreamResponse, error) {
 	if !in.Restricted {
 		r = r.WithoutRestricted().NewReadContext()
 	}
@@ -51,7 +38,7 @@ func downloadAuditPack(ctx context.Context, r *api.ReadContext, in *auditPackInp
 	if err != nil {
 		return nil, err
 	}
-	b := &dossierBuilder{ReadContext: r, localizer: localizer}
+	b := &governanceservice.DossierBuilder{ReadContext: r, Localizer: localizer}
 	b.Locale = localizer.Locale
 	b.Title = localizer.Text(i18n.T("governance.packTitle", "Audit pack: {{.title}}", "title", state.Text(trait.FieldTitle)))
 	b.Notes = []string{
@@ -68,9 +55,9 @@ func downloadAuditPack(ctx context.Context, r *api.ReadContext, in *auditPackInp
 		)),
 	}
 	b.AddChapter(localizer.Text(i18n.T("governance.packPlan", "Plan and scope")))
-	b.addRecord(ctx, state)
-	b.addControls(ctx, state)
-	for _, sample := range drawSamples(ctx, r, state, b.localizer) {
+	b.AddRecord(ctx, state)
+	b.AddControls(ctx, state)
+	for _, sample := range governanceservice.DrawSamples(ctx, r, state, b.Localizer) {
 		drawn := localizer.Text(i18n.T(
 			"governance.packDrawn", "{{.drawn}} of {{.population}}: those with the lowest SHA-256 of “{{.seed}}:NUMBER”.", "drawn",
 			len(sample.Records), "population", sample.Population, "seed", state.Text(governance.FieldSeed),
@@ -81,144 +68,19 @@ func downloadAuditPack(ctx context.Context, r *api.ReadContext, in *auditPackInp
 		b.Add(audit.Sheet{
 			Title: localizer.Text(i18n.T("governance.packPopulation", "Population")), Folded: true,
 			Facts: []audit.Fact{{
-				Label: localizer.Text(i18n.T("governance.packNumbers", "Numbers")), Text: strings.Join(sample.numbers, " "),
+				Label: localizer.Text(i18n.T("governance.packNumbers", "Numbers")), Text: strings.Join(sample.Numbers, " "),
 			}},
 		})
 		for _, summary := range sample.Records {
-			b.addRecord(ctx, r.Cache.Get(uuid.MustParse(summary.ID)))
+			b.AddRecord(ctx, r.Cache.Get(uuid.MustParse(summary.ID)))
 		}
 	}
 	b.AddChapter(localizer.Text(i18n.T("governance.packFindings", "Findings and corrective actions")))
 	for _, finding := range r.Cache.Referring(governance.KindFinding, governance.FieldAudit, state.ID) {
 		for _, related := range append([]*record.State{finding}, r.Cache.Referring(task.Task, task.FieldFor, finding.ID)...) {
-			b.addRecord(ctx, related)
+			b.AddRecord(ctx, related)
 		}
 	}
-	pack, err := audit.Pack(&b.Dossier, func(w io.Writer) error { return r.Audit.Excerpt(ctx, w, b.shown) }, r.Audit.Signer())
-	return api.DownloadBytes("text/html", "audit-pack.html", pack), cmp.Or(r.Cache.Err(), b.err, err)
-}
-
-// addControls adds a chapter with the controls of an audit, their current test results and their evidence.
-func (b *dossierBuilder) addControls(ctx context.Context, auditRecord *record.State) {
-	b.AddChapter(b.localizer.Text(i18n.T("governance.packControls", "Controls and evidence")))
-	for _, control := range linkedControls(b.ReadContext, auditRecord) {
-		view := evaluateControl(ctx, b.ReadContext, control, b.localizer)
-		facts := []audit.Fact{{
-			Label: b.localizer.Text(i18n.T("governance.packRating", "Current rating")), Text: b.localizer.Text(auditorRating(view.Light)),
-		}}
-		for _, result := range view.Proofs {
-			text := withRating(result.Text, result.Light, b.localizer)
-			for _, summary := range result.Records {
-				text += "\n" + api.JoinNonEmpty(" ", summary.Number, summary.Title)
-			}
-			facts = append(facts, audit.Fact{Label: result.Label, Text: text})
-		}
-		b.addRecord(ctx, control, facts...)
-		for _, evidence := range b.Cache.Referring(governance.KindEvidence, governance.FieldControl, control.ID) {
-			b.addRecord(ctx, evidence)
-		}
-	}
-}
-
-// auditorRating names a traffic-light rating for an auditor, who could misread "none" as "no objections".
-func auditorRating(light governance.Light) i18n.Text {
-	switch light {
-	case governance.Green:
-		return i18n.T("governance.packEffective", "effective")
-	case governance.Amber:
-		return i18n.T("governance.packNeedsAttention", "needs attention")
-	case governance.Red:
-		return i18n.T("governance.packNotEffective", "not effective")
-	default:
-		return i18n.T("governance.packUnrated", "not enough evidence")
-	}
-}
-
-// addRecord adds a section to the exported document with the given facts and a record's values, approvals, files and history. It does
-// nothing for a nil record or a placeholder.
-func (b *dossierBuilder) addRecord(ctx context.Context, state *record.State, facts ...audit.Fact) {
-	if state == nil || state.IsPlaceholder() {
-		return
-	}
-	if b.shown == nil {
-		b.shown = map[record.ID]bool{}
-	}
-	b.shown[state.ID] = true
-	kind, _ := b.Kinds.Kind(state.Kind)
-	sheet := audit.Sheet{
-		Title: api.JoinNonEmpty(" ", cmp.Or(state.Text(trait.FieldNumber), b.localizer.Term(kind.Label)+":"), state.Text(kind.Title)),
-		Facts: facts,
-	}
-	for _, passage := range governance.Passages(kind, state) {
-		if passage.Field.Type != record.TypeEntry && passage.Field.Name != kind.Title && passage.Field.Name != trait.FieldNumber {
-			sheet.AddFact(b.localizer.Term(passage.Field.Label), passageText(b.ReadContext, kind, &passage, b.localizer))
-		}
-	}
-	for _, vote := range approval.VotesOn(state) {
-		label := i18n.T("governance.packRejectedBy", "Rejected by")
-		if vote.Yes {
-			label = i18n.T("governance.packApprovedBy", "Approved by")
-		}
-		sheet.AddFact(
-			b.localizer.Text(label),
-			api.JoinNonEmpty(" · ", b.Desk.NameOf(vote.By), b.localizer.DateTime(vote.At.Time()), vote.Reason),
-		)
-	}
-	for _, file := range attachment.Of(state) {
-		sheet.Files = append(sheet.Files, b.enclose(file))
-	}
-	rows, err := b.Store.History(ctx, state.ID)
-	b.err = cmp.Or(b.err, err)
-	for _, row := range rows {
-		if field, known := kind.Field(row.Field); known && row.Field != trait.FieldPhases {
-			sheet.Steps = append(sheet.Steps, audit.Step{
-				Entry: row.Commit, At: b.localizer.DateTime(row.At.Time()), By: cmp.Or(b.Desk.NameOf(row.Author), "Holdfast"),
-				Result: row.Result,
-				Fact: audit.Fact{
-					Label: b.localizer.Term(field.Label),
-					Text:  passageText(b.ReadContext, kind, &governance.Passage{Field: &field, Value: row.To}, b.localizer),
-				},
-			})
-		}
-	}
-	b.Add(sheet)
-}
-
-// passageText formats a field value or list entry as plain text, with localised dates and times.
-func passageText(r *api.ReadContext, kind *record.Kind, p *governance.Passage, localizer api.Localizer) string {
-	switch {
-	case len(p.Value) == 0 || p.Field.Type == record.TypeEntry || p.Field.Type == record.TypeMarkdown:
-		return p.Text()
-	case p.Field.Day:
-		return localizer.StoredDate(p.Value.AsInstant().Time())
-	case p.Field.Type == record.TypeInstant:
-		return localizer.DateTime(p.Value.AsInstant().Time())
-	case p.Field.Type == record.TypeChoice:
-		return localizer.Term(r.ExportValue(kind, *p.Field, p.Value))
-	}
-	return r.ExportValue(kind, *p.Field, p.Value)
-}
-
-// enclose reads an attachment to embed it in an exported audit pack or subject access export, and counts it against the export's limit,
-// maxDossierFileBytes. A file that does not fit or cannot be read has only its name and hash.
-func (b *dossierBuilder) enclose(file attachment.File) audit.Enclosure {
-	content := readAttachment(b.ReadContext, file, maxDossierFileBytes-b.bytes)
-	b.bytes += int64(len(content))
-	return audit.Enclosure{Name: file.Name, Hash: file.Blob.String(), Content: content}
-}
-
-// readAttachment returns a file's content, or nil if it exceeds bytesMax or cannot be read on this device.
-func readAttachment(r *api.ReadContext, file attachment.File, bytesMax int64) []byte {
-	if file.Size > bytesMax {
-		return nil
-	}
-	opened, err := r.Files.Open(file.Blob)
-	if err != nil {
-		return nil
-	}
-	content, err := io.ReadAll(opened)
-	if errors.Join(err, opened.Close()) != nil {
-		return nil
-	}
-	return content
+	pack, err := audit.Pack(&b.Dossier, func(w io.Writer) error { return r.Audit.Excerpt(ctx, w, b.Shown) }, r.Audit.Signer())
+	return web.DownloadBytes("text/html", "audit-pack.html", pack), cmp.Or(r.Cache.Err(), b.Err, err)
 }

@@ -2,132 +2,52 @@ package httpapi
 
 import (
 	"context"
-	"slices"
 
-	"holdfast/app/api"
 	"holdfast/backend/desk"
-	"holdfast/backend/engine/attachment"
-	"holdfast/backend/engine/identity"
-	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/engine/store"
 	"holdfast/backend/itsm/governance"
+	governanceservice "holdfast/backend/itsm/governance/service"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
-
-// ErasureTarget names a field or list entry to erase.
-type ErasureTarget struct {
-	Record string `json:"record"`
-	Field  string `json:"field"`
-	Item   string `json:"item,omitempty"`
-	Former bool   `json:"former,omitempty" doc:"erase only the field's former values, and keep the current one"`
-}
 
 type erasureInput struct {
 	Body struct {
-		Places []ErasureTarget `json:"places" maxItems:"2000"`
-		Why    string          `json:"why" doc:"the reason, which stays in the history"`
+		Places []governanceservice.ErasureTarget `json:"places" maxItems:"2000"`
+		Why    string                            `json:"why" doc:"the reason, which stays in the history"`
 	}
-}
-
-// ErasureResult says how many targets were erased.
-type ErasureResult struct {
-	Removed int `json:"removed"`
-}
-
-// isErasable reports whether users may permanently erase the text of a field value or list entry in a record of the given kind. A site
-// code is excluded: it says nothing about a person, and many look-ups depend on it.
-func isErasable(kind string, p *governance.Passage) bool {
-	return desk.IsErasable(kind, p.Field) && p.Field.Name != identity.FieldSite && p.Text() != ""
-}
-
-// canErase reports whether the user has the permission to erase content permanently.
-func canErase(r *api.ReadContext) (bool, error) {
-	may, err := r.Desk.May(r.Actor.Person, []string{policy.RecordRedact})
-	return may[policy.RecordRedact], err
 }
 
 // erasePersonalData permanently erases the texts and files that the request names, in order, and stops at the first error.
-func erasePersonalData(ctx context.Context, r *api.ReadContext, in *erasureInput) (ErasureResult, error) {
-	return eraseAll(ctx, r, in.Body.Places, in.Body.Why)
+func erasePersonalData(ctx context.Context, r *site.ReadContext, in *erasureInput) (governanceservice.ErasureResult, error) {
+	return governanceservice.EraseAll(ctx, r, in.Body.Places, in.Body.Why)
 }
 
-// eraseAll permanently erases the targets in order, stops at the first error, and returns how many it erased. A file is deleted from disk
-// together with its last attachment.
-func eraseAll(ctx context.Context, r *api.ReadContext, targets []ErasureTarget, reason string) (done ErasureResult, err error) {
-	targets = slices.Compact(targets)
-	shared, err := sharedFiles(ctx, r, targets)
+type privacySelectionInput struct {
+	web.ByID
+	Body struct {
+		Places []governanceservice.ErasureTarget `json:"places" minItems:"1" maxItems:"2000" doc:"those that are not among the task's matches are ignored"`
+	}
+}
+
+// selectForErasure notes on a privacy task which of its matches the leader is to erase.
+func selectForErasure(ctx context.Context, r *site.ReadContext, in *privacySelectionInput) (none PrivacyStatus, _ error) {
+	task, err := r.Find(ctx, governance.KindPrivacyTask, in.ID)
 	if err != nil {
-		return done, err
+		return none, err
 	}
-	for _, target := range targets {
-		entry, err := target.entry()
+	keys := governance.ListedIDs(task, governance.FieldSelected)
+	for _, place := range in.Body.Places {
+		entry, err := place.Entry()
 		if err != nil {
-			return done, err
+			return none, err
 		}
-		removal := desk.ErasureRequest{
-			Field: target.Field, Item: entry.item, Why: reason, KeepInUse: target.Former && target.Item == "" || shared[entry],
-		}
-		if _, err := r.Desk.Erase(ctx, r.Actor, entry.record, removal); err != nil {
-			return done, err
-		}
-		done.Removed++
+		match := governance.PrivacyMatch{Record: entry.Record, Field: place.Field, Item: place.Item, IsFormer: place.Former}
+		keys = append(keys, match.Key())
 	}
-	return done, nil
-}
-
-// listEntry is an entry of a record's list.
-type listEntry struct{ record, item record.ID }
-
-// entry parses the target's record id and its item id, which is zero for a whole field.
-func (t ErasureTarget) entry() (entry listEntry, err error) {
-	if entry.record, err = api.ParseID(t.Record); err == nil && t.Item != "" {
-		entry.item, err = api.ParseID(t.Item)
+	selection := task.SetMutation(governance.FieldSelected, governance.IDList(keys))
+	if _, err := r.Desk.Edit(ctx, r.Actor, desk.Intent{Record: task.ID, Mutations: []record.Mutation{selection}}); err != nil {
+		return none, err
 	}
-	return entry, err
-}
-
-// sharedFiles reports, for each attachment that is about to be erased, whether the same content stays attached somewhere else and must
-// therefore remain on disk.
-func sharedFiles(ctx context.Context, r *api.ReadContext, targets []ErasureTarget) (map[listEntry]bool, error) {
-	if !slices.ContainsFunc(targets, func(target ErasureTarget) bool { return target.Field == attachment.Field }) {
-		return nil, nil
-	}
-	leaving := pendingErasures(r)
-	for _, target := range targets {
-		entry, err := target.entry()
-		if err != nil {
-			return nil, err
-		}
-		leaving[entry] = true
-	}
-	content, staying := map[listEntry]record.Hash{}, map[record.Hash]bool{}
-	err := r.Store.EachView(ctx, func(state *record.State) error {
-		for _, file := range attachment.Of(state) {
-			if entry := (listEntry{state.ID, file.ID}); leaving[entry] {
-				content[entry] = file.Blob
-			} else {
-				staying[file.Blob] = true
-			}
-		}
-		return nil
-	})
-	shared := map[listEntry]bool{}
-	for entry, blob := range content {
-		shared[entry] = staying[blob]
-	}
-	return shared, err
-}
-
-// pendingErasures returns the entries whose erasure is not committed yet. sharedFiles must treat them as gone, or a file that is erased
-// from two records would stay on disk.
-func pendingErasures(r *api.ReadContext) map[listEntry]bool {
-	entries := map[listEntry]bool{}
-	for _, space := range r.Store.Spaces() {
-		for _, edit := range r.Store.PendingAfter(space, store.PendingCursor{}, r.Store.PendingIn(space)) {
-			if m := edit.Mutations; len(m) == 1 && m[0].Op.Redacts() {
-				entries[listEntry{m[0].Record, m[0].Item}] = true
-			}
-		}
-	}
-	return entries
+	return getPrivacyStatus(ctx, r.NewReadContext(), &in.ByID)
 }

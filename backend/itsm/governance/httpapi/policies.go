@@ -3,112 +3,44 @@ package httpapi
 import (
 	"cmp"
 	"context"
-	"maps"
 	"net/http"
-	"slices"
-	"strings"
-	"time"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/engine/record"
-	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/governance"
 	governanceservice "holdfast/backend/itsm/governance/service"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
-// PolicyView has the versions of a policy, and who has read the one in force.
-type PolicyView struct {
-	Versions    []PolicyVersion `json:"versions" doc:"the newest first"`
-	Unpublished bool            `json:"unpublished" doc:"the draft differs from the active version"`
-	Read        bool            `json:"read" doc:"you have read the active version"`
-	Readers     []PolicyReader  `json:"readers" doc:"those who have not read it yet come first"`
-}
-
-// PolicyVersion is a text as it was published.
-type PolicyVersion struct {
-	ID     string    `json:"id"`
-	Number int       `json:"number"`
-	At     time.Time `json:"at"`
-	By     string    `json:"by"`
-	HTML   string    `json:"html"`
-}
-
-// PolicyReader is a person who has read a policy or must read it.
-type PolicyReader struct {
-	ID   string    `json:"id"`
-	Name string    `json:"name"`
-	At   time.Time `json:"at,omitzero"`
-}
-
 type policyReadInput struct {
-	api.ByID
+	web.ByID
 	Body struct {
 		Version string `json:"version" doc:"the id of the version that was read"`
 	}
 }
 
 // registerPolicies adds the routes that return a policy's versions and readers, publish a version, and record that the user has read one.
-func (s routes) registerPolicies(router *api.Router) {
-	api.Handle(
+func (s routes) registerPolicies(router *web.Router) {
+	web.Handle(
 		router, http.MethodGet, "/policies/{id}", "get-policy", "Get the versions and readers of a policy",
-		api.WithReadContext(s.Server, getPolicy),
+		web.WithID(s.Server, governanceservice.GetPolicy),
 	)
-	api.Handle(
+	web.Handle(
 		router, http.MethodPost, "/policies/{id}/versions", "publish-policy", "Publish the draft of a policy",
-		api.WithReadContext(s.Server, publishPolicy),
+		web.WithID(s.Server, governanceservice.PublishPolicy),
 	)
-	api.Handle(
+	web.Handle(
 		router, http.MethodPost, "/policies/{id}/readings", "read-policy", "Confirm that you have read a version",
-		api.WithReadContext(s.Server, acknowledgePolicy),
+		web.WithReadContext(s.Server, acknowledgePolicy),
 	)
-}
-
-// getPolicy returns a policy's published versions, and who has read or must still read the one in force.
-func getPolicy(ctx context.Context, r *api.ReadContext, in *api.ByID) (PolicyView, error) {
-	state, err := r.Find(ctx, governance.KindPolicy, in.ID)
-	if err != nil {
-		return PolicyView{}, err
-	}
-	read := governance.Acknowledgements(state)
-	view := PolicyView{
-		Versions: []PolicyVersion{}, Readers: []PolicyReader{}, Unpublished: governance.HasUnpublishedDraft(state),
-		Read: !read[r.Actor.Person].IsZero(),
-	}
-	for i, item := range slices.Backward(state.Fields[governance.FieldVersions].Items) {
-		text, _ := trait.SplitComment(item.Value)
-		view.Versions = append(view.Versions, PolicyVersion{
-			item.ID.String(), i + 1, item.When().Time(), r.Desk.NameOf(item.Author), r.RenderMarkdown(text),
-		})
-	}
-	for _, id := range slices.AppendSeq(governanceservice.PendingReaders(r.Cache, state), maps.Keys(read)) {
-		view.Readers = append(view.Readers, PolicyReader{id.String(), r.Desk.NameOf(id), read[id]})
-	}
-	slices.SortFunc(view.Readers, func(a, b PolicyReader) int { return cmp.Or(a.At.Compare(b.At), strings.Compare(a.Name, b.Name)) })
-	return view, nil
-}
-
-// publishPolicy appends a policy's draft text as its new version. It fails with fault.Invalid if the draft has nothing new.
-func publishPolicy(ctx context.Context, r *api.ReadContext, in *api.ByID) (api.RecordView, error) {
-	state, err := r.Find(ctx, governance.KindPolicy, in.ID)
-	if err != nil || !governance.HasUnpublishedDraft(state) {
-		return api.RecordView{}, cmp.Or[error](
-			err,
-			fault.New(fault.Invalid, "api.publishPolicy", i18n.T("governance.nothingToPublish", "The draft has nothing new to publish.")),
-		)
-	}
-	return r.RecordResponse(r.Desk.AppendEntry(
-		ctx, r.Actor, state, governance.FieldVersions,
-		record.Named(map[string]record.Value{trait.ItemText: state.Shown(governance.FieldText)}),
-	))
 }
 
 // acknowledgePolicy records that the user has read a policy. It fails with fault.Conflict unless the named version is the one in force.
-func acknowledgePolicy(ctx context.Context, r *api.ReadContext, in *policyReadInput) (api.RecordView, error) {
+func acknowledgePolicy(ctx context.Context, r *site.ReadContext, in *policyReadInput) (site.RecordView, error) {
 	state, err := r.Find(ctx, governance.KindPolicy, in.ID)
 	if err != nil || governance.CurrentPolicyVersion(state).ID.String() != in.Body.Version {
-		return api.RecordView{}, cmp.Or[error](
+		return site.RecordView{}, cmp.Or[error](
 			err,
 			fault.New(
 				fault.Conflict, "api.confirmPolicy",

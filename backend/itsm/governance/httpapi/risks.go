@@ -3,104 +3,40 @@ package httpapi
 import (
 	"context"
 	"net/http"
-	"slices"
-	"time"
 
-	"holdfast/app/api"
-	"holdfast/backend/core/i18n"
-	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/engine/trait"
-	"holdfast/backend/engine/workflow"
-	continuityapi "holdfast/backend/itsm/continuity/httpapi"
-	"holdfast/backend/itsm/continuity/outage"
-	"holdfast/backend/itsm/contract"
-	"holdfast/backend/itsm/contract/supplier"
 	"holdfast/backend/itsm/finance/financeconfig"
 	"holdfast/backend/itsm/governance"
-	reportingapi "holdfast/backend/itsm/reporting/httpapi"
-	"holdfast/backend/service/metrics"
+	governanceservice "holdfast/backend/itsm/governance/service"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
-// RatedRisk is a risk with its inherent and residual exposure.
-type RatedRisk struct {
-	Record       api.RecordSummary   `json:"record"`
-	Owner        string              `json:"owner"`
-	Inherent     governance.Exposure `json:"before"`
-	Residual     governance.Exposure `json:"now" doc:"the residual risk, given its effective controls"`
-	Alternatives []TreatmentOption   `json:"alternatives,omitempty" doc:"for a single risk: its treatment options; the first is to do nothing"`
-	Currency     string              `json:"currency,omitempty"`
-}
-
-// TreatmentOption is one way to treat a risk. Amounts are in cents per year.
-type TreatmentOption struct {
-	Record   api.RecordSummary   `json:"record"`
-	Cost     int64               `json:"cost"`
-	Yearly   *int64              `json:"yearly" doc:"the annual cost including the remaining expected losses; null without a loss or a rate"`
-	Residual governance.Exposure `json:"left"`
-	Chosen   bool                `json:"chosen"`
-}
-
-// HeatMap holds the open risks, highest first.
-type HeatMap struct {
-	Risks []RatedRisk           `json:"risks"`
-	Cells []governance.Exposure `json:"cells" doc:"all 25, in rows from the most likely"`
-}
-
 // registerRisks adds the routes that return the risk heat map, proposed risks, and one risk with its treatment options.
-func (s routes) registerRisks(router *api.Router) {
-	api.Handle(
+func (s routes) registerRisks(router *web.Router) {
+	web.Handle(
 		router, http.MethodGet, "/risks", "heat-map", "Get the heat map of open risks, by inherent and residual risk",
-		api.WithReadContext(s.Server, api.Localized(getHeatMap)),
+		web.WithReadContext(s.Server, web.Localized(governanceservice.GetHeatMap)),
 	)
-	api.Handle(
+	web.Handle(
 		router, http.MethodGet, "/risks/proposals", "propose-risks", "Suggest risks based on past data",
-		api.WithReadContext(s.Server, api.Localized(riskProposals)),
+		web.WithReadContext(s.Server, web.Localized(governanceservice.RiskProposals)),
 	)
-	api.Handle(
+	web.Handle(
 		router, http.MethodGet, "/risks/{id}", "rated-risk", "Get a risk with a comparison of its treatment options",
-		api.WithReadContext(s.Server, api.Localized(getRisk)),
+		web.WithReadContext(s.Server, web.Localized(getRisk)),
 	)
 }
-
-// rateRisk returns a risk's inherent exposure, and the residual exposure after those of its controls that are effective now.
-func rateRisk(ctx context.Context, r *api.ReadContext, state *record.State, localizer api.Localizer) RatedRisk {
-	inherent := governance.ExposureOf(state)
-	view := RatedRisk{
-		Record: r.RecordSummary(state.ID), Owner: r.Desk.NameOf(state.Ref(trait.FieldOwner)), Inherent: inherent, Residual: inherent,
-	}
-	for _, control := range linkedControls(r, state) {
-		if evaluateControl(ctx, r, control, localizer).Light.IsEffective() {
-			view.Residual = view.Residual.AfterControl(control)
-		}
-	}
-	return view
-}
-
-// getHeatMap returns the 5 × 5 risk matrix and the unresolved risks, highest residual score first.
-func getHeatMap(ctx context.Context, r *api.ReadContext, _ *api.LocaleParams, localizer api.Localizer) (HeatMap, error) {
-	view := HeatMap{Risks: []RatedRisk{}}
-	for cell := range 25 {
-		view.Cells = append(view.Cells, governance.NewExposure(5-cell/5, 1+cell%5))
-	}
-	for _, state := range r.Cache.Find(governance.KindRisk, map[string][]string{
-		query.FacetPhase: {string(workflow.Open), string(workflow.Paused)},
-	}) {
-		view.Risks = append(view.Risks, rateRisk(ctx, r, state, localizer))
-	}
-	slices.SortStableFunc(view.Risks, highestResidualFirst)
-	return view, nil
-}
-
-func highestResidualFirst(a, b RatedRisk) int { return b.Residual.Score - a.Residual.Score }
 
 // getRisk rates a risk and compares the cost and residual exposure of its treatment options, starting with doing nothing.
-func getRisk(ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, localizer api.Localizer) (RatedRisk, error) {
+func getRisk(
+	ctx context.Context, r *site.ReadContext, in *web.LocalizedByID, localizer site.Localizer,
+) (governanceservice.RatedRisk, error) {
 	state, err := r.Find(ctx, governance.KindRisk, in.ID)
 	if err != nil {
-		return RatedRisk{}, err
+		return governanceservice.RatedRisk{}, err
 	}
-	view := rateRisk(ctx, r, state, localizer)
+	view := governanceservice.RateRisk(ctx, r, state, localizer)
 	books := financeconfig.BooksOf(r.Config.Published().Configuration())
 	view.Currency = books.Currency
 	for _, option := range append(
@@ -110,78 +46,11 @@ func getRisk(ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, loc
 		if option != state {
 			residual = residual.AfterTreatment(option)
 		}
-		view.Alternatives = append(view.Alternatives, TreatmentOption{
+		view.Alternatives = append(view.Alternatives, governanceservice.TreatmentOption{
 			Record: r.RecordSummary(option.ID), Cost: option.Integer(governance.FieldCost), Yearly: governance.AnnualCost(state, option),
 			Residual: residual,
 			Chosen:   option.ID == state.Ref(governance.FieldChosen),
 		})
 	}
 	return view, nil
-}
-
-// minRecurrences is how often something must go wrong before it suggests a risk.
-const minRecurrences = 3
-
-// riskProposals suggests risks for services with repeated outages, failing controls and unreliable suppliers. Nothing is saved.
-func riskProposals(ctx context.Context, r *api.ReadContext, _ *api.LocaleParams, localizer api.Localizer) (reportingapi.Proposals, error) {
-	p := reportingapi.NewProposer(r, localizer, governance.KindRisk)
-	r = p.ReadContext
-	proposeOutageRisks(p)
-	for _, state := range r.Cache.Find(governance.KindControl, nil) {
-		control := evaluateControl(ctx, r, state, localizer)
-		if at := slices.IndexFunc(control.Proofs, func(proof ControlResult) bool { return proof.Light == governance.Red }); at >= 0 {
-			reason, fields := control.Proofs[at].Label+": "+control.Proofs[at].Text,
-				map[string]any{governance.FieldControls: []string{control.Record.ID}}
-			p.Add(
-				control.Record.ID,
-				p.Text(i18n.T("governance.riskControl", "Control not effective: {{.title}}", "title", control.Record.Title)), reason,
-				fields,
-			)
-		}
-	}
-	for _, state := range r.Cache.Find(supplier.Supplier, nil) {
-		missed, all, err := supplierMisses(ctx, r, state, localizer)
-		if err != nil {
-			return p.All, err
-		}
-		if id := state.ID.String(); missed >= minRecurrences && governance.LightOf(missed, all) == governance.Red {
-			reason := p.Text(i18n.T(
-				"governance.riskSupplierReason", "The supplier missed {{.missed}} of {{.total}} targets and deliveries.", "missed", missed,
-				"total", all,
-			))
-			p.Add(
-				id, p.Text(i18n.T("governance.riskSupplier", "Unreliable supplier: {{.title}}", "title", state.Text(trait.FieldTitle))),
-				reason,
-				map[string]any{contract.FieldSupplier: id},
-			)
-		}
-	}
-	return p.All, nil
-}
-
-// proposeOutageRisks proposes a risk for each service in use with at least minRecurrences recorded outages in 90 days, not counting
-// maintenance.
-func proposeOutageRisks(p *reportingapi.Proposer) {
-	outages := map[record.ID]int{}
-	for _, state := range p.DatedWithin(outage.Kind, trait.FieldStart, metrics.Period{
-		From: p.AsOf.AddDate(0, 0, -90), To: p.AsOf.Add(time.Minute),
-	}) {
-		for _, service := range state.Refs(outage.FieldServices) {
-			if state.Text(outage.FieldExtent) != outage.Maintenance {
-				outages[service]++
-			}
-		}
-	}
-	for _, service := range continuityapi.ServicesInUse(p.ReadContext) {
-		if id, count := service.ID.String(), outages[service.ID]; count >= minRecurrences {
-			fields := map[string]any{
-				trait.FieldService: id, governance.FieldLikelihood: "5", trait.FieldOwner: api.IDOrEmpty(service.Ref(trait.FieldOwner)),
-			}
-			p.Add(
-				id, p.Text(i18n.T("governance.riskOutages", "Repeated outages: {{.service}}", "service", service.Text(trait.FieldTitle))),
-				p.Text(i18n.N("governance.riskOutagesReason", count, "{{.count}} outage in 90 days.", "{{.count}} outages in 90 days.")),
-				fields,
-			)
-		}
-	}
 }

@@ -1,220 +1,52 @@
 package httpapi
 
 import (
-	"cmp"
 	"context"
 	"net/http"
-	"slices"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
-	"holdfast/backend/engine/attachment"
-	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/governance"
 	governanceservice "holdfast/backend/itsm/governance/service"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
-
-// SoA is the Statement of Applicability of ISO/IEC 27001.
-type SoA struct {
-	Framework  string                `json:"framework"`
-	Credit     string                `json:"credit" doc:"the source of the numbers and titles"`
-	Status     string                `json:"status" enum:"incomplete,unapproved,edited,approved" doc:"edited: since it was approved"`
-	StatusText string                `json:"statusText"`
-	Record     SoARecord             `json:"record" doc:"the scope, version, owner and approval"`
-	Summary    governance.SoASummary `json:"summary"`
-	Entries    []SoAEntry            `json:"entries"`
-}
-
-// SoARecord holds the editable fields of the statement or of an entry.
-type SoARecord struct {
-	ID     string          `json:"id"`
-	Exists bool            `json:"exists" doc:"false until the first edit"`
-	Fields []api.FieldView `json:"fields"`
-
-	state *record.State
-}
-
-// SoAEntry is what the statement says about one control of Annex A.
-type SoAEntry struct {
-	Number             string              `json:"number"`
-	Title              string              `json:"title"`
-	Theme              string              `json:"theme"`
-	Applicability      string              `json:"applicability" enum:"applicable,not_applicable,undecided"`
-	Status             string              `json:"status" doc:"the implementation status; empty unless the control is applicable"`
-	ApplicabilityLabel string              `json:"applicabilityLabel"`
-	StatusLabel        string              `json:"statusLabel"`
-	Justification      string              `json:"justification"`
-	Complete           bool                `json:"complete"`
-	Outdated           bool                `json:"outdated" doc:"it was excluded, but still has its reason for inclusion"`
-	Conflict           bool                `json:"conflict" doc:"a field has an unresolved sync conflict"`
-	Controls           []ControlView       `json:"controls" doc:"those that cover the requirement, and those that the entry links"`
-	Risks              []api.RecordSummary `json:"risks" doc:"those that the entry links, and those that its controls treat"`
-	Evidence           []SoAEvidence       `json:"evidence"`
-	Record             SoARecord           `json:"record"`
-}
-
-// SoAEvidence is the result of a check or test, a policy or an attached file.
-type SoAEvidence struct {
-	Text   string             `json:"text"`
-	Record *api.RecordSummary `json:"record,omitempty"`
-}
 
 type soaEditInput struct {
 	Body struct {
-		Requirement string                `json:"requirement,omitempty" doc:"such as A.5.1; omit it to edit the scope, version or approval"`
-		Changes     []api.MutationRequest `json:"changes" doc:"as for any record; without any, the record is only created"`
+		Requirement string                 `json:"requirement,omitempty" doc:"such as A.5.1; omit it to edit the scope, version or approval"`
+		Changes     []site.MutationRequest `json:"changes" doc:"as for any record; without any, the record is only created"`
 	}
 }
 
 // registerSoA adds the routes that return, edit and export the Statement of Applicability.
-func (s routes) registerSoA(router *api.Router) {
-	api.Handle(
+func (s routes) registerSoA(router *web.Router) {
+	web.Handle(
 		router, http.MethodGet, "/soa", "get-soa", "Get the Statement of Applicability of ISO/IEC 27001",
-		api.WithReadContext(s.Server, api.Localized(getSoA)),
+		web.WithReadContext(s.Server, web.Localized(governanceservice.GetSoA)),
 	)
-	api.Handle(
+	web.Handle(
 		router, http.MethodPost, "/soa/changes", "change-soa", "Edit the Statement of Applicability or one of its entries",
-		api.WithReadContext(s.Server, editSoA),
+		web.WithReadContext(s.Server, editSoA),
 	)
-	api.HandleDownload(
+	web.HandleDownload(
 		router, "/soa/file", "soa-file", "Export the Statement of Applicability as PDF, XLSX or CSV", "application/pdf",
-		exportHandler(s.Server, soaDocument),
+		exportHandler(s.Server, governanceservice.SoaDocument),
 	)
-}
-
-// getSoA returns the statement with an entry for every requirement, including those on which nobody has decided.
-func getSoA(ctx context.Context, r *api.ReadContext, _ *api.LocaleParams, localizer api.Localizer) (SoA, error) {
-	framework, _, err := findFramework(r, governance.SoAFramework)
-	if err != nil {
-		return SoA{}, err
-	}
-	view := SoA{
-		Framework: framework.Label, Credit: localizer.Text(framework.Credit()),
-		Record: soaRecord(r, governance.KindSoA, governance.SoATitle),
-	}
-	covering := coveringControls(r, framework)
-	for _, requirement := range framework.Entries {
-		entry := soaEntry(ctx, r, requirement, covering[requirement.Number], localizer)
-		view.Entries = append(view.Entries, entry)
-		view.Summary.Add(entry.Record.state)
-	}
-	status, text := soaStatus(&view)
-	view.Status, view.StatusText = status, localizer.Text(text)
-	return view, nil
-}
-
-// soaStatus says whether the statement is approved, or else why it is still a draft.
-func soaStatus(view *SoA) (key string, text i18n.Text) {
-	statement := view.Record.state
-	isEdited := func(entry SoAEntry) bool { return governance.IsEditedSinceApproval(statement, entry.Record.state) }
-	switch open := view.Summary.Total - view.Summary.Complete; {
-	case open > 0:
-		return "incomplete", i18n.N(
-			"soa.incomplete", open, "Draft: {{.count}} entry is incomplete", "Draft: {{.count}} entries are incomplete",
-		)
-	case !desk.HasText(statement.Shown(governance.FieldScope)):
-		return "incomplete", i18n.T("soa.withoutScope", "Draft: the scope is missing")
-	case governance.HasSoAConflict(statement):
-		return "incomplete", i18n.T("soa.conflicted", "Draft: the scope or approval has a sync conflict")
-	case statement.Time(governance.FieldApprovedOn).IsZero() || statement.Ref(governance.FieldApprovedBy) == (record.ID{}):
-		return "unapproved", i18n.T("soa.unapproved", "Draft: not approved yet")
-	case governance.IsEditedSinceApproval(statement, statement) || slices.ContainsFunc(view.Entries, isEdited):
-		return "edited", i18n.T("soa.edited", "Draft: edited since its approval")
-	}
-	return "approved", i18n.T("soa.approved", "Approved")
-}
-
-// soaRecord returns a record of the statement, with empty fields if nobody has edited it yet.
-func soaRecord(r *api.ReadContext, kind, title string) SoARecord {
-	id := governance.SoARecordID(kind, title)
-	stored := r.Cache.Get(id)
-	state := cmp.Or(stored, &record.State{ID: id, Kind: kind, Space: record.Organisation})
-	fields := slices.DeleteFunc(r.RecordView(state).Fields, func(field api.FieldView) bool {
-		return field.Rule == string(record.RuleList) || field.Type == string(record.TypeLink)
-	})
-	return SoARecord{ID: id.String(), Exists: stored != nil, Fields: fields, state: state}
-}
-
-// soaEntry returns the entry of a requirement with its controls, risks and evidence.
-func soaEntry(
-	ctx context.Context, r *api.ReadContext, requirement governance.Requirement, controls []*record.State, localizer api.Localizer,
-) SoAEntry {
-	stored := soaRecord(r, governance.KindSoAEntry, requirement.Number)
-	state := stored.state
-	coverage := requirementCoverage(ctx, r, requirement, controls, localizer)
-	risks := linkedRecords(r, state, governance.FieldRisks)
-	for _, control := range controls {
-		risks = appendMissing(risks, r.Cache.Referring(governance.KindRisk, governance.FieldControls, control.ID))
-	}
-	entry := SoAEntry{
-		Number: requirement.Number, Title: coverage.Title, Applicability: cmp.Or(state.Text(governance.FieldApplicability), "undecided"),
-		Justification: state.Text(governance.FieldJustification), Complete: governance.IsSoAEntryComplete(state),
-		Outdated: governance.IsJustificationOutdated(state),
-		Conflict: governance.HasSoAConflict(state), Controls: coverage.Controls, Risks: r.RecordSummaries(risks),
-		Evidence: []SoAEvidence{}, Record: stored, Theme: localizer.Text(governance.ThemeOf(requirement.Number)),
-		ApplicabilityLabel: cmp.Or(fieldText(r, state, governance.FieldApplicability, localizer), localizer.Text(undecidedLabel)),
-	}
-	if entry.Applicability == governance.Included {
-		entry.Status = state.Text(governance.FieldImplementation)
-		entry.StatusLabel = cmp.Or(fieldText(r, state, governance.FieldImplementation, localizer), localizer.Text(notStatedLabel))
-	}
-	if entry.Applicability != governance.Excluded {
-		entry.Evidence = append(entry.Evidence, testEvidence(&coverage, localizer)...)
-	}
-	for _, policy := range r.RecordSummaries(linkedRecords(r, state, governance.FieldPolicies)) {
-		entry.Evidence = append(entry.Evidence, SoAEvidence{Text: recordName(policy), Record: &policy})
-	}
-	for _, file := range attachment.Of(state) {
-		entry.Evidence = append(entry.Evidence, SoAEvidence{Text: file.Name, Record: new(r.RecordSummary(state.ID))})
-	}
-	return entry
-}
-
-// testEvidence describes the results of a requirement's automated check and of its controls' tests, each once.
-func testEvidence(coverage *RequirementCoverage, localizer api.Localizer) (evidence []SoAEvidence) {
-	var results []ControlResult
-	if coverage.Proof != nil {
-		results = append(results, *coverage.Proof)
-	}
-	for _, control := range coverage.Controls {
-		results = append(results, control.Proofs...)
-	}
-	for _, result := range results {
-		var item SoAEvidence
-		if result.manualTest != nil {
-			item.Record, result.Label = result.manualTest, result.manualTest.Title
-		}
-		item.Text = withRating(result.Label+": "+result.Text, result.Light, localizer)
-		if !slices.Contains(evidence, item) {
-			evidence = append(evidence, item)
-		}
-	}
-	return evidence
-}
-
-// appendMissing appends those of more that are not among states yet.
-func appendMissing(states, more []*record.State) []*record.State {
-	for _, state := range more {
-		if !slices.ContainsFunc(states, func(other *record.State) bool { return other.ID == state.ID }) {
-			states = append(states, state)
-		}
-	}
-	return states
 }
 
 // editSoA saves an edit of the statement or of one entry, and responds with that record.
-func editSoA(ctx context.Context, r *api.ReadContext, in *soaEditInput) (api.RecordView, error) {
+func editSoA(ctx context.Context, r *site.ReadContext, in *soaEditInput) (site.RecordView, error) {
 	kind, title := governance.KindSoA, governance.SoATitle
 	if reference := in.Body.Requirement; reference != "" {
-		framework, _, err := findFramework(r, governance.SoAFramework)
+		framework, _, err := governanceservice.FindFramework(r, governance.SoAFramework)
 		if err != nil {
-			return api.RecordView{}, err
+			return site.RecordView{}, err
 		}
 		requirement := framework.Index().Find(reference)
 		if requirement == nil {
-			return api.RecordView{}, fault.New(fault.Invalid, "api.changeSoA", i18n.T(
+			return site.RecordView{}, fault.New(fault.Invalid, "api.changeSoA", i18n.T(
 				"soa.unknownControl", "Annex A has no control “{{.reference}}”. Enter one of {{.valid}}.", "reference", reference,
 				"valid", framework.NumberRanges(),
 			))
@@ -225,5 +57,5 @@ func editSoA(ctx context.Context, r *api.ReadContext, in *soaEditInput) (api.Rec
 	if err != nil || len(in.Body.Changes) == 0 {
 		return r.RecordResponse(state, err)
 	}
-	return r.RecordResponse(api.EditWith(ctx, r.Services, state, desk.Intent{Record: state.ID}, in.Body.Changes))
+	return r.RecordResponse(site.EditWith(ctx, r.Services, state, desk.Intent{Record: state.ID}, in.Body.Changes))
 }

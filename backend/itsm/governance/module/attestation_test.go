@@ -94,6 +94,11 @@ func TestAControlTestAndAFindingBelongToTheirAuthor(t *testing.T) {
 		{Op: record.OpArchive, Record: test},
 		h.States[finding].SetMutation("finding_grade", record.Text("observation")),
 		{Op: record.OpArchive, Record: finding},
+		h.States[finding].SetMutation("of_control", record.Ref(control)),
+		h.States[finding].SetMutation("title", record.Text("All fine")),
+		h.States[test].SetMutation("title", record.Text("All fine")),
+		{Op: record.OpText, Record: finding, Field: "description", Value: record.Text("All fine")},
+		{Op: record.OpText, Record: test, Field: "description", Value: record.Text("All fine")},
 	} {
 		for _, action := range []string{"edit", desk.ActionImport} {
 			h.Force("b", desktest.Ben, m.Record, action, m)

@@ -12,8 +12,8 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/engine/audit"
 	"holdfast/backend/itsm/governance"
-	governanceapi "holdfast/backend/itsm/governance/httpapi"
-	reportingapi "holdfast/backend/itsm/reporting/httpapi"
+	governanceservice "holdfast/backend/itsm/governance/service"
+	reportingservice "holdfast/backend/itsm/reporting/service"
 	"holdfast/sync/node/nodetest"
 )
 
@@ -33,14 +33,17 @@ func TestResidualRiskFollowsControlsAndAlternatives(t *testing.T) {
 		"title": "Ransom", "likelihood": "4", "risk_impact": "5", "controls": []string{backup, patching}, "risk_loss": 4000000,
 		"risk_rate": "0,3",
 	})
-	rated := func() governanceapi.RatedRisk {
-		return apptest.Get[governanceapi.RatedRisk](t, p, "/risks/"+risk+"?zone=UTC")
+	rated := func() governanceservice.RatedRisk {
+		return apptest.Get[governanceservice.RatedRisk](t, p, "/risks/"+risk+"?zone=UTC")
 	}
 	apptest.AssertContains(t, fmt.Sprint(rated().Inherent, rated().Residual), "{4 5 20 critical} {4 3 12 high}")
 	apptest.AssertContains(
-		t, apptest.Get[governanceapi.ControlView](t, p, "/controls/"+patching+"?zone=UTC").LastHeld.Format(time.RFC3339), p.Clock.Day(-1),
+		t, apptest.Get[governanceservice.ControlView](t, p, "/controls/"+patching+"?zone=UTC").LastHeld.Format(time.RFC3339),
+		p.Clock.Day(-1),
 	)
-	apptest.AssertContains(t, fmt.Sprint(apptest.Get[reportingapi.Proposals](t, p, "/risks/proposals")), "Control not effective: Patching")
+	apptest.AssertContains(
+		t, fmt.Sprint(apptest.Get[reportingservice.Proposals](t, p, "/risks/proposals")), "Control not effective: Patching",
+	)
 	tested(patching, "passed", -1, 90)
 	apptest.AssertContains(t, fmt.Sprint(rated().Residual), "9 moderate")
 	tested(backup, "failed", 0, 90)
@@ -79,7 +82,7 @@ func TestLiveEvidenceRecordsWhenItLastPassed(t *testing.T) {
 	p.Clock.Advance(3 * 24 * time.Hour)
 	p.WaitForText(t, "/records/"+control, `"value":"failed"`)
 	p.Clock.Advance(5 * 24 * time.Hour)
-	view := apptest.Get[governanceapi.ControlView](t, p, "/controls/"+control)
+	view := apptest.Get[governanceservice.ControlView](t, p, "/controls/"+control)
 	apptest.AssertContains(
 		t, fmt.Sprint(view, view.LastHeld.UTC()), " red ", "LT-1", p.Clock.Day(-5)[:10], "COBIT 2019 DSS05",
 		"A.8.8: Management of technical",
@@ -89,7 +92,7 @@ func TestLiveEvidenceRecordsWhenItLastPassed(t *testing.T) {
 func TestCoverageAddsUpAndEveryIndicatorEvaluates(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	for name, want := range map[string]string{"itil": "34 20 10 4", "cobit": "40 25 13 2", "iso27001": "93 17 76"} {
-		coverage := apptest.Get[governanceapi.FrameworkCoverage](t, p, "/coverage/"+name)
+		coverage := apptest.Get[governanceservice.FrameworkCoverage](t, p, "/coverage/"+name)
 		got := strconv.Itoa(len(coverage.Entries))
 		for _, tier := range coverage.Tiers {
 			got += " " + strconv.Itoa(tier.Count)
@@ -173,7 +176,7 @@ func TestImportedAccessesShowSegregationConflicts(t *testing.T) {
 		p.Import(t, "Person,Right,Status\nEva Lund,Enter,Granted\nEva Lund,Release,Granted\nFinn Berg,Enter,Granted\n")
 	}
 	apptest.AssertContains(
-		t, fmt.Sprint(apptest.Get[governanceapi.FrameworkCoverage](t, p, "/coverage/iso27001").Entries[2].Proof), "1 of 3 passed",
+		t, fmt.Sprint(apptest.Get[governanceservice.FrameworkCoverage](t, p, "/coverage/iso27001").Entries[2].Proof), "1 of 3 passed",
 		"Release · Eva Lund",
 	)
 }
@@ -227,7 +230,7 @@ func TestEachPolicyVersionMustBeAcknowledged(t *testing.T) {
 		p.Edit(t, id, apptest.Fields{"op": "text", "field": "policy_text", "value": text})
 		apptest.Post[any](t, p, "/policies/"+id+"/versions", nil)
 		ben.WaitForText(t, "/due", "To be read")
-		versions := apptest.Get[governanceapi.PolicyView](t, ben, "/policies/"+id).Versions
+		versions := apptest.Get[governanceservice.PolicyView](t, ben, "/policies/"+id).Versions
 		apptest.AssertContains(t, versions[0].HTML+versions[i].HTML, text, "Twelve")
 		apptest.Post[any](t, ben, "/policies/"+id+"/readings", apptest.Fields{"version": versions[0].ID})
 		p.WaitForText(t, "/policies/"+id, `"name":"Ben","at"`)
@@ -238,7 +241,7 @@ func TestTypicalRiskRegisterIsImported(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	p.Import(t, "Risk ID;Risk;Risk Owner;Likelihood;Impact;Status;Review date\nR-1;Ransomware;Ana;4 - Likely;Major;Open;31.03.2027\n")
 	apptest.AssertContains(
-		t, fmt.Sprint(apptest.Get[governanceapi.HeatMap](t, p, "/risks").Risks), "Ransomware identified", "Ana {4 4 16 critical}",
+		t, fmt.Sprint(apptest.Get[governanceservice.HeatMap](t, p, "/risks").Risks), "Ransomware identified", "Ana {4 4 16 critical}",
 	)
 }
 
@@ -247,7 +250,7 @@ func TestRiskIsProposedAfterThirdOccurrence(t *testing.T) {
 	service := p.Create(t, "service", apptest.Fields{"title": "Billing"})
 	p.Create(t, "supplier", apptest.Fields{"title": "Slowpost"})
 	for round := range 3 {
-		if early := apptest.Get[reportingapi.Proposals](t, p, "/risks/proposals").Proposals; len(early) > 0 {
+		if early := apptest.Get[reportingservice.Proposals](t, p, "/risks/proposals").Proposals; len(early) > 0 {
 			t.Errorf("after %d times: %+v", round, early)
 		}
 		p.Create(t, "outage", apptest.Fields{
@@ -261,7 +264,7 @@ func TestRiskIsProposedAfterThirdOccurrence(t *testing.T) {
 		p.WaitCommitted(t)
 	}
 	apptest.AssertContains(
-		t, fmt.Sprint(apptest.Get[reportingapi.Proposals](t, p, "/risks/proposals")), "Repeated outages: Billing",
+		t, fmt.Sprint(apptest.Get[reportingservice.Proposals](t, p, "/risks/proposals")), "Repeated outages: Billing",
 		"Unreliable supplier: Slowpost",
 		"The supplier missed 3 of 3",
 	)

@@ -6,10 +6,11 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
+	"holdfast/backend/core/testtier"
 	"holdfast/backend/itsm/governance"
-	governanceapi "holdfast/backend/itsm/governance/httpapi"
+	governanceservice "holdfast/backend/itsm/governance/service"
+	"holdfast/backend/site"
 )
 
 // indicatorSite is a site with one control that is evaluated by an indicator.
@@ -25,7 +26,7 @@ func (s indicatorSite) create(kind string, fields apptest.Fields, states ...stri
 }
 
 func (s indicatorSite) importTable(kind, table string) {
-	s.p.ImportTable(s.T, kind, table, api.ImportCorrections{})
+	s.p.ImportTable(s.T, kind, table, site.ImportCorrections{})
 }
 
 func (s indicatorSite) day(days int) string { return s.p.Clock.Day(days) }
@@ -38,7 +39,7 @@ func (s indicatorSite) me() any { return s.p.Actor().Person }
 func (s indicatorSite) assertLight(light governance.Light, words ...string) {
 	s.Helper()
 	s.p.WaitCommitted(s.T)
-	proof := apptest.Get[governanceapi.ControlView](s.T, s.p, "/controls/"+s.control+"?zone=UTC").Proofs[0]
+	proof := apptest.Get[governanceservice.ControlView](s.T, s.p, "/controls/"+s.control+"?zone=UTC").Proofs[0]
 	if proof.Light != light {
 		s.Errorf("it is not %s: %+v", light, proof)
 	}
@@ -261,7 +262,7 @@ var indicatorScenarios = map[string]func(indicatorSite){
 		step := a.create("plan_step", apptest.Fields{"of_plan": plan, "title": "Boot", "step_minutes": 30})
 		a.p.Transition(a.T, plan, "in_force")
 		a.assertRed("Power")
-		event := apptest.Post[api.RecordView](a.T, a.p, "/plans/"+plan+"/start", apptest.Fields{"occasion": "exercise"}).ID
+		event := apptest.Post[site.RecordView](a.T, a.p, "/plans/"+plan+"/start", apptest.Fields{"occasion": "exercise"}).ID
 		apptest.Post[any](a.T, a.p, "/continuity/events/"+event+"/ticks", apptest.Fields{"step": step, "what": "done"})
 		a.p.Transition(a.T, event, "validated")
 		a.assertGreen()
@@ -295,7 +296,7 @@ var indicatorScenarios = map[string]func(indicatorSite){
 		a.assertRed("Passwords")
 		apptest.Post[any](a.T, a.p, "/policies/"+policy+"/versions", nil)
 		a.assertRed("Passwords")
-		version := apptest.Get[governanceapi.PolicyView](a.T, a.p, "/policies/"+policy).Versions[0].ID
+		version := apptest.Get[governanceservice.PolicyView](a.T, a.p, "/policies/"+policy).Versions[0].ID
 		apptest.Post[any](a.T, a.p, "/policies/"+policy+"/readings", apptest.Fields{"version": version})
 		a.assertGreen()
 	},
@@ -328,8 +329,8 @@ var indicatorScenarios = map[string]func(indicatorSite){
 	},
 }
 
-//holdfast:slow
 func TestEveryIndicatorTurnsFromGreenToRed(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	for _, key := range governance.IndicatorKeys() {
 		t.Run(key, func(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/itsm/governance"
-	governanceapi "holdfast/backend/itsm/governance/httpapi"
+	governanceservice "holdfast/backend/itsm/governance/service"
 )
 
 func newIndicatorSite(t *testing.T) indicatorSite {
@@ -24,7 +24,7 @@ func (s indicatorSite) createTestedControl(fields apptest.Fields) string {
 }
 
 func (s indicatorSite) lightOf(control string) governance.Light {
-	return apptest.Get[governanceapi.ControlView](s.T, s.p, "/controls/"+control+"?zone=UTC").Light
+	return apptest.Get[governanceservice.ControlView](s.T, s.p, "/controls/"+control+"?zone=UTC").Light
 }
 
 func TestRecordsWithoutDataDoNotPassAnIndicator(t *testing.T) {
@@ -90,8 +90,8 @@ func TestTheWorstEvidenceWins(t *testing.T) {
 	a := newIndicatorSite(t)
 	a.create("asset", apptest.Fields{"name": "LT-1", "class": "laptop", "patched_on": a.day(-90), "user": a.me()}, "in_use")
 	a.createTestedControl(apptest.Fields{"title": "Patch policy", "serves": []string{"A.8.8"}})
-	entries := apptest.Get[governanceapi.FrameworkCoverage](t, a.p, "/coverage/iso27001").Entries
-	entry := entries[slices.IndexFunc(entries, func(one governanceapi.RequirementCoverage) bool { return one.Number == "A.8.8" })]
+	entries := apptest.Get[governanceservice.FrameworkCoverage](t, a.p, "/coverage/iso27001").Entries
+	entry := entries[slices.IndexFunc(entries, func(one governanceservice.RequirementCoverage) bool { return one.Number == "A.8.8" })]
 	if entry.Light != governance.Red || entry.Controls[0].Light != governance.Green {
 		t.Errorf("a green control and red live evidence give %+v", entry)
 	}

@@ -17,9 +17,11 @@ var sample embed.FS
 // Module returns everything that the governance area adds to the program.
 func Module() area.Module {
 	return area.Module{
-		Desk:   governanceservice.Module(),
-		API:    governanceapi.Module(),
-		Config: []config.Section{governanceconfig.Section()},
-		Sample: sample,
+		Desk:      governanceservice.Module(),
+		API:       governanceapi.Module(),
+		Extension: governanceservice.Extension(),
+		Config:    []config.Section{governanceconfig.Section()},
+		Jobs:      governanceservice.Jobs(),
+		Sample:    sample,
 	}
 }

@@ -13,19 +13,21 @@ import (
 	"codeberg.org/go-pdf/fpdf"
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/diskfile/diskfiletest"
+	"holdfast/backend/core/testtier"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/audit"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/governance"
 	governanceapi "holdfast/backend/itsm/governance/httpapi"
+	governanceservice "holdfast/backend/itsm/governance/service"
+	"holdfast/backend/site"
 )
 
-//holdfast:slow
 func TestAPersonIsFoundExportedAndErased(t *testing.T) {
+	testtier.Slow(t)
 	p := apptest.New(t, apptest.Frozen())
 	eva := p.Create(t, "person", apptest.Fields{"title": "Eva Lünd", "email": "eva@n.example", "login": "elund77"})
 	hers := p.Create(t, "incident", apptest.Fields{
@@ -52,13 +54,15 @@ func TestAPersonIsFoundExportedAndErased(t *testing.T) {
 	apptest.AssertContains(t, p.Body(t, "/personal-data/file?person="+eva), "My salary slip", `download="staff.csv"`,
 		`download="letter.pdf"`, `scan.png"`, "Helping staff", "Three years", "Title (former value)")
 	apptest.AssertContains(
-		t, fmt.Sprint(apptest.Get[governanceapi.PersonalData](t, p, "/personal-data?also=eva+lünd").Places), "My salary slip",
+		t, fmt.Sprint(apptest.Get[governanceservice.PersonalData](t, p, "/personal-data?also=eva+lünd").Places), "My salary slip",
 	)
-	apptest.AssertContains(t, fmt.Sprint(apptest.Get[governanceapi.PersonalData](t, p, "/personal-data?also=Finn").Places), "caller_name")
+	apptest.AssertContains(
+		t, fmt.Sprint(apptest.Get[governanceservice.PersonalData](t, p, "/personal-data?also=Finn").Places), "caller_name",
+	)
 	apptest.Post[any](t, p, "/removals", apptest.Fields{"places": places, "why": "Asked for"})
 	p.WaitCommitted(t)
-	left := apptest.Get[governanceapi.PersonalData](t, p, "/personal-data?also=Eva+Lünd&also=eva@n.example&also=elund77")
-	if len(left.Places) > 0 || len(apptest.Get[api.Attachments](t, p, "/records/"+hers+"/attachments").Attachments) > 0 {
+	left := apptest.Get[governanceservice.PersonalData](t, p, "/personal-data?also=Eva+Lünd&also=eva@n.example&also=elund77")
+	if len(left.Places) > 0 || len(apptest.Get[site.Attachments](t, p, "/records/"+hers+"/attachments").Attachments) > 0 {
 		t.Errorf("%+v", left)
 	}
 	p.WaitForText(t, "/records/"+other, "Ask Eva Lündgren")
@@ -76,11 +80,11 @@ func TestAPersonIsFoundExportedAndErased(t *testing.T) {
 }
 
 // findPersonalData searches for a person's data. It returns a summary of all places found, and the places that can be erased.
-func findPersonalData(t *testing.T, p *apptest.App, query string) (summary string, places []governanceapi.ErasureTarget) {
+func findPersonalData(t *testing.T, p *apptest.App, query string) (summary string, places []governanceservice.ErasureTarget) {
 	t.Helper()
-	for _, place := range apptest.Get[governanceapi.PersonalData](t, p, "/personal-data?"+query).Places {
+	for _, place := range apptest.Get[governanceservice.PersonalData](t, p, "/personal-data?"+query).Places {
 		if summary += place.Field + " " + place.How + "|"; place.Removable {
-			places = append(places, governanceapi.ErasureTarget{
+			places = append(places, governanceservice.ErasureTarget{
 				Record: place.Record.ID, Field: place.Field, Item: place.Item, Former: place.How == "former",
 			})
 		}
@@ -100,7 +104,7 @@ func TestFileIsErasedWithItsLastReference(t *testing.T) {
 	_, places := findPersonalData(t, ben, "also=Eva+Lund")
 	ben.GoOffline(t)
 	for _, place := range places {
-		apptest.Post[any](t, ben, "/removals", apptest.Fields{"places": []governanceapi.ErasureTarget{place}, "why": "Asked for"})
+		apptest.Post[any](t, ben, "/removals", apptest.Fields{"places": []governanceservice.ErasureTarget{place}, "why": "Asked for"})
 	}
 	ben.GoOnline(t)
 	waittest.For(t, "the file to be erased from both places", func() (any, bool) {
@@ -155,7 +159,7 @@ func TestRetentionErasesWhatItsDryRunShowed(t *testing.T) {
 	if !p.Store().Blobs().Has(sha256.Sum256(logo)) {
 		t.Error("a file is gone that a young ticket has too")
 	}
-	if left := apptest.Get[api.Attachments](t, p, "/records/"+old+"/attachments").Attachments; len(left) > 0 {
+	if left := apptest.Get[site.Attachments](t, p, "/records/"+old+"/attachments").Attachments; len(left) > 0 {
 		t.Errorf("the old ticket keeps %+v", left)
 	}
 }
@@ -176,9 +180,9 @@ func TestAuditHistoryVerifiesAfterManyErasures(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	p.Import(t, "Title\n"+strings.ReplaceAll(fmt.Sprint(rand.Perm(300)), " ", " jams\n"))
 	p.AwaitLists(t.Context())
-	var places []governanceapi.ErasureTarget
+	var places []governanceservice.ErasureTarget
 	for some := range slices.Chunk(p.Tables().For("incident").Matching(nil), 30) {
-		places = append(places, governanceapi.ErasureTarget{Record: some[0].String(), Field: "title"})
+		places = append(places, governanceservice.ErasureTarget{Record: some[0].String(), Field: "title"})
 	}
 	apptest.Post[any](t, p, "/removals", apptest.Fields{"places": places, "why": "Old"})
 	p.WaitCommitted(t)
@@ -190,7 +194,7 @@ func TestAuditHistoryVerifiesAfterManyErasures(t *testing.T) {
 func TestErasureWorksInEveryArea(t *testing.T) {
 	p := apptest.New(t, apptest.WithSample())
 	p.WaitCommitted(t)
-	services, places := p.Services(), map[string]governanceapi.ErasureTarget{}
+	services, places := p.Services(), map[string]governanceservice.ErasureTarget{}
 	err := services.Store.EachView(t.Context(), func(state *record.State) error {
 		kind, known := services.Kinds.Kind(state.Kind)
 		if !known {
@@ -200,7 +204,7 @@ func TestErasureWorksInEveryArea(t *testing.T) {
 			if !desk.IsErasable(kind.Name, passage.Field) || passage.Text() == "" {
 				continue
 			}
-			place := governanceapi.ErasureTarget{Record: state.ID.String(), Field: passage.Field.Name}
+			place := governanceservice.ErasureTarget{Record: state.ID.String(), Field: passage.Field.Name}
 			if passage.Item != (record.ID{}) {
 				place.Item = passage.Item.String()
 			}
@@ -213,7 +217,7 @@ func TestErasureWorksInEveryArea(t *testing.T) {
 	}
 	for name, place := range places {
 		if answer := p.Request(t, "POST", "/removals", apptest.Fields{
-			"places": []governanceapi.ErasureTarget{place}, "why": "Asked for",
+			"places": []governanceservice.ErasureTarget{place}, "why": "Asked for",
 		}); answer.Code != http.StatusOK {
 			t.Errorf("%s: %s", name, answer.Body)
 		}

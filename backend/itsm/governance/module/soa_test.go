@@ -9,12 +9,13 @@ import (
 	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/itsm/governance"
-	governanceapi "holdfast/backend/itsm/governance/httpapi"
+	governanceservice "holdfast/backend/itsm/governance/service"
+	"holdfast/backend/site"
 )
 
-func editSoA(t *testing.T, p *apptest.App, requirement string, changes ...apptest.Fields) api.RecordView {
+func editSoA(t *testing.T, p *apptest.App, requirement string, changes ...apptest.Fields) site.RecordView {
 	t.Helper()
-	return apptest.Post[api.RecordView](t, p, "/soa/changes", apptest.Fields{"requirement": requirement, "changes": changes})
+	return apptest.Post[site.RecordView](t, p, "/soa/changes", apptest.Fields{"requirement": requirement, "changes": changes})
 }
 
 // exportedRows returns the rows of a CSV export, each with its cells joined by bars.
@@ -48,7 +49,7 @@ func TestTwoPeopleStartTheSameSoAEntryOfflineAndLoseNothing(t *testing.T) {
 			t.Errorf("only the justification should need a decision: %+v", review)
 		}
 		want := governance.SoASummary{Total: 93, Undecided: 92, Applicable: 1, Planned: 1}
-		if got := apptest.Get[governanceapi.SoA](t, p, "/soa").Summary; got != want {
+		if got := apptest.Get[governanceservice.SoA](t, p, "/soa").Summary; got != want {
 			t.Errorf("the summary is %+v", got)
 		}
 		row := exportedRows(t, p, "/soa/file?format=csv")[1]
@@ -60,12 +61,12 @@ func TestTheSoAIsADraftUntilItIsCompleteAndApproved(t *testing.T) {
 	p := apptest.New(t)
 	requireStatus := func(want string) {
 		t.Helper()
-		if got := apptest.Get[governanceapi.SoA](t, p, "/soa").StatusText; got != want {
+		if got := apptest.Get[governanceservice.SoA](t, p, "/soa").StatusText; got != want {
 			t.Fatalf("the status is %q, want %q", got, want)
 		}
 	}
 	requireStatus("Draft: 93 entries are incomplete")
-	for _, entry := range apptest.Get[governanceapi.SoA](t, p, "/soa").Entries {
+	for _, entry := range apptest.Get[governanceservice.SoA](t, p, "/soa").Entries {
 		editSoA(t, p, entry.Number, operation("set", "applicability", "not_applicable"), operation("text", "soa_justification", "No IT"))
 	}
 	requireStatus("Draft: the scope is missing")
@@ -136,12 +137,12 @@ func TestAnExclusionNeedsItsOwnJustification(t *testing.T) {
 			editSoA(t, p, number, change)
 		}
 		replace(operation("set", "applicability", "not_applicable"))
-		if entry := apptest.Get[governanceapi.SoA](t, p, "/soa").Entries[i]; entry.Complete || !entry.Outdated {
+		if entry := apptest.Get[governanceservice.SoA](t, p, "/soa").Entries[i]; entry.Complete || !entry.Outdated {
 			t.Errorf("%s is justified by its reason for inclusion", number)
 		}
 		apptest.AssertContains(t, exportedRows(t, p, "/soa/file?format=csv")[i+1], "By law (written before the exclusion")
 		replace(review)
-		if !apptest.Get[governanceapi.SoA](t, p, "/soa").Entries[i].Complete {
+		if !apptest.Get[governanceservice.SoA](t, p, "/soa").Entries[i].Complete {
 			t.Errorf("%s is incomplete after %v", number, review)
 		}
 	}

@@ -83,7 +83,7 @@ func accessTransition(state *record.State, to string, more ...record.Mutation) r
 func accessTasks(s *desk.RecordCache, grant governance.Grant) (tasks []desk.Creation) {
 	right := grant.Right()
 	locale := s.Desk().LocaleFor(s.Get(right.Ref(trait.FieldOwner)))
-	add := func(cause record.EditID, title i18n.Text, text string) {
+	add := func(cause record.Origin, title i18n.Text, text string) {
 		fields := map[string]record.Value{
 			trait.FieldTitle: record.Text(locale.Text(title)), trait.FieldDescription: record.Text(text),
 			task.FieldFor: record.Ref(grant.ID), trait.FieldTeam: right.Shown(trait.FieldTeam),
@@ -92,12 +92,12 @@ func accessTasks(s *desk.RecordCache, grant governance.Grant) (tasks []desk.Crea
 			fields[trait.FieldAssignee] = right.Shown(trait.FieldOwner)
 		}
 		tasks = append(tasks, desk.Creation{
-			ID: uuid.NewSHA1(grant.ID, []byte(cause.String())), Kind: task.Task, Action: desk.ActionAccess, Fields: fields,
+			ID: accessTaskID(s, grant, cause, tasks), Kind: task.Task, Action: desk.ActionAccess, Fields: fields,
 		})
 	}
 	title := grant.Text(trait.FieldTitle)
 	proof := locale.Text(i18n.T("governance.accessTaskDescription", "Record the evidence on the access grant. This completes the task."))
-	switch step := grant.Origin(trait.FieldStatus).Edit; grant.Text(trait.FieldStatus) {
+	switch step := grant.Origin(trait.FieldStatus); grant.Text(trait.FieldStatus) {
 	case governance.Approved:
 		add(step, i18n.T("governance.grantTask", "Grant: {{.title}}", "title", title), proof)
 	case governance.Revoking:
@@ -105,10 +105,24 @@ func accessTasks(s *desk.RecordCache, grant governance.Grant) (tasks []desk.Crea
 	}
 	for _, campaign := range grant.Refs(governance.FieldCampaigns) {
 		if answer := grant.LatestAnswer(campaign); answer.Decision == governance.Change {
-			add(answer.Edit, i18n.T("governance.changeTask", "Change: {{.title}}", "title", title), answer.Note)
+			add(answer.Origin, i18n.T("governance.changeTask", "Change: {{.title}}", "title", title), answer.Note)
 		}
 	}
 	return tasks
+}
+
+// accessTaskID returns the id of the task that a step of a grant causes. An import gives the step a new edit id, so its task is then the
+// first imported one since that step which is not taken yet.
+func accessTaskID(s *desk.RecordCache, grant governance.Grant, cause record.Origin, taken []desk.Creation) record.ID {
+	if cause.On != 0 {
+		for _, imported := range s.Referring(task.Task, task.FieldFor, grant.ID) {
+			if imported.Created.Author == (record.ID{}) && imported.Created.On >= cause.On &&
+				!slices.ContainsFunc(taken, func(c desk.Creation) bool { return c.ID == imported.ID }) {
+				return imported.ID
+			}
+		}
+	}
+	return uuid.NewSHA1(grant.ID, []byte(cause.Edit.String()))
 }
 
 // finishObsoleteAccessTasks returns the system edits that close the tasks to grant, change or revoke access which are no longer needed.

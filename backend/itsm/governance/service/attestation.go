@@ -10,12 +10,14 @@ import (
 
 // attestationRefusal returns why the author may not overwrite or archive what another person has attested, or the zero Text if they
 // may. It protects control tests, audit findings (except from the audit's owner), the evidence on access grants, and the score of a
-// closed risk. imports says that the edit comes from an import; then an accepted risk's score, owner, review date and reason are protected.
-func attestationRefusal(s *desk.RecordCache, state *record.State, author record.ID, m *record.Mutation, imports bool) i18n.Text {
+// closed risk. For an import or a rule (isIndirect), an accepted risk's score, owner, review date and reason are protected.
+func attestationRefusal(s *desk.RecordCache, state *record.State, author record.ID, m *record.Mutation, isIndirect bool) i18n.Text {
 	switch {
-
 	case state.Kind == governance.KindEvidence && state.Created.Author != author:
-		fields := []string{governance.FieldControl, governance.FieldResult, governance.FieldTestedOn, governance.FieldValidUntil}
+		fields := []string{
+			trait.FieldTitle, trait.FieldDescription, governance.FieldControl, governance.FieldResult, governance.FieldTestedOn,
+			governance.FieldValidUntil,
+		}
 		if desk.Overwrites(state, m, fields...) || s.ArchivesWithoutPermission(author, m) {
 			return i18n.T(
 				"governance.testLocked", "Only the person who recorded this control test can change it. Record a new test instead.",
@@ -24,16 +26,17 @@ func attestationRefusal(s *desk.RecordCache, state *record.State, author record.
 	case state.Kind == governance.KindFinding && state.Created.Author != author:
 		audit := s.Get(state.Ref(governance.FieldAudit))
 		ownsAudit := audit != nil && audit.Ref(trait.FieldOwner) == author
-		if !ownsAudit && (desk.Overwrites(state, m, governance.FieldAudit, governance.FieldGrade) ||
-			s.ArchivesWithoutPermission(author, m)) {
+		fields := []string{trait.FieldTitle, trait.FieldDescription, governance.FieldAudit, governance.FieldControl, governance.FieldGrade}
+		if !ownsAudit && (desk.Overwrites(state, m, fields...) || s.ArchivesWithoutPermission(author, m)) {
 			return i18n.T(
-				"governance.findingLocked", "Only the author of this finding or the owner of its audit can regrade, move or archive it.",
+				"governance.findingLocked",
+				"Only the author of this finding or the owner of its audit can reword, regrade, move or archive it.",
 			)
 		}
 	case state.Kind == governance.KindRisk && state.Origin(trait.FieldStatus).Author != author:
 		// Other edits of an accepted risk send it back for approval.
 		status := state.Text(trait.FieldStatus)
-		decided := status == governance.Closed || status == governance.Accepted && imports
+		decided := status == governance.Closed || status == governance.Accepted && isIndirect
 		if decided && desk.Overwrites(
 			state, m, governance.FieldLikelihood, governance.FieldImpact, governance.FieldLoss, governance.FieldRate,
 		) {
@@ -60,6 +63,7 @@ func attestationRefusal(s *desk.RecordCache, state *record.State, author record.
 
 // guardAttestation refuses a mutation that overwrites or archives what another person has attested, such as a control test or a finding.
 func guardAttestation(c *desk.GuardContext) (*record.Reason, error) {
-	why := attestationRefusal(c.Records, c.Records.Get(c.Mutation.Record), c.Author, c.Mutation, c.Action == desk.ActionImport)
+	isIndirect := c.Action == desk.ActionImport || c.IsAutomated
+	why := attestationRefusal(c.Records, c.Records.Get(c.Mutation.Record), c.Author, c.Mutation, isIndirect)
 	return desk.Forbidden(why), nil
 }

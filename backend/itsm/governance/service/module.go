@@ -1,8 +1,11 @@
 // Package service holds the guards of risks, audits and attestations, and the system edits that keep access grants current.
+// It also computes the area's views and documents.
 package service
 
 import (
 	"holdfast/backend/desk"
+	"holdfast/backend/engine/policy"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/governance"
 )
 
@@ -12,10 +15,14 @@ func Module() desk.Module {
 		Kinds:     governance.Kinds(),
 		Workflows: governance.Workflows(),
 		Rules: map[string]desk.KindRules{
-			governance.KindRisk:   {Objection: riskObjection},
-			governance.KindAudit:  {Objection: recordObjection},
-			governance.KindPolicy: {Permission: participantPermission(governance.KindPolicy)},
+			governance.KindRisk:     {Objection: riskObjection, Protects: desk.FactAttestations},
+			governance.KindAudit:    {Objection: recordObjection, Starts: map[string]string{governance.Planned: governance.UnderWay}},
+			governance.KindCampaign: {Starts: map[string]string{governance.Planned: governance.UnderWay}},
+			governance.KindPolicy:   {Permission: participantPermission(governance.KindPolicy)},
+			governance.KindEvidence: {Protects: desk.FactAttestations},
+			governance.KindFinding:  {Protects: desk.FactAttestations},
 			governance.KindGrant: {
+				Protects:        desk.FactAccessGrants,
 				PrepareCreation: titleGrant,
 				Objection:       recordObjection,
 				Permission:      participantPermission(governance.KindGrant),
@@ -23,6 +30,8 @@ func Module() desk.Module {
 					Default: governance.DefaultApproval, RequesterField: governance.FieldHolder, SubjectField: governance.FieldRight,
 				},
 			},
+			governance.KindPrivacyRequest: {Permission: func(*record.Mutation) string { return policy.PrivacySearch }},
+			governance.KindPrivacyTask:    {Permission: func(*record.Mutation) string { return policy.TicketCreate }},
 			governance.KindBreach: {
 				Derived:        governance.BreachDerivedFields,
 				Objection:      breachObjection,
@@ -33,10 +42,10 @@ func Module() desk.Module {
 		Fields: desk.FieldRules{Personal: []string{governance.FieldAcknowledgements, governance.FieldAnswers}},
 		Guards: []desk.Guard{
 			{Stage: desk.Ownership, Check: guardAttestation}, {Stage: desk.EachMutation, Check: guardValues},
-			{Stage: desk.WholeEdit, Check: guardOwnAccess}, {Stage: desk.ImportUpdate, Check: guardOwnAccess},
-			{Stage: desk.WholeEdit, Check: guardOwnAccessTasks}, {Stage: desk.ImportUpdate, Check: guardOwnAccessTasks},
-			{Stage: desk.EachMutation, Check: guardSoARecords},
+			{Stage: desk.ProtectedFacts, Check: guardOwnAccess}, {Stage: desk.ProtectedFacts, Check: guardOwnAccessTasks},
+			{Stage: desk.EachMutation, Check: guardSoARecords}, {Stage: desk.ProtectedFacts, Check: guardPrivacy},
 		},
+		Actions:     map[string]desk.SystemAction{actionPrivacy: {SkipsWorkflow: true}},
 		IsRedundant: repeatsSoACreation,
 	}
 }

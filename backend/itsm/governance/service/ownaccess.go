@@ -16,10 +16,13 @@ func guardOwnAccess(c *desk.GuardContext) (*record.Reason, error) {
 	if !c.Desk.Rulebook().Duties.AccessGrants {
 		return nil, nil
 	}
-	records, values := c.Desk.RecordsFrom(c.Reader), desk.ValuesSetBy(c.Mutations)
+	records, values := c.Records, desk.ValuesSetBy(c.Mutations)
 	for i := range c.Mutations {
 		m := &c.Mutations[i]
 		grant, edited := records.Get(m.Record), values[m.Record]
+		if grant == nil && c.RestoresHistory(m.Record) {
+			continue
+		}
 		if grant == nil {
 			grant = &record.State{}
 		}
@@ -51,7 +54,7 @@ func guardOwnAccessTasks(c *desk.GuardContext) (*record.Reason, error) {
 	if !c.Desk.Rulebook().Duties.AccessGrants {
 		return nil, nil
 	}
-	records := c.Desk.RecordsFrom(c.Reader)
+	records := c.Records
 	for i := range c.Mutations {
 		m := &c.Mutations[i]
 		closes := m.Op == record.OpTransition && c.Desk.Phase(task.Task, m.Value.AsText()) == string(workflow.Closed)

@@ -19,7 +19,7 @@ func EnsureSoARecord(ctx context.Context, d *desk.Desk, actor desk.Actor, kind, 
 }
 
 // repeatsSoACreation reports whether an edit creates a blank record of the statement that another device has created already.
-func repeatsSoACreation(r record.Reader, e *record.Edit) (bool, error) {
+func repeatsSoACreation(_ *desk.Desk, r record.Reader, e *record.Edit) (bool, error) {
 	if !governance.CreatesBlankSoARecord(e.Mutations) {
 		return false, nil
 	}

@@ -1,5 +1,5 @@
 // Package channel defines notification channels (SMS, voice, push, chat and fallback email), the messages that they carry, and the order
-// in which a person is paged through them. The clients that talk to the providers are in app/remote/channels.
+// in which a person is paged through them. The clients that talk to the providers are in backend/remote/channels.
 package channel
 
 import (

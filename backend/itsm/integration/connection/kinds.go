@@ -166,6 +166,7 @@ func Kinds() []record.Kind {
 			{Name: FieldSeesRestricted, Label: "Includes restricted records", Rule: record.RuleRegister, Type: record.TypeFlag},
 			{Name: alert.FieldTokenUntil, Label: "Token valid until", Rule: record.RuleRegister, Type: record.TypeInstant, Required: true},
 			{Name: alert.FieldToken, Label: "Token", Rule: record.RuleRegister, Type: record.TypeEntry},
+			identity.UseTrackedField(),
 		}),
 		withoutPlural(connectionKind(KindBrowserAccess, "Browser access", server, browserAccessFields())),
 		signInMethodKind(),

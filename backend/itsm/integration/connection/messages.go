@@ -28,6 +28,16 @@ var (
 		"integration.heldBack",
 		"An agent receives at most one email about a record in five minutes. This one is sent when they have passed.",
 	)
+	ChangesHeld = i18n.T(
+		"integration.changesHeld",
+		"Changes were held back, because the person who set up this integration may not make them. "+
+			"An administrator can confirm it under Configuration → Automation review.",
+	)
+	RestrictedMailHeld = i18n.T(
+		"integration.restrictedMailHeld",
+		"This email is about a restricted record, and somebody outside its team set up the mailbox. "+
+			"It is sent once an administrator confirms the mailbox under Configuration → Automation review.",
+	)
 	SentByFallback = i18n.T("integration.sentByFallback", "Sent through the fallback email account.")
 	SenderRemoved  = i18n.T(
 		"integration.senderRemoved",
@@ -64,6 +74,7 @@ func StoredMessage(stored string, others ...i18n.Text) i18n.Text {
 	known := append([]i18n.Text{
 		SecretMissing, SecretOutdated, UnreadableMail, AttachmentMissing, TooManyLeavers, LastAdministratorLeft, SentByFallback,
 		TooManyLosingAccess, LastAdministratorUnmapped, RelaySecretMissing, RelaySecretOutdated, HeldBack,
+		ChangesHeld, RestrictedMailHeld,
 	}, others...)
 	if at := slices.IndexFunc(known, func(message i18n.Text) bool { return message.String() == stored }); at >= 0 {
 		return known[at]

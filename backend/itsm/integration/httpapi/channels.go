@@ -3,240 +3,74 @@ package httpapi
 import (
 	"cmp"
 	"context"
-	"crypto/rand"
-	"maps"
 	"net/http"
-	"slices"
-	"strings"
 
-	"holdfast/app/api"
-	"holdfast/app/remote/channels"
-	"holdfast/backend/core/fault"
-	"holdfast/backend/core/i18n"
-	"holdfast/backend/desk"
-	"holdfast/backend/engine/identity"
-	"holdfast/backend/engine/record"
-	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/integration/channel"
-	"holdfast/backend/itsm/integration/connection"
 	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
-// ChannelList holds the notification channels, and the devices that can send through them.
-type ChannelList struct {
-	Channels []ChannelView   `json:"channels"`
-	Devices  []ChannelDevice `json:"devices" doc:"the nodes and the desktops of agents, without revoked ones"`
-}
-
-// ChannelView is a notification channel. Its secret is never returned.
-type ChannelView struct {
-	ID       string          `json:"id"`
-	Settings ChannelSettings `json:"settings"`
-	Warning  i18n.Text       `json:"warning,omitzero" doc:"what an administrator must correct"`
-}
-
-// ChannelDevice is a device that can be an emergency sender or have a modem.
-type ChannelDevice struct {
-	ID     string `json:"id"`
-	Name   string `json:"name"`
-	Person string `json:"person,omitempty"`
-	IsNode bool   `json:"isNode"`
-}
-
-// SaveChannelRequest creates a channel or replaces its settings.
-type SaveChannelRequest struct {
-	Settings ChannelSettings `json:"settings"`
-	Secret   *string         `json:"secret,omitempty" nullable:"false" maxLength:"16384" doc:"the password, token, webhook URL or PIN, which may be empty; omit it to keep the stored one"`
-}
-
 type saveChannelInput struct {
-	api.ByID
-	Body SaveChannelRequest
+	web.ByID
+	Body integrationservice.SaveChannelRequest
 }
 
 // registerChannels adds the routes that list, save and test notification channels, and those for a person's own paging order.
-func (s routes) registerChannels(router *api.Router) {
-	api.Handle(
-		router, http.MethodGet, "/channels", "list-channels", "List the notification channels", api.WithReadContext(s.Server, listChannels),
+func (s routes) registerChannels(router *web.Router) {
+	web.Handle(
+		router, http.MethodGet, "/channels", "list-channels", "List the notification channels",
+		web.WithoutInput(s.Server, integrationservice.ListChannels),
 	)
-	api.Handle(
+	web.Handle(
 		router, http.MethodPut, "/channels/{id}", "save-channel", "Create a notification channel with this id, or replace its settings",
-		api.WithReadContext(s.Server, saveChannel),
+		web.WithReadContext(s.Server, saveChannel),
 	)
-	api.Handle(
+	web.Handle(
 		router, http.MethodPost, "/channels/{id}/test", "test-channel", "Send a test message through a notification channel",
-		api.WithReadContext(s.Server, sendTestMessage),
+		web.WithReadContext(s.Server, sendTestMessage),
 	)
-	api.Handle(
+	web.Handle(
 		router, http.MethodGet, "/notifications/channels", "paging-order", "Get the channels through which you are paged",
-		api.WithReadContext(s.Server, getPagingOrder),
+		web.WithoutInput(s.Server, integrationservice.GetPagingOrder),
 	)
-	api.Handle(
+	web.Handle(
 		router, http.MethodPut, "/notifications/channels", "set-paging-order", "Set the channels through which you are paged",
-		api.WithReadContext(s.Server, setPagingOrder),
+		web.WithReadContext(s.Server, setPagingOrder),
 	)
-}
-
-// listChannels returns the notification channels that are not archived, without their secrets, and the devices that could be their
-// emergency senders: unrevoked nodes and agents' desktops.
-func listChannels(_ context.Context, r *api.ReadContext, _ *api.None) (ChannelList, error) {
-	list := ChannelList{Channels: []ChannelView{}, Devices: []ChannelDevice{}}
-	for _, state := range r.Cache.Find(channel.Kind, nil) {
-		list.Channels = append(list.Channels, channelView(r.Cache, state))
-	}
-	for _, device := range r.Cache.Find(identity.Device, nil) {
-		if integrationservice.CanSend(r.Desk, device) {
-			list.Devices = append(list.Devices, ChannelDevice{
-				ID: device.ID.String(), Name: device.Text(trait.FieldTitle), Person: r.Ref(device.Ref(identity.FieldPerson)).TitleOrEmpty(),
-				IsNode: device.Text(identity.FieldRole) == identity.RoleNode,
-			})
-		}
-	}
-	return list, nil
-}
-
-// channelView returns a channel's settings, with a warning if they are invalid, its secret is missing or exposed, or its pages
-// offer no way to acknowledge them.
-func channelView(records *desk.RecordCache, state *record.State) ChannelView {
-	view := ChannelView{ID: state.ID.String(), Settings: channelSettingsOf(state)}
-	secret := records.Get(connection.SecretID(state.ID))
-	config := channel.ConfigOf(state)
-	switch err := config.Validate(); {
-	case err != nil:
-		view.Warning = fault.MessageOf(err)
-	case secret == nil:
-		view.Warning = connection.SecretMissing
-	case connection.IsExposed(secret):
-		view.Warning = connection.SenderRemoved
-	case config.AckURL == "" && !config.Type.HasReplies():
-		view.Warning = i18n.T(
-			"channel.missingAckURL",
-			"Pages from a sync node have no acknowledgement link. To page through this channel, enter the address for these links.",
-		)
-	}
-	return view
-}
-
-// sendingDevices parses the ids of the devices chosen to send through a channel, and drops duplicates. It fails with fault.Invalid unless
-// each is an unrevoked node or agent's desktop.
-func sendingDevices(r *api.ReadContext, ids ...string) (devices []record.ID, err error) {
-	for _, text := range ids {
-		id, err := api.ParseID(text)
-		if err != nil || !integrationservice.CanSend(r.Desk, r.Cache.Get(id)) {
-			return nil, fault.New(fault.Invalid, "api.saveChannel", i18n.T(
-				"channel.invalidDevice", "One of the selected devices is revoked or does not belong to an agent. Select another device.",
-			))
-		}
-		if !slices.Contains(devices, id) {
-			devices = append(devices, id)
-		}
-	}
-	return devices, nil
 }
 
 // saveChannel creates the notification channel with the id or replaces its settings, after checking them, and returns it. A secret in the
 // request replaces the stored one and voids earlier acknowledgement links. Settings and secret are saved in one edit, because new settings
 // can make the old secret unusable.
-func saveChannel(ctx context.Context, r *api.ReadContext, in *saveChannelInput) (ChannelView, error) {
-	id, err := api.ParseID(in.ID)
+func saveChannel(ctx context.Context, r *site.ReadContext, in *saveChannelInput) (integrationservice.ChannelView, error) {
+	id, err := site.ParseID(in.ID)
 	state := r.Cache.Get(id)
 	if state != nil {
 		_, err = r.Find(ctx, channel.Kind, in.ID)
 	}
-	c, configErr := requestedConfig(r, &in.Body, state)
+	c, configErr := integrationservice.RequestedConfig(r, &in.Body, state)
 	if err := cmp.Or(err, configErr); err != nil {
-		return ChannelView{}, err
+		return integrationservice.ChannelView{}, err
 	}
-	drafts, err := channelDrafts(r, id, state, c, in.Body.Settings.Paused)
+	drafts, err := integrationservice.ChannelDrafts(r, id, state, c, in.Body.Settings.Paused)
 	if err != nil {
-		return ChannelView{}, err
+		return integrationservice.ChannelView{}, err
 	}
 	if in.Body.Secret != nil {
-		secret, err := secretDrafts(r, plannedChannel(id, c), newChannelSecret(*in.Body.Secret).Encode())
+		secret, err := integrationservice.SecretDrafts(
+			r, integrationservice.PlannedChannel(id, c), integrationservice.NewChannelSecret(*in.Body.Secret).Encode(),
+		)
 		if err != nil {
-			return ChannelView{}, err
+			return integrationservice.ChannelView{}, err
 		}
 		drafts = append(drafts, secret...)
 	}
-	if err := saveAsOneEdit(ctx, r, drafts); err != nil {
-		return ChannelView{}, err
+	if err := integrationservice.SaveAsOneEdit(ctx, r, drafts); err != nil {
+		return integrationservice.ChannelView{}, err
 	}
 	if state, err = r.Desk.Find("api.saveChannel", id); err != nil {
-		return ChannelView{}, err
+		return integrationservice.ChannelView{}, err
 	}
-	return channelView(r.Desk.Records(), state), nil
-}
-
-// requestedConfig validates a request to save a notification channel and returns its settings. before is the existing record, or nil. The
-// request must include the secret if the channel is new, or if a setting changes to which the secret is bound.
-func requestedConfig(r *api.ReadContext, request *SaveChannelRequest, before *record.State) (c channel.Config, err error) {
-	c = request.Settings.config()
-	if c.Senders, err = sendingDevices(r, request.Settings.Senders...); err != nil {
-		return c, err
-	}
-	if request.Settings.ModemDevice != "" {
-		devices, err := sendingDevices(r, request.Settings.ModemDevice)
-		if err != nil {
-			return c, err
-		}
-		c.ModemDevice = devices[0]
-	}
-	if request.Secret != nil {
-		_, err := channels.Open(c, strings.TrimSpace(*request.Secret))
-		return c, err
-	}
-	if before != nil && connection.SecretAudience(before) == connection.SecretAudience(plannedChannel(before.ID, c)) {
-		return c, c.Validate()
-	}
-	return c, fault.New(fault.Invalid, "api.saveChannel", i18n.T(
-		"channel.secretNeeded", "The channel is new, or its address, request body or certificate has changed. Enter its secret as well.",
-	))
-}
-
-// channelDrafts returns the drafts that create the channel if before is nil, and otherwise edit what has changed. It refuses to create one
-// while a node is known to be older, because that node would hold back this device's later edits too.
-func channelDrafts(r *api.ReadContext, id record.ID, before *record.State, c channel.Config, paused bool) ([]record.Draft, error) {
-	fields := channelFields(c, paused)
-	if before != nil {
-		mutations := channelMutations(before, fields, c.Senders)
-		if len(mutations) == 0 {
-			return nil, nil
-		}
-		return r.Desk.EditDrafts(r.Actor, desk.Intent{Record: id, Action: "edit", Mutations: mutations})
-	}
-	status := r.Sync.Status()
-	if status.Outage != nil && r.Desk.HasOutdatedNode() || // the notice covers only connected nodes
-		slices.ContainsFunc(status.Notices, func(notice api.Check) bool { return notice.Name == "older_node" }) {
-		return nil, fault.New(fault.Unavailable, "api.saveChannel", i18n.T(
-			"channel.olderNode", "A sync node runs an older version of Holdfast. Upgrade all nodes before you create a channel.",
-		))
-	}
-	maps.DeleteFunc(fields, func(_ string, value record.Value) bool { return len(value) == 0 })
-	senders := map[string][]record.Value{}
-	for _, device := range c.Senders {
-		senders[channel.FieldSenders] = append(senders[channel.FieldSenders], record.Ref(device))
-	}
-	draft, _, err := r.Desk.CreationDraft(r.Actor, desk.Creation{ID: id, Kind: channel.Kind, Fields: fields, Elements: senders})
-	return []record.Draft{draft}, err
-}
-
-// plannedChannel returns the record that a channel will have once the settings c are saved, as far as encrypting its secret needs it.
-func plannedChannel(id record.ID, c channel.Config) *record.State {
-	state := &record.State{ID: id, Kind: channel.Kind, Fields: map[string]record.Field{}}
-	for name, value := range channelFields(c, false) {
-		state.Fields[name] = record.Field{Values: []record.Held{{Value: value}}}
-	}
-	var senders record.Field
-	for _, device := range c.Senders {
-		senders.Elements = append(senders.Elements, record.Element{Value: record.Ref(device)})
-	}
-	state.Fields[channel.FieldSenders] = senders
-	return state
-}
-
-// newChannelSecret pairs a credential with a new key for acknowledgements, which voids the links and codes sent so far.
-func newChannelSecret(credential string) channel.Secret {
-	secret := channel.Secret{Credential: strings.TrimSpace(credential), AckKey: make([]byte, channel.AckKeyBytes)}
-	rand.Read(secret.AckKey)
-	return secret
+	return integrationservice.BuildChannelView(r.Desk.Records(), state), nil
 }

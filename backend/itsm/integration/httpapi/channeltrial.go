@@ -3,13 +3,9 @@ package httpapi
 import (
 	"cmp"
 	"context"
-	"errors"
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
-	"holdfast/app/remote"
-	"holdfast/app/remote/channels"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
@@ -17,6 +13,10 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/integration/channel"
 	"holdfast/backend/itsm/integration/connection"
+	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/remote/channels"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // TestMessageRequest names the recipient of a test message.
@@ -30,13 +30,13 @@ type TestMessageResult struct {
 }
 
 type testMessageInput struct {
-	api.ByID
+	web.ByID
 	Body TestMessageRequest
 }
 
 // sendTestMessage sends a test message from this device if it can decrypt the channel's secret, and otherwise saves a delivery for the
 // leader to send. A modem can be tested only on its own device. The user needs the permission to manage integrations.
-func sendTestMessage(ctx context.Context, r *api.ReadContext, in *testMessageInput) (TestMessageResult, error) {
+func sendTestMessage(ctx context.Context, r *site.ReadContext, in *testMessageInput) (TestMessageResult, error) {
 	const op = "api.sendTestMessage"
 	state, err := r.Find(ctx, channel.Kind, in.ID)
 	if err != nil {
@@ -64,21 +64,11 @@ func sendTestMessage(ctx context.Context, r *api.ReadContext, in *testMessageInp
 	plain, err := r.Unseal(state)
 	if err == nil {
 		m := channel.TestMessage(c, uuid.New(), to, r.Cache.Get(r.Actor.Person))
-		return TestMessageResult{}, explainRejection(op, channels.SendOnce(ctx, c, plain, m))
+		return TestMessageResult{}, integrationservice.ExplainRejection(op, channels.SendOnce(ctx, c, plain, m))
 	}
 	if c.Type == channel.Modem {
 		return TestMessageResult{}, err
 	}
 	_, err = r.Desk.Create(ctx, r.Actor, delivery)
 	return TestMessageResult{Queued: true}, err
-}
-
-// explainRejection turns a provider's refusal into a fault that quotes its response. Other errors are returned unchanged.
-func explainRejection(op string, err error) error {
-	if rejection, is := errors.AsType[*remote.Rejection](err); is {
-		return fault.New(fault.Invalid, op, i18n.T(
-			"channel.refused", "The provider refused the message: {{.response}}", "response", rejection.Response,
-		))
-	}
-	return err
 }

@@ -7,13 +7,14 @@ import (
 	"strings"
 	"sync"
 
-	"holdfast/app/api"
-	"holdfast/app/remote"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/integration/connection"
+	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/remote"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // GoogleConsentRequest starts a sign-in with Google.
@@ -38,12 +39,12 @@ type GoogleConsentResult struct {
 }
 
 type googleConsentInput struct {
-	api.ByID
+	web.ByID
 	Body GoogleConsentRequest
 }
 
 type googleRedirectInput struct {
-	api.ByID
+	web.ByID
 	Body GoogleRedirect
 }
 
@@ -57,42 +58,37 @@ type consentKey struct{ mailbox, person record.ID }
 type pendingConsent struct {
 	*remote.GoogleConsent
 	redirect *remote.LoopbackRedirect
-	settings string // see consentSettings
-}
-
-// consentSettings identifies the settings for which a consent is given.
-func consentSettings(mailbox *record.State) string {
-	return connection.SecretAudience(mailbox) + " " + mailbox.Text(identity.FieldEmail) + " " + mailbox.Text(connection.FieldClient)
+	settings string // see ConsentSettings
 }
 
 // registerGoogleConsent adds the routes that start and finish a sign-in with Google.
-func (s routes) registerGoogleConsent(router *api.Router) {
+func (s routes) registerGoogleConsent(router *web.Router) {
 	consents := &googleConsents{}
-	api.Handle(
+	web.Handle(
 		router, http.MethodPost, "/connections/{id}/google-consent", "start-google-consent", "Start a sign-in with Google for a mailbox",
-		api.WithReadContext(s.Server, consents.start),
+		web.WithReadContext(s.Server, consents.start),
 	)
-	api.Handle(
+	web.Handle(
 		router, http.MethodPost, "/connections/{id}/google-consent/finish", "finish-google-consent",
-		"Finish a sign-in with Google and save the mailbox's secret", api.WithReadContext(s.Server, consents.finish),
+		"Finish a sign-in with Google and save the mailbox's secret", web.WithReadContext(s.Server, consents.finish),
 	)
 }
 
 // start replaces the person's sign-in for a mailbox with a new one. It first checks that they could save the secret.
-func (c *googleConsents) start(ctx context.Context, r *api.ReadContext, in *googleConsentInput) (page GoogleConsentPage, err error) {
+func (c *googleConsents) start(ctx context.Context, r *site.ReadContext, in *googleConsentInput) (page GoogleConsentPage, err error) {
 	mailbox, err := r.Find(ctx, connection.KindMailbox, in.ID)
 	if err != nil {
 		return page, err
 	}
-	drafts, err := secretDrafts(r, mailbox, "")
+	drafts, err := integrationservice.SecretDrafts(r, mailbox, "")
 	if err == nil {
 		err = r.Desk.CheckLocally("api.startGoogleConsent", drafts[0])
 	}
 	if err != nil {
 		return page, err
 	}
-	pending := &pendingConsent{redirect: remote.NewLoopbackRedirect(), settings: consentSettings(mailbox)}
-	if principal, _ := api.PrincipalFrom(ctx); principal.Channel == api.Local {
+	pending := &pendingConsent{redirect: remote.NewLoopbackRedirect(), settings: integrationservice.ConsentSettings(mailbox)}
+	if principal, _ := site.PrincipalFrom(ctx); principal.Channel == site.Local {
 		page.Listening = pending.redirect.Listen()
 	}
 	if pending.GoogleConsent, err = remote.NewGoogleConsent(mailbox, in.Body.ClientSecret, pending.redirect.URL()); err != nil {
@@ -103,20 +99,20 @@ func (c *googleConsents) start(ctx context.Context, r *api.ReadContext, in *goog
 	if earlier, found := c.pending.Swap(key, pending); found {
 		earlier.(*pendingConsent).redirect.Close()
 	}
-	pending.redirect.Await(pending.Owns, api.RequestLocale(ctx), func() { c.pending.CompareAndDelete(key, pending) })
+	pending.redirect.Await(pending.Owns, site.RequestLocale(ctx), func() { c.pending.CompareAndDelete(key, pending) })
 	page.URL = pending.URL()
 	return page, nil
 }
 
 // finish redeems the redirect that was pasted or has arrived on loopback, and saves the result as the mailbox's secret.
-func (c *googleConsents) finish(ctx context.Context, r *api.ReadContext, in *googleRedirectInput) (result GoogleConsentResult, err error) {
+func (c *googleConsents) finish(ctx context.Context, r *site.ReadContext, in *googleRedirectInput) (result GoogleConsentResult, err error) {
 	mailbox, err := r.Find(ctx, connection.KindMailbox, in.ID)
 	if err != nil {
 		return result, err
 	}
 	found, _ := c.pending.Load(consentKey{mailbox.ID, r.Actor.Person})
 	pending, _ := found.(*pendingConsent)
-	if pending == nil || pending.settings != consentSettings(mailbox) {
+	if pending == nil || pending.settings != integrationservice.ConsentSettings(mailbox) {
 		return result, fault.New(fault.Invalid, "api.finishGoogleConsent", i18n.T(
 			"integration.consentExpired", "The sign-in has expired, or the mailbox's settings have changed. Sign in with Google again.",
 		))
@@ -130,7 +126,7 @@ func (c *googleConsents) finish(ctx context.Context, r *api.ReadContext, in *goo
 	}
 	secret, err := pending.Finish(ctx, redirect)
 	if err == nil {
-		err = storeSecret(ctx, r, mailbox, secret)
+		err = integrationservice.StoreSecret(ctx, r, mailbox, secret)
 	}
 	if err != nil {
 		return result, err

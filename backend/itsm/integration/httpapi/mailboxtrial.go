@@ -3,17 +3,17 @@ package httpapi
 import (
 	"context"
 	"net/http"
-	"slices"
 	"strings"
-	"time"
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/format/mail"
 	"holdfast/backend/itsm/integration/connection"
+	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // MailboxTestRequest starts the test of a mailbox.
@@ -21,108 +21,49 @@ type MailboxTestRequest struct {
 	To string `json:"to,omitempty" maxLength:"254" doc:"the recipient of a test email; without one, none is sent"`
 }
 
-// MailboxTest is the latest test of a mailbox.
-type MailboxTest struct {
-	State string            `json:"state" enum:"none,waiting,running,passed,failed" doc:"waiting means that no leader has started it yet"`
-	Node  string            `json:"node,omitempty" doc:"the name of the node that runs it"`
-	At    time.Time         `json:"at,omitzero"`
-	Steps []MailboxTestStep `json:"steps"`
-}
-
-// MailboxTestStep is one step of a mailbox's test.
-type MailboxTestStep struct {
-	Direction   string    `json:"direction" enum:"in,out"`
-	Name        string    `json:"name" enum:"connect,tls,sign_in,folder,send"`
-	Status      string    `json:"status" enum:"pending,passed,warning,failed,skipped"`
-	Explanation i18n.Text `json:"explanation,omitzero" doc:"what the step found or, if it failed, what to do"`
-	Response    string    `json:"response,omitempty" doc:"the server's response"`
-}
-
 type mailboxTestInput struct {
-	api.ByID
+	web.ByID
 	Body MailboxTestRequest
 }
 
 // registerMailboxTest adds the routes that start a mailbox's test and return its result.
-func (s routes) registerMailboxTest(router *api.Router) {
-	api.Handle(
+func (s routes) registerMailboxTest(router *web.Router) {
+	web.Handle(
 		router, http.MethodPost, "/connections/{id}/test", "test-mailbox", "Have the leader test a mailbox step by step",
-		api.WithReadContext(s.Server, requestMailboxTest),
+		web.WithReadContext(s.Server, requestMailboxTest),
 	)
-	api.Handle(
+	web.Handle(
 		router, http.MethodGet, "/connections/{id}/test", "mailbox-test", "Get the result of a mailbox's latest test",
-		api.WithReadContext(s.Server, getMailboxTest),
+		web.WithID(s.Server, integrationservice.GetMailboxTest),
 	)
 }
 
 // requestMailboxTest saves a request for the leader, whose network, proxy and certificates are the ones that real mail depends on.
-func requestMailboxTest(ctx context.Context, r *api.ReadContext, in *mailboxTestInput) (MailboxTest, error) {
+func requestMailboxTest(ctx context.Context, r *site.ReadContext, in *mailboxTestInput) (integrationservice.MailboxTest, error) {
 	const op = "api.testMailbox"
 	mailbox, err := r.Find(ctx, connection.KindMailbox, in.ID)
 	if err != nil {
-		return MailboxTest{}, err
+		return integrationservice.MailboxTest{}, err
 	}
-	request := connection.TestRequest{ID: uuid.NewString(), To: strings.TrimSpace(in.Body.To), Language: api.RequestLocale(ctx).Tag()}
+	request := connection.TestRequest{ID: uuid.NewString(), To: strings.TrimSpace(in.Body.To), Language: site.RequestLocale(ctx).Tag()}
 	if request.To != "" && !mail.IsAddress(request.To) {
-		return MailboxTest{}, fault.New(fault.Invalid, op, i18n.T(
+		return integrationservice.MailboxTest{}, fault.New(fault.Invalid, op, i18n.T(
 			"integration.invalidTestRecipient", "Enter one email address as the recipient of the test email, or leave it empty.",
 		))
 	}
 	if len(connection.Jobs(mailbox)) == 0 {
-		return MailboxTest{}, fault.New(fault.Invalid, op, i18n.T(
+		return integrationservice.MailboxTest{}, fault.New(fault.Invalid, op, i18n.T(
 			"integration.nothingToTest", "The mailbox has no server. Enter an IMAP server, an SMTP server or both.",
 		))
 	}
-	drafts, err := bookkeepingDrafts(
+	drafts, err := integrationservice.BookkeepingDrafts(
 		r, mailbox, connection.KindProgress, connection.ProgressID(mailbox.ID, connection.TestRequestJob),
 		connection.FieldPosition, connection.EncodePosition(request),
 	)
 	if err != nil {
-		return MailboxTest{}, err
+		return integrationservice.MailboxTest{}, err
 	}
-	return mailboxTestView(connection.Jobs(mailbox), request, connection.TestResult{}), saveAsOneEdit(ctx, r, drafts)
-}
-
-// getMailboxTest returns the state of the test that was requested last.
-func getMailboxTest(ctx context.Context, r *api.ReadContext, in *api.ByID) (MailboxTest, error) {
-	mailbox, err := r.Find(ctx, connection.KindMailbox, in.ID)
-	if err != nil {
-		return MailboxTest{}, err
-	}
-	requested := r.Cache.Get(connection.ProgressID(mailbox.ID, connection.TestRequestJob))
-	if requested == nil {
-		return MailboxTest{State: "none", Steps: []MailboxTestStep{}}, nil
-	}
-	view := mailboxTestView(
-		connection.Jobs(mailbox), connection.DecodePosition[connection.TestRequest](requested),
-		connection.DecodePosition[connection.TestResult](r.Cache.Get(connection.ProgressID(mailbox.ID, connection.TestResultJob))),
-	)
-	view.At = requested.Changed.At.Time()
-	return view, nil
-}
-
-// mailboxTestView combines a request with its result, and ignores the result of an earlier one. Steps that are still to come are pending.
-func mailboxTestView(directions []string, request connection.TestRequest, result connection.TestResult) MailboxTest {
-	state := "running"
-	if result.Request != request.ID {
-		state, result = "waiting", connection.TestResult{}
-	}
-	view := MailboxTest{State: state, Node: result.Node, Steps: []MailboxTestStep{}}
-	for _, direction := range []string{connection.Inbound, connection.Outbound} {
-		for _, step := range result.Steps[direction] {
-			view.Steps = append(view.Steps, MailboxTestStep{direction, step.Name, step.Status, step.Explanation(), step.Response})
-		}
-		if !result.Finished && result.Steps[direction] == nil && slices.Contains(directions, direction) {
-			for _, name := range connection.TestStepNames(direction) {
-				view.Steps = append(view.Steps, MailboxTestStep{Direction: direction, Name: name, Status: connection.StepPending})
-			}
-		}
-	}
-	if result.Finished {
-		view.State = "passed"
-		if slices.ContainsFunc(view.Steps, func(step MailboxTestStep) bool { return step.Status == connection.StepFailed }) {
-			view.State = "failed"
-		}
-	}
-	return view
+	return integrationservice.MailboxTestView(
+		connection.Jobs(mailbox), request, connection.TestResult{},
+	), integrationservice.SaveAsOneEdit(ctx, r, drafts)
 }

@@ -3,41 +3,25 @@ package httpapi
 import (
 	"bytes"
 	"context"
-	"io"
 	"net/http"
 	"slices"
 	"sync"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/mail"
 	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
-
-// UploadedMailFile names a file that has been uploaded completely.
-type UploadedMailFile struct {
-	Item string `json:"item" format:"uuid"`
-	Name string `json:"name"`
-	Size int64  `json:"size" minimum:"0"`
-}
-
-// MailFileResult says what a file has become.
-type MailFileResult struct {
-	Name    string     `json:"name"`
-	Outcome string     `json:"outcome" enum:"created,added,known,failed" doc:"added: it answers a ticket; known: the ticket had it already"`
-	Ticket  *api.Ref   `json:"ticket,omitempty"`
-	Reason  *i18n.Text `json:"reason,omitempty" doc:"why it failed"`
-}
 
 // MailFileResults has one result for each file, in the order of the request.
 type MailFileResults struct {
-	Results []MailFileResult `json:"results"`
+	Results []integrationservice.MailFileResult `json:"results"`
 }
 
 type mailFileChunkInput struct {
@@ -51,7 +35,7 @@ type mailFileChunkInput struct {
 
 type mailFilesInput struct {
 	Body struct {
-		Files []UploadedMailFile `json:"files" minItems:"1" maxItems:"50"`
+		Files []integrationservice.UploadedMailFile `json:"files" minItems:"1" maxItems:"50"`
 	}
 }
 
@@ -62,14 +46,14 @@ type mailFileRoutes struct {
 }
 
 // registerMailFiles adds the routes that upload .eml and .msg files and create tickets from them.
-func (s routes) registerMailFiles(router *api.Router) {
+func (s routes) registerMailFiles(router *web.Router) {
 	m := mailFileRoutes{s, &sync.Mutex{}}
-	api.Handle(router, http.MethodPut, "/mail-files/{item}", "upload-mail-file", "Upload the next chunk of an .eml or .msg file", m.upload)
-	api.Handle(router, http.MethodPost, "/mail-files", "add-mail-files", "Create tickets from uploaded .eml and .msg files", m.add)
+	web.Handle(router, http.MethodPut, "/mail-files/{item}", "upload-mail-file", "Upload the next chunk of an .eml or .msg file", m.upload)
+	web.Handle(router, http.MethodPost, "/mail-files", "add-mail-files", "Create tickets from uploaded .eml and .msg files", m.add)
 }
 
 // servicesForCreating returns the request's services if its person may create tickets.
-func (s mailFileRoutes) servicesForCreating(ctx context.Context, op string) (*api.Services, error) {
+func (s mailFileRoutes) servicesForCreating(ctx context.Context, op string) (*site.Services, error) {
 	v, err := s.Services(ctx, op)
 	if err != nil {
 		return nil, err
@@ -84,12 +68,12 @@ func (s mailFileRoutes) servicesForCreating(ctx context.Context, op string) (*ap
 }
 
 // upload appends one chunk to a file. A file that is empty or too large is refused at once.
-func (s mailFileRoutes) upload(ctx context.Context, in *mailFileChunkInput) (*api.Body[api.Upload], error) {
+func (s mailFileRoutes) upload(ctx context.Context, in *mailFileChunkInput) (*web.Body[site.Upload], error) {
 	v, err := s.servicesForCreating(ctx, "api.uploadMailFile")
 	if err != nil {
 		return nil, err
 	}
-	item, err := api.ParseID(in.Item)
+	item, err := site.ParseID(in.Item)
 	if err == nil {
 		err = mail.CheckFileSize(max(in.Body.Size, in.Body.Offset+int64(len(in.Body.Data))))
 	}
@@ -100,12 +84,12 @@ func (s mailFileRoutes) upload(ctx context.Context, in *mailFileChunkInput) (*ap
 		return nil, err
 	}
 	received, err := v.Files.AppendUpload(ctx, item, in.Body.Offset, in.Body.Data)
-	return api.Respond(api.Upload{Item: in.Item, Received: received}, err)
+	return web.Respond(site.Upload{Item: in.Item, Received: received}, err)
 }
 
 // add turns the files into tickets, the oldest mail first, so that an answer finds the ticket of the mail that it answers. A file that
 // fails does not affect the others.
-func (s mailFileRoutes) add(ctx context.Context, in *mailFilesInput) (*api.Body[MailFileResults], error) {
+func (s mailFileRoutes) add(ctx context.Context, in *mailFilesInput) (*web.Body[MailFileResults], error) {
 	v, err := s.servicesForCreating(ctx, "api.addMailFiles")
 	if err != nil {
 		return nil, err
@@ -113,16 +97,16 @@ func (s mailFileRoutes) add(ctx context.Context, in *mailFilesInput) (*api.Body[
 	s.adding.Lock()
 	defer s.adding.Unlock()
 	type readable struct {
-		result *MailFileResult
+		result *integrationservice.MailFileResult
 		file   attachment.File
 		date   time.Time
 	}
 	var waiting []readable
-	results := make([]MailFileResult, len(in.Body.Files))
+	results := make([]integrationservice.MailFileResult, len(in.Body.Files))
 	for i, uploaded := range in.Body.Files {
 		results[i].Name = uploaded.Name
-		if file, date, err := finishMailFile(ctx, v, uploaded); err != nil {
-			results[i].fail(err)
+		if file, date, err := integrationservice.FinishMailFile(ctx, v, uploaded); err != nil {
+			results[i].Fail(err)
 		} else {
 			waiting = append(waiting, readable{&results[i], file, date})
 		}
@@ -137,61 +121,15 @@ func (s mailFileRoutes) add(ctx context.Context, in *mailFilesInput) (*api.Body[
 	}
 	for _, one := range waiting {
 		var ticketID record.ID
-		m, err := readMailFile(v, &one.file) // again, so that only one mail is in memory at a time
+		m, err := integrationservice.ReadMailFile(v, &one.file) // again, so that only one mail is in memory at a time
 		if err == nil {
 			one.result.Outcome, ticketID, err = files.Add(ctx, m, one.file)
 		}
 		if err != nil {
-			one.result.fail(err)
+			one.result.Fail(err)
 		} else {
-			one.result.Ticket = refToNewTicket(v, ticketID)
+			one.result.Ticket = integrationservice.RefToNewTicket(v, ticketID)
 		}
 	}
-	return api.Respond(MailFileResults{results}, nil)
-}
-
-// refToNewTicket returns the reference to a ticket that the lists may not have yet.
-func refToNewTicket(v *api.Services, id record.ID) *api.Ref {
-	ref := v.Ref(id)
-	if state := v.Desk.Records().Get(id); ref.Kind == "" && state != nil {
-		ref.Kind, ref.Title, ref.Number = state.Kind, state.Text(trait.FieldTitle), v.NumberOf(state)
-	}
-	return ref
-}
-
-// fail records why a file has not become a ticket.
-func (r *MailFileResult) fail(err error) { r.Outcome, r.Reason = "failed", new(fault.MessageOf(err)) }
-
-// finishMailFile stores an uploaded file, and returns it with the date of its mail.
-func finishMailFile(ctx context.Context, v *api.Services, uploaded UploadedMailFile) (file attachment.File, date time.Time, err error) {
-	item, err := api.ParseID(uploaded.Item)
-	if err == nil {
-		err = mail.CheckFileSize(uploaded.Size)
-	}
-	if err != nil {
-		return file, date, err
-	}
-	file = attachment.File{Name: attachment.SanitiseName(uploaded.Name), Size: uploaded.Size}
-	if file.Blob, err = v.Files.FinishUpload(ctx, item, file.Size, record.Hash{}); err != nil {
-		return file, date, err
-	}
-	m, err := readMailFile(v, &file)
-	if err != nil {
-		return file, date, err
-	}
-	return file, m.Date, nil
-}
-
-// readMailFile parses a stored file, and sets its media type.
-func readMailFile(v *api.Services, file *attachment.File) (m *mail.Mail, err error) {
-	content, err := v.Files.Open(file.Blob)
-	if err != nil {
-		return nil, err
-	}
-	defer content.Close()
-	raw, err := io.ReadAll(content)
-	if err == nil {
-		m, file.Media, err = mail.ReadFile(raw)
-	}
-	return m, err
+	return web.Respond(MailFileResults{results}, nil)
 }

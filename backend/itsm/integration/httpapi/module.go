@@ -3,26 +3,37 @@
 package httpapi
 
 import (
-	"holdfast/app/api"
 	"holdfast/backend/itsm/integration/connection"
+	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // Module returns what the integration area adds to the API.
-func Module() api.Module {
-	return api.Module{
-		Routes: register, Classes: routeClasses, Delays: listDelays, Capabilities: listCapabilities, DescribeEntry: describeGroupMappings,
-		Brand: brandLetterhead,
-		Kinds: map[string]api.Presenter{
-			connection.KindEntra: {Validate: validateCloudDirectory}, connection.KindGoogleDirectory: {Validate: validateCloudDirectory},
+func Module() web.Module {
+	return web.Module{Routes: register, Classes: routeClasses}
+}
+
+// Extension returns what the area tells the generic views and operations about its records.
+func Extension() site.Extension {
+	return site.Extension{
+		Delays:        integrationservice.ListDelays,
+		Capabilities:  integrationservice.ListCapabilities,
+		DescribeEntry: integrationservice.DescribeGroupMappings,
+		Brand:         integrationservice.BrandLetterhead,
+		Checks:        leaverCredentialChecks,
+		Kinds: map[string]site.Presenter{
+			connection.KindEntra:           {Validate: integrationservice.ValidateCloudDirectory},
+			connection.KindGoogleDirectory: {Validate: integrationservice.ValidateCloudDirectory},
 		},
 	}
 }
 
 // routes carries the handlers of this package.
-type routes struct{ *api.Server }
+type routes struct{ *web.Server }
 
 // register adds all of the area's routes.
-func register(router *api.Router, server *api.Server) {
+func register(router *web.Router, server *web.Server) {
 	s := routes{server}
 	s.registerConnections(router)
 	s.registerMailboxTest(router)
@@ -33,18 +44,20 @@ func register(router *api.Router, server *api.Server) {
 	s.registerPhonePush(router)
 	s.registerMailFiles(router)
 	s.registerSignInMethods(router)
+	s.registerLeaverCredentials(router)
 	s.registerPhonePairing(router)
 	s.registerMailDesign(router)
 	s.registerSignature(router)
 }
 
 // routeClasses says who may call each of these routes.
-var routeClasses = api.RouteClasses{
-	api.ForBrowser: {
+var routeClasses = web.RouteClasses{
+	web.ForBrowser: {
 		"upload-mail-file", "add-mail-files",
 		"preview-mail", "send-test-mail", "test-mail", "convert-logo", "signature", "set-signature",
 		"alert-log", "list-channels", "list-connections", "paging-order", "save-channel", "set-paging-order", "set-secret",
 		"test-channel", "traffic", "list-sign-in-methods", "create-setup-link", "group-mappings", "set-group-mappings",
 		"test-mailbox", "mailbox-test", "start-google-consent", "finish-google-consent", "list-phones", "create-pairing-link",
+		"list-leaver-credentials", "settle-leaver-credential",
 	},
 }

@@ -2,22 +2,19 @@ package httpapi
 
 import (
 	"context"
-	"crypto/rand"
 	"net/http"
 	"time"
 
-	"github.com/google/uuid"
-
-	"holdfast/app/api"
-	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/integration/connection"
 	integrationservice "holdfast/backend/itsm/integration/service"
+	peopleservice "holdfast/backend/itsm/people/service"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // SignInMethods lists the ways in which a person signs in to browser access, apart from their directory password.
@@ -32,44 +29,29 @@ type SignInMethod struct {
 	Type    string    `json:"type" enum:"passkey,account,link,pairingLink"`
 	Name    string    `json:"name"`
 	Created time.Time `json:"created"`
-	Creator *api.Ref  `json:"creator,omitempty" doc:"who created the setup link"`
-}
-
-// SetupLink lets its holder add one sign-in method for a person. It is shown only once.
-type SetupLink struct {
-	URL   string    `json:"url"`
-	Until time.Time `json:"until"`
+	Creator *site.Ref `json:"creator,omitempty" doc:"who created the setup link"`
 }
 
 // registerSignInMethods adds the routes that list a person's sign-in methods and create a setup link.
-func (s routes) registerSignInMethods(router *api.Router) {
-	api.Handle(
+func (s routes) registerSignInMethods(router *web.Router) {
+	web.Handle(
 		router, http.MethodGet, "/people/{id}/sign-in-methods", "list-sign-in-methods",
-		"List a person's passkeys, linked accounts and setup links", api.WithReadContext(s.Server, listSignInMethods),
+		"List a person's passkeys, linked accounts and setup links", web.WithID(s.Server, listSignInMethods),
 	)
-	api.Handle(
+	web.Handle(
 		router, http.MethodPost, "/people/{id}/setup-link", "create-setup-link",
 		"Create a single-use link with which a person adds a passkey or links their OIDC account",
-		api.WithReadContext(s.Server, createSetupLink),
+		web.WithID(s.Server, integrationservice.CreateSetupLink),
 	)
-}
-
-// signInAddress returns the URL of the sign-in page, or "" if browser access is off or the person has no agent or approver role.
-func signInAddress(r *api.ReadContext, person *record.State) string {
-	access := integrationservice.ActiveBrowserAccess(r.Cache)
-	if access == nil || !integrationservice.MayUseBrowser(r.Desk, person) {
-		return ""
-	}
-	return connection.BrowserOrigin(access.Text(connection.FieldURL)).String() + connection.SignInPath
 }
 
 // listSignInMethods returns a person's sign-in methods without phones and expired links. They hold no secrets and are on every device.
-func listSignInMethods(ctx context.Context, r *api.ReadContext, in *api.ByID) (SignInMethods, error) {
-	person, err := r.Find(ctx, identity.Person, in.ID)
+func listSignInMethods(ctx context.Context, r *site.ReadContext, id string) (SignInMethods, error) {
+	person, err := r.Find(ctx, identity.Person, id)
 	if err != nil {
 		return SignInMethods{}, err
 	}
-	list := SignInMethods{Address: signInAddress(r, person), Methods: []SignInMethod{}}
+	list := SignInMethods{Address: integrationservice.SignInAddress(r, person), Methods: []SignInMethod{}}
 	for _, method := range integrationservice.SignInMethods(r.Cache, person.ID) {
 		view := SignInMethod{
 			ID: method.ID.String(), Type: method.Text(connection.FieldMethodType), Name: method.Text(trait.FieldTitle),
@@ -88,33 +70,88 @@ func listSignInMethods(ctx context.Context, r *api.ReadContext, in *api.ByID) (S
 	return list, nil
 }
 
-// createSetupLink saves the hash of a new setup link and returns the link.
-func createSetupLink(ctx context.Context, r *api.ReadContext, in *api.ByID) (SetupLink, error) {
-	person, err := r.Find(ctx, identity.Person, in.ID)
-	if err != nil {
-		return SetupLink{}, err
-	}
-	address := signInAddress(r, person)
-	if address == "" {
-		return SetupLink{}, fault.New(fault.Invalid, "api.createSetupLink", i18n.T(
-			"integration.noBrowserAccess", "Set up browser access under Integrations, and give this person an agent or approver role.",
-		))
-	}
-	until := r.AsOf.Add(connection.SetupLinkLifetime)
-	token, err := saveLink(ctx, r, person.ID, until, connection.HashLinkToken)
-	return SetupLink{URL: address + "setup/" + token, Until: until}, err
+// LeaverCredentials lists what inactive people issued and may be in use.
+type LeaverCredentials struct {
+	Credentials []LeaverCredential `json:"credentials"`
 }
 
-// saveLink creates the record of a setup or pairing link and returns its token. The desk checks who may create one for whom.
-func saveLink(ctx context.Context, r *api.ReadContext, person record.ID, until time.Time, hash func(string) record.Value) (string, error) {
-	id, err := uuid.NewV7()
-	if err != nil {
-		return "", err
+// LeaverCredential is a token, sign-in method, device or sign-in code that waits to be adopted or revoked.
+type LeaverCredential struct {
+	ID            string    `json:"id"`
+	Label         i18n.Text `json:"label"`
+	Issuer        string    `json:"issuer" doc:"the name of the inactive person"`
+	Person        *site.Ref `json:"person,omitempty" doc:"whom it lets in"`
+	Suspended     bool      `json:"suspended" doc:"it is refused while that person is inactive"`
+	RevokesDevice bool      `json:"revokesDevice" doc:"revoking it revokes a whole device"`
+}
+
+type leaverCredentialsInput struct {
+	About string `query:"about" doc:"the id of a person or of their offboarding request; without it, everybody's working credentials"`
+}
+
+type settleCredentialInput struct {
+	ID   string `path:"id"`
+	Body struct {
+		Decision string `json:"decision" enum:"adopt,revoke"`
 	}
-	token := connection.FormatToken(id, rand.Text())
-	_, err = r.Desk.Create(ctx, r.Actor, desk.Creation{ID: id, Kind: connection.KindSignInMethod, Fields: map[string]record.Value{
-		identity.FieldPerson: record.Ref(person), connection.FieldLinkHash: hash(token),
-		connection.FieldLinkUntil: record.Instant(clock.At(until)),
-	}})
-	return token, err
+}
+
+// registerLeaverCredentials adds the routes that list, adopt and revoke the credentials that inactive people issued.
+func (s routes) registerLeaverCredentials(router *web.Router) {
+	web.Handle(
+		router, http.MethodGet, "/leaver-credentials", "list-leaver-credentials",
+		"List the credentials in use that inactive people issued", web.WithReadContext(s.Server, listLeaverCredentials),
+	)
+	web.Handle(
+		router, http.MethodPost, "/leaver-credentials/{id}", "settle-leaver-credential",
+		"Adopt or revoke a credential that an inactive person issued", web.WithReadContext(s.Server, settleLeaverCredential),
+	)
+}
+
+// listLeaverCredentials returns one leaver's credentials, or everybody's working ones. It shows no secrets.
+func listLeaverCredentials(ctx context.Context, r *site.ReadContext, in *leaverCredentialsInput) (LeaverCredentials, error) {
+	list := LeaverCredentials{Credentials: []LeaverCredential{}}
+	for _, c := range integrationservice.LeaverCredentials(ctx, r.Cache, r.Store, r.AsOf) {
+		issuer, isSuspended := r.Cache.Get(c.Issuer), c.IsSuspended(r.Cache)
+		if in.About == "" && !isSuspended || in.About == c.Issuer.String() || in.About == peopleservice.LeaverChecklistID(issuer).String() {
+			list.Credentials = append(list.Credentials, LeaverCredential{
+				ID: c.Key(), Label: c.Label(), Issuer: issuer.Text(identity.FieldTitle), Person: r.Ref(c.Person),
+				Suspended: isSuspended, RevokesDevice: c.RevokesDevice(),
+			})
+		}
+	}
+	return list, nil
+}
+
+// settleLeaverCredential adopts or revokes a listed credential. The desk checks the caller's authority.
+func settleLeaverCredential(ctx context.Context, r *site.ReadContext, in *settleCredentialInput) (done web.None, err error) {
+	for _, c := range integrationservice.LeaverCredentials(ctx, r.Cache, r.Store, r.AsOf) {
+		switch {
+		case c.Key() != in.ID:
+		case in.Body.Decision == "adopt":
+			return done, c.Adopt(ctx, r.Desk, r.Actor)
+		case c.RevokesDevice():
+			why := r.Desk.LocaleFor(r.Cache.Get(c.Issuer)).Text(i18n.T("integration.inviterLeft", "The person who gave access has left."))
+			return done, r.Sync.Revoke(ctx, record.DeviceID(c.Holder.ID).String(), site.RevokeDeviceRequest{Why: why, As: identity.Left})
+		default:
+			return done, c.Revoke(ctx, r.Desk, r.Actor)
+		}
+	}
+	return done, fault.New(fault.Conflict, "api.settleLeaverCredential", integrationservice.CredentialSettled)
+}
+
+// leaverCredentialChecks tells administrators of working credentials for which nobody answers.
+func leaverCredentialChecks(r *site.ReadContext) []site.Check {
+	if !r.Desk.IsAdministrator(r.Cache.Reader(), r.Actor.Person) {
+		return nil
+	}
+	list, err := listLeaverCredentials(context.Background(), r, &leaverCredentialsInput{})
+	if err != nil || len(list.Credentials) == 0 {
+		return nil
+	}
+	return []site.Check{{Name: "leaver_credentials", Count: len(list.Credentials), Sentence: i18n.T(
+		"integration.checkLeaverCredentials",
+		"Credentials in use that inactive people issued: {{.count}}. Adopt or revoke them under Sync → Health.",
+		"count", len(list.Credentials),
+	)}}
 }

@@ -10,10 +10,10 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/apptest"
-	"holdfast/app/remote/remotetest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/mail"
+	"holdfast/backend/remote/remotetest"
 )
 
 // MailSite is a site with a frozen clock and the mailbox help@northlake.example.

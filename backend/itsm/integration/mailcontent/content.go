@@ -100,8 +100,8 @@ func find(items []Item, occasions ...string) *Item {
 	return nil
 }
 
-// Subject returns the mail's subject. It names a page, an approval, an assignment, an SLA warning or breach, a mention, an outcome or a
-// survey. Any other mail that continues a conversation begins with "Re:".
+// Subject returns the mail's subject. It names a page, an approval, an assignment, an SLA warning or breach, a mention, an outcome, a
+// survey or a lifted restriction. Any other mail that continues a conversation begins with "Re:".
 func (c *Content) Subject() string {
 	first := &c.Items[0]
 	if c.IsDigest() {
@@ -128,6 +128,8 @@ func (c *Content) Subject() string {
 		event = i18n.T("notification.rejectedSubject", "Not approved: {{.title}}", "title", title)
 	case find(c.Items, notification.Survey) != nil:
 		event = i18n.T("notification.surveySubject", "Please rate our service: {{.title}}", "title", title)
+	case find(c.Items, notification.Restriction) != nil:
+		event = i18n.T("notification.restrictionSubject", "A record is no longer restricted to {{.title}}", "title", title)
 	case c.Continues:
 		return "Re: " + number + title
 	default:

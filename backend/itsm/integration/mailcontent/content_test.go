@@ -150,3 +150,11 @@ func TestAnUnknownPlaceholderIsNamed(t *testing.T) {
 		t.Error(problem)
 	}
 }
+
+func TestTheSubjectNamesALiftedRestriction(t *testing.T) {
+	content := example("en", notification.Answer, nil)
+	content.Items[0].Occasion = notification.Restriction
+	if got := content.Subject(); !strings.Contains(got, "no longer restricted to") {
+		t.Error(got)
+	}
+}

@@ -7,18 +7,19 @@ import (
 	"time"
 
 	"holdfast/app/apptest"
-	"holdfast/app/remote/channels/channelstest"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/itsm/integration/channel"
 	"holdfast/backend/itsm/integration/connection"
 	integrationapi "holdfast/backend/itsm/integration/httpapi"
+	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/remote/channels/channelstest"
 )
 
 // saveChannel creates the channel for a stand-in and returns its path.
 func saveChannel(t *testing.T, p *apptest.App, s *channelstest.StandIn, senders ...string) string {
 	t.Helper()
 	path := "/channels/" + s.Config.ID.String()
-	apptest.Call[integrationapi.ChannelView](t, p, http.MethodPut, path, s.SaveRequest(senders...))
+	apptest.Call[integrationservice.ChannelView](t, p, http.MethodPut, path, s.SaveRequest(senders...))
 	p.WaitCommitted(t)
 	return path
 }
@@ -98,15 +99,15 @@ func TestAPersonSetsTheirPagingOrder(t *testing.T) {
 	saveChannel(t, p, push)
 	ben := p.As(p.Create(t, "person", apptest.Fields{"title": "Ben", "roles": []string{"technician"}, "phone": "+44 7700 900123"}))
 	const path = "/notifications/channels"
-	type steps = []integrationapi.PagingStep
+	type steps = []integrationservice.PagingStep
 	expect := func(want steps) {
 		t.Helper()
-		if got := apptest.Get[integrationapi.PagingOrder](t, ben, path).Effective; !slices.Equal(got, want) {
+		if got := apptest.Get[integrationservice.PagingOrder](t, ben, path).Effective; !slices.Equal(got, want) {
 			t.Errorf("got %v, want %v", got, want)
 		}
 	}
-	byPush := integrationapi.PagingStep{Channel: push.Config.ID.String(), Address: "ben"}
-	bySMS := integrationapi.PagingStep{Channel: sms.Config.ID.String(), Address: "+447700900123"}
+	byPush := integrationservice.PagingStep{Channel: push.Config.ID.String(), Address: "ben"}
+	bySMS := integrationservice.PagingStep{Channel: sms.Config.ID.String(), Address: "+447700900123"}
 	expect(steps{bySMS})
 	bySMS.AfterMinutes = 3
 	assertPutRefused(t, ben, path, apptest.Fields{"steps": steps{bySMS, byPush}}, "Step 2: Enter a delay")

@@ -8,14 +8,14 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/apptest"
-	"holdfast/app/remote/clouddirectory/googletest"
-	"holdfast/app/remote/graph/graphtest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/asset"
-	integrationapi "holdfast/backend/itsm/integration/httpapi"
 	"holdfast/backend/itsm/integration/integrationtest"
+	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/remote/clouddirectory/googletest"
+	"holdfast/backend/remote/graph/graphtest"
 )
 
 // connectTenant starts a tenant with the accounts user1 to user3, and connects a new site to it as a dry run.
@@ -83,7 +83,7 @@ func TestEntraDirectorySyncsPeopleAndGroups(t *testing.T) {
 	tenant, p, id := connectTenant(t)
 	tenant.Put(graphtest.Groups, "it", graphtest.Object{"displayName": "IT", "members": []string{"desk"}})
 	tenant.Put(graphtest.Groups, "desk", graphtest.Object{"displayName": "Desk", "members": []string{"2"}})
-	mapGroups(t, p, id, integrationapi.GroupMapping{Group: "IT", Roles: []string{"technician"}})
+	mapGroups(t, p, id, integrationservice.GroupMapping{Group: "IT", Roles: []string{"technician"}})
 	p.WaitForText(t, "/connections", `"gaining":{"count":1,"names":["User 2"]}`)
 	waitForSyncedPeople(t, p, "")
 	setFlag(t, p, id, "applies", true)

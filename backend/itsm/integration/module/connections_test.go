@@ -13,14 +13,15 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/app/gateway"
-	"holdfast/app/remote/remotetest"
 	"holdfast/backend/core/testinput"
 	"holdfast/backend/engine/record"
 	integrationapi "holdfast/backend/itsm/integration/httpapi"
 	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/remote/remotetest"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 func connectDirectory(t *testing.T, p *apptest.App, people int) string {
@@ -47,7 +48,7 @@ func TestDirectorySyncImportsPeopleAndDetectsLeavers(t *testing.T) {
 	p.WaitForText(t, "/tickets", "Leaver: User 7")
 	p.WaitCommitted(t)
 	checklists := p.Desk().Records().Find("request", nil)
-	if tasks, _ := p.Desk().Checklists().Tasks(checklists[0].ID); everybody.Len() != 12 || len(checklists) != 1 || len(tasks) != 4 ||
+	if tasks, _ := p.Desk().Tasks(checklists[0].ID); everybody.Len() != 12 || len(checklists) != 1 || len(tasks) != 4 ||
 		len(record.LinksOf(checklists[0])) != 1 {
 		t.Errorf("%d people, %d checklists with %d tasks", everybody.Len(), len(checklists), len(tasks))
 	}
@@ -95,6 +96,7 @@ func TestTokenRefusesAnUnknownRecordType(t *testing.T) {
 }
 
 func TestScriptTokenEnforcesRightsAndExpiry(t *testing.T) {
+	testinput.RequirePrograms(t, "bash", "curl", "jq", "openssl")
 	p := apptest.New(t, apptest.Frozen())
 	robot := p.Create(t, "person", apptest.Fields{"title": "Backup script", "roles": []string{"technician"}})
 	id := p.Create(t, "script_token", apptest.Fields{
@@ -108,14 +110,14 @@ func TestScriptTokenEnforcesRightsAndExpiry(t *testing.T) {
 	script := exec.Command(
 		"bash", "-euo", "pipefail", "-c", strings.Join(regexp.MustCompile(`(?m)^    .*`).FindAllString(string(page), -1), "\n"),
 	)
-	script.Dir, script.Env = t.TempDir(), append(os.Environ(), "API="+server.URL+api.Base, "TOKEN="+token, "no_proxy=*")
+	script.Dir, script.Env = t.TempDir(), append(os.Environ(), "API="+server.URL+web.Base, "TOKEN="+token, "no_proxy=*")
 	output, err := script.CombinedOutput()
 	apptest.AssertContains(t, fmt.Sprintln(string(output), err), "Backup script: Exit code 12", "Backup failed", "signed by Holdfast <nil>")
 	if p.WaitCommitted(t); p.Services().Sync.Status().Decisions > 0 {
 		t.Error("the leader refuses what the script wrote")
 	}
 	answers := func(want int, method, path, token string) {
-		call, answer := httptest.NewRequest(method, api.Base+path, strings.NewReader(`{"fields": {"title": "X"}}`)), httptest.NewRecorder()
+		call, answer := httptest.NewRequest(method, web.Base+path, strings.NewReader(`{"fields": {"title": "X"}}`)), httptest.NewRecorder()
 		call.Header.Set("Authorization", "Bearer "+token)
 		if server.Config.Handler.ServeHTTP(answer, call); answer.Code != want {
 			t.Errorf("%s %s: %d %.200s", method, path, answer.Code, answer.Body)
@@ -135,7 +137,7 @@ func TestImportedLeaverGetsAChecklist(t *testing.T) {
 	const list = "Kind,Name,E-mail,Active\nPerson,Carl,carl@n.example,"
 	p.Import(t, list+"yes")
 	id := p.PlanImport(t, list+"no").ID
-	p.ReplanImport(t, id, api.ImportCorrections{Answers: map[string]string{"inactive": "leave"}})
+	p.ReplanImport(t, id, site.ImportCorrections{Answers: map[string]string{"inactive": "leave"}})
 	p.RunImport(t, id)
 	p.WaitForText(t, "/tickets", "Leaver: Carl")
 }

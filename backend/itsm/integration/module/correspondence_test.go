@@ -8,7 +8,6 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -17,6 +16,7 @@ import (
 	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/service/sla"
+	"holdfast/backend/site"
 )
 
 // emailTicket is a ticket that Eva opened by mail, whose receipt has been sent.
@@ -33,16 +33,16 @@ func newEmailTicket(t *testing.T, headers string) *emailTicket {
 	return &emailTicket{o, t, id}
 }
 
-func recipients(addresses string) (all []api.Recipient) {
+func recipients(addresses string) (all []site.Recipient) {
 	for address := range strings.FieldsSeq(addresses) {
-		all = append(all, api.Recipient{Address: address})
+		all = append(all, site.Recipient{Address: address})
 	}
 	return all
 }
 
-func listed(r api.Recipients) string {
+func listed(r site.Recipients) string {
 	var words []string
-	for _, list := range [][]api.Recipient{r.To, r.Cc} {
+	for _, list := range [][]site.Recipient{r.To, r.Cc} {
 		for _, one := range list {
 			words = append(words, one.Address)
 		}
@@ -51,8 +51,8 @@ func listed(r api.Recipients) string {
 	return strings.Join(words[:len(words)-1], " ")
 }
 
-func (e *emailTicket) view() ticketapi.TicketView {
-	return apptest.Get[ticketapi.TicketView](e.t, e.App, "/tickets/"+e.id)
+func (e *emailTicket) view() ticketservice.TicketView {
+	return apptest.Get[ticketservice.TicketView](e.t, e.App, "/tickets/"+e.id)
 }
 
 // save stores an email, and returns its id once it is committed and has the given number of deliveries.
@@ -60,7 +60,7 @@ func (e *emailTicket) save(deliveries int, request ticketapi.EmailRequest) strin
 	e.t.Helper()
 	request.Item = uuid.NewString()
 	e.Clock.Advance(time.Second)
-	apptest.Post[ticketapi.TicketView](e.t, e.App, "/tickets/"+e.id+"/emails", request)
+	apptest.Post[ticketservice.TicketView](e.t, e.App, "/tickets/"+e.id+"/emails", request)
 	e.WaitForDeliveries(e.t, "waiting", deliveries)
 	e.WaitCommitted(e.t)
 	return request.Item
@@ -111,7 +111,7 @@ func TestAReplyIsOneMailAndReplyAllFollowsTheConversation(t *testing.T) {
 	e := newEmailTicket(t, "To: help@northlake.example\r\nCc: tom@k.example, ida@k.example\r\n")
 	eva := recipients("eva@k.example")
 	apptest.AssertContains(t, listed(e.view().Correspondence.ReplyAll), "eva@k.example |", " tom@k.example", " ida@k.example")
-	sent, envelope := e.send(ticketapi.EmailRequest{Text: "Which tray?", Recipients: api.Recipients{
+	sent, envelope := e.send(ticketapi.EmailRequest{Text: "Which tray?", Recipients: site.Recipients{
 		To: eva, Cc: recipients("tom@k.example Max@k.example unknown@k.example"), Bcc: recipients("audit@k.example"),
 	}})
 	if envelope != "eva@k.example, tom@k.example, max@k.example, audit@k.example" || len(sent.Cc) != 3 || sent.Automatic {
@@ -155,7 +155,7 @@ func TestOnlyARefusedRecipientIsRetried(t *testing.T) {
 	e := newEmailTicket(t, "")
 	e.SMTP.Respond(t, "RCPT-busy@k.example", "451 4.2.1 Try again later")
 	e.save(2, ticketapi.EmailRequest{
-		Text: "Hello", Recipients: api.Recipients{To: recipients("eva@k.example"), Cc: recipients("busy@k.example")},
+		Text: "Hello", Recipients: site.Recipients{To: recipients("eva@k.example"), Cc: recipients("busy@k.example")},
 	})
 	e.Clock.Advance(time.Minute)
 	e.WaitForText(t, "/records/"+e.id+"/traffic", "Try again later")
@@ -182,7 +182,7 @@ func TestASideConversationStaysHiddenAndThreadsBack(t *testing.T) {
 	e.CommitEdit(t, e.id, apptest.Fields{"op": "transition", "to": "on_hold", "with": apptest.Fields{"hold_reason": "Supplier"}})
 	log := e.AttachItem(t, e.id, "log.txt", "text/plain", []byte("E42"))
 	sent, envelope := e.send(ticketapi.EmailRequest{
-		Text: "Please repair it", Files: []string{log}, Recipients: api.Recipients{To: recipients("support@v.example")},
+		Text: "Please repair it", Files: []string{log}, Recipients: site.Recipients{To: recipients("support@v.example")},
 		Side: &ticketapi.SideRequest{Subject: "Roller", Forwarded: "The tray squeaks"},
 	})
 	if envelope != "support@v.example" || len(sent.Files) != 1 || len(sent.References) > 0 {
@@ -191,7 +191,7 @@ func TestASideConversationStaysHiddenAndThreadsBack(t *testing.T) {
 	apptest.AssertContains(t, sent.Text, "Please repair it", "The tray squeaks", "Kind regards")
 	apptest.AssertOmits(t, sent.Subject+sent.Text, "Scanner", "payslip", "eva@")
 	other, _ := e.send(ticketapi.EmailRequest{
-		Text: "Is it leased?", Recipients: api.Recipients{To: recipients("lease@w.example")},
+		Text: "Is it leased?", Recipients: site.Recipients{To: recipients("lease@w.example")},
 		Side: &ticketapi.SideRequest{Subject: "Lease"},
 	})
 
@@ -205,7 +205,7 @@ func TestASideConversationStaysHiddenAndThreadsBack(t *testing.T) {
 	view, state := e.view(), e.Record(t, e.id)
 	sides, threads := view.Correspondence.SideConversations, ""
 	for _, entry := range view.Conversation {
-		threads += entry.Kind + " " + sides[slices.IndexFunc(sides, func(s ticketapi.SideConversation) bool {
+		threads += entry.Kind + " " + sides[slices.IndexFunc(sides, func(s ticketservice.SideConversation) bool {
 			return s.ID == entry.Mail.SideConversation
 		})].Subject + ", "
 	}
@@ -225,7 +225,7 @@ func TestASideConversationStaysHiddenAndThreadsBack(t *testing.T) {
 		!slices.Contains(next.References, sent.ID) {
 		t.Errorf("%+v", next)
 	}
-	reply, _ := e.send(ticketapi.EmailRequest{Text: "A technician is coming", Recipients: api.Recipients{To: recipients("eva@k.example")}})
+	reply, _ := e.send(ticketapi.EmailRequest{Text: "A technician is coming", Recipients: site.Recipients{To: recipients("eva@k.example")}})
 	if slices.ContainsFunc(reply.References, func(id string) bool { return slices.Contains(next.References, id) }) {
 		t.Errorf("the requester's mail refers to %v", reply.References)
 	}
@@ -238,7 +238,7 @@ func TestASideConversationStaysHiddenAndThreadsBack(t *testing.T) {
 
 func TestAnUndoneOrErasedEmailIsNotSent(t *testing.T) {
 	e := newEmailTicket(t, "")
-	to := api.Recipients{To: recipients("eva@k.example"), Cc: recipients("max@k.example"), Bcc: recipients("audit@k.example")}
+	to := site.Recipients{To: recipients("eva@k.example"), Cc: recipients("max@k.example"), Bcc: recipients("audit@k.example")}
 	undone := e.save(3, ticketapi.EmailRequest{Text: "Wrong ticket", Recipients: to})
 	e.CommitMutations(t, uuid.MustParse(e.id), record.Mutation{
 		Op: record.OpAppend, Field: trait.FieldReplies, Value: trait.Retraction(uuid.MustParse(undone)),
@@ -263,8 +263,8 @@ func TestAnUndoneOrErasedEmailIsNotSent(t *testing.T) {
 	}
 
 	for why, request := range map[string]ticketapi.EmailRequest{
-		"is not a valid email address": {Text: "x", Recipients: api.Recipients{To: recipients("a@k.example,b@k.example")}},
-		"own mailboxes":                {Text: "x", Recipients: api.Recipients{Cc: recipients("HELP@northlake.example")}},
+		"is not a valid email address": {Text: "x", Recipients: site.Recipients{To: recipients("a@k.example,b@k.example")}},
+		"own mailboxes":                {Text: "x", Recipients: site.Recipients{Cc: recipients("HELP@northlake.example")}},
 		"at least one recipient":       {Text: "x"},
 		"Enter a subject":              {Text: "x", Recipients: to, Side: &ticketapi.SideRequest{}},
 		"no such side conversation":    {Text: "x", Recipients: to, Side: &ticketapi.SideRequest{ID: uuid.NewString()}},
@@ -276,7 +276,7 @@ func TestAnUndoneOrErasedEmailIsNotSent(t *testing.T) {
 func TestASideConversationFollowsAMerge(t *testing.T) {
 	e := newEmailTicket(t, "")
 	sent, _ := e.send(ticketapi.EmailRequest{
-		Text: "Please repair it", Recipients: api.Recipients{To: recipients("support@v.example")},
+		Text: "Please repair it", Recipients: site.Recipients{To: recipients("support@v.example")},
 		Side: &ticketapi.SideRequest{Subject: "Roller"},
 	})
 	target := e.Receive(t, integrationtest.Message("tom@k.example", "Subject: Same here", "x"))[1].ID.String()

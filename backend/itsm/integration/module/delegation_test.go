@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
+	"holdfast/backend/site"
 )
 
 // draftRoles saves the original roles with one replacement in the draft.
@@ -37,12 +37,15 @@ func TestAManagerCannotPublishPermissionsThatTheyLack(t *testing.T) {
 	publish := func(publisher *apptest.App, from, to string) {
 		t.Helper()
 		draftRoles(t, p, roles.Text, from, to)
-		if got := apptest.Post[api.Publication](t, publisher, "/config/publish", message); got.State != "published" {
+		if got := apptest.Post[site.Publication](t, publisher, "/config/publish", message); got.State != "published" {
 			t.Fatalf("replacing %s with %s: %s", from, to, got.State)
 		}
 	}
 	publish(manager, "article.edit", "record.export")
 	publish(p, `"*"`, "config.publish")
+	draftRoles(t, p, roles.Text, "article.edit", "article.publish")
+	manager.AssertRefused(t, "/config/publish", message, "roles.yaml (Ana)") // she is no administrator any more
+	message["acceptOthers"] = true
 	publish(manager, "article.edit", "article.publish") // restores the administrator's role, which nobody else could do
 }
 

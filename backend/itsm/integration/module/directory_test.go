@@ -5,9 +5,9 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/apptest"
-	"holdfast/app/remote/remotetest"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/remote/remotetest"
 )
 
 func TestADirectoryNamesSharedAddressesAndDeactivatesExpiredAccounts(t *testing.T) {

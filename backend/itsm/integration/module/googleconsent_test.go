@@ -5,11 +5,11 @@ import (
 	"testing"
 
 	"holdfast/app/apptest"
-	"holdfast/app/remote"
-	"holdfast/app/remote/remotetest"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/waittest"
 	integrationapi "holdfast/backend/itsm/integration/httpapi"
+	"holdfast/backend/remote"
+	"holdfast/backend/remote/remotetest"
 )
 
 // consentMailbox creates a mailbox that signs in at a local Google. It is paused, so that nothing connects to Gmail.

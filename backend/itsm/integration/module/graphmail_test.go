@@ -7,11 +7,11 @@ import (
 	"time"
 
 	"holdfast/app/apptest"
-	"holdfast/app/remote/graph/graphtest"
-	"holdfast/app/remote/remotetest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/format/mail"
 	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/remote/graph/graphtest"
+	"holdfast/backend/remote/remotetest"
 )
 
 // graphSite is a site whose mailbox is on the local Graph server.

@@ -8,12 +8,13 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/apptest"
-	"holdfast/app/remote/remotetest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/identity"
-	integrationapi "holdfast/backend/itsm/integration/httpapi"
 	"holdfast/backend/itsm/integration/integrationtest"
-	peopleapi "holdfast/backend/itsm/people/httpapi"
+	integrationservice "holdfast/backend/itsm/integration/service"
+	peopleservice "holdfast/backend/itsm/people/service"
+	"holdfast/backend/remote/remotetest"
+	"holdfast/backend/site"
 )
 
 // userDN and groupDN return the DNs of the entries of remotetest.
@@ -21,13 +22,13 @@ func userDN(login string) string { return "uid=" + login + "," + remotetest.Base
 func groupDN(name string) string { return "cn=" + name + "," + remotetest.Base }
 
 // mapGroups replaces the group mappings of a directory.
-func mapGroups(t *testing.T, p *apptest.App, directory string, mappings ...integrationapi.GroupMapping) {
+func mapGroups(t *testing.T, p *apptest.App, directory string, mappings ...integrationservice.GroupMapping) {
 	t.Helper()
 	for i := range mappings {
 		mappings[i].Roles, mappings[i].Teams = append([]string{}, mappings[i].Roles...), append([]string{}, mappings[i].Teams...)
 	}
-	body := integrationapi.GroupMappings{Mappings: append([]integrationapi.GroupMapping{}, mappings...)}
-	apptest.Call[integrationapi.GroupMappings](t, p, "PUT", "/connections/"+directory+"/groups", body)
+	body := integrationservice.GroupMappings{Mappings: append([]integrationservice.GroupMapping{}, mappings...)}
+	apptest.Call[integrationservice.GroupMappings](t, p, "PUT", "/connections/"+directory+"/groups", body)
 	p.WaitCommitted(t)
 }
 
@@ -99,14 +100,14 @@ func TestDirectoryGroupsGiveRolesAndTeams(t *testing.T) {
 	)
 	p := apptest.New(t, apptest.Frozen())
 	hr := p.Create(t, "team", apptest.Fields{"title": "HR"})
-	p.ImportTable(t, "person", "Name,Email\nUser 5,user5@northlake.example\n", api.ImportCorrections{})
+	p.ImportTable(t, "person", "Name,Email\nUser 5,user5@northlake.example\n", site.ImportCorrections{})
 	one := p.Create(t, "person", apptest.Fields{
 		"title": "User 1", "email": "user1@northlake.example", "roles": []string{"technician"}, "team": hr,
 	})
 	id := integrationtest.Connect(t, p, "directory", apptest.Fields{
 		"url": "ldap://" + server.Address, "account": remotetest.Reader, "search_base": remotetest.Base,
 	})
-	type mapping = integrationapi.GroupMapping
+	type mapping = integrationservice.GroupMapping
 	mapGroups(t, p, id,
 		mapping{Group: "IT", Roles: []string{"technician"}}, mapping{Group: groupDN("personnel"), Teams: []string{hr}},
 		mapping{Group: "gone", Roles: []string{"finance"}},
@@ -115,7 +116,7 @@ func TestDirectoryGroupsGiveRolesAndTeams(t *testing.T) {
 	p.Set(t, id, "applies", true)
 	const all = "user1: technician HR; user2: technician; user3: technician; user5: HR"
 	waitForAccess(t, p, all)
-	for _, field := range apptest.Get[api.RecordView](t, p, "/records/"+hr).Fields {
+	for _, field := range apptest.Get[site.RecordView](t, p, "/records/"+hr).Fields {
 		if field.Name == "directory_grants" {
 			apptest.AssertContains(t, field.Display, "User 5")
 		}
@@ -123,7 +124,7 @@ func TestDirectoryGroupsGiveRolesAndTeams(t *testing.T) {
 	assertGrantsAreNamed(t, p, one)
 	assertListedInTeam(t, p, "User 5", "HR")
 	waittest.Equal(t, "the origins of the role and the team", "{true true} {true true}", func() string {
-		access := apptest.Get[peopleapi.PersonAccess](t, p, "/people/"+one+"/access")
+		access := apptest.Get[peopleservice.PersonAccess](t, p, "/people/"+one+"/access")
 		return fmt.Sprint(access.Roles[0].AccessOrigin, access.Teams[0].AccessOrigin)
 	})
 
@@ -154,7 +155,7 @@ func TestLeavingAGroupKeepsTheLastAdministrator(t *testing.T) {
 	id := integrationtest.Connect(t, p, "directory", apptest.Fields{
 		"url": "ldap://" + server.Address, "account": remotetest.Reader, "search_base": remotetest.Base, "applies": true,
 	})
-	mapGroups(t, p, id, integrationapi.GroupMapping{Group: "admins", Roles: []string{"administrator"}})
+	mapGroups(t, p, id, integrationservice.GroupMapping{Group: "admins", Roles: []string{"administrator"}})
 	waitForAccess(t, p, "user1: administrator")
 	p.CommitEdit(t, p.Actor().Person.String(), apptest.Fields{"op": "remove", "field": "roles", "value": "administrator"})
 	mapGroups(t, p.As(boss), id)

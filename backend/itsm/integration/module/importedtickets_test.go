@@ -5,10 +5,10 @@ import (
 	"testing"
 
 	"holdfast/app/apptest"
-	"holdfast/app/remote/ticketapi/ticketapitest"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/integration/integrationtest"
 	"holdfast/backend/itsm/migration"
+	"holdfast/backend/remote/ticketapi/ticketapitest"
 )
 
 func TestImportedTicketsByMailAndInThePortal(t *testing.T) {

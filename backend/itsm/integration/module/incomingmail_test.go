@@ -3,14 +3,12 @@ package module_test
 import (
 	"fmt"
 	"net/url"
-	"os"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
 	"holdfast/app/apptest"
-	"holdfast/app/remote/remotetest"
 	"holdfast/backend/core/testinput"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
@@ -18,16 +16,8 @@ import (
 	"holdfast/backend/format/mail"
 	"holdfast/backend/format/markdown"
 	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/remote/remotetest"
 )
-
-func faultyMail(t *testing.T, name string) string {
-	t.Helper()
-	raw, err := os.ReadFile(testinput.Shared("faults/" + name + ".eml"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return string(raw)
-}
 
 func inReplyTo(raw string) string { return "In-Reply-To: <" + mail.Read([]byte(raw)).ID + ">" }
 
@@ -117,8 +107,8 @@ func TestInternalMailStaysInternal(t *testing.T) {
 func TestMailTextIsShownAsWritten(t *testing.T) {
 	o := integrationtest.NewMailSite(t)
 	p := o.App
-	script := faultyMail(t, "plain-not-markdown")
-	o.Receive(t, faultyMail(t, "dashes"))
+	script := testinput.Read(t, "plain-not-markdown.eml")
+	o.Receive(t, testinput.Read(t, "dashes.eml"))
 	all := o.Receive(t, script)
 	apptest.AssertContains(t, all[0].Text("description"), "Error 50.4 FUSER", "I leave at three.")
 	p.WaitForText(t, "/search?q=FUSER", all[0].ID.String())
@@ -143,7 +133,7 @@ func TestReplyToNamesTheRequesterAndGrantsNothing(t *testing.T) {
 	ben := p.Create(t, "person", apptest.Fields{"title": "Ben", "email": "ben@northlake.example", "roles": []string{"technician"}})
 	p.WaitCommitted(t)
 	const group = "To: it@northlake.example\r\nList-Id: <it.northlake.example>\r\nX-Original-From: "
-	o.Receive(t, faultyMail(t, "reply-to"))
+	o.Receive(t, testinput.Read(t, "reply-to.eml"))
 	o.Receive(t, integrationtest.Message("it@northlake.example", group+"Tom <tom@y.example>\r\nSubject: Via the group", "x"))
 	o.Receive(t, integrationtest.Message("help@northlake.example", "Reply-To: uma@y.example\r\nSubject: Via our own form", "x"))
 	out := o.Sent(t, 3)

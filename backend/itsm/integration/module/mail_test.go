@@ -12,8 +12,6 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/apptest"
-	"holdfast/app/remote/graph/graphtest"
-	"holdfast/app/remote/remotetest"
 	"holdfast/backend/core/testinput"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/attachment"
@@ -22,6 +20,8 @@ import (
 	"holdfast/backend/format/mail"
 	"holdfast/backend/itsm/integration/integrationtest"
 	ticketservice "holdfast/backend/itsm/ticket/service"
+	"holdfast/backend/remote/graph/graphtest"
+	"holdfast/backend/remote/remotetest"
 	"holdfast/backend/service/sla"
 )
 

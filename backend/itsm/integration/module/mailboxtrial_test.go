@@ -7,20 +7,20 @@ import (
 	"time"
 
 	"holdfast/app/apptest"
-	"holdfast/app/remote/graph/graphtest"
-	"holdfast/app/remote/remotetest"
 	"holdfast/backend/core/waittest"
-	integrationapi "holdfast/backend/itsm/integration/httpapi"
 	"holdfast/backend/itsm/integration/integrationtest"
+	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/remote/graph/graphtest"
+	"holdfast/backend/remote/remotetest"
 )
 
 // expectTest runs a mailbox's test, and checks the statuses of its steps and parts of what it says.
 func expectTest(t *testing.T, p *apptest.App, id, to, wantStatuses string, wantTexts ...string) {
 	t.Helper()
 	path := "/connections/" + id + "/test"
-	result := apptest.Post[integrationapi.MailboxTest](t, p, path, apptest.Fields{"to": to})
+	result := apptest.Post[integrationservice.MailboxTest](t, p, path, apptest.Fields{"to": to})
 	waittest.For(t, "the test to finish", func() (string, bool) {
-		result = apptest.Get[integrationapi.MailboxTest](t, p, path)
+		result = apptest.Get[integrationservice.MailboxTest](t, p, path)
 		return result.State, result.State == "passed" || result.State == "failed"
 	})
 	var statuses []string

@@ -12,16 +12,17 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
-	"holdfast/app/remote/remotetest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/mail"
 	integrationapi "holdfast/backend/itsm/integration/httpapi"
 	"holdfast/backend/itsm/integration/integrationtest"
+	integrationservice "holdfast/backend/itsm/integration/service"
 	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	"holdfast/backend/remote/remotetest"
+	"holdfast/backend/site"
 )
 
 // textsByRecipient is sentByRecipient for the text parts.
@@ -119,7 +120,7 @@ func TestTheBrandingFallsBackToThePortalAndTheLetterhead(t *testing.T) {
 		t.Fatal(err)
 	}
 	logo := apptest.Post[integrationapi.LogoPicture](t, p, "/mail/logo", apptest.Fields{"content": upload.Bytes()})
-	form := apptest.Post[api.ConfigForm](t, p, "/config/form", apptest.Fields{
+	form := apptest.Post[site.ConfigForm](t, p, "/config/form", apptest.Fields{
 		"path": "branding/branding.yaml", "text": "",
 		"value": apptest.Fields{"name": "Northlake", "colour": "#ffe000", "logo": logo.Content},
 	})
@@ -139,11 +140,11 @@ func TestTheLeaderSendsATestMailForADesktopAndReportsTheOutcome(t *testing.T) {
 	}
 	desktop.AssertRefused(t, "/mail/test", request, "No mailbox can send")
 	mailbox := integrationtest.Connect(t, node, "mailbox", apptest.Fields{"email": "help@northlake.example", "smtp_server": smtp.Address})
-	send := func(want string) integrationapi.TestMail {
+	send := func(want string) integrationservice.TestMail {
 		desktop.CatchUpWith(t, node)
 		apptest.Post[any](t, desktop, "/mail/test", request)
-		return waittest.For(t, "the state "+want, func() (integrationapi.TestMail, bool) {
-			test := apptest.Get[integrationapi.TestMail](t, desktop, "/mail/test")
+		return waittest.For(t, "the state "+want, func() (integrationservice.TestMail, bool) {
+			test := apptest.Get[integrationservice.TestMail](t, desktop, "/mail/test")
 			return test, test.State == want
 		})
 	}

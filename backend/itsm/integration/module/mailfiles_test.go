@@ -9,18 +9,18 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
-	"holdfast/app/remote/remotetest"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/entryfile"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/remote/remotetest"
+	"holdfast/backend/site"
 )
 
 type mailFileResult struct {
 	Outcome, Reason string
-	Ticket          api.Ref
+	Ticket          site.Ref
 }
 
 // addMailFiles uploads files and returns what they became. outcomes lists what is expected, separated by spaces.

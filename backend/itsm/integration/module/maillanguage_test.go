@@ -3,16 +3,16 @@ package module_test
 import (
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
-	"holdfast/app/remote/remotetest"
 	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/remote/remotetest"
+	"holdfast/backend/site"
 )
 
 func TestMailDefaultsToTheOrganisationsLanguageUnlessOnlyEnglishTextsAreCustomised(t *testing.T) {
 	apptest.Parallel(t)
 	o := &integrationtest.MailSite{IMAP: remotetest.StartIMAP(t), SMTP: remotetest.StartSMTP(t)}
-	o.App = apptest.New(t, apptest.Frozen(), apptest.WithSite(api.SiteOptions{Name: "Berlin", Code: "BER", Person: "Ana", Language: "de"}))
+	o.App = apptest.New(t, apptest.Frozen(), apptest.WithSite(site.SiteOptions{Name: "Berlin", Code: "BER", Person: "Ana", Language: "de"}))
 	integrationtest.Connect(t, o.App, "mailbox", apptest.Fields{
 		"email": "help@northlake.example", "imap_server": o.IMAP.Address, "smtp_server": o.SMTP.Address,
 	})

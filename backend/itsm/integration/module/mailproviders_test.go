@@ -9,11 +9,11 @@ import (
 	"github.com/emersion/go-imap/v2"
 
 	"holdfast/app/apptest"
-	"holdfast/app/remote/remotetest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/identity"
 	integrationapi "holdfast/backend/itsm/integration/httpapi"
 	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/remote/remotetest"
 )
 
 // readThroughProxy starts a site whose mailbox is read through a proxy that imitates a provider.

@@ -10,7 +10,7 @@ import (
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/format/mail"
 	"holdfast/backend/itsm/integration/integrationtest"
-	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
 // sentByRecipient waits for the given number of waiting deliveries, advances the clock until they are due, and returns the raw mails by
@@ -42,7 +42,7 @@ func TestEveryRequesterOfMergedTicketsIsAnsweredSeparately(t *testing.T) {
 
 	p.Merge(t, merged, target.String())
 	guide := p.AttachItem(t, target.String(), "guide.txt", "text/plain", []byte("Restart"))
-	apptest.Post[ticketapi.TicketView](t, p, "/tickets/"+target.String()+"/reply", apptest.Fields{
+	apptest.Post[ticketservice.TicketView](t, p, "/tickets/"+target.String()+"/reply", apptest.Fields{
 		"text": "We are on it", "files": []string{guide},
 	})
 	out := sentByRecipient(t, o, 3)

@@ -12,8 +12,9 @@ import (
 // Module returns everything that the integration area adds to the program.
 func Module() area.Module {
 	return area.Module{
-		Desk:   integrationservice.Module(),
-		API:    integrationapi.Module(),
-		Config: []config.Section{integrationconfig.Section()},
+		Desk:      integrationservice.Module(),
+		API:       integrationapi.Module(),
+		Extension: integrationapi.Extension(),
+		Config:    []config.Section{integrationconfig.Section()},
 	}
 }

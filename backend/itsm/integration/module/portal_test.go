@@ -13,10 +13,10 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/apptest"
-	"holdfast/app/portal"
-	"holdfast/app/remote/remotetest"
+	"holdfast/app/gateway/portal"
 	"holdfast/backend/itsm/integration/connection"
 	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/remote/remotetest"
 )
 
 // visitor is a browser with cookies and without scripts.

@@ -127,9 +127,9 @@ func TestAnOrderShowsPricesAndWhoMustApproveIt(t *testing.T) {
 	eva.open(form, answers+"&send=&price="+strings.ReplaceAll(price, " ", "+"), "We have received your request")
 	o.Settle(t)
 	page := "records/" + o.Services().RecordByNumber("REQ-LYO-00001").ID.String()
-	eva.open(page, "", "Waiting for Olga", "Waiting for 1 approval from any of", "counts for each")
+	eva.open(page, "", "Waiting for Olga", "Waiting for 1 approval from any of", "Each group must approve.")
 	olga.open(page+"/vote", "vote=yes&reason=PRIVATE&round="+hiddenValue(t, olga.open(page, ""), "round"))
-	if seen := eva.open(page, ""); strings.Count(seen, "Approved by Olga") != 2 || strings.Contains(seen, "PRIVATE") {
+	if seen := eva.open(page, "", "Waiting for Finn"); strings.Count(seen, "Approved by Olga") != 1 || strings.Contains(seen, "PRIVATE") {
 		t.Errorf("the requester sees %s", seen)
 	}
 }

@@ -17,7 +17,7 @@ import (
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/integration/integrationtest"
-	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
 // announceFile attaches a file whose bytes this node does not have, as if they were still on the author's laptop.
@@ -51,7 +51,7 @@ func TestAReplySendsItsFilesAndNeverThoseOfANote(t *testing.T) {
 		p.AttachItem(t, id, "guide.txt", "text/plain", []byte("Open it"))
 	secret := p.AttachItem(t, id, "passwords.png", "image/png", apptest.PNG(t))
 	p.AttachItem(t, id, "unsent.txt", "text/plain", []byte("x"))
-	apptest.Post[ticketapi.TicketView](t, p, "/tickets/"+id+"/note", apptest.Fields{"text": "For us", "files": []string{secret}})
+	apptest.Post[ticketservice.TicketView](t, p, "/tickets/"+id+"/note", apptest.Fields{"text": "For us", "files": []string{secret}})
 
 	huge := announceFile(t, p, id, attachment.File{Name: "huge.bin", Size: 26 << 20})
 	for file, why := range map[string]string{secret: "internal note", huge: "at most 25 MiB", uuid.NewString(): "not attached"} {
@@ -92,7 +92,7 @@ func TestAReplyWaitsForAFileThatHasNotArrived(t *testing.T) {
 	o.Sent(t, 1)
 	content := []byte("The driver")
 	late := announceFile(t, p, id, attachment.File{Name: "driver.bin", Size: int64(len(content)), Blob: sha256.Sum256(content)})
-	apptest.Post[ticketapi.TicketView](t, p, "/tickets/"+id+"/reply", apptest.Fields{"text": "Install this", "files": []string{late}})
+	apptest.Post[ticketservice.TicketView](t, p, "/tickets/"+id+"/reply", apptest.Fields{"text": "Install this", "files": []string{late}})
 	o.WaitForDeliveries(t, "waiting", 1)
 	o.Clock.Advance(2 * time.Hour)
 	p.WaitForText(t, "/records/"+id+"/traffic", "has not reached the sync node yet")

@@ -8,9 +8,7 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
-	"holdfast/app/remote/remotetest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
@@ -19,6 +17,8 @@ import (
 	"holdfast/backend/itsm/integration/integrationtest"
 	integrationservice "holdfast/backend/itsm/integration/service"
 	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	"holdfast/backend/remote/remotetest"
+	"holdfast/backend/site"
 )
 
 const copiesTom = "To: help@northlake.example\r\nCc: tom@k.example\r\n"
@@ -181,7 +181,7 @@ func TestEachPartyOfAMergeGetsOnlyItsOwnReplies(t *testing.T) {
 	e.Receive(t, integrationtest.Message("boss@b.example", "In-Reply-To: <"+mail.Read([]byte(toBea)).ID+">", "From the boss"))
 
 	sent, envelope := e.send(ticketapi.EmailRequest{
-		Text: "Only for Bea", Recipients: api.Recipients{To: recipients("bea@b.example"), Cc: recipients("new@b.example")},
+		Text: "Only for Bea", Recipients: site.Recipients{To: recipients("bea@b.example"), Cc: recipients("new@b.example")},
 	})
 	if watchers := e.Record(t, all[1].ID.String()).Refs(trait.FieldWatchers); len(watchers) > 0 {
 		t.Errorf("Wim was taken off the reply, but the watchers are %v", watchers)
@@ -190,7 +190,7 @@ func TestEachPartyOfAMergeGetsOnlyItsOwnReplies(t *testing.T) {
 		t.Errorf("%q went to %s", sent.Subject, envelope)
 	}
 	e.requireReplyAll("eva@k.example bea@b.example carl@c.example | new@b.example")
-	toOthers := ticketapi.EmailRequest{Text: "x", Recipients: api.Recipients{To: recipients("new@b.example")}}
+	toOthers := ticketapi.EmailRequest{Text: "x", Recipients: site.Recipients{To: recipients("new@b.example")}}
 	e.AssertRefused(t, "/tickets/"+target+"/emails", toOthers, "at least one of their requesters")
 
 	integrationtest.Connect(t, e.App, "portal", apptest.Fields{})
@@ -264,7 +264,7 @@ func TestAnOutdatedNodeAllowsOnlyRepliesToTheRequesterAndWatchers(t *testing.T) 
 	}
 	e.AssertRefused(t, "/records/asset_model", apptest.CreateBody("title", "T14"), "Not upgraded yet: Basement.")
 	side := ticketapi.EmailRequest{
-		Text: "x", Recipients: api.Recipients{To: recipients("support@v.example")}, Side: &ticketapi.SideRequest{Subject: "Roller"},
+		Text: "x", Recipients: site.Recipients{To: recipients("support@v.example")}, Side: &ticketapi.SideRequest{Subject: "Roller"},
 	}
 	for _, request := range []ticketapi.EmailRequest{e.replyAll("Unchanged", ""), side} {
 		e.AssertRefused(t, "/tickets/"+e.id+"/emails", request, "Update all sync nodes first. Not upgraded yet: Basement.")

@@ -13,14 +13,14 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/apptest"
-	"holdfast/app/remote/channels/channelstest"
-	"holdfast/app/remote/remotetest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/mail"
 	"holdfast/backend/itsm/integration/channel"
 	"holdfast/backend/itsm/integration/integrationtest"
 	ticketservice "holdfast/backend/itsm/ticket/service"
+	"holdfast/backend/remote/channels/channelstest"
+	"holdfast/backend/remote/remotetest"
 	"holdfast/backend/service/sla"
 )
 
@@ -289,7 +289,6 @@ func TestChannelsGetOnlyTheNumberOfARestrictedIncident(t *testing.T) {
 	id := p.CreateIncident(t, apptest.Fields{"title": marker, "impact": "1", "urgency": "1", "restricted_to": hr})
 	apptest.AssertContains(t, chat.WaitFor(t, 1)[0].Text, "INC-LYO-00001", "Restricted record")
 	p.WaitForText(t, "/tickets/"+id, "otto has not been paged")
-	p.Clock.Advance(16 * time.Minute)
 	page := sms.WaitFor(t, 1)[0]
 	if apptest.AssertContains(t, page.Text, "INC-LYO-00001", "Restricted record"); page.To != "+447700900111" {
 		t.Errorf("the first page goes to %s, not to the member", page.To)

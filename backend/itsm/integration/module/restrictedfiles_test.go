@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"holdfast/app/apptest"
-	"holdfast/app/emergencypack"
-	changeapi "holdfast/backend/itsm/change/httpapi"
+	changeservice "holdfast/backend/itsm/change/service"
 	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/site/emergencypack"
 )
 
 func TestFilesForOtherReadersLeaveOutRestrictedRecords(t *testing.T) {
@@ -31,7 +31,7 @@ func TestFilesForOtherReadersLeaveOutRestrictedRecords(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	files := []string{string(written), o.Body(t, "/continuity/pack/page"), o.Body(t, changeapi.ChangeCalendarPath)}
+	files := []string{string(written), o.Body(t, "/continuity/pack/page"), o.Body(t, changeservice.ChangeCalendarPath)}
 	o.Create(t, "report", apptest.Fields{
 		"title": "Monthly", "report_schedule": "last_month", "figure": "created", "figure_by": "category", "figure_period": "30d",
 		"report_format": "csv", "watchers": []string{addAgent(t, o.App, "otto")},

@@ -13,12 +13,12 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/apptest"
-	"holdfast/app/remote/remotetest"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
-	governanceapi "holdfast/backend/itsm/governance/httpapi"
+	governanceservice "holdfast/backend/itsm/governance/service"
 	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/remote/remotetest"
 )
 
 // newPortalSite returns a site with a portal for the domain k.example, and a function that signs a visitor in by mail.
@@ -207,7 +207,7 @@ func TestStaffAreAskedToAcknowledgeAPolicyInThePortal(t *testing.T) {
 	eva.open(page, "version="+hiddenValue(t, again, "version"), "We have recorded your acknowledgement")
 	apptest.AssertOmits(t, eva.open("", ""), "Policies to acknowledge")
 	o.WaitCommitted(t)
-	readers := apptest.Get[governanceapi.PolicyView](t, o.App, "/policies/"+id).Readers
+	readers := apptest.Get[governanceservice.PolicyView](t, o.App, "/policies/"+id).Readers
 	if len(readers) != 1 || readers[0].Name != "Eva" || readers[0].At.IsZero() {
 		t.Errorf("the readers are %+v", readers)
 	}

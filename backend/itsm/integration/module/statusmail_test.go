@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"holdfast/app/apptest"
-	"holdfast/app/remote/remotetest"
 	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/remote/remotetest"
 )
 
 func TestUpdatesWrittenOfflineAreMailedWithTheirOwnTimes(t *testing.T) {

@@ -4,9 +4,10 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	ticketservice "holdfast/backend/itsm/ticket/service"
+	"holdfast/backend/site"
 )
 
 func (e *emailTicket) undo(item string) ticketapi.UndoneMessage {
@@ -16,7 +17,7 @@ func (e *emailTicket) undo(item string) ticketapi.UndoneMessage {
 
 func TestUndoingAMessageStopsItsEmailAndRestoresTheRecipients(t *testing.T) {
 	e := newEmailTicket(t, "To: help@northlake.example\r\nCc: tom@k.example\r\n")
-	eva, supplier := api.Recipients{To: recipients("eva@k.example")}, api.Recipients{To: recipients("support@v.example")}
+	eva, supplier := site.Recipients{To: recipients("eva@k.example")}, site.Recipients{To: recipients("support@v.example")}
 	for _, request := range []ticketapi.EmailRequest{
 		{Text: "Without Tom", Recipients: eva},
 		{Text: "Please repair", Recipients: supplier, Side: &ticketapi.SideRequest{Subject: "Roller"}},
@@ -40,7 +41,7 @@ func TestUndoingAMessageStopsItsEmailAndRestoresTheRecipients(t *testing.T) {
 
 func TestAnEmailedMessageIsNotUndone(t *testing.T) {
 	e := newEmailTicket(t, "")
-	request := ticketapi.EmailRequest{Text: "Try again", Recipients: api.Recipients{To: recipients("eva@k.example")}}
+	request := ticketapi.EmailRequest{Text: "Try again", Recipients: site.Recipients{To: recipients("eva@k.example")}}
 	if undone := e.undo(e.save(1, request)); undone.Email != "stopped" || len(e.flush()) > 0 {
 		t.Errorf("an ordinary reply was not stopped: %q", undone.Email)
 	}
@@ -51,7 +52,7 @@ func TestAnEmailedMessageIsNotUndone(t *testing.T) {
 	}
 
 	// Once the delay is over, the leader may be sending at this moment.
-	note := apptest.Post[ticketapi.TicketView](t, e.App, "/tickets/"+e.id+"/note", apptest.Fields{"text": "Later"}).Conversation[2]
+	note := apptest.Post[ticketservice.TicketView](t, e.App, "/tickets/"+e.id+"/note", apptest.Fields{"text": "Later"}).Conversation[2]
 	e.WaitCommitted(t)
 	e.Clock.Advance(time.Minute)
 	if undone := e.undo(note.Item); undone.Email != "uncertain" || !undone.Ticket.Conversation[2].TakenBack {

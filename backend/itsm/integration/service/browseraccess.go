@@ -40,7 +40,9 @@ func MayUseBrowser(d *desk.Desk, person *record.State) bool {
 
 // hasAgentOrApproverRole reports whether one of a person's roles permits more than creating records, or is asked for approvals.
 func hasAgentOrApproverRole(rules *desk.Rulebook, person *record.State) bool {
-	isBeyondCreating := func(action string) bool { return !strings.HasSuffix(action, "."+policy.Create) }
+	isBeyondCreating := func(action string) bool { // every role is given the permission to read notes when a site first names it
+		return !strings.HasSuffix(action, "."+policy.Create) && policy.AreaOf(action) != policy.AreaOf(policy.NoteRead)
+	}
 	held := person.Texts(identity.FieldRoles)
 	return slices.ContainsFunc(rules.Policy.Roles(), func(role policy.Role) bool {
 		return role.Key != requesterRole && slices.Contains(held, role.Key) &&
@@ -50,29 +52,12 @@ func hasAgentOrApproverRole(rules *desk.Rulebook, person *record.State) bool {
 
 // isApproverRole reports whether the approval policy of any kind or request form asks the holders of a role.
 func isApproverRole(rules *desk.Rulebook, role string) bool {
-	asksRole := func(p *approval.Policy) bool {
-		return p != nil && slices.ContainsFunc(p.Groups, func(group approval.GroupRule) bool { return group.Role == role })
-	}
-	for _, p := range rules.Approvals {
-		if asksRole(p) {
-			return true
-		}
-	}
-	if rules.Configuration != nil {
-		for i := range rules.Configuration.Forms {
-			if asksRole(rules.Configuration.Forms[i].Approval) {
-				return true
-			}
-		}
-	}
-	return false
+	return slices.ContainsFunc(approverGroups(rules), func(group approval.GroupRule) bool { return group.Role == role })
 }
 
 // IsAdministrator reports whether a person is active and may grant roles, and can therefore give themselves anybody's permissions.
 func IsAdministrator(records *desk.RecordCache, person record.ID) bool {
-	roles, err := desk.RolesOf(records.Reader(), person)
-	records.Fail(err)
-	return records.Desk().Rulebook().Policy.May(roles, policy.RoleGrant).Allowed
+	return records.Desk().IsAdministrator(records.Reader(), person)
 }
 
 // matchedFields are the fields of a person by which an account is matched to them, at sign-in or by the directory sync.

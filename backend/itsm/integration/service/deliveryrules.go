@@ -22,7 +22,7 @@ var silentActions = []string{
 // IsSilent reports whether an edit triggers neither emails nor webhook calls: its action is among silentActions, such as an import, it
 // clears what a restricted record has left behind, or it only writes the alert log.
 func IsSilent(edit *record.Edit) bool {
-	return slices.Contains(silentActions, edit.Action) || edit.IsVacating() || desk.OnlyLogsAlerts(edit)
+	return slices.Contains(silentActions, edit.Action) || edit.IsVacating() || desk.IsBookkeeping(edit)
 }
 
 // EditsSince returns the edits of a record that were made after a time, except those with one of silentActions, such as imports. It returns

@@ -87,7 +87,8 @@ func ReceiveMail(d *desk.Desk, a *IncomingMail) ([]record.Draft, error) {
 	combined.Mutations = append(combined.Mutations, drafts[0].Mutations...)
 	combined.Blobs = attachment.Blobs(combined.Mutations)
 	drafts[0] = combined
-	return append(s.personEdits, drafts...), err
+	drafts = s.withinAuthority(append(s.personEdits, drafts...))
+	return drafts, cmp.Or(err, s.records.Err())
 }
 
 // route returns the outcome to record for the mail and at least one draft that carries it out. Loops, duplicates and reactions such as
@@ -150,7 +151,7 @@ func (r *mailRouter) route() (outcome string, drafts []record.Draft) {
 
 // withStartOfWork adds the edit that moves a new ticket out of its initial status, if the first draft is an agent's answer or assignment.
 func (r *mailRouter) withStartOfWork(state *record.State, drafts []record.Draft) []record.Draft {
-	drafts, err := r.desk.Transitions().WithStartOfWork(state, drafts)
+	drafts, err := r.desk.WithStartOfWork(state, drafts)
 	r.err = cmp.Or(r.err, err)
 	return drafts
 }

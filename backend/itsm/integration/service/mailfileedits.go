@@ -17,9 +17,6 @@ import (
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
-// actionMailFile is the action of the edits that create a ticket from a mail file, and that attach the file itself.
-const actionMailFile = "mail_file"
-
 // asPersonalEdits turns the system edits for a mail into edits of the person who adds its file, and checks their permissions. The result
 // also creates the unknown people and attaches the original.
 func (r *mailRouter) asPersonalEdits(drafts []record.Draft) ([]record.Draft, error) {
@@ -35,7 +32,7 @@ func (r *mailRouter) asPersonalEdits(drafts []record.Draft) ([]record.Draft, err
 	first := &drafts[0]
 	ticketID := first.Mutations[0].Record
 	if first.Mutations[0].Op == record.OpCreate {
-		first.Action = actionMailFile
+		first.Action = desk.ActionMailFile
 		for i := range first.Mutations {
 			if m := &first.Mutations[i]; m.Field != trait.FieldDescription {
 				m.By = record.ID{}
@@ -53,7 +50,7 @@ func (r *mailRouter) asPersonalEdits(drafts []record.Draft) ([]record.Draft, err
 	// The original is an edit of its own, so that it belongs to no message and the requester does not see it.
 	if !r.Partial { // otherwise a message has it already
 		original := ticketservice.Message{Files: []attachment.File{r.Original}}
-		drafts = append(drafts, original.ApplyTo(record.Draft{Space: first.Space, Author: author, Action: actionMailFile}, ticketID))
+		drafts = append(drafts, original.ApplyTo(record.Draft{Space: first.Space, Author: author, Action: desk.ActionMailFile}, ticketID))
 	}
 	if r.desk.IsAgent(author) {
 		return append(people, drafts...), nil
@@ -117,7 +114,7 @@ func requesterName(ticketID record.ID, who mail.Address) record.Mutation {
 }
 
 // repeatsMail reports whether an edit adds a mail, or a person from it, that another device or a mailbox has added in the meantime.
-func repeatsMail(r record.Reader, e *record.Edit) (bool, error) {
+func repeatsMail(_ *desk.Desk, r record.Reader, e *record.Edit) (bool, error) {
 	if len(e.Mutations) == 0 {
 		return false, nil
 	}
@@ -130,7 +127,7 @@ func repeatsMail(r record.Reader, e *record.Edit) (bool, error) {
 		}
 		person, err := r.Committed(first.Record)
 		return person != nil && strings.EqualFold(person.Text(identity.FieldEmail), email), err
-	case e.Action != actionMailFile && e.Action != desk.ActionMail:
+	case e.Action != desk.ActionMailFile && e.Action != desk.ActionMail:
 		return false, nil
 	}
 	// A mailbox's edit starts with the mail's own record.
@@ -150,5 +147,7 @@ const personMutationsMax = 4
 // isFromMailFile reports whether a ticket was created from a mail file.
 func isFromMailFile(d *desk.Desk, state *record.State) bool {
 	rows, _ := d.History(state.ID)
-	return slices.ContainsFunc(rows, func(row record.Change) bool { return row.Edit == state.Created.Edit && row.Action == actionMailFile })
+	return slices.ContainsFunc(rows, func(row record.Change) bool {
+		return row.Edit == state.Created.Edit && row.Action == desk.ActionMailFile
+	})
 }

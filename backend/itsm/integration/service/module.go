@@ -1,8 +1,12 @@
 // Package service turns incoming mail into tickets, replies and notes, and finds the pages, updates and emails that are still to be sent.
-// It also guards the settings of connections, API tokens and sign-in to browser access.
+// It also guards the settings of connections, and the addresses, API tokens and devices by which people sign in.
+// The area's views are computed here too.
 package service
 
 import (
+	"maps"
+	"slices"
+
 	"holdfast/backend/desk"
 	"holdfast/backend/itsm/integration/channel"
 	"holdfast/backend/itsm/integration/connection"
@@ -15,18 +19,24 @@ func Module() desk.Module {
 		rules[kind] = desk.KindRules{Permission: directoryPermission}
 	}
 	return desk.Module{
-		Kinds: append(connection.Kinds(), channel.Definition()),
-		Rules: rules,
+		Kinds:  append(connection.Kinds(), channel.Definition()),
+		Rules:  rules,
+		Fields: desk.FieldRules{Credentials: slices.Sorted(maps.Values(secretFields))},
 		Guards: []desk.Guard{
-			{Stage: desk.Authorisation, Check: guardSignIn}, {Stage: desk.EachMutation, Check: guardBrowserSettings},
+			{Stage: desk.Ownership, Check: guardIssuers},
+			{Stage: desk.ProtectedFacts, Check: guardSignIn}, {Stage: desk.EachMutation, Check: guardBrowserSettings},
 			// The first stage also covers imports, and the second one records that the same edit creates.
 			{Stage: desk.Ownership, Check: guardAlertLog}, {Stage: desk.EachMutation, Check: guardAlertLog},
-			{Stage: desk.Authorisation, Check: guardMappedDirectory}, {Stage: desk.EachMutation, Check: guardTokenKinds},
-			{Stage: desk.AuthorsDevice, Check: guardTokenPerson},
+			{Stage: desk.ProtectedFacts, Check: guardMappedDirectory}, {Stage: desk.EachMutation, Check: guardTokenKinds},
+			{Stage: desk.ProtectedFacts, Check: guardTokenPerson}, {Stage: desk.ProtectedFacts, Check: guardIdentities},
+			{Stage: desk.ProtectedFacts, Check: guardDevices}, {Stage: desk.ProtectedFacts, Check: guardMail},
 		},
-		Jobs:    []desk.Job{mailboxTeamJob()},
-		Effects: []desk.Effect{{Stage: desk.BeforeDerivedFields, Derive: recordFormerSenders}},
+		Jobs: []desk.Job{mailboxTeamJob()},
+		Effects: []desk.Effect{
+			{Stage: desk.BeforeDerivedFields, Derive: recordFormerSenders}, {Stage: desk.AfterEdit, Derive: trackCredentials},
+		},
 
-		IsRedundant: repeatsMail,
+		IsRedundant:      repeatsMail,
+		AutomatedWriters: connectionWriters,
 	}
 }

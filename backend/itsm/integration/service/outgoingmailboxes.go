@@ -24,3 +24,13 @@ func SendingMailbox(records *desk.RecordCache) *record.State {
 
 // HasOutgoingMailbox reports whether an active mailbox can send.
 func HasOutgoingMailbox(records *desk.RecordCache) bool { return SendingMailbox(records) != nil }
+
+// SignInMailbox returns the oldest active mailbox that may send a person's link to a portal, or nil. person is nil for a new address.
+func SignInMailbox(records *desk.RecordCache, portal, person *record.State) *record.State {
+	for _, mailbox := range OutgoingMailboxes(records) {
+		if connection.IsActive(mailbox) && MaySignIn(records, person, portal, mailbox) {
+			return mailbox
+		}
+	}
+	return nil
+}

@@ -55,7 +55,7 @@ func pageCandidate(records *desk.RecordCache, page paging.Page, routes []channel
 		Alert: notice.AlertID(), Ticket: incident.ID, Person: person.ID, Due: page.Due, IsPage: true, IsTentative: !page.Recorded,
 		Changed: incident.Changed.At.Time(), Language: locale.Tag(),
 		Title: "P" + incident.Text(trait.FieldPriority) + " " + records.Desk().NumberOf(incident) + ": " + PageTitle(incident, locale),
-		Text:  locale.Text(pageText(person, escalatedFrom)),
+		Text:  locale.Text(i18n.Join(" ", pageText(person, escalatedFrom), page.Failure.Text(records.Desk().NameOf))),
 	}
 	for _, route := range routes {
 		isSameMail := isMailToPerson(route, person, active)

@@ -12,12 +12,10 @@ import (
 
 // checkRestrictedAccess refuses a mutation through which somebody other than an administrator could receive the restricted records of a
 // team that they do not belong to. state is nil if the edit creates the record, which is of the given kind.
-func checkRestrictedAccess(
-	c *desk.GuardContext, records *desk.RecordCache, kind string, state *record.State, m *record.Mutation,
-) *record.Reason {
+func checkRestrictedAccess(c *desk.GuardContext, kind string, state *record.State, m *record.Mutation) *record.Reason {
 	var message i18n.Text
 	switch {
-	case kind == identity.Person && state != nil && state.ID != c.Author && redirectsMember(records, state, m):
+	case kind == identity.Person && state != nil && reactivates(state, m) && belongsToConfidentialTeam(c.Records, state):
 		message = i18n.T(
 			"integration.memberAddressTrusted",
 			"This person belongs to a team with restricted records, so only an administrator can change their addresses or reactivate them.",
@@ -33,17 +31,7 @@ func checkRestrictedAccess(
 			"Only a member of the team or an administrator can manage a webhook that includes a team’s restricted records.",
 		)
 	}
-	if message.IsZero() || IsAdministrator(records, c.Author) {
-		return nil
-	}
 	return desk.Forbidden(message)
-}
-
-// redirectsMember reports whether a mutation changes where the mail of a confidential team's member goes or which account is theirs, or
-// reactivates them.
-func redirectsMember(records *desk.RecordCache, person *record.State, m *record.Mutation) bool {
-	reactivates := !identity.IsActive(person) && (m.Op == record.OpRestore || desk.Overwrites(person, m, identity.FieldActive))
-	return (reactivates || desk.Overwrites(person, m, matchedFields...)) && belongsToConfidentialTeam(records, person)
 }
 
 // belongsToConfidentialTeam reports whether a person, active or not, is in a team whose membership gives access to restricted records.

@@ -23,34 +23,28 @@ func signInRules() map[string]desk.KindRules {
 // guardSignIn refuses an edit through which its author could sign in to browser access as somebody else, or get at another team's
 // restricted records.
 func guardSignIn(c *desk.GuardContext) (*record.Reason, error) {
-	records := c.Desk.RecordsFrom(c.Reader)
-	created := map[record.ID]string{}
 	for i := range c.Mutations {
 		m := &c.Mutations[i]
-		state, kind := records.Get(m.Record), created[m.Record]
-		if state != nil {
-			kind = state.Kind
-		} else if m.Op == record.OpCreate {
-			kind, created[m.Record] = m.Kind, m.Kind
-		}
+		state, kind := c.Existing(m.Record), c.KindOf(m.Record)
 		var reason *record.Reason
 		switch {
-		case m.Op.Redacts():
+		case m.Op.Redacts() && kind != connection.KindDirectory:
 		case kind == connection.KindSignInMethod:
-			reason = checkSignInMethod(records, c.Author, state, m)
-		case state != nil && redirectsSignIn(records, state, m) && !IsAdministrator(records, c.Author):
+			reason = checkSignInMethod(c, state, m)
+		case c.IsAdministrator:
+		case state != nil && redirectsSignIn(c.Records, state, m):
 			reason = desk.Forbidden(i18n.T(
 				"integration.signInTrusted",
 				"Sign-in to browser access relies on this value, so only an administrator can change it.",
 			))
 		default:
-			reason = checkRestrictedAccess(c, records, kind, state, m)
+			reason = checkRestrictedAccess(c, kind, state, m)
 		}
 		if reason != nil {
-			return reason, records.Err()
+			return reason, nil
 		}
 	}
-	return nil, records.Err()
+	return nil, nil
 }
 
 // guardBrowserSettings refuses an invalid value for a setting of browser access.
@@ -70,13 +64,14 @@ func guardBrowserSettings(c *desk.GuardContext) (*record.Reason, error) {
 	return nil, c.Records.Err()
 }
 
-// checkSignInMethod lets people create setup links and remove sign-in methods for themselves, and administrators for anybody. Only nodes
-// write credentials. state is nil if the edit creates the record.
-func checkSignInMethod(records *desk.RecordCache, author record.ID, state *record.State, m *record.Mutation) *record.Reason {
-	owner := author
+// checkSignInMethod lets people create setup links and adopt or remove sign-in methods for themselves, and administrators for anybody.
+// Only nodes write credentials. state is nil if the edit creates the record.
+func checkSignInMethod(c *desk.GuardContext, state *record.State, m *record.Mutation) *record.Reason {
+	owner := c.Author
 	linkFields := []string{identity.FieldTitle, identity.FieldPerson, connection.FieldLinkHash, connection.FieldLinkUntil}
 	switch {
-	case state != nil && (m.Op == record.OpArchive || m.Op == record.OpSettle && m.Field == "") && len(m.With) == 0:
+	case state != nil && (m.Op == record.OpArchive || m.Op == record.OpSettle && m.Field == "") && len(m.With) == 0,
+		state != nil && reissues(state, m) && !isUnused(c.Desk, state):
 		owner = state.Ref(identity.FieldPerson)
 	case state == nil && (m.Op == record.OpCreate || m.Op == record.OpSet && slices.Contains(linkFields, m.Field)) && len(m.With) == 0:
 		if m.Field == identity.FieldPerson {
@@ -87,7 +82,7 @@ func checkSignInMethod(records *desk.RecordCache, author record.ID, state *recor
 			"integration.signInMethodFixed", "A sign-in method cannot be edited or restored. Create a new setup link instead.",
 		))
 	}
-	if owner == author || IsAdministrator(records, author) {
+	if owner == c.Author || c.IsAdministrator {
 		return nil
 	}
 	return desk.Forbidden(i18n.T("integration.signInMethodOfOther", "Only an administrator can manage another person's sign-in methods."))

@@ -1,6 +1,7 @@
 package service
 
 import (
+	"slices"
 	"time"
 
 	"holdfast/backend/core/fault"
@@ -8,6 +9,7 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/integration/connection"
 	"holdfast/backend/itsm/monitoring/alert"
 )
@@ -16,12 +18,13 @@ import (
 type TokenAccess struct {
 	Person     record.ID // as whom it acts
 	Write      bool
-	Kinds      []string // the record types that it covers; all if empty
-	Restricted bool     // whether it sees the restricted records of the person's teams
+	Kinds      []string        // the record types that it covers; all if empty
+	Restricted bool            // whether it sees the restricted records of the person's teams
+	issuers    []*record.State // see lesserIssuers
 }
 
 // AuthorizeToken returns the person as whom an API token acts, and its scope. Only committed records count. It fails with
-// fault.Forbidden if the token is unknown or has expired, or if the person is inactive.
+// fault.Forbidden if the token is unknown, expired or lapsed, or if the person is inactive or has a permission that the issuer lacks.
 func AuthorizeToken(d *desk.Desk, token string, now time.Time) (TokenAccess, error) {
 	const op = "program.ScriptOf"
 	records := d.CommittedRecords()
@@ -45,10 +48,61 @@ func AuthorizeToken(d *desk.Desk, token string, now time.Time) (TokenAccess, err
 			),
 		)
 	}
+	issuers := lesserIssuers(records, state)
+	for _, issuer := range issuers {
+		if permission := permissionBeyond(records, issuer.Texts(identity.FieldRoles), person); permission != "" {
+			return TokenAccess{}, fault.New(fault.Forbidden, op, i18n.T(
+				"integration.tokenExceedsIssuer",
+				"This API token acts as a person with the permission {{.permission}}, which its issuer does not have. "+
+					"Ask an administrator to generate it again.",
+				"permission", permission,
+			))
+		}
+	}
+	if err := UseToken(d, state); err != nil {
+		return TokenAccess{}, err
+	}
 	return TokenAccess{
-		Person: person.ID, Write: state.Text(connection.FieldRights) == connection.ReadWrite,
+		Person: person.ID, Write: state.Text(connection.FieldRights) == connection.ReadWrite, issuers: issuers,
 		Kinds: state.Texts(connection.FieldTokenKinds), Restricted: state.Shown(connection.FieldSeesRestricted).AsFlag(),
 	}, nil
+}
+
+// lesserIssuers returns who generated a token's secret and who chose its person afterwards, except administrators and that person.
+func lesserIssuers(records *desk.RecordCache, token *record.State) (issuers []*record.State) {
+	secret := token.Origin(alert.FieldToken)
+	for _, origin := range []record.Origin{secret, token.Origin(connection.FieldActsAs)} {
+		issuer := records.Get(origin.Author)
+		if issuer != nil && origin.At >= secret.At && issuer.ID != token.Ref(connection.FieldActsAs) &&
+			!hasAdministratorRole(records, issuer) {
+			issuers = append(issuers, issuer)
+		}
+	}
+	return issuers
+}
+
+// CheckDrafts refuses the edits of a token that its issuer could not make in the person's name, such as votes and attestations.
+func (a TokenAccess) CheckDrafts(d *desk.Desk, drafts []record.Draft) error {
+	for _, issuer := range a.issuers {
+		for _, draft := range drafts {
+			draft.Author, draft.Mutations = issuer.ID, slices.Clone(draft.Mutations)
+			votes := false
+			for i := range draft.Mutations {
+				m := &draft.Mutations[i]
+				m.By, votes = a.Person, votes || m.Field == trait.FieldVotes
+			}
+			if err := d.CheckProtectedFacts(d.Views(), draft); votes || fault.Is(err, fault.Forbidden) {
+				return fault.New(fault.Forbidden, "integration.CheckDrafts", i18n.T(
+					"integration.tokenOfOther",
+					"This API token was issued for another person, so it cannot vote, attest or grant access in their name. "+
+						"Ask an administrator to generate it again.",
+				))
+			} else if err != nil {
+				return err
+			}
+		}
+	}
+	return nil
 }
 
 // guardTokenKinds refuses to add an unknown record type to an API token's scope, where it would match nothing. One that is already stored
@@ -68,20 +122,16 @@ func guardTokenKinds(c *desk.GuardContext) (*record.Reason, error) {
 	)), nil
 }
 
-// guardTokenPerson refuses to create or edit an API token whose person has an administrative permission that the author may not pass on.
+// guardTokenPerson refuses to create or edit an API token whose person has a permission that the responsible person lacks. Archiving a
+// token only revokes it.
 func guardTokenPerson(c *desk.GuardContext) (*record.Reason, error) {
-	people, err := peopleOfEditedTokens(c)
-	if err != nil || len(people) == 0 {
-		return nil, err
-	}
-	protected, err := c.Desk.Permissions().NotDelegableBy(c.Reader, c.Author)
-	if err != nil {
-		return nil, err
-	}
-	for _, person := range people {
-		for _, permission := range protected {
-			// The roles of an inactive person count, because the author may be able to reactivate them.
-			if person != nil && c.Desk.Rulebook().Policy.May(person.Texts(identity.FieldRoles), permission).Allowed {
+	for i := range c.Mutations {
+		m := &c.Mutations[i]
+		if c.IsAdministrator || m.Op == record.OpArchive || c.KindOf(m.Record) != connection.KindToken {
+			continue
+		}
+		for _, person := range peopleOfToken(c, m) {
+			if permission := permissionBeyond(c.Records, c.Roles, person); permission != "" {
 				return desk.Forbidden(i18n.T(
 					"integration.tokenExceedsAuthor",
 					"This API token acts as a person with the permission {{.permission}}, which you do not have. Create a token for another person, or ask an administrator.",
@@ -93,30 +143,17 @@ func guardTokenPerson(c *desk.GuardContext) (*record.Reason, error) {
 	return nil, nil
 }
 
-// peopleOfEditedTokens returns the people as whom an edit's API tokens act before and after it, with nil for an unknown one. Archiving a
-// token does not count, because it only revokes it.
-func peopleOfEditedTokens(c *desk.GuardContext) (people []*record.State, err error) {
-	records := c.Desk.RecordsFrom(c.Reader)
-	var created record.ID // the latest new record, whose further mutations need no lookup
-	for i := range c.Mutations {
-		m := &c.Mutations[i]
-		if m.Op == record.OpCreate && m.Kind != connection.KindToken {
-			created = m.Record
-		}
-		if m.Record == created {
-			continue
-		}
-		token := records.Get(m.Record)
-		isStored := token != nil && token.Kind == connection.KindToken
-		if m.Op == record.OpArchive || !isStored && m.Kind != connection.KindToken {
-			continue
-		}
-		people = append(people, records.Get(desk.ValuesSetBy(c.Mutations)[m.Record][connection.FieldActsAs].AsRef()))
-		if isStored {
-			for _, held := range token.Fields[connection.FieldActsAs].Values {
-				people = append(people, records.Get(held.Value.AsRef()))
-			}
+// peopleOfToken returns the people as whom an API token may act before and after a mutation.
+func peopleOfToken(c *desk.GuardContext, m *record.Mutation) (people []*record.State) {
+	for _, pair := range m.Pairs() {
+		if pair.Field == connection.FieldActsAs {
+			people = append(people, c.Records.Get(pair.Value.AsRef()))
 		}
 	}
-	return people, records.Err()
+	if token := c.Existing(m.Record); token != nil {
+		for _, held := range token.Fields[connection.FieldActsAs].Values {
+			people = append(people, c.Records.Get(held.Value.AsRef()))
+		}
+	}
+	return slices.DeleteFunc(people, func(person *record.State) bool { return person == nil })
 }

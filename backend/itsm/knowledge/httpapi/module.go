@@ -1,20 +1,18 @@
 // Package httpapi serves knowledge articles, with reader feedback and suggestions.
 package httpapi
 
-import (
-	"holdfast/app/api"
-)
+import "holdfast/backend/web"
 
 // Module returns what the knowledge area adds to the API.
-func Module() api.Module {
-	return api.Module{Routes: register, Classes: routeClasses}
+func Module() web.Module {
+	return web.Module{Routes: register, Classes: routeClasses}
 }
 
 // routes carries the handlers of this package.
-type routes struct{ *api.Server }
+type routes struct{ *web.Server }
 
 // register adds all of the area's routes.
-func register(router *api.Router, server *api.Server) {
+func register(router *web.Router, server *web.Server) {
 	s := routes{server}
 	s.registerArticles(router)
 	s.registerFeedback(router)
@@ -23,6 +21,6 @@ func register(router *api.Router, server *api.Server) {
 }
 
 // routeClasses says who may call each of these routes.
-var routeClasses = api.RouteClasses{
-	api.ForBrowser: {"fitting-articles", "get-article", "list-articles", "waiting-articles"},
+var routeClasses = web.RouteClasses{
+	web.ForBrowser: {"fitting-articles", "get-article", "list-articles", "waiting-articles"},
 }

@@ -1,128 +1,13 @@
 package httpapi
 
 import (
-	"cmp"
-	"context"
-	"slices"
-
-	"holdfast/app/api"
-	"holdfast/backend/desk"
-	"holdfast/backend/engine/identity"
-	"holdfast/backend/engine/query"
-	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/knowledge"
-	ticketservice "holdfast/backend/itsm/ticket/service"
+	knowledgeservice "holdfast/backend/itsm/knowledge/service"
+	"holdfast/backend/web"
 )
-
-// Limits of what a phone stores.
-const (
-	maxPhoneTitles       = 5000
-	maxPhoneArticles     = 200
-	maxPhoneArticleBytes = 4 << 20 // of all rendered texts together
-)
-
-// PhoneArticleTitles lists the published articles that a person can choose from.
-type PhoneArticleTitles struct {
-	Titles []api.Ref `json:"titles" doc:"in alphabetical order"`
-	Total  int       `json:"total" doc:"counts the articles beyond the limit too"`
-}
-
-// PhoneArticles holds the articles that a person can read offline.
-type PhoneArticles struct {
-	Articles []PhoneArticle `json:"articles"`
-	Chosen   []string       `json:"chosen" doc:"the ids of the articles that the person has chosen"`
-	Omitted  int            `json:"omitted" doc:"the number of articles beyond the limits"`
-}
-
-// PhoneArticle is an article with its rendered text.
-type PhoneArticle struct {
-	api.RecordSummary
-	HTML   string `json:"html" doc:"sanitised"`
-	Linked bool   `json:"linked" doc:"it is linked with the person's open work"`
-}
-
-// PhoneArticleChoice adds an article to a person's phones, or removes it. The action's record is the person.
-type PhoneArticleChoice struct {
-	Article string `json:"article" format:"uuid"`
-	Keep    bool   `json:"keep"`
-}
 
 // registerPhone adds the phone app's routes. The titles are a dataset of their own, so that a new article does not resend all texts.
-func registerPhone(router *api.Router) {
-	api.HandlePhoneData(router, "article-titles", "List the titles of the published articles", phoneArticleTitles)
-	api.HandlePhoneData(router, "articles", "Get your chosen articles and those linked with your work", phoneArticles)
-	api.HandlePhoneAction(router, "article-choice", "Add an article to your phone, or remove it", chooseArticle)
-}
-
-// phoneArticleTitles returns the titles of the most recently edited published articles.
-func phoneArticleTitles(_ context.Context, v *api.Services) (PhoneArticleTitles, error) {
-	table := v.Tables.For(knowledge.Article)
-	var rows []query.Row
-	for _, id := range table.Matching(map[string][]string{knowledge.FieldStatus: {knowledge.Published}}) {
-		if row, listed := table.Row(id); listed {
-			rows = append(rows, row)
-		}
-	}
-	slices.SortFunc(rows, func(a, b query.Row) int {
-		return cmp.Or(cmp.Compare(b.Changed, a.Changed), slices.Compare(a.ID[:], b.ID[:]))
-	})
-	list := PhoneArticleTitles{Titles: []api.Ref{}, Total: len(rows)}
-	for _, row := range rows[:min(len(rows), maxPhoneTitles)] {
-		list.Titles = append(list.Titles, api.Ref{ID: row.ID.String(), Kind: row.Kind, Number: row.Number, Title: row.Title})
-	}
-	slices.SortFunc(list.Titles, func(a, b api.Ref) int { return cmp.Or(cmp.Compare(a.Title, b.Title), cmp.Compare(a.ID, b.ID)) })
-	return list, nil
-}
-
-// phoneArticles returns the person's chosen articles and then the linked ones, as far as they fit. Retired articles are left out.
-func phoneArticles(_ context.Context, v *api.Services) (PhoneArticles, error) {
-	records := v.Desk.Records()
-	data := PhoneArticles{Articles: []PhoneArticle{}, Chosen: []string{}}
-	chosen := records.OfKind(knowledge.Article, chosenArticles(records, v.Actor.Person))
-	for _, state := range chosen {
-		data.Chosen = append(data.Chosen, state.ID.String())
-	}
-	linked := ticketservice.LinkedToOpenWork(records, v.Actor.Person, knowledge.Article)
-	room, seen := maxPhoneArticleBytes, map[record.ID]bool{}
-	for _, state := range slices.Concat(chosen, linked) {
-		if seen[state.ID] || v.Desk.IsFinished(state) {
-			continue
-		}
-		seen[state.ID] = true
-		if len(data.Articles) == maxPhoneArticles || room <= 0 {
-			data.Omitted++
-			continue
-		}
-		html := v.RenderMarkdown(state.Text(knowledge.FieldBody))
-		room -= len(html)
-		data.Articles = append(data.Articles, PhoneArticle{
-			RecordSummary: v.RecordSummary(state.ID), HTML: html, Linked: slices.Contains(linked, state),
-		})
-	}
-	return data, records.Err()
-}
-
-// chosenArticles returns the ids of the articles that a person keeps on their phones.
-func chosenArticles(records *desk.RecordCache, person record.ID) (ids []record.ID) {
-	for _, element := range cmp.Or(records.Get(person), &record.State{}).Fields[identity.FieldPhoneArticles].Elements {
-		if id, err := api.ParseID(element.Value.AsText()); err == nil {
-			ids = append(ids, id)
-		}
-	}
-	return ids
-}
-
-// chooseArticle saves the choice on the person's own record, which every node holds.
-func chooseArticle(ctx context.Context, v *api.Services, _ api.PhoneAction, in *PhoneArticleChoice) error {
-	r := v.NewReadContext()
-	article, err := r.Find(ctx, knowledge.Article, in.Article)
-	if err != nil || slices.Contains(chosenArticles(r.Cache, v.Actor.Person), article.ID) == in.Keep {
-		return cmp.Or(r.Cache.Err(), err)
-	}
-	mutation := record.Mutation{Op: record.OpRemove, Field: identity.FieldPhoneArticles, Value: record.Text(article.ID.String())}
-	if in.Keep {
-		mutation.Op = record.OpAdd
-	}
-	_, err = v.Desk.Edit(ctx, v.Actor, desk.Intent{Record: v.Actor.Person, Mutations: []record.Mutation{mutation}})
-	return err
+func registerPhone(router *web.Router) {
+	web.HandlePhoneData(router, "article-titles", "List the titles of the published articles", knowledgeservice.BuildPhoneArticleTitles)
+	web.HandlePhoneData(router, "articles", "Get your chosen articles and those linked with your work", knowledgeservice.BuildPhoneArticles)
+	web.HandlePhoneAction(router, "article-choice", "Add an article to your phone, or remove it", knowledgeservice.ChooseArticle)
 }

@@ -1,18 +1,13 @@
 package httpapi
 
 import (
-	"cmp"
 	"context"
 	"net/http"
-	"slices"
 
-	"holdfast/app/api"
-	"holdfast/backend/engine/link"
-	"holdfast/backend/engine/record"
-	"holdfast/backend/engine/search"
 	"holdfast/backend/itsm/knowledge"
-	"holdfast/backend/itsm/problem"
-	"holdfast/backend/itsm/ticket"
+	knowledgeservice "holdfast/backend/itsm/knowledge/service"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 type suggestionsInput struct {
@@ -22,9 +17,9 @@ type suggestionsInput struct {
 
 // SuggestedArticle is a published article that matches a text.
 type SuggestedArticle struct {
-	Article api.RecordSummary `json:"article"`
-	Text    string            `json:"text" doc:"in Markdown"`
-	Helped  int               `json:"helped" doc:"the number of tickets resolved with it"`
+	Article site.RecordSummary `json:"article"`
+	Text    string             `json:"text" doc:"in Markdown"`
+	Helped  int                `json:"helped" doc:"the number of tickets resolved with it"`
 }
 
 // SuggestedArticles lists suggestions, best match first.
@@ -33,67 +28,19 @@ type SuggestedArticles struct {
 }
 
 // registerSuggestions adds the route to suggest published articles for a text.
-func (s routes) registerSuggestions(router *api.Router) {
-	api.Handle(
+func (s routes) registerSuggestions(router *web.Router) {
+	web.Handle(
 		router, http.MethodGet, "/articles/fitting", "fitting-articles", "Suggest published articles for a text", s.suggestArticles,
 	)
 }
 
-// countHelpedTickets counts the tickets that are linked as explained by an article. Linked problems do not count.
-func countHelpedTickets(v *api.Services, article *record.State) (count int, err error) {
-	links, err := v.Desk.Links(article)
-	for _, linked := range links {
-		if of := v.Ref(linked.To); linked.As == link.Explains && of != nil && ticket.IsTicket(of.Kind) {
-			count++
-		}
-	}
-	return count, err
-}
-
-const (
-	maxSearchWords = 8  // words of the text that are searched for
-	maxHitsPerWord = 50 // articles scored for each word
-)
-
-// RelatedArticles returns the published articles that best match a text's keywords, with rare words counting for more. An article qualifies
-// only if it has a keyword in its title, or contains several keywords and more than a third of those searched for.
-func RelatedArticles(ctx context.Context, v *api.Services, text string) ([]record.ID, error) {
-	words := problem.Keywords(text)
-	asked := min(len(words), maxSearchWords)
-	weights, matches := map[record.ID]float64{}, map[record.ID]int{}
-	for _, word := range words[:asked] {
-		hits, err := v.Search.Search(ctx, search.Request{Text: `"` + word + `"`, Kinds: []string{knowledge.Article}, Limit: maxHitsPerWord})
-		if err != nil {
-			return nil, err
-		}
-		for _, hit := range hits {
-			weights[hit.ID] += 1 / float64(len(hits)+1)
-			matches[hit.ID]++
-		}
-	}
-	var ids []record.ID
-	for id := range weights {
-		ids = append(ids, id)
-	}
-	slices.SortFunc(ids, func(a, b record.ID) int {
-		return cmp.Or(cmp.Compare(weights[b], weights[a]), cmp.Compare(a.String(), b.String()))
-	})
-	table := v.Tables.For(knowledge.Article)
-	return slices.DeleteFunc(ids, func(id record.ID) bool {
-		row, there := table.Row(id)
-		// A few incidental matches mean nothing, unless one of them is in the title.
-		relevant := matches[id] > 1 && matches[id]*3 > asked || len(problem.CommonWords(words, problem.Keywords(row.Title))) > 0
-		return !there || !relevant || !slices.Equal(table.Values(&row, knowledge.FieldStatus), []string{knowledge.Published})
-	}), nil
-}
-
 // suggestArticles returns the first in.Limit articles that are related to a text, and how many tickets each has helped.
-func (s routes) suggestArticles(ctx context.Context, in *suggestionsInput) (*api.Body[SuggestedArticles], error) {
+func (s routes) suggestArticles(ctx context.Context, in *suggestionsInput) (*web.Body[SuggestedArticles], error) {
 	v, err := s.Services(ctx, "api.fittingArticles")
 	if err != nil {
 		return nil, err
 	}
-	ids, err := RelatedArticles(ctx, v, in.Text)
+	ids, err := knowledgeservice.RelatedArticles(ctx, v, in.Text)
 	if err != nil {
 		return nil, err
 	}
@@ -109,7 +56,7 @@ func (s routes) suggestArticles(ctx context.Context, in *suggestionsInput) (*api
 		if state == nil || state.Archived {
 			continue
 		}
-		helped, err := countHelpedTickets(v, state)
+		helped, err := knowledgeservice.CountHelpedTickets(v, state)
 		if err != nil {
 			return nil, err
 		}
@@ -117,5 +64,5 @@ func (s routes) suggestArticles(ctx context.Context, in *suggestionsInput) (*api
 			Article: v.RecordSummary(id), Text: state.Shown(knowledge.FieldBody).AsText(), Helped: helped,
 		})
 	}
-	return api.Respond(list, nil)
+	return web.Respond(list, nil)
 }

@@ -5,13 +5,13 @@ import (
 	"testing"
 
 	"holdfast/app/apptest"
-	knowledgeapi "holdfast/backend/itsm/knowledge/httpapi"
+	knowledgeservice "holdfast/backend/itsm/knowledge/service"
 )
 
 func assertPhoneArticles(t *testing.T, phone *apptest.Phone, want ...string) {
 	t.Helper()
 	var titles []string
-	for _, article := range apptest.PhoneData[knowledgeapi.PhoneArticles](t, phone, "articles").Articles {
+	for _, article := range apptest.PhoneData[knowledgeservice.PhoneArticles](t, phone, "articles").Articles {
 		titles = append(titles, article.Title)
 	}
 	if !slices.Equal(titles, want) {
@@ -26,7 +26,7 @@ func TestChoiceOfPhoneArticlesIsPersonalAndReplicated(t *testing.T) {
 	ana.Create(t, "article", apptest.Fields{"title": "Unfinished"})
 	me := ben.Actor().Person.String()
 	phone := ana.OnPhone(me)
-	if titles := apptest.PhoneData[knowledgeapi.PhoneArticleTitles](t, phone, "article-titles").Titles; len(titles) != 1 {
+	if titles := apptest.PhoneData[knowledgeservice.PhoneArticleTitles](t, phone, "article-titles").Titles; len(titles) != 1 {
 		t.Errorf("want only the published article: %+v", titles)
 	}
 	keep := phone.Do(t, "article-choice", me, apptest.Fields{"article": vpn, "keep": true})
@@ -48,7 +48,9 @@ func TestPhoneHoldsArticlesOfOwnUnrestrictedTickets(t *testing.T) {
 	} {
 		fields["title"] = title
 		articles[title] = p.Create(t, "article", apptest.Fields{"title": title, "body": "Text"}, "published")
-		apptest.Post[any](t, p, "/records/"+p.CreateIncident(t, fields)+"/links", apptest.Fields{"as": "explained_in", "to": articles[title]})
+		apptest.Post[any](
+			t, p, "/records/"+p.CreateIncident(t, fields)+"/links", apptest.Fields{"as": "explained_in", "to": articles[title]},
+		)
 	}
 	phone := p.OnPhone(me.String())
 	assertPhoneArticles(t, phone, "Mine")

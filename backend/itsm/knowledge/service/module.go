@@ -1,4 +1,5 @@
 // Package service holds the permissions and approval rules of knowledge articles.
+// It also computes the area's views and documents.
 package service
 
 import (

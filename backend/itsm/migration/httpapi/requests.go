@@ -5,12 +5,13 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/migration"
 	"holdfast/backend/itsm/migration/service"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // APIImportRequest asks the leader to act on an import.
@@ -19,13 +20,13 @@ type APIImportRequest struct {
 }
 
 type requestInput struct {
-	api.ByID
+	web.ByID
 	Body APIImportRequest
 }
 
 // saveRequest saves a request for the leader, which alone can use the secret. A cut-over also changes the mode, in the same edit.
-func saveRequest(ctx context.Context, r *api.ReadContext, in *requestInput) (status APIImportStatus, err error) {
-	state, err := findImport(ctx, r, in.ID)
+func saveRequest(ctx context.Context, r *site.ReadContext, in *requestInput) (status service.APIImportStatus, err error) {
+	state, err := service.FindImport(ctx, r, in.ID)
 	if err != nil {
 		return status, err
 	}
@@ -33,9 +34,11 @@ func saveRequest(ctx context.Context, r *api.ReadContext, in *requestInput) (sta
 	cutsOver := action == migration.ActionCutOver || action == migration.ActionCutOverNow
 	switch {
 	case state.Archived:
-		return status, fault.New(fault.Conflict, op, i18n.T("migration.archived", "This API import is archived. Restore it first."))
-	case cutsOver && state.Text(migration.FieldMode) != migration.ModeCopy && !statusOf(r, state).HasCopies:
-		return status, fault.New(fault.Conflict, op, i18n.T("migration.noCopies", "This API import has no read-only copies to cut over."))
+		return status, fault.New(fault.Conflict, service.Op, i18n.T("migration.archived", "This API import is archived. Restore it first."))
+	case cutsOver && state.Text(migration.FieldMode) != migration.ModeCopy && !service.StatusOf(r, state).HasCopies:
+		return status, fault.New(
+			fault.Conflict, service.Op, i18n.T("migration.noCopies", "This API import has no read-only copies to cut over."),
+		)
 	case action == migration.ActionPreview:
 		job = migration.PreviewRequestJob
 	}
@@ -48,7 +51,7 @@ func saveRequest(ctx context.Context, r *api.ReadContext, in *requestInput) (sta
 	if cutsOver && state.Text(migration.FieldMode) == migration.ModeCopy {
 		edit.Mutations = append(edit.Mutations, state.SetMutation(migration.FieldMode, record.Text(migration.ModeOpen)))
 	}
-	if err := r.Desk.CheckLocally(op, edit); err != nil {
+	if err := r.Desk.CheckLocally(service.Op, edit); err != nil {
 		return status, err
 	}
 	if _, err := r.Desk.Store().Append(ctx, edit); err != nil {

@@ -9,34 +9,36 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/apptest"
-	"holdfast/app/remote/ticketapi/ticketapitest"
+	"holdfast/backend/core/testtier"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/entryfile"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/migration"
-	migrationapi "holdfast/backend/itsm/migration/httpapi"
+	migrationservice "holdfast/backend/itsm/migration/service"
 	"holdfast/backend/itsm/people/notification"
 	peopleservice "holdfast/backend/itsm/people/service"
+	"holdfast/backend/remote/ticketapi/ticketapitest"
+	"holdfast/backend/site"
 )
 
 type (
-	status       = migrationapi.APIImportStatus
+	status       = migrationservice.APIImportStatus
 	remoteTicket = ticketapitest.Ticket
 )
 
-// site is a single desktop with an import from a stand-in.
-type site struct {
+// importSite is a single desktop with an import from a stand-in.
+type importSite struct {
 	*apptest.App
 	t    *testing.T
 	tool *ticketapitest.Server
 	id   string
 }
 
-func newSite(t *testing.T, product, mode string, tickets int) *site {
+func newSite(t *testing.T, product, mode string, tickets int) *importSite {
 	apptest.Parallel(t)
-	s := &site{t: t, tool: ticketapitest.Start(product, tickets)}
+	s := &importSite{t: t, tool: ticketapitest.Start(product, tickets)}
 	t.Cleanup(s.tool.Close)
 	s.App = apptest.New(t)
 	tool, _, _ := strings.Cut(product, "-")
@@ -47,9 +49,9 @@ func newSite(t *testing.T, product, mode string, tickets int) *site {
 	return s
 }
 
-func (s *site) status() status { return apptest.Get[status](s.t, s.App, "/api-imports/"+s.id) }
+func (s *importSite) status() status { return apptest.Get[status](s.t, s.App, "/api-imports/"+s.id) }
 
-func (s *site) await(isOver func(status) bool) status {
+func (s *importSite) await(isOver func(status) bool) status {
 	s.t.Helper()
 	defer s.Settle(s.t)
 	return waittest.For(s.t, "the import", func() (status, bool) {
@@ -58,7 +60,7 @@ func (s *site) await(isOver func(status) bool) status {
 	})
 }
 
-func (s *site) request(action string) status {
+func (s *importSite) request(action string) status {
 	s.t.Helper()
 	apptest.Post[any](s.t, s.App, "/api-imports/"+s.id+"/requests", apptest.Fields{"action": action})
 	return s.await(func(now status) bool {
@@ -67,7 +69,7 @@ func (s *site) request(action string) status {
 }
 
 // run runs the import and requires exactly the differences that contain the given texts.
-func (s *site) run(differences ...string) status {
+func (s *importSite) run(differences ...string) status {
 	s.t.Helper()
 	got := s.request("run")
 	listed := s.Body(s.t, "/api-imports/"+s.id+"/differences")
@@ -83,7 +85,7 @@ func (s *site) run(differences ...string) status {
 }
 
 // awaitSchedule lets the update interval pass.
-func (s *site) awaitSchedule() status {
+func (s *importSite) awaitSchedule() status {
 	s.t.Helper()
 	before := s.status().NextRun
 	s.Clock.Advance(16 * time.Minute)
@@ -91,7 +93,7 @@ func (s *site) awaitSchedule() status {
 }
 
 // ticket returns the only record with the old number of a ticket.
-func (s *site) ticket(id int) *record.State {
+func (s *importSite) ticket(id int) *record.State {
 	s.t.Helper()
 	var found []*record.State
 	err := s.Store().EachView(s.t.Context(), func(state *record.State) error {
@@ -107,7 +109,7 @@ func (s *site) ticket(id int) *record.State {
 }
 
 // conversation returns the kinds of a ticket's entries that are not retracted.
-func (s *site) conversation(id int) (kinds string) {
+func (s *importSite) conversation(id int) (kinds string) {
 	for _, entry := range s.Services().Conversation(s.ticket(id)) {
 		if !entry.TakenBack {
 			kinds += entry.Kind + " "
@@ -116,8 +118,8 @@ func (s *site) conversation(id int) (kinds string) {
 	return strings.TrimSpace(kinds)
 }
 
-//holdfast:slow
 func TestMigration(t *testing.T) {
+	testtier.Slow(t)
 	for _, product := range []string{ticketapitest.ServiceNow, ticketapitest.Jira, ticketapitest.JiraDataCenter, ticketapitest.Zammad} {
 		t.Run(product, func(t *testing.T) {
 			s := newSite(t, product, migration.ModeAll, 6)
@@ -125,7 +127,7 @@ func TestMigration(t *testing.T) {
 				from := s.tool.Ticket(id)
 				name, _ := ticketapitest.User(from.Requester)
 				row := fmt.Sprintf("%s,%s,%s,%s\n", s.tool.Number(id), from.Title, from.Created.Format(time.RFC3339), name)
-				s.ImportTable(t, "incident", "Number,Title,Created,Requester\n"+row, api.ImportCorrections{})
+				s.ImportTable(t, "incident", "Number,Title,Created,Requester\n"+row, site.ImportCorrections{})
 			}
 			importFile(3)
 			preview := s.request("preview").Preview
@@ -185,8 +187,8 @@ func TestTheReconciliationListsEachDifference(t *testing.T) {
 	}
 }
 
-//holdfast:slow
 func TestALongTicketTakesSeveralEdits(t *testing.T) {
+	testtier.Slow(t)
 	s := newSite(t, ticketapitest.ServiceNow, migration.ModeAll, 2)
 	s.tool.Edit(2, func(ticket *remoteTicket) {
 		ticket.Comments[0].Text = strings.Repeat("-", 150<<10)
@@ -198,8 +200,8 @@ func TestALongTicketTakesSeveralEdits(t *testing.T) {
 	}
 }
 
-//holdfast:slow
 func TestOfflineCopy(t *testing.T) {
+	testtier.Slow(t)
 	for _, product := range []string{ticketapitest.ServiceNow, ticketapitest.Jira, ticketapitest.Zammad} {
 		t.Run(product, func(t *testing.T) {
 			s := newSite(t, product, migration.ModeCopy, 6)
@@ -207,7 +209,7 @@ func TestOfflineCopy(t *testing.T) {
 				t.Fatalf("got %+v, want the five open tickets", got)
 			}
 			id := s.ticket(1).ID.String()
-			inputs := apptest.Get[migrationapi.TicketCopy](t, s.App, "/records/"+s.ticket(3).ID.String()+"/copy").FollowUp
+			inputs := apptest.Get[migrationservice.TicketCopy](t, s.App, "/records/"+s.ticket(3).ID.String()+"/copy").FollowUp
 			if got, _ := s.Desk().Rulebook().Priorities.Priority(inputs["impact"], inputs["urgency"]); got != "2" {
 				t.Errorf("the follow-up of a ticket with priority 2 gets %q", got)
 			}
@@ -235,7 +237,7 @@ func TestOfflineCopy(t *testing.T) {
 			if product == ticketapitest.Zammad {
 				s.tool.Change(func() { s.tool.IsDown, action = true, "cut_over_now" })
 				failed := s.awaitSchedule()
-				age := apptest.Get[migrationapi.TicketCopy](t, s.App, "/records/"+id+"/copy")
+				age := apptest.Get[migrationservice.TicketCopy](t, s.App, "/records/"+id+"/copy")
 				if !strings.Contains(failed.Error.String(), "Zammad is down") || !age.Outdated || !age.CurrentAsOf.Equal(got.CurrentAsOf) {
 					t.Errorf("during an outage: %s, %+v", failed.Error, age)
 				}
@@ -346,4 +348,25 @@ func TestSettingsAndSecretsAreGuarded(t *testing.T) {
 	if got := s.request("preview").Preview; got.State != "failed" || other.Requests > 0 {
 		t.Errorf("an edited address got %d requests: %+v", other.Requests, got)
 	}
+}
+
+func TestAnOutsidersImportChangesARestrictedRequesterOnlyOnceConfirmed(t *testing.T) {
+	s := newSite(t, ticketapitest.Zammad, migration.ModeAll, 1)
+	s.Set(t, s.id, "restrict_tickets_to", s.CreateTeam(t, "HR", s.App))
+	s.tool.Edit(1, func(ticket *remoteTicket) { ticket.Assignee = 0 }) // one outside the team would be unassigned
+	s.run()
+	requester := s.ticket(1).Ref(trait.FieldCaller)
+	manager := s.As(s.Create(t, "person", apptest.Fields{"title": "Mia", "roles": []string{"service-manager"}}))
+	apptest.Post[any](t, manager, "/connections/"+s.id+"/secret", apptest.Fields{"secret": ticketapitest.Secret})
+	s.WaitCommitted(t)
+	s.tool.Edit(1, func(ticket *remoteTicket) { ticket.Requester++ })
+	s.request("run")
+	s.WaitForText(t, "/api-imports/"+s.id+"/differences", "Automation review")
+	if s.ticket(1).Ref(trait.FieldCaller) != requester {
+		t.Fatal("the import changed the requester")
+	}
+	for _, item := range apptest.Get[api.AutomationReview](t, s.App, "/config/automation-review").Items {
+		apptest.Post[any](t, s.App, "/config/automation-review", apptest.Fields{"key": item.Key})
+	}
+	waittest.True(t, "the new requester", func() bool { return s.ticket(1).Ref(trait.FieldCaller) != requester })
 }

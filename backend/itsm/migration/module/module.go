@@ -9,5 +9,6 @@ import (
 
 // Module returns everything that the migration area adds to the program.
 func Module() area.Module {
-	return area.Module{Desk: migrationservice.Module(), API: migrationapi.Module()}
+	return area.Module{Desk: migrationservice.Module(), API: migrationapi.Module(),
+		Extension: migrationservice.Extension()}
 }

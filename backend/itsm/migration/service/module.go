@@ -1,4 +1,5 @@
 // Package service keeps the copies of another tool's tickets read-only until they are cut over.
+// It also computes the area's views and documents.
 package service
 
 import (

@@ -3,6 +3,7 @@
 package alert
 
 import (
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
@@ -110,6 +111,7 @@ func Kinds() []record.Kind {
 		trait.Compose(record.Kind{Name: KindSource, Label: "Alert source", Title: trait.FieldTitle, Fields: []record.Definition{
 			{Name: trait.FieldTeam, Label: "Team", Rule: register, Type: record.TypeRef, Target: "team", Facet: true},
 			{Name: FieldToken, Label: "Token", Rule: register, Type: record.TypeEntry},
+			identity.UseTrackedField(),
 			{Name: FieldTokenUntil, Label: "Token valid until", Rule: register, Type: record.TypeInstant},
 		}}, trait.Titled, trait.Privileged),
 		trait.Compose(record.Kind{

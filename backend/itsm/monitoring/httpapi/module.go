@@ -1,41 +1,18 @@
 // Package httpapi serves alerts and availability checks.
 package httpapi
 
-import (
-	"context"
-	"time"
-
-	"holdfast/app/api"
-	"holdfast/backend/core/i18n"
-	"holdfast/backend/itsm/monitoring/alert"
-)
+import "holdfast/backend/web"
 
 // Module returns what the monitoring area adds to the API.
-func Module() api.Module {
-	return api.Module{
-		Routes:  register,
-		Classes: routeClasses,
-		Delays:  listDelays,
-		Kinds: map[string]api.Presenter{
-			// An alert storm would bury everything else. Searches find the incidents that the alerts opened.
-			alert.Kind: {MachineWritten: true, HiddenFromActivity: true, HiddenFromSearch: true},
-		},
-	}
-}
-
-// listDelays returns one fixed entry for the list of work that waits for a leader: alerts and their incidents. It has no count, because
-// this device cannot know how many alerts have not arrived.
-func listDelays(context.Context, *api.ReadContext, time.Time) ([]api.Delay, error) {
-	return []api.Delay{{
-		Key: "alerts", Label: i18n.T("monitoring.delayAlerts", "Monitoring alerts and the incidents that they create"),
-	}}, nil
+func Module() web.Module {
+	return web.Module{Routes: register, Classes: routeClasses}
 }
 
 // routes carries the handlers of this package.
-type routes struct{ *api.Server }
+type routes struct{ *web.Server }
 
 // register adds all of the area's routes.
-func register(router *api.Router, server *api.Server) {
+func register(router *web.Router, server *web.Server) {
 	s := routes{server}
 	s.registerAlerts(router)
 	s.registerZabbix(router)
@@ -43,6 +20,6 @@ func register(router *api.Router, server *api.Server) {
 }
 
 // routeClasses says who may call each of these routes.
-var routeClasses = api.RouteClasses{
-	api.ForBrowser: {"check-board", "incident-alerts", "make-source-token", "zabbix-media-type"},
+var routeClasses = web.RouteClasses{
+	web.ForBrowser: {"check-board", "incident-alerts", "make-source-token", "zabbix-media-type"},
 }

@@ -15,27 +15,26 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/app/gateway"
 	"holdfast/backend/core/testinput"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
-	continuityapi "holdfast/backend/itsm/continuity/httpapi"
+	continuityservice "holdfast/backend/itsm/continuity/service"
 	"holdfast/backend/itsm/monitoring/alert"
-	monitoringapi "holdfast/backend/itsm/monitoring/httpapi"
 	monitoringservice "holdfast/backend/itsm/monitoring/service"
+	"holdfast/backend/site"
 )
 
-func newSource(t testing.TB, p *apptest.App) monitoringapi.SourceToken {
+func newSource(t testing.TB, p *apptest.App) monitoringservice.SourceToken {
 	t.Helper()
-	id := apptest.Post[api.RecordView](t, p, "/records/alert_source", apptest.Fields{"fields": apptest.Fields{"title": "Prometheus"}}).ID
+	id := apptest.Post[site.RecordView](t, p, "/records/alert_source", apptest.Fields{"fields": apptest.Fields{"title": "Prometheus"}}).ID
 	defer p.WaitCommitted(t)
-	return apptest.Post[monitoringapi.SourceToken](t, p, "/alert-sources/"+id+"/token", nil)
+	return apptest.Post[monitoringservice.SourceToken](t, p, "/alert-sources/"+id+"/token", nil)
 }
 
-func postAlert(p *apptest.App, source monitoringapi.SourceToken, body string) int {
+func postAlert(p *apptest.App, source monitoringservice.SourceToken, body string) int {
 	call, answer := httptest.NewRequest("POST", source.Path, strings.NewReader(body)), httptest.NewRecorder()
 	call.Header.Set("Authorization", "Bearer "+source.Token)
 	if strings.HasPrefix(body, "--b") {
@@ -55,7 +54,7 @@ func sampleAlert(t *testing.T, name string) string {
 }
 
 // processAlerts posts webhook bodies, waits until the leader has handled every alert, and returns all incidents.
-func processAlerts(t testing.TB, p *apptest.App, source monitoringapi.SourceToken, bodies ...string) []*record.State {
+func processAlerts(t testing.TB, p *apptest.App, source monitoringservice.SourceToken, bodies ...string) []*record.State {
 	t.Helper()
 	for _, body := range bodies {
 		if status := postAlert(p, source, body); status != http.StatusOK {
@@ -77,9 +76,9 @@ func processAlerts(t testing.TB, p *apptest.App, source monitoringapi.SourceToke
 	return p.Desk().Records().Find("incident", nil)
 }
 
-func alertsOf(t *testing.T, p *apptest.App, incident *record.State) monitoringapi.IncidentAlerts {
+func alertsOf(t *testing.T, p *apptest.App, incident *record.State) monitoringservice.IncidentAlerts {
 	t.Helper()
-	return apptest.Get[monitoringapi.IncidentAlerts](t, p, "/tickets/"+incident.ID.String()+"/alerts")
+	return apptest.Get[monitoringservice.IncidentAlerts](t, p, "/tickets/"+incident.ID.String()+"/alerts")
 }
 
 func TestAlertsOpenAndResolveOneIncident(t *testing.T) {
@@ -92,7 +91,9 @@ func TestAlertsOpenAndResolveOneIncident(t *testing.T) {
 	sample := func(name string) string {
 		return strings.ReplaceAll(sampleAlert(t, name), "2026-12-08", p.Clock.Now().AddDate(0, 0, -1).UTC().Format(time.DateOnly))
 	}
-	if status := postAlert(p, monitoringapi.SourceToken{Path: source.Path, Token: "guess"}, "title=x"); status != http.StatusUnauthorized {
+	if status := postAlert(
+		p, monitoringservice.SourceToken{Path: source.Path, Token: "guess"}, "title=x",
+	); status != http.StatusUnauthorized {
 		t.Errorf("a wrong token gets %d", status)
 	}
 	p.AwaitLists(t.Context())
@@ -102,7 +103,7 @@ func TestAlertsOpenAndResolveOneIncident(t *testing.T) {
 		t.Fatalf("%d incidents, the first %+v", len(all), cmp.Or(all...))
 	}
 	all = processAlerts(t, p, source, sample("alertmanager-resolved"), sample("alertmanager-firing"))
-	past := apptest.Get[continuityapi.StatusBoard](t, p, "/continuity/status").Past
+	past := apptest.Get[continuityservice.StatusBoard](t, p, "/continuity/status").Past
 	if len(all) != 1 || all[0].Shown("status").AsText() != "resolved" || len(past) != 1 ||
 		past[0].End.Sub(past[0].Start) != 27*time.Minute+30*time.Second {
 		t.Fatalf("%d incidents, the first %s, outages %+v", len(all), all[0].Shown("status").AsText(), past)
@@ -253,21 +254,21 @@ func TestAFailingCheckIsAnOutage(t *testing.T) {
 		"title": "Portal", "check_method": "http", "check_target": portal.URL, "severity": "critical", "service": service,
 	})
 	checkAfter := func(passed time.Duration) []*record.State {
-		processAlerts(t, p, monitoringapi.SourceToken{})
+		processAlerts(t, p, monitoringservice.SourceToken{})
 		p.Clock.Advance(passed)
 		if err := p.RunJob(t.Context(), "checks"); err != nil {
 			t.Fatal(err)
 		}
-		return processAlerts(t, p, monitoringapi.SourceToken{})
+		return processAlerts(t, p, monitoringservice.SourceToken{})
 	}
 	if once, twice := checkAfter(0), checkAfter(time.Minute); len(once) != 0 || len(twice) != 1 {
 		t.Fatalf("%d incidents after one failure, %d after two", len(once), len(twice))
 	}
-	apptest.AssertContains(t, apptest.Get[monitoringapi.CheckBoard](t, p, "/checks").Checks[0].Sites[0].Why.String(), "status 502")
+	apptest.AssertContains(t, apptest.Get[monitoringservice.CheckBoard](t, p, "/checks").Checks[0].Sites[0].Why.String(), "status 502")
 	status.Store(http.StatusOK)
 	if after := checkAfter(9 * time.Minute)[0].Shown("status").AsText(); after != "resolved" ||
-		apptest.Get[continuityapi.StatusBoard](t, p, "/continuity/status").Services[0].Down != 10 {
-		t.Errorf("it is %s, with %+v", after, apptest.Get[continuityapi.StatusBoard](t, p, "/continuity/status"))
+		apptest.Get[continuityservice.StatusBoard](t, p, "/continuity/status").Services[0].Down != 10 {
+		t.Errorf("it is %s, with %+v", after, apptest.Get[continuityservice.StatusBoard](t, p, "/continuity/status"))
 	}
 }
 

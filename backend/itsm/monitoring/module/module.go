@@ -10,8 +10,9 @@ import (
 // Module returns everything that the monitoring area adds to the program.
 func Module() area.Module {
 	return area.Module{
-		Desk: monitoringservice.Module(),
-		API:  monitoringapi.Module(),
-		Jobs: monitoringservice.Jobs(),
+		Desk:      monitoringservice.Module(),
+		API:       monitoringapi.Module(),
+		Extension: monitoringservice.Extension(),
+		Jobs:      monitoringservice.Jobs(),
 	}
 }

@@ -8,7 +8,6 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/scheduler"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
@@ -18,6 +17,7 @@ import (
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/catalog"
 	"holdfast/backend/itsm/monitoring/alert"
+	"holdfast/backend/scheduler"
 )
 
 // alertIntake serialises the recording of signals, because each call must find the alerts of the previous one.

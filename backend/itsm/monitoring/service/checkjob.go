@@ -11,7 +11,6 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/scheduler"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
@@ -21,6 +20,7 @@ import (
 	"holdfast/backend/itsm/monitoring/check"
 	"holdfast/backend/itsm/monitoring/probe"
 	"holdfast/backend/itsm/reporting"
+	"holdfast/backend/scheduler"
 )
 
 const (

@@ -7,7 +7,6 @@ import (
 	"sync"
 	"time"
 
-	"holdfast/app/scheduler"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/impact"
@@ -15,6 +14,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/change"
 	"holdfast/backend/itsm/monitoring/alert"
+	"holdfast/backend/scheduler"
 )
 
 // correlationDelay lets simultaneous alerts arrive together, so that the most severe one names their incident.

@@ -4,7 +4,8 @@ import (
 	"context"
 	"time"
 
-	"holdfast/app/scheduler"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/scheduler"
 )
 
 // Jobs returns the leader's job that turns alerts into incidents, and the nodes' job that runs checks.
@@ -16,12 +17,14 @@ func Jobs() []scheduler.Job {
 	}
 	return []scheduler.Job{
 		{
-			Name: "alert-correlation", Interval: time.Minute, Run: correlation(true), OnChange: correlation(false),
+			Name: "alert-correlation", Label: i18n.T("jobs.alertCorrelation", "Creating incidents from alerts"),
+			Interval: time.Minute, Run: correlation(true), OnChange: correlation(false),
 			Debounce: correlationDelay,
 			Failure:  "creating incidents from alerts failed; will retry",
 		},
 		{
-			Name: "checks", On: scheduler.OnNodes, Interval: checkInterval, Run: runChecks,
+			Name: "checks", Label: i18n.T("jobs.checks", "Monitoring checks"),
+			On: scheduler.OnNodes, Interval: checkInterval, Run: runChecks,
 			Failure: "saving a check result failed; the check will run again",
 		},
 	}

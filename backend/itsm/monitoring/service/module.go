@@ -1,4 +1,5 @@
 // Package service runs the built-in checks, records the alerts that they and monitoring tools report, and correlates those into incidents.
+// It also computes the area's views and documents.
 package service
 
 import (

@@ -22,7 +22,7 @@ func TestTheLeaverChecklistNamesDevicesAndTokens(t *testing.T) {
 	}
 	h.Deactivate(desktest.Ben)
 	checklist := desk.Creation{Kind: "request", Site: "LYO", Fields: map[string]record.Value{"title": record.Text("Leaver:")}}
-	drafts, err := peopleservice.LeaverChecklists(h.Desk, checklist, h.Clock)
+	drafts, err := peopleservice.LeaverChecklists(h.Desk, checklist, nil, h.Clock)
 	if err != nil || len(drafts) != 1 {
 		t.Fatalf("%d checklists: %v", len(drafts), err)
 	}

@@ -49,16 +49,16 @@ func reportCritical(t testing.TB, p *apptest.App) string {
 	})
 }
 
-func notificationsOf(t *testing.T, p *apptest.App) peopleapi.Notifications {
+func notificationsOf(t *testing.T, p *apptest.App) peopleservice.Notifications {
 	t.Helper()
 	p.AwaitLists(t.Context())
-	return apptest.Get[peopleapi.Notifications](t, p, "/notifications")
+	return apptest.Get[peopleservice.Notifications](t, p, "/notifications")
 }
 
-func answersOf(t *testing.T, p *apptest.App) []peopleapi.PageAnswer {
+func answersOf(t *testing.T, p *apptest.App) []peopleservice.PageAnswer {
 	t.Helper()
 	p.AwaitLists(t.Context())
-	return apptest.Get[peopleapi.PageAnswers](t, p, "/pages/answers").Answers
+	return apptest.Get[peopleservice.PageAnswers](t, p, "/pages/answers").Answers
 }
 
 // pageNotes returns the texts of an incident's committed notes, which in these tests are all pages.
@@ -117,7 +117,7 @@ func TestLaptopPagesAndEscalatesWithoutALeader(t *testing.T) {
 		})
 	}
 	ben.CatchUpWith(t, ana)
-	for p, want := range map[*apptest.App]peopleapi.OpenPage{ben: before[0], ana: escalated[0]} {
+	for p, want := range map[*apptest.App]peopleservice.OpenPage{ben: before[0], ana: escalated[0]} {
 		if got := notificationsOf(t, p); len(got.Pages) != 1 || got.Pages[0].ID != want.ID || len(got.News) != 1 {
 			t.Errorf("want only the page %s that was given offline, got %+v", want.ID, got)
 		}
@@ -139,6 +139,9 @@ func TestAnAgentWhoMayNotAssignGetsTheIncidentThatTheyAcknowledge(t *testing.T) 
   - {key: technician, label: Technician, may: [ticket.create, ticket.edit]}
   - {key: service-owner, label: Service owner, may: ["ticket.*"]}
   - {key: finance, label: Finance, may: [ticket.create]}
+  - {key: change-manager, label: Change manager, may: [ticket.create]}
+  - {key: auditor, label: Auditor, may: [ticket.create]}
+  - {key: privacy-officer, label: Privacy officer, may: [ticket.create]}
   - {key: service-manager, label: Service manager, may: ["ticket.*"]}
   - {key: administrator, label: Administrator, may: ["*"]}
 `})
@@ -171,7 +174,7 @@ func TestWhatEndsAndRestartsPaging(t *testing.T) {
 	me := p.Actor().Person
 	createRota(t, p, me)
 	service := p.Create(t, "service", apptest.Fields{"title": "Mail"})
-	expectPages := func(when string, want int) []peopleapi.OpenPage {
+	expectPages := func(when string, want int) []peopleservice.OpenPage {
 		t.Helper()
 		p.Settle(t)
 		p.Clock.Advance(time.Second)

@@ -12,13 +12,14 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/desktest"
+	"holdfast/backend/site"
 )
 
 // memberNames returns the members that the page of a team shows.
 func memberNames(t *testing.T, p *apptest.App, team string) string {
 	t.Helper()
-	fields := apptest.Get[api.RecordView](t, p, "/records/"+team).Fields
-	return fields[slices.IndexFunc(fields, func(f api.FieldView) bool { return f.Name == identity.FieldMembers })].Display
+	fields := apptest.Get[site.RecordView](t, p, "/records/"+team).Fields
+	return fields[slices.IndexFunc(fields, func(f site.FieldView) bool { return f.Name == identity.FieldMembers })].Display
 }
 
 func TestPrimaryTeamAndMembersFollowEachOther(t *testing.T) {
@@ -37,7 +38,7 @@ func TestPrimaryTeamAndMembersFollowEachOther(t *testing.T) {
 		t.Errorf("after the move, Network lists her: %t, Field: %t, Board: %t", lists(network), lists(field), lists(board))
 	}
 	list := apptest.Get[api.RecordList](t, p, "/records?kind=person&view=all&filter=team:"+board)
-	if list.Total != 1 || !slices.Contains(list.Counts["team"], api.FacetCount{Key: board, Label: "Board", Count: 1}) {
+	if list.Total != 1 || !slices.Contains(list.Counts["team"], site.FacetCount{Key: board, Label: "Board", Count: 1}) {
 		t.Errorf("the filter by a further team finds %d people, with the counts %+v", list.Total, list.Counts["team"])
 	}
 	p.CommitEdit(t, field, apptest.Fields{"op": "remove", "field": "members", "value": eva})
@@ -50,7 +51,7 @@ func TestPrimaryTeamAndMembersFollowEachOther(t *testing.T) {
 func TestAPrimaryTeamAloneMakesAMember(t *testing.T) {
 	p := apptest.New(t)
 	network := p.Create(t, "team", apptest.Fields{"title": "Network"})
-	p.ImportTable(t, "person", "Name,Team\nEva Kern,Network\n", api.ImportCorrections{})
+	p.ImportTable(t, "person", "Name,Team\nEva Kern,Network\n", site.ImportCorrections{})
 	if got := memberNames(t, p, network); got != "Eva Kern" || len(p.CommittedRecord(t, network).Refs(identity.FieldMembers)) > 0 {
 		t.Fatalf("the team's page shows %q", got)
 	}

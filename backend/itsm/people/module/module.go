@@ -17,9 +17,10 @@ var sample embed.FS
 // Module returns everything that the people area adds to the program.
 func Module() area.Module {
 	return area.Module{
-		Desk:   peopleservice.Module(),
-		API:    peopleapi.Module(),
-		Config: []config.Section{peopleconfig.Section()},
-		Sample: sample,
+		Desk:      peopleservice.Module(),
+		API:       peopleapi.Module(),
+		Extension: peopleservice.Extension(),
+		Config:    []config.Section{peopleconfig.Section()},
+		Sample:    sample,
 	}
 }

@@ -10,14 +10,13 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/format/mail"
 	"holdfast/backend/itsm/integration/integrationtest"
-	peopleapi "holdfast/backend/itsm/people/httpapi"
 	"holdfast/backend/itsm/people/notification"
 	peopleservice "holdfast/backend/itsm/people/service"
+	"holdfast/backend/site"
 )
 
 func TestQuietHoursHoldEverythingButPages(t *testing.T) {
@@ -38,7 +37,7 @@ func TestQuietHoursHoldEverythingButPages(t *testing.T) {
 	asBen := p.As(ben)
 	for i := range 5 {
 		fields := apptest.Fields{"title": fmt.Sprint("Job ", i), "caller_name": "Eva", "channel": "phone", "assignee": me}
-		apptest.Post[api.RecordView](t, asBen, "/records/incident", apptest.Fields{"fields": fields})
+		apptest.Post[site.RecordView](t, asBen, "/records/incident", apptest.Fields{"fields": fields})
 	}
 	critical := p.Create(t, "incident", apptest.Fields{
 		"title": "All down", "caller_name": "Eva", "channel": "phone", "impact": "1", "urgency": "1",
@@ -54,7 +53,7 @@ func TestQuietHoursHoldEverythingButPages(t *testing.T) {
 		call = out[0].ID
 		apptest.AssertContains(t, fmt.Sprintln(out[0].Others, out[0].Text, len(out), "mail"), want, " 1 mail")
 	}
-	if got := apptest.Get[peopleapi.Notifications](t, p, "/notifications"); !got.Quiet || len(got.News) != 6 ||
+	if got := apptest.Get[peopleservice.Notifications](t, p, "/notifications"); !got.Quiet || len(got.News) != 6 ||
 		got.News[0].Occasion != notification.Page {
 		t.Errorf("%+v", got)
 	}

@@ -4,15 +4,15 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/engine/record"
-	peopleapi "holdfast/backend/itsm/people/httpapi"
 	"holdfast/backend/itsm/people/paging"
+	peopleservice "holdfast/backend/itsm/people/service"
+	"holdfast/backend/site"
 )
 
-func pagesOn(t *testing.T, phone *apptest.Phone) []peopleapi.PhonePage {
-	return apptest.PhoneData[peopleapi.PhonePages](t, phone, "pages").Pages
+func pagesOn(t *testing.T, phone *apptest.Phone) []peopleservice.PhonePage {
+	return apptest.PhoneData[peopleservice.PhonePages](t, phone, "pages").Pages
 }
 
 func TestAPhoneAcknowledgesOnlyTheEscalationThatItShowed(t *testing.T) {
@@ -34,7 +34,7 @@ func TestAPhoneAcknowledgesOnlyTheEscalationThatItShowed(t *testing.T) {
 		result := phone.Send(t, late)
 		incident := ana.Record(t, late.Record)
 		log := paging.Log(incident)
-		if result.State != api.PhoneCommitted || len(log) != 1 || incident.Ref("assignee") != ben.Actor().Person {
+		if result.State != site.PhoneCommitted || len(log) != 1 || incident.Ref("assignee") != ben.Actor().Person {
 			t.Fatalf("the action is %+v, and the log has %+v", result, log)
 		}
 	}
@@ -63,14 +63,14 @@ func TestAPhoneGetsTheRotaButNoRestrictedPage(t *testing.T) {
 	p.Settle(t)
 	p.Clock.Advance(time.Minute)
 	phone := p.OnPhone(me.String())
-	allowed := pagesOn(t, p.OnPhoneAs(api.Principal{Person: me, Scope: &api.Scope{Restricted: true}}))
+	allowed := pagesOn(t, p.OnPhoneAs(site.Principal{Person: me, Scope: &site.Scope{Restricted: true}}))
 	if hidden := pagesOn(t, phone); len(hidden) != 0 || len(allowed) != 1 {
 		t.Fatalf("without the policy the phone has %+v, and with it %+v", hidden, allowed)
 	}
 	action := phone.NewAction("acknowledge", id, apptest.Fields{"page": allowed[0].ID})
 	phone.AssertRefused(t, action.Path(), action, "restricted")
 
-	shifts := apptest.PhoneData[peopleapi.PhoneOnCall](t, phone, "on-call").Rotas[0].Shifts
+	shifts := apptest.PhoneData[peopleservice.PhoneOnCall](t, phone, "on-call").Rotas[0].Shifts
 	if shifts[0].Person.Phone != "+447700900123" || shifts[len(shifts)-1].End.Before(p.Clock.Now().AddDate(0, 0, 28)) {
 		t.Errorf("the shifts are %+v", shifts)
 	}

@@ -7,13 +7,13 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/itsm/integration/integrationtest"
-	peopleapi "holdfast/backend/itsm/people/httpapi"
+	peopleservice "holdfast/backend/itsm/people/service"
+	"holdfast/backend/site"
 )
 
-func titlesOfRefs(refs []api.Ref) string {
+func titlesOfRefs(refs []site.Ref) string {
 	var titles []string
 	for _, ref := range refs {
 		titles = append(titles, ref.Title)
@@ -34,7 +34,7 @@ func TestEditingARotaKeepsWhoIsOnCallAndNotifiesThoseAffected(t *testing.T) {
 		"first_hand_over": first, "zone": "UTC", "called_last": ids["Cem"],
 	})
 	p.WaitCommitted(t)
-	view := func() peopleapi.RotaView { return apptest.Get[peopleapi.OnCall](t, p, "/on-call").Rotas[0] }
+	view := func() peopleservice.RotaView { return apptest.Get[peopleservice.OnCall](t, p, "/on-call").Rotas[0] }
 	startedShifts := func() string { // the shifts in the calendar that have started
 		var starts []string
 		now := "DTSTART:" + o.Clock.Now().UTC().Format("20060102T150405Z")
@@ -71,7 +71,7 @@ func TestEditingARotaKeepsWhoIsOnCallAndNotifiesThoseAffected(t *testing.T) {
 	}
 	apptest.AssertContains(t, mails, "abe@", "ben@", "cem@", "change as of "+handOver.Format("2006-01-02 15:04"))
 	asAbe := p.As(ids["Abe"])
-	if news := apptest.Get[peopleapi.Notifications](t, asAbe, "/notifications").News; len(news) != 1 || news[0].Occasion != "shifts" {
+	if news := apptest.Get[peopleservice.Notifications](t, asAbe, "/notifications").News; len(news) != 1 || news[0].Occasion != "shifts" {
 		t.Errorf("the new member is told %+v", news)
 	}
 
@@ -82,7 +82,7 @@ func TestEditingARotaKeepsWhoIsOnCallAndNotifiesThoseAffected(t *testing.T) {
 	}); answer.Code < 400 {
 		t.Errorf("an order that names somebody twice is answered with %d", answer.Code)
 	}
-	apptest.Call[api.RecordView](t, p, "PUT", "/on-call/"+id+"/order", apptest.Fields{
+	apptest.Call[site.RecordView](t, p, "PUT", "/on-call/"+id+"/order", apptest.Fields{
 		"members": []string{ids["Cem"], ids["Abe"], ids["Ben"]},
 	})
 	check("renamed, shortened and reordered", "Cem Bob Ana", "Cem Abe Bob Ana")

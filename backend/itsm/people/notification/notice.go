@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"holdfast/backend/core/clock"
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
@@ -36,6 +37,9 @@ const (
 	Survey   = "survey"
 	Rejected = "rejected"
 )
+
+// Restriction is the occasion for telling a team that a record is no longer restricted to it.
+const Restriction = "restriction"
 
 // Status is the occasion for mailing an update of an outage to a subscriber of the status page.
 const Status = "status"
@@ -143,6 +147,18 @@ func ForRecord(state *record.State, phase string) []Notice {
 	}
 	slices.SortStableFunc(all, func(a, b Notice) int { return cmp.Compare(a.At, b.At) })
 	return all.withSource(state)
+}
+
+// ForTeam returns the notices that tell a team's members of its lifted restrictions.
+func ForTeam(team *record.State, members []record.ID) []Notice {
+	var all notices
+	for _, item := range team.Fields[identity.FieldLiftedRestrictions].Items {
+		if item.On == 0 {
+			text := markdown.Escape(item.Value.AsNamed()[trait.ItemText].AsText())
+			all.add(Notice{Origin: item.Origin, Occasion: Restriction, Item: item.ID, Text: text}, members...)
+		}
+	}
+	return all.withSource(team)
 }
 
 // withSource sets the source record of all notices in place and returns them.

@@ -18,8 +18,8 @@ const (
 	Digest = "digest"
 )
 
-// answerInNote and the templates of major incident roles cannot be reworded, because earlier releases reject a configuration with a key
-// that they do not know.
+// answerInNote, Restriction and the templates of major incident roles cannot be reworded, because earlier releases reject a configuration
+// with a key that they do not know.
 const answerInNote = "answer_in_note"
 
 // Templates holds an organisation's custom mail texts, by language and occasion.
@@ -28,7 +28,8 @@ type Templates map[string]map[string]string
 // defaultTemplates returns the built-in mail texts by name, with their placeholders filled in.
 func defaultTemplates(p Placeholders) map[string]i18n.Text {
 	return map[string]i18n.Text{
-		Answer: i18n.Verbatim(p.Text + "\n\n" + p.By),
+		Answer:      i18n.Verbatim(p.Text + "\n\n" + p.By),
+		Restriction: i18n.Verbatim(p.Text),
 		Receipt: i18n.T(
 			"notification.receipt",
 			"Thank you for contacting us. We have logged your request as {{.number}} and will get back to you as soon as possible.",
@@ -88,7 +89,7 @@ func defaultTemplates(p Placeholders) map[string]i18n.Text {
 func CustomizableTemplates() []string {
 	names := slices.Sorted(maps.Keys(defaultTemplates(Placeholders{})))
 	return slices.DeleteFunc(names, func(name string) bool {
-		return name == answerInNote || slices.Contains(major.RoleFields, name)
+		return name == answerInNote || name == Restriction || slices.Contains(major.RoleFields, name)
 	})
 }
 

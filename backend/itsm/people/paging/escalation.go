@@ -26,8 +26,12 @@ type Escalation struct {
 	Start record.Origin
 	// NotBefore is the earliest time for a further page, such as when the incident's priority was raised.
 	NotBefore time.Time
-	// Schedules are those that apply to the incident. At any time, the first one with somebody on call decides who is paged.
+	// Grace delays the first page.
+	Grace time.Duration
+	// Schedules are those that apply to the incident, in order of precedence.
 	Schedules []Schedule
+	// Directory is optional. Without it, everybody in the schedules can be paged, and nobody else.
+	Directory Directory
 }
 
 // StartOf returns the edit that began an open incident's current escalation: the latest of those that created, unassigned, resumed or
@@ -73,29 +77,31 @@ const unrecordedMax = 1000
 // Pages returns an escalation's on-call pages, oldest first: those that the leader has recorded, followed by those that have fallen due
 // since, up to now and at most unrecordedMax. next is when another one may fall due.
 func (e *Escalation) Pages(now time.Time) (pages []Page, next time.Time) {
-	pages = recordedSince(e.Incident, e.Start.At.Time())
-	at, last := clock.Later(e.Start.At.Time(), e.NotBefore), time.Time{}
+	pages = RecordedSince(e.Incident, e.Start.At.Time())
+	at := clock.Later(e.Start.At.Time(), e.NotBefore)
 	if len(pages) > 0 {
-		last = pages[len(pages)-1].Due
-		at = clock.Later(at, last)
-	} else {
+		at = clock.Later(at, pages[len(pages)-1].Due)
+	} else if at = at.Add(e.Grace); e.Grace == 0 {
 		now = clock.Later(now, at) // the first page does not wait for a clock that is behind the author's
 	}
 	for limit := len(pages) + unrecordedMax; !at.After(now) && len(pages) < limit; {
-		schedule := e.scheduleAt(at)
-		if schedule == nil {
-			at = e.nextShiftStart(at, now)
-		} else if person := schedule.NextToPage(len(pages), last, at); person == (record.ID{}) {
-			at = last.Add(schedule.DelayAfter(len(pages), at))
-		} else {
+		c := e.chainAt(at)
+		switch person, due := c.next(pages); {
+		case person == record.ID{}:
+			at = e.nextShiftStart(at, now.Add(shiftLookahead))
+		case !due.After(at):
 			pages = append(pages, Page{
-				ID: e.pageID(len(pages)), Incident: e.Incident.ID, Person: person, Rota: schedule.ID, Number: len(pages), Due: at,
+				ID: e.pageID(len(pages)), Incident: e.Incident.ID, Person: person, Rota: c.rota, Number: len(pages), Due: at,
+				Failure: c.failure,
 			})
-			last = at
+		case c.failure != Failure{}: // somebody who comes on call does not wait for the fallback
+			at = e.nextShiftStart(at, due)
+		default:
+			at = due
 		}
 	}
 	for i := 1; i < len(pages); i++ {
-		if before := pages[i-1].Person; before != pages[i].Person {
+		if before := pages[i-1].Person; before != pages[i].Person && pages[i].Due.After(pages[i-1].Due) {
 			pages[i].EscalatedFrom = before
 		}
 	}
@@ -105,23 +111,12 @@ func (e *Escalation) Pages(now time.Time) (pages []Page, next time.Time) {
 	return pages, at
 }
 
-// scheduleAt returns the first schedule in which somebody is on call at a time, or nil.
-func (e *Escalation) scheduleAt(at time.Time) *Schedule {
-	for i := range e.Schedules {
-		if len(e.Schedules[i].EscalationChain(at)) > 0 {
-			return &e.Schedules[i]
-		}
-	}
-	return nil
-}
-
 // shiftLookahead is how far beyond the present the end of a gap between shifts is looked for.
 const shiftLookahead = 24 * time.Hour
 
-// nextShiftStart returns the earliest start of a shift in any schedule that is later than after. If there is none by shiftLookahead after
-// now, it returns that limit.
-func (e *Escalation) nextShiftStart(after, now time.Time) time.Time {
-	start := now.Add(shiftLookahead)
+// nextShiftStart returns the earliest start of a shift in any schedule that is later than after, or limit if there is none before it.
+func (e *Escalation) nextShiftStart(after, limit time.Time) time.Time {
+	start := limit
 	for _, schedule := range e.Schedules {
 		for _, shift := range schedule.Shifts(after, start) {
 			if shift.From.After(after) {

@@ -10,8 +10,10 @@ import (
 
 // Keys of a page's note, in addition to trait.ItemText and trait.ItemPaged. Notes of earlier releases lack them.
 const (
-	itemDue  = "due"
-	itemRota = "rota"
+	itemDue    = "due"
+	itemRota   = "rota"
+	itemCause  = "cause"
+	itemOnCall = "on_call"
 )
 
 // Page is one step of an escalation: one person is paged for one incident.
@@ -21,22 +23,27 @@ type Page struct {
 	Number                     int // the position in its escalation, from 0
 	Due                        time.Time
 	Recorded                   bool // the leader's note exists
-	// EscalatedFrom is the person of the page before. It is zero for the first page, and if the same person is paged again.
+	// EscalatedFrom is the person of the page before. It is zero if there is none, if they are paged again, or if nobody waited for them.
 	EscalatedFrom record.ID
+	Failure       Failure
 }
 
 // Note returns the mutation that records the page on its incident, as an internal note with the given text.
 func (p *Page) Note(text string) record.Mutation {
-	return record.Mutation{
-		Op: record.OpAppend, Record: p.Incident, Field: trait.FieldNotes, Item: p.ID, Value: record.Named(map[string]record.Value{
-			trait.ItemText: record.Text(text), trait.ItemPaged: record.Ref(p.Person), itemDue: record.Instant(clock.At(p.Due)),
-			itemRota: record.Ref(p.Rota),
-		}),
+	named := map[string]record.Value{trait.ItemText: record.Text(text), itemDue: record.Instant(clock.At(p.Due))}
+	for key, id := range map[string]record.ID{trait.ItemPaged: p.Person, itemRota: p.Rota, itemOnCall: p.Failure.Person} {
+		if id != (record.ID{}) {
+			named[key] = record.Ref(id)
+		}
 	}
+	if p.Failure.Cause != "" {
+		named[itemCause] = record.Text(string(p.Failure.Cause))
+	}
+	return record.Mutation{Op: record.OpAppend, Record: p.Incident, Field: trait.FieldNotes, Item: p.ID, Value: record.Named(named)}
 }
 
-// recordedSince returns the pages that the leader has recorded on an incident and that were due at or after a time, oldest first.
-func recordedSince(incident *record.State, since time.Time) (pages []Page) {
+// RecordedSince returns the pages that the leader has recorded on an incident and that were due at or after a time, oldest first.
+func RecordedSince(incident *record.State, since time.Time) (pages []Page) {
 	for _, item := range incident.Fields[trait.FieldNotes].Items {
 		named := item.Value.AsNamed()
 		if len(named[trait.ItemPaged]) == 0 {
@@ -46,6 +53,7 @@ func recordedSince(incident *record.State, since time.Time) (pages []Page) {
 			pages = append(pages, Page{
 				ID: item.ID, Incident: incident.ID, Person: named[trait.ItemPaged].AsRef(), Rota: named[itemRota].AsRef(),
 				Number: len(pages), Due: due, Recorded: true,
+				Failure: Failure{Cause(named[itemCause].AsText()), named[itemOnCall].AsRef()},
 			})
 		}
 	}

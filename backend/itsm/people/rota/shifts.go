@@ -17,6 +17,9 @@ type Shift struct {
 	From, To time.Time
 }
 
+// DefaultEscalationMinutes is how long a page waits for an acknowledgement unless a rota says otherwise.
+const DefaultEscalationMinutes = 15
+
 // Rota is a schedule with its covers and escalation settings.
 type Rota struct {
 	Schedule        Schedule
@@ -28,9 +31,10 @@ type Rota struct {
 // FromRecord builds a Rota from its record and its temporary overrides (covers). The schedule includes edits for which the leader has not
 // stored a schedule version yet. No inactive person is on call from now on.
 func FromRecord(state *record.State, covers []*record.State, person PersonLookup, now time.Time) Rota {
+	minutes := clampOrDefault(state.Integer(FieldEscalationMinutes), DefaultEscalationMinutes, 24*60)
 	r := Rota{
 		Schedule:        ScheduleOf(state, person).WithEdits(state, person, lastEdited(state, person, now)),
-		EscalationDelay: time.Duration(clampOrDefault(state.Integer(FieldEscalationMinutes), 15, 24*60)) * time.Minute,
+		EscalationDelay: time.Duration(minutes) * time.Minute,
 	}
 	if fallback := state.Ref(FieldFallback); person.isActive(fallback) {
 		r.Fallback = fallback
@@ -75,22 +79,27 @@ func (r *Rota) Latest() *Version { return &r.Schedule[len(r.Schedule)-1] }
 func (r *Rota) Shifts(from, to time.Time) []Shift {
 	shifts := r.Schedule.Shifts(from, to)
 	for _, cover := range r.Covers {
-		shifts = applyCover(shifts, cover)
+		shifts = overlapping(applyCover(shifts, cover), from, to)
 	}
-	return overlapping(shifts, from, to)
+	return shifts
 }
 
-// applyCover applies a temporary override: it hands the parts of shifts that fall within cover to the person who stands in.
-func applyCover(shifts []Shift, cover Shift) (after []Shift) {
+// applyCover applies a temporary override to ordered shifts. It becomes one shift for its whole period, even where nobody was on call, and
+// the others keep what lies outside it.
+func applyCover(shifts []Shift, cover Shift) []Shift {
+	if !cover.From.Before(cover.To) {
+		return shifts
+	}
+	var before, after []Shift
 	for _, s := range shifts {
-		from, to := clock.Later(s.From, cover.From), clock.Earlier(s.To, cover.To)
-		if from.Before(to) {
-			after = append(after, Shift{s.Person, s.From, from}, Shift{cover.Person, from, to}, Shift{s.Person, to, s.To})
-		} else {
-			after = append(after, s)
+		if s.From.Before(cover.From) {
+			before = append(before, Shift{s.Person, s.From, clock.Earlier(s.To, cover.From)})
+		}
+		if s.To.After(cover.To) {
+			after = append(after, Shift{s.Person, clock.Later(s.From, cover.To), s.To})
 		}
 	}
-	return slices.DeleteFunc(after, func(s Shift) bool { return s.From.Equal(s.To) })
+	return slices.Concat(before, []Shift{cover}, after)
 }
 
 // EscalationChain returns whom to page, in order: the person on call, the following members and the fallback. It is nil between shifts.
@@ -108,28 +117,6 @@ func (r *Rota) EscalationChain(now time.Time) (chain []record.ID) {
 		}
 	}
 	return chain
-}
-
-// quickRounds is how many times the whole chain is paged before paging slows to once an hour.
-const quickRounds = 3
-
-// NextToPage returns whom to page after the given number of pages, the latest of which was sent at last. At the end of the escalation
-// chain it starts over. It returns zero if no page is due yet or nobody is on call.
-func (r *Rota) NextToPage(pages int, last, now time.Time) record.ID {
-	chain := r.EscalationChain(now)
-	if len(chain) == 0 || pages > 0 && now.Sub(last) < r.DelayAfter(pages, now) {
-		return record.ID{}
-	}
-	return chain[pages%len(chain)]
-}
-
-// DelayAfter returns how long to wait for an acknowledgement after the given number of pages: r.EscalationDelay, but at least an hour once
-// the whole escalation chain, as it is at now, has been paged quickRounds times.
-func (r *Rota) DelayAfter(pages int, now time.Time) time.Duration {
-	if pages >= quickRounds*len(r.EscalationChain(now)) {
-		return max(r.EscalationDelay, time.Hour)
-	}
-	return r.EscalationDelay
 }
 
 // GapsAndOverlaps returns the periods in which nobody is on call and those in which several people are.

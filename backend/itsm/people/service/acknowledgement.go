@@ -120,7 +120,7 @@ func assignmentAfterAcknowledgement(s *desk.RecordCache, incident *record.State,
 	assignment := incident.SetMutation(trait.FieldAssignee, record.Ref(entry.Person))
 	assignment.By = entry.Person // so that they are not notified of their own action
 	taking := desk.SystemDraft(incident.Space, actionTake, []record.Mutation{assignment})
-	drafts, err := d.Transitions().WithStartOfWork(incident, []record.Draft{taking})
+	drafts, err := d.WithStartOfWork(incident, []record.Draft{taking})
 	s.Fail(err)
 	return drafts
 }

@@ -24,6 +24,9 @@ func CurrentNotices(s *desk.RecordCache, state *record.State, now time.Time) []n
 		return n.Occasion == notification.SLAWarning && isWarningStale(s.Desk(), state, &n, now) || !mayReceive(s, state, &n) ||
 			n.Occasion == notification.Survey && migration.IsUntouched(state) // the work was done in another tool
 	})
+	if state.Kind == identity.Team {
+		return append(all, notification.ForTeam(state, desk.WithoutInactive(s.Reader(), s.MembersOf(state.ID)))...)
+	}
 	pages, _ := openPagesOf(s, state, now)
 	for i := range pages {
 		all = append(all, notification.ForPage(state, &pages[i]))

@@ -26,12 +26,21 @@ const maxLeaverAge = 7 * 24 * time.Hour
 
 // LeaverChecklists returns the system edits that create an offboarding record from the template checklist for each person deactivated
 // within maxLeaverAge who has none for that deactivation yet. People who were created as inactive get none. The record lists the assets,
-// devices and tokens that the person still has.
-func LeaverChecklists(d *desk.Desk, checklist desk.Creation, now time.Time) (drafts []record.Draft, err error) {
+// devices and tokens that the person still has. issued describes, by person, the credentials that they leave behind; only those give an
+// archived person a checklist.
+func LeaverChecklists(
+	d *desk.Desk, checklist desk.Creation, issued map[record.ID]string, now time.Time,
+) (drafts []record.Draft, err error) {
 	records := d.CommittedRecords()
-	for _, person := range records.Find(identity.Person, map[string][]string{identity.FieldActive: {query.No}}) {
-		left, c := person.Origin(identity.FieldActive), checklist
-		c.ID = uuid.NewSHA1(person.ID, []byte("left "+left.Edit.String()))
+	leavers := records.Find(identity.Person, map[string][]string{identity.FieldActive: {query.No}})
+	for id := range issued {
+		if person := records.Get(id); person != nil && person.Archived {
+			leavers = append(leavers, person)
+		}
+	}
+	for _, person := range leavers {
+		left, c := departureOf(person), checklist
+		c.ID = LeaverChecklistID(person)
 		if identity.IsActive(person) || left.Edit == person.Created.Edit || now.Sub(left.At.Time()) > maxLeaverAge ||
 			records.Get(c.ID) != nil {
 			continue
@@ -42,13 +51,13 @@ func LeaverChecklists(d *desk.Desk, checklist desk.Creation, now time.Time) (dra
 		)
 		c.Fields[trait.FieldCallerName] = person.Shown(identity.FieldTitle)
 		locale := d.LocaleFor(person) // the checklist has no reader yet, and colleagues are likely to share the language
-		facts := describeLeaver(d, person, locale) + leaverAccess(records, person.ID, locale)
+		facts := describeLeaver(d, person, locale) + leaverAccess(records, person.ID, locale) + issued[person.ID]
 		c.Fields[trait.FieldDescription] = record.Text(facts + c.Fields[trait.FieldDescription].AsText())
 		draft, _, err := d.CreationDraft(desk.Actor{}, c)
 		if err != nil {
 			return nil, err
 		}
-		tasks, err := d.Checklists().PlannedTasks(desk.Actor{}, c.ID, c)
+		tasks, err := d.PlannedTasks(desk.Actor{}, c.ID, c)
 		if err != nil {
 			return nil, err
 		}
@@ -61,6 +70,19 @@ func LeaverChecklists(d *desk.Desk, checklist desk.Creation, now time.Time) (dra
 		drafts = append(drafts, draft)
 	}
 	return drafts, records.Err()
+}
+
+// departureOf returns the edit that deactivated a person, or else the one that archived them.
+func departureOf(person *record.State) record.Origin {
+	if active := person.Shown(identity.FieldActive); len(active) > 0 && !active.AsFlag() {
+		return person.Origin(identity.FieldActive)
+	}
+	return person.Origin(record.FieldArchived)
+}
+
+// LeaverChecklistID returns the id of an inactive person's offboarding request.
+func LeaverChecklistID(person *record.State) record.ID {
+	return uuid.NewSHA1(person.ID, []byte("left "+departureOf(person).Edit.String()))
 }
 
 // describeLeaver returns a Markdown list of a person's name, login, mail address, department and manager.

@@ -1,4 +1,5 @@
 // Package service holds the rules of on-call rotas, paging, notifications and leaver checklists.
+// It also computes the area's views and documents.
 package service
 
 import (

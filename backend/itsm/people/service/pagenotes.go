@@ -15,7 +15,7 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// PagingEdits returns, without saving them, the leader's edits for unassigned incidents that a rota pages for. They record the pages that
+// PagingEdits returns, without saving them, the leader's edits for unassigned incidents that page. They record the pages that
 // have fallen due, also while there was no leader, and assign each acknowledged incident to the person who acknowledged it.
 func PagingEdits(d *desk.Desk, now time.Time) (drafts []record.Draft, err error) {
 	records := d.CommittedRecords()
@@ -54,11 +54,9 @@ func pageDraft(s *desk.RecordCache, pages []paging.Page) record.Draft {
 	mutations := backdatedNotes(s, pages)
 	mutations[len(mutations)-1].On = 0 // desktops of earlier releases do not announce a backdated note
 	for _, page := range paging.NewestPerPerson(pages) {
-		if identity.MayRead(s.Reader(), page.Person, s.Get(page.Incident)) {
-			mutations = append(mutations, record.Mutation{
-				Op: record.OpAdd, Record: page.Incident, Field: trait.FieldMentioned, Value: record.Ref(page.Person),
-			})
-		}
+		mutations = append(mutations, record.Mutation{
+			Op: record.OpAdd, Record: page.Incident, Field: trait.FieldMentioned, Value: record.Ref(page.Person),
+		})
 	}
 	return desk.SystemDraft(s.Get(pages[0].Incident).Space, desk.ActionPage, mutations)
 }
@@ -69,13 +67,10 @@ func backdatedNotes(s *desk.RecordCache, pages []paging.Page) (notes []record.Mu
 	for _, page := range pages {
 		name, schedule := titleOf(s.Get(page.Person)), titleOf(s.Get(page.Rota))
 		text := i18n.T("people.paged", "{{.name}} has been paged ({{.schedule}}).", "name", name, "schedule", schedule)
-		if incident := s.Get(page.Incident); incident != nil && !identity.MayRead(s.Reader(), page.Person, incident) {
-			text = i18n.T(
-				"people.notPagedOutsider", "{{.name}} has not been paged ({{.schedule}}), because they cannot read this restricted incident.",
-				"name", name, "schedule", schedule,
-			)
+		if page.Rota == (record.ID{}) {
+			text = i18n.T("people.pagedWithoutSchedule", "{{.name}} has been paged.", "name", name)
 		}
-		note := page.Note(s.Desk().Locale().Text(text))
+		note := page.Note(s.Desk().Locale().Text(i18n.Join(" ", page.Failure.Text(s.Desk().NameOf), text)))
 		note.On = clock.At(page.Due)
 		notes = append(notes, note)
 	}

@@ -82,14 +82,12 @@ func PageNotice(s *desk.RecordCache, p paging.Page) notification.Notice {
 }
 
 // pageableIncidents returns the incidents that the lists show as open and unassigned with a priority and team that a rota pages for,
-// oldest first. Those that are older than the rota page nobody, and are not read.
+// and those that may page a fallback for lack of a rota, oldest first. A rota does not page for incidents that are older than it.
 func pageableIncidents(s *desk.RecordCache) []*record.State {
 	d := s.Desk()
-	var ids []record.ID
+	ids := unscheduledCandidates(s)
 	for _, state := range rotasByPrecedence(s) {
-		wanted := map[string][]string{
-			query.FacetPhase: {string(workflow.Open)}, trait.FieldAssignee: {query.None}, trait.FieldPriority: pagedPriorities(d, state),
-		}
+		wanted := unassignedFilter(pagedPriorities(d, state))
 		if team := state.Ref(trait.FieldTeam); team != (record.ID{}) {
 			wanted[trait.FieldTeam] = []string{team.String()}
 		}
@@ -100,6 +98,13 @@ func pageableIncidents(s *desk.RecordCache) []*record.State {
 		}
 	}
 	return slices.Compact(s.OfKind(ticket.Incident, ids))
+}
+
+// unassignedFilter returns the list filter for open, unassigned tickets with one of the given priorities.
+func unassignedFilter(priorities []string) map[string][]string {
+	return map[string][]string{
+		query.FacetPhase: {string(workflow.Open)}, trait.FieldAssignee: {query.None}, trait.FieldPriority: priorities,
+	}
 }
 
 // isListedAsOlder reports whether the lists, which may be nil, show that a record was created before a time.
@@ -159,9 +164,9 @@ func scheduleOf(s *desk.RecordCache, state *record.State, now time.Time) paging.
 }
 
 // escalationOf returns an incident's current paging escalation, which holds the rotas that page for it and when it began, whatever its
-// status and assignee. It returns nil if no rota pages for it.
+// status and assignee. It returns nil if the incident does not page.
 func escalationOf(s *desk.RecordCache, incident *record.State, now time.Time) *paging.Escalation {
-	e, byTeam := &paging.Escalation{Incident: incident}, false
+	e, byTeam := &paging.Escalation{Incident: incident, Directory: incidentDirectory{s, incident}}, false
 	var responsibleSince []clock.Stamp // so that widening a rota's scope pages from then on, and not for the past
 	for _, state := range rotasByPrecedence(s) {
 		if pagesFor(s.Desk(), state, incident) {
@@ -170,7 +175,7 @@ func escalationOf(s *desk.RecordCache, incident *record.State, now time.Time) *p
 		}
 	}
 	if len(e.Schedules) == 0 {
-		return nil
+		return unscheduledEscalation(s, incident)
 	}
 	e.Start = paging.StartOf(incident, byTeam)
 	e.NotBefore = max(slices.Min(responsibleSince), lastSet(incident, trait.FieldPriority, record.FieldArchived)).Time()
@@ -192,7 +197,7 @@ func awaitsAssignee(d *desk.Desk, state *record.State) bool {
 		d.PhaseOf(state) == string(workflow.Open)
 }
 
-// unansweredEscalation returns the paging escalation of an open, unassigned incident. It returns nil if no rota pages for it, if somebody
+// unansweredEscalation returns the paging escalation of an open, unassigned incident. It returns nil if it does not page, if somebody
 // has acknowledged a page, or if somebody leads its major incident.
 func unansweredEscalation(s *desk.RecordCache, incident *record.State, now time.Time) *paging.Escalation {
 	e, _ := escalationOrAnswer(s, incident, now)
@@ -200,7 +205,7 @@ func unansweredEscalation(s *desk.RecordCache, incident *record.State, now time.
 }
 
 // escalationOrAnswer returns either the running escalation of an open, unassigned incident, or what has stopped it. Both are nil for any
-// other record, and if no rota pages for the incident.
+// other record, and if the incident does not page.
 func escalationOrAnswer(s *desk.RecordCache, incident *record.State, now time.Time) (*paging.Escalation, *Answer) {
 	if !awaitsAssignee(s.Desk(), incident) {
 		return nil, nil

@@ -15,8 +15,9 @@ var sample embed.FS
 // Module returns everything that the problem area adds to the program.
 func Module() area.Module {
 	return area.Module{
-		Desk:   problemservice.Module(),
-		API:    problemapi.Module(),
-		Sample: sample,
+		Desk:      problemservice.Module(),
+		API:       problemapi.Module(),
+		Extension: problemservice.Extension(),
+		Sample:    sample,
 	}
 }

@@ -11,7 +11,9 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	problemapi "holdfast/backend/itsm/problem/httpapi"
-	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	problemservice "holdfast/backend/itsm/problem/service"
+	ticketservice "holdfast/backend/itsm/ticket/service"
+	"holdfast/backend/site"
 )
 
 // Two similar incidents on one day are proposed as a problem. Its workaround is sent to their requesters and suggested to whoever
@@ -19,13 +21,13 @@ import (
 func TestFromSimilarIncidentsToAKnownError(t *testing.T) {
 	p := apptest.New(t)
 	me := p.Actor().Person.String()
-	service := apptest.Post[api.RecordView](t, p, "/records/service", apptest.CreateBody("title", "Remote access"))
+	service := apptest.Post[site.RecordView](t, p, "/records/service", apptest.CreateBody("title", "Remote access"))
 	for _, title := range []string{"VPN drops every hour", "VPN drops when moving office", "Printer jam"} {
-		apptest.Post[api.RecordView](
+		apptest.Post[site.RecordView](
 			t, p, "/records/incident", apptest.CreateBody("title", title, "caller", me, "channel", "phone", "service", service.ID),
 		)
 	}
-	candidates := func() []problemapi.ProblemCandidate {
+	candidates := func() []problemservice.ProblemCandidate {
 		return apptest.Get[problemapi.ProblemCandidates](t, p, "/problems/candidates").Candidates
 	}
 	waittest.Equal(t, "the number of problem candidates", 1, func() int { return len(candidates()) })
@@ -34,7 +36,7 @@ func TestFromSimilarIncidentsToAKnownError(t *testing.T) {
 		t.Fatalf("proposed %+v", found)
 	}
 
-	problem := apptest.Post[api.RecordView](t, p, "/problems/behind", map[string]any{
+	problem := apptest.Post[site.RecordView](t, p, "/problems/behind", map[string]any{
 		"incidents": []string{found.Incidents[0].ID, found.Incidents[1].ID},
 	})
 	waittest.Equal(t, "the number of problem candidates", 0, func() int { return len(candidates()) })
@@ -44,7 +46,7 @@ func TestFromSimilarIncidentsToAKnownError(t *testing.T) {
 		t.Errorf("the incident's links are %+v", links)
 	}
 	for field, value := range map[string]string{"cause": "A timer", "workaround": "Dial in **again**"} {
-		apptest.Post[api.RecordView](t, p, "/records/"+problem.ID+"/changes", map[string]any{
+		apptest.Post[site.RecordView](t, p, "/records/"+problem.ID+"/changes", map[string]any{
 			"changes": []any{map[string]any{"op": "text", "field": field, "value": value}},
 		})
 	}
@@ -72,7 +74,7 @@ func TestFromSimilarIncidentsToAKnownError(t *testing.T) {
 	if seen := sending(); len(seen.To) != 0 || seen.Told != 2 {
 		t.Errorf("who was told is offered again: %+v", seen)
 	}
-	later := apptest.Post[api.RecordView](
+	later := apptest.Post[site.RecordView](
 		t, p, "/records/incident", apptest.CreateBody("title", "VPN down", "caller", me, "channel", "phone"),
 	)
 	apptest.Post[api.LinkList](t, p, "/records/"+later.ID+"/links", map[string]string{"as": "caused_by", "to": problem.ID})
@@ -80,7 +82,9 @@ func TestFromSimilarIncidentsToAKnownError(t *testing.T) {
 	if result := apptest.Post[problemapi.WorkaroundSent](t, p, "/problems/"+problem.ID+"/workaround", map[string]any{}); result.Told != 1 {
 		t.Errorf("%d callers were told, only the later one had not been", result.Told)
 	}
-	if conversation := apptest.Get[ticketapi.TicketView](t, p, "/tickets/"+found.Incidents[1].ID).Conversation; len(conversation) != 1 ||
+	if conversation := apptest.Get[ticketservice.TicketView](
+		t, p, "/tickets/"+found.Incidents[1].ID,
+	).Conversation; len(conversation) != 1 ||
 		!strings.Contains(conversation[0].HTML, "again") {
 		t.Errorf("the caller reads %+v", conversation)
 	}

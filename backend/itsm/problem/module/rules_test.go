@@ -174,7 +174,7 @@ func TestAFixPreviewsTheIncidentsThatItResolves(t *testing.T) {
 	h := desktest.New(t)
 	id, held, busy := newProblemWithIncidents(h)
 	ending := func() desk.OfferedTransition {
-		steps, err := h.Transitions().OfferedTransitions(h.States[id], "status", desktest.Ben)
+		steps, err := h.OfferedTransitions(h.States[id], "status", desktest.Ben)
 		if err != nil {
 			t.Fatal(err)
 		}

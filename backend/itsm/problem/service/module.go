@@ -1,5 +1,6 @@
 // Package service holds the operations of problem management: creating problems from incidents, sending workarounds and resolving
 // the incidents of a fixed problem.
+// It also computes the area's views and documents.
 package service
 
 import (
@@ -15,6 +16,7 @@ func Module() desk.Module {
 		Rules: map[string]desk.KindRules{problem.Problem: {
 			Required: problem.MissingFields, Derived: problem.DerivedFields, Defaults: problem.TransitionDefaults,
 			PreviewTransition: previewResolution, Cascade: cascadeStatus,
+			Starts: map[string]string{problem.New: problem.Assess, problem.Assess: problem.Analysis},
 		}},
 	}
 }

@@ -251,7 +251,7 @@ func resolveByFix(d *desk.Desk, actor desk.Actor, incident, cause *record.State,
 			m.With = with
 		}
 		incident.FillSeen(&m)
-		if len(d.Transitions().MissingFields(machine, incident, &m, step.From, false)) > 0 {
+		if len(d.MissingFields(machine, incident, &m, step.From, false)) > 0 {
 			return nil, nil
 		}
 		steps = append(steps, m)

@@ -4,15 +4,16 @@ import (
 	"cmp"
 	"context"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	reportingservice "holdfast/backend/itsm/reporting/service"
 	"holdfast/backend/service/metrics"
+	"holdfast/backend/site"
 )
 
 // checkDashboard computes every tile as GET /reports/{name} would, and returns an error that names the first one that fails.
-func checkDashboard(ctx context.Context, r *api.ReadContext, dashboard metrics.Dashboard) error {
-	localizer, err := new(api.LocaleParams).Localizer(r.Services)
+func checkDashboard(ctx context.Context, r *site.ReadContext, dashboard metrics.Dashboard) error {
+	localizer, err := new(site.LocaleParams).Localizer(r.Services)
 	if err := cmp.Or(dashboard.Validate(), err); err != nil {
 		return err
 	}
@@ -21,7 +22,12 @@ func checkDashboard(ctx context.Context, r *api.ReadContext, dashboard metrics.D
 		return err
 	}
 	for i, tile := range dashboard.Tiles {
-		_, err := getReport(ctx, r, &reportInput{Name: tile.Figure, ReportParams: tileParams(tile, dashboard.Period)}, localizer)
+		report, err := getReport(
+			ctx, r, &reportInput{Name: tile.Figure, ReportParams: reportingservice.TileParams(tile, dashboard.Period)}, localizer,
+		)
+		if err == nil && len(report.Warnings) > 0 { // a tile has no place to show that an option is ignored
+			err = reportingservice.InvalidReport(i18n.Verbatim(report.Warnings[0]))
+		}
 		if err != nil {
 			return fault.New(fault.CodeOf(err), "api.saveDashboard", i18n.T(
 				"reporting.invalidTile", "Tile {{.position}} ({{.name}}) cannot be calculated. {{.reason}}",
@@ -30,17 +36,4 @@ func checkDashboard(ctx context.Context, r *api.ReadContext, dashboard metrics.D
 		}
 	}
 	return nil
-}
-
-// tileParams returns the options of a tile's report.
-func tileParams(tile metrics.Tile, dashboardPeriod string) ReportParams {
-	if tile.Period+tile.From+tile.To == "" {
-		tile.Period = dashboardPeriod
-		tile.Compare = tile.Compare && dashboardPeriod != "all" // all time has no previous period
-	}
-	return ReportParams{
-		Period: tile.Period, From: tile.From, To: tile.To, By: tile.By, Where: tile.Where, Statistic: tile.Statistic,
-		Kind: tile.Kind, Field: tile.Field, Date: tile.Date, Percentile: tile.Percentile, Search: tile.Search,
-		Top: tile.Top, Compare: tile.Compare, Target: tile.Target, With: tile.With,
-	}
 }

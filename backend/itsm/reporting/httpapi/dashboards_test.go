@@ -8,18 +8,19 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/itsm/reporting/httpapi"
+	reportingservice "holdfast/backend/itsm/reporting/service"
 	"holdfast/backend/service/metrics"
+	"holdfast/backend/site"
 )
 
 // editedMeanwhile saves an invalid file to the draft just before it is published, as another window could.
-type editedMeanwhile struct{ api.Configuration }
+type editedMeanwhile struct{ site.Configuration }
 
-func (c editedMeanwhile) Publish(ctx context.Context, message string) (api.Publication, error) {
+func (c editedMeanwhile) Publish(ctx context.Context, message string) (site.Publication, error) {
 	if _, err := c.Edit(ctx, "dashboards/broken.yaml", "label: [", ""); err != nil {
-		return api.Publication{}, err
+		return site.Publication{}, err
 	}
 	return c.Configuration.Publish(ctx, message)
 }
@@ -63,16 +64,16 @@ func TestADashboardWithNewOptionsIsStoredWhereOlderReleasesIgnoreIt(t *testing.T
 		{metrics.Tile{Figure: "created", Title: "2026", Target: "20", From: "2026-01-01"}, []string{basic, extended}},
 	} {
 		dashboard := metrics.Dashboard{Key: "team", Label: "Team", Roles: []string{}, Period: "30d", Tiles: []metrics.Tile{step.tile}}
-		if saved := apptest.Call[httpapi.DashboardSaved](t, p, http.MethodPut, "/dashboards/team", dashboard); !saved.Published {
+		if saved := apptest.Call[reportingservice.DashboardSaved](t, p, http.MethodPut, "/dashboards/team", dashboard); !saved.Published {
 			t.Fatalf("%+v was not published", step.tile)
 		}
 		p.Settle(t)
-		listed := apptest.Get[httpapi.DashboardList](t, p, "/dashboards").Dashboards[len(metrics.DefaultDashboards()):]
+		listed := apptest.Get[reportingservice.DashboardList](t, p, "/dashboards").Dashboards[len(metrics.DefaultDashboards()):]
 		if files := dashboardFiles(t, p); !slices.Equal(files, step.files) || !reflect.DeepEqual(listed, []metrics.Dashboard{dashboard}) {
 			t.Errorf("%+v is stored in %v and listed as %+v", step.tile, files, listed)
 		}
 	}
-	apptest.Post[httpapi.DashboardSaved](t, p, "/dashboards/team/delete", nil)
+	apptest.Post[reportingservice.DashboardSaved](t, p, "/dashboards/team/delete", nil)
 	if files := dashboardFiles(t, p); len(files) > 0 {
 		t.Errorf("deleting leaves %v", files)
 	}

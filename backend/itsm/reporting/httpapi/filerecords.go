@@ -8,15 +8,15 @@ import (
 	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
-	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/policy"
-	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/tabular"
+	reportingservice "holdfast/backend/itsm/reporting/service"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // recordColumns are the fields that a file of records has, if any of its records has a value in them.
@@ -26,20 +26,19 @@ var recordColumns = []struct{ field, label string }{
 }
 
 // downloadRecords returns the records behind a cell of a report as a CSV or XLSX file. It needs the permission to export lists.
-func downloadRecords(ctx context.Context, r *api.ReadContext, in *reportFileInput, localizer api.Localizer) (*huma.StreamResponse, error) {
-	if in.Format == "pdf" {
-		return nil, invalidReport(i18n.T("reporting.recordsFormat", "The records behind a report can be exported as CSV or XLSX."))
-	}
-	if err := api.CheckPermission(r.Services, policy.ListExport); err != nil {
+func downloadRecords(
+	ctx context.Context, r *site.ReadContext, in *reportingservice.ReportFile, localizer site.Localizer,
+) (*huma.StreamResponse, error) {
+	if err := site.CheckPermission(r.Services, policy.ListExport); err != nil {
 		return nil, err
 	}
-	report, err := ComputeReport(ctx, r, in.Name, in.ReportParams, in.DrillDown, localizer)
+	report, err := reportingservice.ComputeReport(ctx, r, in.Name, in.ReportParams, in.DrillDown, localizer)
 	if err != nil {
 		return nil, err
 	}
 	var headings []string
 	rows := make([][]tabular.Cell, len(report.Records))
-	addColumn := func(label i18n.Text, cellOf func(*ReportRecord) tabular.Cell) {
+	addColumn := func(label i18n.Text, cellOf func(*reportingservice.ReportRecord) tabular.Cell) {
 		cells := make([]tabular.Cell, len(rows))
 		for i := range cells {
 			cells[i] = cellOf(&report.Records[i])
@@ -52,39 +51,24 @@ func downloadRecords(ctx context.Context, r *api.ReadContext, in *reportFileInpu
 			rows[i] = append(rows[i], cells[i])
 		}
 	}
-	addText := func(label i18n.Text, textOf func(*ReportRecord) string) {
-		addColumn(label, func(e *ReportRecord) tabular.Cell { return tabular.Cell{Text: textOf(e)} })
+	addText := func(label i18n.Text, textOf func(*reportingservice.ReportRecord) string) {
+		addColumn(label, func(e *reportingservice.ReportRecord) tabular.Cell { return tabular.Cell{Text: textOf(e)} })
 	}
-	addText(i18n.Term("Number"), func(e *ReportRecord) string { return cmp.Or(e.Record.Number, e.Record.Provisional) })
-	addText(i18n.Term("Title"), func(e *ReportRecord) string { return e.Record.Title })
-	addText(i18n.Term("Status"), func(e *ReportRecord) string { return localizer.Term(e.Record.StatusLabel) })
+	addText(i18n.Term("Number"), func(e *reportingservice.ReportRecord) string { return cmp.Or(e.Record.Number, e.Record.Provisional) })
+	addText(i18n.Term("Title"), func(e *reportingservice.ReportRecord) string { return e.Record.Title })
+	addText(i18n.Term("Status"), func(e *reportingservice.ReportRecord) string { return localizer.Term(e.Record.StatusLabel) })
 	for _, column := range recordColumns {
-		addText(i18n.Term(column.label), func(e *ReportRecord) string { return listedValue(r, e.Record, column.field, localizer) })
+		addText(i18n.Term(column.label), func(e *reportingservice.ReportRecord) string {
+			return reportingservice.ListedValue(r, e.Record, column.field, localizer)
+		})
 	}
-	addColumn(i18n.T("reporting.recordDate", "Date"), func(e *ReportRecord) tabular.Cell {
+	addColumn(i18n.T("reporting.recordDate", "Date"), func(e *reportingservice.ReportRecord) tabular.Cell {
 		return tabular.Cell{At: e.At.In(localizer.Location)}
 	})
-	addText(i18n.T("reporting.value", "Value"), func(e *ReportRecord) string { return e.Text })
-	file := api.TableFile{Format: in.Format}
+	addText(i18n.T("reporting.value", "Value"), func(e *reportingservice.ReportRecord) string { return e.Text })
+	file := site.TableFile{Format: in.Format}
 	name := attachment.SanitiseName(strings.ReplaceAll(cmp.Or(in.Title, report.Subject), "/", "-") + "." + in.Format)
-	return api.Download(file.MediaType(), name, func(_ context.Context, to io.Writer) error {
+	return withWarnings(web.Download(file.MediaType(), name, func(_ context.Context, to io.Writer) error {
 		return file.Write(to, report.Name, headings, rows)
-	}), nil
-}
-
-// listedValue returns the label of a record's value in a facet of its list, or "".
-func listedValue(r *api.ReadContext, of api.RecordSummary, facet string, localizer api.Localizer) string {
-	table := r.Tables.For(of.Kind)
-	if table == nil {
-		return ""
-	}
-	row, listed := table.Row(uuid.MustParse(of.ID))
-	if !listed {
-		return ""
-	}
-	key := cmp.Or(table.Values(&row, facet)...)
-	if id, err := uuid.Parse(key); err == nil || key == query.None {
-		return r.Ref(id).TitleOrEmpty()
-	}
-	return localizer.Term(r.Label(of.Kind, facet, key))
+	}), report.Warnings), nil
 }

@@ -1,33 +1,18 @@
 // Package httpapi serves reports, dashboards, targets and proposed improvements.
 package httpapi
 
-import (
-	"holdfast/app/api"
-	"holdfast/backend/itsm/reporting"
-)
+import "holdfast/backend/web"
 
 // Module returns what the reporting area adds to the API.
-func Module() api.Module {
-	return api.Module{
-		Routes:  register,
-		Classes: routeClasses,
-		Kinds: map[string]api.Presenter{
-			reporting.KindTarget:      {Validate: ValidateMetricQuery},
-			reporting.KindMeasurement: {HiddenFromActivity: true},
-			reporting.KindComment: {
-				CreatedByArea:  true,
-				ComputedFields: []string{reporting.FieldFrom, reporting.FieldTo, reporting.FieldCommentScope},
-				Validate:       api.RequireUpgradedNodes,
-			},
-		},
-	}
+func Module() web.Module {
+	return web.Module{Routes: register, Classes: routeClasses}
 }
 
 // routes carries the handlers of this package.
-type routes struct{ *api.Server }
+type routes struct{ *web.Server }
 
 // register adds all of the area's routes.
-func register(router *api.Router, server *api.Server) {
+func register(router *web.Router, server *web.Server) {
 	s := routes{server}
 	s.registerDashboards(router)
 	s.registerProposals(router)
@@ -39,10 +24,10 @@ func register(router *api.Router, server *api.Server) {
 }
 
 // routeClasses says who may call each of these routes.
-var routeClasses = api.RouteClasses{
-	api.ForBrowser: {
+var routeClasses = web.RouteClasses{
+	web.ForBrowser: {
 		"delete-dashboard", "gauge", "list-dashboards", "list-targets", "measure", "propose-improvements", "report-comment",
 		"report-delivery", "report-file", "save-dashboard", "save-report-comment",
 	},
-	api.ForUnscopedToken: {"list-figures", "report", "report-fields", "report-progress"},
+	web.ForUnscopedToken: {"list-figures", "report", "report-fields", "report-progress"},
 }

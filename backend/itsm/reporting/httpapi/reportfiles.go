@@ -1,145 +1,57 @@
 package httpapi
 
 import (
-	"bytes"
-	"cmp"
 	"context"
-	"slices"
-	"strings"
-	"time"
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/engine/attachment"
-	"holdfast/backend/engine/identity"
-	"holdfast/backend/engine/record"
-	"holdfast/backend/engine/trait"
-	"holdfast/backend/format/mail"
-	"holdfast/backend/format/pdf"
-	"holdfast/backend/format/tabular"
-	"holdfast/backend/itsm/reporting"
+	reportingservice "holdfast/backend/itsm/reporting/service"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
-type reportFileInput struct {
-	Name     string `path:"name" doc:"the name of a metric, or service for the service report"`
-	Format   string `query:"format" enum:"pdf,csv,xlsx" default:"pdf"`
-	Title    string `query:"title" doc:"replaces the report's own title"`
-	Sections string `query:"sections" enum:"service,customer,none" doc:"for the service report: what gets a section of its own; defaults to service"`
-	Comment  string `query:"comment" maxLength:"4000" doc:"a comment for this file only; in the service report it replaces the stored one"`
-	Chart    string `query:"chart" enum:"auto,bar,column,stacked,line,heatmap,pivot" doc:"for the PDF of a single report"`
-	api.LocaleParams
-	ReportParams
-	DrillDown
-}
+type reportFileInput struct{ reportingservice.ReportFile }
 
-// readSectionsFromGrouping accepts the sections of a service report as its grouping, which is where a saved report keeps them.
-func (in *reportFileInput) readSectionsFromGrouping() {
-	if in.Name == serviceReport && in.Sections == "" && slices.Contains(sectionChoices, in.By) {
-		in.Sections, in.By = in.By, ""
-	}
+// Resolve implements huma.Resolver.
+func (in *reportFileInput) Resolve(ctx huma.Context) []error {
+	return resolveGroupings(ctx, &in.ReportParams)
 }
 
 // registerReportFiles adds the route to download a metric or the service report as a file.
-func (s routes) registerReportFiles(router *api.Router) {
-	api.HandleDownload(
-		router, "/reports/{name}/file", "report-file", "Download a metric or the service report as a file", api.MediaPDF,
-		api.WithDocument(s.Server, downloadReport),
+func (s routes) registerReportFiles(router *web.Router) {
+	web.HandleDownload(
+		router, "/reports/{name}/file", "report-file", "Download a metric or the service report as a file", site.MediaPDF,
+		web.WithDocument(s.Server, downloadReport),
 	)
 }
 
 // downloadReport validates the options and returns a metric or the service report as a PDF, CSV or XLSX download.
-func downloadReport(ctx context.Context, r *api.ReadContext, in *reportFileInput, localizer api.Localizer) (*huma.StreamResponse, error) {
-	in.readSectionsFromGrouping()
-	if in.Sections != "" && in.Name != serviceReport {
-		return nil, invalidReport(i18n.T(
+func downloadReport(
+	ctx context.Context, r *site.ReadContext, input *reportFileInput, localizer site.Localizer,
+) (*huma.StreamResponse, error) {
+	in := &input.ReportFile
+	in.ReadSectionsFromGrouping()
+	if in.Sections != "" && in.Name != reportingservice.ServiceReport {
+		return nil, reportingservice.InvalidReport(i18n.T(
 			"reportFile.sectionsNotApplicable", "Only the service report has sections. Leave them out, or group this report instead.",
 		))
 	}
-	if err := checkReportOptions(knownMetrics(r), in.Name, in.ReportParams, in.DrillDown); err != nil {
+	if err := reportingservice.CheckReportOptions(reportingservice.KnownMetrics(r), in.Name, in.ReportParams, in.DrillDown); err != nil {
 		return nil, err
 	}
+	warnings := reportingservice.DropIgnoredOptions(
+		reportingservice.KnownMetrics(r), in.Name, &in.ReportParams, &in.DrillDown, localizer.Text,
+	)
+	if in.Explain && in.Format != "pdf" && in.Name != reportingservice.ServiceReport {
+		records, err := downloadRecords(ctx, r, in, localizer)
+		return withWarnings(records, warnings), err
+	}
 	if in.Explain {
-		return downloadRecords(ctx, r, in, localizer)
+		warnings = append(warnings, localizer.Text(i18n.T(
+			"reporting.explainIgnored", "Explain is ignored, because only the CSV or XLSX file of a single metric can list its records.",
+		)))
 	}
-	file, err := writeReport(ctx, r, in, localizer)
-	return api.DownloadBytes(file.Media, file.Name, file.Content), err
-}
-
-// RenderScheduledReport renders a saved report as of now, as a mail attachment. If its schedule was set on a desktop, it covers only that
-// desktop's sites and the report's own site, so that it reveals nothing that the desktop could not see. Otherwise it covers all sites.
-func RenderScheduledReport(ctx context.Context, v *api.Services, report *record.State) (mail.File, error) {
-	r := v.WithoutRestricted().NewReadContext() // the file is stored on the report, and mailed to its watchers
-	r.Actor.Person = report.Created.Author      // whom the filter value "me" means; it grants no access
-	if device := r.Cache.Get(
-		identity.DeviceRecord(report.Origin(reporting.FieldSchedule).Edit.Device),
-	); device == nil || device.Text(identity.FieldRole) != identity.RoleNode {
-		r.Sites = append(identity.SitesOf(device), report.Space.Site())
-	}
-	in := &reportFileInput{
-		Name: cmp.Or(report.Text(reporting.FieldMetric), serviceReport), Format: cmp.Or(report.Text(reporting.FieldFormat), "pdf"),
-		Title: report.Text(trait.FieldTitle), Chart: report.Text(reporting.FieldChart), ReportParams: ReportParamsOf(report),
-	}
-	in.readSectionsFromGrouping()
-	return writeReport(ctx, r, in, api.Localizer{Locale: v.Desk.LocaleFor(report), Location: v.ZoneOfSite(report.Space.Site())})
-}
-
-// fileContent is a computed report, ready to be written in any format.
-type fileContent struct {
-	title   string
-	reports []Report // the rows of the CSV file
-	params  ReportParams
-	print   func(*pdf.Document)
-	sheets  func() []tabular.Sheet
-}
-
-// computeFileContent computes a single report or the service report.
-func computeFileContent(ctx context.Context, r *api.ReadContext, in *reportFileInput, localizer api.Localizer) (fileContent, error) {
-	if in.Name != serviceReport {
-		report, err := ComputeReport(ctx, r, in.Name, in.ReportParams, DrillDown{}, localizer)
-		single := singleReport{r, &report, localizer, *in}
-		return fileContent{single.title(), []Report{report}, in.ReportParams, single.print, single.sheets}, err
-	}
-	c, err := computeServiceReport(ctx, r, in, localizer)
-	if err != nil {
-		return fileContent{}, err
-	}
-	return fileContent{c.title, c.breakdowns, c.params, c.print, c.sheets}, nil
-}
-
-// writeReport computes a single report or the service report, and renders it to an in-memory PDF, CSV or XLSX file.
-func writeReport(ctx context.Context, r *api.ReadContext, in *reportFileInput, localizer api.Localizer) (mail.File, error) {
-	if in.Format == "pdf" && localizer.Locale.IsZero() {
-		localizer.Locale = i18n.For("en") // without a language, English texts would stand beside labels in the site's language
-	}
-	content, err := computeFileContent(ctx, r, in, localizer)
-	if err != nil {
-		return mail.File{}, err
-	}
-	var out bytes.Buffer
-	table := api.TableFile{Format: in.Format}
-	media := table.MediaType()
-	switch in.Format {
-	case "pdf":
-		media, err = api.MediaPDF, content.writePDF(&out, r, localizer)
-	case "xlsx":
-		err = tabular.WriteSheets(&out, content.sheets())
-	default:
-		data := dataTable{r, localizer, content.params, false}.sheet(in.Name, content.reports)
-		err = table.Write(&out, data.Name, data.Headings, data.Rows)
-	}
-	lastDay := content.reports[0].To.Add(-time.Millisecond).Format(time.DateOnly)
-	name := attachment.SanitiseName(strings.ReplaceAll(content.title, "/", "-") + " " + lastDay + "." + in.Format)
-	return mail.File{Name: name, Media: media, Content: out.Bytes()}, err
-}
-
-func (c *fileContent) writePDF(to *bytes.Buffer, r *api.ReadContext, localizer api.Localizer) error {
-	letterhead, err := r.Letterhead(c.title, "", localizer)
-	if err != nil {
-		return err
-	}
-	document := pdf.New(letterhead)
-	c.print(document)
-	return document.Write(to)
+	file, err := reportingservice.WriteReport(ctx, r, in, localizer)
+	return withWarnings(web.DownloadBytes(file.Media, file.Name, file.Content), warnings), err
 }

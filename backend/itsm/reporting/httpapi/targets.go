@@ -4,131 +4,62 @@ import (
 	"cmp"
 	"context"
 	"net/http"
-	"regexp"
-	"slices"
-	"strings"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/reporting"
-	"holdfast/backend/service/metrics"
+	reportingservice "holdfast/backend/itsm/reporting/service"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
-// Gauge compares the metric that a record specifies with its target.
-type Gauge struct {
-	Record    api.RecordSummary `json:"record"`
-	Figure    string            `json:"figure"`
-	Period    string            `json:"period"`
-	By        string            `json:"by"`
-	Where     []string          `json:"where"`
-	Statistic string            `json:"statistic"`
-	Report    *Report           `json:"report,omitempty"`
-	Target    string            `json:"target"`
-	Reached   *bool             `json:"reached,omitempty" doc:"absent without a target or without data"`
-	Mistake   string            `json:"mistake,omitempty" doc:"an error in the record's settings"`
-}
-
-// GaugeList lists targets, missed ones first.
-type GaugeList struct {
-	Targets []Gauge `json:"targets"`
-}
-
 type measureInput struct {
-	api.ByID
-	api.LocaleParams
+	web.ByID
+	site.LocaleParams
 	Body struct {
 		As string `json:"as" enum:"baseline,measured_result"`
 	}
 }
 
 // registerTargets adds the routes that list service targets with their attainment, return a record's metric, and measure an improvement.
-func (s routes) registerTargets(router *api.Router) {
-	api.Handle(
+func (s routes) registerTargets(router *web.Router) {
+	web.Handle(
 		router, http.MethodGet, "/targets", "list-targets", "List the agreed targets and whether they are met",
-		api.WithReadContext(s.Server, api.Localized(listTargets)),
+		web.WithReadContext(s.Server, web.Localized(reportingservice.ListTargets)),
 	)
-	api.Handle(
+	web.Handle(
 		router, http.MethodGet, "/records/{id}/gauge", "gauge", "Compute a record's metric and compare it with its target",
-		api.WithReadContext(s.Server, api.Localized(getGauge)),
+		web.WithReadContext(s.Server, web.Localized(getGauge)),
 	)
-	api.Handle(
+	web.Handle(
 		router, http.MethodPost, "/improvements/{id}/measure", "measure", "Save the metric's current value as the baseline or the result",
-		api.WithReadContext(s.Server, api.Localized(measureImprovement)),
+		web.WithReadContext(s.Server, web.Localized(measureImprovement)),
 	)
-}
-
-// ComputeGauge compares the metric that a record names with the record's target. The period, filters and statistic come from params, not
-// from the record. It reports invalid settings in the gauge instead of failing, so that one target does not hide the others.
-func ComputeGauge(ctx context.Context, r *api.ReadContext, state *record.State, params ReportParams, localizer api.Localizer) Gauge {
-	g := Gauge{
-		Record: r.RecordSummary(state.ID), Figure: state.Text(reporting.FieldMetric), Target: state.Text(reporting.FieldTarget),
-		Period: params.Period, By: params.By, Where: append([]string{}, params.Where...), Statistic: params.Statistic,
-	}
-	if g.Figure == "" {
-		return g
-	}
-	report, err := ComputeReport(ctx, r, g.Figure, params, DrillDown{}, localizer)
-	if err != nil {
-		g.Mistake = localizer.Text(fault.MessageOf(err))
-		return g
-	}
-	g.Report = &report
-	target, readable := report.query.ParseTarget(g.Target)
-	if readable && report.Total != nil && !isZeroWithoutData(ctx, r, &report, params, localizer) {
-		g.Reached = new(target.IsMetBy(*report.Total))
-	} else if !readable && g.Target != "" {
-		g.Mistake = localizer.Text(invalidTargetText(report.Unit))
-	}
-	return g
-}
-
-// isZeroWithoutData reports whether a count for which lower is better is zero in a period in which no ticket was created at all, whatever
-// the report's filters. That is no data, not a reached target.
-func isZeroWithoutData(ctx context.Context, r *api.ReadContext, report *Report, params ReportParams, localizer api.Localizer) bool {
-	if report.Unit != metrics.Count || *report.Total != 0 || report.Better != metrics.LowerIsBetter {
-		return false
-	}
-	created, err := ComputeReport(
-		ctx, r, "created", ReportParams{Period: params.Period, From: params.From, To: params.To}, DrillDown{}, localizer,
-	)
-	return err == nil && (created.Total == nil || *created.Total == 0)
-}
-
-// Missed reports whether the metric misses its target. It is false without a target or without data.
-func (g *Gauge) Missed() bool { return g.Reached != nil && !*g.Reached }
-
-// listTargets evaluates every target record and returns the results, missed ones first.
-func listTargets(ctx context.Context, r *api.ReadContext, _ *api.LocaleParams, localizer api.Localizer) (GaugeList, error) {
-	list := GaugeList{Targets: []Gauge{}}
-	for _, state := range r.Cache.Find(reporting.KindTarget, nil) {
-		list.Targets = append(list.Targets, ComputeGauge(ctx, r, state, ReportParamsOf(state), localizer))
-	}
-	slices.SortStableFunc(list.Targets, func(a, b Gauge) int { return int(metrics.BoolValue(b.Missed()) - metrics.BoolValue(a.Missed())) })
-	return list, nil
 }
 
 // getGauge evaluates the metric that a record of any kind specifies against that record's target.
-func getGauge(ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, localizer api.Localizer) (Gauge, error) {
+func getGauge(ctx context.Context, r *site.ReadContext, in *web.LocalizedByID, localizer site.Localizer) (reportingservice.Gauge, error) {
 	state, err := r.FindAny(ctx, in.ID)
 	if err != nil {
-		return Gauge{}, err
+		return reportingservice.Gauge{}, err
 	}
-	return ComputeGauge(ctx, r, state, ReportParamsOf(state), localizer), nil
+	return reportingservice.ComputeGauge(ctx, r, state, reportingservice.ReportParamsOf(state), localizer), nil
 }
 
 // measureImprovement computes an improvement's metric and saves the value in the record as its baseline or result. It fails with
 // fault.Invalid if the period has no data.
-func measureImprovement(ctx context.Context, r *api.ReadContext, in *measureInput, localizer api.Localizer) (api.RecordView, error) {
+func measureImprovement(ctx context.Context, r *site.ReadContext, in *measureInput, localizer site.Localizer) (site.RecordView, error) {
 	state, err := r.Find(ctx, reporting.KindImprovement, in.ID)
 	if err != nil {
-		return api.RecordView{}, err
+		return site.RecordView{}, err
 	}
-	report, err := ComputeReport(ctx, r, state.Text(reporting.FieldMetric), ReportParamsOf(state), DrillDown{}, localizer)
+	report, err := reportingservice.ComputeReport(
+		ctx, r, state.Text(reporting.FieldMetric), reportingservice.ReportParamsOf(state), reportingservice.DrillDown{}, localizer,
+	)
 	if err != nil || report.Total == nil {
-		return api.RecordView{}, cmp.Or[error](
+		return site.RecordView{}, cmp.Or[error](
 			err,
 			fault.New(
 				fault.Invalid, "api.measure",
@@ -138,13 +69,4 @@ func measureImprovement(ctx context.Context, r *api.ReadContext, in *measureInpu
 	}
 	measured := state.SetMutation(in.Body.As, record.Text(report.Text+" ("+report.Period+")"))
 	return r.RecordResponse(r.Desk.Edit(ctx, r.Actor, desk.Intent{Record: state.ID, Mutations: []record.Mutation{measured}}))
-}
-
-// decimalValue matches a number with a unit whose separator cannot be one of thousands.
-var decimalValue = regexp.MustCompile(`^(\d+)[.,](\d{1,2}\D*|\d+\s*%)$`)
-
-// localizeDecimal writes a value that somebody typed, such as "99.5 %", with the reader's decimal separator.
-func localizeDecimal(typed string, localizer api.Localizer) string {
-	separator := strings.Trim(localizer.Number(0, 1), "0")
-	return decimalValue.ReplaceAllString(typed, "${1}"+separator+"${2}")
 }

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"holdfast/app/apptest"
-	reportingapi "holdfast/backend/itsm/reporting/httpapi"
+	reportingservice "holdfast/backend/itsm/reporting/service"
 )
 
 // siteWithTwoQuarters returns a site on 23 October 2026, with tickets of that quarter and the one before.
@@ -34,7 +34,7 @@ func TestRowsAreComparedWithThePreviousPeriod(t *testing.T) {
 		"count?period=week&by=team":          "12 Oct 2026 – 16 Oct 2026|Desk 1 0 +1",
 		"count?period=last_quarter&by=month": "1 Apr 2026 – 30 Jun 2026|2026-07 2 0 +2|2026-08 1 0 +1|2026-09 1 0 +1",
 	} {
-		report := apptest.Get[reportingapi.Report](t, p, "/reports/"+query+"&compare=true")
+		report := apptest.Get[reportingservice.Report](t, p, "/reports/"+query+"&compare=true")
 		got := report.Before.Label
 		for _, row := range report.Rows {
 			got += fmt.Sprintf("|%s %s %s %s", row.Label, row.Text, row.Previous.Text, row.Previous.ChangeText)
@@ -66,7 +66,7 @@ func TestReportOptions(t *testing.T) {
 	} {
 		apptest.AssertContains(t, p.ReportText(t, query), want)
 	}
-	flow := apptest.Get[reportingapi.Report](t, p, "/reports/resolved?by=team&with=created&where=priority=3")
+	flow := apptest.Get[reportingservice.Report](t, p, "/reports/resolved?by=team&with=created&where=priority=3")
 	if len(flow.Rows) != 2 || flow.Rows[1].Label != "Network" || flow.Rows[1].Count != 0 || flow.With.Rows[1].Count != 1 {
 		t.Errorf("resolved is %+v, and created is %+v", flow.Rows, flow.With.Rows)
 	}
@@ -89,7 +89,8 @@ func TestReportOptions(t *testing.T) {
 		"count?where=reopen_count%3E=1":   "is not a valid filter",
 		"sum?kind=asset&field=status":     "These records have: price",
 		"created?kind=asset":              "use a filter such as kind=incident",
-		"mttr?statistic=p90":              "Leave out the statistic",
+		"mttr?percentile=90":              "Leave out the percentile",
+		"mttr?statistic=p90":              "The statistic is ignored",
 		"sla?target=4h":                   "in the unit of its metric, such as 95 %.",
 		"created?with=sla&by=team,status": "allows only one grouping",
 
@@ -102,7 +103,7 @@ func TestReportOptions(t *testing.T) {
 func TestTheRecordsOfACellAreExported(t *testing.T) {
 	p := siteWithTwoQuarters(t)
 	const query = "?by=team,month&where=resolved_at=..2026-09-30"
-	if months := apptest.Get[reportingapi.Report](t, p, "/reports/count"+query).Dimensions[1].Groups; len(months) != 3 {
+	if months := apptest.Get[reportingservice.Report](t, p, "/reports/count"+query).Dimensions[1].Groups; len(months) != 3 {
 		t.Errorf("the data runs from July to September, but the months are %+v", months)
 	}
 	file := p.Body(t, "/reports/count/file"+query+"&format=csv&explain=true&column=2026-09")
@@ -116,29 +117,29 @@ func TestTheRecordsOfACellAreExported(t *testing.T) {
 func TestEveryOfferedFieldGroupsAndFilters(t *testing.T) {
 	p := apptest.New(t, apptest.WithSample())
 	p.Settle(t)
-	list := apptest.Get[reportingapi.MetricList](t, p, "/reports")
+	list := apptest.Get[reportingservice.MetricList](t, p, "/reports")
 	subjects := map[string]string{"backlog?": "backlog", "change_success?": "change_success", "mtbf?": "mtbf", "cost?": "cost"}
 	for _, kind := range list.Kinds {
 		subjects["count?kind="+kind.Key] = "count"
 	}
 	for subject, name := range subjects {
-		for _, field := range apptest.Get[reportingapi.ReportFields](t, p, "/reports/"+name+"/fields"+subject[len(name):]).Fields {
+		for _, field := range apptest.Get[reportingservice.ReportFields](t, p, "/reports/"+name+"/fields"+subject[len(name):]).Fields {
 			if field.Name == "customer" && (name == "mtbf" || name == "change_success") {
 				continue // it is only a filter there
 			}
-			report := apptest.Get[reportingapi.Report](t, p, "/reports/"+subject+"&by="+field.Name)
+			report := apptest.Get[reportingservice.Report](t, p, "/reports/"+subject+"&by="+field.Name)
 			if len(report.Rows) == 0 || report.Dimensions[0].Time || field.Name == "team" && subject == "count?kind=person" {
 				continue
 			}
 			row := report.Rows[0]
-			filtered := apptest.Get[reportingapi.Report](t, p, "/reports/"+subject+"&where="+url.QueryEscape(field.Name+"="+row.Key))
+			filtered := apptest.Get[reportingservice.Report](t, p, "/reports/"+subject+"&where="+url.QueryEscape(field.Name+"="+row.Key))
 			if filtered.Text != row.Text {
 				t.Errorf("%s by %s has %s for %q, but filtering gives %s", subject, field.Name, row.Text, row.Key, filtered.Text)
 			}
 		}
 	}
 	for kind, count := range p.Tables().Counts() {
-		if got := apptest.Get[reportingapi.Report](t, p, "/reports/count?kind="+kind).Count; got != count {
+		if got := apptest.Get[reportingservice.Report](t, p, "/reports/count?kind="+kind).Count; got != count {
 			t.Errorf("%d records of the kind %s are listed, and %d are counted", count, kind, got)
 		}
 	}

@@ -17,7 +17,8 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/core/testinput"
-	reportingapi "holdfast/backend/itsm/reporting/httpapi"
+	"holdfast/backend/core/testtier"
+	reportingservice "holdfast/backend/itsm/reporting/service"
 )
 
 // resolutionTarget is the SLA target that the test publishes for all priorities, around the clock.
@@ -81,9 +82,9 @@ func expectedMetrics(incidents [][]map[string]string, from, to time.Time) map[st
 	return all
 }
 
-//holdfast:slow
 func TestMetricsEqualThoseStraightFromTheLog(t *testing.T) {
-	raw, err := os.ReadFile(testinput.Shared("data/incident_event_log.csv"))
+	testtier.Slow(t)
+	raw, err := os.ReadFile(testinput.Shared(t, "data/incident_event_log.csv"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -133,8 +134,8 @@ func compareMetrics(t *testing.T, p *apptest.App, incidents [][]map[string]strin
 	to := from.AddDate(0, 0, days)
 	for name, byPriority := range expectedMetrics(incidents, from, to) {
 		path := "/reports/" + name + "?zone=UTC&by=priority&from=" + from.Format(time.DateOnly) + "&to=" + to.Format(time.DateOnly)
-		report := apptest.Get[reportingapi.Report](t, p, path+"&explain=true")
-		for _, row := range append(report.Rows, reportingapi.ReportRow{Value: report.Total, Count: len(report.Records)}) {
+		report := apptest.Get[reportingservice.Report](t, p, path+"&explain=true")
+		for _, row := range append(report.Rows, reportingservice.ReportRow{Value: report.Total, Count: len(report.Records)}) {
 			values := slices.Sorted(slices.Values(byPriority[row.Key]))
 			n, want := len(values), 0.0
 			for _, value := range values {

@@ -15,8 +15,9 @@ var sample embed.FS
 // Module returns everything that the reporting area adds to the program.
 func Module() area.Module {
 	return area.Module{
-		Desk:   reportingservice.Module(),
-		API:    reportingapi.Module(),
-		Sample: sample,
+		Desk:      reportingservice.Module(),
+		API:       reportingapi.Module(),
+		Extension: reportingservice.Extension(),
+		Sample:    sample,
 	}
 }

@@ -3,6 +3,7 @@ package module_test
 import (
 	"encoding/csv"
 	"net/http"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -53,15 +54,42 @@ func TestAvailabilitySaysWhenItCoversOnlyPartOfThePeriod(t *testing.T) {
 	}
 }
 
-func TestAReportRefusesOptionsThatItCannotHonour(t *testing.T) {
-	p := apptest.New(t, apptest.Frozen())
-	for question, want := range map[string]string{
-		"created?statistic=p90": "statistic", "cost/file?statistic=mean": "statistic",
-		"created?period=7d&from=2026-01-01": "not both", "created?by=team&row=-": "explain",
-		"created?by=priority&explain=true&row=9": "no row", "service/file?by=team": "grouping",
+func TestAnOptionWithoutEffectIsIgnoredWithAWarning(t *testing.T) {
+	p := siteWithTwoQuarters(t)
+	for _, c := range [][2]string{
+		{"created?by=team", "statistic=p90"}, {"count?kind=incident", "statistic=mean"}, {"cost/file?format=csv", "statistic=mean"},
+		{"created?by=team", "row=-"}, {"created?by=team", "offset=1&limit=1"}, {"created/file?format=csv", "row=1"},
+		{"service/file?format=csv", "by=team"}, {"service/file?format=csv", "explain=true"},
+		{"created?from=2026-01-01&to=2026-12-01", "period=7d"},
+		{"created?by=week", "by=month"}, {"created?by=team", "by=Team"}, {"created?by=team", "by=status&by=priority"},
 	} {
-		if code, body := p.Fetch(t, "/reports/"+question); code < http.StatusBadRequest || !strings.Contains(string(body), want) {
-			t.Errorf("%s: %d %.200s, want a refusal with %q", question, code, body, want)
+		plain, got := p.Request(t, http.MethodGet, "/reports/"+c[0], nil), p.Request(t, http.MethodGet, "/reports/"+c[0]+"&"+c[1], nil)
+		warnings := regexp.MustCompile(`,"warnings":\[.*?\]`)
+		if got.Code != http.StatusOK || warnings.ReplaceAllString(got.Body.String(), "") != plain.Body.String() {
+			t.Errorf("%s: %d %.300s, want %.300s", c, got.Code, got.Body, plain.Body)
+		}
+		if !strings.Contains(got.Header().Get("Holdfast-Warning")+warnings.FindString(got.Body.String()), "ignored") {
+			t.Errorf("%s gives no warning", c)
+		}
+	}
+	document := p.Request(t, http.MethodGet, "/reports/created/file?explain=true", nil)
+	apptest.AssertContains(t, document.Header().Get("Content-Type")+document.Header().Get("Holdfast-Warning"), "application/pdf", "ignored")
+	unknownRow := p.Body(t, "/reports/created?by=priority&explain=true&row=9")
+	apptest.AssertContains(t, unknownRow, `"warnings":["This report has no row`, `"definition"`)
+	apptest.AssertOmits(t, unknownRow, `"records"`)
+}
+
+func TestADateReplacesOneEndOfANamedPeriod(t *testing.T) {
+	p := apptest.New(t, apptest.FrozenAt(time.Date(2026, 10, 20, 10, 0, 0, 0, time.UTC)))
+	for question, same := range map[string]string{
+		"period=30d&from=2026-01-01":        "from=2026-01-01&to=2026-10-21",
+		"period=last_month&from=2026-08-01": "from=2026-08-01&to=2026-10-01",
+		"period=month&to=2026-10-10":        "from=2026-10-01&to=2026-10-10",
+	} {
+		for _, path := range []string{"/reports/created?", "/reports/service/file?format=csv&", "/service-report/comment?"} {
+			if code, got := p.Fetch(t, path+question); code != http.StatusOK || string(got) != p.Body(t, path+same) {
+				t.Errorf("%s%s differs from %s: %d %.300s", path, question, same, code, got)
+			}
 		}
 	}
 }

@@ -8,8 +8,8 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/itsm/integration/integrationtest"
-	reportingapi "holdfast/backend/itsm/reporting/httpapi"
-	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	reportingservice "holdfast/backend/itsm/reporting/service"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
 // A mail arrives on a Friday at 14:00, is answered at 14:30 and is resolved on Monday at 09:00, after summer time has ended.
@@ -37,7 +37,7 @@ func TestSLAMetricsTargetsAndImprovements(t *testing.T) {
 	}
 	apptest.AssertContains(t, p.Body(t, "/reports/created?where=team=Netwrok"), "The field team has no value")
 	file, _ := p.Services().Config.File(t.Context(), "sla/standard.yaml", "")
-	effects, err := ticketapi.PreviewSLAs(
+	effects, err := ticketservice.PreviewSLAs(
 		t.Context(), p.Services(), file.Path, regexp.MustCompile(`resolution: .*`).ReplaceAllString(file.Text, "resolution: 4 hours"),
 		false,
 	)
@@ -46,7 +46,7 @@ func TestSLAMetricsTargetsAndImprovements(t *testing.T) {
 	}
 
 	p.Create(t, "service_target", apptest.Fields{"title": "In time", "figure": "sla", "target": "95 %"})
-	proposed := apptest.Get[reportingapi.Proposals](t, p, "/improvements/proposals").Proposals[0]
+	proposed := apptest.Get[reportingservice.Proposals](t, p, "/improvements/proposals").Proposals[0]
 	proposed.Fields["owner"] = p.Actor().Person
 	apptest.Post[any](t, p, "/records/improvement", apptest.Fields{"id": proposed.ID, "fields": proposed.Fields})
 	p.Transition(t, proposed.ID, "under_way")
@@ -62,7 +62,7 @@ func TestSLAMetricsTargetsAndImprovements(t *testing.T) {
 		`"value":"66.7 % (`,
 	)
 	p.Transition(t, proposed.ID, "done")
-	if again := apptest.Get[reportingapi.Proposals](t, p, "/improvements/proposals"); len(again.Proposals) > 0 {
+	if again := apptest.Get[reportingservice.Proposals](t, p, "/improvements/proposals"); len(again.Proposals) > 0 {
 		t.Error(again)
 	}
 	workbook := p.Request(t, "GET", "/reports/service/file?format=xlsx&from=2026-04-01&to=2026-11-01", nil).Body.Bytes()
@@ -85,7 +85,7 @@ func TestASurveyAndAReportByMail(t *testing.T) {
 		t, integrationtest.Message("eva@k.example", answer, "1"), integrationtest.Message("eva@k.example", answer, "2 - too slow"),
 		integrationtest.Message("eva@k.example", answer, "3 more jam"),
 	)
-	if tasks, _ := p.Desk().Checklists().Tasks(all[0].ID); len(all) != 2 || len(tasks) != 1 || tasks[0].Ref("assignee").String() != lead {
+	if tasks, _ := p.Desk().Tasks(all[0].ID); len(all) != 2 || len(tasks) != 1 || tasks[0].Ref("assignee").String() != lead {
 		t.Fatalf("%d tickets, %d tasks", len(all), len(tasks))
 	}
 	apptest.AssertContains(t, p.ReportText(t, "satisfaction?by=mark"), "|–|1 0|2 1|3 0|")

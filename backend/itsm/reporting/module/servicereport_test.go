@@ -15,7 +15,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/pdf/pdftest"
 	"holdfast/backend/itsm/integration/integrationconfig"
-	reportingapi "holdfast/backend/itsm/reporting/httpapi"
+	reportingservice "holdfast/backend/itsm/reporting/service"
 )
 
 const septemberReport = "/reports/service/file?period=last_month"
@@ -44,7 +44,9 @@ func newBoardSite(t *testing.T) boardSite {
 	p.Create(t, "outage", apptest.Fields{
 		"title": "DISK", "services": []string{mail}, "extent": "down", "start": "2026-09-10T10:00:00Z", "end": "2026-09-10T11:30:00Z",
 	})
-	p.Create(t, "outage", apptest.Fields{"title": "TUNNEL", "services": []string{vpn}, "extent": "impaired", "start": "2026-09-29T12:00:00Z"})
+	p.Create(
+		t, "outage", apptest.Fields{"title": "TUNNEL", "services": []string{vpn}, "extent": "impaired", "start": "2026-09-29T12:00:00Z"},
+	)
 	p.Settle(t)
 	return boardSite{p, mail}
 }
@@ -78,9 +80,9 @@ func (p boardSite) section(t *testing.T, path, title string) string {
 	return ""
 }
 
-func (p boardSite) comment(t *testing.T, query, text string) reportingapi.ReportComment {
+func (p boardSite) comment(t *testing.T, query, text string) reportingservice.ReportComment {
 	t.Helper()
-	return apptest.Call[reportingapi.ReportComment](
+	return apptest.Call[reportingservice.ReportComment](
 		t, p.App, http.MethodPut, "/service-report/comment?"+query, apptest.Fields{"text": text},
 	)
 }
@@ -210,14 +212,14 @@ func TestACommentAppearsOnlyUnderItsPeriodAndScope(t *testing.T) {
 		}
 	}
 	apptest.AssertContains(t, p.section(t, septemberReport, "MAIL"), "About mail")
-	listed := apptest.Get[reportingapi.ReportComments](t, p.App, "/service-report/comment?period=month")
+	listed := apptest.Get[reportingservice.ReportComments](t, p.App, "/service-report/comment?period=month")
 	if len(listed.Others) != 1 || listed.Others[0].Text != "About September" || listed.Comment.To != "2026-11-01" {
 		t.Errorf("%+v", listed)
 	}
 
 	saved := p.Create(t, "report", apptest.Fields{"title": "Monthly", "figure_period": "last_month", "figure_by": "customer"})
 	scheduled := func() string {
-		file, err := reportingapi.RenderScheduledReport(t.Context(), p.Services(), p.Record(t, saved))
+		file, err := reportingservice.RenderScheduledReport(t.Context(), p.Services(), p.Record(t, saved))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -13,8 +13,9 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
+	"holdfast/backend/core/testinput"
+	"holdfast/backend/site"
 )
 
 // This file compares reports with SQLite's results over CSV exports. It uses no code or type of the report builder.
@@ -100,8 +101,8 @@ fields:
 			tags(), often("%.2f", 900*random.Float64()), day(0), day(1),
 		}, ",") + "\n"
 	}
-	p.ImportTable(t, "incident", tickets, api.ImportCorrections{})
-	p.ImportTable(t, "asset", assets, api.ImportCorrections{})
+	p.ImportTable(t, "incident", tickets, site.ImportCorrections{})
+	p.ImportTable(t, "asset", assets, site.ImportCorrections{})
 	apptest.AssertContains(t, p.ReportText(t, "count")+p.ReportText(t, "count?kind=asset"), "|400||400|")
 	for i, person := range people[:9] {
 		p.Set(t, person, "department", []string{"Sales", "R&D", "Legal"}[i%3])
@@ -266,6 +267,7 @@ func reportedCells(t *testing.T, p *apptest.App, path string) map[string]reporte
 }
 
 func TestRandomReportsEqualSQLOverAnExport(t *testing.T) {
+	testinput.RequirePrograms(t, "sqlite3")
 	const reports, separator = 300, "--"
 	berlin := apptest.Office
 	berlin.Zone = "Europe/Berlin"

@@ -1,4 +1,5 @@
 // Package service holds the desk rules of improvements and saved reports, and the facts of measurements.
+// It also computes the area's views and documents.
 package service
 
 import (
@@ -18,7 +19,7 @@ func Module() desk.Module {
 		Kinds:     reporting.Kinds(),
 		Workflows: reporting.Workflows(),
 		Rules: map[string]desk.KindRules{
-			reporting.KindImprovement: {Objection: improvementObjection},
+			reporting.KindImprovement: {Objection: improvementObjection, Starts: map[string]string{reporting.Proposed: reporting.UnderWay}},
 			reporting.KindReport:      {Derived: reporting.DeriveSchedule, Normalised: []string{reporting.FieldSchedule}},
 		},
 		Facts: map[string]func(*desk.FactContext, *metrics.Fact) error{reporting.KindMeasurement: measurementFact},

@@ -4,9 +4,9 @@ import (
 	"context"
 	"net/http"
 
-	"holdfast/app/api"
 	routingservice "holdfast/backend/itsm/routing/service"
 	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/web"
 )
 
 type accuracyInput struct {
@@ -33,14 +33,14 @@ type SuggestionAccuracy struct {
 }
 
 // registerAccuracy adds the route that measures the suggestions on the organisation's own tickets.
-func (s routes) registerAccuracy(router *api.Router) {
-	api.Handle(
+func (s routes) registerAccuracy(router *web.Router) {
+	web.Handle(
 		router, http.MethodGet, "/ticket-suggestions/accuracy", "suggestion-accuracy",
 		"Measure the suggestions on the newest tickets that the user may read, each against the tickets created before it", s.accuracy,
 	)
 }
 
-func (s routes) accuracy(ctx context.Context, in *accuracyInput) (*api.Body[SuggestionAccuracy], error) {
+func (s routes) accuracy(ctx context.Context, in *accuracyInput) (*web.Body[SuggestionAccuracy], error) {
 	v, err := s.Services(ctx, "api.suggestionAccuracy")
 	if err != nil {
 		return nil, err
@@ -61,5 +61,5 @@ func (s routes) accuracy(ctx context.Context, in *accuracyInput) (*api.Body[Sugg
 			BaselineCorrect: a.BaselineCorrect, BaselineCorrectWhenSuggested: a.BaselineCorrectWhenSuggested,
 		})
 	}
-	return api.Respond(view, nil)
+	return web.Respond(view, nil)
 }

@@ -1,80 +1,20 @@
 package httpapi
 
 import (
-	"context"
 	"net/http"
-	"slices"
 
-	"holdfast/app/api"
-	"holdfast/backend/engine/identity"
-	"holdfast/backend/engine/record"
-	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/routing"
 	routingservice "holdfast/backend/itsm/routing/service"
-	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/web"
 )
 
-// MemberAvailability says whether automatic assignment gives tickets to a member of a team.
-type MemberAvailability struct {
-	Person       api.RecordSummary `json:"person"`
-	OpenTickets  int               `json:"openTickets" doc:"in all teams, without those on hold and those that the user cannot read"`
-	Availability string            `json:"availability" enum:"available,inactive,no_agent_role,site_not_synced,absent"`
-	AbsentUntil  string            `json:"absentUntil,omitempty" example:"2027-07-16" doc:"the last day of an absent member's absence"`
-}
-
-// TeamAvailability lists the members of a team with their availability.
-type TeamAvailability struct {
-	Site    string               `json:"site" doc:"the site to whose tickets this applies: the team's, or else this device's"`
-	Members []MemberAvailability `json:"members"`
-}
-
-// TicketAvailability says whether automatic assignment has somebody for a ticket.
-type TicketAvailability struct {
-	NobodyAvailable bool `json:"nobodyAvailable" doc:"the ticket's team assigns automatically, and none of its members can get the ticket"`
-}
-
 // registerAvailability adds the routes that explain whom automatic assignment can choose.
-func (s routes) registerAvailability(router *api.Router) {
-	api.Handle(
+func (s routes) registerAvailability(router *web.Router) {
+	web.Handle(
 		router, http.MethodGet, "/teams/{id}/availability", "team-availability",
-		"List a team's members with their open tickets and availability", api.WithReadContext(s.Server, teamAvailability),
+		"List a team's members with their open tickets and availability", web.WithID(s.Server, routingservice.BuildTeamAvailability),
 	)
-	api.Handle(
+	web.Handle(
 		router, http.MethodGet, "/tickets/{id}/availability", "ticket-availability",
-		"Check whether automatic assignment has somebody for a ticket", api.WithReadContext(s.Server, ticketAvailability),
+		"Check whether automatic assignment has somebody for a ticket", web.WithID(s.Server, routingservice.BuildTicketAvailability),
 	)
-}
-
-func teamAvailability(ctx context.Context, r *api.ReadContext, in *api.ByID) (TeamAvailability, error) {
-	team, err := r.Find(ctx, identity.Team, in.ID)
-	if err != nil {
-		return TeamAvailability{}, err
-	}
-	view := TeamAvailability{Site: r.Cache.SiteOf(team, r.Actor.Site), Members: []MemberAvailability{}}
-	tickets := r.Tables.For(ticket.Incident)
-	for _, id := range r.Cache.MembersOf(team.ID) {
-		person := r.Cache.Get(id)
-		if person == nil {
-			continue
-		}
-		availability, lastDay := routingservice.AvailabilityOf(r.Cache, person, view.Site, r.AsOf)
-		view.Members = append(view.Members, MemberAvailability{
-			Person: r.RecordSummary(id), OpenTickets: routingservice.OpenTickets(tickets, id), Availability: string(availability),
-			AbsentUntil: lastDay,
-		})
-	}
-	return view, nil
-}
-
-func ticketAvailability(ctx context.Context, r *api.ReadContext, in *api.ByID) (TicketAvailability, error) {
-	state, err := r.FindAny(ctx, in.ID)
-	if err != nil {
-		return TicketAvailability{}, err
-	}
-	team := r.Cache.Get(state.Ref(trait.FieldTeam))
-	if team == nil || !routing.IsAutomatic(team) {
-		return TicketAvailability{}, nil
-	}
-	isAvailable := func(member record.ID) bool { return routingservice.IsAvailableFor(r.Cache, member, state, r.AsOf) }
-	return TicketAvailability{NobodyAvailable: !slices.ContainsFunc(r.Cache.MembersOf(team.ID), isAvailable)}, nil
 }

@@ -5,10 +5,10 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/itsm/routing/service"
+	"holdfast/backend/site"
 )
 
 // newAgent creates a technician in a team and returns their id.
@@ -90,7 +90,8 @@ func TestAnIncidentThatPagesIsLeftToOnCall(t *testing.T) {
 	p := apptest.New(t)
 	team := p.Create(t, "team", apptest.Fields{"title": "Desk", identity.FieldAssignmentMethod: identity.AssignRoundRobin})
 	p.Create(t, "rota", apptest.Fields{
-		"title": "Nights", "members": []string{newAgent(t, p, "Ben", team)}, "first_hand_over": p.Clock.Now().Add(-time.Hour), "zone": "UTC",
+		"title": "Nights", "members": []string{newAgent(t, p, "Ben", team)}, "first_hand_over": p.Clock.Now().Add(-time.Hour),
+		"zone": "UTC",
 	})
 	p.Settle(t)
 	critical := p.CreateIncident(t, apptest.Fields{"team": team, "impact": "1", "urgency": "1"})
@@ -204,7 +205,7 @@ func TestAssigningOrAnsweringStartsWorkOnlyOnRequest(t *testing.T) {
 
 	team := p.Create(t, "team", apptest.Fields{"title": "Desk"})
 	without, with := p.CreateIncident(t, nil), p.CreateIncident(t, apptest.Fields{"team": team})
-	result := apptest.Post[api.BulkEditResult](t, p, "/records/changes", apptest.Fields{
+	result := apptest.Post[site.BulkEditResult](t, p, "/records/changes", apptest.Fields{
 		"records": []string{without, with}, "changes": []apptest.Fields{assign}, "startWork": true,
 	})
 	p.WaitCommitted(t)

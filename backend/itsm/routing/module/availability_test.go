@@ -8,13 +8,13 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/engine/identity"
-	"holdfast/backend/itsm/routing/httpapi"
+	routingservice "holdfast/backend/itsm/routing/service"
 )
 
 func assertMembers(t *testing.T, p *apptest.App, team string, want ...string) {
 	t.Helper()
 	var got []string
-	for _, m := range apptest.Get[httpapi.TeamAvailability](t, p, "/teams/"+team+"/availability").Members {
+	for _, m := range apptest.Get[routingservice.TeamAvailability](t, p, "/teams/"+team+"/availability").Members {
 		got = append(got, fmt.Sprintf("%s|%d|%s|%s", m.Person.Title, m.OpenTickets, m.Availability, m.AbsentUntil))
 	}
 	if slices.Sort(got); !slices.Equal(got, want) {
@@ -23,7 +23,7 @@ func assertMembers(t *testing.T, p *apptest.App, team string, want ...string) {
 }
 
 func isNobodyAvailable(t *testing.T, p *apptest.App, ticket string) bool {
-	return apptest.Get[httpapi.TicketAvailability](t, p, "/tickets/"+ticket+"/availability").NobodyAvailable
+	return apptest.Get[routingservice.TicketAvailability](t, p, "/tickets/"+ticket+"/availability").NobodyAvailable
 }
 
 func TestAvailabilityExplainsWhomAssignmentSkips(t *testing.T) {

@@ -9,5 +9,6 @@ import (
 
 // Module returns everything that the routing area adds to the program.
 func Module() area.Module {
-	return area.Module{Desk: routingservice.Module(), API: routingapi.Module(), Jobs: routingservice.Jobs()}
+	return area.Module{Desk: routingservice.Module(), API: routingapi.Module(),
+		Extension: routingservice.Extension(), Jobs: routingservice.Jobs()}
 }

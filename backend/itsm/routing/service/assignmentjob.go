@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"holdfast/app/scheduler"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
@@ -18,6 +18,7 @@ import (
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/routing"
 	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/scheduler"
 )
 
 // AssignmentJob is the name of the leader's job that assigns tickets.
@@ -26,7 +27,8 @@ const AssignmentJob = "automatic-assignment"
 // Jobs returns the area's background work. Tickets are assigned after every change, and once a minute because absences end by themselves.
 func Jobs() []scheduler.Job {
 	return []scheduler.Job{{
-		Name: AssignmentJob, Interval: time.Minute, Run: assignTickets, OnChange: assignTickets, Debounce: 250 * time.Millisecond,
+		Name: AssignmentJob, Label: i18n.T("jobs.assignment", "Automatic assignment"),
+		Interval: time.Minute, Run: assignTickets, OnChange: assignTickets, Debounce: 250 * time.Millisecond,
 		Failure: "tickets could not be assigned automatically",
 	}}
 }

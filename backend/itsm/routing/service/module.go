@@ -1,4 +1,5 @@
 // Package service assigns tickets automatically on the leader, checks absences, and finds the past tickets that resemble a new one.
+// It also computes the area's views and documents.
 package service
 
 import (

@@ -4,14 +4,15 @@ import (
 	"context"
 	"net/http"
 
-	"holdfast/app/api"
 	"holdfast/backend/itsm/ticket"
 	ticketservice "holdfast/backend/itsm/ticket/service"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // ChildTicket is a ticket that is part of another, such as one report of a major incident.
 type ChildTicket struct {
-	api.RecordSummary
+	site.RecordSummary
 	Caller string `json:"caller,omitempty"`
 	Place  string `json:"place,omitempty" doc:"the ticket's location, or else its site"`
 }
@@ -22,7 +23,7 @@ type ChildTickets struct {
 }
 
 type replyToChildrenInput struct {
-	api.ByID
+	web.ByID
 	Body struct {
 		Text    string `json:"text" doc:"the reply to the requesters"`
 		Resolve string `json:"resolve,omitempty" doc:"a resolution code with which to resolve them; if omitted, they stay open"`
@@ -32,14 +33,14 @@ type replyToChildrenInput struct {
 }
 
 // registerChildTickets adds the routes that list a ticket's child tickets, and reply to or resolve all of them at once.
-func (s routes) registerChildTickets(router *api.Router) {
-	api.Handle(router, http.MethodGet, "/tickets/{id}/parts", "list-parts", "List a ticket's child tickets", s.listChildTickets)
-	api.Handle(router, http.MethodPost, "/tickets/{id}/parts/answer", "answer-parts",
+func (s routes) registerChildTickets(router *web.Router) {
+	web.Handle(router, http.MethodGet, "/tickets/{id}/parts", "list-parts", "List a ticket's child tickets", s.listChildTickets)
+	web.Handle(router, http.MethodPost, "/tickets/{id}/parts/answer", "answer-parts",
 		"Reply to the requesters of all open child tickets, and optionally resolve the tickets; undo-changes reverts it", s.replyToChildren)
 }
 
 // listChildTickets returns a ticket's children with their requesters and locations.
-func (s routes) listChildTickets(ctx context.Context, in *api.ByID) (*api.Body[ChildTickets], error) {
+func (s routes) listChildTickets(ctx context.Context, in *web.ByID) (*web.Body[ChildTickets], error) {
 	v, state, err := s.LoadRecord(ctx, "api.listParts", in.ID)
 	if err != nil {
 		return nil, err
@@ -51,7 +52,7 @@ func (s routes) listChildTickets(ctx context.Context, in *api.ByID) (*api.Body[C
 	list := ChildTickets{Parts: []ChildTicket{}}
 	for _, child := range children {
 		view := ChildTicket{
-			RecordSummary: v.RecordSummary(child.ID), Caller: api.RequesterName(v, child),
+			RecordSummary: v.RecordSummary(child.ID), Caller: site.RequesterName(v, child),
 			Place: child.Shown(ticket.FieldLocation).AsText(),
 		}
 		if view.Place == "" {
@@ -59,12 +60,12 @@ func (s routes) listChildTickets(ctx context.Context, in *api.ByID) (*api.Body[C
 		}
 		list.Parts = append(list.Parts, view)
 	}
-	return api.Respond(list, nil)
+	return web.Respond(list, nil)
 }
 
 // replyToChildren sends one reply on all open child tickets, and optionally on the parent, and resolves them if a resolution code is
 // given. A dry run only reports the result.
-func (s routes) replyToChildren(ctx context.Context, in *replyToChildrenInput) (*api.Body[api.BulkEditResult], error) {
+func (s routes) replyToChildren(ctx context.Context, in *replyToChildrenInput) (*web.Body[site.BulkEditResult], error) {
 	v, state, err := s.LoadRecord(ctx, "api.answerParts", in.ID)
 	if err != nil {
 		return nil, err
@@ -74,5 +75,5 @@ func (s routes) replyToChildren(ctx context.Context, in *replyToChildrenInput) (
 	if err != nil {
 		return nil, err
 	}
-	return api.Respond(v.BulkResult(result), nil)
+	return web.Respond(v.BulkResult(result), nil)
 }

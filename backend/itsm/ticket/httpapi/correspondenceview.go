@@ -4,55 +4,40 @@ import (
 	"slices"
 	"strings"
 
-	"holdfast/app/api"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/format/mail"
 	"holdfast/backend/itsm/integration/connection"
 	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/itsm/people/notification"
 	"holdfast/backend/itsm/ticket/correspondence"
 	ticketservice "holdfast/backend/itsm/ticket/service"
+	"holdfast/backend/site"
 )
 
-// Correspondence is what the composer needs to address an email on a ticket.
-type Correspondence struct {
-	CanSend           bool               `json:"canSend" doc:"a mailbox can send email"`
-	ReplyAll          api.Recipients     `json:"replyAll" doc:"whom a reply to all addresses"`
-	SideConversations []SideConversation `json:"sideConversations,omitempty" doc:"oldest first"`
-}
-
-// SideConversation is an email thread on a ticket that its requester does not see. Its messages are notes in the ticket's conversation.
-type SideConversation struct {
-	ID       string         `json:"id"`
-	Subject  string         `json:"subject"`
-	ReplyAll api.Recipients `json:"replyAll" doc:"whom a reply to all addresses"`
-}
-
 // addCorrespondence adds to view the recipients of each message, and of the next reply in each conversation.
-func addCorrespondence(v *api.Services, state *record.State, view *TicketView) error {
+func addCorrespondence(v *site.Services, state *record.State, view *ticketservice.TicketView) error {
 	records := v.Desk.Records()
 	tickets := ticketservice.WithMerged(records, state)
-	view.Correspondence = &Correspondence{
+	view.Correspondence = &ticketservice.Correspondence{
 		CanSend:  len(integrationservice.OutgoingMailboxes(records)) > 0,
-		ReplyAll: recipientsView(integrationservice.ReplyRecipients(records, state)),
+		ReplyAll: ticketservice.RecipientsView(integrationservice.ReplyRecipients(records, state)),
 	}
 	for _, side := range correspondence.SideConversations(correspondence.Messages(tickets...)) {
-		view.Correspondence.SideConversations = append(view.Correspondence.SideConversations, SideConversation{
+		view.Correspondence.SideConversations = append(view.Correspondence.SideConversations, ticketservice.SideConversation{
 			ID: side.ID.String(), Subject: side.Subject(),
-			ReplyAll: recipientsView(integrationservice.SideRecipients(records, state, &side)),
+			ReplyAll: ticketservice.RecipientsView(integrationservice.SideRecipients(records, state, &side)),
 		})
 	}
-	mails, unsent := map[string]*api.EntryMail{}, map[string]bool{}
+	mails, unsent := map[string]*site.EntryMail{}, map[string]bool{}
 	for _, member := range tickets {
 		for _, m := range correspondence.Messages(member) {
 			mails[m.ID.String()], unsent[m.ID.String()] = entryMail(records, member, &m)
 		}
 		for _, note := range member.Fields[trait.FieldNotes].Items { // Messages leaves out those that were undone
 			if side := note.Value.AsNamed()[trait.ItemSide].AsRef(); side != (record.ID{}) && mails[note.ID.String()] == nil {
-				mails[note.ID.String()] = &api.EntryMail{SideConversation: side.String()}
+				mails[note.ID.String()] = &site.EntryMail{SideConversation: side.String()}
 			}
 		}
 	}
@@ -68,24 +53,16 @@ func addCorrespondence(v *api.Services, state *record.State, view *TicketView) e
 	return records.Err()
 }
 
-func recipientsView(header correspondence.Header) api.Recipients {
-	convert := func(list []mail.Address) (all []api.Recipient) {
-		for _, one := range list {
-			all = append(all, api.Recipient{Name: one.Name, Address: one.Email})
-		}
-		return all
-	}
-	return api.Recipients{To: convert(header.To), Cc: convert(header.Cc), Bcc: convert(header.Bcc)}
-}
-
 // entryMail returns a message's recipients with the failed deliveries among them, and whether it has not been sent to anybody yet.
-func entryMail(records *desk.RecordCache, state *record.State, m *correspondence.Message) (view *api.EntryMail, unsent bool) {
-	view = &api.EntryMail{Recipients: recipientsView(m.Header), SideConversation: api.IDOrEmpty(m.Side), Outgoing: m.Outgoing}
+func entryMail(records *desk.RecordCache, state *record.State, m *correspondence.Message) (view *site.EntryMail, unsent bool) {
+	view = &site.EntryMail{
+		Recipients: ticketservice.RecipientsView(m.Header), SideConversation: site.IDOrEmpty(m.Side), Outgoing: m.Outgoing,
+	}
 	if !m.Outgoing {
 		return view, false
 	}
 	position, waiting := 0, 0
-	for _, list := range [][]api.Recipient{view.To, view.Cc, view.Bcc} {
+	for _, list := range [][]site.Recipient{view.To, view.Cc, view.Bcc} {
 		for i := range list {
 			if delivery := records.Get(integrationservice.AddressedDeliveryID(state.ID, m.ID, position)); delivery != nil {
 				if list[i].Delivery = delivery.Text(connection.FieldDeliveryStatus); list[i].Delivery == connection.Waiting {
@@ -100,7 +77,7 @@ func entryMail(records *desk.RecordCache, state *record.State, m *correspondence
 
 // addNotified adds to mails the recipients of the replies that were mailed to each person separately: the requester and the watchers who
 // are not agents. It finds them in the ticket's deliveries.
-func addNotified(records *desk.RecordCache, state *record.State, mails map[string]*api.EntryMail) {
+func addNotified(records *desk.RecordCache, state *record.State, mails map[string]*site.EntryMail) {
 	for _, delivery := range records.Referring(connection.KindDelivery, connection.FieldAbout, state.ID) {
 		topic, person := delivery.Text(connection.FieldTopic), records.Get(delivery.Ref(connection.FieldRecipient))
 		occasion, status := notification.OccasionOfKey(topic), delivery.Text(connection.FieldDeliveryStatus)
@@ -110,15 +87,15 @@ func addNotified(records *desk.RecordCache, state *record.State, mails map[strin
 		}
 		item := topic[strings.LastIndex(topic, " ")+1:]
 		if mails[item] == nil {
-			mails[item] = &api.EntryMail{Outgoing: true}
+			mails[item] = &site.EntryMail{Outgoing: true}
 		}
-		recipient := api.Recipient{
+		recipient := site.Recipient{
 			Name: person.Text(trait.FieldTitle), Address: integrationservice.DeliveryAddress(records, delivery, person), Delivery: status,
 		}
 		if strings.EqualFold(recipient.Name, person.Text(identity.FieldEmail)) && recipient.Name != record.Removed {
 			recipient.Name = recipient.Address // a person without a name is titled with their current address
 		}
-		isListed := func(one api.Recipient) bool {
+		isListed := func(one site.Recipient) bool {
 			return one.Address != "" && strings.EqualFold(one.Address, recipient.Address)
 		}
 		if !slices.ContainsFunc(slices.Concat(mails[item].To, mails[item].Cc), isListed) {

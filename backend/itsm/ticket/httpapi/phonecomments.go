@@ -4,20 +4,23 @@ import (
 	"cmp"
 	"context"
 
-	"holdfast/app/api"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/itsm/ticket/correspondence"
+	ticketservice "holdfast/backend/itsm/ticket/service"
+	"holdfast/backend/site"
 )
 
 // PhoneCommentInput is the input of the actions "note" and "reply".
 type PhoneCommentInput struct {
 	Text string `json:"text"`
+
+	SawConflict bool `json:"sawConflict,omitempty" doc:"the author of a reply knew that their change of status was parked"`
 }
 
-func (s routes) noteFromPhone(ctx context.Context, v *api.Services, action api.PhoneAction, in *PhoneCommentInput) error {
+func (s routes) noteFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneCommentInput) error {
 	job, err := LoadJob(ctx, s.Server, action.Record.String())
 	if err == nil {
 		_, err = v.Desk.AddComment(ctx, v.Actor, job.ID, trait.FieldNotes, in.Text, action.ID)
@@ -35,13 +38,15 @@ func phoneReplyRecipients(records *desk.RecordCache, state *record.State) corres
 
 // replyFromPhone saves a reply to all, and starts work on a new ticket. It addresses the current participants: with those that the phone
 // knew, anybody who has joined since would count as removed from the thread.
-func (s routes) replyFromPhone(ctx context.Context, v *api.Services, action api.PhoneAction, in *PhoneCommentInput) error {
+func (s routes) replyFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneCommentInput) error {
 	job, err := LoadJob(ctx, s.Server, action.Record.String())
 	if err != nil {
 		return err
 	}
 	records := v.Desk.Records()
-	request := &EmailRequest{Recipients: recipientsView(phoneReplyRecipients(records, job)), Text: in.Text, Item: action.ID.String()}
+	request := &EmailRequest{
+		Recipients: ticketservice.RecipientsView(phoneReplyRecipients(records, job)), Text: in.Text, Item: action.ID.String(),
+	}
 	e := &outgoingEmail{records: records, ticket: job, request: request}
 	if err := e.parse(); err != nil {
 		return err
@@ -49,6 +54,9 @@ func (s routes) replyFromPhone(ctx context.Context, v *api.Services, action api.
 	mutations := e.ordinaryReply()
 	if len(e.header.Recipients()) > 0 {
 		mutations, err = e.reply()
+	}
+	if err == nil && !in.SawConflict {
+		mutations[0].Seen, err = site.UnappliedPhoneDecisions(ctx, v, action)
 	}
 	if err = cmp.Or(err, records.Err()); err == nil {
 		_, err = v.Desk.Edit(ctx, v.Actor, desk.Intent{Record: job.ID, Action: "reply", Mutations: mutations, StartsWork: true})

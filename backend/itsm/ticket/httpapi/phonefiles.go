@@ -4,40 +4,40 @@ import (
 	"context"
 	"slices"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/ticket/visit"
+	"holdfast/backend/site"
 )
 
 // PhonePhotoInput is the input of the action "photo".
 type PhonePhotoInput struct {
-	File api.PhoneFile `json:"file"`
+	File site.PhoneFile `json:"file"`
 }
 
-func (s routes) photoFromPhone(ctx context.Context, v *api.Services, action api.PhoneAction, in *PhonePhotoInput) error {
+func (s routes) photoFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhonePhotoInput) error {
 	if _, err := LoadJob(ctx, s.Server, action.Record.String()); err != nil {
 		return err
 	}
-	return api.AttachFromPhone(ctx, v, action, in.File, "", "")
+	return site.AttachFromPhone(ctx, v, action, in.File, "", "")
 }
 
 // PhoneSignatureInput is the input of the action "signature".
 type PhoneSignatureInput struct {
-	File   api.PhoneFile         `json:"file"`
+	File   site.PhoneFile        `json:"file"`
 	Signer string                `json:"signer"`
 	Visits []visit.StatementLine `json:"visits" minItems:"1" doc:"the visits as the customer saw them"`
 }
 
 // signatureFromPhone attaches a signature that is bound to what the phone showed, whatever the visits hold on this node.
-func (s routes) signatureFromPhone(ctx context.Context, v *api.Services, action api.PhoneAction, in *PhoneSignatureInput) error {
+func (s routes) signatureFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneSignatureInput) error {
 	if _, err := LoadJob(ctx, s.Server, action.Record.String()); err != nil {
 		return err
 	}
 	var reports []visit.Report
 	names := map[record.ID]string{}
 	for _, line := range in.Visits {
-		id, err := api.ParseID(line.Visit)
+		id, err := site.ParseID(line.Visit)
 		if err != nil {
 			return err
 		}
@@ -48,5 +48,5 @@ func (s routes) signatureFromPhone(ctx context.Context, v *api.Services, action 
 		})
 	}
 	statement := visit.Statement(reports, func(r visit.Report) string { return names[r.ID] })
-	return api.AttachFromPhone(ctx, v, action, in.File, in.Signer, statement)
+	return site.AttachFromPhone(ctx, v, action, in.File, in.Signer, statement)
 }

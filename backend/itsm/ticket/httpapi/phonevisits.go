@@ -4,13 +4,13 @@ import (
 	"context"
 	"slices"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/engine/trait"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/itsm/ticket/visit"
+	"holdfast/backend/site"
 )
 
 // PhoneVisitInput is the input of the action "start-visit".
@@ -22,7 +22,7 @@ type PhoneVisitInput struct {
 	StartWork bool `json:"startWork,omitempty" doc:"also move a new ticket out of its initial status"`
 }
 
-func (s routes) startVisitFromPhone(ctx context.Context, v *api.Services, action api.PhoneAction, in *PhoneVisitInput) error {
+func (s routes) startVisitFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneVisitInput) error {
 	job, err := LoadJob(ctx, s.Server, in.Job)
 	if err != nil {
 		return err
@@ -31,7 +31,7 @@ func (s routes) startVisitFromPhone(ctx context.Context, v *api.Services, action
 	if in.StartWork {
 		creation.StartsWorkOn = job
 	}
-	return createVisit(ctx, v, creation, job, map[string]any{in.Step: in.Time})
+	return ticketservice.CreateVisit(ctx, v, creation, job, map[string]any{in.Step: in.Time})
 }
 
 // PhoneTimeEntryInput is the input of the action "log-time".
@@ -42,44 +42,27 @@ type PhoneTimeEntryInput struct {
 	Note    string `json:"note"`
 }
 
-func (s routes) logTimeFromPhone(ctx context.Context, v *api.Services, action api.PhoneAction, in *PhoneTimeEntryInput) error {
+func (s routes) logTimeFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneTimeEntryInput) error {
 	job, err := LoadJob(ctx, s.Server, in.Job)
 	if err != nil {
 		return err
 	}
 	values := map[string]any{visit.FieldLogged: float64(in.Minutes), visit.FieldLeft: in.Day, visit.FieldWorkDone: in.Note}
-	return createVisit(ctx, v, desk.Creation{ID: action.Record}, job, values)
-}
-
-// createVisit completes a creation as the actor's visit for a job, at the job's site and with further JSON values, and saves it.
-func createVisit(ctx context.Context, v *api.Services, c desk.Creation, job *record.State, values map[string]any) error {
-	kind, _ := v.Kinds.Kind(visit.Visit)
-	pairs, err := v.ParseFieldValues(kind, values)
-	if err != nil {
-		return err
-	}
-	c.Kind, c.Site = visit.Visit, job.Space.Site()
-	c.Fields = map[string]record.Value{
-		visit.FieldTitle: job.Shown(trait.FieldTitle), visit.FieldFor: record.Ref(job.ID),
-		visit.FieldTechnician: record.Ref(v.Actor.Person),
-	}
-	for _, pair := range pairs {
-		c.Fields[pair.Field] = pair.Value
-	}
-	_, err = v.Desk.Create(ctx, v.Actor, c)
-	return err
+	return ticketservice.CreateVisit(ctx, v, desk.Creation{ID: action.Record}, job, values)
 }
 
 // PhoneDeletionInput is the input of the action "delete-time-entry".
 type PhoneDeletionInput struct{}
 
-func (s routes) deleteTimeEntryFromPhone(ctx context.Context, v *api.Services, action api.PhoneAction, _ *PhoneDeletionInput) error {
+func (s routes) deleteTimeEntryFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, _ *PhoneDeletionInput) error {
 	state, err := LoadVisit(ctx, s.Server, action.Record)
 	if err != nil || state.Archived {
 		return err
 	}
 	if entry := visit.Read(state); !entry.IsTimeEntry() || entry.Technician != v.Actor.Person {
-		return fault.New(fault.Invalid, opPhoneJob, i18n.T("visit.notOwnEntry", "On a phone you can delete only your own time entries."))
+		return fault.New(
+			fault.Invalid, ticketservice.OpPhoneJob, i18n.T("visit.notOwnEntry", "On a phone you can delete only your own time entries."),
+		)
 	}
 	_, err = v.Edit(ctx, state.ID, "archive", record.Mutation{Op: record.OpArchive})
 	return err
@@ -91,7 +74,7 @@ type PhonePartsInput struct {
 	Add    []string `json:"add" doc:"such as 2.5 × Cable"`
 }
 
-func (s routes) editPartsFromPhone(ctx context.Context, v *api.Services, action api.PhoneAction, in *PhonePartsInput) error {
+func (s routes) editPartsFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhonePartsInput) error {
 	state, err := LoadVisit(ctx, s.Server, action.Record)
 	if err != nil {
 		return err

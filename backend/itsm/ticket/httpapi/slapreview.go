@@ -1,192 +1,25 @@
 package httpapi
 
 import (
-	"cmp"
 	"context"
 	"net/http"
-	"slices"
-	"time"
 
-	"holdfast/app/api"
-	"holdfast/app/configsync"
-	"holdfast/app/metriccache"
-	"holdfast/backend/core/clock"
-	"holdfast/backend/core/limit"
-	"holdfast/backend/desk"
-	"holdfast/backend/engine/query"
-	"holdfast/backend/engine/workflow"
-	"holdfast/backend/itsm/ticket"
 	ticketservice "holdfast/backend/itsm/ticket/service"
-	"holdfast/backend/service/metrics"
-)
-
-// SLAImpact previews how edits to calendars and SLAs would affect open tickets.
-type SLAImpact struct {
-	Tickets  int               `json:"tickets" doc:"the number of open tickets examined"`
-	Left     int               `json:"left" doc:"the number of open tickets not examined; see the parameter all"`
-	Earlier  int               `json:"earlier" doc:"tickets that would be due earlier, or would get a due date"`
-	Later    int               `json:"later" doc:"tickets that would be due later, or would lose their due date"`
-	Overdue  int               `json:"overdue" doc:"tickets among the earlier ones that would be overdue at once"`
-	Past     PastSLACompliance `json:"past"`
-	Examples []DueDateShift    `json:"examples" doc:"the first affected tickets, by new due date"`
-}
-
-// DueDateShift is a ticket whose due date would change.
-type DueDateShift struct {
-	ID     string     `json:"id"`
-	Number string     `json:"number"`
-	Title  string     `json:"title"`
-	Before *time.Time `json:"before"`
-	After  *time.Time `json:"after"`
-}
-
-// PastSLACompliance compares the actual SLA compliance of finished tickets, in percent, with the compliance under the draft.
-type PastSLACompliance struct {
-	Tickets int      `json:"tickets" doc:"the number of recent tickets examined"`
-	Left    int      `json:"left"`
-	Kept    *float64 `json:"kept,omitempty"`
-	Would   *float64 `json:"would,omitempty"`
-}
-
-const (
-	maxPreviewExamples = 20
-	// maxPastTickets limits the finished tickets that a preview reads while somebody types.
-	maxPastTickets = 1000
+	"holdfast/backend/web"
 )
 
 // registerSLAPreview adds the route that previews how the draft configuration would affect the SLAs of open tickets.
-func (s routes) registerSLAPreview(router *api.Router) {
-	api.Handle(router, http.MethodPost, "/config/effects", "config-effects",
+func (s routes) registerSLAPreview(router *web.Router) {
+	web.Handle(router, http.MethodPost, "/config/effects", "config-effects",
 		"Preview how the draft configuration, with one unsaved file, would affect open tickets", s.previewSLAImpact)
 }
 
 // previewSLAImpact returns how the draft configuration, with one unsaved file, would change the due times of open tickets and the SLA
 // compliance of finished ones. Nothing is saved.
-func (s routes) previewSLAImpact(ctx context.Context, in *api.ConfigEffectsInput) (*api.Body[SLAImpact], error) {
+func (s routes) previewSLAImpact(ctx context.Context, in *web.ConfigEffectsInput) (*web.Body[ticketservice.SLAImpact], error) {
 	v, err := s.Services(ctx, "api.configEffects")
 	if err != nil {
 		return nil, err
 	}
-	return api.Respond(PreviewSLAs(ctx, v, in.Body.Path, in.Body.Text, in.Body.All))
-}
-
-// PreviewSLAs reports what publishing the draft, with the file at path replaced by text, would change for due times and SLA compliance.
-// Without all, it reads only the newest tickets.
-func PreviewSLAs(ctx context.Context, v *api.Services, path, text string, all bool) (SLAImpact, error) {
-	draft, retroactive, err := v.Config.DraftDesks(ctx, path, text)
-	if err != nil {
-		return SLAImpact{}, err
-	}
-	effects, err := compareDueTimes(ctx, v, draft, all)
-	if err != nil || retroactive == nil {
-		return effects, err
-	}
-	effects.Past, err = compareCompliance(ctx, v, retroactive, all)
-	return effects, err
-}
-
-// compareDueTimes counts the open tickets that would fall due earlier or later under a draft configuration, or become overdue at once, and
-// lists up to maxPreviewExamples of them. Unless all is true, it may check only some of the tickets. It returns a partial result without an
-// error if ctx ends, and Left counts the unchecked tickets.
-func compareDueTimes(ctx context.Context, v *api.Services, draft *desk.Desk, all bool) (SLAImpact, error) {
-	tickets, now := v.Tables.For(ticket.Incident), v.Now()
-	open := tickets.Matching(map[string][]string{query.FacetPhase: {string(workflow.Open)}})
-	rows := make([]query.Row, 0, len(open))
-	for _, id := range open {
-		if row, listed := tickets.Row(id); listed {
-			rows = append(rows, row)
-		}
-	}
-	effects := SLAImpact{Examples: []DueDateShift{}}
-	for _, row := range configsync.PreviewRows(rows, all) {
-		if ctx.Err() != nil {
-			break
-		}
-		effects.Tickets++
-		state, err := v.Store.View(row.ID)
-		if err != nil {
-			return effects, err
-		}
-		if state == nil {
-			continue
-		}
-		before, after := ticketservice.NextDue(v.Desk, state), ticketservice.NextDue(draft, state)
-		if before == after {
-			continue
-		}
-		if after != 0 && (before == 0 || after < before) {
-			effects.Earlier++
-			if !after.Time().After(now) && (before == 0 || before.Time().After(now)) {
-				effects.Overdue++
-			}
-		} else {
-			effects.Later++
-		}
-		effects.Examples = append(effects.Examples, DueDateShift{
-			ID: row.ID.String(), Number: row.Number, Title: row.Title, Before: optionalTime(before), After: optionalTime(after),
-		})
-	}
-	effects.Left = len(rows) - effects.Tickets
-	slices.SortStableFunc(effects.Examples, func(a, b DueDateShift) int {
-		return cmp.Or(compareOptionalTimes(a.After, b.After), cmp.Compare(a.Number, b.Number))
-	})
-	effects.Examples = effects.Examples[:min(len(effects.Examples), maxPreviewExamples)]
-	return effects, nil
-}
-
-// compareCompliance compares the SLA compliance of finished tickets with what it would have been under the draft configuration. Unless all
-// is true, it checks only about the newest maxPastTickets.
-func compareCompliance(ctx context.Context, v *api.Services, draft *desk.Desk, all bool) (past PastSLACompliance, err error) {
-	table, now := v.Tables.For(ticket.Incident), v.Now()
-	wanted := query.Request{
-		Filters: map[string][]string{query.FacetPhase: {string(workflow.Resolved), string(workflow.Closed)}},
-		Order:   query.OrderCreated, Descending: true, Limit: limit.PageRowsMax,
-	}
-	facts := map[*desk.Desk][]metrics.Fact{v.Desk: nil, draft: nil}
-	for more := true; more && ctx.Err() == nil; wanted.Offset += wanted.Limit {
-		page, err := table.List(wanted)
-		if err != nil {
-			return past, err
-		}
-		for _, row := range page.Rows {
-			for at := range facts {
-				fact, err := metriccache.ReadFact(ctx, v.Store, at, row.ID, now)
-				if err != nil {
-					return past, err
-				}
-				facts[at] = append(facts[at], fact)
-			}
-		}
-		past.Tickets += len(page.Rows)
-		past.Left = page.Total - past.Tickets
-		more = past.Left > 0 && len(page.Rows) > 0 && (all || past.Tickets < maxPastTickets)
-	}
-	compliance, err := metrics.Standard().Lookup("sla")
-	q := metrics.Query{Metric: compliance, Period: metrics.Period{To: now.Add(time.Second)}, Now: now}
-	before := q.Total(metrics.PackFacts(facts[v.Desk]...))
-	after := q.Total(metrics.PackFacts(facts[draft]...))
-	past.Kept, past.Would = before.Value, after.Value
-	return past, err
-}
-
-// optionalTime converts a stamp to a time, or returns nil for the zero stamp.
-func optionalTime(stamp clock.Stamp) *time.Time {
-	if stamp == 0 {
-		return nil
-	}
-	at := stamp.Time()
-	return &at
-}
-
-// compareOptionalTimes sorts nil last.
-func compareOptionalTimes(a, b *time.Time) int {
-	switch {
-	case a == nil && b == nil:
-		return 0
-	case a == nil:
-		return 1
-	case b == nil:
-		return -1
-	}
-	return a.Compare(*b)
+	return web.Respond(ticketservice.PreviewSLAs(ctx, v, in.Body.Path, in.Body.Text, in.Body.All))
 }

@@ -4,50 +4,36 @@ import (
 	"context"
 	"net/http"
 
-	"holdfast/app/api"
 	"holdfast/backend/itsm/ticket"
 	ticketservice "holdfast/backend/itsm/ticket/service"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
-// Survey is the requester's satisfaction rating of a ticket.
-type Survey struct {
-	Open   bool           `json:"open" doc:"the ticket is resolved, and can be rated"`
-	Rating *ticket.Rating `json:"rating,omitempty"`
-	By     *api.Ref       `json:"by,omitempty" doc:"the requester, or the agent who entered it"`
-}
-
 type ratingInput struct {
-	api.ByID
+	web.ByID
 	Body ticket.Rating
 }
 
 // registerSurveys adds the routes that return and record a requester's satisfaction rating.
-func (s routes) registerSurveys(router *api.Router) {
-	api.Handle(
+func (s routes) registerSurveys(router *web.Router) {
+	web.Handle(
 		router, http.MethodGet, "/tickets/{id}/survey", "survey", "Get a ticket's satisfaction rating",
-		api.WithReadContext(s.Server, getSurvey),
+		web.WithID(s.Server, ticketservice.GetSurvey),
 	)
-	api.Handle(
+	web.Handle(
 		router, http.MethodPost, "/tickets/{id}/survey", "answer-survey", "Record the requester's rating",
-		api.WithReadContext(s.Server, answerSurvey),
+		web.WithReadContext(s.Server, answerSurvey),
 	)
-}
-
-// getSurvey returns a ticket's latest satisfaction rating, who entered it, and whether the ticket can be rated now.
-func getSurvey(ctx context.Context, r *api.ReadContext, in *api.ByID) (Survey, error) {
-	state, err := r.FindAny(ctx, in.ID)
-	if err != nil {
-		return Survey{}, err
-	}
-	rating, origin := ticket.LatestRating(state)
-	return Survey{ticketservice.IsRateable(r.Desk, state), rating, r.Ref(origin.Author)}, nil
 }
 
 // answerSurvey records a satisfaction rating on a ticket, entered by the user.
-func answerSurvey(ctx context.Context, r *api.ReadContext, in *ratingInput) (Survey, error) {
+func answerSurvey(ctx context.Context, r *site.ReadContext, in *ratingInput) (ticketservice.Survey, error) {
 	state, err := r.FindAny(ctx, in.ID)
 	if err != nil {
-		return Survey{}, err
+		return ticketservice.Survey{}, err
 	}
-	return Survey{true, &in.Body, r.Ref(r.Actor.Person)}, ticketservice.Rate(ctx, r.Desk, r.Actor, state, &in.Body)
+	return ticketservice.Survey{
+		Open: true, Rating: &in.Body, By: r.Ref(r.Actor.Person),
+	}, ticketservice.Rate(ctx, r.Desk, r.Actor, state, &in.Body)
 }

@@ -2,59 +2,53 @@ package httpapi
 
 import (
 	"context"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/engine/attachment"
-	"holdfast/backend/engine/entryfile"
-	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/pdf"
-	"holdfast/backend/itsm/ticket/visit"
+	ticketservice "holdfast/backend/itsm/ticket/service"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
-// maxPhotos limits the photos in a report.
-const maxPhotos = 24
-
 // registerVisitReport adds the route to print the report of a record's field visits.
-func (s routes) registerVisitReport(router *api.Router) {
-	api.HandleDownload(
+func (s routes) registerVisitReport(router *web.Router) {
+	web.HandleDownload(
 		router, "/records/{id}/visits/report", "visit-report",
-		"Download the visit report for a record, with times, parts, photos and signatures", api.MediaPDF, s.visitReport,
+		"Download the visit report for a record, with times, parts, photos and signatures", site.MediaPDF, s.visitReport,
 	)
 }
 
 // visitReport returns a PDF of all visits for a job, with times, work done, parts, photos and signatures.
-func (s routes) visitReport(ctx context.Context, in *api.PDFInput) (*huma.StreamResponse, error) {
+func (s routes) visitReport(ctx context.Context, in *web.PDFInput) (*huma.StreamResponse, error) {
 	v, state, localizer, p, err := s.BeginPDF(ctx, "api.visitReport", in)
 	if err != nil {
-		return nil, api.ProblemFrom(err)
+		return nil, web.ProblemFrom(err)
 	}
-	visits, err := jobVisits(v, state)
+	visits, err := ticketservice.BuildJobVisits(v, state)
 	if err != nil {
-		return nil, api.ProblemFrom(err)
+		return nil, web.ProblemFrom(err)
 	}
 	day := v.Now()
 	if len(visits.Visits) > 0 {
-		if first := visits.Visits[0]; visitStart(&first) != nil {
-			day = *visitStart(&first)
+		if first := visits.Visits[0]; ticketservice.VisitStart(&first) != nil {
+			day = *ticketservice.VisitStart(&first)
 		}
 	}
 	p.Title(strings.TrimSpace(localizer.Text(i18n.T("visit.report", "Visit report"))+" "+v.NumberOf(state)), visits.Job.Title)
-	p.Fields(jobFacts(&visits, localizer, day))
+	p.Fields(ticketservice.JobFacts(&visits, localizer, day))
 	if text := state.Shown(trait.FieldDescription).AsText(); text != "" {
 		p.Heading(localizer.Text(i18n.T("visit.description", "Reported issue")))
 		p.Markdown(v.Desk.Approvals().FormOf(state).Display(text, localizer.Locale), true)
 	}
-	printTimes(p, &visits, localizer, day)
-	printTimeEntries(p, &visits, localizer)
-	printWork(v, p, state, &visits, localizer)
+	ticketservice.PrintTimes(p, &visits, localizer, day)
+	ticketservice.PrintTimeEntries(p, &visits, localizer)
+	ticketservice.PrintWork(v, p, state, &visits, localizer)
 	if len(visits.Parts) > 0 {
 		p.Heading(localizer.Text(i18n.T("visit.partsUsed", "Parts used")))
 		table := pdf.Table{
@@ -71,164 +65,7 @@ func (s routes) visitReport(ctx context.Context, in *api.PDFInput) (*huma.Stream
 		}
 		p.Table(table)
 	}
-	printPhotos(v, p, state, &visits, localizer)
-	printSignatures(v, p, state, &visits, localizer)
-	return api.DownloadPDF(v.NumberOf(state)+" "+visits.Job.Title+" "+day.In(localizer.Location).Format(time.DateOnly), p)
-}
-
-// visitStart returns the first recorded time of a visit, or nil.
-func visitStart(view *VisitView) *time.Time {
-	for _, at := range []*time.Time{view.SetOff, view.Arrived, view.Left} {
-		if at != nil {
-			return at
-		}
-	}
-	return nil
-}
-
-// jobFacts returns the header fields of a visit report: contact, location, parent record, assets and date. Empty ones are left out.
-func jobFacts(visits *JobVisits, localizer api.Localizer, day time.Time) []pdf.Field {
-	var facts []pdf.Field
-	add := func(name i18n.Text, value string) {
-		if value != "" {
-			facts = append(facts, pdf.Field{Name: localizer.Text(name), Value: value})
-		}
-	}
-	job := &visits.Job
-	if job.Contact != nil {
-		add(i18n.T("visit.customer", "Customer"), job.Contact.Name)
-		add(i18n.T("visit.phone", "Phone"), job.Contact.Phone)
-	}
-	add(i18n.T("visit.location", "Location"), job.Place)
-	add(i18n.T("visit.address", "Address"), strings.Join(strings.Fields(strings.ReplaceAll(job.Address, "\n", ", ")), " "))
-	if job.About != nil {
-		add(i18n.T("visit.parent", "Belongs to"), strings.TrimSpace(job.About.Number+" "+job.About.Title))
-	}
-	devices := make([]string, 0, len(visits.Devices))
-	for _, entry := range visits.Devices {
-		if !entry.Presumed { // a presumed device does not belong on a signed report
-			devices = append(devices, entry.Device.Title)
-		}
-	}
-	add(i18n.T("visit.device", "Device"), strings.Join(devices, ", "))
-	add(i18n.T("visit.date", "Date"), localizer.Date(day))
-	return facts
-}
-
-// printTimes prints a table of each visit's times, travel and work, with a total row if there are several. day is the report's date;
-// times on any other day are printed with their date.
-func printTimes(p *pdf.Document, visits *JobVisits, localizer api.Localizer, day time.Time) {
-	p.Heading(localizer.Text(i18n.T("visit.timeOnSite", "Time on site")))
-	if len(visits.Visits) == 0 {
-		p.Note(localizer.Text(i18n.T("visit.none", "No visits have been recorded yet.")))
-		return
-	}
-	table := pdf.Table{}
-	for _, heading := range []i18n.Text{
-		i18n.T("visit.technician", "Technician"), i18n.T("visit.departed", "Departed"), i18n.T("visit.arrived", "Arrived"),
-		i18n.T("visit.left", "Left"), i18n.T("visit.travelTime", "Travel time"), i18n.T("visit.workTime", "Work time"),
-	} {
-		table.Headings = append(table.Headings, localizer.Text(heading))
-	}
-	for i := range visits.Visits {
-		view := &visits.Visits[i]
-		table.Rows = append(table.Rows, []string{
-			view.Technician.TitleOrEmpty(), localizer.TimeOfDay(view.SetOff, day), localizer.TimeOfDay(view.Arrived, day),
-			localizer.TimeOfDay(view.Left, day), localizer.Duration(view.Travel), localizer.Duration(view.Work),
-		})
-	}
-	if len(visits.Visits) > 1 {
-		table.Rows = append(table.Rows, []string{
-			localizer.Text(i18n.T("visit.total", "Total")), "", "", "", localizer.Duration(visits.Travel), localizer.Duration(visits.Work),
-		})
-	}
-	p.Table(table)
-}
-
-// printWork prints each technician's description of the work, or else the ticket's resolution.
-func printWork(v *api.Services, p *pdf.Document, state *record.State, visits *JobVisits, localizer api.Localizer) {
-	described := slices.DeleteFunc(slices.Clone(visits.Visits), func(view VisitView) bool { return strings.TrimSpace(view.Done) == "" })
-	resolution := state.Shown(trait.FieldResolutionText).AsText()
-	if len(described) == 0 && resolution == "" {
-		return
-	}
-	p.Heading(localizer.Text(i18n.T("visit.workPerformed", "Work performed")))
-	if len(described) == 0 {
-		p.Markdown(resolution, true)
-	}
-	for _, view := range described {
-		if len(described) > 1 {
-			p.Byline(view.Technician.TitleOrEmpty(), "")
-		}
-		p.Markdown(view.Done, true)
-	}
-}
-
-// printPhotos prints up to maxPhotos images that technicians attached after setting off. It omits signatures, and images from requesters
-// and internal notes.
-func printPhotos(v *api.Services, p *pdf.Document, state *record.State, visits *JobVisits, localizer api.Localizer) {
-	taken := func(f attachment.File) bool {
-		return f.Signer == "" && attachment.IsSafeImage(f.Media) && slices.ContainsFunc(visits.Visits, func(view VisitView) bool {
-			at := visitStart(&view)
-			return at != nil && view.Technician != nil && view.Technician.ID == f.Origin.Author.String() &&
-				!f.Origin.When().Time().Before(at.Truncate(time.Minute))
-		})
-	}
-	var photos []pdf.Picture
-	entries := entryfile.Of(state)
-	for _, file := range attachment.Of(state) {
-		if !entries.Internal(file.ID) && taken(file) && len(photos) < maxPhotos {
-			photos = append(photos, v.Picture(&file, file.Name, localizer))
-		}
-	}
-	if len(photos) > 0 {
-		p.Section(localizer.Text(i18n.T("visit.photos", "Photos")))
-		p.Pictures(photos)
-	}
-}
-
-// printSignatures prints a job's signatures. If a visit's times, parts or description of the work were edited after one, it also prints
-// the times and parts that were originally signed.
-func printSignatures(v *api.Services, p *pdf.Document, state *record.State, visits *JobVisits, localizer api.Localizer) {
-	for i, signature := range visits.Signatures {
-		if i == 0 {
-			p.Section(localizer.Text(i18n.T("visit.signature", "Signature")))
-		}
-		id, err := api.ParseID(signature.Item)
-		file, there := attachment.Find(state, id)
-		if err != nil || !there {
-			continue
-		}
-		p.Signature(v.Picture(&file, signature.Signer+", "+localizer.DateTime(signature.At), localizer))
-		if signature.Valid {
-			continue
-		}
-		p.Note(localizer.Text(i18n.T(
-			"visit.editedAfterSignature", "Times or parts were edited after this signature. The following was signed:",
-		)))
-		for _, line := range visit.ParseStatement(file.Signed) {
-			p.Note(signedLine(line, localizer))
-		}
-	}
-}
-
-// signedLine formats one visit of a signed statement: technician, date, times and parts.
-func signedLine(line visit.StatementLine, localizer api.Localizer) string {
-	day := line.SetOff
-	if day.IsZero() {
-		day = line.Arrived
-	}
-	parts := []string{line.Technician, localizer.Date(day)}
-	for _, moment := range []struct {
-		label i18n.Text
-		at    time.Time
-	}{
-		{i18n.T("visit.departed", "Departed"), line.SetOff}, {i18n.T("visit.arrived", "Arrived"), line.Arrived},
-		{i18n.T("visit.left", "Left"), line.Left},
-	} {
-		if !moment.at.IsZero() {
-			parts = append(parts, localizer.Text(moment.label)+" "+localizer.TimeOfDay(&moment.at, day))
-		}
-	}
-	return strings.Join(append(parts, line.Parts...), " · ")
+	ticketservice.PrintPhotos(v, p, state, &visits, localizer)
+	ticketservice.PrintSignatures(v, p, state, &visits, localizer)
+	return web.DownloadPDF(v.NumberOf(state)+" "+visits.Job.Title+" "+day.In(localizer.Location).Format(time.DateOnly), p)
 }

@@ -7,6 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"holdfast/backend/core/testtier"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/desktest"
@@ -119,9 +120,8 @@ func TestPeopleCannotRecordBreaches(t *testing.T) {
 }
 
 // Responses sync late, and leaders that lag behind repeat their proposals. In the end the recorded breaches are the true ones.
-//
-//holdfast:slow
 func TestBreachesAreRecordedOnceInEveryOrder(t *testing.T) {
+	testtier.Slow(t)
 	rapid.Check(t, func(r *rapid.T) {
 		h := desktest.WithSLA(t)
 		id := h.NewIncident().ID

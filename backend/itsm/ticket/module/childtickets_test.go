@@ -4,10 +4,10 @@ import (
 	"encoding/json"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/engine/record"
 	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	"holdfast/backend/site"
 )
 
 func childTickets(t *testing.T, p *apptest.App, id record.ID) []ticketapi.ChildTicket {
@@ -49,11 +49,11 @@ func TestOpenChildTicketsAreResolvedTogetherAndUndone(t *testing.T) {
 	}
 	path := "/tickets/" + major.String() + "/parts/answer"
 	request := map[string]any{"text": "The switch was replaced", "resolve": "solved", "itself": true, "dry": true}
-	if plan := apptest.Post[api.BulkEditResult](t, p, path, request); plan.Changed != 3 || plan.Refused != 0 {
+	if plan := apptest.Post[site.BulkEditResult](t, p, path, request); plan.Changed != 3 || plan.Refused != 0 {
 		t.Fatalf("%+v", plan)
 	}
 	delete(request, "dry")
-	done := apptest.Post[api.BulkEditResult](t, p, path, request)
+	done := apptest.Post[site.BulkEditResult](t, p, path, request)
 	for _, id := range []record.ID{major, first, second} {
 		page := ticketView(t, p, id)
 		if page.Status.Key != "resolved" || len(page.Conversation) != 1 || page.Conversation[0].Kind != "reply" {
@@ -61,7 +61,7 @@ func TestOpenChildTicketsAreResolvedTogetherAndUndone(t *testing.T) {
 		}
 	}
 	p.WaitCommitted(t)
-	if back := apptest.Post[api.BulkEditResult](t, p, "/records/changes/undo", map[string]any{"edits": done.Edits}); back.Changed != 3 {
+	if back := apptest.Post[site.BulkEditResult](t, p, "/records/changes/undo", map[string]any{"edits": done.Edits}); back.Changed != 3 {
 		t.Errorf("%+v", back)
 	}
 	p.WaitCommitted(t)

@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"holdfast/app/apptest"
-	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
-func jobTitles(jobs []ticketapi.DispatchJob) (titles []string) {
+func jobTitles(jobs []ticketservice.DispatchJob) (titles []string) {
 	for _, job := range jobs {
 		titles = append(titles, job.Title)
 	}
@@ -34,12 +34,14 @@ func TestTheDispatchBoardShowsADayInTheSitesZone(t *testing.T) {
 	p.Create(t, "task", apptest.Fields{"title": "Cabling", "assignee": me, "start": "2031-10-24T08:00:00Z", "end": "2031-10-27T08:00:00Z"})
 	p.CreateIncident(t, apptest.Fields{"title": "No technician", "team": team, "visit_start": "2031-10-26T10:00:00Z"})
 	p.Settle(t)
-	apptest.Post[any](t, p, "/records/"+held+"/changes", apptest.TransitionBody("on_hold", apptest.Fields{"hold_reason": "Until the visit"}))
+	apptest.Post[any](
+		t, p, "/records/"+held+"/changes", apptest.TransitionBody("on_hold", apptest.Fields{"hold_reason": "Until the visit"}),
+	)
 	p.Settle(t)
 
 	check := func(query string, rows int, unplanned ...string) {
 		t.Helper()
-		board := apptest.Get[ticketapi.DispatchBoard](t, p, "/dispatch"+query)
+		board := apptest.Get[ticketservice.DispatchBoard](t, p, "/dispatch"+query)
 		if len(board.Rows) != rows || !slices.Equal(jobTitles(board.Unplanned), unplanned) {
 			t.Fatalf("%s: %d rows, and unplanned are %v", query, len(board.Rows), jobTitles(board.Unplanned))
 		}
@@ -50,19 +52,19 @@ func TestTheDispatchBoardShowsADayInTheSitesZone(t *testing.T) {
 	check("", 2, "Missed", "No technician")
 	check("?day=2031-10-26&team="+team, 1, "No technician")
 	check("?q=MISS", 2, "Missed")
-	past := apptest.Get[ticketapi.DispatchBoard](t, p, "/dispatch?day=2031-10-25")
+	past := apptest.Get[ticketservice.DispatchBoard](t, p, "/dispatch?day=2031-10-25")
 	if got := jobTitles(past.Unplanned); !slices.Equal(got, []string{"No technician"}) {
 		t.Errorf("on the day of the missed visit, unplanned are %v", got)
 	}
 
 	for day, want := range map[string]string{"2031-10-26": "", "2031-10-27": "2031-10-29", "2031-10-30": ""} {
-		if got := apptest.Get[ticketapi.DispatchBoard](t, p, "/dispatch?day="+day).Rows[1].AbsentUntil; got != want {
+		if got := apptest.Get[ticketservice.DispatchBoard](t, p, "/dispatch?day="+day).Rows[1].AbsentUntil; got != want {
 			t.Errorf("on %s, Zed is absent until %q, want %q", day, got, want)
 		}
 	}
 
 	var today []string
-	for _, job := range apptest.Get[ticketapi.DayOfJobs](t, p, "/jobs").Today {
+	for _, job := range apptest.Get[ticketservice.DayOfJobs](t, p, "/jobs").Today {
 		today = append(today, job.Title)
 	}
 	if !slices.Equal(today, []string{"Cabling", "Missed", "First hour", "Last hour"}) {

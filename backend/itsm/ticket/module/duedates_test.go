@@ -9,7 +9,6 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
@@ -18,6 +17,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/catalog"
 	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/site"
 )
 
 // dueIn returns the time from a ticket's creation to its due date, as the list shows it. It is zero while the ticket is not listed.
@@ -93,7 +93,7 @@ func TestATicketThatIsRefusedLeavesListsAndSearch(t *testing.T) {
 		return fmt.Sprintf("listed: %t, hits: %v, error: %v", listed, hits, err), err == nil && !listed && len(hits) == 0
 	})
 	if answer := p.Request(t, http.MethodGet, "/tickets/"+id.String(), nil); answer.Code != http.StatusNotFound ||
-		!strings.Contains(answer.Body.String(), string(api.CodeNeverCreated)) {
+		!strings.Contains(answer.Body.String(), string(site.CodeNeverCreated)) {
 		t.Errorf("its page says %s", answer.Body)
 	}
 }

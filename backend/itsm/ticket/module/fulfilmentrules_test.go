@@ -107,7 +107,7 @@ func runFulfilment(h *desktest.Harness, id record.ID) {
 // taskStates lists the tasks of a request with their states.
 func taskStates(h *desktest.Harness, id record.ID) string {
 	h.T.Helper()
-	tasks, err := h.Checklists().Tasks(id)
+	tasks, err := h.Tasks(id)
 	desktest.Must(h.T, err)
 	var all []string
 	for _, one := range tasks {
@@ -118,7 +118,7 @@ func taskStates(h *desktest.Harness, id record.ID) string {
 
 func finishTask(h *desktest.Harness, id record.ID, title, status string) {
 	h.T.Helper()
-	tasks, err := h.Checklists().Tasks(id)
+	tasks, err := h.Tasks(id)
 	desktest.Must(h.T, err)
 	at := slices.IndexFunc(tasks, func(one *record.State) bool { return one.Shown("title").AsText() == title })
 	h.MustEdit(desktest.Technician, tasks[at].ID, record.Mutation{Op: record.OpTransition, Field: "status", Value: record.Text(status)})
@@ -209,7 +209,7 @@ func TestCancellationOrReapprovalDropsTheTasks(t *testing.T) {
 	expectTasks(h, id, "awaiting_approval", "Order the phone: dropped, Set it up for Mia: dropped, Stick the label on: dropped")
 	desktest.Must(t, h.CastVote("a", desktest.Ana, id, true, ""))
 	runFulfilment(h, id)
-	if open, err := h.Checklists().CountOpenTasks(id); err != nil || open != 3 {
+	if open, err := h.CountOpenTasks(id); err != nil || open != 3 {
 		t.Errorf("approved again it has %d tasks, %v", open, err)
 	}
 	h.MustEdit(desktest.Admin, id, record.Mutation{
@@ -217,7 +217,7 @@ func TestCancellationOrReapprovalDropsTheTasks(t *testing.T) {
 		With: []record.Pair{{Field: "cancel_reason", Value: record.Text("Found one")}},
 	})
 	runFulfilment(h, id)
-	if open, err := h.Checklists().CountOpenTasks(id); err != nil || open != 0 {
+	if open, err := h.CountOpenTasks(id); err != nil || open != 0 {
 		t.Errorf("cancelled it has %d tasks, %v", open, err)
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
+	"holdfast/backend/site"
 )
 
 // The macros of the starter configuration are bound to the keys 1 to 3.
@@ -35,12 +36,12 @@ func TestMacroEditsManyTicketsAndIsUndoneInOneStep(t *testing.T) {
 	request := map[string]any{
 		"records": []string{ids[0].String(), ids[1].String(), closed.String()}, "action": "macro", "macro": taking.Key, "dry": true,
 	}
-	if plan := apptest.Post[api.BulkEditResult](t, p, "/records/changes", request); plan.Changed != 2 || plan.Refused != 1 ||
+	if plan := apptest.Post[site.BulkEditResult](t, p, "/records/changes", request); plan.Changed != 2 || plan.Refused != 1 ||
 		plan.Reasons[0].Records[0].ID != closed.String() {
 		t.Errorf("the preview says %+v", plan)
 	}
 	delete(request, "dry")
-	done := apptest.Post[api.BulkEditResult](t, p, "/records/changes", request)
+	done := apptest.Post[site.BulkEditResult](t, p, "/records/changes", request)
 	me := p.Actor().Person
 	for _, id := range ids[:2] {
 		state, err := p.Store().View(id)
@@ -60,7 +61,7 @@ func TestMacroEditsManyTicketsAndIsUndoneInOneStep(t *testing.T) {
 		}
 	}
 	p.WaitCommitted(t)
-	if back := apptest.Post[api.BulkEditResult](t, p, "/records/changes/undo", map[string]any{"edits": done.Edits}); back.Changed != 2 {
+	if back := apptest.Post[site.BulkEditResult](t, p, "/records/changes/undo", map[string]any{"edits": done.Edits}); back.Changed != 2 {
 		t.Errorf("taken back: %+v", back)
 	}
 	state, err := p.Store().View(ids[0])
@@ -73,7 +74,7 @@ func TestMacroSkipsOtherKindsWithAReason(t *testing.T) {
 	p := apptest.New(t)
 	id := p.ReportIncident(t)
 	request := map[string]any{"records": []string{id.String(), p.Actor().Person.String()}, "macro": "everybody-affected"}
-	done := apptest.Post[api.BulkEditResult](t, p, "/records/changes", request)
+	done := apptest.Post[site.BulkEditResult](t, p, "/records/changes", request)
 	if done.Changed != 1 || done.Refused != 1 ||
 		!strings.Contains(done.Reasons[0].Sentence.String(), "does not apply to this record type") {
 		t.Errorf("%+v", done)

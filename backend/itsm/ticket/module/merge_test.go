@@ -7,17 +7,17 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/ticket"
-	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	ticketservice "holdfast/backend/itsm/ticket/service"
+	"holdfast/backend/site"
 )
 
-func ticketView(t *testing.T, p *apptest.App, id record.ID) ticketapi.TicketView {
+func ticketView(t *testing.T, p *apptest.App, id record.ID) ticketservice.TicketView {
 	t.Helper()
-	var view ticketapi.TicketView
+	var view ticketservice.TicketView
 	answer := p.Request(t, "GET", "/tickets/"+id.String(), nil)
 	if err := json.Unmarshal(answer.Body.Bytes(), &view); err != nil || answer.Code != 200 {
 		t.Fatalf("the ticket's page answered %d: %s", answer.Code, answer.Body)
@@ -25,7 +25,7 @@ func ticketView(t *testing.T, p *apptest.App, id record.ID) ticketapi.TicketView
 	return view
 }
 
-func conversationTexts(page ticketapi.TicketView) (texts []string) {
+func conversationTexts(page ticketservice.TicketView) (texts []string) {
 	for _, entry := range page.Conversation {
 		texts = append(texts, entry.Text)
 	}
@@ -51,9 +51,9 @@ func TestMergeTargetListsAttachmentsOfMergedTicket(t *testing.T) {
 	p.WaitCommitted(t)
 	p.Attach(t, merged.String(), "later.txt", "text/plain", []byte("3"))
 	waittest.Equal(t, "the number of attachments", 3, func() int {
-		return len(apptest.Get[api.Attachments](t, p, "/records/"+target.String()+"/attachments").Attachments)
+		return len(apptest.Get[site.Attachments](t, p, "/records/"+target.String()+"/attachments").Attachments)
 	})
-	for _, file := range apptest.Get[api.Attachments](t, p, "/records/"+target.String()+"/attachments").Attachments {
+	for _, file := range apptest.Get[site.Attachments](t, p, "/records/"+target.String()+"/attachments").Attachments {
 		on := target.String()
 		if file.On != nil {
 			on = file.On.ID
@@ -140,13 +140,13 @@ func TestMergeTargetShowsTasksAndVisitsOfMergedTicket(t *testing.T) {
 	p.Merge(t, merged, target.String())
 	path := "/records/" + target.String()
 	waittest.For(t, "the parts of the merged ticket", func() (any, bool) {
-		parts := apptest.Get[ticketapi.JobVisits](t, p, path+"/visits").Parts
+		parts := apptest.Get[ticketservice.JobVisits](t, p, path+"/visits").Parts
 		return parts, slices.Equal(parts, []string{"2 × Bulb"})
 	})
-	if tasks := apptest.Get[api.TaskList](t, p, path+"/tasks").Tasks; len(tasks) != 1 || tasks[0].On.ID != merged.String() {
+	if tasks := apptest.Get[site.TaskList](t, p, path+"/tasks").Tasks; len(tasks) != 1 || tasks[0].On.ID != merged.String() {
 		t.Errorf("the tasks are %+v", tasks)
 	}
-	if open, err := p.Desk().Checklists().CountOpenTasks(target); err != nil || open != 1 {
+	if open, err := p.Desk().CountOpenTasks(target); err != nil || open != 1 {
 		t.Errorf("%d tasks are open, %v; want 1", open, err)
 	}
 	apptest.AssertContainsVerbatim(t, p.PDFText(t, path+"/paper?notes=true", "merged"), "Fetch the ladder", "Called her back")

@@ -54,7 +54,7 @@ func TestTicketsStayMergedUntilTheMergeIsUndone(t *testing.T) {
 	mergeTickets(h, second, third)
 	mergeTickets(h, stays, second)
 	expectMerged(h, stays, second, third)
-	if steps, _ := h.Transitions().OfferedTransitions(h.States[third], "status", desktest.Ana); len(steps) > 0 {
+	if steps, _ := h.OfferedTransitions(h.States[third], "status", desktest.Ana); len(steps) > 0 {
 		t.Errorf("a merged ticket offers %d steps", len(steps))
 	}
 	// Ben has not heard of it, and keeps working.

@@ -7,13 +7,16 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/apptest"
+	"holdfast/backend/site"
 )
 
 func TestIncidentsAndRequestsShareColumnsAndBulkEdits(t *testing.T) {
 	p := apptest.New(t)
 	p.AllowSelfApproval(t)
 	service, other := p.CreateLiveService(t, "Printing"), p.CreateLiveService(t, "Mail")
-	fields := apptest.Fields{"title": "Toner", "caller_name": "Eva", "channel": "phone", "service": service, "team": p.CreateTeam(t, "Desk")}
+	fields := apptest.Fields{
+		"title": "Toner", "caller_name": "Eva", "channel": "phone", "service": service, "team": p.CreateTeam(t, "Desk"),
+	}
 	incident := p.Create(t, "incident", fields, "in_progress")
 	request := p.Create(t, "request", fields, "awaiting_approval", "approved", "in_fulfilment")
 	unapproved := p.Create(t, "request", fields)
@@ -31,8 +34,8 @@ func TestIncidentsAndRequestsShareColumnsAndBulkEdits(t *testing.T) {
 		t.Errorf("the columns are %v, want %v", columns, want)
 	}
 
-	bulk := func(change apptest.Fields) api.BulkEditResult {
-		return apptest.Post[api.BulkEditResult](t, p, "/records/changes", apptest.Fields{
+	bulk := func(change apptest.Fields) site.BulkEditResult {
+		return apptest.Post[site.BulkEditResult](t, p, "/records/changes", apptest.Fields{
 			"records": []string{incident, request, unapproved}, "mixed": true, "changes": []apptest.Fields{change},
 		})
 	}

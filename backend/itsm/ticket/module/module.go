@@ -17,11 +17,12 @@ var sample embed.FS
 // Module returns everything that the ticket area adds to the program.
 func Module() area.Module {
 	return area.Module{
-		Desk:   ticketservice.Module(),
-		API:    ticketapi.Module(),
-		Config: []config.Section{ticketconfig.Section()},
-		Jobs:   ticketservice.Jobs(),
-		Lists:  ticketservice.Lists(),
-		Sample: sample,
+		Desk:      ticketservice.Module(),
+		API:       ticketapi.Module(),
+		Extension: ticketservice.Extension(),
+		Config:    []config.Section{ticketconfig.Section()},
+		Jobs:      ticketservice.Jobs(),
+		Lists:     ticketservice.Lists(),
+		Sample:    sample,
 	}
 }

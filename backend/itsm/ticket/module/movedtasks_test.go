@@ -49,7 +49,7 @@ func TestAMovedRequestKeepsItsTasks(t *testing.T) {
 	here := moveAndComplete(h, id)
 	runFulfilment(h, here)
 	expectTasks(h, here, status, work)
-	if open, err := h.Checklists().CountOpenTasks(id); err != nil || open > 0 {
+	if open, err := h.CountOpenTasks(id); err != nil || open > 0 {
 		t.Errorf("%d tasks are still open at the old site: %v", open, err)
 	}
 	h.OnDevice("b", func() { finishTask(h, here, "Order the card", task.Done) })

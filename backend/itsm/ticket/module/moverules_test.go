@@ -13,6 +13,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/testtier"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/identity"
@@ -320,9 +321,8 @@ func TestATakenIDDoesNotKeepATicketFromArriving(t *testing.T) {
 
 // Three devices, one of them late, and several leaders, some lagging behind, work on one ticket in any order. It always arrives once with
 // all its comments, and everything that was typed is either there or parked for review.
-//
-//holdfast:slow
 func TestMovesHappenOnceInEveryOrder(t *testing.T) {
+	testtier.Slow(t)
 	rapid.Check(t, func(r *rapid.T) {
 		h := withTwoSites(t)
 		id := h.NewIncident().ID

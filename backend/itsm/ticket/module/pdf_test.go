@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
+	"holdfast/backend/site"
 )
 
 func TestThePDFWithoutNotesRevealsNothingOfThem(t *testing.T) {
@@ -21,7 +21,7 @@ func TestThePDFWithoutNotesRevealsNothingOfThem(t *testing.T) {
 	for _, name := range []string{"warning.txt", "guide.txt", "invoice.txt"} {
 		p.AttachItem(t, id, name, "text/plain", []byte(name))
 	}
-	apptest.Post[api.RecordView](t, p, "/records/"+id+"/changes", apptest.Fields{"changes": []apptest.Fields{
+	apptest.Post[site.RecordView](t, p, "/records/"+id+"/changes", apptest.Fields{"changes": []apptest.Fields{
 		{
 			"op": "append", "field": "notes",
 			"value": apptest.Fields{"text": "@Lena Lawyer see warning.txt and guide.txt " + apptest.ImageMarkdown(id, pasted)},

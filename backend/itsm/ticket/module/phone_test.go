@@ -8,13 +8,15 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/itsm/asset"
 	assetapi "holdfast/backend/itsm/asset/httpapi"
 	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/itsm/ticket/visit"
+	"holdfast/backend/site"
+	"holdfast/backend/web"
 )
 
 // technician is a site with its user's phone and one incident that is assigned to them.
@@ -40,7 +42,7 @@ func (c *technician) sendTwice(name, id string, input apptest.Fields, file ...by
 	action := c.phone.NewAction(name, id, input)
 	c.phone.Upload(c.t, action, file)
 	for range 2 {
-		if result := c.phone.Send(c.t, action); result.State != api.PhoneCommitted {
+		if result := c.phone.Send(c.t, action); result.State != site.PhoneCommitted {
 			c.t.Fatalf("%s is %s: %v", name, result.State, result.Detail)
 		}
 	}
@@ -56,19 +58,19 @@ func (c *technician) jobs() ticketapi.PhoneJobs {
 	return apptest.PhoneData[ticketapi.PhoneJobs](c.t, c.phone, "jobs")
 }
 
-func (c *technician) onPhone(id string) ticketapi.PhoneJob {
+func (c *technician) onPhone(id string) ticketservice.PhoneJob {
 	c.t.Helper()
 	jobs := c.jobs().Jobs
-	at := slices.IndexFunc(jobs, func(job ticketapi.PhoneJob) bool { return job.ID == id })
+	at := slices.IndexFunc(jobs, func(job ticketservice.PhoneJob) bool { return job.ID == id })
 	if at < 0 {
 		c.t.Fatal("the job is not on the phone")
 	}
 	return jobs[at]
 }
 
-func (c *technician) visitsOf(id string) ticketapi.JobVisits {
+func (c *technician) visitsOf(id string) ticketservice.JobVisits {
 	c.desktop.Settle(c.t)
-	return apptest.Get[ticketapi.JobVisits](c.t, c.desktop, "/records/"+id+"/visits")
+	return apptest.Get[ticketservice.JobVisits](c.t, c.desktop, "/records/"+id+"/visits")
 }
 
 var phoneArrival = time.Date(2026, 3, 10, 9, 0, 7, 0, time.UTC)
@@ -81,7 +83,7 @@ func (c *technician) arrive(job string) (visitID string) {
 
 func (c *technician) set(id, field string, value, saw any) {
 	c.t.Helper()
-	c.sendTwice("set", id, apptest.Fields{"field": field, "value": value, "saw": api.SeenValue{Value: saw, Seen: []string{}}})
+	c.sendTwice("set", id, apptest.Fields{"field": field, "value": value, "saw": site.SeenValue{Value: saw, Seen: []string{}}})
 }
 
 func TestPhoneVisitArrivesOnceWithAValidSignature(t *testing.T) {
@@ -122,7 +124,7 @@ func TestPhoneVisitArrivesOnceWithAValidSignature(t *testing.T) {
 	if len(job.Files) != 1 || job.Files[0].Picture == "" || len(job.Signatures) != 2 {
 		t.Errorf("the phone has the files %+v and the signatures %+v", job.Files, job.Signatures)
 	}
-	if slices.ContainsFunc(job.Visits[0].Fields, func(field api.FieldView) bool { return len(field.Conflicts) > 0 }) {
+	if slices.ContainsFunc(job.Visits[0].Fields, func(field site.FieldView) bool { return len(field.Conflicts) > 0 }) {
 		t.Errorf("the phone's corrections conflict with its own values: %+v", job.Visits[0].Fields)
 	}
 }
@@ -167,15 +169,16 @@ func TestPhoneReplyGoesToAllAndStartsWork(t *testing.T) {
 	eva := p.Create(t, "person", apptest.Fields{"title": "Eva", "email": "eva@example.org", "active": true})
 	id := p.CreateIncident(t, apptest.Fields{"caller": eva, "assignee": c.me})
 	p.Settle(t)
-	apptest.Post[ticketapi.TicketView](t, p, "/tickets/"+id+"/emails", ticketapi.EmailRequest{Text: "Received", Recipients: api.Recipients{
-		To: []api.Recipient{{Address: "eva@example.org"}}, Cc: []api.Recipient{{Address: "gate@example.org"}},
+	apptest.Post[ticketservice.TicketView](t, p, "/tickets/"+id+
+		"/emails", ticketapi.EmailRequest{Text: "Received", Recipients: site.Recipients{
+		To: []site.Recipient{{Address: "eva@example.org"}}, Cc: []site.Recipient{{Address: "gate@example.org"}},
 	}})
 	c.sendTwice("note", id, apptest.Fields{"text": "Bring a ladder"})
 	if job := c.onPhone(id); job.StatusAfterReply != "in_progress" || !slices.Equal(job.ReplyTo, []string{"Eva", "gate@example.org"}) {
 		t.Errorf("the phone expects the status %q and the recipients %v", job.StatusAfterReply, job.ReplyTo)
 	}
 	c.sendTwice("reply", id, apptest.Fields{"text": "On my way"})
-	got := apptest.Get[ticketapi.TicketView](t, p, "/tickets/"+id)
+	got := apptest.Get[ticketservice.TicketView](t, p, "/tickets/"+id)
 	if got.Status.Key != "in_progress" || len(got.Conversation) != 3 {
 		t.Fatalf("the ticket is %s with %+v", got.Status.Key, got.Conversation)
 	}
@@ -207,14 +210,16 @@ func TestPhoneTakesSeveralTransitionsWithOneDownload(t *testing.T) {
 	}
 	from := job.Status
 	for _, to := range []string{"in_progress", "on_hold", "resolved", "in_progress", "resolved"} {
-		offered := job.Statuses[slices.IndexFunc(job.Statuses, func(s ticketapi.PhoneJobStatus) bool { return s.Key == from })].Next
+		offered := job.Statuses[slices.IndexFunc(job.Statuses, func(s ticketservice.PhoneJobStatus) bool { return s.Key == from })].Next
 		with := apptest.Fields{}
-		for _, name := range offered[slices.IndexFunc(offered, func(n ticketapi.PhoneJobTransition) bool { return n.To == to })].Required {
+		for _, name := range offered[slices.IndexFunc(offered, func(n ticketservice.PhoneJobTransition) bool {
+			return n.To == to
+		})].Required {
 			with[name] = answers[name]
 		}
 		c.sendTwice("transition", c.job, apptest.Fields{"from": from, "to": to, "with": with, "seen": seen})
 		after := c.onPhone(c.job)
-		if after.Status != to || slices.ContainsFunc(after.Fields, func(field api.FieldView) bool { return len(field.Conflicts) > 0 }) {
+		if after.Status != to || slices.ContainsFunc(after.Fields, func(field site.FieldView) bool { return len(field.Conflicts) > 0 }) {
 			t.Fatalf("after the transition to %s, the job is %s with %+v", to, after.Status, after.Fields)
 		}
 		from = to
@@ -231,7 +236,7 @@ func TestPhoneWorkOnAJobThatChangedMeanwhile(t *testing.T) {
 	p.Resolve(t, closed, p.CreateLiveService(t, "Printing"))
 	p.Transition(t, closed, "closed")
 	p.Merge(t, uuid.MustParse(merged), c.job)
-	apptest.Post[ticketapi.TicketView](t, p, "/tickets/"+moved+"/move", apptest.Fields{"site": "BER"})
+	apptest.Post[ticketservice.TicketView](t, p, "/tickets/"+moved+"/move", apptest.Fields{"site": "BER"})
 	p.Settle(t)
 
 	for _, id := range []string{reassigned, closed, merged, moved} {
@@ -247,10 +252,10 @@ func TestPhoneWorkOnAJobThatChangedMeanwhile(t *testing.T) {
 	if target := c.onPhone(c.job); len(target.Visits) != 1 || len(target.Files) != 1 || len(target.Conversation) != 2 {
 		t.Errorf("the merge target is %+v", target)
 	}
-	var arrived *api.Ref
+	var arrived *site.Ref
 	waittest.True(t, "the ticket to arrive", func() bool {
 		p.RunJobs(t)
-		arrived = apptest.Get[ticketapi.TicketView](t, p, "/tickets/"+moved).MovedTo.Ticket
+		arrived = apptest.Get[ticketservice.TicketView](t, p, "/tickets/"+moved).MovedTo.Ticket
 		return arrived != nil
 	})
 	p.WaitForText(t, "/tickets/"+arrived.ID, "Fuse replaced")
@@ -259,9 +264,11 @@ func TestPhoneWorkOnAJobThatChangedMeanwhile(t *testing.T) {
 	c.assertRefused("transition", moved, start, "moved to BER")
 	c.sendTwice("transition", merged, start)
 	p.RequireStatus(t, c.job, "new") // as from a laptop, the merge target keeps its status
-	if result := c.phone.Send(t, c.phone.NewAction("transition", closed, start)); result.State != api.PhoneParked {
+	decided := p.Record(t, closed).Text("status")
+	if result := c.phone.Send(t, c.phone.NewAction("transition", closed, start)); result.State != site.PhoneCommitted {
 		t.Errorf("starting work on the closed ticket is %s", result.State)
 	}
+	p.RequireStatus(t, closed, decided) // a decision stands against a start, without a conflict
 	apptest.AssertOmits(t, c.phone.Body(t, "/phone/data/jobs"), reassigned)
 }
 
@@ -272,7 +279,7 @@ func TestPhoneHasRestrictedJobsOnlyByPolicy(t *testing.T) {
 	secret := p.CreateIncident(t, apptest.Fields{"title": "Zebracorn", "assignee": c.me, "restricted_to": team})
 	p.Create(t, "task", apptest.Fields{"title": "Zebracorn task", "task_for": secret, "assignee": c.me})
 	laptop := p.Create(t, "asset", apptest.Fields{"name": "Laptop", "class": "laptop"})
-	c.phone = p.OnPhoneAs(api.Principal{Person: p.Actor().Person, Phone: uuid.New(), Scope: &api.Scope{Restricted: true}})
+	c.phone = p.OnPhoneAs(site.Principal{Person: p.Actor().Person, Phone: uuid.New(), Scope: &site.Scope{Restricted: true}})
 	for _, id := range []string{secret, c.job} {
 		c.sendTwice("link-asset", id, apptest.Fields{"code": laptop})
 	}
@@ -282,7 +289,9 @@ func TestPhoneHasRestrictedJobsOnlyByPolicy(t *testing.T) {
 	c.phone = limited
 	apptest.AssertOmits(t, c.phone.Body(t, "/phone/data/jobs"), "Zebracorn", secret)
 	c.assertRefused("note", secret, apptest.Fields{"text": "Hello"}, "restricted and is not available on this phone")
-	c.assertRefused("start-visit", uuid.NewString(), apptest.Fields{"job": secret, "step": "arrived_at", "time": phoneArrival}, "restricted")
+	c.assertRefused(
+		"start-visit", uuid.NewString(), apptest.Fields{"job": secret, "step": "arrived_at", "time": phoneArrival}, "restricted",
+	)
 }
 
 func TestPhoneJobsAreBoundedAndStable(t *testing.T) {
@@ -295,7 +304,7 @@ func TestPhoneJobsAreBoundedAndStable(t *testing.T) {
 	}
 	planned := c.desktop.Create(t, "task", apptest.Fields{"title": "Planned", "assignee": c.me, "start": time.Now().AddDate(0, 0, 3)})
 	c.desktop.Settle(t)
-	first := apptest.Get[api.PhoneData[ticketapi.PhoneJobs]](t, c.phone.App, "/phone/data/jobs")
+	first := apptest.Get[web.PhoneData[ticketapi.PhoneJobs]](t, c.phone.App, "/phone/data/jobs")
 	if got := first.Data; len(got.Jobs) != 105 || got.Omitted != 2 || got.Jobs[0].ID != planned {
 		t.Errorf("the phone has %d jobs, beginning with %q, and lacks %d", len(got.Jobs), got.Jobs[0].Title, got.Omitted)
 	}
@@ -314,17 +323,19 @@ func TestPhoneVisitStartsWorkOnlyOnANewTicket(t *testing.T) {
 	}
 	visitAndExpect(false, "new")
 	visitAndExpect(true, "in_progress")
-	c.sendTwice("transition", c.job, apptest.Fields{"from": "in_progress", "to": "on_hold", "with": apptest.Fields{"hold_reason": "No part"}})
+	c.sendTwice(
+		"transition", c.job, apptest.Fields{"from": "in_progress", "to": "on_hold", "with": apptest.Fields{"hold_reason": "No part"}},
+	)
 	visitAndExpect(true, "on_hold")
 }
 
 func TestAConflictSaysWhichValueCameFromAPhone(t *testing.T) {
 	c := newTechnician(t)
-	saw := api.SeenValue{Value: "Gate 2", Seen: []string{c.desktop.Record(t, c.job).Created.Edit.String()}}
+	saw := site.SeenValue{Value: "Gate 2", Seen: []string{c.desktop.Record(t, c.job).Created.Edit.String()}}
 	c.sendTwice("set", c.job, apptest.Fields{"field": "location", "value": "Gate 3", "saw": saw})
 	c.desktop.CommitEdit(t, c.job, apptest.Fields{"op": "set", "field": "location", "value": "Reception", "seen": saw.Seen})
 	fields := c.onPhone(c.job).Fields
-	location := fields[slices.IndexFunc(fields, func(field api.FieldView) bool { return field.Name == "location" })]
+	location := fields[slices.IndexFunc(fields, func(field site.FieldView) bool { return field.Name == "location" })]
 	if len(location.Conflicts) != 1 || location.Conflicts[0].Display != "Gate 3" || !location.Conflicts[0].FromPhone {
 		t.Errorf("the conflicts are %+v", location.Conflicts)
 	}

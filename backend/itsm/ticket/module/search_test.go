@@ -5,8 +5,8 @@ import (
 	"slices"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
+	"holdfast/backend/site"
 )
 
 // A list of tickets can be searched by a person's name (also typed without umlauts), e-mail address or phone number.
@@ -14,7 +14,7 @@ func TestAListFindsTicketsByThePeopleOnThem(t *testing.T) {
 	p := apptest.New(t)
 	p.ImportTable(
 		t, "person", "Name,E-mail,Phone\nJörg Weiß,joerg@lake.example,+49 30 5550147\nAna Lima,ana@lake.example,\n",
-		api.ImportCorrections{},
+		site.ImportCorrections{},
 	)
 	p.ImportDetected(
 		t, "Title,Caller,Assignee,Priority\nScanner fails,Jörg Weiß,Ana Lima,High\nLamp breaks,Ana Lima,,Low\nAsk Weissmann,,,Low\n",
@@ -31,7 +31,7 @@ func TestAListFindsTicketsByThePeopleOnThem(t *testing.T) {
 		"nobody":           {},
 	} {
 		titles := []string{}
-		for _, row := range apptest.Get[api.Page](t, p, "/tickets?view=all&q="+url.QueryEscape(text)).Rows {
+		for _, row := range apptest.Get[site.Page](t, p, "/tickets?view=all&q="+url.QueryEscape(text)).Rows {
 			titles = append(titles, row.Title)
 		}
 		if slices.Sort(titles); !slices.Equal(titles, want) {

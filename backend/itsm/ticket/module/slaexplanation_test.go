@@ -7,18 +7,18 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/engine/record"
-	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
-func resolutionClock(t *testing.T, p *apptest.App, id record.ID) ticketapi.SLAClock {
+func resolutionClock(t *testing.T, p *apptest.App, id record.ID) ticketservice.SLAClock {
 	t.Helper()
-	for _, clock := range apptest.Get[ticketapi.TicketView](t, p, "/tickets/"+id.String()).Clocks {
+	for _, clock := range apptest.Get[ticketservice.TicketView](t, p, "/tickets/"+id.String()).Clocks {
 		if clock.Name == "resolution" {
 			return clock
 		}
 	}
 	t.Fatal("the ticket has no resolution clock")
-	return ticketapi.SLAClock{}
+	return ticketservice.SLAClock{}
 }
 
 func TestABriefHoldIsExplainedAsBriefAndACancelledTicketIsNotMet(t *testing.T) {
@@ -34,7 +34,7 @@ func TestABriefHoldIsExplainedAsBriefAndACancelledTicketIsNotMet(t *testing.T) {
 		t, id, apptest.StatusMutation("on_hold", "cancelled", record.Pair{Field: "cancel_reason", Value: record.Text("Not needed")}),
 	)
 	p.Clock.Advance(40 * 24 * time.Hour)
-	for _, clock := range apptest.Get[ticketapi.TicketView](t, p, "/tickets/"+id.String()).Clocks {
+	for _, clock := range apptest.Get[ticketservice.TicketView](t, p, "/tickets/"+id.String()).Clocks {
 		if clock.State != "cancelled" || longPause.MatchString(clock.Explain.String()) {
 			t.Errorf("cancelled: %+v", clock)
 		}

@@ -3,11 +3,11 @@ package module_test
 import (
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/desktest"
+	"holdfast/backend/site"
 )
 
 func TestStartingWorkMovesOnlyANewTicket(t *testing.T) {
@@ -18,7 +18,7 @@ func TestStartingWorkMovesOnlyANewTicket(t *testing.T) {
 	h.Device = "a"
 	request := h.MustCreate(desktest.Admin, "request", fields)
 	for id, want := range map[record.ID]string{h.NewIncident().ID: "in_progress", held: "on_hold", request: "awaiting_approval"} {
-		_, err := h.Desk.Transitions().StartWork(t.Context(), desktest.Admin, id, desk.StartOptions{})
+		_, err := h.Desk.StartWork(t.Context(), desktest.Admin, id, desk.StartOptions{})
 		if got := h.Status(id); err != nil || got != want {
 			t.Errorf("the status is %s, want %s: %v", got, want, err)
 		}
@@ -41,7 +41,7 @@ func requireAssignee(t *testing.T, p *apptest.App, id, want string) {
 	t.Helper()
 	p.WaitCommitted(t)
 	got := ""
-	for _, field := range apptest.Get[api.RecordView](t, p, "/records/"+id).Fields {
+	for _, field := range apptest.Get[site.RecordView](t, p, "/records/"+id).Fields {
 		if field.Name == "assignee" {
 			got, _ = field.Value.(string)
 		}
@@ -68,7 +68,7 @@ func TestStartingWorkAssignsAnUnassignedTicketOnlyOnRequest(t *testing.T) {
 	requireAssignee(t, p, edit(resolved, start, "assignOnStart"), "")
 
 	free, taken := p.CreateIncident(t, nil), p.CreateIncident(t, apptest.Fields{"assignee": zed})
-	result := apptest.Post[api.BulkEditResult](t, p, "/records/changes", apptest.Fields{
+	result := apptest.Post[site.BulkEditResult](t, p, "/records/changes", apptest.Fields{
 		"records": []string{free, taken}, "changes": start, "assignOnStart": true, "startWork": true,
 	})
 	if effects := result.Fields; len(effects) != 2 || effects[1].Field != "assignee" || effects[1].Filled != 1 {
@@ -116,7 +116,7 @@ func TestAssigningAColleagueDoesNotStartWork(t *testing.T) {
 		assign := []apptest.Fields{{"op": "set", "field": "assignee", "value": c.assignee}}
 		apptest.Post[any](t, p, "/records/"+edited+"/changes", apptest.Fields{"changes": assign, "startWork": true})
 		fields["assignee"] = c.assignee
-		created := apptest.Post[api.RecordView](t, p, "/records/incident", apptest.Fields{"fields": fields, "startWork": true}).ID
+		created := apptest.Post[site.RecordView](t, p, "/records/incident", apptest.Fields{"fields": fields, "startWork": true}).ID
 		for _, id := range []string{edited, created} {
 			requireAssignee(t, p, id, c.assignee)
 			p.RequireStatus(t, id, c.want)
@@ -140,7 +140,7 @@ func TestResolvingAssignsAnUnassignedTicketOnlyOnRequest(t *testing.T) {
 	resolve := []apptest.Fields{{"op": "transition", "to": "resolved", "with": with}}
 	for assigns, want := range map[bool]string{false: "", true: p.Actor().Person.String()} {
 		id := p.CreateIncident(t, nil)
-		result := apptest.Post[api.BulkEditResult](t, p, "/records/changes", apptest.Fields{
+		result := apptest.Post[site.BulkEditResult](t, p, "/records/changes", apptest.Fields{
 			"records": []string{id}, "changes": resolve, "assignOnStart": assigns,
 		})
 		requireAssignee(t, p, id, want)
@@ -166,11 +166,11 @@ func TestAnsweringARequestWithoutAFormAsksItsApprovers(t *testing.T) {
 		ids = append(ids, id)
 	}
 	p.Settle(t)
-	direct := apptest.Get[api.PendingApprovals](t, p, "/approvals").Direct
+	direct := apptest.Get[site.PendingApprovals](t, p, "/approvals").Direct
 	if len(direct) != 1 || direct[0].ID != ids[0] || direct[0].Requester != "Eva" {
 		t.Errorf("the administrator is asked for %v, want only Eva's request", direct)
 	}
-	if direct := apptest.Get[api.PendingApprovals](t, p.As(ben), "/approvals").Direct; len(direct) != 0 {
+	if direct := apptest.Get[site.PendingApprovals](t, p.As(ben), "/approvals").Direct; len(direct) != 0 {
 		t.Errorf("an agent is asked for %v", direct)
 	}
 }

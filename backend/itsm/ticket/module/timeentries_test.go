@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"holdfast/app/apptest"
-	governanceapi "holdfast/backend/itsm/governance/httpapi"
-	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	governanceservice "holdfast/backend/itsm/governance/service"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
 func TestLoggedTimeCountsLikeVisitTime(t *testing.T) {
@@ -20,7 +20,7 @@ func TestLoggedTimeCountsLikeVisitTime(t *testing.T) {
 	p.Create(t, "visit", apptest.Fields{
 		"title": "Printer", "visit_for": job, "technician": me, "arrived_at": "2025-05-04T10:00:00Z", "left_at": "2025-05-04T10:30:00Z",
 	})
-	before := apptest.Get[ticketapi.JobVisits](t, p, "/records/"+job+"/visits")
+	before := apptest.Get[ticketservice.JobVisits](t, p, "/records/"+job+"/visits")
 	corrected, deleted := p.Create(t, "visit", entry(15)), p.Create(t, "visit", entry(5))
 	p.Set(t, corrected, "logged_minutes", 90)
 	technician := p.Create(t, "person", apptest.Fields{"title": "Tom", "roles": []string{"technician"}})
@@ -32,7 +32,7 @@ func TestLoggedTimeCountsLikeVisitTime(t *testing.T) {
 	}
 	p.Settle(t)
 
-	got := apptest.Get[ticketapi.JobVisits](t, p, "/records/"+job+"/visits")
+	got := apptest.Get[ticketservice.JobVisits](t, p, "/records/"+job+"/visits")
 	if got.Total != 120 || len(got.Entries) != 1 || got.Entries[0].Day != "2025-05-05" || !got.Entries[0].Mine {
 		t.Errorf("%d minutes in total, with the entries %+v", got.Total, got.Entries)
 	}
@@ -73,9 +73,9 @@ func TestTimeOnOtherKindsIsReportedRestrictedAndErased(t *testing.T) {
 	apptest.AssertContains(t, p.ReportText(t, report), "Time entry 4")
 	apptest.AssertOmits(t, outsider.ReportText(t, report), "Time entry")
 
-	var targets []governanceapi.ErasureTarget
-	for _, place := range apptest.Get[governanceapi.PersonalData](t, p, "/personal-data?also=Quillfeather").Places {
-		targets = append(targets, governanceapi.ErasureTarget{Record: place.Record.ID, Field: place.Field})
+	var targets []governanceservice.ErasureTarget
+	for _, place := range apptest.Get[governanceservice.PersonalData](t, p, "/personal-data?also=Quillfeather").Places {
+		targets = append(targets, governanceservice.ErasureTarget{Record: place.Record.ID, Field: place.Field})
 	}
 	apptest.Post[any](t, p, "/removals", apptest.Fields{"places": targets, "why": "Requested"})
 	p.Settle(t)

@@ -14,14 +14,15 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/itsm/asset"
-	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	ticketservice "holdfast/backend/itsm/ticket/service"
+	"holdfast/backend/site"
 )
 
 func TestFieldVisitsEndInASignedReport(t *testing.T) {
 	p := apptest.New(t)
 	me := p.Actor().Person.String()
-	site := apptest.Get[api.Page](t, p, "/sites").Rows[0].ID
-	apptest.Post[api.RecordView](t, p, "/records/"+site+"/changes", map[string]any{"changes": []map[string]any{
+	lyon := apptest.Get[site.Page](t, p, "/sites").Rows[0].ID
+	apptest.Post[site.RecordView](t, p, "/records/"+lyon+"/changes", map[string]any{"changes": []map[string]any{
 		{"op": "text", "field": "address", "value": "12 quai des Étroits\n69005 Lyon"},
 	}})
 	caller := p.Create(t, "person", map[string]any{"title": "Zoë Łukasik", "phone": "+33 4 55 50 01 17", "site": "LYO"})
@@ -58,16 +59,16 @@ func TestFieldVisitsEndInASignedReport(t *testing.T) {
 	})
 
 	waittest.For(t, "today's job with its visit, and one other job", func() (any, bool) {
-		day := apptest.Get[ticketapi.DayOfJobs](t, p, "/jobs")
+		day := apptest.Get[ticketservice.DayOfJobs](t, p, "/jobs")
 		return day, len(day.Today) == 1 && len(day.Others) == 1 && day.Today[0].Visit != nil
 	})
-	day := apptest.Get[ticketapi.DayOfJobs](t, p, "/jobs")
+	day := apptest.Get[ticketservice.DayOfJobs](t, p, "/jobs")
 	here := day.Today[0]
 	if here.ID != job || here.Place != "Gate 2" || here.Address != "12 quai des Étroits\n69005 Lyon" || here.Contact == nil ||
 		here.Contact.Phone != "+33 4 55 50 01 17" {
 		t.Errorf("the job is %+v with %+v", here, here.Contact)
 	}
-	visits := apptest.Get[ticketapi.JobVisits](t, p, "/records/"+job+"/visits")
+	visits := apptest.Get[ticketservice.JobVisits](t, p, "/records/"+job+"/visits")
 	if visits.Travel != 25 || visits.Work != 125 || !slices.Equal(visits.Parts, []string{"3 × Toner 26X"}) || len(visits.Visits) != 2 ||
 		!visits.Visits[0].Mine {
 		t.Errorf("the visits come to %+v", visits)
@@ -90,10 +91,10 @@ func TestFieldVisitsEndInASignedReport(t *testing.T) {
 		t.Error("the signature does not hold although nothing was changed")
 	}
 
-	apptest.Post[api.RecordView](t, p, "/records/"+mine+"/changes", map[string]any{"changes": []map[string]any{
+	apptest.Post[site.RecordView](t, p, "/records/"+mine+"/changes", map[string]any{"changes": []map[string]any{
 		{"op": "set", "field": "left_at", "value": clock(120)},
 	}})
-	visits = apptest.Get[ticketapi.JobVisits](t, p, "/records/"+job+"/visits")
+	visits = apptest.Get[ticketservice.JobVisits](t, p, "/records/"+job+"/visits")
 	if visits.Work != 155 || len(visits.Signatures) != 1 || visits.Signatures[0].Valid {
 		t.Errorf("after a later end the visits come to %d minutes of work, signed %+v", visits.Work, visits.Signatures)
 	}
@@ -117,14 +118,14 @@ func attachSignature(t *testing.T, p *apptest.App, id, signer, signed string) {
 	content := apptest.PNG(t)
 	path := "/records/" + id + "/attachments/" + uuid.NewString()
 	request := map[string]any{"name": "signature.png", "size": len(content), "media": "image/png"}
-	apptest.Call[api.Upload](t, p, http.MethodPut, path+"/upload", request)
-	apptest.Call[api.Upload](t, p, http.MethodPut, path+"/bytes", map[string]any{"offset": 0, "data": content})
+	apptest.Call[site.Upload](t, p, http.MethodPut, path+"/upload", request)
+	apptest.Call[site.Upload](t, p, http.MethodPut, path+"/bytes", map[string]any{"offset": 0, "data": content})
 	request["signer"] = signer
 	if answer := p.Request(t, http.MethodPost, path+"/attach", request); answer.Code == http.StatusOK {
 		t.Error("a signature under nothing is taken")
 	}
 	request["signed"] = signed
-	apptest.Post[api.Attachments](t, p, path+"/attach", request)
+	apptest.Post[site.Attachments](t, p, path+"/attach", request)
 }
 
 func TestAVisitReportNamesOnlyLinkedDevices(t *testing.T) {
@@ -133,7 +134,7 @@ func TestAVisitReportNamesOnlyLinkedDevices(t *testing.T) {
 	laptop := p.Create(t, "asset", map[string]any{"name": "Laptop 17", "class": "laptop", asset.FieldUser: caller})
 	job := "/records/" + p.Create(t, "incident", map[string]any{"title": "No light", "caller": caller, "channel": "phone"})
 	waittest.Equal(t, "the number of suggested devices", 1, func() int {
-		return len(apptest.Get[ticketapi.JobVisits](t, p, job+"/visits").Devices)
+		return len(apptest.Get[ticketservice.JobVisits](t, p, job+"/visits").Devices)
 	})
 	if strings.Contains(p.PDFText(t, job+"/visits/report", "unlinked"), "Laptop 17") {
 		t.Error("the report names a device that the ticket is not about")

@@ -49,25 +49,27 @@ func outcomeOfStatus(d *desk.Desk, kind, status string) metrics.Event {
 func ticketTimeline(d *desk.Desk, state *record.State, history func() ([]record.Change, error)) (*metrics.TicketHistory, error) {
 	channel := state.Text(ticket.FieldChannel)
 	timeline := &metrics.TicketHistory{
-		Created: state.Created.When().Time(), Alert: channel == "monitoring", Imported: state.Created.On != 0,
+		Created: state.Created.When().Time(), Alert: channel == "monitoring", Imported: !ticket.IsNative(state),
 		FromConversation: slices.Contains(inPersonChannels, channel) && !wasAnsweredInPerson(state), Responses: responseTimes(state),
 	}
-	// An unedited ticket from a spreadsheet has no history beyond its fields. One from an event log has its steps in the work log.
-	logged := len(state.Fields[trait.FieldWork].Items) > 0
-	if logged || state.Changed.Edit != state.Created.Edit {
+	// An unedited ticket has no history beyond its fields, unless an event log or a full export brought its steps.
+	logged, replayed := len(state.Fields[trait.FieldWork].Items) > 0, false
+	if logged || state.Changed.Edit != state.Created.Edit || wasHandledBeforeImport(state) {
 		rows, err := history()
 		if err != nil {
 			return nil, err
 		}
 		replayHistory(d, state, rows, timeline)
-		timeline.FirstAction = firstAction(state, rows, logged)
+		replayed = slices.ContainsFunc(rows, func(row record.Change) bool {
+			return row.Edit == state.Created.Edit && row.Field == trait.FieldStatus && len(row.From) > 0 &&
+				outcomeOfStatus(d, state.Kind, row.From.AsText()) == metrics.Reopened
+		})
+		timeline.FirstAction = firstAction(state, rows, logged || replayed)
 	}
 	timeline.AddTransition(outcomeOfStatus(d, state.Kind, state.Text(trait.FieldStatus)), state.Origin(trait.FieldStatus).When().Time())
-	// A spreadsheet gives the time of resolution, but not that of each transition.
-	if end, resolvedAt := timeline.LastTransition(),
-		cmp.Or(
-			state.Time(trait.FieldResolvedAt), state.Time(trait.FieldClosedAt),
-		); len(timeline.Transitions) == 1 && !logged && !resolvedAt.IsZero() {
+	// A spreadsheet, or an export without history, gives the time of resolution, but not that of each transition.
+	end, resolvedAt := timeline.LastTransition(), cmp.Or(state.Time(trait.FieldResolvedAt), state.Time(trait.FieldClosedAt))
+	if len(timeline.Transitions) == 1 && (!logged || timeline.Imported && !replayed) && !resolvedAt.IsZero() {
 		timeline.Transitions = nil
 		timeline.AddTransition(end.To, resolvedAt)
 	}
@@ -75,6 +77,11 @@ func ticketTimeline(d *desk.Desk, state *record.State, history func() ([]record.
 		timeline.AddTransition(metrics.Cancelled, state.Origin(ticket.FieldMergedInto).When().Time())
 	}
 	return timeline, nil
+}
+
+// wasHandledBeforeImport reports whether a ticket's status or team was set after its creation, according to their original times.
+func wasHandledBeforeImport(state *record.State) bool {
+	return max(state.Origin(trait.FieldStatus).On, state.Origin(trait.FieldTeam).On) > state.Created.On
 }
 
 // replayHistory adds the status changes and team handovers of a ticket's history to timeline, without those that were undone.
@@ -103,19 +110,20 @@ func replayHistory(d *desk.Desk, state *record.State, rows []record.Change, time
 }
 
 // firstAction returns when somebody other than the requester first took a ticket, changed its status or acknowledged its page, or the zero
-// time. Automation does not count. logged says that the edit that created the ticket may hold the steps of an imported event log.
-func firstAction(state *record.State, rows []record.Change, logged bool) time.Time {
+// time. Automation does not count. hasSteps says that the edit that created the ticket may hold the steps of an imported history.
+func firstAction(state *record.State, rows []record.Change, hasSteps bool) time.Time {
 	var first clock.Stamp
 	if page, isAcknowledged := paging.FirstAcknowledgement(state, 0); isAcknowledged {
 		first = clock.At(page.At)
 	}
 	requester := state.Ref(trait.FieldCaller)
 	for _, row := range rows {
-		if row.Author == (record.ID{}) || row.Edit == state.Created.Edit && state.Created.On != 0 && !logged {
+		if row.Author == (record.ID{}) || row.Edit == state.Created.Edit && !ticket.IsNative(state) && !hasSteps {
 			continue
 		}
 		took := row.Field == trait.FieldAssignee && row.To.AsRef() == row.Author
-		moved := row.Field == trait.FieldStatus && len(row.From) > 0 && row.Author != requester
+		moved := (row.Field == trait.FieldStatus || row.Field == record.FieldOvertakenStatus) &&
+			len(row.From) > 0 && row.Author != requester
 		if (took || moved) && (first == 0 || row.At < first) {
 			first = row.At
 		}

@@ -148,6 +148,9 @@ func (f *fulfilment) nextMutations() ([]record.Mutation, error) {
 	}) {
 		return nil, nil // they are still being moved from another site
 	}
+	if f.isAsImported() {
+		return nil, nil
+	}
 	status := f.request.Shown(trait.FieldStatus).AsText()
 	phase := f.machine.Phase(status)
 	withdrawn := phase == workflow.Closed && len(f.request.Shown(trait.FieldResolvedAt)) == 0
@@ -168,6 +171,18 @@ func (f *fulfilment) nextMutations() ([]record.Mutation, error) {
 		return opened, nil
 	}
 	return f.advanceRequest(status), nil
+}
+
+// isAsImported reports whether the request came from a full export, and neither its status nor a task has changed since. The rest of its
+// tasks may then still be on their way. Unlike an import, a move does not backdate the field that names the old ticket.
+func (f *fulfilment) isAsImported() bool {
+	isUnchanged := func(state *record.State) bool {
+		hasArrived := len(state.Shown(sitemove.FieldMovedFrom)) > 0 && state.Origin(sitemove.FieldMovedFrom).On == 0
+		wasArchivedHere := state.Archived && state.Origin(record.FieldArchived).On == 0
+		return state.Created.On != 0 && state.Origin(trait.FieldStatus).Edit == state.Created.Edit && !hasArrived && !wasArchivedHere
+	}
+	return isUnchanged(f.request) && f.request.Origin(trait.FieldAnswers).On != 0 &&
+		!slices.ContainsFunc(slices.Concat(f.generated, f.all), func(state *record.State) bool { return !isUnchanged(state) })
 }
 
 // createTasks returns the mutations that create all tasks of the form. Those without predecessors start open.
@@ -228,7 +243,7 @@ func (f *fulfilment) openReadyTasks() []record.Mutation {
 	var steps []record.Mutation
 	for _, requestTask := range f.all {
 		if values := requestTask.Fields[trait.FieldStatus].Values; len(values) == 1 && values[0].Author == (record.ID{}) &&
-			f.desk.Checklists().IsTaskReady(requestTask, f.all) {
+			f.desk.IsTaskReady(requestTask, f.all) {
 			steps = append(steps, desk.TransitionTo(requestTask, task.Open))
 		}
 	}
@@ -305,7 +320,7 @@ func (f *fulfilment) transitionsAlong(path []workflow.Transition) []record.Mutat
 	}
 	steps := desk.SplitTransition(f.machine, m, path)
 	for i := range steps {
-		if len(f.desk.Transitions().MissingFields(f.machine, f.request, &steps[i], steps[i].From, false)) > 0 {
+		if len(f.desk.MissingFields(f.machine, f.request, &steps[i], steps[i].From, false)) > 0 {
 			return nil
 		}
 	}

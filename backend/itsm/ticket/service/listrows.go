@@ -5,13 +5,13 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/projection"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/catalog"
 	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/site/projection"
 )
 
 // Lists returns what tickets add to the lists.

@@ -144,7 +144,7 @@ func hidesOpenTicket(d *desk.Desk, r record.Reader, state, target *record.State)
 
 // isReverseMerge reports whether an edit only merges two tickets that somebody else has meanwhile merged the other way round. Both
 // wanted one ticket, so nobody has to review it.
-func isReverseMerge(r record.Reader, e *record.Edit) (bool, error) {
+func isReverseMerge(_ *desk.Desk, r record.Reader, e *record.Edit) (bool, error) {
 	if len(e.Mutations) != 1 || e.Unreadable != "" {
 		return false, nil
 	}

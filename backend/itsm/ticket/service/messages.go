@@ -76,7 +76,7 @@ func MessageEdits(d *desk.Desk, state *record.State, m *Message) []record.Draft 
 	phase := workflow.Phase(d.PhaseOf(state))
 	waits := phase == workflow.Resolved || phase == workflow.Paused && state.Text(trait.FieldHoldReason) != ""
 	answers := waits && !(m.Note && d.IsAgent(m.From)) && IsRequester(d.Records(), state, m.From)
-	if step := d.Transitions().ResumeTransition(state); answers && step.Op != "" {
+	if step := d.ResumeTransition(state); answers && step.Op != "" {
 		step.By = m.From
 		drafts = append(drafts, record.Draft{Space: state.Space, Action: m.Action, Mutations: []record.Mutation{step}})
 	}

@@ -1,5 +1,6 @@
 // Package service holds the rules and operations of incidents and requests: SLA clocks, merging, fulfilment, ratings and moves between
 // sites.
+// It also computes the area's views and documents.
 package service
 
 import (
@@ -26,10 +27,10 @@ func Module() desk.Module {
 			ticket.Incident: ticketRules(),
 			ticket.Request:  ticketRules(),
 			ticket.Category: {ImportedWithTickets: true, Permission: func(*record.Mutation) string { return policy.TicketEdit }},
-			visit.Visit:     {Derived: visit.DerivedFields},
+			visit.Visit:     {Derived: visit.DerivedFields, IsBookkeeping: visit.IsStockIssue},
 		},
 		Fields: desk.FieldRules{
-			SystemOnly: []string{trait.FieldBreaches, trait.FieldReminders, trait.FieldTerms},
+			SystemOnly: []string{trait.FieldBreaches, trait.FieldReminders, trait.FieldTerms, ticket.FieldNative},
 			Personal:   []string{ticket.FieldRatings},
 		},
 		Guards: []desk.Guard{
@@ -59,6 +60,7 @@ func ticketRules() desk.KindRules {
 	return desk.KindRules{
 		IsTicket: true, ImportedWithTickets: true, KeepOpenField: ticket.FieldMajor, MergedInto: mergeTarget,
 		MergedFrom: MergedFrom, Due: NextDue, DefaultRestriction: defaultRestriction,
+		Together: []string{trait.FieldAssignee, ticket.FieldVisitStart, ticket.FieldVisitEnd},
 	}
 }
 

@@ -121,6 +121,8 @@ func moveEditsFor(
 	}
 	number := old.Shown(sitemove.FieldMovedAs).AsText()
 	switch {
+	case sitemove.WasImported(old) && (here == nil || !desk.KeepsRestriction(old, here)):
+		return drafts, nil // only an import can bring the new ticket, and whoever imports it must not receive restricted notes
 	case id == (record.ID{}):
 		return nil, fault.New(
 			fault.Conflict,

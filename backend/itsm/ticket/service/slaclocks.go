@@ -126,7 +126,12 @@ func replyEvents(state *record.State) (events []sla.Event) {
 // it was cancelled, the ticket also counts as answered by then, because replies are seldom imported.
 func importedCompletionEvents(d *desk.Desk, state *record.State) []sla.Event {
 	status := state.Fields[trait.FieldStatus].Values
-	isImported := func(o *record.Origin) bool { return o.Edit == state.Created.Edit || o.On != 0 } // set on creation, or by a later import
+	isImported := func(o *record.Origin) bool {
+		if o.Edit == state.Created.Edit && state.Shown(ticket.FieldNative).AsFlag() { // that edit restored the ticket's whole life
+			return o.When() == state.Created.When()
+		}
+		return o.Edit == state.Created.Edit || o.On != 0 // set on creation, or by a later import
+	}
 	var done clock.Stamp
 	for _, item := range state.Fields[trait.FieldPhases].Items {
 		if phase := item.Value.AsNamed()[trait.ItemText].AsText(); isImported(&item.Origin) && desk.IsFinalPhaseName(phase) && done == 0 {

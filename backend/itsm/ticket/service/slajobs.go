@@ -3,18 +3,19 @@ package service
 import (
 	"context"
 
-	"holdfast/app/scheduler"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/scheduler"
 )
 
 // Jobs returns the leader's jobs that record SLA breaches and reminders.
 func Jobs() []scheduler.Job {
 	return []scheduler.Job{
-		{Name: "sla-breaches", Run: proposeBreaches},
-		{Name: "sla-reminders", Run: proposeReminders},
+		{Name: "sla-breaches", Label: i18n.T("jobs.slaBreaches", "Recording SLA breaches"), Run: proposeBreaches},
+		{Name: "sla-reminders", Label: i18n.T("jobs.slaReminders", "SLA reminders"), Run: proposeReminders},
 	}
 }
 

@@ -63,10 +63,10 @@ func targetEvents(d *desk.Desk, r record.Reader, state *record.State) (events []
 var inPersonChannels = []string{"phone", "walk_in"}
 
 // wasAnsweredInPerson reports whether a person other than the requester entered the ticket with the channel phone or walk-in. That counts
-// as the first response. It is false for an imported ticket.
+// as the first response. It is false for a ticket from another tool.
 func wasAnsweredInPerson(state *record.State) bool {
 	author := state.Created.Author
-	return state.Created.On == 0 && author != (record.ID{}) && author != state.Shown(trait.FieldCaller).AsRef() &&
+	return ticket.IsNative(state) && author != (record.ID{}) && author != state.Shown(trait.FieldCaller).AsRef() &&
 		slices.Contains(inPersonChannels, state.Shown(ticket.FieldChannel).AsText())
 }
 

@@ -7,4 +7,6 @@ import (
 )
 
 // Module returns the area's kind and rules. The program adds the routes itself, because they need its installer.
-func Module() area.Module { return area.Module{Desk: updateservice.Module()} }
+func Module() area.Module {
+	return area.Module{Desk: updateservice.Module(), Extension: updateservice.Extension()}
+}

@@ -15,17 +15,17 @@ import (
 	"aead.dev/minisign"
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
-	"holdfast/app/datafolder"
-	"holdfast/app/selfupdate"
+	"holdfast/app/device/datafolder"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/update"
 	"holdfast/backend/itsm/update/httpapi"
+	"holdfast/backend/itsm/update/selfupdate"
 	"holdfast/backend/itsm/update/service"
+	"holdfast/backend/site"
 )
 
 func must(t *testing.T, err error) {
@@ -74,7 +74,7 @@ func newPublisher(t *testing.T, kind selfupdate.Type, with ...apptest.Option) pu
 }
 
 // upload signs a manifest for one content, and uploads another or the same.
-func (p publisher) upload(t *testing.T, version, signed, uploaded string) httpapi.UpdateRequest {
+func (p publisher) upload(t *testing.T, version, signed, uploaded string) service.UpdateRequest {
 	t.Helper()
 	target, id := p.Installer().Target(), uuid.NewString()
 	manifest, err := json.Marshal(update.Manifest{
@@ -83,8 +83,8 @@ func (p publisher) upload(t *testing.T, version, signed, uploaded string) httpap
 		},
 	})
 	must(t, err)
-	apptest.Call[api.Upload](t, p.App, http.MethodPut, "/updates/uploads/"+id, httpapi.UpdateChunk{Data: []byte(uploaded)})
-	return httpapi.UpdateRequest{Manifest: manifest, Signature: minisign.Sign(p.secret, manifest), Uploads: map[string]string{target: id}}
+	apptest.Call[site.Upload](t, p.App, http.MethodPut, "/updates/uploads/"+id, httpapi.UpdateChunk{Data: []byte(uploaded)})
+	return service.UpdateRequest{Manifest: manifest, Signature: minisign.Sign(p.secret, manifest), Uploads: map[string]string{target: id}}
 }
 
 // add adds an update and returns its path in the API.
@@ -115,7 +115,7 @@ func TestUpdateIsInstalledOnlyWhereItsKeyIsTrusted(t *testing.T) {
 	apptest.AssertContains(t, ben.Body(t, "/updates"), `"status":"ready"`)
 	ben.AssertRefused(t, "/updates/revert", nil, "No previous program")
 
-	apptest.Post[api.RecordView](t, ana.App, added+"/withdraw", nil)
+	apptest.Post[site.RecordView](t, ana.App, added+"/withdraw", nil)
 	ben.WaitForText(t, "/updates", `"status":"withdrawn"`)
 	ben.AssertRefused(t, added+"/install", nil, "withdrawn")
 	assertProgram(t, program, "1.0.0")
@@ -162,7 +162,7 @@ func TestCancelledUploadIsDeleted(t *testing.T) {
 	path := filepath.Join(p.Folder, "store", "blobs", "partial", "up-"+id)
 	_, err := os.Stat(path)
 	must(t, err)
-	apptest.Post[api.Upload](t, p.App, "/updates/uploads/"+id+"/cancel", nil)
+	apptest.Post[site.Upload](t, p.App, "/updates/uploads/"+id+"/cancel", nil)
 	if _, err := os.Stat(path); !os.IsNotExist(err) {
 		t.Errorf("the upload is still there: %v", err)
 	}
@@ -200,7 +200,7 @@ func TestBadUpdatesChangeNothing(t *testing.T) {
 
 func TestWithdrawnUpdateCannotReturn(t *testing.T) {
 	p, content := newPublisher(t, selfupdate.Static), script("1.1.0")
-	id := apptest.Post[api.RecordView](t, p.App, p.add(t, "1.1.0", content)+"/withdraw", nil).ID
+	id := apptest.Post[site.RecordView](t, p.App, p.add(t, "1.1.0", content)+"/withdraw", nil).ID
 	p.AssertRefused(t, "/updates", p.upload(t, "1.1.0", content, content), "cannot be offered again")
 	state := p.Record(t, id)
 	reversal := desk.Intent{Record: state.ID, Mutations: []record.Mutation{state.SetMutation(update.FieldWithdrawn, nil)}}

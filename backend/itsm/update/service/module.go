@@ -1,4 +1,5 @@
 // Package service keeps withdrawn updates withdrawn, and lets a desktop that never reaches a node report its version.
+// It also computes the area's views and documents.
 package service
 
 import (

@@ -11,6 +11,10 @@ import { RelativeTime } from '@/ui/RelativeTime';
 import { ShowMore, useShowMore } from '@/ui/ShowMore';
 import { usePageAnswer } from './usePageAnswer';
 
+/** Reports whether a line is about a page that had no recipient, and so never reached a channel. */
+const hadNoRecipient = ({ event, person, isUpdate }: AlertLogLine) =>
+  event === 'failed' && person === undefined && !isUpdate;
+
 /**
  * Lists who was paged or updated about a ticket through which channel, with failures and acknowledgements. With
  * `mayBePaged` (an unassigned incident), it also says if paging has stopped because somebody leads its major incident.
@@ -43,7 +47,7 @@ export function AlertLog({ id, mayBePaged }: { id: string; mayBePaged: boolean }
         {paging.shown.map((line, i) => (
           <li key={i}>
             <div className={shared.wide}>
-              {subject(line)}
+              {hadNoRecipient(line) ? messages.pageToOnCall : subject(line)}
               <div className="muted">
                 {[
                   line.channel?.title,
@@ -54,6 +58,7 @@ export function AlertLog({ id, mayBePaged }: { id: string; mayBePaged: boolean }
                   .filter(Boolean)
                   .join(' · ')}
               </div>
+              {hadNoRecipient(line) && <div className="muted">{messages.fallbackPaged}</div>}
             </div>
             {line.event === 'failed' ? (
               <ToneBadge tone="bad" icon={IconCircleX} label={messages.failed} />
@@ -66,7 +71,9 @@ export function AlertLog({ id, mayBePaged }: { id: string; mayBePaged: boolean }
           </li>
         ))}
       </ul>
-      {paging.shown.some((line) => line.event === 'failed') && <p className="muted">{messages.retryHint}</p>}
+      {paging.shown.some((line) => line.event === 'failed' && !hadNoRecipient(line)) && (
+        <p className="muted">{messages.retryHint}</p>
+      )}
       <ShowMore state={paging} />
     </Section>
   );

@@ -1,8 +1,7 @@
-import { Button, Group, TextInput } from '@mantine/core';
-import { useMutation } from '@tanstack/react-query';
+import { Group, TextInput } from '@mantine/core';
 import { useState } from 'react';
 import { useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
+import { Form, SubmitButton, useForm } from '@/ui/Form';
 
 interface SecretFormProps {
   label: string;
@@ -16,21 +15,12 @@ interface SecretFormProps {
 export function SecretForm({ label, submitLabel, has, save }: SecretFormProps) {
   const messages = useText().connections;
   const [typed, setTyped] = useState('');
-  const saving = useMutation({
-    mutationFn: save,
-    onSuccess: () => {
-      setTyped('');
-    },
-    onError: toastError,
-    gcTime: 0,
+  const form = useForm(async () => {
+    await save(typed);
+    setTyped('');
   });
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        saving.mutate(typed);
-      }}
-    >
+    <Form form={form}>
       <Group align="end">
         <TextInput
           flex={1}
@@ -44,10 +34,8 @@ export function SecretForm({ label, submitLabel, has, save }: SecretFormProps) {
             setTyped(event.currentTarget.value);
           }}
         />
-        <Button type="submit" variant={has ? 'default' : 'filled'} disabled={saving.isPending}>
-          {submitLabel}
-        </Button>
+        <SubmitButton variant={has ? 'default' : 'filled'}>{submitLabel}</SubmitButton>
       </Group>
-    </form>
+    </Form>
   );
 }

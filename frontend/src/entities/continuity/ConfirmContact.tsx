@@ -1,29 +1,23 @@
-import { Button, Group, TextInput } from '@mantine/core';
-import { useMutation } from '@tanstack/react-query';
+import { Group, TextInput } from '@mantine/core';
 import { useState } from 'react';
 import { continuityApi } from '@/bridge/continuity';
 import type { EmergencyContact } from '@/bridge/api.gen';
 import { formatDate } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
+import { Form, SubmitButton, useForm } from '@/ui/Form';
 
 /** A form in which users confirm or correct their emergency phone number. */
 export function ConfirmContact({ contact }: { contact: EmergencyContact }) {
   const t = useText();
   const language = useLanguage();
   const [phone, setPhone] = useState(contact.phone);
-  const confirming = useMutation({ mutationFn: () => continuityApi.confirmContact(phone), onError: toastError });
+  const form = useForm(() => continuityApi.confirmContact(phone));
   const hint =
     contact.stale || contact.confirmed === undefined
       ? t.continuity.ownPhoneHint
       : t.continuity.confirmed({ date: formatDate(new Date(contact.confirmed), language) });
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        confirming.mutate();
-      }}
-    >
+    <Form form={form}>
       <Group align="end" gap="xs" mb="lg">
         <TextInput
           type="tel"
@@ -35,10 +29,8 @@ export function ConfirmContact({ contact }: { contact: EmergencyContact }) {
             setPhone(event.currentTarget.value);
           }}
         />
-        <Button type="submit" variant={contact.stale ? 'filled' : 'default'} disabled={confirming.isPending}>
-          {t.continuity.confirm}
-        </Button>
+        <SubmitButton variant={contact.stale ? 'filled' : 'default'}>{t.continuity.confirm}</SubmitButton>
       </Group>
-    </form>
+    </Form>
   );
 }

@@ -5,11 +5,12 @@ import { api } from '@/bridge/api';
 import { newId } from '@/lib/ids';
 import { dayToStoredDate } from '@/lib/dateOnly';
 import { useText } from '@/state/language';
-import { toast, toastError } from '@/state/toasts';
+import { toast } from '@/state/toasts';
 import { attachFile, toastFailedUpload } from '@/state/uploads';
 import { DateInput } from '@/ui/inputs/DateInput';
 import { RefInput } from '@/records/fields/RefInput';
 import { type SignaturePadHandle, SignaturePad } from '@/ui/inputs/SignaturePad';
+import { Form, SubmitButton, useForm } from '@/ui/Form';
 import classes from './handover.module.css';
 import { useReceiptPdf } from './useReceiptPdf';
 
@@ -33,57 +34,43 @@ export function HandoverForm({ direction, devices, person, close }: HandoverDeta
   const [signer, setSigner] = useState(person);
   const [until, setUntil] = useState('');
   const [location, setLocation] = useState('');
-  const [busy, setBusy] = useState(false);
   const out = direction === 'out';
 
-  const submit = async () => {
+  const form = useForm(async () => {
     if (signer === null) return;
-    setBusy(true);
-    try {
-      const receipt = await api.handOver({
-        id,
-        direction,
-        person: signer.id,
-        devices: devices.map((device) => device.id),
-        ...(until === '' ? {} : { until: dayToStoredDate(until) }),
-        ...(location.trim() === '' ? {} : { location: location.trim() }),
+    const receipt = await api.handOver({
+      id,
+      direction,
+      person: signer.id,
+      devices: devices.map((device) => device.id),
+      ...(until === '' ? {} : { until: dayToStoredDate(until) }),
+      ...(location.trim() === '' ? {} : { location: location.trim() }),
+    });
+    const signature = await pad.current?.picture();
+    const name = `${t.stock.signedAs({ name: signer.title })}.png`;
+    const file = signature && new File([signature], name, { type: 'image/png' });
+    const isComplete =
+      file === undefined || (await attachFile(client, id, file, name, { signer: signer.title, signed: receipt.title }));
+    await client.invalidateQueries();
+    const confirm = () => {
+      toast({
+        tone: 'good',
+        message: (out ? t.stock.checkedOut : t.stock.checkedIn)({ receipt: receipt.title }),
+        action: { label: t.stock.receiptPdf, run: () => void saveReceipt(receipt) },
       });
-      const signature = await pad.current?.picture();
-      const name = `${t.stock.signedAs({ name: signer.title })}.png`;
-      const file = signature && new File([signature], name, { type: 'image/png' });
-      const isComplete =
-        file === undefined ||
-        (await attachFile(client, id, file, name, { signer: signer.title, signed: receipt.title }));
-      await client.invalidateQueries();
-      const confirm = () => {
-        toast({
-          tone: 'good',
-          message: (out ? t.stock.checkedOut : t.stock.checkedIn)({ receipt: receipt.title }),
-          action: { label: t.stock.receiptPdf, run: () => void saveReceipt(receipt) },
-        });
-      };
-      // The handover is recorded either way, so the form closes and only the upload is retried.
-      if (isComplete) confirm();
-      else
-        toastFailedUpload(client, t, file, {
-          describe: (reason) => t.stock.signatureNotSaved({ receipt: receipt.title, reason }),
-          onAttached: confirm,
-        });
-      close();
-    } catch (error) {
-      toastError(error);
-      setBusy(false);
-    }
-  };
+    };
+    // The handover is recorded either way, so the form closes and only the upload is retried.
+    if (isComplete) confirm();
+    else
+      toastFailedUpload(client, t, file, {
+        describe: (reason) => t.stock.signatureNotSaved({ receipt: receipt.title, reason }),
+        onAttached: confirm,
+      });
+    close();
+  });
 
   return (
-    <form
-      className={classes.form}
-      onSubmit={(event) => {
-        event.preventDefault();
-        void submit();
-      }}
-    >
+    <Form form={form} className={classes.form} disabled={signer === null}>
       {devices.length > 1 && (
         <ul className={classes.names}>
           {devices.map((device) => (
@@ -119,10 +106,8 @@ export function HandoverForm({ direction, devices, person, close }: HandoverDeta
         <Button variant="default" onClick={() => pad.current?.clear()}>
           {t.stock.clear}
         </Button>
-        <Button type="submit" loading={busy} disabled={signer === null}>
-          {out ? t.stock.submitCheckOut : t.stock.submitCheckIn}
-        </Button>
+        <SubmitButton>{out ? t.stock.submitCheckOut : t.stock.submitCheckIn}</SubmitButton>
       </Group>
-    </form>
+    </Form>
   );
 }

@@ -7,7 +7,7 @@ import { formatPercentages } from '@/lib/numbers';
 import { useLanguage, useText } from '@/state/language';
 import type { SectionProps } from '@/records/feature';
 import { Section } from '@/ui/page';
-import { MetricTable } from './MetricTable';
+import { Table } from '@/ui/Table';
 
 /**
  * Shows a record's prices or cost shares over time, leaving out those of which no version has an effective date. A
@@ -30,7 +30,8 @@ export function BillingHistory({ record, edits }: SectionProps) {
           edits.save('edit', [{ op: 'set', field, value: previous?.value ?? null, seen: date?.seen ?? [] }]);
         return (
           <Stack key={field} gap="xs">
-            <MetricTable
+            <Table
+              scrollable
               label={label}
               columns={[{ label }, { label: t.reports.value }]}
               rows={versions.map(({ from, text }) => ({

@@ -1,12 +1,11 @@
 import { Button, Group, Stack, TextInput } from '@mantine/core';
-import { useMutation } from '@tanstack/react-query';
-import { type SubmitEvent, useState } from 'react';
+import { useState } from 'react';
 import type { LocalSignIn } from '@/bridge/api.gen';
 import { post } from '@/bridge/http';
 import { useText } from '@/state/language';
 import { adoptBrowserStorage } from '@/state/personalStorage';
+import { Form, FormError, SubmitButton, useForm } from '@/ui/Form';
 import { PinInput } from './PinInput';
-import { SignInError } from './SignInError';
 
 interface ChoosePinFormProps {
   status: LocalSignIn;
@@ -26,22 +25,23 @@ export function ChoosePinForm({ status, person, proof, onChosen, onCancel }: Cho
   const [given, setGiven] = useState('');
   const [pin, setPin] = useState('');
   const [repeated, setRepeated] = useState('');
-  const [differs, setDiffers] = useState(false);
-  const choose = useMutation({
-    mutationFn: () => post('/sign-in/pin', { body: { person, pin, ...(proof === 'none' ? {} : { [proof]: given }) } }),
-    gcTime: 0,
-    onSuccess: (next) => {
+  const form = useForm(
+    async () => {
+      if (pin !== repeated) return;
+      const next = await post('/sign-in/pin', {
+        body: { person, pin, ...(proof === 'none' ? {} : { [proof]: given }) },
+      });
       if (!status.enabled && person === status.user) adoptBrowserStorage();
-      return onChosen(next);
+      await onChosen(next);
     },
-  });
-  const submit = (event: SubmitEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    setDiffers(pin !== repeated);
-    if (pin === repeated) choose.mutate();
-  };
+    { inlineError: true },
+  );
   return (
-    <form onSubmit={submit} aria-label={t.signIn.choosePin}>
+    <Form
+      form={form}
+      aria-label={t.signIn.choosePin}
+      disabled={pin === '' || (proof !== 'none' && given.trim() === '')}
+    >
       <Stack gap="md">
         {proof === 'code' && (
           <TextInput
@@ -68,19 +68,12 @@ export function ChoosePinForm({ status, person, proof, onChosen, onCancel }: Cho
         <PinInput
           label={t.signIn.repeatPin}
           value={repeated}
-          error={differs && pin !== repeated ? t.signIn.pinsDiffer : undefined}
+          error={form.tried && pin !== repeated ? t.signIn.pinsDiffer : undefined}
           onChange={setRepeated}
         />
-        <SignInError error={choose.error} />
+        <FormError error={form.error} />
         <Group gap="xs">
-          <Button
-            type="submit"
-            size="sm"
-            loading={choose.isPending}
-            disabled={pin === '' || (proof !== 'none' && given.trim() === '')}
-          >
-            {t.signIn.savePin}
-          </Button>
+          <SubmitButton size="sm">{t.signIn.savePin}</SubmitButton>
           {onCancel !== undefined && (
             <Button variant="subtle" color="gray" size="sm" onClick={onCancel}>
               {t.common.cancel}
@@ -88,6 +81,6 @@ export function ChoosePinForm({ status, person, proof, onChosen, onCancel }: Cho
           )}
         </Group>
       </Stack>
-    </form>
+    </Form>
   );
 }

@@ -5,7 +5,7 @@ import { useFieldLabelByName } from '@/records/kinds';
 import { useLanguage, useText } from '@/state/language';
 import type { SectionProps } from '@/records/feature';
 import { type MetricSummaryItem, MetricSummary } from '@/entities/reports/MetricSummary';
-import { MetricTable } from '@/entities/reports/MetricTable';
+import { Table } from '@/ui/Table';
 import { Section } from '@/ui/page';
 
 /**
@@ -36,7 +36,8 @@ export function BookValue({ record }: SectionProps) {
   return (
     <Section title={c.bookValue}>
       <MetricSummary metrics={metrics} />
-      <MetricTable
+      <Table
+        scrollable
         label={c.bookValue}
         columns={[
           { label: c.year },

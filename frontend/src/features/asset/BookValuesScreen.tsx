@@ -11,7 +11,7 @@ import { siteZone } from '@/lib/zone';
 import { exportWords } from '@/records/list/exportWords';
 import { useLanguage, useText } from '@/state/language';
 import type { ScreenProps } from '@/records/feature';
-import { MetricTable } from '@/entities/reports/MetricTable';
+import { Table } from '@/ui/Table';
 import { ExportReport } from '@/entities/reports/ExportReport';
 import { useKind } from '@/records/kinds';
 import { numberOf, RecordLink } from '@/records/links';
@@ -126,7 +126,8 @@ function FiscalYearTables({ list }: { list: BookValueReport }) {
   return (
     <>
       <Section title={c.byClass}>
-        <MetricTable
+        <Table
+          scrollable
           label={c.byClass}
           columns={[{ label: t.fields.class }, { label: c.count, numeric: true }, ...amountColumns]}
           rows={[
@@ -146,7 +147,8 @@ function FiscalYearTables({ list }: { list: BookValueReport }) {
             : undefined
         }
       >
-        <MetricTable
+        <Table
+          scrollable
           label={c.values}
           columns={[{ label: c.number }, { label: c.name }, { label: c.bought }, ...amountColumns]}
           rows={list.assets.map((line) => ({

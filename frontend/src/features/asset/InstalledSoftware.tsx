@@ -1,10 +1,11 @@
-import { Button, TextInput } from '@mantine/core';
+import { TextInput } from '@mantine/core';
 import { IconX } from '@tabler/icons-react';
-import { type SubmitEvent, useState } from 'react';
+import { useState } from 'react';
 import { useText } from '@/state/language';
 import type { SectionProps } from '@/records/feature';
 import { Section } from '@/ui/page';
 import { IconButton } from '@/ui/buttons';
+import { Form, SubmitButton, useForm } from '@/ui/Form';
 import classes from './asset.module.css';
 
 /** Separates the name, version, edition and publisher in an entry of an asset's software field. */
@@ -22,13 +23,7 @@ export function InstalledSoftware({ record, edits }: SectionProps) {
   const [name, setName] = useState('');
   const [version, setVersion] = useState('');
   const field = record.fields.find((candidate) => candidate.name === 'software');
-  if (field === undefined) return null;
-  const all = (Array.isArray(field.value) ? field.value.map(String) : []).sort((a, b) => a.localeCompare(b));
-  const matches = all.filter((entry) => entry.toLowerCase().includes(search.trim().toLowerCase()));
-  const shown = matches.slice(0, search.trim() === '' ? collapsedCount : matches.length);
-  const readOnly = field.readOnly === true;
-  const add = async (event: SubmitEvent<HTMLFormElement>) => {
-    event.preventDefault();
+  const form = useForm(async () => {
     const parts = [name, version].map((part) => part.replaceAll(separator, ' ').trim());
     const value = parts.join(separator).replace(/\|+$/, '');
     if (value === '') return;
@@ -36,7 +31,12 @@ export function InstalledSoftware({ record, edits }: SectionProps) {
       setName('');
       setVersion('');
     }
-  };
+  });
+  if (field === undefined) return null;
+  const all = (Array.isArray(field.value) ? field.value.map(String) : []).sort((a, b) => a.localeCompare(b));
+  const matches = all.filter((entry) => entry.toLowerCase().includes(search.trim().toLowerCase()));
+  const shown = matches.slice(0, search.trim() === '' ? collapsedCount : matches.length);
+  const readOnly = field.readOnly === true;
   return (
     <Section title={t.contracts.software} hint={all.length === 0 ? undefined : all.length}>
       {all.length > collapsedCount && (
@@ -76,7 +76,7 @@ export function InstalledSoftware({ record, edits }: SectionProps) {
         <p className="faint">{t.contracts.more({ count: matches.length - shown.length })}</p>
       )}
       {!readOnly && (
-        <form className={classes.adding} onSubmit={(event) => void add(event)}>
+        <Form form={form} className={classes.adding} disabled={name.trim() === ''}>
           <TextInput
             size="xs"
             aria-label={t.contracts.program}
@@ -95,10 +95,10 @@ export function InstalledSoftware({ record, edits }: SectionProps) {
               setVersion(event.currentTarget.value);
             }}
           />
-          <Button size="xs" variant="default" type="submit" disabled={name.trim() === ''}>
+          <SubmitButton size="xs" variant="default">
             {t.contracts.add}
-          </Button>
-        </form>
+          </SubmitButton>
+        </Form>
       )}
     </Section>
   );

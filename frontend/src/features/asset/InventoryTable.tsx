@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { AssetObservation } from '@/bridge/api.gen';
-import { MetricTable, type MetricTableColumn } from '@/entities/reports/MetricTable';
+import { Table, type TableColumn } from '@/ui/Table';
 import { lookUp } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { Section } from '@/ui/page';
@@ -24,7 +24,7 @@ export function Observation({ of }: { of: AssetObservation }) {
 interface InventoryTableProps {
   title: string;
   observation?: AssetObservation | undefined;
-  columns: readonly MetricTableColumn[];
+  columns: readonly TableColumn[];
   rows: readonly (readonly ReactNode[])[];
   /** A search box. With one, the section stays when no row matches. */
   search?: ReactNode;
@@ -41,7 +41,8 @@ export function InventoryTable({ title, observation, columns, rows, search }: In
     <Section title={title} hint={observation === undefined ? undefined : <Observation of={observation} />}>
       {search}
       <div className={classes.table}>
-        <MetricTable
+        <Table
+          scrollable
           label={t.inventory.table({ title })}
           columns={columns.filter((_, i) => used[i])}
           rows={more.shown.map((cells, i) => ({ key: String(i), cells: cells.filter((_, at) => used[at]) }))}

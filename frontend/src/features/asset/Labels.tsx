@@ -1,4 +1,4 @@
-import { Button, Select } from '@mantine/core';
+import { Button } from '@mantine/core';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
 import { siteZone } from '@/lib/zone';
@@ -7,7 +7,8 @@ import { Dialog } from '@/ui/Dialog';
 import type { BulkActionProps } from '@/records/feature';
 import { savePdf } from '@/records/pdf/savePdf';
 import { WholeNumberInput } from '@/ui/inputs/NumberInputs';
-import classes from './asset.module.css';
+import { Form, useForm } from '@/ui/Form';
+import { Select } from '@/ui/inputs/Select';
 
 /** The supported label sheet formats, with the number of labels on each. */
 const labelsPerSheet = { L7160: 21, L7159: 24, '3475': 24, L4731: 189 } as const;
@@ -45,31 +46,24 @@ function LabelSheetForm({ target, close }: { target: BulkActionProps['target']; 
   const language = useLanguage();
   const [sheet, setSheet] = useState<Sheet>('L7160');
   const [first, setFirst] = useState(1);
-  const print = async () => {
+  const form = useForm(async () => {
     const selection =
       'records' in target
         ? { record: [...target.records] }
         : { view: target.list.view, q: target.list.q, filter: [...(target.list.filter ?? [])] };
     await savePdf(t, t.stock.labelsFile, api.labelsUrl({ language, zone: siteZone(), ...selection, sheet, first }));
     close();
-  };
+  });
   return (
-    <form
-      className={classes.form}
-      onSubmit={(event) => {
-        event.preventDefault();
-        void print();
-      }}
-    >
+    <Form form={form} submitLabel={t.stock.print} submitProps={{ fullWidth: true }}>
       <Select
         label={t.stock.sheetOf}
-        allowDeselect={false}
         data={Object.keys(labelsPerSheet)
           .filter(isSheet)
           .map((key) => ({ value: key, label: t.stock.sheets[key] }))}
         value={sheet}
         onChange={(key) => {
-          if (isSheet(key)) setSheet(key);
+          setSheet(key);
           setFirst(1);
         }}
       />
@@ -84,7 +78,6 @@ function LabelSheetForm({ target, close }: { target: BulkActionProps['target']; 
           if (value !== null) setFirst(value);
         }}
       />
-      <Button type="submit">{t.stock.print}</Button>
-    </form>
+    </Form>
   );
 }

@@ -1,9 +1,8 @@
 import { Button, Group, Kbd } from '@mantine/core';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Link, useNavigate } from '@tanstack/react-router';
-import { type SubmitEvent, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { RequestForm } from '@/bridge/api.gen';
+import type { FieldValue, RequestForm } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { FormCostSummary, FormQuestions } from '@/entities/catalogue/FormQuestions';
@@ -15,11 +14,11 @@ import { rawText } from '@/state/mutations';
 import { useAddPerson } from '@/state/newPerson';
 import { useShortcuts } from '@/state/shortcuts';
 import { useTicketDraft } from '@/state/ticketDrafts';
-import { toast, toastError } from '@/state/toasts';
+import { toast } from '@/state/toasts';
 import { useDraftAttachments } from '@/records/attachments/useDraftAttachments';
 import { FieldInput } from '@/records/fields/FieldInput';
+import { RequiredCustomFields, requiredCustomFields } from '@/records/fields/RequiredCustomFields';
 import { resolveFieldSpec } from '@/records/fields/spec';
-import { findUnresolvedField, useSubmission } from '@/records/fields/useSubmission';
 import { Page } from '@/ui/page';
 import { Empty, Loaded } from '@/ui/states';
 import { CarriedRequester } from './CarriedRequester';
@@ -28,6 +27,7 @@ import { carriedInput, type FormDraft, isFormDraft, withFormDraft, withTicketDra
 import classes from './catalogue.module.css';
 import { numberOf } from '@/records/links';
 import { NewRestriction, useOutsiderCheck, useOutsiderConfirmation } from '@/records/restriction/NewRestriction';
+import { Form, SubmitButton, useForm } from '@/ui/Form';
 
 /**
  * Links to the request forms of a service. If it has none, it links to a free-text request and says that the portal does not offer the
@@ -119,8 +119,6 @@ function RequestFormPage({
   const draft = carried === undefined ? ownDraft : withTicketDraft(ownDraft, carried, form);
   const attachments = useDraftAttachments(rawText(carried?.values['description']), carried?.files);
   const addPerson = useAddPerson();
-  const [submitted, setSubmitted] = useState(false);
-  const [busy, setBusy] = useState(false);
   const check = useQuery(queries.formCheck(form.key, draft.answers)).data;
   const requester = draft.caller ?? me;
   const newcomer = carried?.newcomer?.id === requester?.id ? (carried?.newcomer ?? undefined) : undefined;
@@ -136,6 +134,17 @@ function RequestFormPage({
     setOwnDraft({ ...ownDraft, id: ownDraft.id || newId(), ...part });
     if (carried !== undefined) setTicket(withFormDraft(carried, { ...draft, ...part }, form));
   };
+  const entered = carried ?? ownDraft;
+  const carriedTicket = carried === undefined ? undefined : carriedInput(carried, form);
+  const custom = requiredCustomFields(useQuery(queries.ticketForm('request')).data?.fields ?? [], {
+    ...form.presets,
+    ...(carriedTicket?.fields ?? ownDraft.values),
+  });
+  const setCustomValue = (name: string, value: FieldValue, display = '') => {
+    const part = { values: { ...entered.values, [name]: value }, names: { ...entered.names, [name]: display } };
+    if (carried === undefined) updateDraft(part);
+    else setTicket({ ...carried, ...part });
+  };
   const category = rawText(carried?.values['category']);
   const restriction = {
     facts: { kind: 'request', form: form.key, ...(category === '' ? {} : { category }) },
@@ -143,64 +152,49 @@ function RequestFormPage({
   };
   const findOutsider = useOutsiderCheck(restriction);
   const outsiderConfirmation = useOutsiderConfirmation(restriction);
-  const submit = async () => {
-    setSubmitted(true);
-    if (busy || !attachments.checkComplete()) return;
-    setBusy(true);
-    try {
-      const { wrong } = await api.checkForm(form.key, draft.answers);
-      const first = form.questions.find((question) => wrong[question.key] !== undefined);
-      if (first !== undefined) {
-        document.querySelector<HTMLElement>(`[data-question="${first.key}"] :is(input, textarea)`)?.focus();
-      } else if (!attachments.isEmpty && (await findOutsider()) !== undefined) {
-        toast({ tone: 'bad', message: t.draftFiles.membersOnly });
-      } else if (findUnresolvedField() === null) {
-        const id = draft.id || newId();
-        if (newcomer !== undefined) await addPerson(newcomer);
-        const created = await api.requestForm(form.key, {
-          ...(carried === undefined ? {} : carriedInput(carried, form)),
-          id,
-          service,
-          caller: requester?.id ?? '',
-          answers: draft.answers,
-          ...((draft.restrictedTo ?? '') === '' ? {} : { restrictedTo: draft.restrictedTo ?? '' }),
-        });
-        await attachments.attachTo(created.id);
-        discardOwnDraft();
-        if (carried !== undefined) discardTicket();
-        void client.invalidateQueries({ queryKey: keys.tickets });
-        toast({
-          tone: 'good',
-          message:
-            created.placeholder === true
-              ? outsiderConfirmation({ number: numberOf(created) || t.term(form.label) })
-              : t.requests.sent({ title: created.title }),
-        });
-        await navigate({ to: '/tickets/$id', params: { id: created.id } });
-      }
-    } catch (error) {
-      toastError(error);
+  const saving = useForm(async () => {
+    if (!attachments.checkComplete()) return;
+    const { wrong } = await api.checkForm(form.key, draft.answers);
+    const first = form.questions.find((question) => wrong[question.key] !== undefined);
+    if (first !== undefined) {
+      document.querySelector<HTMLElement>(`[data-question="${first.key}"] :is(input, textarea)`)?.focus();
+    } else if (!custom.isComplete) {
+      document.querySelector<HTMLElement>('form [aria-invalid="true"]')?.focus();
+    } else if (!attachments.isEmpty && (await findOutsider()) !== undefined) {
+      toast({ tone: 'bad', message: t.draftFiles.membersOnly });
+    } else {
+      const id = draft.id || newId();
+      if (newcomer !== undefined) await addPerson(newcomer);
+      const created = await api.requestForm(form.key, {
+        ...carriedTicket,
+        fields: { ...carriedTicket?.fields, ...custom.values },
+        id,
+        service,
+        caller: requester?.id ?? '',
+        answers: draft.answers,
+        ...((draft.restrictedTo ?? '') === '' ? {} : { restrictedTo: draft.restrictedTo ?? '' }),
+      });
+      await attachments.attachTo(created.id);
+      discardOwnDraft();
+      if (carried !== undefined) discardTicket();
+      void client.invalidateQueries({ queryKey: keys.tickets });
+      toast({
+        tone: 'good',
+        message:
+          created.placeholder === true
+            ? outsiderConfirmation({ number: numberOf(created) || t.term(form.label) })
+            : t.requests.sent({ title: created.title }),
+      });
+      await navigate({ to: '/tickets/$id', params: { id: created.id } });
     }
-    setBusy(false);
-  };
+  });
   const requesterSpec = {
     ...resolveFieldSpec(t, meta, 'request', { name: 'caller', label: '', type: 'ref' }),
     label: t.requests.requestedFor,
   };
-  const { send, onKey } = useSubmission(submit);
   return (
     <Page title={t.term(form.label)} narrow>
-      {/* Ctrl+Enter submits from any input in the form. */}
-      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions */}
-      <form
-        className={classes.request}
-        noValidate
-        onKeyDown={onKey}
-        onSubmit={(event: SubmitEvent<HTMLFormElement>) => {
-          event.preventDefault();
-          send();
-        }}
-      >
+      <Form form={saving} className={classes.request} noValidate>
         {form.description !== undefined && <p className="muted">{t.term(form.description)}</p>}
         {carried === undefined ? (
           <FieldInput
@@ -224,10 +218,18 @@ function RequestFormPage({
           questions={form.questions}
           state={check}
           answers={draft.answers}
-          submitted={submitted}
+          submitted={saving.tried}
           onAnswer={(key, answer) => {
             updateDraft({ answers: { ...draft.answers, [key]: answer } });
           }}
+        />
+        <RequiredCustomFields
+          kind="request"
+          fields={custom.fields}
+          values={custom.values}
+          names={entered.names}
+          tried={saving.tried}
+          onChange={setCustomValue}
         />
         {carried !== undefined && (
           <CarriedTicket draft={carried} onChange={setTicket} showsTitle={form.titleQuestion === undefined} />
@@ -240,15 +242,13 @@ function RequestFormPage({
         />
         <FormCostSummary state={check} approvers={approvers} />
         <Group gap={8}>
-          <Button type="submit" loading={busy}>
-            {t.requests.send}
-          </Button>
+          <SubmitButton>{t.requests.send}</SubmitButton>
           <Kbd>{t.ticket.sendKey}</Kbd>
           <Button variant="subtle" color="gray" onClick={back}>
             {t.common.back}
           </Button>
         </Group>
-      </form>
+      </Form>
     </Page>
   );
 }

@@ -11,6 +11,9 @@ export interface FormDraft {
   caller: { id: string; title: string } | null;
   /** the id of the team to which the user restricts the request */
   restrictedTo?: string;
+  /** the values of the required custom fields, and the titles of the records that they refer to */
+  values?: Values;
+  names?: Record<string, string>;
 }
 
 /** Reports whether a stored value has the shape of an unsubmitted request form: its id, answers and requester. */

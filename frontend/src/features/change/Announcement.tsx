@@ -1,17 +1,17 @@
-import { Button, CopyButton, Group, Stack, Textarea } from '@mantine/core';
+import { Button, CopyButton, Textarea } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { IconSpeakerphone } from '@tabler/icons-react';
-import { useMutation, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
 import type { ChangeNotice } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { siteZone } from '@/lib/zone';
 import { useDraftText } from '@/state/drafts';
 import { useLanguage, useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
 import type { SectionProps } from '@/records/feature';
 import { useKind } from '@/records/kinds';
+import { Form, useForm } from '@/ui/Form';
 
 /** Offers those who may edit a change to notify its affected users before, during and after its implementation. */
 export function Announcement({ record }: SectionProps) {
@@ -47,17 +47,26 @@ const maxNamesShown = 12;
 function AnnouncementForm({ id, notice, done }: { id: string; notice: ChangeNotice; done: () => void }) {
   const t = useText();
   const draft = useDraftText(`${id}/notice-${notice.when}`, notice.text);
-  const sending = useMutation({
-    mutationFn: () => api.sendNotice(id, draft.text),
-    onSuccess: () => {
-      draft.drop();
-      done();
-    },
-    onError: toastError,
+  const form = useForm(async () => {
+    await api.sendNotice(id, draft.text);
+    draft.drop();
+    done();
   });
   const names = notice.people.slice(0, maxNamesShown + 1).map((person, i) => (i < maxNamesShown ? person.title : '…'));
   return (
-    <Stack>
+    <Form
+      form={form}
+      disabled={draft.text.trim() === ''}
+      submitLabel={t.changes.sendNotice}
+      actions={
+        <>
+          <CopyTextButton label={t.changes.copyText} value={draft.text} />
+          {notice.addresses.length > 0 && (
+            <CopyTextButton label={t.changes.copyAddresses} value={notice.addresses.join('; ')} />
+          )}
+        </>
+      }
+    >
       <Textarea
         label={t.changes.noticeText}
         autosize
@@ -72,22 +81,7 @@ function AnnouncementForm({ id, notice, done }: { id: string; notice: ChangeNoti
           ? t.changes.noRecipients
           : t.changes.noticeRecipients({ count: notice.people.length, names: names.join(', ') })}
       </span>
-      <Group gap="xs">
-        <Button
-          disabled={draft.text.trim() === ''}
-          loading={sending.isPending}
-          onClick={() => {
-            sending.mutate();
-          }}
-        >
-          {t.changes.sendNotice}
-        </Button>
-        <CopyTextButton label={t.changes.copyText} value={draft.text} />
-        {notice.addresses.length > 0 && (
-          <CopyTextButton label={t.changes.copyAddresses} value={notice.addresses.join('; ')} />
-        )}
-      </Group>
-    </Stack>
+    </Form>
   );
 }
 

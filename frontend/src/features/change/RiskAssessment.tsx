@@ -1,4 +1,3 @@
-import { Select } from '@mantine/core';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
@@ -8,6 +7,7 @@ import { labelOf } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import type { SectionProps } from '@/records/feature';
+import { Select } from '@/ui/inputs/Select';
 import classes from './change.module.css';
 
 /**
@@ -71,9 +71,8 @@ export function RiskAssessment({ record }: SectionProps) {
             inputWrapperOrder={['label', 'input', 'description']}
             value={question.answer === null ? null : String(question.answer)}
             disabled={readOnly}
-            allowDeselect={false}
             onChange={(index) => {
-              if (index !== null) saveAnswers.mutate({ [question.key]: Number(index) });
+              saveAnswers.mutate({ [question.key]: Number(index) });
             }}
           />
         ))}

@@ -1,4 +1,4 @@
-import { Button, Select, TextInput } from '@mantine/core';
+import { Button, TextInput } from '@mantine/core';
 import { IconChevronLeft, IconChevronRight } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
@@ -20,6 +20,7 @@ import { ShowMore, useShowMore } from '@/ui/ShowMore';
 import { Empty, ErrorState } from '@/ui/states';
 import { IconButton } from '@/ui/buttons';
 import { SegmentedControl } from '@/ui/SegmentedControl';
+import { Select } from '@/ui/inputs/Select';
 import { ConflictLine } from './ConflictLine';
 import { Legend } from './Legend';
 import { tickIntervalMs, TimeAxis } from './TimeAxis';
@@ -100,11 +101,10 @@ export function ScheduleScreen({ search, setSearch }: ScreenProps) {
             size="xs"
             w={170}
             aria-label={t.changes.rowsBy}
-            allowDeselect={false}
             value={by}
             data={groupings.map((value) => ({ value, label: t.changes.groupings[value] }))}
             onChange={(value) => {
-              updateSearch({ by: value ?? by });
+              updateSearch({ by: value });
             }}
           />
         </div>

@@ -2,7 +2,7 @@ import { Textarea } from '@mantine/core';
 import { useState } from 'react';
 import type { KindDetail } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
-import { SearchSelect } from '@/ui/inputs/SearchSelect';
+import { Select } from '@/ui/inputs/Select';
 import { PresetFields } from './PresetFields';
 import { type UpdateValue, type Mapping, getMapping, getString, withValue } from './formValue';
 import { PresetTags } from './EntryInputs';
@@ -30,17 +30,16 @@ export function ActionFields({ detail, title, hint, value, change }: ActionField
     <section className={classes.section} aria-label={title}>
       <h3 className={classes.title}>{title}</h3>
       <div className={classes.pair}>
-        <SearchSelect
+        <Select
           size="xs"
           label={t.automation.status}
           value={getString(then, 'status')}
-          allowDeselect={false}
           data={[
             { value: '', label: t.automation.unchanged },
             ...detail.states.map((state) => ({ value: state.key, label: t.term(state.label) })),
           ]}
           onChange={(next) => {
-            setAction('status', next ?? '');
+            setAction('status', next);
           }}
         />
         <PresetTags value={then} set={setAction} />

@@ -6,7 +6,7 @@ import { queries } from '@/bridge/queries';
 import { fieldLabel, labelFromKey } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { useKind } from '@/records/kinds';
-import { SearchMultiSelect, SearchSelect } from '@/ui/inputs/SearchSelect';
+import { MultiSelect, Select } from '@/ui/inputs/Select';
 import {
   type UpdateValue,
   getMapping,
@@ -51,7 +51,7 @@ export function AutomationForm({ value, change }: { value: Mapping; change: Upda
         value={getString(value, 'label')}
         commit={(text) => (text === '' ? false : void set('label', text))}
       />
-      <SearchMultiSelect
+      <MultiSelect
         size="xs"
         label={t.automation.kinds}
         value={chosen.length === 0 ? defaultKinds : chosen}
@@ -62,7 +62,7 @@ export function AutomationForm({ value, change }: { value: Mapping; change: Upda
           set('kinds', [...next].sort().join() === defaultKinds.join() ? [] : next);
         }}
       />
-      <SearchMultiSelect
+      <MultiSelect
         size="xs"
         label={t.automation.when}
         placeholder={when.length === 0 ? t.automation.whenHint : ''}
@@ -91,14 +91,13 @@ export function AutomationForm({ value, change }: { value: Mapping; change: Upda
               return true;
             }}
           />
-          <SearchSelect
+          <Select
             size="xs"
             label={t.sla.calendar}
             value={getString(value, 'calendar')}
             data={[{ value: '', label: t.sla.always }, ...calendars]}
-            allowDeselect={false}
             onChange={(next) => {
-              set('calendar', next ?? '');
+              set('calendar', next);
             }}
           />
         </div>
@@ -183,7 +182,7 @@ function Conditions({
           <div key={field} className={classes.condition} data-left-open={pendingFields.includes(field) || undefined}>
             <span>{label}</span>
             {choices.length > 0 ? (
-              <SearchMultiSelect
+              <MultiSelect
                 {...shared}
                 placeholder={values.length === 0 ? t.automation.choose : ''}
                 data={[

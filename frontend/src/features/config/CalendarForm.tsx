@@ -20,7 +20,7 @@ import { NextOccurrences } from './NextOccurrences';
 import classes from './sla.module.css';
 import { zoneNames } from '@/lib/zone';
 import { IconButton } from '@/ui/buttons';
-import { SearchSelect } from '@/ui/inputs/SearchSelect';
+import { Select } from '@/ui/inputs/Select';
 
 const days = ['monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday', 'sunday'] as const;
 const monthDayPattern = /^(0\d|1[0-2])-([0-2]\d|3[01])$/;
@@ -43,14 +43,13 @@ export function CalendarForm({ value, nextOpenings, change }: CalendarFormProps)
     <>
       <div className={classes.pair}>
         <NameInput value={value} set={set} />
-        <SearchSelect
+        <Select
           size="xs"
           label={t.sla.zone}
-          allowDeselect={false}
           value={zone}
           data={zoneNames(zone)}
           onChange={(next) => {
-            if (next !== null) set('zone', next);
+            set('zone', next);
           }}
         />
       </div>

@@ -4,7 +4,7 @@ import type { KindDetail } from '@/bridge/api.gen';
 import { fieldLabel, labelFromKey } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { useAllKinds } from '@/records/kinds';
-import { SearchSelect } from '@/ui/inputs/SearchSelect';
+import { Select } from '@/ui/inputs/Select';
 import classes from './editors.module.css';
 import { CommitInput } from './CommitInput';
 import { NameInput } from './EntryInputs';
@@ -41,17 +41,16 @@ export function CannedResponseForm({ value, change }: { value: Mapping; change: 
     <>
       <div className={classes.pair}>
         <NameInput label={t.editors.replyName} value={value} set={set} />
-        <SearchSelect
+        <Select
           size="xs"
           label={t.sla.kind}
-          allowDeselect={false}
           value={kind}
           data={[
             { value: '', label: t.editors.everyKind },
             ...kinds.map((candidate) => ({ value: candidate.kind, label: candidate.texts(t).plural })),
           ]}
           onChange={(next) => {
-            set('kind', next ?? '');
+            set('kind', next);
           }}
         />
       </div>
@@ -67,17 +66,16 @@ export function CannedResponseForm({ value, change }: { value: Mapping; change: 
       <section className={classes.section} aria-label={t.editors.alsoSet}>
         <h3 className={classes.title}>{t.editors.alsoSet}</h3>
         <div className={classes.pair}>
-          <SearchSelect
+          <Select
             size="xs"
             label={t.tickets.status}
-            allowDeselect={false}
             value={status}
             data={[
               { value: '', label: t.editors.unchanged },
               ...(detail?.states ?? []).map((state) => ({ value: state.key, label: t.term(state.label) })),
             ]}
             onChange={(next) => {
-              set('status', next ?? '');
+              set('status', next);
             }}
           />
           <CommitInput
@@ -123,15 +121,15 @@ function FieldValue({ name, kind, value, commit }: FieldValueProps) {
   if (choices.length === 0)
     return <CommitInput label={label} visible value={value} commit={(text) => void commit(text)} />;
   return (
-    <SearchSelect
+    <Select
       size="xs"
       label={label}
-      clearable
+      onClear={() => {
+        commit('');
+      }}
       value={value === '' ? null : value}
       data={choices.map((choice) => ({ value: choice.key, label: t.term(choice.label) }))}
-      onChange={(next) => {
-        commit(next ?? '');
-      }}
+      onChange={commit}
     />
   );
 }

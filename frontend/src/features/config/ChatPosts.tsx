@@ -3,7 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import { channelQueries } from '@/bridge/channels';
 import { isChat } from '@/entities/connection/channelTypes';
 import { useText } from '@/state/language';
-import { SearchSelect } from '@/ui/inputs/SearchSelect';
+import { Select } from '@/ui/inputs/Select';
 import { CommitTextarea } from './ActionFields';
 import { type Mapping, type UpdateValue, getMapping, getMappings, getString, withValue } from './formValue';
 import { RemoveButton } from './PresetFields';
@@ -38,14 +38,13 @@ export function ChatPosts({ value, change }: { value: Mapping; change: UpdateVal
           <div key={at}>
             <div className={classes.condition}>
               <span>{messages.channel}</span>
-              <SearchSelect
+              <Select
                 size="xs"
                 aria-label={messages.channel}
-                allowDeselect={false}
                 value={channel}
                 data={[...new Set([...names, channel])]}
                 onChange={(name) => {
-                  setInPost(at, 'channel', name ?? channel);
+                  setInPost(at, 'channel', name);
                 }}
               />
               <RemoveButton

@@ -1,9 +1,10 @@
 import { Button, TextInput } from '@mantine/core';
 import { IconGitCommit } from '@tabler/icons-react';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
-import { type SubmitEvent, useState } from 'react';
+import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { ConfigStatus, Publication } from '@/bridge/api.gen';
+import { ApiError } from '@/bridge/http';
 import { keys } from '@/bridge/keys';
 import { useDraftText } from '@/state/drafts';
 import { useText } from '@/state/language';
@@ -11,6 +12,7 @@ import { useMay } from '@/state/metadata';
 import { toastError } from '@/state/toasts';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 import { Empty } from '@/ui/states';
+import { Form, SubmitButton, useForm } from '@/ui/Form';
 import classes from './config.module.css';
 import { DiffView } from './DiffView';
 import { DraftImpact } from './DraftImpact';
@@ -76,27 +78,27 @@ function PublishForm({ state, setOutcome }: Pick<DraftChangesProps, 'state' | 's
   const client = useQueryClient();
   const canPublish = useMay('config.publish');
   const message = useDraftText('config/message', '');
-  const [submitted, setSubmitted] = useState(false);
   const blank = message.text.trim() === '';
   const hasProblems = state.problems.length > 0;
   const refresh = () => void client.invalidateQueries({ queryKey: keys.configAll });
-  const publish = useMutation({
-    mutationFn: (text: string) => api.publish(text.trim()),
-    onSuccess: (result, sent) => {
+  const [othersEdits, setOthersEdits] = useState<string | null>(null);
+  const publish = async (consent: { acceptOthers?: true }) => {
+    if (blank) return;
+    try {
+      const result = await api.publish({ message: message.text.trim(), ...consent }).finally(refresh);
+      setOthersEdits(null);
       setOutcome(result);
-      if (['published', 'merged', 'waiting'].includes(result.state)) message.dropSent(sent);
-    },
-    onError: toastError,
-    onSettled: refresh,
-  });
-  const discard = useMutation({ mutationFn: () => api.discard(), onError: toastError, onSettled: refresh });
-  const submit = (event: SubmitEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    setSubmitted(true);
-    if (!blank && !publish.isPending) publish.mutate(message.text);
+      if (['published', 'merged', 'waiting'].includes(result.state)) message.dropSent(message.text);
+    } catch (error) {
+      if (!(error instanceof ApiError) || error.code !== 'shared_draft') throw error;
+      setOthersEdits(error.message);
+    }
   };
+  const form = useForm(() => publish({}));
+  const accept = useMutation({ mutationFn: () => publish({ acceptOthers: true }), onError: toastError });
+  const discard = useMutation({ mutationFn: () => api.discard(), onError: toastError, onSettled: refresh });
   return (
-    <form onSubmit={submit} noValidate className={classes.publish}>
+    <Form form={form} noValidate className={classes.publish} disabled={hasProblems}>
       {canPublish && (
         <TextInput
           label={t.config.message}
@@ -106,16 +108,12 @@ function PublishForm({ state, setOutcome }: Pick<DraftChangesProps, 'state' | 's
           onChange={(e) => {
             message.set(e.currentTarget.value);
           }}
-          error={submitted && blank ? t.config.messageMissing : undefined}
+          error={form.tried && blank ? t.config.messageMissing : undefined}
         />
       )}
       {!canPublish && <p className={classes.hint}>{t.config.notAllowed}</p>}
       <div className={classes.publishActions}>
-        {canPublish && (
-          <Button type="submit" loading={publish.isPending} disabled={hasProblems}>
-            {t.config.publishTo}
-          </Button>
-        )}
+        {canPublish && <SubmitButton>{t.config.publishTo}</SubmitButton>}
         {canPublish && hasProblems && <span className="muted">{t.config.fixFirst}</span>}
         <ConfirmButton
           label={t.config.discard}
@@ -126,6 +124,21 @@ function PublishForm({ state, setOutcome }: Pick<DraftChangesProps, 'state' | 's
           }}
         />
       </div>
-    </form>
+      {othersEdits !== null && (
+        <div role="alert">
+          <p>{othersEdits}</p>
+          <Button
+            variant="default"
+            loading={accept.isPending}
+            disabled={hasProblems || blank}
+            onClick={() => {
+              accept.mutate();
+            }}
+          >
+            {t.config.publishOthers}
+          </Button>
+        </div>
+      )}
+    </Form>
   );
 }

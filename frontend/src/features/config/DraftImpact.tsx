@@ -5,6 +5,7 @@ import { queries } from '@/bridge/queries';
 import { formatLocale } from '@/lib/i18n';
 import { useLanguage, useText } from '@/state/language';
 import { RelativeTime } from '@/ui/RelativeTime';
+import { Table } from '@/ui/Table';
 import classes from './sla.module.css';
 
 interface DraftImpactProps {
@@ -78,26 +79,20 @@ export function DraftImpact({ path = '', text = '', invalid, emptyHint = '', set
         </div>
       )}
       {examples.length > 0 && !broken && (
-        <table className={classes.table}>
-          <thead>
-            <tr>
-              <th scope="col">{t.tickets.titleColumn}</th>
-              <th scope="col">{t.sla.currentDue}</th>
-              <th scope="col">{t.sla.newDue}</th>
-            </tr>
-          </thead>
-          <tbody>
-            {examples.map((example) => (
-              <tr key={example.id}>
-                <td>
-                  <span className="faint">{example.number}</span> {example.title}
-                </td>
-                <td>{example.before === null ? t.sla.never : <RelativeTime at={example.before} />}</td>
-                <td>{example.after === null ? t.sla.never : <RelativeTime at={example.after} />}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
+        <Table
+          variant="plain"
+          columns={[{ label: t.tickets.titleColumn }, { label: t.sla.currentDue }, { label: t.sla.newDue }]}
+          rows={examples.map((example) => ({
+            key: example.id,
+            cells: [
+              <>
+                <span className="faint">{example.number}</span> {example.title}
+              </>,
+              example.before === null ? t.sla.never : <RelativeTime at={example.before} />,
+              example.after === null ? t.sla.never : <RelativeTime at={example.after} />,
+            ],
+          }))}
+        />
       )}
     </section>
   );

@@ -6,6 +6,7 @@ import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { useRecordPath } from '@/records/kinds';
+import { Table } from '@/ui/Table';
 import classes from './sla.module.css';
 
 /**
@@ -56,23 +57,20 @@ export function DryRun({ path, text, invalid }: { path: string; text: string; in
         </p>
       )}
       {result !== undefined && result.examples.length > 0 && (
-        <table className={classes.table}>
-          <tbody>
-            {result.examples.map((example) => (
-              <tr key={example.id}>
-                <td>
-                  <Link to={pathOf(example)}>
-                    <span className="faint">{example.number}</span> {example.title}
-                  </Link>
-                </td>
-                <td>{example.times > 1 && t.automation.times({ count: example.times })}</td>
-                <td>
-                  <RelativeTime at={example.at} />
-                </td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
+        <Table
+          variant="plain"
+          columns={[]}
+          rows={result.examples.map((example) => ({
+            key: example.id,
+            cells: [
+              <Link to={pathOf(example)}>
+                <span className="faint">{example.number}</span> {example.title}
+              </Link>,
+              example.times > 1 && t.automation.times({ count: example.times }),
+              <RelativeTime at={example.at} />,
+            ],
+          }))}
+        />
       )}
     </section>
   );

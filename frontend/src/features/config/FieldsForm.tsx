@@ -1,6 +1,6 @@
 import { Checkbox } from '@mantine/core';
 import { useText } from '@/state/language';
-import { SearchMultiSelect, SearchSelect } from '@/ui/inputs/SearchSelect';
+import { MultiSelect, Select } from '@/ui/inputs/Select';
 import classes from './editors.module.css';
 import { CommitInput } from './CommitInput';
 import {
@@ -29,7 +29,7 @@ export function FieldsForm({ value, change }: { value: Mapping; change: UpdateVa
   };
   return (
     <>
-      <SearchMultiSelect
+      <MultiSelect
         size="xs"
         label={t.editors.recordType}
         data={[...kinds, ...chosen.filter((kind) => !kinds.some((item) => item.value === kind))]}
@@ -105,14 +105,13 @@ function CustomFieldEditor({ field, kinds, change }: CustomFieldEditorProps) {
           value={fieldName}
           commit={(text) => (text === '' ? false : void set('label', text))}
         />
-        <SearchSelect
+        <Select
           size="xs"
           aria-label={t.editors.fieldType({ field: fieldName })}
-          allowDeselect={false}
           value={type}
           data={customFieldTypes.map((item) => ({ value: item, label: t.editors.fieldTypes[item] }))}
           onChange={(next) => {
-            if (next !== null && isCustomFieldType(next)) change((current) => withType(current, next));
+            if (isCustomFieldType(next)) change((current) => withType(current, next));
           }}
         />
       </div>
@@ -130,14 +129,13 @@ function CustomFieldEditor({ field, kinds, change }: CustomFieldEditorProps) {
         />
       )}
       {type === 'record' && (
-        <SearchSelect
+        <Select
           size="xs"
           label={t.editors.referencedType}
-          allowDeselect={false}
           value={getString(field, 'record')}
           data={kinds}
           onChange={(next) => {
-            set('record', next ?? '');
+            set('record', next);
           }}
         />
       )}

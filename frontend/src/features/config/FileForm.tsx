@@ -4,7 +4,7 @@ import { api } from '@/bridge/api';
 import type { ConfigForm, ConfigProblem } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
-import { waitForPickers } from '@/records/fields/useSubmission';
+import { waitForPickers } from '@/ui/unresolvedFields';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { AutomationForm } from './AutomationForm';

@@ -10,7 +10,7 @@ import { toast, toastError } from '@/state/toasts';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 import { Empty, Loaded } from '@/ui/states';
-import { SearchSelect } from '@/ui/inputs/SearchSelect';
+import { Select } from '@/ui/inputs/Select';
 import classes from './config.module.css';
 import { DiffView } from './DiffView';
 
@@ -143,22 +143,20 @@ function VersionPicker({ state, commits, compared, choose }: VersionPickerProps)
   const draft = { value: 'draft', label: t.config.draftVersion };
   return (
     <div className={classes.chooser}>
-      <SearchSelect
+      <Select
         label={t.config.from}
         data={versions}
         value={from}
-        allowDeselect={false}
         onChange={(next) => {
-          if (next !== null) choose({ from: next, to });
+          choose({ from: next, to });
         }}
       />
-      <SearchSelect
+      <Select
         label={t.config.to}
         data={[draft, ...versions]}
         value={to === '' ? 'draft' : to}
-        allowDeselect={false}
         onChange={(next) => {
-          if (next !== null) choose({ from, to: next === 'draft' ? '' : next });
+          choose({ from, to: next === 'draft' ? '' : next });
         }}
       />
     </div>

@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { useKind } from '@/records/kinds';
-import { SearchMultiSelect, SearchSelect } from '@/ui/inputs/SearchSelect';
+import { MultiSelect, Select } from '@/ui/inputs/Select';
 import { ActionFields } from './ActionFields';
 import { NameInput } from './EntryInputs';
 import { type UpdateValue, type Mapping, getStrings, withValue } from './formValue';
@@ -25,18 +25,17 @@ export function MacroForm({ value, change }: { value: Mapping; change: UpdateVal
     <>
       <div className={classes.pair}>
         <NameInput label={t.macros.name} value={value} set={set} />
-        <SearchSelect
+        <Select
           size="xs"
           label={t.macros.digit}
-          allowDeselect={false}
           value={typeof digit === 'number' ? String(digit) : ''}
           data={[{ value: '', label: t.macros.anyDigit }, ...digits]}
           onChange={(next) => {
-            set('digit', next === null || next === '' ? '' : Number(next));
+            set('digit', next === '' ? '' : Number(next));
           }}
         />
       </div>
-      <SearchMultiSelect
+      <MultiSelect
         size="xs"
         label={t.automation.kinds}
         value={chosen.length === 0 ? defaultKinds : chosen}

@@ -1,14 +1,14 @@
-import { Button, Group, Stack } from '@mantine/core';
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useText } from '@/state/language';
 import { Dialog } from '@/ui/Dialog';
+import { Form, useForm } from '@/ui/Form';
 
 interface NamingDialogProps {
   opened: boolean;
   title: string;
   /** What is wrong with the name. It is shown only after the first attempt to continue. */
   error: string | undefined;
-  onContinue: () => void;
+  onContinue: () => unknown;
   onClose: () => void;
   /** Renders the input with the error to show. */
   children: (error: string | undefined) => ReactNode;
@@ -17,27 +17,12 @@ interface NamingDialogProps {
 /** A dialog that asks for the name of something new, and continues only with a valid one. */
 export function NamingDialog({ opened, title, error, onContinue, onClose, children }: NamingDialogProps) {
   const t = useText();
-  const [submitted, setSubmitted] = useState(false);
+  const form = useForm(() => error === undefined && onContinue());
   return (
     <Dialog opened={opened} onClose={onClose} title={title}>
-      <form
-        noValidate
-        onSubmit={(event) => {
-          event.preventDefault();
-          setSubmitted(true);
-          if (error === undefined) onContinue();
-        }}
-      >
-        <Stack gap="sm">
-          {children(submitted ? error : undefined)}
-          <Group gap={8}>
-            <Button type="submit">{t.configPages.continue}</Button>
-            <Button variant="subtle" color="gray" onClick={onClose}>
-              {t.common.cancel}
-            </Button>
-          </Group>
-        </Stack>
-      </form>
+      <Form form={form} noValidate submitLabel={t.configPages.continue} onCancel={onClose}>
+        {children(form.tried ? error : undefined)}
+      </Form>
     </Dialog>
   );
 }

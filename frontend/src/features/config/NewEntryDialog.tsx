@@ -1,12 +1,10 @@
 import { TextInput } from '@mantine/core';
-import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
 import { siteZone } from '@/lib/zone';
 import { writeDraft } from '@/state/drafts';
 import { useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
-import { SearchSelect } from '@/ui/inputs/SearchSelect';
+import { Select } from '@/ui/inputs/Select';
 import { NamingDialog } from './NamingDialog';
 import { newEntryPath, newEntryValue } from './newEntry';
 import { keyOf, type Topic } from './topicList';
@@ -34,44 +32,28 @@ export function NewEntryDialog({ topic, title, entries, onClose }: NewEntryDialo
       !entries.some(({ path }) => keyOf(path) === kind),
     'plural',
   );
-  const starting = useMutation({
-    mutationFn: async () => {
-      const taken = entries.map((entry) => entry.path);
-      const path = newEntryPath(topic, name, taken);
-      const value = newEntryValue(topic, name, siteZone());
-      if (value !== undefined) {
-        const { text } = await api.configForm({ path, text: '', value });
-        writeDraft(draftKey(path), { text, base: '', from: '' } satisfies UnsavedText);
-      }
-      return path;
-    },
-    onSuccess: (path) => {
-      open(path);
-    },
-    onError: toastError,
-  });
+  const start = async () => {
+    const taken = entries.map((entry) => entry.path);
+    const path = newEntryPath(topic, name, taken);
+    const value = newEntryValue(topic, name, siteZone());
+    if (value !== undefined) {
+      const { text } = await api.configForm({ path, text: '', value });
+      writeDraft(draftKey(path), { text, base: '', from: '' } satisfies UnsavedText);
+    }
+    open(path);
+  };
   const isTaken = topic.perKind !== true && entries.some((entry) => entry.name.toLowerCase() === name.toLowerCase());
   const error = name === '' ? t.requests.wrong.missing : isTaken ? t.config.nameExists : undefined;
   return (
-    <NamingDialog
-      opened
-      title={title}
-      error={error}
-      onContinue={() => {
-        if (!starting.isPending) starting.mutate();
-      }}
-      onClose={onClose}
-    >
+    <NamingDialog opened title={title} error={error} onContinue={start} onClose={onClose}>
       {(shownError) =>
         topic.perKind === true ? (
-          <SearchSelect
+          <Select
             label={t.editors.recordType}
             data={kinds}
             value={typed === '' ? null : typed}
             error={shownError}
-            onChange={(kind) => {
-              setTyped(kind ?? '');
-            }}
+            onChange={setTyped}
           />
         ) : (
           <TextInput

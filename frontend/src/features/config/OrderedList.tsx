@@ -1,8 +1,8 @@
-import { Button } from '@mantine/core';
 import { IconArrowDown, IconArrowUp, IconPlus, IconX } from '@tabler/icons-react';
 import { useState } from 'react';
 import { useText } from '@/state/language';
 import { IconButton } from '@/ui/buttons';
+import { Form, SubmitButton, useForm } from '@/ui/Form';
 import { CommitInput } from './CommitInput';
 import { type Mapping, splitList, getString, getStrings } from './formValue';
 import classes from './editors.module.css';
@@ -140,18 +140,14 @@ export function NewItem({ label, add }: { label: string; add: (label: string) =>
   const t = useText();
   const [typed, setTyped] = useState('');
   const [resetKey, setResetKey] = useState(0);
+  const form = useForm(() => {
+    if (typed === '') return;
+    add(typed);
+    setTyped('');
+    setResetKey(resetKey + 1);
+  });
   return (
-    <form
-      className={classes.fresh}
-      data-left-open={typed !== '' || undefined}
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (typed === '') return;
-        add(typed);
-        setTyped('');
-        setResetKey(resetKey + 1);
-      }}
-    >
+    <Form form={form} className={classes.fresh} data-left-open={typed !== '' || undefined}>
       <CommitInput
         key={resetKey}
         label={label}
@@ -159,14 +155,9 @@ export function NewItem({ label, add }: { label: string; add: (label: string) =>
         value={typed}
         commit={(text) => void setTyped(text)}
       />
-      <Button
-        type="submit"
-        size="compact-xs"
-        variant="default"
-        leftSection={<IconPlus size={12} stroke={1.5} aria-hidden />}
-      >
+      <SubmitButton size="compact-xs" variant="default" leftSection={<IconPlus size={12} stroke={1.5} aria-hidden />}>
         {t.sla.add}
-      </Button>
-    </form>
+      </SubmitButton>
+    </Form>
   );
 }

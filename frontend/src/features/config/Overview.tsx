@@ -35,6 +35,13 @@ function destinations(t: Catalogue): Destination[] {
       covers: (path: string) => topicOf(path) === topic,
     })),
     {
+      to: pages.automationReview,
+      group: 'access',
+      label: t.automationReview.title,
+      description: t.automationReview.about,
+      covers: () => false,
+    },
+    {
       to: pages.runbooks,
       group: 'documents',
       label: t.config.runbooks,

@@ -7,7 +7,7 @@ import { useNow } from '@/state/clock';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import { useKind } from '@/records/kinds';
-import { SearchMultiSelect, SearchSelect } from '@/ui/inputs/SearchSelect';
+import { MultiSelect, Select } from '@/ui/inputs/Select';
 import { RecurrenceDays, periods } from './RecurrenceDays';
 import { CommitInput } from './CommitInput';
 import { NameInput } from './EntryInputs';
@@ -60,10 +60,9 @@ export function PeriodForm({ value, next, change }: PeriodFormProps) {
         }}
       />
       <div className={classes.pair}>
-        <SearchSelect
+        <Select
           size="xs"
           label={t.recurring.every}
-          allowDeselect={false}
           value={every ?? once}
           data={[
             { value: once, label: t.periods.once },
@@ -100,7 +99,7 @@ export function PeriodForm({ value, next, change }: PeriodFormProps) {
         )}
       </div>
       {every === undefined && <OneOffTimes value={value} change={change} />}
-      <SearchMultiSelect
+      <MultiSelect
         size="xs"
         label={t.periods.only.classes}
         value={getStrings(value, 'classes')}

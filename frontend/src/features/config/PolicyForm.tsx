@@ -1,7 +1,8 @@
 import { Button, Checkbox } from '@mantine/core';
 import { useText } from '@/state/language';
 import { choicesOf, useMeta } from '@/state/metadata';
-import { SearchSelect } from '@/ui/inputs/SearchSelect';
+import { Table } from '@/ui/Table';
+import { Select } from '@/ui/inputs/Select';
 import {
   type UpdateValue,
   getMappings,
@@ -56,37 +57,34 @@ export function PolicyForm({ value, change, optionsPath, open }: PolicyFormProps
     <>
       <div className={classes.pair}>
         <NameInput value={value} set={set} />
-        <SearchSelect
+        <Select
           size="xs"
           label={t.sla.kind}
-          allowDeselect={false}
           value={getString(value, 'kind')}
           data={[
             { value: 'incident', label: t.tickets.incident },
             { value: 'request', label: t.tickets.request },
           ]}
           onChange={(next) => {
-            if (next !== null) set('kind', next);
+            set('kind', next);
           }}
         />
-        <SearchSelect
+        <Select
           size="xs"
           label={t.sla.calendar}
           value={getString(value, 'calendar')}
           data={[{ value: '', label: t.sla.always }, ...calendars]}
-          allowDeselect={false}
           onChange={(next) => {
-            set('calendar', next ?? '');
+            set('calendar', next);
           }}
         />
-        <SearchSelect
+        <Select
           size="xs"
           label={t.sla.onChange}
-          allowDeselect={false}
           value={getString(value, 'on_change') === '' ? 'retroactive' : getString(value, 'on_change')}
           data={Object.entries(t.sla.change).map(([key, label]) => ({ value: key, label }))}
           onChange={(next) => {
-            if (next !== null) set('on_change', next);
+            set('on_change', next);
           }}
         />
       </div>
@@ -101,57 +99,47 @@ export function PolicyForm({ value, change, optionsPath, open }: PolicyFormProps
       <section className={classes.section} aria-label={t.sla.targets}>
         <h3 className={classes.title}>{t.sla.targets}</h3>
         <p className={classes.hint}>{t.sla.targetsHint}</p>
-        <table className={classes.promises}>
-          <thead>
-            <tr>
-              <th scope="col">{t.sla.priority}</th>
-              {timers.map(([name, label]) => (
-                <th key={name} scope="col">
-                  {t.sla[label]}
-                </th>
-              ))}
-              <th scope="col">{t.sla.calendar}</th>
-            </tr>
-          </thead>
-          <tbody>
-            {priorities.map(({ key, label }) => {
-              const priorityTargets = targets.find((row) => getString(row, 'priority') === key) ?? {};
-              const priorityLabel = t.term(label);
-              return (
-                <tr key={key}>
-                  <th scope="row">{priorityLabel}</th>
-                  {timers.map(([name, column]) => (
-                    <td key={name}>
-                      <CommitInput
-                        label={`${t.sla[column]}, ${priorityLabel}`}
-                        value={formatTarget(t, getString(priorityTargets, name))}
-                        error={t.sla.targetInvalid}
-                        commit={(text) => {
-                          const duration = parseTarget(text);
-                          if (duration === null) return false;
-                          setTarget(key, name, duration);
-                          return true;
-                        }}
-                      />
-                    </td>
-                  ))}
-                  <td>
-                    <SearchSelect
-                      size="xs"
-                      aria-label={`${t.sla.calendar}, ${priorityLabel}`}
-                      allowDeselect={false}
-                      value={getString(priorityTargets, 'calendar')}
-                      data={[{ value: '', label: t.sla.asAbove }, { value: 'none', label: t.sla.always }, ...calendars]}
-                      onChange={(next) => {
-                        setTarget(key, 'calendar', next ?? '');
-                      }}
-                    />
-                  </td>
-                </tr>
-              );
-            })}
-          </tbody>
-        </table>
+        <Table
+          className={classes.promises}
+          variant="plain"
+          columns={[
+            { label: t.sla.priority, rowHeader: true, className: 'muted' },
+            ...timers.map(([, label]) => ({ label: t.sla[label] })),
+            { label: t.sla.calendar },
+          ]}
+          rows={priorities.map(({ key, label }) => {
+            const priorityTargets = targets.find((row) => getString(row, 'priority') === key) ?? {};
+            const priorityLabel = t.term(label);
+            return {
+              key: key,
+              cells: [
+                priorityLabel,
+                ...timers.map(([name, column]) => (
+                  <CommitInput
+                    label={`${t.sla[column]}, ${priorityLabel}`}
+                    value={formatTarget(t, getString(priorityTargets, name))}
+                    error={t.sla.targetInvalid}
+                    commit={(text) => {
+                      const duration = parseTarget(text);
+                      if (duration === null) return false;
+                      setTarget(key, name, duration);
+                      return true;
+                    }}
+                  />
+                )),
+                <Select
+                  size="xs"
+                  aria-label={`${t.sla.calendar}, ${priorityLabel}`}
+                  value={getString(priorityTargets, 'calendar')}
+                  data={[{ value: '', label: t.sla.asAbove }, { value: 'none', label: t.sla.always }, ...calendars]}
+                  onChange={(next) => {
+                    setTarget(key, 'calendar', next);
+                  }}
+                />,
+              ],
+            };
+          })}
+        />
         <div className={classes.actions}>
           <Button
             size="compact-xs"

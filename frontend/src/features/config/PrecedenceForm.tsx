@@ -2,7 +2,7 @@ import { Checkbox, Group } from '@mantine/core';
 import { lookUp } from '@/lib/i18n';
 import { useKind } from '@/records/kinds';
 import { useText } from '@/state/language';
-import { SearchSelect } from '@/ui/inputs/SearchSelect';
+import { Select } from '@/ui/inputs/Select';
 import { CommitInput } from './CommitInput';
 import editors from './editors.module.css';
 import { type Mapping, type UpdateValue, getMappings, getString, getStrings, moveItem, withValue } from './formValue';
@@ -92,7 +92,7 @@ export function PrecedenceForm({ value, change }: { value: Mapping; change: Upda
             </div>
           );
         })}
-        <SearchSelect
+        <Select
           size="xs"
           className={classes.addField}
           aria-label={texts.addException}
@@ -100,7 +100,7 @@ export function PrecedenceForm({ value, change }: { value: Mapping; change: Upda
           value={null}
           data={fields.filter((option) => !exceptions.some((entry) => getString(entry, 'field') === option.value))}
           onChange={(field) => {
-            if (field !== null) setException(field, general);
+            setException(field, general);
           }}
         />
       </section>

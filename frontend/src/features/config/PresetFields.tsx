@@ -5,7 +5,7 @@ import { fieldLabel, labelFromKey } from '@/lib/i18n';
 import { RefInput } from '@/records/fields/RefInput';
 import { useText } from '@/state/language';
 import { IconButton } from '@/ui/buttons';
-import { SearchSelect } from '@/ui/inputs/SearchSelect';
+import { Select } from '@/ui/inputs/Select';
 import { type Mapping, getString, withValue } from './formValue';
 import { CommitInput } from './CommitInput';
 import classes from './sla.module.css';
@@ -36,7 +36,7 @@ export function AddField({
 }) {
   const t = useText();
   return (
-    <SearchSelect
+    <Select
       size="xs"
       className={classes.addField}
       aria-label={t.automation.addField}
@@ -45,9 +45,7 @@ export function AddField({
       data={selectableFields(detail, filled)
         .filter((field) => !taken.includes(field.name))
         .map((field) => ({ value: field.name, label: fieldLabel(t, field.label) }))}
-      onChange={(name) => {
-        if (name !== null) add(name);
-      }}
+      onChange={add}
     />
   );
 }
@@ -120,14 +118,17 @@ export function PresetFields({ detail, fields, change }: PresetFieldsProps) {
           <div key={field} className={classes.condition}>
             <span>{label}</span>
             {choices.length > 0 ? (
-              <SearchSelect
+              <Select
                 size="xs"
                 aria-label={label}
                 placeholder={t.automation.choose}
+                onClear={() => {
+                  setField(field, '');
+                }}
                 value={getString(fields, field) === '' ? null : getString(fields, field)}
                 data={choices.map((item) => ({ value: item.key, label: t.term(item.label) }))}
                 onChange={(next) => {
-                  setField(field, next ?? '');
+                  setField(field, next);
                 }}
               />
             ) : pickedKinds.includes(target) ? (

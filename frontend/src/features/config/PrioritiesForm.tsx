@@ -1,5 +1,6 @@
 import { useText } from '@/state/language';
-import { SearchSelect } from '@/ui/inputs/SearchSelect';
+import { Table } from '@/ui/Table';
+import { Select } from '@/ui/inputs/Select';
 import classes from './editors.module.css';
 import { type UpdateValue, getMappings, type Mapping, replaceAt, getString, withValue } from './formValue';
 import { OrderedList } from './OrderedList';
@@ -66,42 +67,33 @@ function PriorityMatrix({ value, change }: { value: Mapping; change: UpdateValue
     <section className={classes.section} aria-label={t.editors.matrix}>
       <h3 className={classes.title}>{t.editors.matrix}</h3>
       <p className={classes.hint}>{t.editors.matrixHint}</p>
-      <table className={classes.matrix}>
-        <thead>
-          <tr>
-            <td />
-            {urgencies.map((urgency) => (
-              <th key={getString(urgency, 'key')} scope="col">
-                {t.editors.urgency({ label: t.term(getString(urgency, 'label')) })}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {impacts.map((impact, i) => {
-            const row = t.editors.impact({ label: t.term(getString(impact, 'label')) });
-            return (
-              <tr key={getString(impact, 'key')}>
-                <th scope="row">{row}</th>
-                {urgencies.map((urgency, j) => (
-                  <td key={getString(urgency, 'key')}>
-                    <SearchSelect
-                      size="xs"
-                      aria-label={`${row}, ${t.editors.urgency({ label: t.term(getString(urgency, 'label')) })}`}
-                      allowDeselect={false}
-                      data={priorities}
-                      value={rows[i]?.[j] ?? null}
-                      onChange={(priority) => {
-                        if (priority !== null) change((current) => withMatrixCell(current, i, j, priority));
-                      }}
-                    />
-                  </td>
-                ))}
-              </tr>
-            );
-          })}
-        </tbody>
-      </table>
+      <Table
+        variant="plain"
+        columns={[
+          { label: '', rowHeader: true, className: 'muted' },
+          ...urgencies.map((urgency) => ({ label: t.editors.urgency({ label: t.term(getString(urgency, 'label')) }) })),
+        ]}
+        rows={impacts.map((impact, i) => {
+          const row = t.editors.impact({ label: t.term(getString(impact, 'label')) });
+          return {
+            key: getString(impact, 'key'),
+            cells: [
+              row,
+              ...urgencies.map((urgency, j) => (
+                <Select
+                  size="xs"
+                  aria-label={`${row}, ${t.editors.urgency({ label: t.term(getString(urgency, 'label')) })}`}
+                  data={priorities}
+                  value={rows[i]?.[j] ?? null}
+                  onChange={(priority) => {
+                    change((current) => withMatrixCell(current, i, j, priority));
+                  }}
+                />
+              )),
+            ],
+          };
+        })}
+      />
     </section>
   );
 }

@@ -1,6 +1,6 @@
 import { TagsInput } from '@mantine/core';
 import { useText } from '@/state/language';
-import { SearchMultiSelect } from '@/ui/inputs/SearchSelect';
+import { MultiSelect } from '@/ui/inputs/Select';
 import { type Mapping, getStrings } from './formValue';
 
 export const periods = ['day', 'week', 'month', 'year'] as const;
@@ -12,7 +12,7 @@ export function RecurrenceDays({ value, set }: { value: Mapping; set: (name: str
   return (
     <>
       {every === 'week' && (
-        <SearchMultiSelect
+        <MultiSelect
           size="xs"
           label={t.recurring.days}
           value={getStrings(value, 'days')}

@@ -3,7 +3,7 @@ import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { useKind } from '@/records/kinds';
 import { WholeNumberInput } from '@/ui/inputs/NumberInputs';
-import { SearchSelect } from '@/ui/inputs/SearchSelect';
+import { Select } from '@/ui/inputs/Select';
 import { PresetFields } from './PresetFields';
 import { type UpdateValue, getMapping, type Mapping, getString, withValue } from './formValue';
 import { RecurrenceDays, periods } from './RecurrenceDays';
@@ -41,10 +41,9 @@ export function RecurringForm({ value, next, zone, change }: RecurringFormProps)
     <>
       <div className={classes.pair}>
         <NameInput value={value} set={set} />
-        <SearchSelect
+        <Select
           size="xs"
           label={t.sla.kind}
-          allowDeselect={false}
           value={kind}
           data={kinds
             .filter((option) => option.traits.includes('staged'))
@@ -53,15 +52,14 @@ export function RecurringForm({ value, next, zone, change }: RecurringFormProps)
             set('kind', next === 'request' ? '' : next);
           }}
         />
-        <SearchSelect
+        <Select
           size="xs"
           label={t.recurring.every}
           placeholder={t.automation.choose}
-          allowDeselect={false}
           value={every ?? null}
           data={periods.map((option) => ({ value: option, label: t.recurring.periods[option] }))}
           onChange={(next) => {
-            change((current) => withValue(withValue(current, 'every', next ?? ''), 'days', []));
+            change((current) => withValue(withValue(current, 'every', next), 'days', []));
           }}
         />
         <WholeNumberInput
@@ -87,23 +85,21 @@ export function RecurringForm({ value, next, zone, change }: RecurringFormProps)
             return true;
           }}
         />
-        <SearchSelect
+        <Select
           size="xs"
           label={t.sla.calendar}
           placeholder={t.automation.choose}
           value={getString(value, 'calendar') === '' ? null : getString(value, 'calendar')}
           data={calendars}
-          allowDeselect={false}
           onChange={(next) => {
-            set('calendar', next ?? '');
+            set('calendar', next);
           }}
         />
-        <SearchSelect
+        <Select
           size="xs"
           label={t.recurring.closed}
           value={getString(value, 'closed') === '' ? closedDayRules[0] : getString(value, 'closed')}
           data={closedDayRules.map((option) => ({ value: option, label: t.recurring.shifts[option] }))}
-          allowDeselect={false}
           onChange={(next) => {
             set('closed', next === closedDayRules[0] ? '' : next);
           }}

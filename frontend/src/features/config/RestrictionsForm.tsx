@@ -4,7 +4,7 @@ import { queries } from '@/bridge/queries';
 import { restrictionField } from '@/records/restriction/restriction';
 import { useText } from '@/state/language';
 import { choicesOf, useMeta } from '@/state/metadata';
-import { SearchSelect } from '@/ui/inputs/SearchSelect';
+import { Select } from '@/ui/inputs/Select';
 import { type Mapping, type UpdateValue, getMappings, getString } from './formValue';
 import { RemoveButton } from './PresetFields';
 import classes from './sla.module.css';
@@ -78,16 +78,15 @@ function Defaults({ list, subject, options, value, change }: DefaultsProps) {
             className={`${classes.condition ?? ''} ${classes.restriction ?? ''}`}
           >
             <span>{name}</span>
-            <SearchSelect
+            <Select
               size="xs"
               aria-label={texts.teamFor({ name })}
               placeholder={texts.chooseTeam}
               error={team === undefined && texts.teamMissing}
-              allowDeselect={false}
               value={team ?? null}
               data={[...new Set(team === undefined ? names : [...names, team])]}
               onChange={(next) => {
-                if (next !== null) setTeam(key, next);
+                setTeam(key, next);
               }}
             />
             <RemoveButton
@@ -100,7 +99,7 @@ function Defaults({ list, subject, options, value, change }: DefaultsProps) {
           </div>
         );
       })}
-      <SearchSelect
+      <Select
         size="xs"
         className={classes.addField}
         aria-label={add}
@@ -108,7 +107,7 @@ function Defaults({ list, subject, options, value, change }: DefaultsProps) {
         value={null}
         data={options.filter((option) => !keys.includes(option.value))}
         onChange={(key) => {
-          if (key !== null) setAdded((all) => [...all, key]);
+          setAdded((all) => [...all, key]);
         }}
       />
     </section>

@@ -15,7 +15,7 @@ import { RoleDialog } from './RoleDialog';
 import { roleMatrixQuery } from './roleMatrixQuery';
 import classes from './roles.module.css';
 
-const rules = ['change_approval', 'access_grants', 'require_permission'] as const;
+const rules = ['change_approval', 'access_grants', 'shared_approver', 'require_permission'] as const;
 
 /** Edits the roles, their rights and the access rules. Each edit is saved in the configuration draft. */
 export function Roles({ open }: { open: (path: string, line: number) => void }) {
@@ -107,6 +107,7 @@ function Editor({ matrix }: { matrix: RoleMatrix }) {
           save={(edit) => {
             saving.mutate(edit, { onSuccess: close });
           }}
+          isSaving={saving.isPending}
           onClose={close}
         />
       )}

@@ -5,7 +5,7 @@ import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { choicesOf, useMeta } from '@/state/metadata';
 import { IconButton } from '@/ui/buttons';
-import { SearchMultiSelect, SearchSelect } from '@/ui/inputs/SearchSelect';
+import { MultiSelect, Select } from '@/ui/inputs/Select';
 import {
   type UpdateValue,
   getMappings,
@@ -49,10 +49,9 @@ export function SlaOptionsForm({ value, change }: SlaOptionsFormProps) {
           }}
         />
         <div className={classes.pair}>
-          <SearchSelect
+          <Select
             size="xs"
             label={t.sla.reopened}
-            allowDeselect={false}
             value={getString(value, 'when_reopened') === '' ? 'goes on' : getString(value, 'when_reopened')}
             data={Object.entries(t.sla.reopenedAs).map(([key, label]) => ({ value: key, label }))}
             onChange={(next) => {
@@ -152,17 +151,16 @@ function Agreements({ value, change }: SlaOptionsFormProps) {
                 return true;
               }}
             />
-            <SearchSelect
+            <Select
               size="xs"
               aria-label={`${t.sla.calendar}: ${team}`}
-              allowDeselect={false}
               value={getString(entry, 'calendar')}
               data={[{ value: '', label: t.sla.always }, ...calendars]}
               onChange={(next) => {
-                edit(i, 'calendar', next ?? '');
+                edit(i, 'calendar', next);
               }}
             />
-            <SearchMultiSelect
+            <MultiSelect
               size="xs"
               aria-label={`${t.sla.priorities}: ${team}`}
               placeholder={getStrings(entry, 'priorities').length === 0 ? t.sla.allPriorities : ''}
@@ -191,18 +189,17 @@ function Agreements({ value, change }: SlaOptionsFormProps) {
         );
       })}
       <div className={classes.actions}>
-        <SearchSelect
+        <Select
           size="xs"
           aria-label={t.sla.addParty}
           placeholder={t.sla.addParty}
           value={null}
           data={[...new Set(availableTeams)]}
           onChange={(team) => {
-            if (team !== null)
-              change((current) => ({
-                ...current,
-                agreements: [...getMappings(current, 'agreements'), { team, within: '8 hours' }],
-              }));
+            change((current) => ({
+              ...current,
+              agreements: [...getMappings(current, 'agreements'), { team, within: '8 hours' }],
+            }));
           }}
         />
       </div>

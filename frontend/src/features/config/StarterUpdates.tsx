@@ -28,6 +28,7 @@ export function StarterUpdates() {
           <li key={file}>{titleOf(file)}</li>
         ))}
       </ul>
+      {files.includes('rights/roles.yaml') && <p>{t.starterUpdates.roles}</p>}
       <Button
         variant="default"
         size="compact-sm"

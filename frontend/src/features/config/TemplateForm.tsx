@@ -1,6 +1,6 @@
 import { useKind } from '@/records/kinds';
 import { useText } from '@/state/language';
-import { SearchSelect } from '@/ui/inputs/SearchSelect';
+import { Select } from '@/ui/inputs/Select';
 import { CommitTextarea } from './ActionFields';
 import { CommitInput } from './CommitInput';
 import { NameInput, PresetTags } from './EntryInputs';
@@ -54,14 +54,13 @@ export function TemplateForm({ value, change, ticketsOnly }: TemplateFormProps) 
     <>
       <div className={classes.pair}>
         <NameInput value={value} set={set} />
-        <SearchSelect
+        <Select
           size="xs"
           label={t.editors.recordType}
-          allowDeselect={false}
           value={kind}
           data={kinds}
           onChange={(next) => {
-            if (next !== null) set('kind', next);
+            set('kind', next);
           }}
         />
         <CommitInput

@@ -8,7 +8,7 @@ import { choicesOf, useMeta } from '@/state/metadata';
 import { useKind } from '@/records/kinds';
 import { StatusBadge } from '@/ui/badges';
 import { IconButton } from '@/ui/buttons';
-import { SearchMultiSelect, SearchSelect } from '@/ui/inputs/SearchSelect';
+import { MultiSelect, Select } from '@/ui/inputs/Select';
 import classes from './editors.module.css';
 import { CommitInput } from './CommitInput';
 import { NameInput } from './EntryInputs';
@@ -145,14 +145,13 @@ function StateEditor({ state, value, detail, change }: StateEditorProps) {
     <section className={classes.section} aria-label={label}>
       <h3 className={classes.title}>{label}</h3>
       <NameInput value={state} set={set} />
-      <SearchSelect
+      <Select
         size="xs"
         label={t.editors.phase}
-        allowDeselect={false}
         value={getString(state, 'phase')}
         data={phases.map((phase) => ({ value: phase, label: t.editors.phases[phase] }))}
         onChange={(next) => {
-          if (next !== null) set('phase', next);
+          set('phase', next);
         }}
       />
       <RequiredFieldsSelect
@@ -222,7 +221,7 @@ function RequiredFieldsSelect({ detail, label, value, commit }: RequiredFieldsSe
   }));
   const others = value.filter((name) => !known.some((candidate) => candidate.value === name));
   return (
-    <SearchMultiSelect
+    <MultiSelect
       size="xs"
       label={label}
       data={[...known, ...others]}
@@ -280,7 +279,7 @@ function TransitionsEditor({ from, value, detail, change }: { from: string } & O
                   value={getStrings(transition, 'required')}
                   commit={(next) => void set('required', next)}
                 />
-                <SearchMultiSelect
+                <MultiSelect
                   size="xs"
                   label={t.editors.roles}
                   placeholder={getStrings(transition, 'roles').length === 0 ? t.editors.everybody : ''}
@@ -296,14 +295,14 @@ function TransitionsEditor({ from, value, detail, change }: { from: string } & O
         })}
       </ul>
       {availableTargets.length > 0 && (
-        <SearchSelect
+        <Select
           size="xs"
           aria-label={t.editors.addTransition}
           placeholder={t.editors.addTransition}
           data={availableTargets.map((key) => ({ value: key, label: stateLabel(key) }))}
           value={null}
           onChange={(to) => {
-            if (to !== null) change((current) => withNewTransition(current, from, to));
+            change((current) => withNewTransition(current, from, to));
           }}
         />
       )}

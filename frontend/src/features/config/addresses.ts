@@ -6,6 +6,7 @@ export const overviewAddress = '/configuration';
 /** The pages that are not topics. */
 export const pages = {
   roles: '/configuration/roles',
+  automationReview: '/configuration/automation-review',
   changes: '/configuration/changes',
   history: '/configuration/history',
   runbooks: '/configuration/runbooks',

@@ -1,3 +1,4 @@
+export { AutomationReviewScreen } from './AutomationReview';
 export {
   ChangesScreen,
   FilesScreen,

@@ -4,8 +4,16 @@ import { lazyComponents } from '@/records/lazyComponents';
 import { addressOf, overviewAddress, pages, topicAddress } from './addresses';
 import { topics, topicSynonyms } from './topicList';
 
-const { ChangesScreen, FilesScreen, HistoryScreen, OverviewScreen, RolesScreen, RunbooksScreen, TopicScreen } =
-  lazyComponents(() => import('./components'));
+const {
+  AutomationReviewScreen,
+  ChangesScreen,
+  FilesScreen,
+  HistoryScreen,
+  OverviewScreen,
+  RolesScreen,
+  RunbooksScreen,
+  TopicScreen,
+} = lazyComponents(() => import('./components'));
 
 const categories = addressOf('categories.yaml').to;
 
@@ -16,6 +24,7 @@ const destinations: readonly Omit<NavEntry, 'icon'>[] = [
     label: (t) => t.configTopics[topic.id],
     synonyms: (t) => topicSynonyms(t, topic),
   })),
+  { to: pages.automationReview, label: (t) => t.automationReview.title },
   { to: pages.runbooks, label: (t) => t.config.runbooks },
   { to: pages.changes, label: (t) => t.configPages.palette.draft },
   { to: pages.history, label: (t) => t.configPages.palette.history },
@@ -55,6 +64,7 @@ export const config: Feature = {
   screens: [
     { path: overviewAddress, show: OverviewScreen },
     { path: pages.roles, show: RolesScreen },
+    { path: pages.automationReview, show: AutomationReviewScreen },
     { path: pages.changes, show: ChangesScreen },
     { path: pages.history, show: HistoryScreen },
     { path: pages.runbooks, show: RunbooksScreen },

@@ -1,10 +1,11 @@
-import { Alert, Button, Checkbox, Group, MultiSelect, Select, Stack, Textarea, TextInput } from '@mantine/core';
-import { useMutation } from '@tanstack/react-query';
+import { Checkbox, Textarea, TextInput } from '@mantine/core';
 import { useState } from 'react';
 import type { ChannelDevice, ChannelSettings } from '@/bridge/api.gen';
 import { channelApi } from '@/bridge/channels';
 import { isChat, recipientKinds } from '@/entities/connection/channelTypes';
 import { useText } from '@/state/language';
+import { Form, useForm } from '@/ui/Form';
+import { MultiSelect, Select } from '@/ui/inputs/Select';
 import { channelTypes, isRequired, providerForms, requestPlaceholders } from './channelFields';
 
 interface ChannelFormProps {
@@ -41,155 +42,133 @@ export function ChannelForm({ id, saved, devices, onSaved, onCancel }: ChannelFo
       change({ [name]: event.currentTarget.value });
     },
   });
-  const saving = useMutation({
-    mutationFn: () =>
-      channelApi.save(id, { settings: { ...settings, senders }, ...(replacesSecret ? { secret } : {}) }),
-    onSuccess: onSaved,
-    gcTime: 0,
-  });
+  const form = useForm(
+    () =>
+      channelApi.save(id, { settings: { ...settings, senders }, ...(replacesSecret ? { secret } : {}) }).then(onSaved),
+    { inlineError: true },
+  );
   const options = (listed: readonly ChannelDevice[]) =>
     listed.map(({ id: value, name, person }) => ({
       value,
       label: person === undefined ? name : `${name} (${person})`,
     }));
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        saving.mutate();
-      }}
-    >
-      <Stack gap="sm">
-        <TextInput required label={messages.name} {...bind('name')} />
+    <Form form={form} submitLabel={messages.save} onCancel={onCancel}>
+      <TextInput required label={messages.name} {...bind('name')} />
+      <Select
+        label={messages.type}
+        disabled={saved !== undefined}
+        value={type}
+        data={channelTypes.map((value) => ({ value, label: messages.types[value] }))}
+        onChange={(chosen) => {
+          const { name, ackUrl = '', majorUpdates = false } = settings; // these apply to every type
+          setEdited({ type: chosen, name, ackUrl, majorUpdates, senders: chosen === 'modem' ? [] : senders });
+          setSecret('');
+        }}
+      />
+      {type === 'modem' && (
         <Select
-          label={messages.type}
-          disabled={saved !== undefined}
-          allowDeselect={false}
-          value={type}
-          data={channelTypes.map((value) => ({ value, label: messages.types[value] }))}
+          required
+          label={messages.modemDevice}
+          value={settings.modemDevice ?? null}
+          data={options(devices)}
           onChange={(value) => {
-            const chosen = channelTypes.find((one) => one === value) ?? type;
-            if (chosen === type) return;
-            const { name, ackUrl = '', majorUpdates = false } = settings; // these apply to every type
-            setEdited({ type: chosen, name, ackUrl, majorUpdates, senders: chosen === 'modem' ? [] : senders });
-            setSecret('');
+            change({ modemDevice: value });
           }}
         />
-        {type === 'modem' && (
+      )}
+      {providerForms[type].fields.map(([setting, label]) => (
+        <TextInput
+          key={setting}
+          withAsterisk={isRequired(type, label)}
+          label={messages.fields[label]}
+          {...bind(setting)}
+        />
+      ))}
+      {(type === 'http_sms' || type === 'http_voice') && (
+        <>
           <Select
-            required
-            label={messages.modemDevice}
-            allowDeselect={false}
-            value={settings.modemDevice ?? null}
-            data={options(devices)}
+            label={messages.format}
+            value={settings.contentType ?? 'json'}
+            data={requestFormats.map((value) => ({ value, label: messages.formats[value] }))}
             onChange={(value) => {
-              change({ modemDevice: value ?? '' });
+              change({ contentType: value });
             }}
           />
-        )}
-        {providerForms[type].fields.map(([setting, label]) => (
-          <TextInput
-            key={setting}
-            withAsterisk={isRequired(type, label)}
-            label={messages.fields[label]}
-            {...bind(setting)}
-          />
-        ))}
-        {(type === 'http_sms' || type === 'http_voice') && (
-          <>
-            <Select
-              label={messages.format}
-              allowDeselect={false}
-              value={settings.contentType ?? 'json'}
-              data={requestFormats.map((value) => ({ value, label: messages.formats[value] }))}
-              onChange={(value) => {
-                change({ contentType: requestFormats.find((one) => one === value) ?? 'json' });
-              }}
-            />
-            <Textarea
-              autosize
-              label={messages.body}
-              description={messages.bodyHint({ placeholders: requestPlaceholders })}
-              {...bind('template')}
-            />
-          </>
-        )}
-        {saved !== undefined && (
-          <Checkbox
-            label={messages.replaceSecret}
-            checked={replacesSecret}
-            onChange={(event) => {
-              setReplacesSecret(event.currentTarget.checked);
-            }}
-          />
-        )}
-        {replacesSecret && (
-          <TextInput
-            type="password"
-            autoComplete="new-password"
-            withAsterisk={isRequired(type, providerForms[type].secret)}
-            label={messages.fields[providerForms[type].secret]}
-            description={messages.secretHint}
-            value={secret}
-            onChange={(event) => {
-              setSecret(event.currentTarget.value);
-            }}
-          />
-        )}
-        {type !== 'modem' && (
-          <MultiSelect
-            label={messages.senders}
-            description={messages.sendersHint}
-            value={senders}
-            data={options(devices.filter((device) => !device.isNode || senders.includes(device.id)))}
-            onChange={(chosen) => {
-              change({ senders: chosen });
-            }}
-          />
-        )}
-        <TextInput label={messages.ackUrl} description={messages.ackUrlHint} {...bind('ackUrl')} />
-        <Checkbox
-          label={messages.majorUpdates}
-          checked={settings.majorUpdates ?? false}
-          onChange={(event) => {
-            change({ majorUpdates: event.currentTarget.checked });
-          }}
-        />
-        {!isChat(type) && (
-          <TextInput
-            label={messages.defaultRecipient({ address: messages.recipients[recipientKinds[type]] })}
-            description={messages.defaultRecipientHint}
-            {...bind('to')}
-          />
-        )}
-        {type !== 'modem' && (
           <Textarea
             autosize
-            maxRows={4}
-            label={messages.certificate}
-            description={messages.certificateHint}
-            {...bind('certificate')}
+            label={messages.body}
+            description={messages.bodyHint({ placeholders: requestPlaceholders })}
+            {...bind('template')}
           />
-        )}
-        {saved !== undefined && (
-          <Checkbox
-            label={t.fields.paused}
-            checked={settings.paused ?? false}
-            onChange={(event) => {
-              change({ paused: event.currentTarget.checked });
-            }}
-          />
-        )}
-        {saving.isError && <Alert color="red">{saving.error.message}</Alert>}
-        <Group>
-          <Button type="submit" disabled={saving.isPending}>
-            {messages.save}
-          </Button>
-          <Button variant="default" onClick={onCancel}>
-            {t.common.cancel}
-          </Button>
-        </Group>
-      </Stack>
-    </form>
+        </>
+      )}
+      {saved !== undefined && (
+        <Checkbox
+          label={messages.replaceSecret}
+          checked={replacesSecret}
+          onChange={(event) => {
+            setReplacesSecret(event.currentTarget.checked);
+          }}
+        />
+      )}
+      {replacesSecret && (
+        <TextInput
+          type="password"
+          autoComplete="new-password"
+          withAsterisk={isRequired(type, providerForms[type].secret)}
+          label={messages.fields[providerForms[type].secret]}
+          description={messages.secretHint}
+          value={secret}
+          onChange={(event) => {
+            setSecret(event.currentTarget.value);
+          }}
+        />
+      )}
+      {type !== 'modem' && (
+        <MultiSelect
+          label={messages.senders}
+          description={messages.sendersHint}
+          value={senders}
+          data={options(devices.filter((device) => !device.isNode || senders.includes(device.id)))}
+          onChange={(chosen) => {
+            change({ senders: chosen });
+          }}
+        />
+      )}
+      <TextInput label={messages.ackUrl} description={messages.ackUrlHint} {...bind('ackUrl')} />
+      <Checkbox
+        label={messages.majorUpdates}
+        checked={settings.majorUpdates ?? false}
+        onChange={(event) => {
+          change({ majorUpdates: event.currentTarget.checked });
+        }}
+      />
+      {!isChat(type) && (
+        <TextInput
+          label={messages.defaultRecipient({ address: messages.recipients[recipientKinds[type]] })}
+          description={messages.defaultRecipientHint}
+          {...bind('to')}
+        />
+      )}
+      {type !== 'modem' && (
+        <Textarea
+          autosize
+          maxRows={4}
+          label={messages.certificate}
+          description={messages.certificateHint}
+          {...bind('certificate')}
+        />
+      )}
+      {saved !== undefined && (
+        <Checkbox
+          label={t.fields.paused}
+          checked={settings.paused ?? false}
+          onChange={(event) => {
+            change({ paused: event.currentTarget.checked });
+          }}
+        />
+      )}
+    </Form>
   );
 }

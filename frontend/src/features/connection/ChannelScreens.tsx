@@ -1,5 +1,5 @@
 import { Alert, Button, Group, Stack, TextInput } from '@mantine/core';
-import { useMutation, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
 import type { ChannelSettings } from '@/bridge/api.gen';
@@ -11,6 +11,7 @@ import { mayCreate, useKind, useRecordPath } from '@/records/kinds';
 import { useText } from '@/state/language';
 import { Page, Section } from '@/ui/page';
 import { ErrorState, Loaded } from '@/ui/states';
+import { Form, FormError, SubmitButton, useForm } from '@/ui/Form';
 import { providerForms } from './channelFields';
 import { ChannelForm } from './ChannelForm';
 
@@ -124,16 +125,19 @@ export function TestMessage({ record }: SectionProps) {
   const messages = useText().channels;
   const { channel, mayManage } = useChannel(record.id);
   const [to, setTo] = useState('');
-  const sending = useMutation({ mutationFn: () => channelApi.sendTest(record.id, to) });
+  const [result, setResult] = useState('');
+  const form = useForm(
+    async () => {
+      setResult('');
+      const { queued } = await channelApi.sendTest(record.id, to);
+      setResult(queued ? messages.testQueued : messages.testAccepted);
+    },
+    { inlineError: true },
+  );
   if (channel === undefined || !mayManage) return null;
   return (
     <Section title={messages.test}>
-      <form
-        onSubmit={(event) => {
-          event.preventDefault();
-          sending.mutate();
-        }}
-      >
+      <Form form={form}>
         <Group align="end">
           <TextInput
             flex={1}
@@ -142,20 +146,18 @@ export function TestMessage({ record }: SectionProps) {
             value={to}
             onChange={(event) => {
               setTo(event.currentTarget.value);
-              if (!sending.isPending) sending.reset(); // the result was for another recipient
+              // The result was for another recipient.
+              setResult('');
+              form.clearError();
             }}
           />
-          <Button type="submit" variant="default" loading={sending.isPending}>
-            {messages.sendTest}
-          </Button>
+          <SubmitButton variant="default">{messages.sendTest}</SubmitButton>
         </Group>
-      </form>
-      {sending.isError && (
-        <Alert color="red" mt="xs">
-          {sending.error.message}
-        </Alert>
-      )}
-      <p role="status">{sending.isSuccess && (sending.data.queued ? messages.testQueued : messages.testAccepted)}</p>
+      </Form>
+      <Stack mt="xs">
+        <FormError error={form.error} />
+      </Stack>
+      <p role="status">{result}</p>
     </Section>
   );
 }

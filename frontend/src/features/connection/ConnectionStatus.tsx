@@ -87,6 +87,7 @@ export function ConnectionStatus({ record, edits }: SectionProps) {
       }
     >
       <ConnectionJobs view={connection} />
+      {connection.unconfirmed === true && <p>{t.connections.unconfirmed}</p>}
       {record.kind === 'portal' && <p className="muted">{t.connections.portalHint}</p>}
       {record.kind === 'browser_access' && <p className="muted">{t.browserAccess.setupHint}</p>}
       {record.kind === 'channel' && mayRetry && <p className="muted">{t.channels.runNowHint}</p>}

@@ -31,6 +31,7 @@ export function DirectorySyncResult({ record, edits }: SectionProps) {
   ];
   const labelOf = (name: string) => fieldLabel(t, personFields?.find((field) => field.name === name)?.label ?? name);
   const changes = (run.changedFields ?? []).map((fields) => fields.map(labelOf).join(', '));
+  const held = (run.heldFields ?? []).map((fields) => fields.map(labelOf).join(', '));
   return (
     <Section title={run.applied ? messages.applied : messages.dry} hint={counts.join(' · ')}>
       <p className="muted">
@@ -40,6 +41,7 @@ export function DirectorySyncResult({ record, edits }: SectionProps) {
         <SampleLine label={messages.run.new} sample={run.new} />
         <SampleLine label={messages.run.changed} sample={run.changed} details={changes} />
         <SampleLine label={messages.run.leavers} sample={run.leavers} />
+        <SampleLine label={messages.held} sample={run.held} details={held} />
         <SampleLine label={messages.run.gaining} sample={run.groups?.gaining} />
         <SampleLine label={messages.run.losing} sample={run.groups?.losing} />
         <SampleLine label={cloud.newDevices} sample={run.devices?.new} />

@@ -1,4 +1,4 @@
-import { Button, Group, MultiSelect, TextInput } from '@mantine/core';
+import { Button, Group, TextInput } from '@mantine/core';
 import { IconX } from '@tabler/icons-react';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { GroupMapping } from '@/bridge/api.gen';
@@ -12,7 +12,7 @@ import { choicesOf, useMay, useMeta } from '@/state/metadata';
 import { toast, toastError } from '@/state/toasts';
 import { Section } from '@/ui/page';
 import { IconButton } from '@/ui/buttons';
-import { SearchMultiSelect } from '@/ui/inputs/SearchSelect';
+import { MultiSelect } from '@/ui/inputs/Select';
 
 /** Reports whether a stored draft is a list of mappings, or null for none. */
 const isMappings = (value: unknown): value is readonly GroupMapping[] | null =>
@@ -127,7 +127,7 @@ function MappingLine({ line, groupLabel, disabled, onChange }: MappingLineProps)
           onChange({ ...line, roles: next });
         }}
       />
-      <SearchMultiSelect
+      <MultiSelect
         size="xs"
         flex={1}
         label={t.people.team}

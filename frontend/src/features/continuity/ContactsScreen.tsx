@@ -8,7 +8,7 @@ import { useText } from '@/state/language';
 import { ConfirmContact } from '@/entities/continuity/ConfirmContact';
 import { ContactLine } from '@/entities/continuity/ContactLine';
 import { ContinuityPage } from '@/entities/continuity/ContinuityNav';
-import { MetricTable } from '@/entities/reports/MetricTable';
+import { Table } from '@/ui/Table';
 import { mayCreate, useKind } from '@/records/kinds';
 import { RecordLink } from '@/records/links';
 import { ToneBadge } from '@/ui/badges';
@@ -45,7 +45,8 @@ export function ContactsScreen() {
             {contacts.length === 0 ? (
               <Empty icon={IconPhoneCall} title={t.continuity.noRoles} hint={t.continuity.noRolesHint} />
             ) : (
-              <MetricTable
+              <Table
+                scrollable
                 label={tabs.contacts}
                 columns={[role, holder, deputy, calledBy].map((label) => ({ label }))}
                 rows={contacts.map((contact) => ({

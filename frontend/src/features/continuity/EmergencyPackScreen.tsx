@@ -15,7 +15,7 @@ import { ContinuityPage } from '@/entities/continuity/ContinuityNav';
 import { savePdf } from '@/records/pdf/savePdf';
 import { ToneBadge } from '@/ui/badges';
 import { Loaded } from '@/ui/states';
-import { SearchSelect } from '@/ui/inputs/SearchSelect';
+import { Select } from '@/ui/inputs/Select';
 
 /** Configures the contents of this device's emergency pack and exports it. */
 export function EmergencyPackScreen() {
@@ -66,28 +66,26 @@ function PackSettingsForm({ settings: { written, trouble, ...saved } }: { settin
     <Stack maw={680}>
       <span className="muted">{messages.about}</span>
       <Group grow>
-        <SearchSelect
+        <Select
           label={t.fields.site}
-          allowDeselect={false}
           data={[
             { value: '', label: messages.allSites },
             ...sites.map(({ code, name }) => ({ value: code, label: name })),
           ]}
           value={settings.site ?? ''}
           onChange={(site) => {
-            change({ site: site ?? '' });
+            change({ site: site });
           }}
         />
-        <SearchSelect
+        <Select
           label={t.continuity.role}
-          allowDeselect={false}
           data={[
             { value: '', label: messages.allRoles },
             ...contacts.map(({ role }) => ({ value: role.id, label: role.title })),
           ]}
           value={settings.role ?? ''}
           onChange={(role) => {
-            change({ role: role ?? '' });
+            change({ role: role });
           }}
         />
       </Group>

@@ -6,7 +6,7 @@ import { formatDurationMinutes } from '@/lib/time';
 import { useText } from '@/state/language';
 import shared from '@/ui/area.module.css';
 import type { SectionProps } from '@/records/feature';
-import { MetricTable } from '@/entities/reports/MetricTable';
+import { Table } from '@/ui/Table';
 import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import { ShowMore, useShowMore } from '@/ui/ShowMore';
@@ -25,7 +25,8 @@ export function ImpactAnalysis({ record, edits }: SectionProps) {
         {needs.length === 0 ? (
           <span className="muted">{t.continuity.noDependencies}</span>
         ) : (
-          <MetricTable
+          <Table
+            scrollable
             label={t.continuity.dependencies}
             columns={[{ label: t.common.name }, { label: 'RTO', numeric: true }, { label: 'RPO', numeric: true }]}
             rows={paging.shown.map(({ record: needed, rto, rpo }) => ({

@@ -4,7 +4,7 @@ import { useLanguage, useText } from '@/state/language';
 import { choicesOf, useMeta } from '@/state/metadata';
 import type { SectionProps } from '@/records/feature';
 import { Property } from '@/records/fields/Property';
-import { MetricTable } from '@/entities/reports/MetricTable';
+import { Table } from '@/ui/Table';
 import { Section } from '@/ui/page';
 import { fieldNamed } from '@/records/page/RecordPage';
 import {
@@ -75,7 +75,8 @@ export function ImpactGrid({ record, edits }: SectionProps) {
     typeof hourly?.value === 'number' ? formatAmount(Math.round((hourly.value * minutes) / 60), language) : '–';
   return (
     <Section title={t.continuity.impactOverTime} hint={t.continuity.impactOverTimeHint}>
-      <MetricTable
+      <Table
+        scrollable
         label={t.continuity.impactOverTime}
         columns={[
           { label: t.continuity.after },

@@ -11,7 +11,7 @@ import shared from '@/ui/area.module.css';
 import { MajorIncidentLines, ProposeMajorIncidentButton } from '@/entities/continuity/MajorIncidentLines';
 import { PlanList } from '@/entities/continuity/PlanList';
 import { ContinuityPage } from '@/entities/continuity/ContinuityNav';
-import { MetricTable } from '@/entities/reports/MetricTable';
+import { Table } from '@/ui/Table';
 import { mayCreate, useKind } from '@/records/kinds';
 import { numberOf, RecordLink } from '@/records/links';
 import { ToneBadge } from '@/ui/badges';
@@ -112,7 +112,8 @@ function UntestedServices({ services }: { services: readonly UnprovenData[] }) {
   if (paging.all === 0) return null;
   return (
     <Section title={t.continuity.never} hint={t.continuity.unprovenHint}>
-      <MetricTable
+      <Table
+        scrollable
         label={t.continuity.unprovenHint}
         columns={[
           { label: t.continuity.service },

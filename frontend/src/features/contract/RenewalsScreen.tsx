@@ -1,4 +1,3 @@
-import { Select } from '@mantine/core';
 import { IconCalendarOff } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
@@ -11,12 +10,13 @@ import { siteZone } from '@/lib/zone';
 import { useLanguage, useText } from '@/state/language';
 import type { ScreenProps } from '@/records/feature';
 import { MetricSummary } from '@/entities/reports/MetricSummary';
-import { type MetricTableRow, MetricTable } from '@/entities/reports/MetricTable';
+import { Table, type TableRow } from '@/ui/Table';
 import { ExportReport } from '@/entities/reports/ExportReport';
 import { RecordLink } from '@/records/links';
 import { PersonName } from '@/ui/badges';
 import { Page } from '@/ui/page';
 import { Empty, Loaded } from '@/ui/states';
+import { Select } from '@/ui/inputs/Select';
 import classes from './contract.module.css';
 import { ContractNav } from './ContractNav';
 
@@ -46,11 +46,10 @@ export function RenewalsScreen({ search, setSearch }: ScreenProps) {
             aria-label={c.within}
             size="xs"
             w={130}
-            allowDeselect={false}
             value={days}
             data={dayRanges.map((span) => ({ value: span, label: c.dayCount({ count: Number(span) }) }))}
             onChange={(next) => {
-              setSearch({ days: next ?? defaultDays });
+              setSearch({ days: next });
             }}
           />
           <ExportReport
@@ -87,7 +86,7 @@ function RenewalsTable({ list }: { list: ExpiryList }) {
   const language = useLanguage();
   const c = t.contracts;
   const unconverted = list.sums.reduce((count, sum) => count + (sum.unconverted ?? 0), 0);
-  const row = (expiry: Expiry): MetricTableRow => ({
+  const row = (expiry: Expiry): TableRow => ({
     key: `${expiry.what} ${expiry.record.id}`,
     cells: [
       expiry.class === undefined || expiry.what === 'warranty' ? c.sort[expiry.what] : t.term(expiry.class),
@@ -110,7 +109,8 @@ function RenewalsTable({ list }: { list: ExpiryList }) {
           value: formatAmount(sum.cost, language, list.currency),
         }))}
       />
-      <MetricTable
+      <Table
+        scrollable
         label={c.expiriesTitle}
         columns={[
           { label: c.type },

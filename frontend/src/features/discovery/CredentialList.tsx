@@ -1,7 +1,8 @@
-import { Button, Fieldset, Group, Select, TextInput } from '@mantine/core';
+import { Button, Fieldset, Group, TextInput } from '@mantine/core';
 import type { SNMPCredential } from '@/bridge/api.gen';
 import { newId } from '@/lib/ids';
 import { useText } from '@/state/language';
+import { Select } from '@/ui/inputs/Select';
 import classes from './discovery.module.css';
 
 export interface CredentialEntry {
@@ -86,7 +87,6 @@ function CredentialFields({
       <>
         <Select
           label={messages[protocol]}
-          allowDeselect={false}
           data={[{ value: none, label: messages.none }, ...protocols[use]]}
           value={credential[protocol] ?? none}
           onChange={(value) => {
@@ -111,7 +111,6 @@ function CredentialFields({
     <div className={classes.pairs}>
       <Select
         label={messages.version}
-        allowDeselect={false}
         data={['v2c', 'v3']}
         value={credential.version}
         onChange={(version) => {

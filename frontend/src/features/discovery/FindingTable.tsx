@@ -7,6 +7,7 @@ import { ConfirmButton } from '@/ui/ConfirmButton';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { ShowMore, useShowMore } from '@/ui/ShowMore';
 import { Empty } from '@/ui/states';
+import { Table } from '@/ui/Table';
 import classes from './discovery.module.css';
 import { FindingDetails } from './FindingDetails';
 
@@ -41,67 +42,63 @@ export function FindingTable(props: FindingTableProps) {
         </span>
         {selected.length > 0 && <Decisions {...props} findings={selected} subject={selection} />}
       </Group>
-      <table className={classes.findings}>
-        <thead>
-          <tr>
-            {isOpen && (
-              <td>
-                <Checkbox
-                  aria-label={messages.selectAll}
-                  checked={hasAll}
-                  indeterminate={selected.length > 0 && !hasAll}
-                  onChange={() => {
-                    setTicked(new Set(hasAll ? [] : findings.map(({ id }) => id)));
-                  }}
-                />
-              </td>
-            )}
-            <th scope="col">{messages.device}</th>
-            <th scope="col">{messages.type}</th>
-            <th scope="col">{messages.details}</th>
-            <th scope="col">{state === 'missing' ? messages.missingSince : messages.seen}</th>
-            {isOpen && <th scope="col">{messages.actions}</th>}
-          </tr>
-        </thead>
-        <tbody>
-          {rows.shown.map((finding) => (
-            <tr key={finding.id}>
-              {isOpen && (
-                <td>
+      <Table
+        className={classes.findings}
+        variant="multiline"
+        columns={[
+          ...(isOpen
+            ? [
+                {
+                  label: '',
+                  control: (
+                    <Checkbox
+                      aria-label={messages.selectAll}
+                      checked={hasAll}
+                      indeterminate={selected.length > 0 && !hasAll}
+                      onChange={() => {
+                        setTicked(new Set(hasAll ? [] : findings.map(({ id }) => id)));
+                      }}
+                    />
+                  ),
+                },
+              ]
+            : []),
+          { label: messages.device, rowHeader: true },
+          { label: messages.type },
+          { label: messages.details, className: classes.details },
+          { label: state === 'missing' ? messages.missingSince : messages.seen, className: 'muted' },
+          ...(isOpen ? [{ label: messages.actions }] : []),
+        ]}
+        rows={rows.shown.map((finding) => ({
+          key: finding.id,
+          cells: [
+            ...(isOpen
+              ? [
                   <Checkbox
                     aria-label={messages.select({ name: finding.name })}
                     checked={ticked.has(finding.id)}
                     onChange={() => {
                       toggle(finding.id);
                     }}
-                  />
-                </td>
-              )}
-              <th scope="row">
-                {finding.asset === undefined ? finding.name : <RecordLink record={finding.asset} />}
-                <div className="muted">
-                  {finding.address} · {finding.range}
-                </div>
-              </th>
-              <td>
-                {finding.typeLabel}
-                <div className="muted">{finding.model ?? finding.manufacturer}</div>
-              </td>
-              <td className={classes.details}>
-                <FindingDetails finding={finding} />
-              </td>
-              <td className="muted">
-                <RelativeTime at={finding.at} />
-              </td>
-              {isOpen && (
-                <td>
-                  <Decisions {...props} findings={[finding]} subject={finding.name} />
-                </td>
-              )}
-            </tr>
-          ))}
-        </tbody>
-      </table>
+                  />,
+                ]
+              : []),
+            <>
+              {finding.asset === undefined ? finding.name : <RecordLink record={finding.asset} />}
+              <div className="muted">
+                {finding.address} · {finding.range}
+              </div>
+            </>,
+            <>
+              {finding.typeLabel}
+              <div className="muted">{finding.model ?? finding.manufacturer}</div>
+            </>,
+            <FindingDetails finding={finding} />,
+            <RelativeTime at={finding.at} />,
+            ...(isOpen ? [<Decisions {...props} findings={[finding]} subject={finding.name} />] : []),
+          ],
+        }))}
+      />
       <ShowMore state={rows} />
     </div>
   );

@@ -1,4 +1,4 @@
-import { Alert, Group, Select, TextInput } from '@mantine/core';
+import { Alert, Group, TextInput } from '@mantine/core';
 import { IconSitemap } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -8,6 +8,7 @@ import type { ScreenProps } from '@/records/feature';
 import { useText } from '@/state/language';
 import { Page } from '@/ui/page';
 import { Empty, Loaded } from '@/ui/states';
+import { Select } from '@/ui/inputs/Select';
 import { DiscoveryNav } from './DiscoveryNav';
 import { MapDrawing } from './MapDrawing';
 
@@ -37,7 +38,6 @@ export function MapScreen({ search, setSearch }: ScreenProps) {
       {sites.length > 1 && (
         <Select
           aria-label={t.discovery.form.site}
-          allowDeselect={false}
           data={[{ value: '', label: messages.allSites }, ...sites]}
           value={site}
           onChange={(chosen) => {

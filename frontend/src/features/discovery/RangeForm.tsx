@@ -1,4 +1,4 @@
-import { Alert, Button, Checkbox, Group, MultiSelect, Select, Stack, Textarea, TextInput } from '@mantine/core';
+import { Checkbox, Group, Textarea, TextInput } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import { type ChangeEvent, useState } from 'react';
 import type { DiscoveryChoice, DiscoveryRange, DiscoveryRanges, DiscoverySettings } from '@/bridge/api.gen';
@@ -7,6 +7,8 @@ import { newId } from '@/lib/ids';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { ConfirmButton } from '@/ui/ConfirmButton';
+import { Form, useForm } from '@/ui/Form';
+import { MultiSelect, Select } from '@/ui/inputs/Select';
 import { type CredentialEntry, CredentialList, newCredential } from './CredentialList';
 
 interface RangeFormProps {
@@ -29,15 +31,14 @@ export function RangeForm({ list, saved, onClose }: RangeFormProps) {
   const [edited, setEdited] = useState<Partial<DiscoverySettings>>({});
   const settings = { ...(saved?.settings ?? list.defaults), ...edited };
   const [entries, setEntries] = useState<readonly CredentialEntry[] | null>(null);
-  const saving = useMutation({
-    mutationFn: () =>
+  const form = useForm(
+    () =>
       put('/discovery/ranges/{id}', {
         path: { id },
         body: { settings, ...(entries === null ? {} : { credentials: entries.map(({ credential }) => credential) }) },
-      }),
-    onSuccess: onClose,
-    gcTime: 0,
-  });
+      }).then(onClose),
+    { inlineError: true },
+  );
   const archiving = useMutation({
     mutationFn: () => post('/discovery/ranges/{id}/archive', { path: { id } }),
     onSuccess: onClose,
@@ -69,106 +70,93 @@ export function RangeForm({ list, saved, onClose }: RangeFormProps) {
   });
   const hours = settings.intervalHours ?? 0;
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        saving.mutate();
-      }}
+    <Form
+      form={form}
+      submitLabel={messages.save}
+      onCancel={onClose}
+      actions={
+        saved !== undefined && (
+          <ConfirmButton
+            danger
+            variant="subtle"
+            label={messages.archive}
+            message={messages.archiveWarning}
+            onConfirm={() => {
+              archiving.mutate();
+            }}
+          />
+        )
+      }
     >
-      <Stack gap="sm">
-        <TextInput required maxLength={200} {...text('name')} />
-        <Textarea required autosize maxLength={4000} description={messages.addressesHint} {...text('addresses')} />
-        <Textarea autosize maxLength={4000} {...text('exclusions')} />
-        {list.sites.length > 1 && (
-          <Select
-            label={messages.site}
-            allowDeselect={false}
-            data={optionsOf(list.sites)}
-            value={settings.site ?? null}
-            onChange={(site) => {
-              change({ site: site ?? '' });
-            }}
-          />
-        )}
-        {saved?.credentials !== undefined && (
-          <Checkbox
-            label={messages.replaceCredentials}
-            description={messages.storedCredentials({ summary: saved.credentials })}
-            checked={entries !== null}
-            onChange={(event) => {
-              setEntries(event.currentTarget.checked ? [newCredential()] : null);
-            }}
-          />
-        )}
-        {(saved?.credentials === undefined || entries !== null) && (
-          <CredentialList entries={entries ?? []} onChange={setEntries} />
-        )}
-        <Group grow align="start">
-          <Select
-            label={messages.node}
-            allowDeselect={false}
-            data={[...optionsOf(list.nodes), { value: '', label: messages.noNode }]}
-            value={settings.node ?? ''}
-            onChange={(node) => {
-              change({ node: node ?? '' });
-            }}
-          />
-          <Select
-            label={messages.schedule}
-            allowDeselect={false}
-            value={String(hours)}
-            data={[...new Set([...intervals, hours])].map((each) => ({
-              value: String(each),
-              label: t.discovery.schedule({ hours: each }),
-            }))}
-            onChange={(value) => {
-              change({ intervalHours: Number(value) });
-            }}
-          />
-        </Group>
-        <MultiSelect
-          label={messages.laptops}
-          description={messages.laptopsHint}
-          data={optionsOf(list.laptops)}
-          value={settings.laptops ?? []}
-          onChange={(laptops) => {
-            change({ laptops });
+      <TextInput required maxLength={200} {...text('name')} />
+      <Textarea required autosize maxLength={4000} description={messages.addressesHint} {...text('addresses')} />
+      <Textarea autosize maxLength={4000} {...text('exclusions')} />
+      {list.sites.length > 1 && (
+        <Select
+          label={messages.site}
+          data={optionsOf(list.sites)}
+          value={settings.site ?? null}
+          onChange={(site) => {
+            change({ site: site });
           }}
         />
-        <Group grow align="start">
-          <TextInput required inputMode="numeric" maxLength={4} {...number('rate')} />
-          <TextInput required inputMode="numeric" maxLength={5} {...number('port')} />
-          <TextInput
-            disabled={settings.reverseDns !== true}
-            maxLength={64}
-            placeholder={messages.defaultDns}
-            {...text('dnsServer')}
-          />
-        </Group>
-        <Checkbox {...flag('ping')} />
-        <Checkbox {...flag('reverseDns')} />
-        <Checkbox description={messages.enabledHint} {...flag('enabled')} />
-        {saving.isError && <Alert color="red">{saving.error.message}</Alert>}
-        <Group>
-          <Button type="submit" disabled={saving.isPending}>
-            {messages.save}
-          </Button>
-          <Button variant="default" onClick={onClose}>
-            {t.common.cancel}
-          </Button>
-          {saved !== undefined && (
-            <ConfirmButton
-              danger
-              variant="subtle"
-              label={messages.archive}
-              message={messages.archiveWarning}
-              onConfirm={() => {
-                archiving.mutate();
-              }}
-            />
-          )}
-        </Group>
-      </Stack>
-    </form>
+      )}
+      {saved?.credentials !== undefined && (
+        <Checkbox
+          label={messages.replaceCredentials}
+          description={messages.storedCredentials({ summary: saved.credentials })}
+          checked={entries !== null}
+          onChange={(event) => {
+            setEntries(event.currentTarget.checked ? [newCredential()] : null);
+          }}
+        />
+      )}
+      {(saved?.credentials === undefined || entries !== null) && (
+        <CredentialList entries={entries ?? []} onChange={setEntries} />
+      )}
+      <Group grow align="start">
+        <Select
+          label={messages.node}
+          data={[...optionsOf(list.nodes), { value: '', label: messages.noNode }]}
+          value={settings.node ?? ''}
+          onChange={(node) => {
+            change({ node: node });
+          }}
+        />
+        <Select
+          label={messages.schedule}
+          value={String(hours)}
+          data={[...new Set([...intervals, hours])].map((each) => ({
+            value: String(each),
+            label: t.discovery.schedule({ hours: each }),
+          }))}
+          onChange={(value) => {
+            change({ intervalHours: Number(value) });
+          }}
+        />
+      </Group>
+      <MultiSelect
+        label={messages.laptops}
+        description={messages.laptopsHint}
+        data={optionsOf(list.laptops)}
+        value={settings.laptops ?? []}
+        onChange={(laptops) => {
+          change({ laptops });
+        }}
+      />
+      <Group grow align="start">
+        <TextInput required inputMode="numeric" maxLength={4} {...number('rate')} />
+        <TextInput required inputMode="numeric" maxLength={5} {...number('port')} />
+        <TextInput
+          disabled={settings.reverseDns !== true}
+          maxLength={64}
+          placeholder={messages.defaultDns}
+          {...text('dnsServer')}
+        />
+      </Group>
+      <Checkbox {...flag('ping')} />
+      <Checkbox {...flag('reverseDns')} />
+      <Checkbox description={messages.enabledHint} {...flag('enabled')} />
+    </Form>
   );
 }

@@ -1,4 +1,4 @@
-import { Button, FileButton, Select } from '@mantine/core';
+import { Button, FileButton } from '@mantine/core';
 import { IconDownload, IconFile } from '@tabler/icons-react';
 import { useMutation } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
@@ -17,7 +17,8 @@ import { toast, toastError } from '@/state/toasts';
 import { useDroppedFiles } from '@/records/attachments/useDroppedFiles';
 import { useImportableKinds } from '@/records/kinds';
 import { Page, Section } from '@/ui/page';
-import { SearchSelect } from '@/ui/inputs/SearchSelect';
+import { Form, SubmitButton, useForm } from '@/ui/Form';
+import { Select } from '@/ui/inputs/Select';
 import classes from './exchange.module.css';
 import { ImportProgress } from './ImportProgress';
 import { ProgressLine } from './ProgressLine';
@@ -103,11 +104,7 @@ function ImportFileForm() {
   const [format, setFormat] = useState<ImportFormat>('auto');
   const [kind, setKind] = useState('incident');
   const [file, setFile] = useState<File | null>(null);
-  const [submitted, setSubmitted] = useState(false);
-  const start = () => {
-    setSubmitted(true);
-    if (file !== null) beginImport({ as: format, file, ...(format === 'csv' ? { kind } : {}) }).catch(toastError);
-  };
+  const form = useForm(() => file !== null && beginImport({ as: format, file, ...(format === 'csv' ? { kind } : {}) }));
   const refuse = () => {
     toast({ tone: 'bad', message: t.importExport.dropOneFile });
   };
@@ -121,35 +118,22 @@ function ImportFileForm() {
   );
   if (!canImport) return <p className={classes.hint}>{t.importExport.notAllowed}</p>;
   return (
-    <form
-      className={classes.form}
-      noValidate
-      onSubmit={(event) => {
-        event.preventDefault();
-        start();
-      }}
-    >
+    <Form form={form} className={classes.form} noValidate>
       <Select
         label={t.importExport.format}
         description={t.importExport.formatHints[format]}
         inputWrapperOrder={['label', 'input', 'description']}
         data={formats.map((option) => ({ value: option, label: t.importExport.formats[option] }))}
         value={format}
-        onChange={(next) => {
-          setFormat(formats.find((option) => option === next) ?? format);
-        }}
-        allowDeselect={false}
+        onChange={setFormat}
         maw={520}
       />
       {format === 'csv' && (
-        <SearchSelect
+        <Select
           label={t.importExport.kind}
           data={kinds.map((option) => ({ value: option.kind, label: option.texts(t).plural }))}
           value={kind}
-          onChange={(next) => {
-            if (next !== null) setKind(next);
-          }}
-          allowDeselect={false}
+          onChange={setKind}
           maw={520}
         />
       )}
@@ -173,17 +157,17 @@ function ImportFileForm() {
             {file === null ? t.importExport.noFile : `${file.name} · ${formatFileSize(file.size, language)}`}
           </span>
         </div>
-        {submitted && file === null && (
+        {form.tried && file === null && (
           <span className={classes.wrong} role="alert">
             {t.importExport.fileMissing}
           </span>
         )}
       </div>
       <div className={classes.line}>
-        <Button type="submit">{t.importExport.start}</Button>
+        <SubmitButton>{t.importExport.start}</SubmitButton>
         <span className="muted">{t.importExport.startHint}</span>
       </div>
-    </form>
+    </Form>
   );
 }
 

@@ -15,6 +15,7 @@ import { useMeta } from '@/state/metadata';
 import { toast, toastError } from '@/state/toasts';
 import { ToneBadge } from '@/ui/badges';
 import { Loaded } from '@/ui/states';
+import { Table } from '@/ui/Table';
 import classes from './exchange.module.css';
 import { PlanView } from './PlanView';
 import { ProgressLine } from './ProgressLine';
@@ -358,25 +359,15 @@ function FieldKeys({ fields }: { fields: readonly FieldMeta[] }) {
   if (fields.length === 0) return null;
   return (
     <div className={classes.layoutRows}>
-      <table>
-        <caption>{t.importExport.fields}</caption>
-        <thead>
-          <tr>
-            <th scope="col">{t.importExport.targetField}</th>
-            <th scope="col">{t.importExport.fieldKey}</th>
-          </tr>
-        </thead>
-        <tbody>
-          {fields.map((field) => (
-            <tr key={field.name}>
-              <th scope="row">{fieldLabel(t, field.label)}</th>
-              <td>
-                <code>{field.name}</code>
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <Table
+        variant="plain"
+        caption={t.importExport.fields}
+        columns={[{ label: t.importExport.targetField, rowHeader: true }, { label: t.importExport.fieldKey }]}
+        rows={fields.map((field) => ({
+          key: field.name,
+          cells: [fieldLabel(t, field.label), <code>{field.name}</code>],
+        }))}
+      />
     </div>
   );
 }

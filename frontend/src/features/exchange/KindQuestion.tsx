@@ -1,7 +1,7 @@
 import type { ImportTable } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { useImportableKinds } from '@/records/kinds';
-import { SearchSelect } from '@/ui/inputs/SearchSelect';
+import { Select } from '@/ui/inputs/Select';
 
 interface Props {
   table: ImportTable;
@@ -22,7 +22,7 @@ export function KindQuestion({ table, likely, choose }: Props) {
     { group: t.importExport.otherKinds, items: kinds.filter((option) => !likely.includes(option.value)) },
   ];
   return (
-    <SearchSelect
+    <Select
       label={t.importExport.questions.kind}
       description={`${t.importExport.columns}: ${table.columns.map((column) => column.name).join(', ')}`}
       placeholder={t.importExport.choose}
@@ -30,9 +30,7 @@ export function KindQuestion({ table, likely, choose }: Props) {
       value={null}
       maw={520}
       data={data}
-      onChange={(kind) => {
-        if (kind !== null) choose(kind);
-      }}
+      onChange={choose}
     />
   );
 }

@@ -3,6 +3,7 @@ import { fieldLabel } from '@/lib/i18n';
 import { formatDateOrTime } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { RecordLink } from '@/records/links';
+import { Table } from '@/ui/Table';
 import classes from './exchange.module.css';
 
 /** Lists the field values that an import would change. Fields in which a manual edit is kept come first. */
@@ -22,31 +23,23 @@ export function PlanDifferences({ plan }: { plan: ImportPlan }) {
     <div>
       <h3>{t.importExport.differences}</h3>
       <div className={classes.errorRows}>
-        <table aria-label={t.importExport.differences} className={classes.differences}>
-          <thead>
-            <tr>
-              {Object.values(t.importExport.differenceHeadings).map((heading) => (
-                <th key={heading} scope="col">
-                  {heading}
-                </th>
-              ))}
-            </tr>
-          </thead>
-          <tbody>
-            {differences.map((difference, i) => (
-              <tr key={i}>
-                <td>
-                  <RecordLink record={difference.record} />
-                </td>
-                <td>{fieldLabel(t, difference.label)}</td>
-                <td>
-                  {formatValue(difference, difference.here)} {difference.kept && <b>({t.importExport.valueKept})</b>}
-                </td>
-                <td>{formatValue(difference, difference.there)}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
+        <Table
+          label={t.importExport.differences}
+          className={classes.differences}
+          variant="plain"
+          columns={Object.values(t.importExport.differenceHeadings).map((heading) => ({ label: heading }))}
+          rows={differences.map((difference, i) => ({
+            key: String(i),
+            cells: [
+              <RecordLink record={difference.record} />,
+              fieldLabel(t, difference.label),
+              <>
+                {formatValue(difference, difference.here)} {difference.kept && <b>({t.importExport.valueKept})</b>}
+              </>,
+              formatValue(difference, difference.there),
+            ],
+          }))}
+        />
         {omittedCount > 0 && <p className="muted">{t.impact.more({ count: omittedCount })}</p>}
       </div>
     </div>

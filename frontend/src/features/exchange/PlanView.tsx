@@ -4,6 +4,7 @@ import type { ImportPlan } from '@/bridge/api.gen';
 import { formatLocale } from '@/lib/i18n';
 import { useLanguage, useText } from '@/state/language';
 import { useAllKinds } from '@/records/kinds';
+import { Table } from '@/ui/Table';
 import classes from './exchange.module.css';
 import { PlanDifferences } from './PlanDifferences';
 import { PlanWarnings } from './PlanWarnings';
@@ -51,23 +52,19 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
   ];
   return (
     <section aria-label={title} className={classes.plan}>
-      <table className={classes.figures}>
-        <caption>{title}</caption>
-        <thead className="srOnly">
-          <tr>
-            <th scope="col">{t.importExport.item}</th>
-            <th scope="col">{t.importExport.count}</th>
-          </tr>
-        </thead>
-        <tbody>
-          {rows.map(([name, n]) => (
-            <tr key={name} data-none={n === 0}>
-              <th scope="row">{name}</th>
-              <td>{n === 0 ? t.importExport.none : formatCount(n)}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <Table
+        className={classes.figures}
+        caption={title}
+        columns={[
+          { label: t.importExport.item, hidden: true, rowHeader: true },
+          { label: t.importExport.count, hidden: true, numeric: true },
+        ]}
+        rows={rows.map(([name, n]) => ({
+          key: name,
+          className: n === 0 ? 'faint' : classes.counted,
+          cells: [name, n === 0 ? t.importExport.none : formatCount(n)],
+        }))}
+      />
       {reasons.length > 0 && (
         <div>
           <h3>{t.importExport.skipReasons}</h3>
@@ -159,22 +156,14 @@ function LineErrors({ errors }: { errors: ImportPlan['errors'] }) {
       <summary>{t.importExport.errors({ count: errors.length })}</summary>
       <p className="muted">{t.importExport.errorsHint}</p>
       <div className={classes.errorRows}>
-        <table aria-label={t.importExport.errors({ count: errors.length })}>
-          <thead>
-            <tr>
-              <th scope="col">{t.importExport.line}</th>
-              <th scope="col">{t.importExport.reason}</th>
-            </tr>
-          </thead>
-          <tbody>
-            {errors.slice(0, maxErrorsShown).map((error, i) => (
-              <tr key={i}>
-                <td className="num">{error.line}</td>
-                <td>{error.reason}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
+        <Table
+          label={t.importExport.errors({ count: errors.length })}
+          variant="plain"
+          columns={[{ label: t.importExport.line, className: 'num' }, { label: t.importExport.reason }]}
+          rows={errors
+            .slice(0, maxErrorsShown)
+            .map((error, i) => ({ key: String(i), cells: [error.line, error.reason] }))}
+        />
         {errors.length > maxErrorsShown && (
           <p className="muted">{t.importExport.moreErrors({ count: errors.length - maxErrorsShown })}</p>
         )}

@@ -1,4 +1,4 @@
-import { Button, Select, TextInput } from '@mantine/core';
+import { Button, TextInput } from '@mantine/core';
 import { useEffect, useState } from 'react';
 import type { ImportTable } from '@/bridge/api.gen';
 import type { ImportCorrections } from '@/bridge/types';
@@ -6,7 +6,8 @@ import { fieldLabel, labelFromKey, lookUp } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
 import { useImportableKinds } from '@/records/kinds';
-import { SearchSelect } from '@/ui/inputs/SearchSelect';
+import { Table } from '@/ui/Table';
+import { Select } from '@/ui/inputs/Select';
 import classes from './exchange.module.css';
 import { KindQuestion } from './KindQuestion';
 
@@ -88,10 +89,9 @@ export function TableLayout({ table, correct, onTouched }: Props) {
             label={t.importExport.kind}
             data={kinds.map((kind) => ({ value: kind.kind, label: kind.texts(t).plural }))}
             value={table.kind}
-            allowDeselect={false}
             maw={240}
             onChange={(kind) => {
-              if (kind !== null && kind !== table.kind) correct({ kind });
+              correct({ kind });
             }}
           />
           <ColumnMappings
@@ -147,13 +147,12 @@ function Questions({
         />
       );
     return (
-      <SearchSelect
+      <Select
         key={question.about}
         label={label}
         placeholder={t.importExport.choose}
         required={(question.answer ?? '') === ''}
         value={value}
-        allowDeselect={false}
         maw={520}
         data={question.choices.map((choice) => ({
           value: choice.key,
@@ -162,7 +161,7 @@ function Questions({
             .join(': '),
         }))}
         onChange={(key) => {
-          if (key !== null) answer(question.about, key);
+          answer(question.about, key);
         }}
       />
     );
@@ -191,47 +190,42 @@ function ColumnMappings({
   ];
   return (
     <div className={classes.layoutRows}>
-      <table>
-        <caption>{t.importExport.columnsTitle}</caption>
-        <thead>
-          <tr>
-            <th scope="col">{t.importExport.column}</th>
-            <th scope="col">{t.importExport.targetField}</th>
-            <th scope="col">{t.importExport.sampleValues}</th>
-          </tr>
-        </thead>
-        <tbody>
-          {names.map((name) => {
-            const column = table.columns.find((candidate) => candidate.name === name);
-            const detected = column?.field ?? (name === table.key ? numberColumn : skipOption);
-            return (
-              <tr key={name}>
-                <th scope="row">{name}</th>
-                <td>
-                  <SearchSelect
-                    size="xs"
-                    aria-label={`${name}: ${t.importExport.targetField}`}
-                    data={data}
-                    value={chosen[name] ?? detected}
-                    allowDeselect={false}
-                    onChange={(field) => {
-                      if (field !== null) choose(name, field);
-                    }}
-                  />
-                  {column?.due === true && <span className="muted">{t.importExport.dueCalculated}</span>}
-                </td>
-                <td className="muted">
-                  {table.columns
-                    .filter((candidate) => candidate.name === name)
-                    .flatMap((candidate) => candidate.samples)
-                    .slice(0, 3)
-                    .join(' · ')}
-                </td>
-              </tr>
-            );
-          })}
-        </tbody>
-      </table>
+      <Table
+        variant="plain"
+        caption={t.importExport.columnsTitle}
+        columns={[
+          { label: t.importExport.column, rowHeader: true },
+          { label: t.importExport.targetField },
+          { label: t.importExport.sampleValues, className: 'muted' },
+        ]}
+        rows={names.map((name) => {
+          const column = table.columns.find((candidate) => candidate.name === name);
+          const detected = column?.field ?? (name === table.key ? numberColumn : skipOption);
+          return {
+            key: name,
+            cells: [
+              name,
+              <>
+                <Select
+                  size="xs"
+                  aria-label={`${name}: ${t.importExport.targetField}`}
+                  data={data}
+                  value={chosen[name] ?? detected}
+                  onChange={(field) => {
+                    choose(name, field);
+                  }}
+                />
+                {column?.due === true && <span className="muted">{t.importExport.dueCalculated}</span>}
+              </>,
+              table.columns
+                .filter((candidate) => candidate.name === name)
+                .flatMap((candidate) => candidate.samples)
+                .slice(0, 3)
+                .join(' · '),
+            ],
+          };
+        })}
+      />
     </div>
   );
 }
@@ -266,51 +260,46 @@ function ValueMappings({
   if (table.words.length === 0) return null;
   return (
     <div className={classes.layoutRows}>
-      <table>
-        <caption>{t.importExport.valueMapping}</caption>
-        <thead>
-          <tr>
-            <th scope="col">{t.importExport.sourceValue}</th>
-            <th scope="col">{t.importExport.targetValue}</th>
-            <th scope="col">{t.importExport.lines}</th>
-          </tr>
-        </thead>
-        <tbody>
-          {table.words.map((entry) => {
-            const field = fields.find((known) => known.name === entry.field);
-            const detected = entry.known ? (entry.key ?? '') : null;
-            return (
-              <tr key={`${entry.field}/${entry.word}`}>
-                <th scope="row">
-                  <span className="muted">
-                    {entry.field === ticketKind
-                      ? t.importExport.extraFields.ticket_kind
-                      : fieldLabel(t, field?.label ?? labelFromKey(t, entry.field))}
-                  </span>{' '}
-                  {entry.word}
-                </th>
-                <td>
-                  <Select
-                    size="xs"
-                    aria-label={`${entry.word}: ${t.importExport.targetValue}`}
-                    placeholder={unmappedPlaceholder(entry)}
-                    allowDeselect={false}
-                    data={[
-                      ...(entry.field === ticketKind ? [] : [{ value: skipOption, label: t.importExport.doNotImport }]),
-                      ...choicesOf(entry.field),
-                    ]}
-                    value={toOptionValue(chosen[entry.field]?.[entry.word] ?? detected)}
-                    onChange={(key) => {
-                      if (key !== null) choose(entry.field, entry.word, key === skipOption ? '' : key);
-                    }}
-                  />
-                </td>
-                <td className="num">{entry.count}</td>
-              </tr>
-            );
-          })}
-        </tbody>
-      </table>
+      <Table
+        variant="plain"
+        caption={t.importExport.valueMapping}
+        columns={[
+          { label: t.importExport.sourceValue, rowHeader: true },
+          { label: t.importExport.targetValue },
+          { label: t.importExport.lines, className: 'num' },
+        ]}
+        rows={table.words.map((entry) => {
+          const field = fields.find((known) => known.name === entry.field);
+          const detected = entry.known ? (entry.key ?? '') : null;
+          return {
+            key: `${entry.field}/${entry.word}`,
+            cells: [
+              <>
+                <span className="muted">
+                  {entry.field === ticketKind
+                    ? t.importExport.extraFields.ticket_kind
+                    : fieldLabel(t, field?.label ?? labelFromKey(t, entry.field))}
+                </span>{' '}
+                {entry.word}
+              </>,
+              <Select
+                size="xs"
+                aria-label={`${entry.word}: ${t.importExport.targetValue}`}
+                placeholder={unmappedPlaceholder(entry)}
+                data={[
+                  ...(entry.field === ticketKind ? [] : [{ value: skipOption, label: t.importExport.doNotImport }]),
+                  ...choicesOf(entry.field),
+                ]}
+                value={toOptionValue(chosen[entry.field]?.[entry.word] ?? detected)}
+                onChange={(key) => {
+                  choose(entry.field, entry.word, key === skipOption ? '' : key);
+                }}
+              />,
+              entry.count,
+            ],
+          };
+        })}
+      />
     </div>
   );
 }

@@ -1,4 +1,4 @@
-import { Group, NativeSelect, TextInput } from '@mantine/core';
+import { Group, TextInput } from '@mantine/core';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
@@ -12,6 +12,7 @@ import shared from '@/ui/area.module.css';
 import type { ScreenProps } from '@/records/feature';
 import { useKind } from '@/records/kinds';
 import { Loaded } from '@/ui/states';
+import { Select } from '@/ui/inputs/Select';
 import { AddRecordButton } from './AddRecordButton';
 import { ControlStatusLight } from './Controls';
 import { DocumentExport } from './DocumentExport';
@@ -98,13 +99,14 @@ export function CoverageScreen({ search, setSearch }: ScreenProps) {
         {({ frameworks, entries, tiers, credit }) => (
           <>
             <Group mb="sm">
-              <NativeSelect
+              <Select
                 label={t.governance.framework}
                 value={name}
                 data={frameworks.map(({ key, label }) => ({ value: key, label }))}
-                onChange={(event) => {
-                  setSearch({ framework: event.currentTarget.value });
+                onChange={(next) => {
+                  setSearch({ framework: next });
                 }}
+                fit
               />
               <TextInput
                 label={t.governance.filter}

@@ -19,6 +19,8 @@ const parents = {
   '/governance/processing': paths.privacy,
   '/governance/breaches': paths.privacy,
   '/governance/retention': paths.privacy,
+  '/governance/privacy-requests': paths.privacy,
+  '/governance/privacy-tasks': paths.privacy,
 };
 
 /** Navigates between the governance screens, from risks and controls to privacy. */

@@ -1,7 +1,7 @@
 import { Anchor, Button, Checkbox, Group, TextInput } from '@mantine/core';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { PersonalData, PersonalDataMatch } from '@/bridge/api.gen';
+import type { ErasureTarget, PersonalData, PersonalDataMatch } from '@/bridge/api.gen';
 import { governanceApi, governanceFiles } from '@/bridge/governance';
 import { queries } from '@/bridge/queries';
 import { fieldLabel } from '@/lib/i18n';
@@ -20,6 +20,7 @@ import { ListButton } from '@/records/page/ListButton';
 import classes from './governance.module.css';
 import { NumberedRecordLink } from './RecordLines';
 import { ErasureReceipt, ErasureStatus } from './ErasureStatus';
+import { AskTeams } from './AskTeams';
 import { GovernanceNav } from './GovernanceNav';
 
 type Occurrence = PersonalDataMatch;
@@ -40,45 +41,43 @@ function OccurrenceText({ occurrence: { record, field, item, text } }: { occurre
 
 /**
  * Lists the occurrences of a person's data and permanently erases the selected ones after confirmation. Some occurrences cannot be erased,
- * and "Select all" skips files that could not be read.
+ * and "Select all" skips files that could not be read. Without `erase`, nothing can be selected.
  */
-function OccurrenceList({
+export function OccurrenceList({
   personalData,
-  onRemoved,
+  erase,
 }: {
   personalData: PersonalData;
-  onRemoved: (count: number) => void;
+  erase: ((places: ErasureTarget[]) => Promise<unknown>) | undefined;
 }) {
   const t = useText();
   const [selected, setSelected] = useState<readonly Occurrence[]>([]);
   const paging = useShowMore(personalData.places, 50);
-  const removable = personalData.places.filter((occurrence) => occurrence.removable);
+  const removable = personalData.places.filter((occurrence) => erase !== undefined && occurrence.removable);
   // "Select all" skips unreadable files, such as pictures on other people's records. The user must check and select those.
   const certain = removable.filter((occurrence) => occurrence.how !== 'unread');
   // The person's own record is erased last, so that it still holds the search terms if the erasure fails halfway.
   const { mutate: remove, isPending } = useMutation({
-    mutationFn: () =>
-      governanceApi.erase(
+    mutationFn: async () =>
+      erase?.(
         removable
           .filter((occurrence) => selected.includes(occurrence))
           .reverse()
           .map(({ record, field, item = '', how }) => ({ record: record.id, field, item, former: how === 'former' })),
-        t.governance.erasureReason,
       ),
-    onSuccess: ({ removed }) => {
-      onRemoved(removed);
-    },
     onError: toastError,
   });
   return (
     <>
       <p role="status" className={classes.told}>
-        {t.governance.found({ count: personalData.total, names: personalData.names.join('; ') })}{' '}
-        {personalData.unread > 0 && t.governance.unread({ count: personalData.unread })}
+        {personalData.names.length > 0
+          ? t.governance.found({ count: personalData.total, names: personalData.names.join('; ') })
+          : t.governance.foundWithoutNames({ count: personalData.total })}{' '}
+        {personalData.coverage} {personalData.unread > 0 && t.governance.unread({ count: personalData.unread })}
       </p>
       <Group mb="sm" display={removable.length === 0 ? 'none' : 'flex'}>
         <Checkbox
-          label={t.governance.selectAll}
+          label={certain.some(({ how }) => how === 'expired') ? t.governance.selectAllExpired : t.governance.selectAll}
           checked={certain.length > 0 && certain.every((occurrence) => selected.includes(occurrence))}
           onChange={(event) => {
             setSelected(event.currentTarget.checked ? certain : []);
@@ -98,7 +97,7 @@ function OccurrenceList({
           <li key={i}>
             <Checkbox
               aria-label={`${occurrence.record.title}: ${fieldLabel(t, occurrence.label)}`}
-              disabled={!occurrence.removable}
+              disabled={!removable.includes(occurrence)}
               checked={selected.includes(occurrence)}
               onChange={(event) => {
                 setSelected(
@@ -138,6 +137,8 @@ export function PrivacyScreen({ search, setSearch }: ScreenProps) {
   const name = useQuery({ ...queries.basicRecord(person), enabled: person !== '' }).data?.title;
   const [typed, setTyped] = useState('');
   const [removed, setRemoved] = useState<number>();
+  // The names outlast an erasure, after which the person's record no longer has them.
+  const [names, setNames] = useState<string[]>();
   const extraTerms = typed.split(';').filter((term) => term.trim() !== '');
   const {
     data: found,
@@ -146,19 +147,23 @@ export function PrivacyScreen({ search, setSearch }: ScreenProps) {
     isPending,
   } = useMutation({
     mutationFn: () => governanceApi.findPersonalData(person, extraTerms, language),
+    onSuccess: (result) => {
+      setNames(result.names);
+    },
     onError: toastError,
   });
   const maySearch = useMay('personal_data.search');
   const ready = maySearch && (person !== '' || extraTerms.length > 0);
   const find = () => {
     setRemoved(undefined);
+    setNames(undefined);
     mutate();
   };
   return (
     <AreaPage
       title={t.governance.privacy}
       nav={<GovernanceNav />}
-      actions={['processing', 'data_breach', 'retention_rule'].map((kind) => (
+      actions={['privacy_request', 'processing', 'data_breach', 'retention_rule'].map((kind) => (
         <ListButton key={kind} kind={kind} />
       ))}
     >
@@ -179,6 +184,7 @@ export function PrivacyScreen({ search, setSearch }: ScreenProps) {
           display={name}
           onChange={(value) => {
             reset();
+            setNames(undefined);
             setSearch({ person: firstParam(value) });
           }}
         />
@@ -212,6 +218,9 @@ export function PrivacyScreen({ search, setSearch }: ScreenProps) {
           {t.governance.searching}
         </p>
       )}
+      {names !== undefined && (
+        <AskTeams types={['access', 'erasure']} about={{ person, also: [...names, ...extraTerms] }} />
+      )}
       {removed !== undefined && (
         <div className={classes.told}>
           <ErasureReceipt removed={removed} />
@@ -220,8 +229,8 @@ export function PrivacyScreen({ search, setSearch }: ScreenProps) {
       {found !== undefined && (
         <OccurrenceList
           personalData={found}
-          onRemoved={(count) => {
-            setRemoved(count);
+          erase={async (places) => {
+            setRemoved((await governanceApi.erase(places, t.governance.erasureReason)).removed);
             reset();
           }}
         />

@@ -8,6 +8,7 @@ import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import type { SectionProps } from '@/records/feature';
 import { fieldNamed } from '@/records/page/RecordPage';
+import { AskTeams } from './AskTeams';
 import { RecordLines } from './RecordLines';
 import { ErasureReceipt, ErasureStatus } from './ErasureStatus';
 import { applyRetentionInBatches } from './retentionRuns';
@@ -87,8 +88,10 @@ function RetentionRun({ rule }: { rule: string }) {
       {run !== undefined && (
         <>
           <p role="status">
-            {t.governance.pastRetention({ count: run.total, date: formatDate(new Date(run.before), language) })}
+            {t.governance.pastRetention({ count: run.total, date: formatDate(new Date(run.before), language) })}{' '}
+            {run.coverage}
           </p>
+          <AskTeams types={['retention']} about={{ rule }} />
           <RecordLines records={run.records} />
         </>
       )}

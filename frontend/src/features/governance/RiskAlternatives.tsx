@@ -5,7 +5,7 @@ import { formatAmount } from '@/lib/money';
 import { useLanguage, useText } from '@/state/language';
 import type { SectionProps } from '@/records/feature';
 import { MetricSummary } from '@/entities/reports/MetricSummary';
-import { MetricTable } from '@/entities/reports/MetricTable';
+import { Table } from '@/ui/Table';
 import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import { fieldNamed } from '@/records/page/RecordPage';
@@ -67,7 +67,8 @@ export function RiskAlternatives({ record, edits }: SectionProps) {
           />
         }
       >
-        <MetricTable
+        <Table
+          scrollable
           label={t.governance.decision}
           rows={rows}
           columns={[

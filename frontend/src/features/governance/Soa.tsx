@@ -1,4 +1,4 @@
-import { Group, NativeSelect, TextInput } from '@mantine/core';
+import { Group, TextInput } from '@mantine/core';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { SoA, SoAEntry } from '@/bridge/api.gen';
@@ -12,6 +12,7 @@ import { describeEdit, pushUndo, trackEdit } from '@/state/undo';
 import { AreaPage } from '@/ui/area';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 import { Loaded } from '@/ui/states';
+import { Select } from '@/ui/inputs/Select';
 import { DocumentExport } from './DocumentExport';
 import { GovernanceNav } from './GovernanceNav';
 import classes from './soa.module.css';
@@ -106,16 +107,17 @@ function Entries({ entries }: { entries: readonly SoAEntry[] }) {
   return (
     <>
       <Group align="end">
-        <NativeSelect
+        <Select
           label={t.soa.show}
           value={filter.key}
           data={filters.map((key) => ({
             value: key,
             label: `${t.soa.filters[key]} (${String(matching(key).length)})`,
           }))}
-          onChange={({ currentTarget: { value: key } }) => {
+          onChange={(key) => {
             setFilter({ key, matched: new Set(matching(key).map(({ number }) => number)) });
           }}
+          fit
         />
         <TextInput
           label={t.governance.filter}

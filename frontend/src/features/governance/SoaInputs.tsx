@@ -1,3 +1,5 @@
+// Each of about a hundred rows has two selects, which only the native element renders quickly enough.
+// oxlint-disable-next-line no-restricted-imports
 import { Button, Group, NativeSelect, Textarea } from '@mantine/core';
 import { fieldLabel } from '@/lib/i18n';
 import { FieldConflict } from '@/records/fields/ConflictCard';

@@ -10,3 +10,6 @@ export { PrivacyScreen } from './Privacy';
 export { RetentionRulePanel } from './RetentionRulePanel';
 export { RiskAlternatives } from './RiskAlternatives';
 export { SoaScreen } from './Soa';
+export { PrivacyProgress } from './PrivacyProgress';
+export { PrivacyTaskPanel } from './PrivacyTaskPanel';
+export { UnattendedRetention } from './UnattendedRetention';

@@ -32,11 +32,14 @@ const {
   CoverageScreen,
   HeatMapScreen,
   PolicyVersions,
+  PrivacyProgress,
   PrivacyScreen,
+  PrivacyTaskPanel,
   RelatedControls,
   RetentionRulePanel,
   RiskAlternatives,
   SoaScreen,
+  UnattendedRetention,
 } = lazyComponents(() => import('./components'));
 
 const risks: KindConfig = {
@@ -205,7 +208,29 @@ const retention: KindConfig = {
   formFields: ['title', 'retained_list', 'retained_months', 'owner', 'review_on'],
   initial: { retained_list: 'incident' },
   columns: ['title', 'retained_list', 'retained_months'],
-  topSections: [RetentionRulePanel],
+  topSections: [RetentionRulePanel, UnattendedRetention],
+};
+
+const privacyRequests: KindConfig = {
+  kind: 'privacy_request',
+  icon: IconEraser,
+  texts: (t) => t.kinds.privacy_request,
+  list: { to: '/governance/privacy-requests' },
+  page: '/governance/privacy-requests/$id',
+  columns: ['number', 'title', 'privacy_terms', 'status', 'owner'],
+  topSections: [PrivacyProgress],
+  listActions: () => <ListButton kind="privacy_task" />,
+};
+
+const privacyTasks: KindConfig = {
+  kind: 'privacy_task',
+  icon: IconEraser,
+  texts: (t) => t.kinds.privacy_task,
+  list: { to: '/governance/privacy-tasks' },
+  page: '/governance/privacy-tasks/$id',
+  permanent: true,
+  columns: ['title', 'status', 'team', 'assignee'],
+  topSections: [PrivacyTaskPanel],
 };
 
 const kinds = [
@@ -223,6 +248,8 @@ const kinds = [
   processing,
   breaches,
   retention,
+  privacyRequests,
+  privacyTasks,
 ].map((kind) => ({ ...kind, listHeader: GovernanceNav }));
 
 /** The records of the Statement of Applicability have pages, but its screen replaces their lists and forms. */

@@ -1,4 +1,4 @@
-import { Button, Select } from '@mantine/core';
+import { Button } from '@mantine/core';
 import { IconDownload, IconPrinter, IconSitemap } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useRef, useState } from 'react';
@@ -13,6 +13,7 @@ import { RecordLink } from '@/records/links';
 import { Page } from '@/ui/page';
 import { Empty, Loaded } from '@/ui/states';
 import { SegmentedControl } from '@/ui/SegmentedControl';
+import { Select } from '@/ui/inputs/Select';
 import { ImpactList } from './ImpactList';
 import { ImpactGraph } from './ImpactGraph';
 import classes from './impact.module.css';
@@ -101,10 +102,9 @@ export function ImpactScreen({ params, search, setSearch }: ScreenProps) {
           <Select
             w={72}
             value={depth}
-            allowDeselect={false}
             data={depths.map((option) => ({ value: option, label: option === '20' ? t.impact.all : option }))}
             onChange={(next) => {
-              if (next !== null) choose({ depth: next });
+              choose({ depth: next });
             }}
           />
         </label>

@@ -16,6 +16,7 @@ import { RelativeTime } from '@/ui/RelativeTime';
 import { Dialog } from '@/ui/Dialog';
 import { renderTypedSignature, type SignaturePadHandle, SignaturePad } from '@/ui/inputs/SignaturePad';
 import { formatMinutes } from '@/records/visits/steps';
+import { Form, SubmitButton, useForm } from '@/ui/Form';
 import classes from './jobs.module.css';
 
 interface SignDialogProps {
@@ -29,7 +30,7 @@ export function SignDialog({ visits, opened, close }: SignDialogProps) {
   const t = useText();
   return (
     <Dialog opened={opened} onClose={close} title={t.visits.signTitle} size="lg" closeOnClickOutside={false}>
-      {opened && <SignatureForm visits={visits} close={close} />}
+      <SignatureForm visits={visits} close={close} />
     </Dialog>
   );
 }
@@ -45,9 +46,7 @@ function SignatureForm({ visits: liveVisits, close }: { visits: JobVisits; close
   // Takes a snapshot, so that a colleague's edit that arrives while the customer reads is not part of what they sign.
   const [visits] = useState(liveVisits);
   const [signer, setSigner] = useState(visits.job.contact?.name ?? '');
-  const [busy, setBusy] = useState(false);
-  const sign = async () => {
-    setBusy(true);
+  const form = useForm(async () => {
     const name = signer.trim();
     const picture = (await pad.current?.picture()) ?? (await renderTypedSignature(name));
     const file = new File([picture], `${t.visits.signature({ name })}.png`, { type: 'image/png' });
@@ -63,16 +62,9 @@ function SignatureForm({ visits: liveVisits, close }: { visits: JobVisits; close
       toastError(failed.error);
       cancelUpload(failed.item);
     }
-    setBusy(false);
-  };
+  });
   return (
-    <form
-      className={classes.signing}
-      onSubmit={(event) => {
-        event.preventDefault();
-        void sign();
-      }}
-    >
+    <Form form={form} className={classes.signing} disabled={signer.trim() === ''}>
       <b>{visits.job.title}</b>
       <WorkSummary visits={visits} />
       <SignaturePad ref={pad} label={t.visits.signHere} />
@@ -91,11 +83,9 @@ function SignatureForm({ visits: liveVisits, close }: { visits: JobVisits; close
         <Button size="md" variant="default" onClick={() => pad.current?.clear()}>
           {t.visits.clear}
         </Button>
-        <Button size="md" type="submit" loading={busy} disabled={signer.trim() === ''}>
-          {t.visits.signed}
-        </Button>
+        <SubmitButton size="md">{t.visits.signed}</SubmitButton>
       </Group>
-    </form>
+    </Form>
   );
 }
 

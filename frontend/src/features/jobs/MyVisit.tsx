@@ -1,7 +1,7 @@
 import { Autocomplete, Button, Group, Stack, TextInput } from '@mantine/core';
 import { IconPlus, IconX } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { type FormEvent, useRef, useState } from 'react';
+import { useState } from 'react';
 import type { FieldView, RecordDetail, SupplyView, VisitView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { formatNumber } from '@/lib/numbers';
@@ -24,6 +24,7 @@ import {
   quantityDecimals,
   supplyLabel,
 } from '@/records/visits/parts';
+import { Form, SubmitButton, useForm } from '@/ui/Form';
 
 /** Edits the work notes and the parts used on the current user's visit. */
 export function MyVisit({ visit }: { visit: VisitView | null }) {
@@ -89,26 +90,20 @@ function Parts({ visit, field, bookedSupplyIds, save }: PartsProps) {
   const language = useLanguage();
   const [name, setName] = useState('');
   const [returning, setReturning] = useState<string | null>(null);
-  const isAdding = useRef(false);
   const booked = supplies.filter(({ id }) => bookedSupplyIds.includes(id));
-  const add = (event: FormEvent) => {
-    event.preventDefault();
+  const form = useForm(async () => {
     const part = name.trim();
-    if (part === '' || amount === null || isAdding.current) return;
-    isAdding.current = true;
+    if (amount === null) return;
     const count = amount / onePiece;
     const supply = findSupply(supplies, part);
     const added =
       supply !== undefined && Number.isInteger(count)
         ? book(supply, -count)
         : save('edit', addTextPart(field, part, amount, booked));
-    void added.then((saved) => {
-      isAdding.current = false;
-      if (!saved) return;
-      setAmount((current) => (current === amount ? onePiece : current));
-      setName((current) => (current === name ? '' : current));
-    });
-  };
+    if (!(await added)) return;
+    setAmount((current) => (current === amount ? onePiece : current));
+    setName((current) => (current === name ? '' : current));
+  });
   const parts = asList(field.value);
   const remove = (part: string) => {
     const { count, sources } = bookingOf(part, booked);
@@ -147,7 +142,7 @@ function Parts({ visit, field, bookedSupplyIds, save }: PartsProps) {
           }}
         />
       )}
-      <form className={classes.part} onSubmit={add}>
+      <Form form={form} className={classes.part} disabled={name.trim() === ''}>
         <ParsedInput
           input={{ size: 'md', label: t.visits.amount, inputMode: 'decimal' }}
           value={amount}
@@ -164,16 +159,10 @@ function Parts({ visit, field, bookedSupplyIds, save }: PartsProps) {
           autoComplete="off"
           onChange={setName}
         />
-        <Button
-          type="submit"
-          size="md"
-          variant="default"
-          disabled={name.trim() === ''}
-          leftSection={<IconPlus size={18} stroke={1.5} aria-hidden />}
-        >
+        <SubmitButton size="md" variant="default" leftSection={<IconPlus size={18} stroke={1.5} aria-hidden />}>
           {t.visits.addPart}
-        </Button>
-      </form>
+        </SubmitButton>
+      </Form>
     </Section>
   );
 }
@@ -192,18 +181,16 @@ function ReturnForm({ count, sources, book, close }: ReturnFormProps) {
   const returns = sources.map((supply) => ({ supply, amount: Number(typed[supply.id] ?? '') }));
   const total = returns.reduce((sum, { amount }) => sum + amount, 0);
   const isValid = total > 0 && total <= count && returns.every(({ amount }) => Number.isInteger(amount) && amount >= 0);
-  const submit = async () => {
-    if (!isValid) return;
+  const form = useForm(async () => {
+    for (const { supply, amount } of returns) {
+      if (amount > 0 && !(await book(supply, amount))) return;
+      // A retry after a later failure must not book this amount again.
+      setTyped((before) => ({ ...before, [supply.id]: '' }));
+    }
     close();
-    for (const { supply, amount } of returns) if (amount > 0 && !(await book(supply, amount))) return;
-  };
+  });
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        void submit();
-      }}
-    >
+    <Form form={form} disabled={!isValid}>
       <Stack gap="xs" mb="md">
         <span className="muted">{t.visits.returnHint({ count: String(count) })}</span>
         {sources.map((supply) => (
@@ -219,14 +206,12 @@ function ReturnForm({ count, sources, book, close }: ReturnFormProps) {
           />
         ))}
         <Group gap="xs">
-          <Button type="submit" size="md" disabled={!isValid}>
-            {t.visits.returnToStock}
-          </Button>
+          <SubmitButton size="md">{t.visits.returnToStock}</SubmitButton>
           <Button size="md" variant="default" onClick={close}>
             {t.common.cancel}
           </Button>
         </Group>
       </Stack>
-    </form>
+    </Form>
   );
 }

@@ -8,6 +8,7 @@ import { useMay } from '@/state/metadata';
 import { toast } from '@/state/toasts';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { fieldNamed } from '@/records/page/RecordPage';
+import { Form, SubmitButton, useForm } from '@/ui/Form';
 import classes from './knowledge.module.css';
 
 /** Lets readers rate an article and comment to its owner, and lists the comments. */
@@ -78,17 +79,14 @@ function CommentForm({
   const t = useText();
   const [text, setText] = useState('');
   const owner = fieldNamed(article, 'owner')?.display ?? '';
-  const send = () => {
-    if (text.trim() === '') return;
+  const form = useForm(async () => {
     const value = { text: text.trim(), helped };
-    void edits.save('rate', [{ op: 'append', field: 'feedback', value }]).then((stored) => {
-      if (!stored) return;
-      toast({ tone: 'good', message: t.knowledge.thanks });
-      done();
-    });
-  };
+    if (!(await edits.save('rate', [{ op: 'append', field: 'feedback', value }]))) return;
+    toast({ tone: 'good', message: t.knowledge.thanks });
+    done();
+  });
   return (
-    <div className={classes.word}>
+    <Form form={form} className={classes.word} disabled={text.trim() === ''}>
       <Textarea
         label={helped ? t.knowledgeReview.whatHelped : t.knowledgeReview.whatIsMissing}
         description={
@@ -102,17 +100,12 @@ function CommentForm({
         onChange={(event) => {
           setText(event.currentTarget.value);
         }}
-        onKeyDown={(event) => {
-          if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) send();
-        }}
       />
-      <Button size="compact-sm" onClick={send} disabled={text.trim() === ''}>
-        {t.knowledgeReview.send}
-      </Button>{' '}
+      <SubmitButton size="compact-sm">{t.knowledgeReview.send}</SubmitButton>{' '}
       <Button size="compact-sm" variant="subtle" color="gray" onClick={done}>
         {t.knowledgeReview.skipFeedback}
       </Button>
-    </div>
+    </Form>
   );
 }
 
@@ -157,15 +150,12 @@ function FeedbackComments({ comments, edits }: { comments: readonly ArticleFeedb
 function ReplyToComment({ comment, edits }: { comment: ArticleFeedback; edits: RecordEdits }) {
   const t = useText();
   const [text, setText] = useState('');
+  const form = useForm(() => {
+    const value = { text: text.trim(), answers: comment.item };
+    return edits.save('reply', [{ op: 'append', field: 'feedback', value }]);
+  });
   return (
-    <form
-      className={classes.answer}
-      onSubmit={(event) => {
-        event.preventDefault();
-        const value = { text: text.trim(), answers: comment.item };
-        void edits.save('reply', [{ op: 'append', field: 'feedback', value }]);
-      }}
-    >
+    <Form form={form} className={classes.answer}>
       <TextInput
         size="xs"
         aria-label={t.knowledgeReview.answerTo({ text: comment.text })}
@@ -175,9 +165,9 @@ function ReplyToComment({ comment, edits }: { comment: ArticleFeedback; edits: R
           setText(event.currentTarget.value);
         }}
       />
-      <Button type="submit" size="compact-sm" variant="default">
+      <SubmitButton size="compact-sm" variant="default">
         {t.knowledgeReview.done}
-      </Button>
-    </form>
+      </SubmitButton>
+    </Form>
   );
 }

@@ -1,6 +1,5 @@
-import { Alert, Button, Checkbox, Group, Stack, Textarea, TextInput } from '@mantine/core';
+import { Checkbox, Group, Stack, Textarea, TextInput } from '@mantine/core';
 import { IconClock } from '@tabler/icons-react';
-import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
 import { continuityApi } from '@/bridge/continuity';
 import type { MajorUpdate, MajorView, UnsentUpdate } from '@/bridge/api.gen';
@@ -11,6 +10,7 @@ import { useLanguage, useText } from '@/state/language';
 import shared from '@/ui/area.module.css';
 import { ToneBadge } from '@/ui/badges';
 import { Section } from '@/ui/page';
+import { Form, FormError, SubmitButton, useForm } from '@/ui/Form';
 
 /**
  * Publishes a major incident's update to the requesters and the status page, as the user chooses, and to any channels
@@ -24,27 +24,23 @@ export function UpdateForm({ view, tickets }: { view: MajorView; tickets: number
   const others = useDraftText(`${id}/update-others`, '');
   const heading = useDraftText(`${id}/update-heading`, '');
   const [audiences, setAudiences] = useState(['callers', 'public']);
-  const publish = useMutation({
-    mutationFn: (sent: { text: string; others: string; heading: string }) =>
-      continuityApi.publishUpdate(id, {
+  const form = useForm(
+    async () => {
+      const sent = { text: text.text, others: others.text, heading: heading.text };
+      await continuityApi.publishUpdate(id, {
         ...sent,
         callers: audiences.includes('callers'),
         public: audiences.includes('public'),
-      }),
-    onSuccess: (_, sent) => {
+      });
       text.dropSent(sent.text);
       others.dropSent(sent.others);
       heading.dropSent(sent.heading);
     },
-  });
+    { inlineError: true },
+  );
   return (
     <Section title={t.majorIncidents.postUpdate}>
-      <form
-        onSubmit={(event) => {
-          event.preventDefault();
-          publish.mutate({ text: text.text, others: others.text, heading: heading.text });
-        }}
-      >
+      <Form form={form} disabled={text.text.trim() === ''}>
         <Stack gap="xs">
           <Textarea
             label={t.majorIncidents.text}
@@ -85,13 +81,11 @@ export function UpdateForm({ view, tickets }: { view: MajorView; tickets: number
                 others.set(event.currentTarget.value);
               }}
             />
-            <Button type="submit" disabled={publish.isPending || text.text.trim() === ''}>
-              {t.majorIncidents.postUpdate}
-            </Button>
+            <SubmitButton>{t.majorIncidents.postUpdate}</SubmitButton>
           </Group>
-          {publish.isError && <Alert color="red">{publish.error.message}</Alert>}
+          <FormError error={form.error} />
         </Stack>
-      </form>
+      </Form>
     </Section>
   );
 }

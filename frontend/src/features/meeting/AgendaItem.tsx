@@ -1,14 +1,13 @@
 import { TextInput } from '@mantine/core';
-import { useMutation } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
 import type { AgendaItem, Ref } from '@/bridge/api.gen';
 import { formatDateOrTime } from '@/lib/time';
 import { useDraftText } from '@/state/drafts';
 import { useLanguage, useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
 import { formatChangeSummary } from '@/records/approval/changeSummary';
 import { Vote } from '@/records/approval/Vote';
 import { numberOf, RecordLink } from '@/records/links';
+import { Form, useForm } from '@/ui/Form';
 import classes from './meeting.module.css';
 
 /** Joins people's names with commas, listing each name once. */
@@ -66,33 +65,23 @@ export function AgendaEntry({ item, meeting, inSession }: { item: AgendaItem; me
 function MinuteInput({ meeting, change }: { meeting: string; change: AgendaItem['change'] }) {
   const t = useText();
   const draft = useDraftText(`${meeting}/minute-${change.id}`, '');
-  const adding = useMutation({
-    mutationFn: (text: string) => api.addMinute(meeting, { change: change.id, text: text.trim() }),
-    onSuccess: (_, sent) => {
-      draft.dropSent(sent);
-    },
-    onError: toastError,
+  const form = useForm(async () => {
+    if (draft.text.trim() === '') return;
+    await api.addMinute(meeting, { change: change.id, text: draft.text.trim() });
+    draft.dropSent(draft.text);
   });
-  const add = () => {
-    if (draft.text.trim() !== '' && !adding.isPending) adding.mutate(draft.text);
-  };
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        add();
-      }}
-    >
+    <Form form={form}>
       <TextInput
         size="xs"
         aria-label={t.meetings.minuteOf({ title: change.title })}
         placeholder={t.meetings.minute}
         value={draft.text}
-        onBlur={add}
+        onBlur={(event) => event.currentTarget.form?.requestSubmit()}
         onChange={(event) => {
           draft.set(event.currentTarget.value);
         }}
       />
-    </form>
+    </Form>
   );
 }

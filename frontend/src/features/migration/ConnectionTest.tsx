@@ -1,9 +1,10 @@
-import { Alert, Button, Group, Stack, Table } from '@mantine/core';
+import { Alert, Button, Group, Stack } from '@mantine/core';
 import type { APIImportStatus, ImportSample } from '@/bridge/api.gen';
 import { connectionApi } from '@/bridge/connections';
 import { SecretForm } from '@/entities/connection/SecretForm';
 import { useText } from '@/state/language';
 import { Section } from '@/ui/page';
+import { Table } from '@/ui/Table';
 import { useRequest } from './useRequest';
 
 /** Takes the secret, tests the connection and shows what would become of the first tickets. */
@@ -53,16 +54,12 @@ function Sample({ sample, tool }: { sample: ImportSample; tool: string }) {
         {messages.sampleEffects({ existing, refused, newPeople, newTeams })}
       </p>
       <Table
-        aria-label={messages.mapping}
-        verticalSpacing={4}
-        data={{
-          head: [messages.field, tool, messages.here],
-          body: values.map(({ field, from, to }) => [
-            messages.fields[field],
-            from,
-            to === '' ? messages.notImported : t.term(to),
-          ]),
-        }}
+        label={messages.mapping}
+        columns={[{ label: messages.field }, { label: tool }, { label: messages.here }]}
+        rows={values.map(({ field, from, to }) => ({
+          key: `${field} ${from}`,
+          cells: [messages.fields[field], from, to === '' ? messages.notImported : t.term(to)],
+        }))}
       />
     </>
   );

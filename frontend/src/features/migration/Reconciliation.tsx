@@ -1,4 +1,4 @@
-import { Button, Stack, Table } from '@mantine/core';
+import { Button, Stack } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { ImportCounts, ImportReconciliation } from '@/bridge/api.gen';
@@ -10,6 +10,7 @@ import shared from '@/ui/area.module.css';
 import { Section } from '@/ui/page';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { Loaded } from '@/ui/states';
+import { Table } from '@/ui/Table';
 
 const counted = ['tickets', 'replies', 'notes', 'attachments'] as const;
 
@@ -28,12 +29,13 @@ export function Reconciliation({ id, tool, result }: { id: string; tool: string;
     <Section title={messages.reconciliation} hint={<RelativeTime at={result.at} timed />}>
       <Stack gap="sm">
         <Table
-          aria-label={messages.reconciliation}
-          tabularNums
-          data={{
-            head: [messages.columns.system, ...counted.map((key) => messages.columns[key]), messages.columns.hash],
-            body: [row(tool, result.source), row(messages.here, result.stored)],
-          }}
+          label={messages.reconciliation}
+          className="num"
+          columns={(['system', ...counted, 'hash'] as const).map((key) => ({ label: messages.columns[key] }))}
+          rows={[
+            { key: 'source', cells: row(tool, result.source) },
+            { key: 'stored', cells: row(messages.here, result.stored) },
+          ]}
         />
         <b>{messages.differences({ count: result.differences })}</b>
         {result.differences > 0 && <Differences id={id} page={1} />}

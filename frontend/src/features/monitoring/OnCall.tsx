@@ -7,7 +7,7 @@ import { formatDateTime } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { AreaPage } from '@/ui/area';
 import type { SectionProps } from '@/records/feature';
-import { MetricTable } from '@/entities/reports/MetricTable';
+import { Table } from '@/ui/Table';
 import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import { ShowMore, useShowMore } from '@/ui/ShowMore';
@@ -91,7 +91,8 @@ function ShiftTable({ title, shifts }: { title: string; shifts: readonly ShiftVi
   const paging = useShowMore(shifts, 7);
   return (
     <>
-      <MetricTable
+      <Table
+        scrollable
         label={`${title}: ${t.notifications.shifts}`}
         columns={[
           { label: t.fields.start },

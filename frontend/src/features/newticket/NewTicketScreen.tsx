@@ -1,8 +1,8 @@
-import { Button, Group, Kbd, Select, TextInput } from '@mantine/core';
+import { Button, Group, Kbd, TextInput } from '@mantine/core';
 import { IconMail } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
-import { type KeyboardEvent, type SubmitEvent, useEffect, useRef, useState } from 'react';
+import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { api } from '@/bridge/api';
 import type { FieldSuggestion, FieldValue, FormField } from '@/bridge/api.gen';
 import type { TicketKind } from '@/bridge/ticketKinds';
@@ -27,13 +27,12 @@ import { useMeta } from '@/state/metadata';
 import { useShortcuts } from '@/state/shortcuts';
 import { dismissMessages, toast, toastError } from '@/state/toasts';
 import { useTypeAhead } from '@/state/typeAhead';
-import { isFieldApplicable } from '@/records/fields/fieldConditions';
+import { isFieldApplicable } from '@/state/fieldConditions';
 import { FieldInput } from '@/records/fields/FieldInput';
 import { type FieldSpec, resolveFieldSpec } from '@/records/fields/spec';
 import { pushIrreversible } from '@/state/undo';
 import { useDraftAttachments } from '@/records/attachments/useDraftAttachments';
 import { PendingFiles } from '@/records/attachments/PendingFiles';
-import { findUnresolvedField, useSubmission } from '@/records/fields/useSubmission';
 import { KnownErrors } from '@/entities/problem/KnownErrors';
 import { FieldSuggestions } from '@/entities/ticket/FieldSuggestions';
 import { numberOf } from '@/records/links';
@@ -45,6 +44,8 @@ import { Loaded } from '@/ui/states';
 import { TextButton } from '@/ui/buttons';
 import { SegmentedControl } from '@/ui/SegmentedControl';
 import { RequesterField } from '@/entities/ticket/RequesterField';
+import { Form, SubmitButton, useForm } from '@/ui/Form';
+import { Select } from '@/ui/inputs/Select';
 import classes from './newticket.module.css';
 import { ServiceForms } from './ServiceForms';
 import { SimilarRecords } from './SimilarRecords';
@@ -161,8 +162,6 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
   const titleInput = useRef<HTMLInputElement>(null);
   const draftWarning = useDraftWarning(`new-${kind}`);
   const [draft, setDraft, dropDraft, restored] = useTicketDraft(kind);
-  const [submitted, setSubmitted] = useState(false);
-  const [busy, setBusy] = useState(false);
   const serviceRecord = useQuery({ ...queries.basicRecord(service), enabled: service !== '' }).data;
   const requesterRecord = useQuery({ ...queries.basicRecord(requester), enabled: requester !== '' }).data;
   const values: Values = {
@@ -247,29 +246,20 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
     else void navigate({ to: '/tickets' });
   };
 
-  const submit = async (another: boolean) => {
-    setSubmitted(true);
-    const firstMissing =
-      missing[0] ?? (text('title').trim() === '' ? specs.find((spec) => spec.name === 'title') : undefined);
-    const inputToFocus =
-      firstMissing === undefined
-        ? findUnresolvedField()
-        : document.querySelector<HTMLElement>(`[data-field="${firstMissing.name}"]`);
-    if (firstMissing !== undefined || inputToFocus !== null) {
-      inputToFocus?.focus();
-      return;
-    }
-    if (busy || !attachments.checkComplete()) return;
-    setBusy(true);
-    dismissMessages(t.restriction.removeFiles, t.restriction.removeKnownError, t.restriction.removeOnShared);
-    try {
+  const firstMissing =
+    missing[0] ?? (text('title').trim() === '' ? specs.find((spec) => spec.name === 'title') : undefined);
+  const findMissing = () =>
+    firstMissing === undefined ? null : document.querySelector<HTMLElement>(`[data-field="${firstMissing.name}"]`);
+  const form = useForm(
+    async (another, reset) => {
+      if (firstMissing !== undefined || !attachments.checkComplete()) return;
+      dismissMessages(t.restriction.removeFiles, t.restriction.removeKnownError, t.restriction.removeOnShared);
       // Files and the link are added once the ticket exists, which only the members of its team can do.
       const hasLaterEdits = !attachments.isEmpty || (draft.behind ?? '') !== '';
       const outsider = hasLaterEdits ? await findOutsider() : undefined;
       if (outsider !== undefined) {
         const membersOnly = attachments.isEmpty ? t.restriction.removeKnownError : t.restriction.removeFiles;
         toast({ tone: 'bad', message: outsider === 'colleague' ? t.restriction.removeOnShared : membersOnly });
-        setBusy(false);
         return;
       }
       if (draft.newcomer !== undefined && draft.newcomer !== null && draft.newcomer.id === values['caller'])
@@ -300,17 +290,13 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
         ticket: { id: record.id, format: (number) => confirmation({ number }) },
         ...(another && record.placeholder !== true ? { action: { label: t.common.open, run: open } } : {}),
       });
-      setSubmitted(false);
+      reset();
       if (another) titleInput.current?.focus();
       else open();
-    } catch (error) {
-      toastError(error);
-    }
-    setBusy(false);
-  };
-  const { send, onKey } = useSubmission(submit);
+    },
+    { findMissing },
+  );
   const onKeyDown = (event: KeyboardEvent) => {
-    if (onKey(event)) return;
     if (
       event.key === 'Escape' &&
       !event.defaultPrevented &&
@@ -322,22 +308,12 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
   };
   useShortcuts([{ keys: 'Escape', label: t.shortcuts.back, group: 'everywhere', run: back }]);
   const error = (spec: FieldSpec) =>
-    submitted && missing.includes(spec) ? t.newTicket.missing({ label: spec.label }) : undefined;
+    form.tried && missing.includes(spec) ? t.newTicket.missing({ label: spec.label }) : undefined;
   const descriptionSpec = specs.find((spec) => spec.name === 'description');
   const otherSpecs = specs.filter((spec) => spec.name !== 'title' && spec.name !== 'description');
 
   return (
-    // Ctrl+Enter and Escape work from any input in the form.
-    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
-    <form
-      className={classes.form}
-      noValidate
-      onKeyDown={onKeyDown}
-      onSubmit={(event: SubmitEvent<HTMLFormElement>) => {
-        event.preventDefault();
-        send();
-      }}
-    >
+    <Form form={form} className={classes.form} noValidate onKeyDown={onKeyDown}>
       <div className={classes.top}>
         <SegmentedControl
           size="xs"
@@ -355,7 +331,9 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
           <Select
             aria-label={t.newTicket.template}
             placeholder={t.newTicket.template}
-            clearable
+            onClear={() => {
+              applyTemplate(null);
+            }}
             value={draft.template === '' ? null : draft.template}
             onChange={applyTemplate}
             data={templates.map((template) => ({ value: template.key, label: t.term(template.label) }))}
@@ -404,7 +382,7 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
           if (untouched.current && draft.id !== '' && newTitle.length === 1) startNewDraft(newTitle);
           else setValue('title', newTitle);
         }}
-        error={submitted && text('title').trim() === '' ? t.newTicket.titleMissing : undefined}
+        error={form.tried && text('title').trim() === '' ? t.newTicket.titleMissing : undefined}
         autoComplete="off"
       />
       {descriptionSpec !== undefined && (
@@ -474,19 +452,11 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
         />
       )}
       <Group gap={8} className={classes.actions ?? ''}>
-        <Button type="submit" size="sm" loading={busy}>
-          {t.newTicket.create}
-        </Button>
+        <SubmitButton size="sm">{t.newTicket.create}</SubmitButton>
         <Kbd>{t.ticket.sendKey}</Kbd>
-        <Button
-          variant="default"
-          size="sm"
-          onClick={() => {
-            send(true);
-          }}
-        >
+        <SubmitButton another size="sm">
           {t.newTicket.createAnother}
-        </Button>
+        </SubmitButton>
         <Button variant="subtle" color="gray" size="sm" onClick={back}>
           {t.common.back}
         </Button>
@@ -511,6 +481,6 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
         )}
         <SimilarRecords title={text('title')} kind={kind} />
       </div>
-    </form>
+    </Form>
   );
 }

@@ -3,7 +3,7 @@ import { formatLocale } from '@/lib/i18n';
 import { formatDateTime, formatDurationMinutes } from '@/lib/time';
 import { formatPercentages } from '@/lib/numbers';
 import { useLanguage, useText } from '@/state/language';
-import { MetricTable } from '@/entities/reports/MetricTable';
+import { Table } from '@/ui/Table';
 import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import { ShowMore, useShowMore } from '@/ui/ShowMore';
@@ -17,7 +17,8 @@ export function Availability({ services }: { services: readonly ServiceStatus[] 
   const language = useLanguage();
   if (services.length === 0) return <span className="muted">{messages.noServices}</span>;
   return (
-    <MetricTable
+    <Table
+      scrollable
       label={messages.availability}
       columns={[
         { label: t.continuity.service },
@@ -54,7 +55,8 @@ export function PastOutages({ outages }: { outages: readonly OutageView[] }) {
   if (outages.length === 0) return null;
   return (
     <Section title={t.serviceStatus.past} hint={t.serviceStatus.pastHint}>
-      <MetricTable
+      <Table
+        scrollable
         label={t.serviceStatus.past}
         columns={[
           { label: t.fields.title },

@@ -1,6 +1,6 @@
 import { Badge, Button, Group } from '@mantine/core';
 import { IconX } from '@tabler/icons-react';
-import { type SubmitEvent, useState } from 'react';
+import { useState } from 'react';
 import type { FieldView } from '@/bridge/api.gen';
 import { type Absence, encodeAbsence, formatAbsence, upcomingAbsences } from '@/lib/absences';
 import { dayOf, isFullDay } from '@/lib/days';
@@ -12,6 +12,7 @@ import { Dialog } from '@/ui/Dialog';
 import { DateInput } from '@/ui/inputs/DateInput';
 import { Section } from '@/ui/page';
 import { IconButton } from '@/ui/buttons';
+import { Form, SubmitButton, useForm } from '@/ui/Form';
 import classes from './people.module.css';
 
 interface AbsencesProps {
@@ -98,39 +99,36 @@ function AbsenceDialog({ today, save, close }: AbsenceDialogProps) {
   const t = useText();
   const [first, setFirst] = useState(today);
   const [last, setLast] = useState(today);
-  const [tried, setTried] = useState(false);
   const firstError = isFullDay(first) ? undefined : t.routing.dayMissing;
   const orderError = last < first ? t.routing.lastBeforeFirst : last < today ? t.routing.absenceOver : undefined;
   const lastError = isFullDay(last) ? orderError : t.routing.dayMissing;
-  const submit = async () => {
-    setTried(true);
+  const form = useForm(async () => {
     if (firstError === undefined && lastError === undefined && (await save({ first, last }))) close();
-  };
+  });
   return (
     <Dialog opened onClose={close} title={t.routing.addAbsence}>
-      <form
-        noValidate
-        onSubmit={(event: SubmitEvent<HTMLFormElement>) => {
-          event.preventDefault();
-          void submit();
-        }}
-      >
+      <Form form={form} noValidate>
         <Group grow align="start">
           <DateInput
             label={t.routing.firstDay}
             value={first}
             onChange={setFirst}
-            error={tried ? firstError : undefined}
+            error={form.tried ? firstError : undefined}
           />
-          <DateInput label={t.routing.lastDay} value={last} onChange={setLast} error={tried ? lastError : undefined} />
+          <DateInput
+            label={t.routing.lastDay}
+            value={last}
+            onChange={setLast}
+            error={form.tried ? lastError : undefined}
+          />
         </Group>
         <Group justify="end" gap={8} mt="md">
           <Button variant="subtle" color="gray" onClick={close}>
             {t.common.cancel}
           </Button>
-          <Button type="submit">{t.routing.saveAbsence}</Button>
+          <SubmitButton>{t.routing.saveAbsence}</SubmitButton>
         </Group>
-      </form>
+      </Form>
     </Dialog>
   );
 }

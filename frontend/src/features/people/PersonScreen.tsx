@@ -13,6 +13,7 @@ import { choicesOf, useMay, useMeta } from '@/state/metadata';
 import { CreateForm } from '@/records/form/CreateForm';
 import { LongText } from '@/records/fields/LongText';
 import { Phones } from '@/entities/connection/Phones';
+import { LeaverCredentials } from '@/entities/connection/LeaverCredentials';
 import { SignInMethods } from '@/entities/connection/SignInMethods';
 import { AssignedAssets } from '@/entities/handover/AssignedAssets';
 import { useKind } from '@/records/kinds';
@@ -82,6 +83,7 @@ function PersonPage({ kind, record }: { kind: PeopleKind; record: RecordView }) 
           {description !== undefined && (
             <LongText recordId={record.id} field={description} edits={edits} placeholder={t.ticket.noDescription} />
           )}
+          {kind === 'person' && <LeaverCredentials about={record.id} />}
           {absences !== undefined && <Absences person={record.id} field={absences} edits={edits} />}
           {kind === 'person' && <AssignedAssets person={record} />}
           {kind === 'team' && <TeamAvailability team={record} />}

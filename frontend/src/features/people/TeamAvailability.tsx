@@ -1,4 +1,3 @@
-import { Table } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import type { MemberAvailability, RecordView } from '@/bridge/api.gen';
 import { loaderOf } from '@/bridge/http';
@@ -10,6 +9,7 @@ import { fieldNamed } from '@/records/page/RecordPage';
 import { useLanguage, useText } from '@/state/language';
 import { rawText } from '@/state/mutations';
 import { Section } from '@/ui/page';
+import { Table } from '@/ui/Table';
 import classes from './people.module.css';
 
 const automaticMethods = ['round_robin', 'load_balancing'];
@@ -40,30 +40,21 @@ export function TeamAvailability({ team }: { team: RecordView }) {
     <Section title={t.routing.memberAvailability}>
       {!members.some(isAvailable) && <p className={classes.unavailable}>{t.routing.noMemberAvailable}</p>}
       {members.length > 0 && (
-        <Table>
-          <Table.Thead>
-            <Table.Tr>
-              <Table.Th>{t.routing.member}</Table.Th>
-              <Table.Th>{t.routing.availability}</Table.Th>
-              <Table.Th ta="right">{t.routing.openTickets}</Table.Th>
-            </Table.Tr>
-          </Table.Thead>
-          <Table.Tbody>
-            {members.map((member) => (
-              <Table.Tr key={member.person.id}>
-                <Table.Td>
-                  <RecordLink record={member.person} />
-                </Table.Td>
-                <Table.Td className={isAvailable(member) ? undefined : classes.unavailable}>
-                  {describe(member)}
-                </Table.Td>
-                <Table.Td ta="right" className="num">
-                  {member.openTickets.toLocaleString(formatLocale(language))}
-                </Table.Td>
-              </Table.Tr>
-            ))}
-          </Table.Tbody>
-        </Table>
+        <Table
+          columns={[
+            { label: t.routing.member },
+            { label: t.routing.availability },
+            { label: t.routing.openTickets, numeric: true },
+          ]}
+          rows={members.map((member) => ({
+            key: member.person.id,
+            cells: [
+              <RecordLink record={member.person} />,
+              <span className={isAvailable(member) ? undefined : classes.unavailable}>{describe(member)}</span>,
+              member.openTickets.toLocaleString(formatLocale(language)),
+            ],
+          }))}
+        />
       )}
     </Section>
   );

@@ -4,7 +4,7 @@ import type { Catalogue } from '@/lib/i18n';
 import { formatDurationMinutes } from '@/lib/time';
 import { useText } from '@/state/language';
 import type { MetricSummaryItem } from '@/entities/reports/MetricSummary';
-import { MetricTable } from '@/entities/reports/MetricTable';
+import { Table } from '@/ui/Table';
 import { RecordLink } from '@/records/links';
 import { ToneBadge } from '@/ui/badges';
 import { Section } from '@/ui/page';
@@ -57,7 +57,8 @@ export function ServiceRecoveryTable({
   if (services.length === 0) return null;
   return (
     <Section title={t.serviceStatus.services}>
-      <MetricTable
+      <Table
+        scrollable
         label={t.plans.recoveryTime}
         columns={[t.continuity.service, t.plans.recoveryTime, t.continuity.objective, `${t.plans.dataLost} (RPO)`].map(
           (label) => ({ label }),

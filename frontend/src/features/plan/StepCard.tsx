@@ -14,6 +14,7 @@ import { RefInput } from '@/records/fields/RefInput';
 import { Html } from '@/records/Html';
 import { StepBadges } from '@/entities/continuity/StepBadges';
 import { isRepeatedClick } from '@/lib/clicks';
+import { Form, SubmitButton, useForm } from '@/ui/Form';
 import { isOpen } from './GanttChart';
 import classes from './plan.module.css';
 
@@ -49,6 +50,9 @@ export function StepCard({ event, step, keyboard = false }: StepCardProps) {
     if (!recordProgress.isPending)
       recordProgress.mutate({ id: newId(), step: step.key, what, answer, text: note.text, ...at });
   };
+  const form = useForm(() => {
+    submitProgress('noted');
+  });
   const action = (what: StepUpdateRequest['what'], key = '', answer = '') => ({
     what,
     keys: keyboard ? key : '',
@@ -123,12 +127,7 @@ export function StepCard({ event, step, keyboard = false }: StepCardProps) {
           }}
         />
       )}
-      <form
-        onSubmit={(submitEvent) => {
-          submitEvent.preventDefault();
-          submitProgress('noted');
-        }}
-      >
+      <Form form={form} disabled={note.text.trim() === ''}>
         <Group gap="xs">
           <TextInput
             flex={1}
@@ -139,11 +138,9 @@ export function StepCard({ event, step, keyboard = false }: StepCardProps) {
               note.set(input.currentTarget.value);
             }}
           />
-          <Button type="submit" variant="default" disabled={note.text.trim() === ''}>
-            {t.plans.actions.noted}
-          </Button>
+          <SubmitButton variant="default">{t.plans.actions.noted}</SubmitButton>
         </Group>
-      </form>
+      </Form>
     </div>
   );
 }

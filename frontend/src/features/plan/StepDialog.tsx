@@ -1,24 +1,22 @@
 import { Box, Button, Group, Stack } from '@mantine/core';
-import { IconAlertTriangle, IconCheck } from '@tabler/icons-react';
+import { IconCheck } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { Choice, FieldValue, PlanView, RecordView } from '@/bridge/api.gen';
 import { continuityQueries } from '@/bridge/continuity';
 import { queries } from '@/bridge/queries';
-import { errorMessage } from '@/lib/i18n';
 import { asList } from '@/state/mutations';
 import { useRecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
-import { describeError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
 import { FieldInput } from '@/records/fields/FieldInput';
 import { useTitles } from '@/records/fields/RefInput';
 import { emptyValue, resolveFieldSpec } from '@/records/fields/spec';
-import { findUnresolvedField, useSubmission } from '@/records/fields/useSubmission';
 import { useKind } from '@/records/kinds';
 import { ToneBadge } from '@/ui/badges';
 import { isEmpty } from '@/records/page/groupFields';
+import { Form, FormError, SubmitButton, useForm } from '@/ui/Form';
 import { useStepDraft } from './useStepDraft';
 
 interface StepProps {
@@ -110,7 +108,6 @@ function StepForm({ plan, step, planSteps, saved, addAnother, close }: StepFormP
   const [showAdvanced, setShowAdvanced] = useState(() =>
     advancedFields.some((name) => !isEmpty({ value: draft.values[name] ?? null })),
   );
-  const [error, setError] = useState<unknown>(null);
   const archivedPredecessors = useTitles(
     asList(draft.values['step_after'] ?? null).filter((id) => !others.some((other) => other.id === id)),
   );
@@ -152,28 +149,18 @@ function StepForm({ plan, step, planSteps, saved, addAnother, close }: StepFormP
       />
     );
   };
-  const submission = useSubmission(async (another) => {
-    const inputToFocus = findUnresolvedField();
-    if (inputToFocus !== null) {
-      inputToFocus.focus();
-      return;
-    }
-    const { title, step_role: role = null } = draft.values;
-    await draft.save().then((id) => {
+  const form = useForm(
+    async (another) => {
+      const { title, step_role: role = null } = draft.values;
+      const id = await draft.save();
       if (another && step === undefined)
         addAnother({ id, title: typeof title === 'string' ? title : '', role, roleName: nameOf('step_role') });
       else close();
-    }, setError);
-  });
-  const failure = describeError(error);
+    },
+    { inlineError: true },
+  );
   return (
-    <form
-      onKeyDownCapture={submission.onKey}
-      onSubmit={(event) => {
-        event.preventDefault();
-        submission.send();
-      }}
-    >
+    <Form form={form}>
       <Stack gap="sm">
         {[
           'title',
@@ -195,28 +182,10 @@ function StepForm({ plan, step, planSteps, saved, addAnother, close }: StepFormP
             {t.plans.more}
           </Button>
         )}
-        {error !== null && (
-          <div role="alert">
-            <ToneBadge
-              tone="bad"
-              icon={IconAlertTriangle}
-              label={errorMessage(t, failure.code, failure.message)}
-              wrap
-            />
-          </div>
-        )}
+        <FormError error={form.error} />
         <Group gap="xs">
-          <Button type="submit">{t.common.save}</Button>
-          {step === undefined && (
-            <Button
-              variant="default"
-              onClick={() => {
-                submission.send(true);
-              }}
-            >
-              {t.plans.saveAndAddAnother}
-            </Button>
-          )}
+          <SubmitButton>{t.common.save}</SubmitButton>
+          {step === undefined && <SubmitButton another>{t.plans.saveAndAddAnother}</SubmitButton>}
           <Button
             variant="default"
             onClick={() => {
@@ -242,6 +211,6 @@ function StepForm({ plan, step, planSteps, saved, addAnother, close }: StepFormP
         </Group>
         {step === undefined && <span className="faint">{t.plans.stepKeys}</span>}
       </Stack>
-    </form>
+    </Form>
   );
 }

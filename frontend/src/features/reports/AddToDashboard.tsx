@@ -1,12 +1,14 @@
-import { Button, Group, NativeSelect, Stack, TextInput } from '@mantine/core';
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { Button, Group, Stack, TextInput } from '@mantine/core';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
 import type { Dashboard } from '@/bridge/api.gen';
 import { reportApi, reportQueries, type ReportQuery } from '@/bridge/reports';
 import { useText } from '@/state/language';
-import { describeError, toast } from '@/state/toasts';
+import { toast } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
+import { Form, FormError, SubmitButton, useForm } from '@/ui/Form';
+import { Select } from '@/ui/inputs/Select';
 import { newDashboardKey, tileOfQuery } from './tileQuery';
 import { TileSettings } from './TileSettings';
 
@@ -53,10 +55,21 @@ function AddForm({ question, title, onClose }: AddToDashboardProps & { onClose: 
     width: question.by?.includes(',') === true ? 2 : 1,
     ownPeriod: true,
   });
-  const saving = useMutation({
-    mutationFn: (dashboard: Dashboard) =>
-      reportApi.saveDashboard({ ...dashboard, tiles: [...(dashboard.tiles ?? []), tileOfQuery(question, settings)] }),
-    onSuccess: async ({ published }, { key: board }) => {
+  const existing = all.find((dashboard) => dashboard.key === key);
+  const form = useForm(
+    async () => {
+      const dashboard: Dashboard = existing ?? {
+        key: newDashboardKey(),
+        label: name.trim(),
+        period: (question.period ?? '') || 'all',
+        roles: [],
+        tiles: [],
+      };
+      const board = dashboard.key;
+      const { published } = await reportApi.saveDashboard({
+        ...dashboard,
+        tiles: [...(dashboard.tiles ?? []), tileOfQuery(question, settings)],
+      });
       await client.invalidateQueries();
       toast({
         tone: 'good',
@@ -65,34 +78,19 @@ function AddForm({ question, title, onClose }: AddToDashboardProps & { onClose: 
       });
       onClose();
     },
-  });
-  const existing = all.find((dashboard) => dashboard.key === key);
+    { inlineError: true },
+  );
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        saving.mutate(
-          existing ?? {
-            key: newDashboardKey(),
-            label: name.trim(),
-            period: (question.period ?? '') || 'all',
-            roles: [],
-            tiles: [],
-          },
-        );
-      }}
-    >
+    <Form form={form} disabled={existing === undefined && name.trim() === ''}>
       <Stack gap="sm">
-        <NativeSelect
+        <Select
           label={t.reports.dashboard}
           value={key}
           data={[
             { value: '', label: t.charts.newDashboard },
             ...all.map(({ key: value, label }) => ({ value, label: t.term(label) })),
           ]}
-          onChange={(event) => {
-            setKey(event.currentTarget.value);
-          }}
+          onChange={setKey}
         />
         {existing === undefined && (
           <TextInput
@@ -105,16 +103,14 @@ function AddForm({ question, title, onClose }: AddToDashboardProps & { onClose: 
           />
         )}
         <TileSettings value={settings} onChange={setSettings} defaultTitle={title} />
-        {saving.isError && <p role="alert">{describeError(saving.error).message}</p>}
+        <FormError error={form.error} />
         <Group justify="end" gap="sm">
           <Button variant="default" onClick={onClose}>
             {t.common.cancel}
           </Button>
-          <Button type="submit" loading={saving.isPending} disabled={existing === undefined && name.trim() === ''}>
-            {t.reports.addTile}
-          </Button>
+          <SubmitButton>{t.reports.addTile}</SubmitButton>
         </Group>
       </Stack>
-    </form>
+    </Form>
   );
 }

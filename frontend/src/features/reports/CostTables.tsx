@@ -3,7 +3,7 @@ import { Link } from '@tanstack/react-router';
 import type { CostAdjustment, CostOverview, ServiceCost } from '@/bridge/api.gen';
 import { adjustmentPageSize } from '@/bridge/finance';
 import { toSearch } from '@/bridge/reports';
-import { MetricTable } from '@/entities/reports/MetricTable';
+import { Table } from '@/ui/Table';
 import { formatAmount } from '@/lib/money';
 import { formatIsoMonth } from '@/lib/time';
 import { RecordLink } from '@/records/links';
@@ -31,7 +31,8 @@ export function ServiceCostTable({ costs }: { costs: CostOverview }) {
       {services.length === 0 ? (
         <p className="muted">{t.finance.noCosts}</p>
       ) : (
-        <MetricTable
+        <Table
+          scrollable
           label={t.finance.costsByCategory}
           columns={[
             { label: t.fields.service },
@@ -89,7 +90,8 @@ export function ChargeTable({ costs }: { costs: CostOverview }) {
   const t = useText();
   const language = useLanguage();
   return (
-    <MetricTable
+    <Table
+      scrollable
       label={t.finance.chargesByCustomer}
       columns={[{ label: t.kinds.customer.singular }, { label: t.finance.amount, numeric: true }]}
       rows={costs.charges.map(({ customer, amount }) => ({
@@ -127,7 +129,8 @@ export function AdjustmentTable({ costs, page, onPage }: AdjustmentTableProps) {
   );
   return (
     <>
-      <MetricTable
+      <Table
+        scrollable
         label={messages.adjustmentsBySource}
         columns={[
           ...[messages.source, t.fields.service, messages.category, messages.corrects, messages.bookedIn].map(

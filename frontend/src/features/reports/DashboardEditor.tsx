@@ -1,5 +1,4 @@
-import { Button, Group, MultiSelect, NativeSelect, TextInput } from '@mantine/core';
-import { useFocusReturn } from '@mantine/hooks';
+import { Button, Group, TextInput } from '@mantine/core';
 import { IconArrowLeft, IconArrowRight, IconPencil, IconX } from '@tabler/icons-react';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -12,6 +11,7 @@ import { choicesOf, useMeta } from '@/state/metadata';
 import { toast, toastError } from '@/state/toasts';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 import { IconButton } from '@/ui/buttons';
+import { MultiSelect, Select } from '@/ui/inputs/Select';
 import classes from './dashboards.module.css';
 import { DashboardTile } from './DashboardTile';
 import { TileDialog } from './TileDialog';
@@ -49,10 +49,8 @@ export function DashboardEditor({ dashboard, onDone }: { dashboard: Dashboard; o
   const move = (id: string, to: number) => {
     setSlots(without(id).toSpliced(Math.max(to, 0), 0, ...slots.filter((slot) => slot.id === id)));
   };
-  const returnFocus = useFocusReturn({ opened: edited !== undefined, shouldReturnFocus: false });
   const closeDialog = () => {
     setEdited(undefined);
-    returnFocus();
   };
   const saveDisabled = label.trim() === '' || saving.isPending;
   return (
@@ -65,13 +63,12 @@ export function DashboardEditor({ dashboard, onDone }: { dashboard: Dashboard; o
             setLabel(event.currentTarget.value);
           }}
         />
-        <NativeSelect
+        <Select
           label={messages.period}
           value={period}
           data={periods.map((choice) => ({ value: choice.key, label: choice.label }))}
-          onChange={(event) => {
-            setPeriod(event.currentTarget.value);
-          }}
+          onChange={setPeriod}
+          fit
         />
         <MultiSelect
           miw={220}

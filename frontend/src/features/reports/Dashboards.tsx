@@ -1,4 +1,4 @@
-import { Button, Group, NativeSelect } from '@mantine/core';
+import { Button, Group } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { reportQueries } from '@/bridge/reports';
@@ -7,6 +7,7 @@ import { useText } from '@/state/language';
 import { AreaPage } from '@/ui/area';
 import type { ScreenProps } from '@/records/feature';
 import { Empty, Loaded } from '@/ui/states';
+import { Select } from '@/ui/inputs/Select';
 import { DashboardEditor } from './DashboardEditor';
 import { scopes } from './scopes';
 import { PeriodSelector, ScopeSelector, TableSwitch } from './Selectors';
@@ -86,13 +87,14 @@ export function DashboardsScreen({ search, setSearch }: ScreenProps) {
           ) : (
             <>
               <Group align="end" gap="sm">
-                <NativeSelect
+                <Select
                   label={t.reports.dashboard}
                   value={dashboard.key}
                   data={all.map(({ key, label }) => ({ value: key, label: t.term(label) }))}
-                  onChange={(event) => {
-                    set({ board: event.currentTarget.value });
+                  onChange={(next) => {
+                    set({ board: next });
                   }}
+                  fit
                 />
                 <PeriodSelector value={time} onChange={set} />
                 {scopes.map((kind) => (

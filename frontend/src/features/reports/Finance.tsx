@@ -1,4 +1,4 @@
-import { Group, NativeSelect } from '@mantine/core';
+import { Group } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { BudgetLine } from '@/bridge/api.gen';
@@ -11,7 +11,7 @@ import { useLanguage, useText } from '@/state/language';
 import { AreaPage } from '@/ui/area';
 import type { ScreenProps, SectionProps } from '@/records/feature';
 import { ExportReport } from '@/entities/reports/ExportReport';
-import { MetricTable } from '@/entities/reports/MetricTable';
+import { Table } from '@/ui/Table';
 import { StatusLight } from '@/entities/reports/StatusLight';
 import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
@@ -23,6 +23,7 @@ import { MonthClose } from './MonthClose';
 import { Tile } from './Tile';
 import { explorerPath, ReportsNav } from './ReportsNav';
 import { ListButton } from '@/records/page/ListButton';
+import { Select } from '@/ui/inputs/Select';
 
 const amounts = ['amount', 'due', 'actual', 'paid', 'forecast'] as const;
 
@@ -64,14 +65,15 @@ export function FinanceScreen({ search, setSearch }: ScreenProps) {
         hint={costs.data?.currency}
         action={
           <Group gap="xs">
-            <NativeSelect
+            <Select
               size="xs"
               aria-label={t.finance.period}
               value={month}
               data={[{ value: '', label: t.reportPeriods.last12Months }, ...periods]}
-              onChange={(event) => {
-                setSearch({ month: event.currentTarget.value });
+              onChange={(next) => {
+                setSearch({ month: next });
               }}
+              fit
             />
             {exportOf('costs', t.finance.serviceCosts)}
           </Group>
@@ -134,7 +136,8 @@ export function Budgets({ record }: Partial<SectionProps>) {
             <p className="muted">{messages.noBudgets}</p>
           ) : (
             <>
-              <MetricTable
+              <Table
+                scrollable
                 label={messages.spending.forecast}
                 columns={[
                   { label: t.fields.title },

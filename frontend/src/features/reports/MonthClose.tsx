@@ -1,21 +1,22 @@
 import { Button, Group, TextInput } from '@mantine/core';
 import { IconLock, IconLockOpen } from '@tabler/icons-react';
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { AccountingMonth, AccountingMonths, MonthEvent } from '@/bridge/api.gen';
 import { financeApi, financeQueries } from '@/bridge/finance';
 import { keys } from '@/bridge/keys';
-import { MetricTable } from '@/entities/reports/MetricTable';
+import { Table } from '@/ui/Table';
 import { formatAmount } from '@/lib/money';
 import { formatDate, formatIsoMonth } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
-import { toast, toastError } from '@/state/toasts';
+import { toast } from '@/state/toasts';
 import { ToneBadge } from '@/ui/badges';
 import { Dialog } from '@/ui/Dialog';
 import { Section } from '@/ui/page';
 import { PendingDot } from '@/ui/PendingDot';
 import { ShowMore, useShowMore } from '@/ui/ShowMore';
 import { Loaded } from '@/ui/states';
+import { Form, SubmitButton, useForm } from '@/ui/Form';
 import { AdjustmentTable, ChargeTable, ServiceCostTable } from './CostTables';
 import classes from './finance.module.css';
 
@@ -37,7 +38,8 @@ export function MonthClose({ list }: { list: AccountingMonths }) {
     (canReopen ? messages.reopenMonth : messages.closeMonth)({ month: formatIsoMonth(month, language) });
   return (
     <>
-      <MetricTable
+      <Table
+        scrollable
         label={messages.months}
         columns={[
           { label: messages.month },
@@ -123,18 +125,16 @@ function useMonthEvent<Input>(
   const t = useText();
   const language = useLanguage();
   const client = useQueryClient();
-  return useMutation({
-    mutationFn: (input: Input) => save(month, input),
-    onSuccess: ({ reopened }) => {
+  return async (input: Input) => {
+    try {
+      const { reopened } = await save(month, input);
       const message = reopened ? t.finance.monthReopened : t.finance.monthClosed;
       toast({ tone: 'good', message: message({ month: formatIsoMonth(month, language) }) });
       onDone();
-    },
-    onError: (error) => {
-      toastError(error);
-    },
-    onSettled: () => client.invalidateQueries({ queryKey: keys.searches }),
-  });
+    } finally {
+      await client.invalidateQueries({ queryKey: keys.searches });
+    }
+  };
 }
 
 /** Shows what closing a month books, and closes it with those amounts. */
@@ -144,6 +144,7 @@ function ClosePreview({ isFirst, ...form }: MonthFormProps & { isFirst: boolean 
   const [page, setPage] = useState(0);
   const query = useQuery(financeQueries.costs(form.month, page, language));
   const close = useMonthEvent(financeApi.close, form);
+  const saving = useForm(() => query.data !== undefined && close(query.data.total.total));
   return (
     <Loaded query={query}>
       {(costs) => (
@@ -165,19 +166,14 @@ function ClosePreview({ isFirst, ...form }: MonthFormProps & { isFirst: boolean 
               <ChargeTable costs={costs} />
             </Section>
           )}
-          <Group justify="flex-end" mt="md">
-            <Button variant="default" onClick={form.onDone}>
-              {t.common.cancel}
-            </Button>
-            <Button
-              loading={close.isPending}
-              onClick={() => {
-                close.mutate(costs.total.total);
-              }}
-            >
-              {t.finance.confirmClose}
-            </Button>
-          </Group>
+          <Form form={saving}>
+            <Group justify="flex-end" mt="md">
+              <Button variant="default" onClick={form.onDone}>
+                {t.common.cancel}
+              </Button>
+              <SubmitButton>{t.finance.confirmClose}</SubmitButton>
+            </Group>
+          </Form>
         </>
       )}
     </Loaded>
@@ -189,13 +185,9 @@ function ReopenForm(form: MonthFormProps) {
   const t = useText();
   const [reason, setReason] = useState('');
   const reopen = useMonthEvent(financeApi.reopen, form);
+  const saving = useForm(() => reopen(reason));
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        reopen.mutate(reason);
-      }}
-    >
+    <Form form={saving}>
       <p className={classes.intro}>{t.finance.reopenHint}</p>
       <TextInput
         label={t.finance.reason}
@@ -210,10 +202,8 @@ function ReopenForm(form: MonthFormProps) {
         <Button variant="default" onClick={form.onDone}>
           {t.common.cancel}
         </Button>
-        <Button type="submit" loading={reopen.isPending}>
-          {t.finance.confirmReopen}
-        </Button>
+        <SubmitButton>{t.finance.confirmReopen}</SubmitButton>
       </Group>
-    </form>
+    </Form>
   );
 }

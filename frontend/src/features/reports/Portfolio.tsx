@@ -5,7 +5,7 @@ import type { PortfolioStage, TeamLoad } from '@/bridge/api.gen';
 import { reportQueries, toSearch } from '@/bridge/reports';
 import { useLanguage, useText } from '@/state/language';
 import { AreaPage } from '@/ui/area';
-import { MetricTable } from '@/entities/reports/MetricTable';
+import { Table } from '@/ui/Table';
 import { StatusLight } from '@/entities/reports/StatusLight';
 import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
@@ -43,7 +43,8 @@ function CapacityTable({ teams }: { teams: readonly TeamLoad[] }) {
     ...[t.serviceStages.live, t.serviceStages.pipeline, t.reports.free].map((label) => t.finance.inHours({ label })),
   ];
   return (
-    <MetricTable
+    <Table
+      scrollable
       label={t.fields.capacity_hours}
       columns={[
         { label: t.fields.team },
@@ -87,7 +88,8 @@ function Stage({ stage }: { stage: PortfolioStage }) {
   return (
     <Section title={t.term(stage.label)} hint={stage.services.length}>
       <div className={classes.stage}>
-        <MetricTable
+        <Table
+          scrollable
           label={t.finance.servicesIn({ stage: t.term(stage.label) })}
           columns={[
             ...[t.fields.service, t.fields.team, t.reports.value, t.reports.risk].map((label) => ({ label })),

@@ -1,4 +1,4 @@
-import { Button, Kbd, NativeSelect } from '@mantine/core';
+import { Button, Kbd } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import type { ReportQuery } from '@/bridge/reports';
 import { reportQueries, reportFileUrl } from '@/bridge/reports';
@@ -9,6 +9,7 @@ import { useLanguage, useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { FieldInput } from '@/records/fields/FieldInput';
 import { savePdf } from '@/records/pdf/savePdf';
+import { Select } from '@/ui/inputs/Select';
 import { DayRangeInput } from './DayRangeInput';
 import classes from './reports.module.css';
 import { withSupportedOptions } from './options';
@@ -31,20 +32,21 @@ export function PeriodSelector({
   const isCustomRange = from + to !== '';
   return (
     <>
-      <NativeSelect
+      <Select
         label={t.reports.period}
         value={isCustomRange ? '' : period}
         data={[
           ...periods.map(({ key, label }) => ({ value: key, label })),
           { value: '', label: t.reports.customPeriod },
         ]}
-        onChange={({ currentTarget: { value } }) => {
+        onChange={(value) => {
           onChange({
             period: value || 'all',
             from: value === '' ? `${today.slice(0, 4)}-01-01` : '',
             to: value === '' ? plusDays(today, 1) : '',
           });
         }}
+        fit
       />
       {isCustomRange && (
         <DayRangeInput

@@ -1,4 +1,4 @@
-import { Button, Group, NativeSelect, Stack, TextInput } from '@mantine/core';
+import { Button, Group, Stack, TextInput } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -9,6 +9,7 @@ import { languages } from '@/lib/i18n';
 import { savePdf } from '@/records/pdf/savePdf';
 import { useLanguage, useText } from '@/state/language';
 import { Dialog } from '@/ui/Dialog';
+import { Select } from '@/ui/inputs/Select';
 import { OwnerComment, type ServiceReportScope, useOwnerComment } from './OwnerComment';
 import { serviceReport } from './saved/reportRecord';
 import { type Delivery, SaveReportDialog } from './saved/SaveReportDialog';
@@ -121,30 +122,27 @@ function ServiceReportForm({
         ))}
       </Group>
       <Group align="start" gap="sm" grow>
-        <NativeSelect
+        <Select
           label={t.serviceReport.sections}
           value={sections}
           disabled={format === 'csv'}
           data={sectionChoices.map((value) => ({ value, label: t.serviceReport.sectionChoices[value] }))}
-          onChange={(event) => {
-            setSections(sectionChoices[event.currentTarget.selectedIndex]);
-          }}
+          onChange={setSections}
+          fit
         />
-        <NativeSelect
+        <Select
           label={t.serviceReport.language}
           value={language}
           data={languages.map(({ tag, name }) => ({ value: tag, label: name }))}
-          onChange={(event) => {
-            setLanguage(event.currentTarget.value);
-          }}
+          onChange={setLanguage}
+          fit
         />
-        <NativeSelect
+        <Select
           label={t.serviceReport.format}
           value={format}
           data={formats.map((value) => ({ value, label: t.serviceReport.formats[value] }))}
-          onChange={(event) => {
-            setFormat(formats[event.currentTarget.selectedIndex] ?? 'pdf');
-          }}
+          onChange={setFormat}
+          fit
         />
       </Group>
       <OwnerComment

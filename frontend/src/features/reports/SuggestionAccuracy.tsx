@@ -3,7 +3,7 @@ import { queryOptions, useQuery } from '@tanstack/react-query';
 import type { FieldAccuracy } from '@/bridge/api.gen';
 import { loaderOf } from '@/bridge/http';
 import { keys } from '@/bridge/keys';
-import { MetricTable } from '@/entities/reports/MetricTable';
+import { Table } from '@/ui/Table';
 import { useText } from '@/state/language';
 import { AreaPage } from '@/ui/area';
 import { Loaded } from '@/ui/states';
@@ -59,7 +59,8 @@ function AccuracyTable({ fields }: { fields: readonly FieldAccuracy[] }) {
     t.routing.baselineOnAll,
   ];
   return (
-    <MetricTable
+    <Table
+      scrollable
       label={t.routing.accuracyByField}
       columns={[{ label: t.routing.field }, ...headings.map((label) => ({ label, numeric: true as const }))]}
       rows={fields.map((row) => ({

@@ -1,10 +1,11 @@
-import { Button, Group, NativeSelect, Stack } from '@mantine/core';
+import { Button, Group, Stack } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { Tile } from '@/bridge/api.gen';
 import { reportQueries } from '@/bridge/reports';
 import { useLanguage, useText } from '@/state/language';
 import { Dialog } from '@/ui/Dialog';
+import { Select } from '@/ui/inputs/Select';
 import { chartTypesFor } from './chartTypes';
 import classes from './dashboards.module.css';
 import { DashboardTile } from './DashboardTile';
@@ -56,14 +57,15 @@ export function TileDialog({ title, tile, period, onApply, onClose }: TileDialog
             <DashboardTile tile={{ ...edited, width: 1 }} time={{ period }} />
           </div>
           <Group align="end" gap="sm">
-            <NativeSelect
+            <Select
               mr="auto"
               label={t.charts.type}
               value={types.find((type) => type === query.chart) ?? 'auto'}
               data={types.map((value) => ({ value, label: t.charts.types[value] }))}
-              onChange={(event) => {
-                setQuery({ ...query, chart: types[event.currentTarget.selectedIndex] });
+              onChange={(next) => {
+                setQuery({ ...query, chart: next });
               }}
+              fit
             />
             <Button variant="default" onClick={onClose}>
               {t.common.cancel}

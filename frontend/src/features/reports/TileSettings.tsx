@@ -1,5 +1,6 @@
-import { Checkbox, Group, NativeSelect, TextInput } from '@mantine/core';
+import { Checkbox, Group, TextInput } from '@mantine/core';
 import { useText } from '@/state/language';
+import { Select } from '@/ui/inputs/Select';
 
 export interface TileSettingsValue {
   title: string;
@@ -32,13 +33,14 @@ export function TileSettings({
             onChange({ ...value, title: event.currentTarget.value });
           }}
         />
-        <NativeSelect
+        <Select
           label={messages.width}
-          value={value.width}
+          value={String(value.width)}
           data={[third, twoThirds, full].map((label, i) => ({ value: String(i + 1), label }))}
-          onChange={(event) => {
-            onChange({ ...value, width: Number(event.currentTarget.value) });
+          onChange={(next) => {
+            onChange({ ...value, width: Number(next) });
           }}
+          fit
         />
       </Group>
       <Checkbox

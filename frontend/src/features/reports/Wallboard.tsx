@@ -1,4 +1,4 @@
-import { Checkbox, Modal } from '@mantine/core';
+import { Checkbox } from '@mantine/core';
 import { useViewportSize } from '@mantine/hooks';
 import { IconChevronLeft, IconChevronRight, IconX } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
@@ -6,6 +6,7 @@ import { useEffect, useState } from 'react';
 import type { Dashboard } from '@/bridge/api.gen';
 import { reportQueries } from '@/bridge/reports';
 import { useLanguage, useText } from '@/state/language';
+import { Dialog } from '@/ui/Dialog';
 import { IconButton } from '@/ui/buttons';
 import classes from './dashboards.module.css';
 import { DashboardTile } from './DashboardTile';
@@ -83,36 +84,41 @@ export function Wallboard({
     { label: t.common.close, Icon: IconX, run: onClose },
   ];
   return (
-    <Modal.Root opened fullScreen onClose={onClose}>
-      <Modal.Content aria-label={t.reports.wall}>
-        <div className={classes.wall} style={{ fontSize: wallFontSize(width, height) }}>
-          <div className={classes.wallHeader}>
-            <h1>{title ?? t.charts.noTiles}</h1>
-            {page && page.length > 1 && (
-              <span className="muted">{t.charts.page({ number: page.number, total: page.length })}</span>
-            )}
-            <Checkbox
-              label={t.reports.pauseRotation}
-              checked={paused}
-              onChange={() => {
-                setPaused(!paused);
-              }}
-            />
-            {buttons.map(({ label, Icon, run }) => (
-              <IconButton key={label} aria-label={label} onClick={run}>
-                <Icon aria-hidden />
-              </IconButton>
-            ))}
-          </div>
-          {page?.rows.map((row, y) => (
-            <div key={[page.dashboard.key, page.number, y].join()} className={classes.wallRow}>
-              {row.map((tile, x) => (
-                <DashboardTile key={x} tile={tile} time={{ period: page.dashboard.period }} filters={where} wall />
-              ))}
-            </div>
+    <Dialog
+      opened
+      fullScreen
+      onClose={onClose}
+      withCloseButton={false}
+      padding={0}
+      attributes={{ content: { 'aria-label': t.reports.wall } }}
+    >
+      <div className={classes.wall} style={{ fontSize: wallFontSize(width, height) }}>
+        <div className={classes.wallHeader}>
+          <h1>{title ?? t.charts.noTiles}</h1>
+          {page && page.length > 1 && (
+            <span className="muted">{t.charts.page({ number: page.number, total: page.length })}</span>
+          )}
+          <Checkbox
+            label={t.reports.pauseRotation}
+            checked={paused}
+            onChange={() => {
+              setPaused(!paused);
+            }}
+          />
+          {buttons.map(({ label, Icon, run }) => (
+            <IconButton key={label} aria-label={label} onClick={run}>
+              <Icon aria-hidden />
+            </IconButton>
           ))}
         </div>
-      </Modal.Content>
-    </Modal.Root>
+        {page?.rows.map((row, y) => (
+          <div key={[page.dashboard.key, page.number, y].join()} className={classes.wallRow}>
+            {row.map((tile, x) => (
+              <DashboardTile key={x} tile={tile} time={{ period: page.dashboard.period }} filters={where} wall />
+            ))}
+          </div>
+        ))}
+      </div>
+    </Dialog>
   );
 }

@@ -6,7 +6,7 @@ import type { Preferences } from '@/bridge/api.gen';
 import { siteZone } from '@/lib/zone';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
-import { MetricTable } from '@/entities/reports/MetricTable';
+import { Table } from '@/ui/Table';
 import { Section } from '@/ui/page';
 import { BrowserPermission } from './BrowserPermission';
 
@@ -44,7 +44,8 @@ export function Notifications() {
   );
   return (
     <Section title={messages.title} hint={messages.hint}>
-      <MetricTable
+      <Table
+        scrollable
         label={messages.occasion}
         columns={[{ label: messages.occasion }, ...channels.map((channel) => ({ label: messages.ways[channel] }))]}
         rows={eventTypes.map((eventType) => ({

@@ -1,4 +1,4 @@
-import { Alert, Button, Group, NumberInput, Select, Stack, TextInput } from '@mantine/core';
+import { Alert, Button, Group, NumberInput, Stack, TextInput } from '@mantine/core';
 import { IconArrowUp, IconX } from '@tabler/icons-react';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -9,6 +9,7 @@ import { useText } from '@/state/language';
 import { Section } from '@/ui/page';
 import { ErrorState } from '@/ui/states';
 import { IconButton } from '@/ui/buttons';
+import { Select } from '@/ui/inputs/Select';
 
 const maxSteps = 10;
 const maxMinutes = 240;
@@ -119,11 +120,10 @@ function StepFields({ step, channels, change }: StepFieldsProps) {
       <Select
         flex={3}
         label={messages.channel}
-        allowDeselect={false}
         value={step.channel}
         data={channels.map(({ id, name }) => ({ value: id, label: name }))}
         onChange={(value) => {
-          change({ channel: value ?? step.channel, address: '' });
+          change({ channel: value, address: '' });
         }}
       />
       <TextInput

@@ -1,17 +1,17 @@
-import { Button, Group, Stack } from '@mantine/core';
-import { useMutation, useQueryClient } from '@tanstack/react-query';
-import { type SubmitEvent, useState } from 'react';
+import { Button, Group } from '@mantine/core';
+import { useQueryClient } from '@tanstack/react-query';
+import { useState } from 'react';
 import type { LocalSignIn } from '@/bridge/api.gen';
 import { post } from '@/bridge/http';
 import { keys } from '@/bridge/keys';
 import { ChoosePinForm } from '@/entities/signIn/ChoosePinForm';
 import { PinInput } from '@/entities/signIn/PinInput';
-import { SignInError } from '@/entities/signIn/SignInError';
 import { useText } from '@/state/language';
 import { useSignIn } from '@/state/signIn';
 import { toast } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
 import { Section } from '@/ui/page';
+import { Form, useForm } from '@/ui/Form';
 
 /** Lets the user choose or change their PIN for this computer, and remove it unless a sign-in is required. */
 export function SignInSettings() {
@@ -66,26 +66,10 @@ export function SignInSettings() {
 function RemovePinForm({ onRemoved }: { onRemoved: (status: LocalSignIn) => void }) {
   const t = useText();
   const [pin, setPin] = useState('');
-  const remove = useMutation({
-    mutationFn: () => post('/sign-in/pin/remove', { body: { pin } }),
-    gcTime: 0,
-    onSuccess: onRemoved,
-  });
-  const submit = (event: SubmitEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    remove.mutate();
-  };
+  const form = useForm(() => post('/sign-in/pin/remove', { body: { pin } }).then(onRemoved), { inlineError: true });
   return (
-    <form onSubmit={submit}>
-      <Stack gap="md">
-        <PinInput label={t.signIn.currentPin} description={t.signIn.removeHint} value={pin} onChange={setPin} />
-        <SignInError error={remove.error} />
-        <Group>
-          <Button type="submit" size="sm" loading={remove.isPending} disabled={pin === ''}>
-            {t.signIn.removePin}
-          </Button>
-        </Group>
-      </Stack>
-    </form>
+    <Form form={form} disabled={pin === ''} submitLabel={t.signIn.removePin} submitProps={{ size: 'sm' }}>
+      <PinInput label={t.signIn.currentPin} description={t.signIn.removeHint} value={pin} onChange={setPin} />
+    </Form>
   );
 }

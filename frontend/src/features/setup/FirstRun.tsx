@@ -1,6 +1,6 @@
 import { Button, Checkbox, TextInput, Textarea, UnstyledButton } from '@mantine/core';
 import { IconArrowLeft, IconBuilding, IconTicket, type Icon } from '@tabler/icons-react';
-import { type SubmitEvent, useEffect, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { api } from '@/bridge/api';
 import type { Setup } from '@/bridge/api.gen';
 import { setWindowTitle } from '@/bridge/window';
@@ -9,11 +9,11 @@ import { browserZone, zoneNames } from '@/lib/zone';
 import { useDraft } from '@/state/drafts';
 import { useLanguage, useText } from '@/state/language';
 import { FieldInput } from '@/records/fields/FieldInput';
-import { findUnresolvedField } from '@/records/fields/useSubmission';
 import { EncryptionOptions, useUnlockMethod } from './Passphrase';
 import classes from './setup.module.css';
-import { SetupError, useSetupRequest } from './setupRequest';
+import { SetupError } from './SetupError';
 import { tourStep } from '@/state/tour';
+import { Form, SubmitButton, useForm } from '@/ui/Form';
 
 type SetupMode = 'choose' | 'start' | 'join';
 
@@ -166,32 +166,14 @@ function StartForm({ onReady, back, detectedZone }: FormProps & { detectedZone: 
     { name: '', code: '', person: '', starter: true, sample: false, encrypt: false },
     isStartDraft,
   );
-  const [submitted, setSubmitted] = useState(false);
-  const { busy, problem, run } = useSetupRequest((setup) => {
-    discardDraft();
-    if (form.sample) tourStep.set(0);
-    onReady(setup);
-  });
-  const lock = useUnlockMethod(form.encrypt, problem);
   const zone = form.zone ?? detectedZone;
-  const requiredError = (text: string) => (submitted && text.trim() === '' ? t.setup.nameMissing : undefined);
-  const submit = (event: SubmitEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    setSubmitted(true);
-    const passphraseOk = lock.check();
-    const inputToFocus = findUnresolvedField();
-    inputToFocus?.focus();
-    if (
-      !passphraseOk ||
-      inputToFocus !== null ||
-      form.name.trim() === '' ||
-      form.person.trim() === '' ||
-      !siteCodePattern.test(form.code)
-    )
-      return;
-    const sampleOptions = form.sample ? { tickets: sampleTickets } : {};
-    run(() =>
-      api.startSite({
+  const lock = useUnlockMethod(form.encrypt);
+  const saving = useForm(
+    async () => {
+      if (!lock.check() || form.name.trim() === '' || form.person.trim() === '' || !siteCodePattern.test(form.code))
+        return;
+      const sampleOptions = form.sample ? { tickets: sampleTickets } : {};
+      const setup = await api.startSite({
         ...form,
         ...sampleOptions,
         ...lock.requestFields,
@@ -199,11 +181,16 @@ function StartForm({ onReady, back, detectedZone }: FormProps & { detectedZone: 
         person: form.person.trim(),
         language,
         zone,
-      }),
-    );
-  };
+      });
+      discardDraft();
+      if (form.sample) tourStep.set(0);
+      onReady(setup);
+    },
+    { inlineError: true, onError: lock.onError },
+  );
+  const requiredError = (text: string) => (saving.tried && text.trim() === '' ? t.setup.nameMissing : undefined);
   return (
-    <form className={classes.form} onSubmit={submit} noValidate aria-label={t.setup.startTitle}>
+    <Form form={saving} className={classes.form} noValidate aria-label={t.setup.startTitle}>
       <TextInput
         size="sm"
         label={t.setup.siteName}
@@ -230,7 +217,7 @@ function StartForm({ onReady, back, detectedZone }: FormProps & { detectedZone: 
         onChange={(e) => {
           setForm({ ...form, code: e.currentTarget.value.toUpperCase() });
         }}
-        error={submitted && !siteCodePattern.test(form.code) ? t.setup.siteCodeBad : undefined}
+        error={saving.tried && !siteCodePattern.test(form.code) ? t.setup.siteCodeBad : undefined}
       />
       <TextInput
         size="sm"
@@ -283,23 +270,21 @@ function StartForm({ onReady, back, detectedZone }: FormProps & { detectedZone: 
         }}
         unlockMethod={lock}
       />
-      <SetupError problem={problem} messageOverrides={{ keyring_missing: t.setup.noKeyring }} />
+      <SetupError problem={saving.error} messageOverrides={{ keyring_missing: t.setup.noKeyring }} />
       <div className={classes.actions}>
-        <Button type="submit" size="sm" loading={busy}>
-          {busy ? t.setup.starting : t.setup.start}
-        </Button>
+        <SubmitButton size="sm">{saving.pending ? t.setup.starting : t.setup.start}</SubmitButton>
         <Button
           variant="subtle"
           color="gray"
           size="sm"
           leftSection={<IconArrowLeft size={16} stroke={1.5} aria-hidden />}
           onClick={back}
-          disabled={busy}
+          disabled={saving.pending}
         >
           {t.common.back}
         </Button>
       </div>
-    </form>
+    </Form>
   );
 }
 
@@ -333,31 +318,27 @@ function JoinForm({ onReady, back }: FormProps) {
     { invite: '', person: '', device: '', encrypt: false },
     isJoinDraft,
   );
-  const [submitted, setSubmitted] = useState(false);
   const [someoneNew, setSomeoneNew] = useState(false);
-  const { busy, problem, run, clearError } = useSetupRequest((setup) => {
-    discardDraft();
-    onReady(setup);
-  });
-  const lock = useUnlockMethod(form.encrypt, problem);
-  const submit = (event: SubmitEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    setSubmitted(true);
-    const [invite, person, device] = [form.invite.trim(), form.person.trim(), form.device.trim()];
-    if (!lock.check() || invite === '') return;
-    run(() =>
-      api.joinSite({
+  const lock = useUnlockMethod(form.encrypt);
+  const saving = useForm(
+    async () => {
+      const [invite, person, device] = [form.invite.trim(), form.person.trim(), form.device.trim()];
+      if (!lock.check() || invite === '') return;
+      const setup = await api.joinSite({
         invite,
         encrypt: form.encrypt,
         ...lock.requestFields,
         new: someoneNew,
         ...(person === '' ? {} : { person }),
         ...(device === '' ? {} : { device }),
-      }),
-    );
-  };
+      });
+      discardDraft();
+      onReady(setup);
+    },
+    { inlineError: true, onError: lock.onError },
+  );
   return (
-    <form className={classes.form} onSubmit={submit} noValidate aria-label={t.setup.joinTitle}>
+    <Form form={saving} className={classes.form} noValidate aria-label={t.setup.joinTitle}>
       <Textarea
         size="sm"
         label={t.setup.invite}
@@ -372,9 +353,9 @@ function JoinForm({ onReady, back }: FormProps) {
         styles={{ input: { fontFamily: 'var(--hf-code)' } }}
         onChange={(e) => {
           setForm({ ...form, invite: e.currentTarget.value });
-          clearError(); // The error referred to the previous invite.
+          saving.clearError(); // The error referred to the previous invite.
         }}
-        error={submitted && form.invite.trim() === '' ? t.setup.inviteMissing : undefined}
+        error={saving.tried && form.invite.trim() === '' ? t.setup.inviteMissing : undefined}
         required
       />
       <TextInput
@@ -384,7 +365,7 @@ function JoinForm({ onReady, back }: FormProps) {
         value={form.person}
         onChange={(e) => {
           setForm({ ...form, person: e.currentTarget.value });
-          clearError();
+          saving.clearError();
         }}
         autoComplete="name"
       />
@@ -404,8 +385,8 @@ function JoinForm({ onReady, back }: FormProps) {
         }}
         unlockMethod={lock}
       />
-      <SetupError problem={problem} messageOverrides={{ keyring_missing: t.setup.noKeyring }} />
-      {(someoneNew || problem?.code === 'person_known') && (
+      <SetupError problem={saving.error} messageOverrides={{ keyring_missing: t.setup.noKeyring }} />
+      {(someoneNew || saving.error?.code === 'person_known') && (
         <Checkbox
           label={t.setup.someoneNew}
           checked={someoneNew}
@@ -414,26 +395,24 @@ function JoinForm({ onReady, back }: FormProps) {
           }}
         />
       )}
-      {busy && (
+      {saving.pending && (
         <p className="muted" role="status">
           {t.setup.joinProgress}
         </p>
       )}
       <div className={classes.actions}>
-        <Button type="submit" size="sm" loading={busy}>
-          {busy ? t.setup.joining : t.setup.join}
-        </Button>
+        <SubmitButton size="sm">{saving.pending ? t.setup.joining : t.setup.join}</SubmitButton>
         <Button
           variant="subtle"
           color="gray"
           size="sm"
           leftSection={<IconArrowLeft size={16} stroke={1.5} aria-hidden />}
           onClick={back}
-          disabled={busy}
+          disabled={saving.pending}
         >
           {t.common.back}
         </Button>
       </div>
-    </form>
+    </Form>
   );
 }

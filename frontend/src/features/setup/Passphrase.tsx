@@ -1,7 +1,7 @@
 import { Checkbox, PasswordInput } from '@mantine/core';
 import { useState } from 'react';
 import { useText } from '@/state/language';
-import type { Problem } from './setupRequest';
+import type { Failure } from '@/ui/Form';
 
 /** The backend rejects shorter passphrases. */
 const minPassphraseLength = 12;
@@ -87,19 +87,14 @@ export interface UnlockMethod {
   submitted: boolean;
   /** The fields to send to the backend. */
   requestFields: { passphrase?: string };
+  onError: (failure: Failure) => void;
 }
 
 /** Holds the choice between the keyring and a passphrase. It switches to a passphrase when setup fails for lack of a keyring. */
-export function useUnlockMethod(encrypt: boolean, problem: Problem | null): UnlockMethod {
+export function useUnlockMethod(encrypt: boolean): UnlockMethod {
   const passphrase = useNewPassphrase();
   const [usesPassphrase, setUsesPassphrase] = useState(false);
   const [tried, setTried] = useState(false);
-  const [handledProblem, setHandledProblem] = useState(problem);
-  // Without a keyring, a passphrase is the only option.
-  if (problem !== handledProblem) {
-    setHandledProblem(problem);
-    if (problem?.code === 'keyring_missing') setUsesPassphrase(true);
-  }
   const needsPassphrase = encrypt && usesPassphrase;
   return {
     passphrase,
@@ -111,6 +106,10 @@ export function useUnlockMethod(encrypt: boolean, problem: Problem | null): Unlo
     },
     submitted: tried,
     requestFields: needsPassphrase ? { passphrase: passphrase.value } : {},
+    onError: ({ code }) => {
+      // Without a keyring, a passphrase is the only option.
+      if (code === 'keyring_missing') setUsesPassphrase(true);
+    },
   };
 }
 

@@ -1,13 +1,13 @@
-import { Button, Checkbox } from '@mantine/core';
+import { Checkbox } from '@mantine/core';
 import { IconKey } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
-import { type SubmitEvent, useEffect, useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { api } from '@/bridge/api';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
 import { Secret } from '@/ui/Secret';
 import { ErrorState } from '@/ui/states';
+import { Form, SubmitButton, useForm } from '@/ui/Form';
 import classes from './setup.module.css';
 
 /**
@@ -16,26 +16,10 @@ import classes from './setup.module.css';
  */
 export function RecoverySecrets({ onReady }: { onReady: () => void }) {
   const { data, error, refetch } = useQuery(queries.secrets());
-  const [busy, setBusy] = useState(false);
-  const confirmSaved = () => {
-    if (busy) return;
-    setBusy(true);
-    api
-      .confirmSecretsSaved()
-      .then(onReady, toastError)
-      .finally(() => {
-        setBusy(false);
-      });
-  };
   return (
     <main className={classes.screen}>
       {data !== undefined && (
-        <Secrets
-          code={data.recoveryCode ?? ''}
-          siteKey={data.recoveryKey ?? ''}
-          onContinue={confirmSaved}
-          busy={busy}
-        />
+        <Secrets code={data.recoveryCode ?? ''} siteKey={data.recoveryKey ?? ''} onContinue={onReady} />
       )}
       {data === undefined && error !== null && <ErrorState error={error} retry={() => void refetch()} />}
     </main>
@@ -48,24 +32,20 @@ interface SecretsProps {
   /** The recovery key that restores the site if its nodes are lost. Empty if there is none. */
   siteKey: string;
   onContinue: () => void;
-  busy: boolean;
 }
 
 /**
  * Shows the site's recovery key (`siteKey`), the recovery code or both; an empty one is left out. The user can
  * continue only after confirming that they are written down.
  */
-function Secrets({ code, siteKey, onContinue, busy }: SecretsProps) {
+function Secrets({ code, siteKey, onContinue }: SecretsProps) {
   const t = useText();
   const [written, setWritten] = useState(false);
   const title = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     title.current?.focus();
   }, []);
-  const submit = (event: SubmitEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    if (written) onContinue();
-  };
+  const form = useForm(() => api.confirmSecretsSaved().then(onContinue));
   const both = code !== '' && siteKey !== '';
   const heading = both ? t.setup.secretsTitle : code === '' ? t.clusterHealth.keyTitle : t.setup.recoveryTitle;
   return (
@@ -74,7 +54,7 @@ function Secrets({ code, siteKey, onContinue, busy }: SecretsProps) {
       <h1 ref={title} tabIndex={-1}>
         {heading}
       </h1>
-      <form className={classes.form} onSubmit={submit} aria-label={heading}>
+      <Form form={form} className={classes.form} aria-label={heading} disabled={!written}>
         {siteKey !== '' && (
           <SecretBlock name={t.clusterHealth.key} purpose={t.clusterHealth.keyHint} value={siteKey} heading={both} />
         )}
@@ -92,11 +72,9 @@ function Secrets({ code, siteKey, onContinue, busy }: SecretsProps) {
           }}
         />
         <div className={classes.actions}>
-          <Button type="submit" size="sm" disabled={!written} loading={busy}>
-            {t.setup.openApp}
-          </Button>
+          <SubmitButton size="sm">{t.setup.openApp}</SubmitButton>
         </div>
-      </form>
+      </Form>
     </div>
   );
 }

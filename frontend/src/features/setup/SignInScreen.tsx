@@ -1,17 +1,17 @@
 import { Button, UnstyledButton } from '@mantine/core';
 import { IconLock } from '@tabler/icons-react';
-import { useMutation, useQueryClient } from '@tanstack/react-query';
-import { type SubmitEvent, useEffect, useState } from 'react';
+import { useQueryClient } from '@tanstack/react-query';
+import { useEffect, useState } from 'react';
 import type { LocalAccount, LocalSignIn } from '@/bridge/api.gen';
 import { post } from '@/bridge/http';
 import { keys } from '@/bridge/keys';
 import { reportRendered, setWindowTitle } from '@/bridge/window';
 import { ChoosePinForm } from '@/entities/signIn/ChoosePinForm';
 import { PinInput } from '@/entities/signIn/PinInput';
-import { SignInError } from '@/entities/signIn/SignInError';
 import { takeStoredPersonal } from '@/lib/storage';
 import { useText } from '@/state/language';
 import { Initials } from '@/ui/badges';
+import { Form, FormError, SubmitButton, useForm } from '@/ui/Form';
 import classes from './setup.module.css';
 
 interface SignInScreenProps {
@@ -122,13 +122,11 @@ function EnterPin({ account, onSignedIn, showPeople, reset }: EnterPinProps) {
   const t = useText();
   const client = useQueryClient();
   const [pin, setPin] = useState('');
-  const signIn = useMutation({
-    mutationFn: () => post('/sign-in', { body: { person: account.id, pin } }),
-    gcTime: 0,
-    onSuccess: onSignedIn,
+  const form = useForm(() => post('/sign-in', { body: { person: account.id, pin } }).then(onSignedIn), {
+    inlineError: true,
     onError: () => {
       setPin('');
-      return client.invalidateQueries({ queryKey: keys.signIn });
+      void client.invalidateQueries({ queryKey: keys.signIn });
     },
   });
   const { waitSeconds } = account;
@@ -139,19 +137,13 @@ function EnterPin({ account, onSignedIn, showPeople, reset }: EnterPinProps) {
       clearInterval(timer);
     };
   }, [client, waitSeconds]);
-  const submit = (event: SubmitEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    signIn.mutate();
-  };
   return (
-    <form className={classes.form} onSubmit={submit} aria-label={t.signIn.title}>
+    <Form form={form} className={classes.form} aria-label={t.signIn.title} disabled={pin === '' || waitSeconds > 0}>
       <PinInput label={t.signIn.pin} value={pin} onChange={setPin} autoFocus />
-      <SignInError error={signIn.error} />
+      <FormError error={form.error} />
       {waitSeconds > 0 && <p role="timer">{t.signIn.wait({ count: waitSeconds })}</p>}
       <div className={classes.actions}>
-        <Button type="submit" size="sm" loading={signIn.isPending} disabled={pin === '' || waitSeconds > 0}>
-          {t.signIn.signIn}
-        </Button>
+        <SubmitButton size="sm">{t.signIn.signIn}</SubmitButton>
         {showPeople !== undefined && (
           <Button variant="default" size="sm" onClick={showPeople}>
             {t.signIn.switchUser}
@@ -161,6 +153,6 @@ function EnterPin({ account, onSignedIn, showPeople, reset }: EnterPinProps) {
           {t.signIn.forgot}
         </Button>
       </div>
-    </form>
+    </Form>
   );
 }

@@ -1,13 +1,14 @@
 import { Button, PasswordInput, TextInput } from '@mantine/core';
 import { IconLock } from '@tabler/icons-react';
-import { type SubmitEvent, useEffect, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { api } from '@/bridge/api';
 import type { Setup } from '@/bridge/api.gen';
 import { setWindowTitle } from '@/bridge/window';
 import { useText } from '@/state/language';
+import { Form, SubmitButton, useForm } from '@/ui/Form';
 import { PassphraseFields, useNewPassphrase } from './Passphrase';
 import classes from './setup.module.css';
-import { SetupError, useSetupRequest } from './setupRequest';
+import { SetupError } from './SetupError';
 
 interface UnlockProps {
   setup: Setup;
@@ -63,13 +64,9 @@ interface UnlockFormProps {
 function PassphraseUnlock({ onReady, switchMethod, keyring }: UnlockFormProps & { keyring: boolean }) {
   const t = useText();
   const [passphrase, setPassphrase] = useState('');
-  const { busy, problem, run, clearError } = useSetupRequest(onReady);
-  const submit = (event: SubmitEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    if (keyring || passphrase !== '') run(() => api.unlock(keyring ? {} : { passphrase }));
-  };
+  const form = useForm(() => api.unlock(keyring ? {} : { passphrase }).then(onReady), { inlineError: true });
   return (
-    <form className={classes.form} onSubmit={submit} aria-label={t.unlock.title}>
+    <Form form={form} className={classes.form} aria-label={t.unlock.title} disabled={!keyring && passphrase === ''}>
       {!keyring && (
         <PasswordInput
           visibilityToggleButtonProps={{ 'aria-label': t.setup.toggleVisibility }}
@@ -78,25 +75,23 @@ function PassphraseUnlock({ onReady, switchMethod, keyring }: UnlockFormProps & 
           value={passphrase}
           onChange={(e) => {
             setPassphrase(e.currentTarget.value);
-            clearError();
+            form.clearError();
           }}
           autoComplete="current-password"
           autoFocus
         />
       )}
       <SetupError
-        problem={problem}
+        problem={form.error}
         messageOverrides={{ passphrase_wrong: t.unlock.wrong, keyring_missing: t.unlock.keyringStillMissing }}
       />
       <div className={classes.actions}>
-        <Button type="submit" size="sm" loading={busy} disabled={!keyring && passphrase === ''}>
-          {keyring ? t.common.retry : t.unlock.unlock}
-        </Button>
-        <Button variant="subtle" color="gray" size="sm" onClick={switchMethod} disabled={busy}>
+        <SubmitButton size="sm">{keyring ? t.common.retry : t.unlock.unlock}</SubmitButton>
+        <Button variant="subtle" color="gray" size="sm" onClick={switchMethod} disabled={form.pending}>
           {t.unlock.useCode}
         </Button>
       </div>
-    </form>
+    </Form>
   );
 }
 
@@ -104,20 +99,19 @@ function PassphraseUnlock({ onReady, switchMethod, keyring }: UnlockFormProps & 
 function RecoveryCodeUnlock({ onReady, switchMethod }: UnlockFormProps) {
   const t = useText();
   const [code, setCode] = useState('');
-  const [submitted, setSubmitted] = useState(false);
   const passphrase = useNewPassphrase();
   const setsNewPassphrase = passphrase.value !== '' || passphrase.confirmation !== '';
-  const { busy, problem, run, clearError } = useSetupRequest(onReady);
-  const submit = (event: SubmitEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    setSubmitted(true);
-    if (code.trim() === '' || (setsNewPassphrase && !passphrase.valid)) return;
-    run(() =>
-      api.unlock({ recoveryCode: code.trim(), ...(setsNewPassphrase ? { passphrase: passphrase.value } : {}) }),
-    );
-  };
+  const form = useForm(
+    async () => {
+      if (code.trim() === '' || (setsNewPassphrase && !passphrase.valid)) return;
+      onReady(
+        await api.unlock({ recoveryCode: code.trim(), ...(setsNewPassphrase ? { passphrase: passphrase.value } : {}) }),
+      );
+    },
+    { inlineError: true },
+  );
   return (
-    <form className={classes.form} onSubmit={submit} aria-label={t.unlock.title}>
+    <Form form={form} className={classes.form} aria-label={t.unlock.title}>
       <TextInput
         size="sm"
         label={t.setup.recoveryCode}
@@ -125,9 +119,9 @@ function RecoveryCodeUnlock({ onReady, switchMethod }: UnlockFormProps) {
         value={code}
         onChange={(e) => {
           setCode(e.currentTarget.value);
-          clearError();
+          form.clearError();
         }}
-        error={submitted && code.trim() === '' ? t.setup.nameMissing : undefined}
+        error={form.tried && code.trim() === '' ? t.setup.nameMissing : undefined}
         spellCheck={false}
         autoComplete="off"
         styles={{ input: { fontFamily: 'var(--hf-code)' } }}
@@ -137,17 +131,15 @@ function RecoveryCodeUnlock({ onReady, switchMethod }: UnlockFormProps) {
         passphrase={passphrase}
         label={t.unlock.newPassphrase}
         hint={t.unlock.newPassphraseHint}
-        submitted={submitted && setsNewPassphrase}
+        submitted={form.tried && setsNewPassphrase}
       />
-      <SetupError problem={problem} />
+      <SetupError problem={form.error} />
       <div className={classes.actions}>
-        <Button type="submit" size="sm" loading={busy}>
-          {t.unlock.unlock}
-        </Button>
-        <Button variant="subtle" color="gray" size="sm" onClick={switchMethod} disabled={busy}>
+        <SubmitButton size="sm">{t.unlock.unlock}</SubmitButton>
+        <Button variant="subtle" color="gray" size="sm" onClick={switchMethod} disabled={form.pending}>
           {t.common.back}
         </Button>
       </div>
-    </form>
+    </Form>
   );
 }

@@ -1,4 +1,4 @@
-import { Button, TextInput } from '@mantine/core';
+import { TextInput } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
@@ -7,10 +7,10 @@ import { newId } from '@/lib/ids';
 import { updateCachedRecord } from '@/state/edits';
 import { useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
-import { toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
 import { FieldInput } from '@/records/fields/FieldInput';
 import { resolveFieldSpec } from '@/records/fields/spec';
+import { Form, SubmitButton, useForm } from '@/ui/Form';
 import classes from './stock.module.css';
 
 /**
@@ -24,33 +24,20 @@ export function NewDevice({ code, location, close }: { code: string; location: s
   const [id] = useState(newId);
   const [name, setName] = useState('');
   const [assetClass, setAssetClass] = useState<FieldValue>(null);
-  const [busy, setBusy] = useState(false);
   const classField = resolveFieldSpec(t, meta, 'asset', {
     name: 'class',
     label: t.stock.class,
     type: 'choice',
     required: true,
   });
-  const add = async () => {
-    setBusy(true);
-    try {
-      const fields = { name: name.trim(), class: assetClass, asset_tag: code, location };
-      updateCachedRecord(client, await api.create('asset', { id, fields }));
-      close();
-    } catch (error) {
-      toastError(error);
-      setBusy(false);
-    }
-  };
+  const form = useForm(async () => {
+    const fields = { name: name.trim(), class: assetClass, asset_tag: code, location };
+    updateCachedRecord(client, await api.create('asset', { id, fields }));
+    close();
+  });
   return (
     <Dialog opened onClose={close} title={t.stock.addTitle({ code })} size="sm">
-      <form
-        className={classes.form}
-        onSubmit={(event) => {
-          event.preventDefault();
-          void add();
-        }}
-      >
+      <Form form={form} className={classes.form} disabled={name.trim() === '' || assetClass === null}>
         <TextInput
           label={t.stock.name}
           required
@@ -60,10 +47,8 @@ export function NewDevice({ code, location, close }: { code: string; location: s
           }}
         />
         <FieldInput spec={classField} value={assetClass} onChange={setAssetClass} />
-        <Button type="submit" loading={busy} disabled={name.trim() === '' || assetClass === null}>
-          {t.common.add}
-        </Button>
-      </form>
+        <SubmitButton>{t.common.add}</SubmitButton>
+      </Form>
     </Dialog>
   );
 }

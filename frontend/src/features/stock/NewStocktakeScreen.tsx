@@ -1,4 +1,4 @@
-import { Autocomplete, Button } from '@mantine/core';
+import { Autocomplete } from '@mantine/core';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
@@ -7,9 +7,9 @@ import { queries } from '@/bridge/queries';
 import { newId } from '@/lib/ids';
 import { updateCachedRecord } from '@/state/edits';
 import { useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
 import { Page } from '@/ui/page';
 import { listLocations } from '@/entities/stock/locations';
+import { Form, SubmitButton, useForm } from '@/ui/Form';
 import classes from './stock.module.css';
 
 /** Asks for a location, suggesting those where assets are recorded, then creates a stock-take for it and opens it. */
@@ -21,25 +21,15 @@ export function NewStocktakeScreen() {
   const [place, setPlace] = useState('');
   const { data } = useQuery(queries.recordPage(['asset'], {}, 0, 1));
   const places = listLocations(data?.facets['location'] ?? []);
-  const begin = async () => {
-    try {
-      const stocktake = await api.create('stocktake', { id, fields: { location: place.trim() } });
-      updateCachedRecord(client, stocktake);
-      await navigate({ to: `/stocktakes/${stocktake.id}`, replace: true });
-    } catch (error) {
-      toastError(error);
-    }
-  };
+  const form = useForm(async () => {
+    const stocktake = await api.create('stocktake', { id, fields: { location: place.trim() } });
+    updateCachedRecord(client, stocktake);
+    await navigate({ to: `/stocktakes/${stocktake.id}`, replace: true });
+  });
   return (
     <Page title={t.stock.startStocktake} narrow>
       <p className="muted">{t.stock.stocktakeHint}</p>
-      <form
-        className={classes.form}
-        onSubmit={(event) => {
-          event.preventDefault();
-          void begin();
-        }}
-      >
+      <Form form={form} className={classes.form} disabled={place.trim() === ''}>
         <Autocomplete
           size="md"
           label={t.stock.where}
@@ -58,10 +48,8 @@ export function NewStocktakeScreen() {
           onChange={setPlace}
           autoFocus
         />
-        <Button size="md" type="submit" disabled={place.trim() === ''}>
-          {t.stock.begin}
-        </Button>
-      </form>
+        <SubmitButton size="md">{t.stock.begin}</SubmitButton>
+      </Form>
     </Page>
   );
 }

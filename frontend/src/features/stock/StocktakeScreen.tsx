@@ -18,6 +18,7 @@ import { useToastWithUndo } from '@/records/useUndo';
 import { Camera } from '@/ui/inputs/Camera';
 import { AssetSummary, DiscrepancyRow } from './DiscrepancyRow';
 import { LastScan } from '@/entities/stock/LastScan';
+import { Form, useForm } from '@/ui/Form';
 import { NewDevice } from './NewDevice';
 import { ExportStocktake } from './ExportStocktake';
 import { ConfirmedAssets } from './ConfirmedAssets';
@@ -67,6 +68,11 @@ function StocktakePage({ id, stocktake }: { id: string; stocktake: Stocktake }) 
       toastError(error);
     }
   };
+  // The next code can be scanned while this one is being saved.
+  const form = useForm(() => {
+    if (code.trim() !== '') void scan({ code });
+    setCode('');
+  });
   const editRecords = async (records: readonly string[], changes: readonly Mutation[], successMessage: string) => {
     try {
       const result = await bulkEdit(client, { records }, { action: 'edit', changes });
@@ -143,14 +149,7 @@ function StocktakePage({ id, stocktake }: { id: string; stocktake: Stocktake }) 
       }
     >
       {isOpen ? (
-        <form
-          className={classes.scan}
-          onSubmit={(event) => {
-            event.preventDefault();
-            if (code.trim() !== '') void scan({ code });
-            setCode('');
-          }}
-        >
+        <Form form={form} className={classes.scan}>
           <TextInput
             ref={scanInput}
             size="md"
@@ -168,7 +167,7 @@ function StocktakePage({ id, stocktake }: { id: string; stocktake: Stocktake }) 
             }}
           />
           <Camera onCode={(read) => void scan({ code: read })} />
-        </form>
+        </Form>
       ) : (
         <p className="muted">{t.stock.isFinished}</p>
       )}

@@ -16,6 +16,7 @@ import { Section } from '@/ui/page';
 import { PendingDot } from '@/ui/PendingDot';
 import { Empty, Loaded } from '@/ui/states';
 import { WholeNumberInput } from '@/ui/inputs/NumberInputs';
+import { Form, SubmitButton, useForm } from '@/ui/Form';
 import classes from './stock.module.css';
 
 /** A stock movement of a supply. The sign is 1 to add items and -1 to take them out. */
@@ -121,11 +122,11 @@ function BookingDialog({ supply, sign, close }: Booking & { close: () => void })
   const [usedFor, setUsedFor] = useState({ id: '', title: '' });
   // Taking more than the recorded quantity only warns, because the items may exist even if the count says otherwise.
   const tooFew = sign < 0 && amount !== null && amount > supply.quantity;
-  const book = async () => {
+  const form = useForm(async () => {
     if (amount === null) return;
     const body = { amount: sign * amount, ...(usedFor.id === '' ? {} : { for: usedFor.id }) };
     if (await bookSupply(client, t, supply, body)) close();
-  };
+  });
   return (
     <Dialog
       opened
@@ -133,13 +134,7 @@ function BookingDialog({ supply, sign, close }: Booking & { close: () => void })
       size="sm"
       title={sign < 0 ? t.stock.issueTitle({ name: supply.title }) : t.stock.receiveTitle({ name: supply.title })}
     >
-      <form
-        className={classes.form}
-        onSubmit={(event) => {
-          event.preventDefault();
-          void book();
-        }}
-      >
+      <Form form={form} className={classes.form} disabled={amount === null}>
         <WholeNumberInput
           label={t.stock.quantity}
           error={tooFew && t.stock.tooFew({ count: supply.quantity })}
@@ -156,10 +151,10 @@ function BookingDialog({ supply, sign, close }: Booking & { close: () => void })
             setUsedFor({ id: id ?? '', title: title ?? '' });
           }}
         />
-        <Button type="submit" disabled={amount === null}>
+        <SubmitButton>
           {tooFew ? t.stock.issueAnyway : sign < 0 ? t.stock.submitIssue : t.stock.submitReceive}
-        </Button>
-      </form>
+        </SubmitButton>
+      </Form>
     </Dialog>
   );
 }

@@ -1,7 +1,7 @@
 import { Button, Group, TextInput } from '@mantine/core';
 import { IconCircleCheck } from '@tabler/icons-react';
 import { useQueryClient } from '@tanstack/react-query';
-import { type SubmitEvent, useState } from 'react';
+import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { Backup } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
@@ -11,6 +11,7 @@ import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
 import { ToneBadge } from '@/ui/badges';
+import { Form, useForm } from '@/ui/Form';
 
 interface BackupDialogProps {
   opened: boolean;
@@ -29,22 +30,21 @@ export function BackupDialog({ opened, file, keyMissing, close, createKey }: Bac
   const t = useText();
   return (
     <Dialog opened={opened} onClose={close} title={t.clusterHealth.backupTitle}>
-      {opened &&
-        (keyMissing ? (
-          <>
-            <p>{t.clusterHealth.keyFirst}</p>
-            <Group mt="lg">
-              <Button onClick={createKey} data-autofocus>
-                {t.clusterHealth.createKey}
-              </Button>
-              <Button variant="default" onClick={close}>
-                {t.common.cancel}
-              </Button>
-            </Group>
-          </>
-        ) : (
-          <BackupForm suggestedPath={file} close={close} />
-        ))}
+      {keyMissing ? (
+        <>
+          <p>{t.clusterHealth.keyFirst}</p>
+          <Group mt="lg">
+            <Button onClick={createKey} data-autofocus>
+              {t.clusterHealth.createKey}
+            </Button>
+            <Button variant="default" onClick={close}>
+              {t.common.cancel}
+            </Button>
+          </Group>
+        </>
+      ) : (
+        <BackupForm suggestedPath={file} close={close} />
+      )}
     </Dialog>
   );
 }
@@ -55,21 +55,11 @@ function BackupForm({ suggestedPath, close }: { suggestedPath: string; close: ()
   const language = useLanguage();
   const client = useQueryClient();
   const [file, setFile] = useState(suggestedPath);
-  const [busy, setBusy] = useState(false);
   const [result, setResult] = useState<Backup | null>(null);
-  const submit = (event: SubmitEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    setBusy(true);
-    api
-      .backUp(file.trim())
-      .then((backup) => {
-        setResult(backup);
-        return client.invalidateQueries({ queryKey: keys.clusterHealth });
-      }, toastError)
-      .finally(() => {
-        setBusy(false);
-      });
-  };
+  const form = useForm(async () => {
+    setResult(await api.backUp(file.trim()));
+    await client.invalidateQueries({ queryKey: keys.clusterHealth });
+  });
   const choose = () => {
     const name = file.split(/[\\/]/).at(-1) ?? '';
     chooseFile({ title: t.clusterHealth.backupTitle, name, kind: t.clusterHealth.kind, extensions: ['age'] }).then(
@@ -100,10 +90,9 @@ function BackupForm({ suggestedPath, close }: { suggestedPath: string; close: ()
     );
   }
   return (
-    <form onSubmit={submit}>
+    <Form form={form} disabled={file.trim() === ''} submitLabel={t.clusterHealth.start} onCancel={close}>
       <p className="muted">{t.clusterHealth.backupHint}</p>
       <TextInput
-        mt="md"
         label={t.clusterHealth.file}
         description={t.clusterHealth.fileHint}
         value={file}
@@ -112,28 +101,20 @@ function BackupForm({ suggestedPath, close }: { suggestedPath: string; close: ()
         }}
         required
         withAsterisk={false}
-        disabled={busy}
+        disabled={form.pending}
         data-autofocus
         spellCheck={false}
       />
       {inWindow() && (
-        <Button mt={6} size="compact-sm" variant="subtle" onClick={choose} disabled={busy}>
+        <Button mr="auto" size="compact-sm" variant="subtle" onClick={choose} disabled={form.pending}>
           {t.clusterHealth.choose}
         </Button>
       )}
-      {busy && (
+      {form.pending && (
         <p className="muted" role="status">
           {t.clusterHealth.working}
         </p>
       )}
-      <Group mt="lg">
-        <Button type="submit" loading={busy} disabled={file.trim() === ''}>
-          {t.clusterHealth.start}
-        </Button>
-        <Button variant="default" onClick={close}>
-          {t.common.cancel}
-        </Button>
-      </Group>
-    </form>
+    </Form>
   );
 }

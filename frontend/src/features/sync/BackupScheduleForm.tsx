@@ -1,9 +1,10 @@
-import { Button, Fieldset, Group, Input, NativeSelect, SimpleGrid, Stack, Textarea, TextInput } from '@mantine/core';
-import { type ChangeEvent, type SubmitEvent, useState } from 'react';
+import { Fieldset, SimpleGrid, Textarea, TextInput } from '@mantine/core';
+import { type ChangeEvent, useState } from 'react';
 import type { BackupStatus, BackupTarget } from '@/bridge/api.gen';
 import { put } from '@/bridge/http';
-import { describeError } from '@/state/toasts';
 import { useText } from '@/state/language';
+import { Form, useForm } from '@/ui/Form';
+import { Select } from '@/ui/inputs/Select';
 
 const bucketScheme = 's3://';
 const intervals = [24, 12, 8, 6, 4, 3, 2, 1];
@@ -64,90 +65,67 @@ interface BackupScheduleFormProps {
 export function BackupScheduleForm({ status, onSaved, onCancel }: BackupScheduleFormProps) {
   const t = useText();
   const [values, setValues] = useState(() => initialValues(status));
-  const [busy, setBusy] = useState(false);
-  const [failure, setFailure] = useState('');
-  const field = (name: keyof Values) => ({
+  const choice = (name: keyof Values) => ({
     label: t.backups.fields[name],
     value: values[name],
-    spellCheck: false,
-    onChange: (event: ChangeEvent<HTMLInputElement | HTMLSelectElement | HTMLTextAreaElement>) => {
-      const { value } = event.currentTarget;
+    onChange: (value: string) => {
       setValues((before) => ({ ...before, [name]: value }));
     },
   });
-  const submit = (event: SubmitEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    setBusy(true);
-    setFailure('');
-    saveSchedule(values)
-      .then(onSaved, (error: unknown) => {
-        setFailure(describeError(error).message);
-      })
-      .finally(() => {
-        setBusy(false);
-      });
-  };
+  const field = (name: keyof Values) => ({
+    ...choice(name),
+    spellCheck: false,
+    onChange: (event: ChangeEvent<HTMLInputElement | HTMLTextAreaElement>) => {
+      choice(name).onChange(event.currentTarget.value);
+    },
+  });
+  const form = useForm(() => saveSchedule(values).then(onSaved), { inlineError: true });
   const saved = status.schedule.target;
   const hasSecret = values.endpoint === saved.endpoint && values.accessKey === saved.accessKey;
   return (
-    <form onSubmit={submit}>
-      <Stack gap="sm">
-        <NativeSelect
-          {...field('storage')}
-          data-autofocus
-          data={[
-            { value: 'folder', label: t.backups.inFolder },
-            { value: 'bucket', label: t.backups.inBucket },
-          ]}
-        />
-        {values.storage === 'folder' ? (
-          <TextInput {...field('folder')} description={t.backups.folderHint} required />
-        ) : (
-          <SimpleGrid cols={2} spacing="sm">
-            <TextInput {...field('endpoint')} placeholder={t.backups.endpointExample} required />
-            <TextInput {...field('bucket')} placeholder={t.backups.bucketExample} required />
-            <TextInput {...field('accessKey')} autoComplete="off" required />
-            <TextInput
-              {...field('secretKey')}
-              type="password"
-              autoComplete="new-password"
-              placeholder={hasSecret ? t.backups.secretSaved : ''}
-              required={!hasSecret}
-            />
-            <TextInput {...field('region')} placeholder={t.backups.regionDefault} />
-            <Textarea {...field('certificates')} rows={1} resize="vertical" />
-          </SimpleGrid>
-        )}
+    <Form form={form} submitLabel={t.backups.save} onCancel={onCancel}>
+      <Select
+        {...choice('storage')}
+        data-autofocus
+        data={[
+          { value: 'folder', label: t.backups.inFolder },
+          { value: 'bucket', label: t.backups.inBucket },
+        ]}
+      />
+      {values.storage === 'folder' ? (
+        <TextInput {...field('folder')} description={t.backups.folderHint} required />
+      ) : (
         <SimpleGrid cols={2} spacing="sm">
-          <NativeSelect
-            {...field('everyHours')}
-            data={intervals.map((hours) => ({ value: String(hours), label: t.backups.interval({ hours }) }))}
+          <TextInput {...field('endpoint')} placeholder={t.backups.endpointExample} required />
+          <TextInput {...field('bucket')} placeholder={t.backups.bucketExample} required />
+          <TextInput {...field('accessKey')} autoComplete="off" required />
+          <TextInput
+            {...field('secretKey')}
+            type="password"
+            autoComplete="new-password"
+            placeholder={hasSecret ? t.backups.secretSaved : ''}
+            required={!hasSecret}
           />
-          <TextInput {...field('at')} required withAsterisk={false} />
+          <TextInput {...field('region')} placeholder={t.backups.regionDefault} />
+          <Textarea {...field('certificates')} rows={1} resize="vertical" />
         </SimpleGrid>
-        <div className="muted">{t.backups.timeHint({ zone: status.zone })}</div>
-        <Fieldset legend={t.backups.keep} variant="unstyled">
-          <SimpleGrid cols={4} spacing="sm">
-            {retentionRules.map((rule) => (
-              <TextInput key={rule} {...field(rule)} type="number" min={0} max={999} required withAsterisk={false} />
-            ))}
-          </SimpleGrid>
-        </Fieldset>
-        <div className="muted">{t.backups.keepHint}</div>
-        {failure !== '' && (
-          <Input.Error role="alert" size="md">
-            {failure}
-          </Input.Error>
-        )}
-      </Stack>
-      <Group mt="lg">
-        <Button type="submit" loading={busy}>
-          {t.backups.save}
-        </Button>
-        <Button variant="default" onClick={onCancel}>
-          {t.common.cancel}
-        </Button>
-      </Group>
-    </form>
+      )}
+      <SimpleGrid cols={2} spacing="sm">
+        <Select
+          {...choice('everyHours')}
+          data={intervals.map((hours) => ({ value: String(hours), label: t.backups.interval({ hours }) }))}
+        />
+        <TextInput {...field('at')} required withAsterisk={false} />
+      </SimpleGrid>
+      <div className="muted">{t.backups.timeHint({ zone: status.zone })}</div>
+      <Fieldset legend={t.backups.keep} variant="unstyled">
+        <SimpleGrid cols={4} spacing="sm">
+          {retentionRules.map((rule) => (
+            <TextInput key={rule} {...field(rule)} type="number" min={0} max={999} required withAsterisk={false} />
+          ))}
+        </SimpleGrid>
+      </Fieldset>
+      <div className="muted">{t.backups.keepHint}</div>
+    </Form>
   );
 }

@@ -9,6 +9,7 @@ import { RelativeTime } from '@/ui/RelativeTime';
 import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import { Loaded } from '@/ui/states';
+import { Table } from '@/ui/Table';
 import { BackupDialog } from './BackupDialog';
 import classes from './clusterHealth.module.css';
 import { Fact } from './Fact';
@@ -240,26 +241,24 @@ function RenumberedRecords() {
   return (
     <Section title={t.clusterHealth.renumbered} hint={t.clusterHealth.renumberedHint({ count: records.length })}>
       <div className={classes.long}>
-        <table className={classes.table} aria-label={t.clusterHealth.renumbered}>
-          <thead>
-            <tr>
-              <th>{t.clusterHealth.formerNumber}</th>
-              <th>{t.clusterHealth.currentNumber}</th>
-              <th>{t.clusterHealth.recordTitle}</th>
-            </tr>
-          </thead>
-          <tbody>
-            {records.map(({ record, former }) => (
-              <tr key={record.id}>
-                <td className="num">{former.join(', ')}</td>
-                <td className="num">
-                  <RecordLink record={record}>{record.number ?? record.title}</RecordLink>
-                </td>
-                <td>{record.title}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
+        <Table
+          className={classes.table}
+          label={t.clusterHealth.renumbered}
+          variant="multiline"
+          columns={[
+            { label: t.clusterHealth.formerNumber, className: 'num' },
+            { label: t.clusterHealth.currentNumber, className: 'num' },
+            { label: t.clusterHealth.recordTitle },
+          ]}
+          rows={records.map(({ record, former }) => ({
+            key: record.id,
+            cells: [
+              former.join(', '),
+              <RecordLink record={record}>{record.number ?? record.title}</RecordLink>,
+              record.title,
+            ],
+          }))}
+        />
       </div>
     </Section>
   );

@@ -1,14 +1,14 @@
-import { Button, Checkbox, Group, Select, TagsInput, TextInput } from '@mantine/core';
+import { Checkbox, TagsInput, TextInput } from '@mantine/core';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { type SubmitEvent, useState } from 'react';
+import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { Device, Member } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
-import classes from './sync.module.css';
+import { Form, useForm } from '@/ui/Form';
+import { Select } from '@/ui/inputs/Select';
 
 /** A dialog that edits a device's name, its sites, and whether it may admit spare laptops. */
 export function DeviceSitesDialog({ device, close }: { device: Device | null; close: () => void }) {
@@ -36,21 +36,15 @@ function SitesForm({ device, close }: { device: Device; close: () => void }) {
   const codes = [...new Set([...known, site, ...sites].filter((code) => code !== ''))];
   const additionalSites = sites.filter((code) => code !== site);
   const sitesChanged = site !== device.site || additionalSites.join() !== (device.sites ?? []).join();
-  const submit = (event: SubmitEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    const steps: (() => Promise<unknown>)[] = [];
-    if (name.trim() !== device.name) steps.push(() => api.renameDevice(device.id, name.trim()));
-    if (sitesChanged) steps.push(() => api.setSites(device.id, { site, sites: additionalSites }));
-    if (mayAdmit !== (device.mayAdmit === true)) steps.push(() => api.setMayAdmit(device.id, mayAdmit));
-    steps
-      .reduce<Promise<unknown>>((before, step) => before.then(step), Promise.resolve())
-      .then(() => {
-        close();
-        return client.invalidateQueries({ queryKey: keys.syncAll });
-      }, toastError);
-  };
+  const form = useForm(async () => {
+    if (name.trim() !== device.name) await api.renameDevice(device.id, name.trim());
+    if (sitesChanged) await api.setSites(device.id, { site, sites: additionalSites });
+    if (mayAdmit !== (device.mayAdmit === true)) await api.setMayAdmit(device.id, mayAdmit);
+    close();
+    await client.invalidateQueries({ queryKey: keys.syncAll });
+  });
   return (
-    <form onSubmit={submit}>
+    <Form form={form} disabled={site === '' || name.trim() === ''} submitLabel={t.deviceSites.save} onCancel={close}>
       <TextInput
         label={t.deviceSites.name}
         description={t.deviceSites.nameHint}
@@ -64,18 +58,13 @@ function SitesForm({ device, close }: { device: Device; close: () => void }) {
         }}
       />
       <Select
-        mt="md"
         label={t.deviceSites.home}
         description={t.deviceSites.homeHint}
         data={codes}
         value={site}
-        allowDeselect={false}
-        onChange={(value) => {
-          setSite(value ?? site);
-        }}
+        onChange={setSite}
       />
       <TagsInput
-        mt="md"
         label={t.deviceSites.additional}
         description={t.deviceSites.additionalHint}
         data={codes.filter((code) => code !== site)}
@@ -83,10 +72,9 @@ function SitesForm({ device, close }: { device: Device; close: () => void }) {
         maxTags={7}
         onChange={setSites}
       />
-      {sitesChanged && <p className={`muted ${classes.after ?? ''}`}>{t.deviceSites.effect}</p>}
+      {sitesChanged && <p className="muted">{t.deviceSites.effect}</p>}
       {device.role === 'desktop' && device.provisional !== true && (
         <Checkbox
-          mt="md"
           label={t.admission.mayAdmit}
           description={t.admission.mayAdmitHint}
           checked={mayAdmit}
@@ -95,15 +83,7 @@ function SitesForm({ device, close }: { device: Device; close: () => void }) {
           }}
         />
       )}
-      <Group mt="lg">
-        <Button type="submit" disabled={site === '' || name.trim() === ''}>
-          {t.deviceSites.save}
-        </Button>
-        <Button variant="default" onClick={close}>
-          {t.common.cancel}
-        </Button>
-      </Group>
-    </form>
+    </Form>
   );
 }
 
@@ -126,15 +106,13 @@ function AddressForm({ member, close }: { member: Member; close: () => void }) {
   const t = useText();
   const client = useQueryClient();
   const [address, setAddress] = useState(member.address);
-  const submit = (event: SubmitEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    api.setAddress(member.id, address.trim()).then(() => {
-      close();
-      return client.invalidateQueries({ queryKey: keys.syncAll });
-    }, toastError);
-  };
+  const form = useForm(async () => {
+    await api.setAddress(member.id, address.trim());
+    close();
+    await client.invalidateQueries({ queryKey: keys.syncAll });
+  });
   return (
-    <form onSubmit={submit}>
+    <Form form={form} disabled={address.trim() === ''} submitLabel={t.deviceSites.save} onCancel={close}>
       <TextInput
         label={t.sync.address}
         description={t.deviceSites.addressHint}
@@ -145,14 +123,6 @@ function AddressForm({ member, close }: { member: Member; close: () => void }) {
           setAddress(event.currentTarget.value);
         }}
       />
-      <Group mt="lg">
-        <Button type="submit" disabled={address.trim() === ''}>
-          {t.deviceSites.save}
-        </Button>
-        <Button variant="default" onClick={close}>
-          {t.common.cancel}
-        </Button>
-      </Group>
-    </form>
+    </Form>
   );
 }

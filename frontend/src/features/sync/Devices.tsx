@@ -7,6 +7,7 @@ import type { Device, HealthReport, Member } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { inBrowserSession } from '@/lib/browserSession';
+import type { Catalogue } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { useMay, useMyself } from '@/state/metadata';
 import { toastError } from '@/state/toasts';
@@ -16,6 +17,7 @@ import { ToneBadge } from '@/ui/badges';
 import { ShowMore, useShowMore } from '@/ui/ShowMore';
 import { Empty, Loaded } from '@/ui/states';
 import { TextButton } from '@/ui/buttons';
+import { Table } from '@/ui/Table';
 import { AdmissionNotes } from './AdmissionNotes';
 import { RevokeDevice } from './RevokeDevice';
 import { MemberAddressDialog, DeviceSitesDialog } from './DeviceDialogs';
@@ -83,135 +85,123 @@ export function Devices({ ownDeviceId }: { ownDeviceId: string }) {
               {found.length === 0 ? (
                 <Empty compact title={t.common.nothingFound} />
               ) : (
-                <table className={classes.table} aria-label={t.sync.devices}>
-                  <thead>
-                    <tr>
-                      <th>{t.sync.device}</th>
-                      <th>{t.sync.person}</th>
-                      <th>{t.sync.site}</th>
-                      <th>{t.settings.version}</th>
-                      <th>{t.sync.enrolled}</th>
-                      <th>{t.sync.lastSeen}</th>
-                      <th>{t.sync.state}</th>
-                      <th>
-                        <span className="srOnly">{t.common.actions}</span>
-                      </th>
-                    </tr>
-                  </thead>
-                  <tbody>
-                    {paging.shown.map((device) => (
-                      <tr key={device.id}>
-                        <td>
-                          <b>{displayName(device)}</b>
-                          {device.id === ownDeviceId && (
-                            <span className="muted">
-                              {' '}
-                              · {inBrowserSession() ? t.browserAccess.thisServer : t.sync.thisDevice}
-                            </span>
-                          )}
-                          <div className="muted">
-                            {device.role === 'node' || device.role === 'desktop'
-                              ? t.sync.role[device.role]
-                              : device.role}
-                          </div>
-                          <AdmissionNotes device={device} all={all} />
-                        </td>
-                        <td>
-                          {device.person?.title ?? t.common.unset}
-                          {device.sharedWith !== undefined && (
-                            <div className="muted">{device.sharedWith.map(({ title }) => title).join(', ')}</div>
-                          )}
-                        </td>
-                        <td>
-                          {device.site ?? t.common.unset}
-                          {(device.sites ?? []).length > 0 && (
-                            <div className="muted">{(device.sites ?? []).join(', ')}</div>
-                          )}
-                        </td>
-                        <td className="num">
-                          {device.version ?? <span className="muted">{t.help.versionUnknown}</span>}
-                        </td>
-                        <td>
-                          <RelativeTime at={device.enrolled} />
-                        </td>
-                        <td>
-                          {device.id === ownDeviceId ? (
-                            t.common.unset
-                          ) : device.lastSeen === null || device.lastSeen === undefined ? (
-                            <span className="faint">{t.sync.never}</span>
-                          ) : (
-                            <RelativeTime at={device.lastSeen} />
-                          )}
-                        </td>
-                        <td>
-                          {isRevoked(device) ? (
-                            <RevokedBadge device={device} mayRevoke={canRevoke} />
-                          ) : device.provisional === true ? (
-                            <ToneBadge tone="risk" icon={IconClockExclamation} label={t.admission.provisional} />
-                          ) : device.copied === true ? (
-                            <CopiedBadge device={device} mayRevoke={canRevoke} />
-                          ) : (device.clockOff ?? 0) !== 0 ? (
-                            <ToneBadge
-                              tone="risk"
-                              icon={IconClockExclamation}
-                              label={((device.clockOff ?? 0) < 0 ? t.revocation.clockBehind : t.revocation.clockAhead)({
-                                minutes: Math.round(Math.abs(device.clockOff ?? 0) / 60),
-                              })}
-                            />
-                          ) : (device.leftBehind ?? '') === '' ? (
-                            t.sync.deviceActive
-                          ) : (
-                            <LeftBehindBadge
-                              device={device}
-                              onRejoin={
-                                canManage && device.id !== ownDeviceId
-                                  ? () => {
-                                      setRejoining(device);
-                                    }
-                                  : undefined
-                              }
-                            />
-                          )}
-                        </td>
-                        <td className={classes.ways}>
-                          {offersPeople(device) && (
-                            <TextButton
-                              neutral
-                              aria-label={`${t.devicePeople.open}: ${displayName(device)}`}
-                              onClick={() => {
-                                setSharing(device);
-                              }}
-                            >
-                              {t.devicePeople.open}
-                            </TextButton>
-                          )}
-                          {canManage && !isRevoked(device) && (
-                            <TextButton
-                              neutral
-                              aria-label={t.deviceSites.openFor({ name: displayName(device) })}
-                              onClick={() => {
-                                setEditing(device);
-                              }}
-                            >
-                              {t.deviceSites.open}
-                            </TextButton>
-                          )}
-                          {canRevoke && device.id !== ownDeviceId && !isRevoked(device) && (
-                            <TextButton
-                              neutral
-                              aria-label={t.revocation.openFor({ name: displayName(device) })}
-                              onClick={() => {
-                                setRevoking(device);
-                              }}
-                            >
-                              {t.revocation.open}
-                            </TextButton>
-                          )}
-                        </td>
-                      </tr>
-                    ))}
-                  </tbody>
-                </table>
+                <Table
+                  className={classes.table}
+                  label={t.sync.devices}
+                  variant="multiline"
+                  columns={[
+                    { label: t.sync.device },
+                    { label: t.sync.person },
+                    { label: t.sync.site },
+                    { label: t.settings.version, className: 'num' },
+                    { label: t.sync.enrolled },
+                    { label: t.sync.lastSeen },
+                    { label: t.sync.state },
+                    { label: t.common.actions, hidden: true, className: classes.ways },
+                  ]}
+                  rows={paging.shown.map((device) => ({
+                    key: device.id,
+                    cells: [
+                      <>
+                        <b>{displayName(device)}</b>
+                        {device.id === ownDeviceId && (
+                          <span className="muted">
+                            {' '}
+                            · {inBrowserSession() ? t.browserAccess.thisServer : t.sync.thisDevice}
+                          </span>
+                        )}
+                        <div className="muted">
+                          {device.role === 'node' || device.role === 'desktop' ? t.sync.role[device.role] : device.role}
+                        </div>
+                        <AdmissionNotes device={device} all={all} />
+                      </>,
+                      <>
+                        {device.person?.title ?? t.common.unset}
+                        {device.sharedWith !== undefined && (
+                          <div className="muted">{device.sharedWith.map(({ title }) => title).join(', ')}</div>
+                        )}
+                      </>,
+                      <>
+                        {device.site ?? t.common.unset}
+                        {(device.sites ?? []).length > 0 && (
+                          <div className="muted">{(device.sites ?? []).join(', ')}</div>
+                        )}
+                      </>,
+                      device.version ?? <span className="muted">{t.help.versionUnknown}</span>,
+                      <RelativeTime at={device.enrolled} />,
+                      device.id === ownDeviceId ? (
+                        t.common.unset
+                      ) : device.lastSeen === null || device.lastSeen === undefined ? (
+                        <span className="faint">{t.sync.never}</span>
+                      ) : (
+                        <RelativeTime at={device.lastSeen} />
+                      ),
+                      isRevoked(device) ? (
+                        <RevokedBadge device={device} mayRevoke={canRevoke} />
+                      ) : device.provisional === true ? (
+                        <ToneBadge tone="risk" icon={IconClockExclamation} label={t.admission.provisional} />
+                      ) : device.copied === true ? (
+                        <CopiedBadge device={device} mayRevoke={canRevoke} />
+                      ) : (device.clockOff ?? 0) !== 0 ? (
+                        <ToneBadge
+                          tone="risk"
+                          icon={IconClockExclamation}
+                          label={((device.clockOff ?? 0) < 0 ? t.revocation.clockBehind : t.revocation.clockAhead)({
+                            minutes: Math.round(Math.abs(device.clockOff ?? 0) / 60),
+                          })}
+                        />
+                      ) : (device.leftBehind ?? '') === '' ? (
+                        t.sync.deviceActive
+                      ) : (
+                        <LeftBehindBadge
+                          device={device}
+                          onRejoin={
+                            canManage && device.id !== ownDeviceId
+                              ? () => {
+                                  setRejoining(device);
+                                }
+                              : undefined
+                          }
+                        />
+                      ),
+                      <>
+                        {offersPeople(device) && (
+                          <TextButton
+                            neutral
+                            aria-label={`${t.devicePeople.open}: ${displayName(device)}`}
+                            onClick={() => {
+                              setSharing(device);
+                            }}
+                          >
+                            {t.devicePeople.open}
+                          </TextButton>
+                        )}
+                        {canManage && !isRevoked(device) && (
+                          <TextButton
+                            neutral
+                            aria-label={t.deviceSites.openFor({ name: displayName(device) })}
+                            onClick={() => {
+                              setEditing(device);
+                            }}
+                          >
+                            {t.deviceSites.open}
+                          </TextButton>
+                        )}
+                        {canRevoke && device.id !== ownDeviceId && !isRevoked(device) && (
+                          <TextButton
+                            neutral
+                            aria-label={t.revocation.openFor({ name: displayName(device) })}
+                            onClick={() => {
+                              setRevoking(device);
+                            }}
+                          >
+                            {t.revocation.open}
+                          </TextButton>
+                        )}
+                      </>,
+                    ],
+                  }))}
+                />
               )}
               <ShowMore state={paging} />
             </>
@@ -379,37 +369,33 @@ export function ClusterMembers({ report }: { report?: HealthReport | undefined }
                 </p>
               )}
               <p className={`muted ${classes.said ?? ''}`}>{t.sync.voterHint}</p>
-              <table className={classes.table} aria-label={t.sync.members}>
-                <thead>
-                  <tr>
-                    <th>{t.sync.member}</th>
-                    <th>{t.sync.address}</th>
-                    <th>{t.sync.voter}</th>
-                    <th>{t.sync.state}</th>
-                    <th>
-                      <span className="srOnly">{t.common.actions}</span>
-                    </th>
-                  </tr>
-                </thead>
-                <tbody>
-                  {members.map((member) => (
-                    <MemberRow
-                      key={member.id}
-                      member={withReportedHealth(member, report)}
-                      readOnly={seen === true}
-                      promote={() => {
-                        changeMember(member, 'promote');
-                      }}
-                      move={() => {
-                        setReaddressing(member);
-                      }}
-                      remove={() => {
-                        setRemoving(member);
-                      }}
-                    />
-                  ))}
-                </tbody>
-              </table>
+              <Table
+                className={classes.table}
+                label={t.sync.members}
+                variant="multiline"
+                columns={[
+                  { label: t.sync.member },
+                  { label: t.sync.address, className: 'mono muted' },
+                  { label: t.sync.voter },
+                  { label: t.sync.state },
+                  { label: t.common.actions, hidden: true },
+                ]}
+                rows={members.map((member) => ({
+                  key: member.id,
+                  cells: memberCells(t, withReportedHealth(member, report), {
+                    readOnly: seen === true,
+                    promote: () => {
+                      changeMember(member, 'promote');
+                    },
+                    move: () => {
+                      setReaddressing(member);
+                    },
+                    remove: () => {
+                      setRemoving(member);
+                    },
+                  }),
+                }))}
+              />
             </>
           )
         }
@@ -456,71 +442,47 @@ export function ClusterMembers({ report }: { report?: HealthReport | undefined }
 }
 
 /**
- * One cluster member with its address, role and health. Unless `readOnly`, a non-voter can be promoted, and any member but the leader
- * readdressed or removed.
+ * The cells of a cluster member: its address, role and health. Unless `readOnly`, a non-voter can be promoted, and any member but the
+ * leader readdressed or removed.
  */
-function MemberRow({
-  member,
-  readOnly,
-  promote,
-  move,
-  remove,
-}: {
-  member: Member;
-  readOnly: boolean;
-  promote: () => void;
-  move: () => void;
-  remove: () => void;
-}) {
-  const t = useText();
-  return (
-    <tr>
-      <td>
-        <b>{member.name}</b>
-      </td>
-      <td className="mono muted">{member.address === '' ? t.common.unset : member.address}</td>
-      <td>
-        {member.leader ? (
-          <ToneBadge tone="accent" icon={IconCrown} label={t.sync.leader} />
-        ) : member.voter ? (
-          t.sync.voter
-        ) : (
-          t.sync.nonVoter
-        )}
-      </td>
-      <td>
-        {member.unknown === true ? (
-          <span className="faint">{t.common.unset}</span>
-        ) : member.healthy ? (
-          <ToneBadge tone="good" icon={IconCircleCheck} label={t.sync.healthy} />
-        ) : (
-          <ToneBadge tone="bad" icon={IconAlertTriangle} label={t.sync.unhealthy} />
-        )}
-      </td>
-      <td>
-        <Group gap={6} wrap="nowrap">
-          {!readOnly && !member.voter && (
-            <Button
-              size="compact-xs"
-              variant="default"
-              onClick={promote}
-              aria-label={`${t.sync.promote}: ${member.name}`}
-            >
-              {t.sync.promote}
-            </Button>
-          )}
-          {!readOnly && !member.leader && (
-            <TextButton neutral onClick={move} aria-label={t.deviceSites.addressFor({ name: member.name })}>
-              {t.deviceSites.addressOpen}
-            </TextButton>
-          )}
-          {!readOnly && !member.leader && (
-            <TextButton neutral onClick={remove} aria-label={`${t.sync.remove}: ${member.name}`}>
-              {t.sync.remove}
-            </TextButton>
-          )}
-        </Group>
-      </td>
-    </tr>
-  );
+function memberCells(
+  t: Catalogue,
+  member: Member,
+  { readOnly, promote, move, remove }: { readOnly: boolean; promote: () => void; move: () => void; remove: () => void },
+) {
+  return [
+    <b>{member.name}</b>,
+    member.address === '' ? t.common.unset : member.address,
+    member.leader ? (
+      <ToneBadge tone="accent" icon={IconCrown} label={t.sync.leader} />
+    ) : member.voter ? (
+      t.sync.voter
+    ) : (
+      t.sync.nonVoter
+    ),
+    member.unknown === true ? (
+      <span className="faint">{t.common.unset}</span>
+    ) : member.healthy ? (
+      <ToneBadge tone="good" icon={IconCircleCheck} label={t.sync.healthy} />
+    ) : (
+      <ToneBadge tone="bad" icon={IconAlertTriangle} label={t.sync.unhealthy} />
+    ),
+    <Group gap={6} wrap="nowrap">
+      {!readOnly && !member.voter && (
+        <Button size="compact-xs" variant="default" onClick={promote} aria-label={`${t.sync.promote}: ${member.name}`}>
+          {t.sync.promote}
+        </Button>
+      )}
+      {!readOnly && !member.leader && (
+        <TextButton neutral onClick={move} aria-label={t.deviceSites.addressFor({ name: member.name })}>
+          {t.deviceSites.addressOpen}
+        </TextButton>
+      )}
+      {!readOnly && !member.leader && (
+        <TextButton neutral onClick={remove} aria-label={`${t.sync.remove}: ${member.name}`}>
+          {t.sync.remove}
+        </TextButton>
+      )}
+    </Group>,
+  ];
 }

@@ -1,7 +1,7 @@
-import { Button, Checkbox, Group, Progress, Radio, Select } from '@mantine/core';
+import { Button, Checkbox, Group, Progress, Radio } from '@mantine/core';
 import { IconCircleCheck } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
-import { type SubmitEvent, useEffect, useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { api } from '@/bridge/api';
 import type { BundleJob, WriteBundleRequest, BundleWriteResult } from '@/bridge/api.gen';
 import type { BundleCommits } from '@/bridge/types';
@@ -14,6 +14,8 @@ import { useLanguage, useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
 import { ToneBadge } from '@/ui/badges';
+import { Form, useForm } from '@/ui/Form';
+import { Select } from '@/ui/inputs/Select';
 import { describeBundleContents } from './bundleText';
 import classes from './sync.module.css';
 
@@ -33,7 +35,7 @@ export function ExportBundle({
   const t = useText();
   return (
     <Dialog opened={opened} onClose={close} title={t.bundles.writeTitle}>
-      {opened && <ExportSteps ownDeviceId={ownDeviceId} close={close} />}
+      <ExportSteps ownDeviceId={ownDeviceId} close={close} />
     </Dialog>
   );
 }
@@ -50,24 +52,16 @@ function ExportSteps({ ownDeviceId, close }: { ownDeviceId: string; close: () =>
       controller.abort();
     };
   }, []);
-  const start = (request: WriteBundleRequest) => {
-    const { signal } = abortRef.current;
-    api
-      .writeBundle(request)
-      .then((startedJob) => {
-        setJob(startedJob);
-        return waitForBundle(
-          startedJob,
-          (done) => {
-            setJob((current) => (current === null ? null : { ...current, done }));
-          },
-          signal,
-        ).then(setJob);
-      })
-      .catch((error: unknown) => {
-        setJob(null);
-        toastError(error);
-      });
+  const start = async (request: WriteBundleRequest) => {
+    const started = await api.writeBundle(request);
+    setJob(started);
+    const onProgress = (done: number) => {
+      setJob({ ...started, done });
+    };
+    await waitForBundle(started, onProgress, abortRef.current.signal).then(setJob, (error: unknown) => {
+      setJob(null);
+      toastError(error);
+    });
   };
   if (job === null) return <ExportForm ownDeviceId={ownDeviceId} start={start} close={close} />;
   if (job.written !== undefined && job.written !== null)
@@ -95,7 +89,7 @@ function ExportForm({
   close,
 }: {
   ownDeviceId: string;
-  start: (request: WriteBundleRequest) => void;
+  start: (request: WriteBundleRequest) => Promise<void>;
   close: () => void;
 }) {
   const t = useText();
@@ -104,20 +98,19 @@ function ExportForm({
   const [commits, setCommits] = useState<BundleCommits>('lacking');
   const [files, setFiles] = useState(true);
   const [size, setSize] = useState<(typeof sizes)[number]>('0');
-  const submit = (event: SubmitEvent<HTMLFormElement>) => {
-    event.preventDefault();
+  const form = useForm(() =>
     start({
       commits,
       ...(recipient === '' ? {} : { for: recipient }),
       ...(files ? {} : { noFiles: true }),
       ...(size === '0' ? {} : { partBytes: Number(size) }),
-    });
-  };
+    }),
+  );
   const others = (devices.data?.devices ?? []).filter(
     (device) => device.id !== ownDeviceId && (device.revoked ?? '') === '',
   );
   return (
-    <form onSubmit={submit}>
+    <Form form={form} submitLabel={t.bundles.start} onCancel={close}>
       <Select
         label={t.bundles.targetDevice}
         data={[
@@ -131,14 +124,10 @@ function ExportForm({
           })),
         ]}
         value={recipient}
-        onChange={(next) => {
-          setRecipient(next ?? '');
-        }}
-        allowDeselect={false}
+        onChange={setRecipient}
         data-autofocus
       />
       <Radio.Group
-        mt="md"
         label={t.bundles.committed}
         description={t.bundles.commitsHint}
         value={commits}
@@ -151,7 +140,6 @@ function ExportForm({
         ))}
       </Radio.Group>
       <Checkbox
-        mt="md"
         label={t.bundles.files}
         checked={files}
         onChange={(event) => {
@@ -159,23 +147,13 @@ function ExportForm({
         }}
       />
       <Select
-        mt="md"
         label={t.bundles.partSize}
         description={t.bundles.sizeHint}
         data={sizes.map((option) => ({ value: option, label: t.bundles.sizes[option] }))}
         value={size}
-        onChange={(next) => {
-          setSize(sizes.find((option) => option === next) ?? '0');
-        }}
-        allowDeselect={false}
+        onChange={setSize}
       />
-      <Group mt="lg">
-        <Button type="submit">{t.bundles.start}</Button>
-        <Button variant="default" onClick={close}>
-          {t.bundles.cancel}
-        </Button>
-      </Group>
-    </form>
+    </Form>
   );
 }
 

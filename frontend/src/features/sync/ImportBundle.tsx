@@ -20,7 +20,7 @@ export function ImportBundle({ opened, close }: { opened: boolean; close: () => 
   const t = useText();
   return (
     <Dialog opened={opened} onClose={close} title={t.bundles.readTitle} size="lg">
-      {opened && <ImportSteps close={close} />}
+      <ImportSteps close={close} />
     </Dialog>
   );
 }

@@ -1,6 +1,6 @@
 import { Button, CopyButton, Textarea } from '@mantine/core';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { type SubmitEvent, useState } from 'react';
+import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { Invite, InviteRequest } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
@@ -17,6 +17,8 @@ import { RefInput } from '@/records/fields/RefInput';
 import { Empty, Loaded } from '@/ui/states';
 import { WholeNumberInput } from '@/ui/inputs/NumberInputs';
 import { SegmentedControl } from '@/ui/SegmentedControl';
+import { Form, SubmitButton, useForm } from '@/ui/Form';
+import { Table } from '@/ui/Table';
 import { SpareInviteForm } from './SpareInviteForm';
 import classes from './sync.module.css';
 
@@ -64,49 +66,43 @@ export function Invites() {
           (invites ?? []).length === 0 ? (
             <Empty compact title={t.sync.noInvites} />
           ) : (
-            <table className={classes.table} aria-label={t.sync.invites}>
-              <thead>
-                <tr>
-                  <th>{t.sync.inviteRole}</th>
-                  <th>{t.sync.invitePerson}</th>
-                  <th>{t.sync.expires}</th>
-                  <th>{t.sync.state}</th>
-                  <td />
-                </tr>
-              </thead>
-              <tbody>
-                {invites.map((invite) => (
-                  <tr key={invite.id}>
-                    <td>{invite.role === 'node' ? t.sync.inviteNode : t.sync.inviteDesktop}</td>
-                    <td>{invite.person?.title}</td>
-                    <td>
-                      <Expiry invite={invite} />
-                    </td>
-                    <td>
-                      {invite.used === null || invite.used === undefined ? (
-                        t.sync.open
-                      ) : (
-                        <>
-                          {t.sync.used} <RelativeTime at={invite.used} />
-                        </>
-                      )}
-                    </td>
-                    <td>
-                      {(invite.used === null || invite.used === undefined) && (
-                        <ConfirmButton
-                          label={t.sync.withdraw}
-                          message={t.sync.confirmWithdraw}
-                          onConfirm={() => {
-                            withdraw(invite);
-                          }}
-                          variant="subtle"
-                        />
-                      )}
-                    </td>
-                  </tr>
-                ))}
-              </tbody>
-            </table>
+            <Table
+              className={classes.table}
+              label={t.sync.invites}
+              variant="multiline"
+              columns={[
+                { label: t.sync.inviteRole },
+                { label: t.sync.invitePerson },
+                { label: t.sync.expires },
+                { label: t.sync.state },
+                { label: '' },
+              ]}
+              rows={invites.map((invite) => ({
+                key: invite.id,
+                cells: [
+                  invite.role === 'node' ? t.sync.inviteNode : t.sync.inviteDesktop,
+                  invite.person?.title,
+                  <Expiry invite={invite} />,
+                  invite.used === null || invite.used === undefined ? (
+                    t.sync.open
+                  ) : (
+                    <>
+                      {t.sync.used} <RelativeTime at={invite.used} />
+                    </>
+                  ),
+                  (invite.used === null || invite.used === undefined) && (
+                    <ConfirmButton
+                      label={t.sync.withdraw}
+                      message={t.sync.confirmWithdraw}
+                      onConfirm={() => {
+                        withdraw(invite);
+                      }}
+                      variant="subtle"
+                    />
+                  ),
+                ],
+              }))}
+            />
           )
         }
       </Loaded>
@@ -124,20 +120,13 @@ function NodeInviteForm({ create }: { create: (request: InviteRequest) => Promis
   const [role, setRole] = useState<'desktop' | 'node'>('desktop');
   const [hours, setHours] = useState(defaultHours);
   const [person, setPerson] = useState<{ id: string; name: string } | null>(null);
-  const [busy, setBusy] = useState(false);
   const cannotInviteNode = role === 'node' && embedded;
-  const createInvite = (event: SubmitEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    setBusy(true);
-    create({ role, hours, ...(person === null || role === 'node' ? {} : { person: person.id }) })
-      .catch(toastError)
-      .finally(() => {
-        setBusy(false);
-      });
-  };
+  const form = useForm(() =>
+    create({ role, hours, ...(person === null || role === 'node' ? {} : { person: person.id }) }),
+  );
   return (
     <>
-      <form className={classes.form} onSubmit={createInvite} aria-label={t.sync.invite}>
+      <Form form={form} className={classes.form} aria-label={t.sync.invite} disabled={cannotInviteNode}>
         <div>
           <div className={classes.label} aria-hidden>
             {t.sync.inviteRole}
@@ -178,10 +167,8 @@ function NodeInviteForm({ create }: { create: (request: InviteRequest) => Promis
           }}
           w={150}
         />
-        <Button type="submit" loading={busy} disabled={cannotInviteNode}>
-          {t.sync.createInvite}
-        </Button>
-      </form>
+        <SubmitButton>{t.sync.createInvite}</SubmitButton>
+      </Form>
       {role === 'desktop' && person === null && <p className={classes.said}>{t.sync.inviteeNew}</p>}
       {role === 'desktop' && person !== null && <DefaultRoleWarning key={person.id} {...person} />}
       {cannotInviteNode && (

@@ -1,11 +1,14 @@
 import { IconAlertTriangle, IconCircleCheck, IconCircleMinus, IconHelpCircle } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import type { HealthCheck, HealthReport } from '@/bridge/api.gen';
+import { LeaverCredentials } from '@/entities/connection/LeaverCredentials';
 import { useText } from '@/state/language';
 import { ToneBadge } from '@/ui/badges';
 import { Section } from '@/ui/page';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { Loaded } from '@/ui/states';
+import { Table } from '@/ui/Table';
+import { BackgroundJobs } from './BackgroundJobs';
 import classes from './clusterHealth.module.css';
 import { HealthProblems } from './HealthProblems';
 import { nodeHealthQuery } from './healthReport';
@@ -20,6 +23,7 @@ export function NodeHealth() {
       {(report) => (
         <>
           <HealthProblems report={report} />
+          <LeaverCredentials />
           <Section title={t.nodeHealth.nodes} hint={t.nodeHealth.hint}>
             <NodeTable report={report} />
           </Section>
@@ -35,6 +39,7 @@ export function NodeHealth() {
               ))}
             </dl>
           </Section>
+          <BackgroundJobs />
           <MetricsToken exists={report.hasToken} />
         </>
       )}
@@ -46,40 +51,31 @@ export function NodeHealth() {
 function NodeTable({ report: { nodes } }: { report: HealthReport }) {
   const t = useText();
   return (
-    <table className={`${classes.table ?? ''} ${classes.comparison ?? ''}`} aria-label={t.nodeHealth.nodes}>
-      <thead>
-        <tr>
-          <th scope="col">{t.nodeHealth.check}</th>
-          {nodes.map(({ id, name, leader }) => (
-            <th key={id} scope="col">
-              {leader ? t.nodeHealth.leader({ name }) : name}
-            </th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>
-        {nodes[0]?.checks.map(({ name, label }, row) => (
-          <tr key={name}>
-            <th scope="row">{label}</th>
-            {nodes.map(({ id, checks }) => (
-              <td key={id}>{checks[row] !== undefined && <Result check={checks[row]} />}</td>
-            ))}
-          </tr>
-        ))}
-        <tr>
-          <th scope="row">{t.nodeHealth.version}</th>
-          {nodes.map(({ id, version }) => (
-            <td key={id}>{version}</td>
-          ))}
-        </tr>
-        <tr>
-          <th scope="row">{t.nodeHealth.lastReport}</th>
-          {nodes.map(({ id, reportedAt }) => (
-            <td key={id}>{reportedAt === undefined ? t.nodeHealth.never : <RelativeTime at={reportedAt} timed />}</td>
-          ))}
-        </tr>
-      </tbody>
-    </table>
+    <Table
+      className={`${classes.table ?? ''} ${classes.comparison ?? ''}`}
+      label={t.nodeHealth.nodes}
+      variant="multiline"
+      columns={[
+        { label: t.nodeHealth.check, rowHeader: true, className: 'muted' },
+        ...nodes.map(({ name, leader }) => ({ label: leader ? t.nodeHealth.leader({ name }) : name })),
+      ]}
+      rows={[
+        ...(nodes[0]?.checks ?? []).map(({ name, label }, row) => ({
+          key: name,
+          cells: [label, ...nodes.map(({ checks }) => checks[row] !== undefined && <Result check={checks[row]} />)],
+        })),
+        { key: 'version', cells: [t.nodeHealth.version, ...nodes.map(({ version }) => version)] },
+        {
+          key: 'lastReport',
+          cells: [
+            t.nodeHealth.lastReport,
+            ...nodes.map(({ reportedAt }) =>
+              reportedAt === undefined ? t.nodeHealth.never : <RelativeTime at={reportedAt} timed />,
+            ),
+          ],
+        },
+      ]}
+    />
   );
 }
 

@@ -11,6 +11,7 @@ import { RecordLink } from '@/records/links';
 import { ShowMore } from '@/ui/ShowMore';
 import { PendingDot } from '@/ui/PendingDot';
 import { Empty, Loaded } from '@/ui/states';
+import { Table } from '@/ui/Table';
 import { groupByMissingRecord, OrphanedEdits } from './OrphanedEdits';
 import classes from './sync.module.css';
 
@@ -49,41 +50,37 @@ export function PendingEdits({ status }: { status: SyncStatus }) {
             <p className={classes.intro}>
               {inBrowserSession() ? t.browserAccess.waitingIntro : `${t.sync.waitingIntro} ${pendingReason(t, status)}`}
             </p>
-            <table className={classes.table} aria-label={t.sync.waiting}>
-              <thead>
-                <tr>
-                  <th>{t.pendingEdits.edit}</th>
-                  <th>{t.pendingEdits.record}</th>
-                  <th>{t.sync.person}</th>
-                  <th>{t.sync.device}</th>
-                  <th>{t.pendingEdits.saved}</th>
-                </tr>
-              </thead>
-              <tbody>
-                {edits
-                  .filter((edit) => edit.lacks.length === 0)
-                  .map((edit) => (
-                    <tr key={edit.edit}>
-                      <td className={classes.brief}>
-                        <PendingDot /> {actionLabel(t, edit.action)}
-                        <span className="muted">{describeContent(t, edit)}</span>
-                      </td>
-                      <td>
-                        <RecordLink
-                          record={edit.record}
-                        >{`${edit.record.number ?? ''} ${edit.record.title}`}</RecordLink>
-                        {edit.newer && <div className={classes.warn}>{t.sync.newer}</div>}
-                        {edit.behind !== undefined && <div className="muted">{t.pendingEdits.blocked}</div>}
-                      </td>
-                      <td>{edit.by?.title ?? t.common.system}</td>
-                      <td className="muted">{edit.device}</td>
-                      <td className={`muted ${classes.brief ?? ''}`}>
-                        <RelativeTime at={edit.at} />
-                      </td>
-                    </tr>
-                  ))}
-              </tbody>
-            </table>
+            <Table
+              className={classes.table}
+              label={t.sync.waiting}
+              variant="multiline"
+              columns={[
+                { label: t.pendingEdits.edit, className: classes.brief },
+                { label: t.pendingEdits.record },
+                { label: t.sync.person },
+                { label: t.sync.device, className: 'muted' },
+                { label: t.pendingEdits.saved, className: `muted ${classes.brief ?? ''}` },
+              ]}
+              rows={edits
+                .filter((edit) => edit.lacks.length === 0)
+                .map((edit) => ({
+                  key: edit.edit,
+                  cells: [
+                    <>
+                      <PendingDot /> {actionLabel(t, edit.action)}
+                      <span className="muted">{describeContent(t, edit)}</span>
+                    </>,
+                    <>
+                      <RecordLink record={edit.record}>{`${edit.record.number ?? ''} ${edit.record.title}`}</RecordLink>
+                      {edit.newer && <div className={classes.warn}>{t.sync.newer}</div>}
+                      {edit.behind !== undefined && <div className="muted">{t.pendingEdits.blocked}</div>}
+                    </>,
+                    edit.by?.title ?? t.common.system,
+                    edit.device,
+                    <RelativeTime at={edit.at} />,
+                  ],
+                }))}
+            />
             <ShowMore
               state={{
                 shown: edits,

@@ -1,12 +1,12 @@
-import { Button, Checkbox, Group, Radio, TextInput } from '@mantine/core';
+import { Checkbox, Radio, TextInput } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
-import { type SubmitEvent, useState } from 'react';
+import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { Device } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
+import { Form, useForm } from '@/ui/Form';
 
 /**
  * A dialog that revokes a device, asking for the reason and whether to wipe its data. `admitted` are the unrevoked spare laptops that it
@@ -43,26 +43,31 @@ function RevokeForm({ device, admitted, close }: { device: Device; admitted: Dev
   const [as, setAs] = useState<'left' | 'compromised'>('left');
   const [reason, setReason] = useState('');
   const [wipe, setWipe] = useState(false);
-  const submit = (event: SubmitEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    api.revokeDevice(device.id, { as, why: reason.trim(), wipe }).then(() => {
-      close();
-      return client.invalidateQueries({ queryKey: keys.syncAll });
-    }, toastError);
-  };
+  const form = useForm(async () => {
+    await api.revokeDevice(device.id, { as, why: reason.trim(), wipe });
+    close();
+    await client.invalidateQueries({ queryKey: keys.syncAll });
+  });
   return (
-    <form onSubmit={submit}>
-      <p className="muted">{t.revocation.effect}</p>
-      {admitted.length > 0 && (
-        <p>{t.admission.revokeAdmitted({ devices: admitted.map((spare) => spare.name).join(', ') })}</p>
-      )}
+    <Form
+      form={form}
+      disabled={reason.trim() === ''}
+      submitLabel={t.revocation.revoke}
+      submitProps={{ color: 'red' }}
+      onCancel={close}
+    >
+      <div>
+        <p className="muted">{t.revocation.effect}</p>
+        {admitted.length > 0 && (
+          <p>{t.admission.revokeAdmitted({ devices: admitted.map((spare) => spare.name).join(', ') })}</p>
+        )}
+      </div>
       <Radio.Group
         label={t.revocation.how}
         value={as}
         onChange={(value) => {
           setAs(value === 'compromised' ? value : 'left');
         }}
-        mt="sm"
       >
         <Radio value="left" mt="xs" label={t.revocation.left} description={t.revocation.leftHint} />
         <Radio
@@ -73,7 +78,6 @@ function RevokeForm({ device, admitted, close }: { device: Device; admitted: Dev
         />
       </Radio.Group>
       <TextInput
-        mt="md"
         label={t.revocation.reason}
         description={t.revocation.reasonHint}
         value={reason}
@@ -85,7 +89,6 @@ function RevokeForm({ device, admitted, close }: { device: Device; admitted: Dev
         }}
       />
       <Checkbox
-        mt="md"
         label={t.revocation.wipe}
         description={t.revocation.wipeHint}
         checked={wipe}
@@ -93,14 +96,6 @@ function RevokeForm({ device, admitted, close }: { device: Device; admitted: Dev
           setWipe(event.currentTarget.checked);
         }}
       />
-      <Group mt="lg">
-        <Button type="submit" color="red" disabled={reason.trim() === ''}>
-          {t.revocation.revoke}
-        </Button>
-        <Button variant="default" onClick={close}>
-          {t.common.cancel}
-        </Button>
-      </Group>
-    </form>
+    </Form>
   );
 }

@@ -1,10 +1,9 @@
-import { Button, Input, PasswordInput } from '@mantine/core';
-import { type SubmitEvent, useState } from 'react';
+import { PasswordInput } from '@mantine/core';
+import { useState } from 'react';
 import type { InviteRequest, Invites } from '@/bridge/api.gen';
-import { errorMessage } from '@/lib/i18n';
 import { RefInput } from '@/records/fields/RefInput';
 import { useText } from '@/state/language';
-import { describeError } from '@/state/toasts';
+import { Form, FormError, SubmitButton, useForm } from '@/ui/Form';
 import classes from './sync.module.css';
 
 interface SpareInviteFormProps {
@@ -22,32 +21,25 @@ export function SpareInviteForm({ method, create }: SpareInviteFormProps) {
   const t = useText();
   const [person, setPerson] = useState<{ id: string; name: string } | null>(null);
   const [recoveryKey, setRecoveryKey] = useState('');
-  const [busy, setBusy] = useState(false);
-  const [failure, setFailure] = useState<string | null>(null);
-  if (method === 'none') return <p className={classes.said}>{t.admission.unavailable}</p>;
   const needsKey = method === 'recovery_key';
-  const submit = (event: SubmitEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    if (person === null) return;
-    setBusy(true);
-    setFailure(null);
-    create({ role: 'desktop', person: person.id, ...(needsKey ? { recoveryKey } : {}) })
-      .then(() => {
-        setRecoveryKey('');
-      })
-      .catch((error: unknown) => {
-        // The key stays, so that a typing error can be corrected.
-        const { code, message } = describeError(error);
-        setFailure(errorMessage(t, code, message) || code);
-      })
-      .finally(() => {
-        setBusy(false);
-      });
-  };
+  const form = useForm(
+    async () => {
+      if (person === null) return;
+      await create({ role: 'desktop', person: person.id, ...(needsKey ? { recoveryKey } : {}) });
+      setRecoveryKey('');
+    },
+    { inlineError: true },
+  );
+  if (method === 'none') return <p className={classes.said}>{t.admission.unavailable}</p>;
   return (
     <>
       <p className={classes.said}>{needsKey ? t.admission.introKey : t.admission.introAuthorised}</p>
-      <form className={classes.form} onSubmit={submit} aria-label={t.admission.form}>
+      <Form
+        form={form}
+        className={classes.form}
+        aria-label={t.admission.form}
+        disabled={person === null || (needsKey && recoveryKey.trim() === '')}
+      >
         <RefInput
           label={t.sync.invitePerson}
           description={t.admission.personHint}
@@ -68,7 +60,7 @@ export function SpareInviteForm({ method, create }: SpareInviteFormProps) {
             spellCheck={false}
             w={460}
             maw="100%"
-            error={failure !== null}
+            error={form.error !== null}
             styles={{ innerInput: { fontFamily: 'var(--hf-code)' } }}
             value={recoveryKey}
             onChange={(event) => {
@@ -76,15 +68,9 @@ export function SpareInviteForm({ method, create }: SpareInviteFormProps) {
             }}
           />
         )}
-        <Button type="submit" loading={busy} disabled={person === null || (needsKey && recoveryKey.trim() === '')}>
-          {t.sync.createInvite}
-        </Button>
-        {failure !== null && (
-          <Input.Error role="alert" w="100%">
-            {failure}
-          </Input.Error>
-        )}
-      </form>
+        <SubmitButton>{t.sync.createInvite}</SubmitButton>
+        <FormError error={form.error} />
+      </Form>
     </>
   );
 }

@@ -4,6 +4,7 @@ import { formatFileSize } from '@/lib/fileSize';
 import { useLanguage, useText } from '@/state/language';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { Loaded } from '@/ui/states';
+import { Table } from '@/ui/Table';
 import classes from './clusterHealth.module.css';
 
 /** Lists what the backup target holds. Its key is in no group, because each fetch is a request to the storage. */
@@ -17,28 +18,26 @@ export function StoredBackups() {
         backups.length === 0 ? (
           <p className="muted">{t.backups.noneStored}</p>
         ) : (
-          <table className={classes.table} aria-label={t.backups.stored}>
-            <thead>
-              <tr>
-                <th>{t.backups.created}</th>
-                <th>{t.backups.size}</th>
-                <th>{t.backups.testRestore}</th>
-                <th>{t.clusterHealth.file}</th>
-              </tr>
-            </thead>
-            <tbody>
-              {backups.map((backup) => (
-                <tr key={backup.location} className={classes.backup}>
-                  <td>
-                    <RelativeTime at={backup.at} timed />
-                  </td>
-                  <td className="num">{formatFileSize(backup.bytes, language)}</td>
-                  <td>{backup.verified ? t.backups.verified : t.backups.unverified}</td>
-                  <td className={`mono ${classes.file ?? ''}`}>{backup.location}</td>
-                </tr>
-              ))}
-            </tbody>
-          </table>
+          <Table
+            className={`${classes.table ?? ''} ${classes.backup ?? ''}`}
+            label={t.backups.stored}
+            variant="multiline"
+            columns={[
+              { label: t.backups.created },
+              { label: t.backups.size, className: 'num' },
+              { label: t.backups.testRestore },
+              { label: t.clusterHealth.file, className: `mono ${classes.file ?? ''}` },
+            ]}
+            rows={backups.map((backup) => ({
+              key: backup.location,
+              cells: [
+                <RelativeTime at={backup.at} timed />,
+                formatFileSize(backup.bytes, language),
+                backup.verified ? t.backups.verified : t.backups.unverified,
+                backup.location,
+              ],
+            }))}
+          />
         )
       }
     </Loaded>

@@ -14,6 +14,7 @@ import { ToneBadge } from '@/ui/badges';
 import { Section } from '@/ui/page';
 import { ShowMore, useShowMore } from '@/ui/ShowMore';
 import { Empty } from '@/ui/states';
+import { Table } from '@/ui/Table';
 import { Bundles } from './Bundles';
 import { ClusterHealth } from './ClusterHealth';
 import { comparePeers, PeerMap } from './PeerMap';
@@ -32,6 +33,7 @@ export function SyncOverview({
 }) {
   const t = useText();
   const peers = [...(status.peers ?? [])].sort(comparePeers);
+  const peerCells = usePeerCells(status.state === 'paused');
   const paging = useShowMore(peers, peersPerPage);
   return (
     <div className={classes.overview}>
@@ -51,22 +53,19 @@ export function SyncOverview({
             />
           ) : (
             <>
-              <table className={classes.table} aria-label={t.sync.peers}>
-                <thead>
-                  <tr>
-                    <th>{t.sync.device}</th>
-                    <th>{t.sync.state}</th>
-                    <th>{t.sync.lastExchange}</th>
-                    <th>{t.sync.progress}</th>
-                    <th>{t.sync.address}</th>
-                  </tr>
-                </thead>
-                <tbody>
-                  {paging.shown.map((peer) => (
-                    <PeerRow key={peer.device} peer={peer} paused={status.state === 'paused'} />
-                  ))}
-                </tbody>
-              </table>
+              <Table
+                className={classes.table}
+                label={t.sync.peers}
+                variant="multiline"
+                columns={[
+                  { label: t.sync.device },
+                  { label: t.sync.state },
+                  { label: t.sync.lastExchange },
+                  { label: t.sync.progress },
+                  { label: t.sync.address, className: 'mono muted' },
+                ]}
+                rows={paging.shown.map((peer) => ({ key: peer.device, cells: peerCells(peer) }))}
+              />
               <ShowMore state={paging} />
             </>
           )}
@@ -79,42 +78,39 @@ export function SyncOverview({
           {t.sync.thisDevice}: {status.device.name} · {status.device.site} ·{' '}
           <span className={classes.hash}>{status.device.id}</span> · {status.cluster.name}
         </p>
-        <table className={classes.table}>
-          <thead>
-            <tr>
-              <th>{t.sync.space}</th>
-              <th className={classes.number}>{t.sync.generation}</th>
-              <th className={classes.number}>{t.sync.commit}</th>
-              <th>{t.sync.digest}</th>
-              <th className={classes.number}>{t.sync.pendingCount}</th>
-            </tr>
-          </thead>
-          <tbody>
-            {(status.spaces ?? []).map((space) => (
-              <tr key={space.space}>
-                <td>{space.label}</td>
-                <td className={classes.number}>{space.generation}</td>
-                <td className={classes.number}>{space.commit}</td>
-                <td>
-                  <span className={classes.hash} title={space.digest}>
-                    {space.digest}
-                  </span>
-                </td>
-                <td className={classes.number}>{space.pending}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
+        <Table
+          className={classes.table}
+          variant="multiline"
+          columns={[
+            { label: t.sync.space },
+            { label: t.sync.generation, numeric: true },
+            { label: t.sync.commit, numeric: true },
+            { label: t.sync.digest },
+            { label: t.sync.pendingCount, numeric: true },
+          ]}
+          rows={(status.spaces ?? []).map((space) => ({
+            key: space.space,
+            cells: [
+              space.label,
+              space.generation,
+              space.commit,
+              <span className={classes.hash} title={space.digest}>
+                {space.digest}
+              </span>,
+              space.pending,
+            ],
+          }))}
+        />
       </details>
     </div>
   );
 }
 
 /**
- * One peer with its connection state, error, last sync and whether it has all of this device's edits. Unless sync is paused, a
- * disconnected peer gets a button that retries the connection or opens the health check.
+ * Returns the cells of a peer: its connection state, error, last sync and whether it has all of this device's edits. Unless sync is
+ * paused, a disconnected peer gets a button that retries the connection or opens the health check.
  */
-function PeerRow({ peer, paused }: { peer: Peer; paused: boolean }) {
+function usePeerCells(paused: boolean) {
   const t = useText();
   const client = useQueryClient();
   const navigate = useNavigate();
@@ -123,67 +119,59 @@ function PeerRow({ peer, paused }: { peer: Peer; paused: boolean }) {
       client.setQueryData(keys.sync, next);
     }, toastError);
   };
-  const role = peer.role === 'node' || peer.role === 'desktop' ? t.sync.role[peer.role] : t.sync.role.other;
-  return (
-    <tr>
-      <td>
-        <b>{peer.name}</b>
+  const roleOf = ({ role }: Peer) => (role === 'node' || role === 'desktop' ? t.sync.role[role] : t.sync.role.other);
+  return (peer: Peer) => [
+    <>
+      <b>{peer.name}</b>
+      <div className="muted">
+        {roleOf(peer)}
+        {peer.person === undefined || peer.person === null ? '' : ` · ${peer.person.title}`}
+      </div>
+    </>,
+    <>
+      {peer.connected ? (
+        <ToneBadge tone="good" icon={IconCircleCheck} label={t.sync.connected} />
+      ) : (
+        <ToneBadge tone="idle" icon={IconPlugConnectedX} label={t.sync.notConnected} />
+      )}
+      {!paused && peer.error !== undefined && peer.error !== null && (
         <div className="muted">
-          {role}
-          {peer.person === undefined || peer.person === null ? '' : ` · ${peer.person.title}`}
+          {errorMessage(t, peer.error.code, peer.error.sentence)}{' '}
+          <span className="faint mono">{t.errors.code({ code: peer.error.code })}</span>
         </div>
-      </td>
-      <td>
-        {peer.connected ? (
-          <ToneBadge tone="good" icon={IconCircleCheck} label={t.sync.connected} />
-        ) : (
-          <ToneBadge tone="idle" icon={IconPlugConnectedX} label={t.sync.notConnected} />
-        )}
-        {!paused && peer.error !== undefined && peer.error !== null && (
-          <div className="muted">
-            {errorMessage(t, peer.error.code, peer.error.sentence)}{' '}
-            <span className="faint mono">{t.errors.code({ code: peer.error.code })}</span>
-          </div>
-        )}
-        {!peer.connected && !paused && (
-          <div>
-            {remedyOf(peer.error?.code ?? '') === 'check' ? (
-              <Button mt={4} size="compact-xs" variant="default" onClick={() => void navigate({ to: '/settings' })}>
-                {t.errorActions.check}
-              </Button>
-            ) : (
-              <Button
-                mt={4}
-                size="compact-xs"
-                variant="default"
-                onClick={retryNow}
-                aria-label={t.peerMap.tryNowFor({ name: peer.name })}
-              >
-                {t.peerMap.tryNow}
-              </Button>
-            )}
-          </div>
-        )}
-      </td>
-      <td>
-        {peer.lastExchange === null ? (
-          <span className="faint">{t.sync.never}</span>
-        ) : (
-          <RelativeTime at={peer.lastExchange} />
-        )}
-      </td>
-      <td>
-        {peer.covered ? (
-          <ToneBadge tone="good" icon={IconCircleCheck} label={t.sync.upToDate} />
-        ) : peer.connected ? (
-          <ToneBadge tone="idle" icon={IconClock} label={t.sync.behind} />
-        ) : (
-          <span className="faint">{t.sync.progressUnknown}</span>
-        )}
-      </td>
-      <td className="mono muted" title={peer.address}>
-        {peer.address}
-      </td>
-    </tr>
-  );
+      )}
+      {!peer.connected && !paused && (
+        <div>
+          {remedyOf(peer.error?.code ?? '') === 'check' ? (
+            <Button mt={4} size="compact-xs" variant="default" onClick={() => void navigate({ to: '/settings' })}>
+              {t.errorActions.check}
+            </Button>
+          ) : (
+            <Button
+              mt={4}
+              size="compact-xs"
+              variant="default"
+              onClick={retryNow}
+              aria-label={t.peerMap.tryNowFor({ name: peer.name })}
+            >
+              {t.peerMap.tryNow}
+            </Button>
+          )}
+        </div>
+      )}
+    </>,
+    peer.lastExchange === null ? (
+      <span className="faint">{t.sync.never}</span>
+    ) : (
+      <RelativeTime at={peer.lastExchange} />
+    ),
+    peer.covered ? (
+      <ToneBadge tone="good" icon={IconCircleCheck} label={t.sync.upToDate} />
+    ) : peer.connected ? (
+      <ToneBadge tone="idle" icon={IconClock} label={t.sync.behind} />
+    ) : (
+      <span className="faint">{t.sync.progressUnknown}</span>
+    ),
+    <span title={peer.address}>{peer.address}</span>,
+  ];
 }

@@ -30,6 +30,7 @@ async function openTab(tab: string, responses: Record<string, unknown> = {}) {
       ],
     },
     'GET /health': { stale: false, checks: [], nodes: [node('N1', 'ok'), node('N2', 'ok'), node('N3', 'failing')] },
+    'GET /background-jobs': { jobs: [] },
     ...responses,
   });
   await renderWithProviders(<SyncScreen params={{}} search={{ tab }} setSearch={() => {}} />);

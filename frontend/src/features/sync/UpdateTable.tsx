@@ -6,6 +6,7 @@ import { useText } from '@/state/language';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { ToneBadge } from '@/ui/badges';
+import { Table } from '@/ui/Table';
 import classes from './sync.module.css';
 
 const badges = {
@@ -33,42 +34,38 @@ interface UpdateTableProps {
 export function UpdateTable(props: UpdateTableProps) {
   const t = useText();
   return (
-    <table className={classes.table} aria-label={t.updates.kind.plural}>
-      <thead>
-        <tr>
-          <th>{t.settings.version}</th>
-          <th>{t.sync.state}</th>
-          <th>{t.updates.added}</th>
-          <th>
-            <span className="srOnly">{t.common.actions}</span>
-          </th>
-        </tr>
-      </thead>
-      <tbody>
-        {props.list.updates.map((update) => (
-          <tr key={update.id}>
-            <td>
-              <b>{update.version}</b>
-              <div>{update.packages.map(({ target }) => target).join(', ')}</div>
-              <div className="muted" style={{ whiteSpace: 'pre-line' }}>
-                {update.notes}
-              </div>
-            </td>
-            <td>
-              <ToneBadge {...badges[update.status]} label={t.updates.status[update.status]} wrap />
-              <div className="muted">{update.message}</div>
-            </td>
-            <td>
-              <RelativeTime at={update.added} />
-              <div className="muted">{update.addedBy?.title}</div>
-            </td>
-            <td>
-              <Actions {...props} update={update} />
-            </td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
+    <Table
+      className={classes.table}
+      label={t.updates.kind.plural}
+      variant="multiline"
+      columns={[
+        { label: t.settings.version },
+        { label: t.sync.state },
+        { label: t.updates.added },
+        { label: t.common.actions, hidden: true },
+      ]}
+      rows={props.list.updates.map((update) => ({
+        key: update.id,
+        cells: [
+          <>
+            <b>{update.version}</b>
+            <div>{update.packages.map(({ target }) => target).join(', ')}</div>
+            <div className="muted" style={{ whiteSpace: 'pre-line' }}>
+              {update.notes}
+            </div>
+          </>,
+          <>
+            <ToneBadge {...badges[update.status]} label={t.updates.status[update.status]} wrap />
+            <div className="muted">{update.message}</div>
+          </>,
+          <>
+            <RelativeTime at={update.added} />
+            <div className="muted">{update.addedBy?.title}</div>
+          </>,
+          <Actions {...props} update={update} />,
+        ],
+      }))}
+    />
   );
 }
 

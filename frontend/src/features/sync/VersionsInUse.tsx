@@ -4,6 +4,7 @@ import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { Section } from '@/ui/page';
 import { Loaded } from '@/ui/states';
+import { Table } from '@/ui/Table';
 import classes from './sync.module.css';
 
 /** Groups the devices that still belong to the cluster by version number, the highest first. An unknown version is empty. */
@@ -25,29 +26,22 @@ export function VersionsInUse() {
     <Section title={t.updates.versionsInUse}>
       <Loaded query={query} lines={2}>
         {({ devices }) => (
-          <table className={classes.table} aria-label={t.updates.versionsInUse}>
-            <thead>
-              <tr>
-                <th>{t.settings.version}</th>
-                <th>{t.sync.devices}</th>
-              </tr>
-            </thead>
-            <tbody>
-              {groupByVersion(devices).map(([version, group]) => (
-                <tr key={version}>
-                  <td>
-                    <b>{version === '' ? t.help.versionUnknown : version}</b>
-                    <div className="muted">{t.updates.deviceCount({ count: group.length })}</div>
-                  </td>
-                  <td>
-                    {group
-                      .map(({ name, person }) => (person === undefined ? name : `${name} (${person.title})`))
-                      .join(', ')}
-                  </td>
-                </tr>
-              ))}
-            </tbody>
-          </table>
+          <Table
+            className={classes.table}
+            label={t.updates.versionsInUse}
+            variant="multiline"
+            columns={[{ label: t.settings.version }, { label: t.sync.devices }]}
+            rows={groupByVersion(devices).map(([version, group]) => ({
+              key: version,
+              cells: [
+                <>
+                  <b>{version === '' ? t.help.versionUnknown : version}</b>
+                  <div className="muted">{t.updates.deviceCount({ count: group.length })}</div>
+                </>,
+                group.map(({ name, person }) => (person === undefined ? name : `${name} (${person.title})`)).join(', '),
+              ],
+            }))}
+          />
         )}
       </Loaded>
     </Section>

@@ -3,8 +3,8 @@ import type { HealthReport, Member } from '@/bridge/api.gen';
 import { loaderOf } from '@/bridge/http';
 import { keys } from '@/bridge/keys';
 
-/** Samples are not records, so no change event announces them. */
-const refreshMilliseconds = 5000;
+/** Samples and the results of jobs are not records, so no change event announces them. */
+export const refreshMilliseconds = 5000;
 
 /** The health of all nodes, which only those who manage the cluster may read. */
 export const nodeHealthQuery = queryOptions({

@@ -1,7 +1,7 @@
-import { Button, Checkbox, Group, Select, Textarea } from '@mantine/core';
+import { Button, Checkbox, Textarea } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { type SubmitEvent, useState } from 'react';
+import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { ChildTicket, TicketView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
@@ -11,12 +11,13 @@ import { readDraft, unsentText, useDraft } from '@/state/drafts';
 import { useText } from '@/state/language';
 import { choicesOf, useMay, useMeta } from '@/state/metadata';
 import { useShortcuts } from '@/state/shortcuts';
-import { toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
 import { numberOf, RecordLink } from '@/records/links';
 import { StatusBadge } from '@/ui/badges';
 import { Section } from '@/ui/page';
 import { useToastWithUndo } from '@/records/useUndo';
+import { Form, useForm } from '@/ui/Form';
+import { Select } from '@/ui/inputs/Select';
 import { isWorkedOnElsewhere } from './redirect';
 import classes from './ticket.module.css';
 
@@ -99,7 +100,6 @@ function BulkReplyForm({ ticket, close }: { ticket: TicketView; close: () => voi
   const codes = choicesOf(useMeta(), ticket.kind, 'resolution_code');
   const draftKey = `${ticket.id}/parts`;
   const [draft, setDraft, dropDraft] = useDraft<Draft>(draftKey, emptyDraft, isDraft);
-  const [busy, setBusy] = useState(false);
   const [debouncedDraft] = useDebouncedValue(draft, debounceMs);
   const dryRun = useQuery({
     queryKey: ['parts', ticket.id, debouncedDraft],
@@ -107,30 +107,27 @@ function BulkReplyForm({ ticket, close }: { ticket: TicketView; close: () => voi
     enabled: debouncedDraft.text.trim() !== '',
     gcTime: 0,
   });
-  const send = async (event: SubmitEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    if (busy || draft.text.trim() === '') return;
-    setBusy(true);
-    try {
-      const result = await trackBulkEdit(client, 'reply', api.replyToChildTickets(ticket.id, draft));
-      toastRefusals(result);
-      // A reply that every ticket refused stays in the form.
-      if (result.changed > 0 || result.refused === 0) {
-        const current = readDraft(draftKey);
-        const rest = isDraft(current) ? unsentText(current.text, draft.text) : '';
-        if (rest === '') {
-          dropDraft();
-          close();
-        } else setDraft({ ...emptyDraft, text: rest });
-        toastWithUndo(t.childTickets.done({ count: result.changed }), result);
-      }
-    } catch (error) {
-      toastError(error);
+  const form = useForm(async () => {
+    const result = await trackBulkEdit(client, 'reply', api.replyToChildTickets(ticket.id, draft));
+    toastRefusals(result);
+    // A reply that every ticket refused stays in the form.
+    if (result.changed > 0 || result.refused === 0) {
+      const current = readDraft(draftKey);
+      const rest = isDraft(current) ? unsentText(current.text, draft.text) : '';
+      if (rest === '') {
+        dropDraft();
+        close();
+      } else setDraft({ ...emptyDraft, text: rest });
+      toastWithUndo(t.childTickets.done({ count: result.changed }), result);
     }
-    setBusy(false);
-  };
+  });
   return (
-    <form onSubmit={(event) => void send(event)} style={{ display: 'grid', gap: 12 }}>
+    <Form
+      form={form}
+      disabled={draft.text.trim() === '' || dryRun.data?.changed === 0}
+      submitLabel={t.childTickets.send}
+      onCancel={close}
+    >
       <Textarea
         label={t.childTickets.text}
         value={draft.text}
@@ -155,9 +152,8 @@ function BulkReplyForm({ ticket, close }: { ticket: TicketView; close: () => voi
           label={t.fields.resolution_code}
           data={codes.map((code) => ({ value: code.key, label: t.term(code.label) }))}
           value={draft.resolve}
-          allowDeselect={false}
           onChange={(resolve) => {
-            if (resolve !== null) setDraft({ ...draft, resolve });
+            setDraft({ ...draft, resolve });
           }}
         />
       )}
@@ -184,14 +180,6 @@ function BulkReplyForm({ ticket, close }: { ticket: TicketView; close: () => voi
           ))}
         </div>
       )}
-      <Group gap={8}>
-        <Button type="submit" loading={busy} disabled={draft.text.trim() === '' || dryRun.data?.changed === 0}>
-          {t.childTickets.send}
-        </Button>
-        <Button variant="default" onClick={close}>
-          {t.common.cancel}
-        </Button>
-      </Group>
-    </form>
+    </Form>
   );
 }

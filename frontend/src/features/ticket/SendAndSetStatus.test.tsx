@@ -1,20 +1,19 @@
 import { screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
-import type { RecordEdits } from '@/state/edits';
+import type { SendWithTransition } from '@/state/edits';
 import { makeTicket, meta, mockApi, renderWithProviders } from '@test/world';
 import { SendAndSetStatus } from './SendAndSetStatus';
 
 it('suggests the reply as the resolution', async () => {
   mockApi({ 'GET /meta': meta });
-  const save = vi.fn<RecordEdits['save']>().mockResolvedValue(true);
+  const save = vi.fn<SendWithTransition>().mockResolvedValue(makeTicket());
   const required = [{ name: 'resolution_text', label: 'Resolution', type: 'markdown' as const, required: true }];
   await renderWithProviders(
     <SendAndSetStatus
       ticket={makeTicket({ next: [{ to: 'resolved', label: 'Resolve', allowed: true, required }] })}
-      edits={{ save } as unknown as RecordEdits}
       label="Send and set status"
-      send={() => Promise.resolve(true)}
+      send={save}
       reply="I replaced the cable."
       disabled={false}
     />,
@@ -24,7 +23,7 @@ it('suggests the reply as the resolution', async () => {
   expect(await screen.findByRole('textbox', { name: /Resolution/ })).toHaveValue('I replaced the cable.');
   await userEvent.click(screen.getByRole('button', { name: 'Resolve' }));
   await waitFor(() => {
-    expect(save.mock.lastCall?.[1]).toMatchObject([
+    expect(save.mock.lastCall?.[0]).toMatchObject([
       { to: 'resolved', with: { resolution_text: 'I replaced the cable.' } },
     ]);
   });

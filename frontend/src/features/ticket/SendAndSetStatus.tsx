@@ -1,40 +1,34 @@
 import { Button, Menu } from '@mantine/core';
 import { IconChevronDown } from '@tabler/icons-react';
-import { useRef, useState } from 'react';
+import { useQueryClient } from '@tanstack/react-query';
+import { useState } from 'react';
 import type { TicketView, Transition } from '@/bridge/api.gen';
 import { needsTransitionForm, TransitionForm } from '@/records/workflow/TransitionForm';
-import type { RecordEdits } from '@/state/edits';
+import { type RecordEdits, saveWithMessage, type SendWithTransition } from '@/state/edits';
 import { useText } from '@/state/language';
 import { trackEdit } from '@/state/undo';
 import { DropdownMenu } from '@/ui/dropdowns';
 
 interface SendAndSetStatusProps {
   ticket: TicketView;
-  edits: RecordEdits;
   label: string;
-  /** saves the composer's entry, and resolves to whether that succeeded */
-  send: () => Promise<boolean>;
+  send: SendWithTransition;
   /** the text of the reply, which is suggested as the resolution; empty for an internal note, which the requester must not see */
   reply: string;
   disabled: boolean;
 }
 
 /**
- * A menu that sends the composer's entry and then changes the ticket's status. If the status requires fields, nothing is sent until their
- * form is submitted. These are two edits, so the entry is kept even if the leader refuses the status. Undo reverts both.
+ * A menu that sends the composer's entry and changes the ticket's status. If the status requires fields, nothing is sent until their
+ * form is submitted. Both are one edit, so a reply waits if its status ends in a sync conflict. Undo reverts both.
  */
-export function SendAndSetStatus({ ticket, edits, label, send, reply, disabled }: SendAndSetStatusProps) {
+export function SendAndSetStatus({ ticket, label, send, reply, disabled }: SendAndSetStatusProps) {
   const t = useText();
   const [chosen, setChosen] = useState<Transition | null>(null);
-  // A form whose transition was refused can be submitted again.
-  const isSent = useRef(false);
-  const saveBoth: RecordEdits['save'] = async (action, changes, options) => {
-    isSent.current ||= await send();
-    return isSent.current && edits.save(action, changes, { ...options, followsMessage: true });
-  };
-  const save: RecordEdits['save'] = (...edit) => trackEdit(saveBoth(...edit));
+  const client = useQueryClient();
+  const save: RecordEdits['save'] = (_action, changes, options) =>
+    trackEdit(saveWithMessage(client, ticket.id, send, changes, options));
   const choose = (next: Transition) => {
-    isSent.current = false;
     if (needsTransitionForm(next)) setChosen(next);
     else void save('transition', [{ op: 'transition', to: next.to, from: ticket.status.key, with: {} }]);
   };

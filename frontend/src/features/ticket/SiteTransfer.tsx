@@ -1,7 +1,7 @@
-import { Alert, Button, Group, Select } from '@mantine/core';
+import { Alert } from '@mantine/core';
 import { IconArrowRight, IconBuildingCommunity } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { type SubmitEvent, useState } from 'react';
+import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { TicketView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
@@ -9,12 +9,12 @@ import { updateCachedRecord } from '@/state/edits';
 import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { useMay } from '@/state/metadata';
-import { toastError } from '@/state/toasts';
 import { ButtonTooltip } from '@/ui/ButtonTooltip';
 import { Dialog } from '@/ui/Dialog';
 import { numberOf, RecordLink } from '@/records/links';
 import { IconButton } from '@/ui/buttons';
-import classes from './ticket.module.css';
+import { Form, useForm } from '@/ui/Form';
+import { Select } from '@/ui/inputs/Select';
 
 /**
  * A button that opens the dialog for transferring the ticket to another site. It is hidden if there is no other site, the ticket is
@@ -85,16 +85,14 @@ function TransferForm({
   const t = useText();
   const client = useQueryClient();
   const [site, setSite] = useState<string | null>(sites.length === 1 ? (sites[0]?.code ?? null) : null);
-  const submit = (event: SubmitEvent<HTMLFormElement>) => {
-    event.preventDefault();
+  const form = useForm(async () => {
     if (site === null) return;
-    api.moveTicket(ticket.id, site).then((moved) => {
-      close();
-      updateCachedRecord(client, moved);
-    }, toastError);
-  };
+    const moved = await api.moveTicket(ticket.id, site);
+    close();
+    updateCachedRecord(client, moved);
+  });
   return (
-    <form onSubmit={submit}>
+    <Form form={form} disabled={site === null} submitLabel={t.siteTransfer.act} onCancel={close}>
       <Select
         label={t.siteTransfer.site}
         placeholder={t.siteTransfer.choose}
@@ -102,25 +100,16 @@ function TransferForm({
         onChange={setSite}
         required
         data-autofocus
-        allowDeselect={false}
         data={sites.map((place) => ({
           value: place.code,
           label: place.name === place.code ? place.code : `${place.name} (${place.code})`,
         }))}
       />
-      <div className={classes.effects}>
+      <div>
         <p className="muted">{t.siteTransfer.effect}</p>
         <p className="muted">{t.siteTransfer.late}</p>
       </div>
-      <Group mt="lg">
-        <Button type="submit" disabled={site === null}>
-          {t.siteTransfer.act}
-        </Button>
-        <Button variant="default" onClick={close}>
-          {t.common.cancel}
-        </Button>
-      </Group>
-    </form>
+    </Form>
   );
 }
 

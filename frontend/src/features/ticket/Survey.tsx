@@ -1,13 +1,13 @@
-import { Button, Group, NativeSelect, Radio, Stack, Textarea } from '@mantine/core';
-import { useMutation, useQuery } from '@tanstack/react-query';
+import { Button, Group, Radio, Textarea } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { reportApi, reportQueries } from '@/bridge/reports';
 import { useDraft } from '@/state/drafts';
 import { useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
 import shared from '@/ui/area.module.css';
-import { Dialog } from '@/ui/Dialog';
 import { Section } from '@/ui/page';
+import { Select } from '@/ui/inputs/Select';
+import { FormDialog, useForm } from '@/ui/Form';
 
 /** Shows the requester's satisfaction rating of a resolved ticket, or offers to record one. */
 export function Survey({ id, mayRecord }: { id: string; mayRecord: boolean }) {
@@ -61,48 +61,46 @@ function SurveyDialog({ id, onClose }: { id: string; onClose: () => void }) {
   const [score, setScore] = useState('');
   const [recommend, setRecommend] = useState('');
   const [text, setText, drop] = useDraft<string>(`${id}/survey`, '', isText);
-  const submitRating = useMutation({
-    mutationFn: () =>
-      reportApi.rate(id, { mark: Number(score), text, ...(recommend === '' ? {} : { recommend: Number(recommend) }) }),
-    onSuccess: () => {
-      drop();
-    },
-    onError: toastError,
+  const form = useForm(async () => {
+    await reportApi.rate(id, {
+      mark: Number(score),
+      text,
+      ...(recommend === '' ? {} : { recommend: Number(recommend) }),
+    });
+    drop();
   });
   return (
-    <Dialog opened onClose={onClose} title={messages.survey}>
-      <Stack>
-        <Radio.Group label={messages.ratingQuestion} value={score} onChange={setScore}>
-          <Group mt="xs">
-            {scale(1, 5).map((value) => (
-              <Radio key={value} size="md" value={value} label={value} />
-            ))}
-          </Group>
-        </Radio.Group>
-        <NativeSelect
-          label={messages.recommend}
-          data={['', ...scale(0, 10)]}
-          value={recommend}
-          onChange={(event) => {
-            setRecommend(event.currentTarget.value);
-          }}
-        />
-        <Textarea
-          label={messages.comment}
-          value={text}
-          onChange={(event) => {
-            setText(event.currentTarget.value);
-          }}
-        />
-        <Button
-          disabled={score === '' || submitRating.isPending}
-          onClick={() => {
-            submitRating.mutate();
-          }}
-        >
-          {t.common.save}
-        </Button>
-      </Stack>
-    </Dialog>
+    <FormDialog
+      form={form}
+      onClose={onClose}
+      title={messages.survey}
+      disabled={score === ''}
+      submitLabel={t.common.save}
+      submitProps={{ fullWidth: true }}
+    >
+      <Radio.Group label={messages.ratingQuestion} value={score} onChange={setScore}>
+        <Group mt="xs">
+          {scale(1, 5).map((value) => (
+            <Radio key={value} size="md" value={value} label={value} />
+          ))}
+        </Group>
+      </Radio.Group>
+      <Select
+        label={messages.recommend}
+        data={scale(0, 10)}
+        value={recommend || null}
+        onClear={() => {
+          setRecommend('');
+        }}
+        onChange={setRecommend}
+      />
+      <Textarea
+        label={messages.comment}
+        value={text}
+        onChange={(event) => {
+          setText(event.currentTarget.value);
+        }}
+      />
+    </FormDialog>
   );
 }

@@ -3,6 +3,7 @@ import { IconArrowLeft, IconCopy, IconGitMerge } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { useEffect, useState } from 'react';
+import { AnswerQuestions } from './AnswerQuestions';
 import { api } from '@/bridge/api';
 import { setWindowTitle } from '@/bridge/window';
 import type { MutationRequest, TicketView } from '@/bridge/api.gen';
@@ -26,6 +27,8 @@ import { ParkedCard } from '@/records/fields/ParkedCard';
 import { TitleField } from '@/records/fields/TitleField';
 import { History } from '@/records/page/History';
 import { numberOf, RecordLink } from '@/records/links';
+import { IncompleteNotice } from '@/records/IncompleteNotice';
+import { DoubleWorkNotices } from '@/records/page/DoubleWorkCard';
 import { UpdateRequired } from '@/records/UpdateRequired';
 import { PendingDot } from '@/ui/PendingDot';
 import { MacroButton } from '@/records/macros/MacroButton';
@@ -55,6 +58,7 @@ import { useTicketWithSections } from './prefetch';
 import { Properties } from './Properties';
 import classes from './ticket.module.css';
 import { ReplySuggestions } from './ReplySuggestions';
+import { LeaverCredentials } from '@/entities/connection/LeaverCredentials';
 import { AlertLog } from '@/entities/connection/AlertLog';
 import { Invitation, MessageLog } from '@/entities/connection/MessageLog';
 import { SectionLinks } from './SectionLinks';
@@ -160,13 +164,16 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
     focusComposer('side');
   };
   const shortcut = (keys: string, label: string, run: () => void): Shortcut => ({ keys, label, group: 'ticket', run });
-  useShortcuts([
+  const composerShortcuts = [
     shortcut('r', t.shortcuts.reply, () => {
       focusComposer('reply');
     }),
     shortcut('n', t.shortcuts.note, () => {
       focusComposer('note');
     }),
+  ];
+  useShortcuts([
+    ...(mayEdit ? composerShortcuts : []),
     shortcut('e', t.shortcuts.editRow, () => {
       setTitleSignal((n) => n + 1);
     }),
@@ -199,16 +206,18 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
     entry: NewEntry,
     extraMutations: readonly MutationRequest[],
     draft: Draft,
+    setsStatus: boolean,
   ) => {
     if (entryKind !== 'side' || tab !== 'side') setTab('conversation');
     setSentItem(entry.item);
-    const addressed = emailComposer.send(entry, extraMutations, draft);
+    const claim = setsStatus ? { assignOnStart: true } : {};
+    const addressed = emailComposer.send({ ...entry, ...claim }, extraMutations, draft);
     if (addressed !== undefined) return addressed;
     if (extraMutations.length === 0)
       return entryKind === 'reply' ? api.reply(ticket.id, entry) : api.note(ticket.id, entry);
     const { item, ...value } = entry;
     const appended: Mutation = { op: 'append', field: entryKind === 'reply' ? 'replies' : 'notes', item, value };
-    return api.edit(ticket.id, { action: entryKind, changes: [appended, ...extraMutations] });
+    return api.edit(ticket.id, { action: entryKind, changes: [appended, ...extraMutations], ...claim });
   };
 
   return (
@@ -234,6 +243,10 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
                 </div>
               </div>
               <UpdateRequired record={ticket} />
+              <IncompleteNotice record={ticket}>
+                {ticket.openQuestions !== undefined && !isReadOnly && <AnswerQuestions id={ticket.id} />}
+              </IncompleteNotice>
+              <DoubleWorkNotices id={ticket.id} />
               <TransferNotice ticket={ticket} />
               <MergedTickets ticket={ticket} />
               {isReadOnly ? <CopyNotice ticket={ticket} /> : <FollowUp ticket={ticket} />}
@@ -247,15 +260,10 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
                 </Alert>
               )}
               {(ticket.parked ?? []).map((parked) => (
-                <ParkedCard
-                  key={parked.edit}
-                  parked={parked}
-                  dismiss={() => void edits.dismiss(parked.edit)}
-                  useText={prefillNote}
-                  onRecordPage
-                />
+                <ParkedCard key={parked.edit} parked={parked} useText={prefillNote} />
               ))}
               {ticket.kind === 'incident' && <Alerts id={ticket.id} />}
+              {ticket.kind === 'request' && <LeaverCredentials about={ticket.id} />}
               <AlertLog id={ticket.id} mayBePaged={ticket.kind === 'incident' && ticket.status.phase === 'open'} />
               <Tabs value={tab} onChange={setTab}>
                 <Tabs.List mb="sm">
@@ -288,11 +296,11 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
               <ChildTickets ticket={ticket} />
               {!isReadOnly && <OnSite record={ticket} />}
               <RelatedProblem ticket={ticket} insertReply={prefillReply} />
-              <SuggestedArticles ticket={ticket} searchText={ticket.title} insertReply={prefillReply} />
+              {mayEdit && <SuggestedArticles ticket={ticket} searchText={ticket.title} insertReply={prefillReply} />}
               <RecentChanges id={ticket.id} />
             </article>
           </div>
-          {!isReadOnly && (
+          {mayEdit && (
             <div className={classes.dock}>
               <Composer
                 key={`${emailComposer.key}-${String(composerKey)}`}
@@ -318,7 +326,6 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
                 renderSendOptions={(send, disabled, text) => (
                   <SendAndSetStatus
                     ticket={ticket}
-                    edits={edits}
                     label={kind === 'note' ? t.ticket.noteAndSetStatus : t.ticket.sendAndSetStatus}
                     send={send}
                     reply={kind === 'reply' ? text : ''}

@@ -387,3 +387,10 @@ describe('elapsedFraction', () => {
     expect(elapsedFraction(start, due, now)).toBe(share);
   });
 });
+
+it.each([true, false])('offers the composer only if the user may edit tickets: %s', async (mayEdit) => {
+  await openTicket(makeTicket({}), { 'GET /me': { person: ana, site: 'LYO', may: { 'ticket.edit': mayEdit } } });
+  await waitFor(() => {
+    expect(screen.queryByRole('radio', { name: /Reply/ }) !== null).toBe(mayEdit);
+  });
+});

@@ -1,6 +1,6 @@
-import { Button, Group, Select, Textarea } from '@mantine/core';
+import { Textarea } from '@mantine/core';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { type SubmitEvent, useRef, useState } from 'react';
+import { useRef, useState } from 'react';
 import { api } from '@/bridge/api';
 import { queries } from '@/bridge/queries';
 import { newId } from '@/lib/ids';
@@ -8,7 +8,9 @@ import { formatDateTime } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { updateCachedRecord } from '@/state/edits';
 import { useLanguage, useText } from '@/state/language';
-import { toast, toastError } from '@/state/toasts';
+import { toast } from '@/state/toasts';
+import { Form, useForm } from '@/ui/Form';
+import { Select } from '@/ui/inputs/Select';
 import { handoverLines } from './handoverLines';
 
 /** Creates a handover note for one team or for everyone. Until it is edited, the text lists the tickets that need attention. */
@@ -23,27 +25,18 @@ export function ShiftNoteForm({ close }: { close: () => void }) {
   const { data } = useQuery(queries.handoverTickets(team));
   const [editedText, setEditedText] = useState<string | null>(null);
   const text = editedText ?? (data === undefined ? '' : handoverLines(t, language, data, now));
-  const [busy, setBusy] = useState(false);
   const id = useRef(newId()); // Generated once, so that a retry creates no duplicate note.
-  const submit = async (event: SubmitEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    if (busy || text.trim() === '') return;
-    setBusy(true);
-    try {
-      const title = t.shiftHandover.named({
-        date: formatDateTime(new Date(), language),
-      });
-      const fields = { title, description: text, ...(team === '' ? {} : { team }) };
-      updateCachedRecord(client, await api.create('handover', { id: id.current, fields }));
-      close();
-      toast({ tone: 'good', message: t.shiftHandover.saved });
-    } catch (error) {
-      toastError(error);
-    }
-    setBusy(false);
-  };
+  const form = useForm(async () => {
+    const title = t.shiftHandover.named({
+      date: formatDateTime(new Date(), language),
+    });
+    const fields = { title, description: text, ...(team === '' ? {} : { team }) };
+    updateCachedRecord(client, await api.create('handover', { id: id.current, fields }));
+    close();
+    toast({ tone: 'good', message: t.shiftHandover.saved });
+  });
   return (
-    <form onSubmit={(event) => void submit(event)} style={{ display: 'grid', gap: 12 }}>
+    <Form form={form} disabled={text.trim() === ''} submitLabel={t.shiftHandover.save} onCancel={close}>
       {teams.length > 0 && (
         <Select
           label={t.shiftHandover.team}
@@ -52,7 +45,6 @@ export function ShiftNoteForm({ close }: { close: () => void }) {
             { value: everyone, label: t.shiftHandover.everyone },
           ]}
           value={team === '' ? everyone : team}
-          allowDeselect={false}
           onChange={(next) => {
             setTeam(next === everyone ? '' : next);
           }}
@@ -70,15 +62,7 @@ export function ShiftNoteForm({ close }: { close: () => void }) {
           setEditedText(event.currentTarget.value);
         }}
       />
-      <Group gap={8}>
-        <Button type="submit" loading={busy} disabled={text.trim() === ''}>
-          {t.shiftHandover.save}
-        </Button>
-        <Button variant="default" onClick={close}>
-          {t.common.cancel}
-        </Button>
-      </Group>
-    </form>
+    </Form>
   );
 }
 

@@ -1,5 +1,5 @@
 import { Button } from '@mantine/core';
-import { IconCoffee, IconGitMerge, IconHandStop } from '@tabler/icons-react';
+import { IconCoffee, IconCopy, IconGitMerge, IconHandStop } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { Link, useNavigate } from '@tanstack/react-router';
 import { queries } from '@/bridge/queries';
@@ -7,7 +7,7 @@ import type { BuiltInView } from '@/lib/recordQuery';
 import { draftsOf } from '@/state/drafts';
 import { useText } from '@/state/language';
 import { fixedNeighbours, rememberNeighbours } from '@/state/listMemory';
-import { fieldLabel, parkedTitle } from '@/lib/i18n';
+import { fieldLabel } from '@/lib/i18n';
 import { lazyComponents } from '@/records/lazyComponents';
 import { RecordLink } from '@/records/links';
 import { ChecklistReminder } from '@/entities/checklist/ChecklistReminder';
@@ -166,8 +166,12 @@ function SyncConflicts() {
   const { data } = useQuery(queries.conflicts(true));
   const conflicts = data?.conflicts ?? [];
   const parked = data?.parked ?? [];
-  if (conflicts.length + parked.length === 0) return null;
+  const doubleWork = data?.doubleWork ?? [];
+  if (conflicts.length + parked.length + doubleWork.length === 0) return null;
   const lines = [
+    ...doubleWork.flatMap(({ id, records }) =>
+      records.slice(0, 1).map((record) => ({ key: id, icon: IconCopy, record, words: t.doubleWork.title })),
+    ),
     ...conflicts.map((item) => ({
       key: `${item.record.id}/${item.field}`,
       icon: IconGitMerge,
@@ -178,7 +182,7 @@ function SyncConflicts() {
       key: item.edit,
       icon: IconHandStop,
       record: item.record,
-      words: parkedTitle(t, item.action),
+      words: t.ticket.parkedEditTitle,
     })),
   ];
   return (
@@ -196,7 +200,13 @@ function SyncConflicts() {
           <li key={key} className={classes.decision}>
             <Picture size={16} stroke={1.5} aria-hidden />
             <span className="num muted">{record.number ?? ''}</span>
-            <RecordLink record={record} className={classes.decisionTitle ?? ''} />
+            {record.kind === '' ? (
+              <Link to="/sync" search={{ tab: 'decisions' }} className={classes.decisionTitle ?? ''}>
+                {record.title || t.sync.decisions}
+              </Link>
+            ) : (
+              <RecordLink record={record} className={classes.decisionTitle ?? ''} />
+            )}
             <span className={classes.risk}>{words}</span>
           </li>
         ))}

@@ -106,6 +106,9 @@ const remedies: Readonly<Record<keyof Catalogue['errorCodes'], Remedy>> = {
   not_a_move: 'understood',
   not_a_site: 'understood',
   not_your_site: 'understood',
+  applied_meanwhile: 'understood',
+  dismissed_meanwhile: 'understood',
+  erased: 'understood',
   nothing_to_remove: 'understood',
   field_missing: 'again',
   not_mergeable: 'understood',
@@ -138,6 +141,7 @@ const remedies: Readonly<Record<keyof Catalogue['errorCodes'], Remedy>> = {
   ended: 'copy',
   ended_full: 'understood',
   backup: 'backup',
+  privacy: 'again',
   backup_age: 'backup',
   backup_schedule: 'backupSchedule',
   recovery_key: 'key',
@@ -149,6 +153,11 @@ const remedies: Readonly<Record<keyof Catalogue['errorCodes'], Remedy>> = {
   node_outside: 'nodes',
   no_leader: 'nodes',
   node_contact: 'nodes',
+  leaver_credentials: 'again',
+  background_job: 'again',
+  shared_draft: 'understood',
+  paging: 'again',
+  automation_review: 'again',
 };
 
 /** Returns the button action for an error code. For an unknown code, the user is offered to copy it for a report. */

@@ -39,10 +39,6 @@ export const pastActionLabel = (t: Catalogue, action: string): string => labelOf
 /** Returns an action's translated name. */
 export const actionLabel = (t: Catalogue, action: string): string => labelOf(t.actions, action);
 
-/** Says that an edit with this action was parked. */
-export const parkedTitle = (t: Catalogue, action: string): string =>
-  action === 'edit' ? t.ticket.parkedEditTitle : t.ticket.parkedTitle({ action: actionLabel(t, action) });
-
 /** Translates the tags that Holdfast sets itself. People's own tags are returned unchanged. */
 export const tagLabel = (t: Catalogue, tag: string): string =>
   lookUp({ alert: t.monitoring.alertTag, 'alert-storm': t.monitoring.stormTag }, tag) ?? tag;

@@ -50,6 +50,7 @@ export interface Messages {
     macro: string;
     transition: string;
     archive: string;
+    keep_both: string;
     restore: string;
     import: string;
     undo: string;
@@ -93,6 +94,8 @@ export interface Messages {
   alertLog: {
     title: string;
     pageTo: (values: { person: string }) => string;
+    pageToOnCall: string;
+    fallbackPaged: string;
     updateTo: (values: { person: string }) => string;
     update: string;
     sentBy: (values: { device: string }) => string;
@@ -286,6 +289,41 @@ export interface Messages {
     matches: (values: { matched: number; total: number }) => string;
     untested: (values: { count: number }) => string;
     times: (values: { count: number }) => string;
+  };
+  automationReview: {
+    title: string;
+    about: string;
+    hint: string;
+    empty: string;
+    responsible: (values: { name: string }) => string;
+    changes: (values: { facts: string }) => string;
+    needsReview: string;
+    confirmedBy: (values: { name: string }) => string;
+    withdraw: string;
+    withdrawal: string;
+    confirm: string;
+    consequence: string;
+    facts: {
+      restrictions: string;
+      approvals: string;
+      roles: string;
+      membership: string;
+      sign_in: string;
+      access_grants: string;
+      attestations: string;
+      closed_months: string;
+    };
+  };
+  backgroundJobs: {
+    title: string;
+    hint: string;
+    job: string;
+    lastRun: string;
+    result: string;
+    notRun: string;
+    succeeded: string;
+    failed: (values: { cause: string }) => string;
+    retry: string;
   };
   backups: {
     title: string;
@@ -979,6 +1017,7 @@ export interface Messages {
     waitingPublication: string;
     publish: string;
     publishTo: string;
+    publishOthers: string;
     review: string;
     message: string;
     messageHint: string;
@@ -1175,6 +1214,35 @@ export interface Messages {
     mailWording: string;
     letterhead: string;
   };
+  conflicts: {
+    byYou: string;
+    apply: string;
+    applyAsMe: string;
+    applyMine: string;
+    editAndApply: string;
+    settledCount: (values: { count: number }) => string;
+    refusedCount: (values: { count: number }) => string;
+    select: (values: { name: string }) => string;
+    selectAll: (values: { count: number }) => string;
+    keepSelected: string;
+    applySelected: string;
+    mineSelected: string;
+    progress: (values: { done: number; total: number }) => string;
+    open: string;
+    settled: string;
+    settledEmpty: string;
+    appliedBy: (values: { person: string }) => string;
+    appliedByYou: string;
+    dismissedBy: (values: { person: string }) => string;
+    dismissedByYou: string;
+    sendReply: string;
+    escalated: string;
+    showEntered: string;
+    notRetained: string;
+    notice: string;
+    escalatedNotice: string;
+    fileRequested: (values: { name: string }) => string;
+  };
   connections: {
     runNow: string;
     title: string;
@@ -1225,6 +1293,8 @@ export interface Messages {
       gaining: string;
       losing: string;
     };
+    held: string;
+    unconfirmed: string;
     conflicts: (values: { count: number }) => string;
     conflictsHint: string;
     apply: string;
@@ -1730,6 +1800,12 @@ export interface Messages {
     pastWarning: string;
     absentWarning: (values: { date: string; technician: string }) => string;
   };
+  doubleWork: {
+    title: string;
+    keepBoth: string;
+    noVersions: string;
+    merge: string;
+  };
   draftFiles: {
     pictures: string;
     insertPicture: string;
@@ -2006,6 +2082,10 @@ export interface Messages {
     not_a_move: string;
     not_a_site: string;
     not_your_site: string;
+    automation_review: string;
+    applied_meanwhile: string;
+    dismissed_meanwhile: string;
+    erased: string;
     nothing_to_remove: string;
     field_missing: string;
     not_mergeable: string;
@@ -2039,6 +2119,7 @@ export interface Messages {
     ended_full: string;
     backup: string;
     backup_schedule: string;
+    privacy: string;
     backup_age: string;
     recovery_key: string;
     nodes: string;
@@ -2048,11 +2129,15 @@ export interface Messages {
     node: string;
     node_outside: string;
     no_leader: string;
+    leaver_credentials: string;
+    background_job: string;
+    shared_draft: string;
     node_contact: string;
     computer_locked: string;
     pin_wrong: string;
     sign_in_delayed: string;
     sign_in_code_wrong: string;
+    paging: string;
   };
   errors: {
     unreachable: string;
@@ -2426,6 +2511,7 @@ export interface Messages {
     found: (values: { count: number; names: string }) => string;
     unread: (values: { count: number }) => string;
     exportPersonalData: string;
+    selectAllExpired: string;
     selectAll: string;
     matchTypes: {
       own: string;
@@ -2435,6 +2521,7 @@ export interface Messages {
       linked: string;
       former: string;
       unread: string;
+      expired: string;
     };
     sampleSourcesHint: string;
     sampleSeedHint: string;
@@ -2443,6 +2530,13 @@ export interface Messages {
     riskRegister: string;
     coverageFile: (values: { framework: string }) => string;
     referencesHelp: string;
+    openAccessRequest: string;
+    openErasureRequest: string;
+    requestHint: string;
+    foundWithoutNames: (values: { count: number }) => string;
+    turnOnUnattended: string;
+    turnOffUnattended: string;
+    confirmUnattended: string;
   };
   groupMappings: {
     title: string;
@@ -3380,6 +3474,20 @@ export interface Messages {
       create: string;
       emptyTitle: string;
     };
+    privacy_request: {
+      singular: string;
+      plural: string;
+      create: string;
+      emptyTitle: string;
+      emptyHint: string;
+    };
+    privacy_task: {
+      singular: string;
+      plural: string;
+      create: string;
+      emptyTitle: string;
+      emptyHint: string;
+    };
   };
   knowledge: {
     helpful: string;
@@ -3415,6 +3523,18 @@ export interface Messages {
     versionsOf: (values: { label: string }) => string;
     older: string;
     newer: string;
+  };
+  leaverCredentials: {
+    adopt: string;
+    adoptWarning: string;
+    hint: string;
+    issuedBy: (values: { issuer: string }) => string;
+    issuedFor: (values: { issuer: string; person: string }) => string;
+    revoke: string;
+    revokeDeviceWarning: string;
+    revokeWarning: string;
+    suspended: string;
+    title: string;
   };
   links: {
     title: string;
@@ -3889,6 +4009,7 @@ export interface Messages {
       shifts: string;
       role: string;
       call_out: string;
+      restriction: string;
     };
     sideAnswer: string;
     quietFrom: string;
@@ -4056,10 +4177,12 @@ export interface Messages {
     leaver: string;
     call_out: string;
     schedule: string;
+    keep_both: string;
     survey: string;
     issue: string;
     access: string;
     auto_close: string;
+    align_duplicate: string;
     auto_resume: string;
     merge: string;
     unmerge: string;
@@ -4107,6 +4230,7 @@ export interface Messages {
     workaround: string;
     start_work: string;
     run_now: string;
+    adopt_credential: string;
   };
   pdf: {
     title: string;
@@ -4136,19 +4260,22 @@ export interface Messages {
     discardEdits: string;
     copyText: string;
     discarded: string;
-    again: string;
-    takeOver: string;
     currentValue: string;
     proposedValue: string;
     noValue: string;
     erasesValue: string;
-    resubmitted: string;
-    editAndResubmit: string;
     keepNote: string;
     savedAsNote: string;
     alreadySaved: string;
     newerTitle: string;
     newer: string;
+    applyDecision: string;
+    keepDecision: string;
+    openQuestions: (values: { questions: string }) => string;
+    answerQuestions: string;
+    answersRestart: string;
+    incompleteTitle: string;
+    incomplete: (values: { fields: string }) => string;
   };
   people: {
     person: string;
@@ -4212,6 +4339,7 @@ export interface Messages {
     outboxEmpty: string;
     notApplied: string;
     syncConflict: string;
+    settledHint: string;
     parkedHint: string;
     tentative: string;
     drafts: string;
@@ -4947,6 +5075,10 @@ export interface Messages {
     };
     rejectedHint: string;
     rejectedSlas: string;
+    tooFew: string;
+    tooFewHint: string;
+    distinct: string;
+    imported: string;
   };
   restriction: {
     restrict: string;
@@ -5029,6 +5161,7 @@ export interface Messages {
       change_approval: string;
       access_grants: string;
       require_permission: string;
+      shared_approver: string;
     };
     matrix: string;
     matrixHint: string;
@@ -5536,6 +5669,7 @@ export interface Messages {
     keepJustification: string;
   };
   starterUpdates: {
+    roles: string;
     title: string;
     summary: (values: { count: number }) => string;
     addToDraft: string;
@@ -5885,6 +6019,8 @@ export interface Messages {
     use: string;
     keepOf: (values: { person: string }) => string;
     useOf: (values: { person: string }) => string;
+    keepMine: string;
+    useMine: string;
   };
   ticket: {
     properties: string;
@@ -5966,7 +6102,6 @@ export interface Messages {
     emptyValue: string;
     mergeBoth: string;
     conflictCount: (values: { count: number }) => string;
-    parkedTitle: (values: { action: string }) => string;
     sinceDecided: string;
     dismiss: string;
     useText: string;

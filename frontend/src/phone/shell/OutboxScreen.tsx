@@ -4,7 +4,7 @@ import { useStore } from '@/lib/store';
 import { useText } from '@/state/language';
 import { stored } from '../database';
 import { drafts, saveDraft } from '../drafts';
-import { hasFailed } from '../outbox';
+import { hasFailed, needsAttention } from '../outbox';
 import { connection, isSyncing } from '../sync';
 import { syncNow } from '../syncSchedule';
 import { ActionCard, CopyText, Discard } from '../ui/ActionCard';
@@ -20,8 +20,9 @@ export function OutboxScreen() {
   const isOffline = useStore(connection).state === 'offline';
   const isBusy = useStore(isSyncing);
   const groups = [
-    { title: t.phone.notApplied, members: actions.filter(hasFailed) },
+    { title: t.phone.notApplied, members: actions.filter(needsAttention) },
     { title: t.common.pending, members: actions.filter((action) => !hasFailed(action)) },
+    { title: t.conflicts.settled, members: actions.filter(({ isSettled }) => isSettled) },
   ];
   return (
     <Screen title={t.phone.outbox} back="/">

@@ -5,7 +5,7 @@ import { parseInstant, relativeTime } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import { stored } from '../database';
-import { hasFailed } from '../outbox';
+import { needsAttention } from '../outbox';
 import { connection } from '../sync';
 import classes from './shell.module.css';
 
@@ -17,7 +17,7 @@ export function StatusBar() {
   const { session, actions } = useStore(stored);
   const { state } = useStore(connection);
   const syncedAt = parseInstant(session?.syncedAt);
-  const failed = actions.filter(hasFailed).length;
+  const failed = actions.filter(needsAttention).length;
   const waiting = actions.filter((action) => action.state === 'unsent' || action.state === 'tentative').length;
   const isConnected = state === 'online' || state === 'unknown';
   const StateIcon = failed > 0 ? IconAlertTriangle : isConnected ? IconCloud : IconCloudOff;

@@ -21,11 +21,15 @@ export function ActionCard({ action }: { action: StoredAction }) {
       {state === 'tentative' && <p className="muted">{t.phone.tentative}</p>}
       {hasFailed(action) && (
         <>
-          <Notice tone="bad">
-            <b>{state === 'parked' ? t.phone.syncConflict : t.phone.notApplied}</b>
-            <p>{action.reason}</p>
-            {state === 'parked' && <p>{t.phone.parkedHint}</p>}
-          </Notice>
+          {action.isSettled === true ? (
+            <p>{t.phone.settledHint}</p>
+          ) : (
+            <Notice tone="bad">
+              <b>{state === 'parked' ? t.phone.syncConflict : t.phone.notApplied}</b>
+              <p>{action.reason}</p>
+              {state === 'parked' && <p>{t.phone.parkedHint}</p>}
+            </Notice>
+          )}
           <Buttons>
             {state === 'refused' && (
               <Button onClick={() => void updateAction(id, { state: 'unsent', isInData: false })}>

@@ -4,7 +4,7 @@ import { Link, useLocation } from 'wouter';
 import { useStore } from '@/lib/store';
 import { useText } from '@/state/language';
 import { stored } from '../database';
-import { hasFailed } from '../outbox';
+import { needsAttention } from '../outbox';
 import { ActionCard } from './ActionCard';
 import classes from './layout.module.css';
 
@@ -23,7 +23,7 @@ export function Screen({ title, subject, back, children }: ScreenProps) {
   const [path] = useLocation();
   const heading = useRef<HTMLHeadingElement>(null);
   const failed = useStore(stored).actions.filter(
-    (action) => hasFailed(action) && `${action.screen}/`.startsWith(`${path}/`),
+    (action) => needsAttention(action) && `${action.screen}/`.startsWith(`${path}/`),
   );
   useEffect(() => {
     document.title = `${title} · Holdfast`;

@@ -45,16 +45,16 @@ export function ApprovalCard({ id, approval }: { id: string; approval: ApprovalV
       {isOutage && approval.provisional === true && approval.outcome === 'approved' && (
         <span className="muted">{t.requests.provisionalHint}</span>
       )}
-      {approval.noApprover === true && (
+      {(approval.noApprover === true || approval.tooFew === true) && (
         <Alert
           color="yellow"
           variant="light"
           icon={<IconAlertTriangle aria-hidden />}
-          title={t.requests.noApprover}
+          title={approval.tooFew === true ? t.requests.tooFew : t.requests.noApprover}
           styles={{ title: { color: 'var(--mantine-color-text)' } }}
         >
           <Stack gap="xs" align="flex-start">
-            {t.requests.noApproverHint}
+            {approval.tooFew === true ? t.requests.tooFewHint : t.requests.noApproverHint}
             {approval.assignable === true && <Reassign id={id} />}
           </Stack>
         </Alert>
@@ -63,7 +63,7 @@ export function ApprovalCard({ id, approval }: { id: string; approval: ApprovalV
         <div key={i}>
           <div className="muted">
             {t.term(group.label)} ·{' '}
-            {group.needed === group.people.length
+            {group.needed >= group.people.length
               ? t.requests.approvalCount({ approved: group.yes, needed: group.needed })
               : t.requests.approvalCountOfAsked({
                   approved: group.yes,
@@ -83,6 +83,7 @@ export function ApprovalCard({ id, approval }: { id: string; approval: ApprovalV
           </ul>
         </div>
       ))}
+      {isAwaited && approval.distinct === true && <span className="muted">{t.requests.distinct}</span>}
       {isAwaited && approval.needsOther === true && <span>{t.requests.needsOther}</span>}
       {approval.may && (
         <>
@@ -105,6 +106,7 @@ function VoterRow({ voter, isAwaited, children }: { voter: Voter; isAwaited: boo
       <span className="muted">
         {voter.vote === undefined ? withoutVote : t.requests.vote[voter.vote]}
         {voter.by !== undefined && ` ${t.requests.inPlace({ name: voter.by.title })}`}
+        {voter.imported === true && ` · ${t.requests.imported}`}
       </span>{' '}
       {voter.at !== undefined && (
         <span className="muted">

@@ -1,12 +1,13 @@
-import { Button, Stack } from '@mantine/core';
-import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { Button } from '@mantine/core';
+import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { Ref } from '@/bridge/api.gen';
 import { updateCachedRecord } from '@/state/edits';
 import { useText } from '@/state/language';
-import { toast, toastError } from '@/state/toasts';
+import { toast } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
+import { Form, useForm } from '@/ui/Form';
 import { RefInput } from '../fields/RefInput';
 
 interface ReassignProps {
@@ -50,17 +51,20 @@ function ReassignForm({ id, approver, onDone }: ReassignProps & { onDone: () => 
   const labels = useText().requests;
   const client = useQueryClient();
   const [person, setPerson] = useState<{ id: string | null; name: string }>({ id: null, name: '' });
-  const reassignment = useMutation({
-    mutationFn: (to: string) => api.reassignApproval(id, approver === undefined ? { to } : { from: approver.id, to }),
-    onSuccess: (record) => {
-      onDone();
-      updateCachedRecord(client, record);
-      toast({ tone: 'good', message: approver === undefined ? labels.assigned : labels.reassigned });
-    },
-    onError: toastError,
+  const form = useForm(async () => {
+    const to = person.id ?? '';
+    const record = await api.reassignApproval(id, approver === undefined ? { to } : { from: approver.id, to });
+    onDone();
+    updateCachedRecord(client, record);
+    toast({ tone: 'good', message: approver === undefined ? labels.assigned : labels.reassigned });
   });
   return (
-    <Stack>
+    <Form
+      form={form}
+      disabled={person.id === null}
+      submitLabel={approver === undefined ? labels.assign : labels.reassign}
+      submitProps={{ fullWidth: true }}
+    >
       <RefInput
         target="person"
         {...(approver !== undefined && { except: approver.id })}
@@ -73,15 +77,6 @@ function ReassignForm({ id, approver, onDone }: ReassignProps & { onDone: () => 
           setPerson({ id: chosen, name });
         }}
       />
-      <Button
-        disabled={person.id === null}
-        loading={reassignment.isPending}
-        onClick={() => {
-          if (person.id !== null) reassignment.mutate(person.id);
-        }}
-      >
-        {approver === undefined ? labels.assign : labels.reassign}
-      </Button>
-    </Stack>
+    </Form>
   );
 }

@@ -1,6 +1,6 @@
 import { Button, TextInput } from '@mantine/core';
-import { useQueryClient } from '@tanstack/react-query';
-import { type SubmitEvent, useState } from 'react';
+import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { ApprovalView } from '@/bridge/api.gen';
 import { isRepeatedClick } from '@/lib/clicks';
@@ -12,6 +12,7 @@ import { toast, toastError } from '@/state/toasts';
 import classes from './approval.module.css';
 import { KeyHint } from '@/ui/KeyHint';
 import { revealForm } from '@/ui/reveal';
+import { Form, SubmitButton, useForm } from '@/ui/Form';
 
 interface VoteProps {
   /** the ID of the record to vote on */
@@ -32,20 +33,16 @@ export function Vote({ id, recordName, approval, keyboard = false, meeting }: Vo
   const confirmations = useIsOutage() ? t.requests.provisionalVote : t.requests;
   const [refusing, setRefusing] = useState(false);
   const [reason, setReason] = useState('');
-  const [tried, setTried] = useState(false);
-  const [busy, setBusy] = useState(false);
-  const vote = async (approve: boolean) => {
-    if (busy) return;
-    setBusy(true);
-    try {
-      const ballot = { approve, reason: approve ? '' : reason, round: approval.round };
-      updateCachedRecord(client, await api.vote(id, meeting === undefined ? ballot : { ...ballot, meeting }));
-      const message = approve ? confirmations.approved : confirmations.rejected;
-      toast({ tone: 'good', message: recordName === undefined ? message : `${recordName}: ${message}` });
-    } catch (error) {
-      toastError(error);
-    }
-    setBusy(false);
+  const vote = async (approves: boolean) => {
+    const ballot = { approve: approves, reason: approves ? '' : reason, round: approval.round };
+    updateCachedRecord(client, await api.vote(id, meeting === undefined ? ballot : { ...ballot, meeting }));
+    const message = approves ? confirmations.approved : confirmations.rejected;
+    toast({ tone: 'good', message: recordName === undefined ? message : `${recordName}: ${message}` });
+  };
+  const approving = useMutation({ mutationFn: () => vote(true), onError: toastError });
+  const form = useForm(() => reason.trim() !== '' && vote(false));
+  const approve = () => {
+    if (!approving.isPending && !form.pending) approving.mutate();
   };
   const refuse = () => {
     setRefusing(true);
@@ -53,7 +50,7 @@ export function Vote({ id, recordName, approval, keyboard = false, meeting }: Vo
   useShortcuts(
     keyboard
       ? [
-          { keys: 'y', label: t.requests.approve, group: 'ticket', run: () => void vote(true) },
+          { keys: 'y', label: t.requests.approve, group: 'ticket', run: approve },
           { keys: 'x', label: t.requests.reject, group: 'ticket', run: refuse },
         ]
       : [],
@@ -62,16 +59,7 @@ export function Vote({ id, recordName, approval, keyboard = false, meeting }: Vo
   const accessibleName = (label: string) => (recordName === undefined ? undefined : `${label}: ${recordName}`);
   if (refusing)
     return (
-      <form
-        ref={revealForm}
-        className={classes.vote}
-        noValidate
-        onSubmit={(event: SubmitEvent<HTMLFormElement>) => {
-          event.preventDefault();
-          setTried(true);
-          if (reason.trim() !== '') void vote(false);
-        }}
-      >
+      <Form form={form} ref={revealForm} className={classes.vote} noValidate>
         <TextInput
           className={classes.reason ?? ''}
           aria-label={t.requests.reason}
@@ -81,11 +69,11 @@ export function Vote({ id, recordName, approval, keyboard = false, meeting }: Vo
           onChange={(event) => {
             setReason(event.currentTarget.value);
           }}
-          error={tried && reason.trim() === '' ? t.requests.reasonMissing : undefined}
+          error={form.tried && reason.trim() === '' ? t.requests.reasonMissing : undefined}
         />
-        <Button type="submit" size="compact-sm" color="red" loading={busy}>
+        <SubmitButton size="compact-sm" color="red">
           {t.requests.reject}
-        </Button>
+        </SubmitButton>
         <Button
           size="compact-sm"
           variant="subtle"
@@ -96,17 +84,17 @@ export function Vote({ id, recordName, approval, keyboard = false, meeting }: Vo
         >
           {t.common.back}
         </Button>
-      </form>
+      </Form>
     );
   return (
     <span className={classes.vote}>
       <Button
         size="compact-sm"
-        loading={busy}
+        loading={approving.isPending}
         aria-label={accessibleName(t.requests.approve)}
         rightSection={hint('Y')}
         onClick={(click) => {
-          if (!isRepeatedClick(click)) void vote(true);
+          if (!isRepeatedClick(click)) approve();
         }}
       >
         {t.requests.approve}
@@ -114,7 +102,7 @@ export function Vote({ id, recordName, approval, keyboard = false, meeting }: Vo
       <Button
         size="compact-sm"
         variant="default"
-        disabled={busy}
+        disabled={approving.isPending || form.pending}
         aria-label={accessibleName(t.requests.reject)}
         rightSection={hint('X')}
         onClick={refuse}

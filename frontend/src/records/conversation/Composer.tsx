@@ -10,7 +10,7 @@ import { DraftHint } from '@/records/fields/DraftHint';
 import { MarkdownPreview } from '@/records/fields/MarkdownEditor';
 import { dropUnusedDraftFiles } from '@/state/draftFiles';
 import { useDraft } from '@/state/drafts';
-import { updateCachedRecord } from '@/state/edits';
+import { type SendWithTransition, updateCachedRecord } from '@/state/edits';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import { pushIrreversible, trackEdit } from '@/state/undo';
@@ -88,6 +88,7 @@ interface ComposerProps {
     entry: NewEntry,
     along: readonly MutationRequest[],
     draft: Draft,
+    setsStatus: boolean,
   ) => Promise<RecordView>;
   email?: ComposerEmail;
   /** the record can have attachments */
@@ -96,8 +97,8 @@ interface ComposerProps {
   focusSignal: number;
   /** renders suggestions for the current text; `add` appends to the text */
   renderSuggestions?: (text: string, add: (more: string) => void) => ReactNode;
-  /** renders further ways to send, beside the send button; `send` resolves to whether the entry was saved */
-  renderSendOptions?: (send: () => Promise<boolean>, disabled: boolean, text: string) => ReactNode;
+  /** renders further ways to send, beside the send button */
+  renderSendOptions?: (send: SendWithTransition, disabled: boolean, text: string) => ReactNode;
   /** called after the send button or Ctrl+Enter has saved an entry */
   onSent?: () => Promise<void> | undefined;
 }
@@ -164,31 +165,35 @@ export function Composer({
   const outgoing = withAttachedFiles(draft, id);
   const sendable =
     `${draft.text}${draft.forwarded ?? ''}`.trim() !== '' && files.ready && email?.isReady(draft) !== false;
-  const save = async () => {
-    if (!sendable || busy) return false;
+  const save: SendWithTransition = async (transition) => {
+    if (!sendable || busy) return null;
     setBusy(true);
     try {
-      if (!(await files.attachLocal())) return false;
+      if (!(await files.attachLocal())) return null;
+      const setsStatus = transition.length > 0;
+      // The chosen status replaces that of a canned response.
+      const along = (draft.along?.changes ?? []).filter(({ op }) => op !== 'transition' || !setsStatus);
       const updated = await saveEntry(
         kind,
         { text: outgoing.text, item: draft.item, files: files.included.map(({ item }) => item) },
-        [...(draft.along?.changes ?? []), ...mentionMutations(draft.text, draft.mentions ?? [])],
+        [...along, ...mentionMutations(draft.text, draft.mentions ?? []), ...transition],
         outgoing,
+        setsStatus,
       );
       updateCachedRecord(client, updated);
       setDraft(unsentDraft(draftKey, draft));
       dropUnusedDraftFiles();
       if (email === undefined) pushIrreversible(kind, updated);
       else email.onSaved(outgoing);
-      return true;
+      return updated;
     } catch (error) {
       toastError(error);
-      return false;
+      return null;
     } finally {
       setBusy(false);
     }
   };
-  const send = () => trackEdit(save().then((isSaved) => (isSaved ? onSent?.() : undefined)));
+  const send = () => trackEdit(save([]).then((saved) => (saved === null ? undefined : onSent?.())));
   const cannedResponses = useCannedResponses(id, kind === 'note', draft.text, (text, { changes, says }) => {
     const { along: _along, ...kept } = draft;
     setDraft({

@@ -227,7 +227,9 @@ export function useDraftFiles<D extends Draft>({
       setDraft({ ...next, text: box?.text() ?? next.text });
       box?.focus();
     },
-    attachLocal: () => attach(id, localItems),
+    // One after the other, because a message shows its files in the order of their arrival.
+    attachLocal: () =>
+      localItems.reduce(async (earlier, item) => (await earlier) && attach(id, [item]), Promise.resolve(true)),
     include: (file) => {
       setDraft(withFile(draft, file));
     },

@@ -1,13 +1,14 @@
 import { Button } from '@mantine/core';
 import { IconGitMerge } from '@tabler/icons-react';
 import type { FieldValue, FieldView, ConcurrentValue } from '@/bridge/api.gen';
-import type { Catalogue } from '@/lib/i18n';
 import { distinguishingLabels } from '@/lib/diff';
-import { useText } from '@/state/language';
+import { useLanguage, useText } from '@/state/language';
+import { useMyself } from '@/state/metadata';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { TextButton } from '@/ui/buttons';
-import { enteredOn } from './enteredOn';
+import { enteredBy, enteredOn } from './enteredOn';
 import classes from './property.module.css';
+import { formatFieldValue } from './spec';
 import { TextMerge } from './TextMerge';
 
 export interface ConflictSide {
@@ -15,6 +16,8 @@ export interface ConflictSide {
   value: FieldValue;
   display: string;
   by: string;
+  /** the reader entered it */
+  mine?: boolean;
   at: string | null;
   device: string;
   fromPhone?: boolean;
@@ -79,7 +82,7 @@ export function ConflictCard({ label, current, others, resolve, edit, text = fal
                 {values[i]}
               </div>
               <div className={classes.heldMeta}>
-                {t.ticket.by({ person: side.by })} · <RelativeTime at={side.at} />
+                {enteredBy(t, side)} · <RelativeTime at={side.at} />
                 {side.device === '' ? '' : ` · ${enteredOn(t, side)}`}
               </div>
               <div className={classes.heldActions}>
@@ -106,22 +109,28 @@ export function ConflictCard({ label, current, others, resolve, edit, text = fal
   );
 }
 
-/** Returns a function that translates the display values of a field type, or undefined if they need no translation. */
-export function valueTranslator(t: Catalogue, type: string): ((display: string) => string) | undefined {
-  if (type === 'choice') return t.term;
-  return type === 'flag' ? (display) => (display === 'true' ? t.common.yes : t.common.no) : undefined;
+/** Returns a function that puts a version of a field into the reader's words. */
+export function useConflictSides(
+  field: Pick<FieldView, 'name' | 'type' | 'day'>,
+): (version: ConcurrentValue) => ConflictSide {
+  const t = useText();
+  const language = useLanguage();
+  const me = useMyself();
+  return (version) => ({
+    ...toConflictSide(version, t.common.unknownPerson),
+    ...(field.type !== 'entry' && {
+      display: formatFieldValue(t, language, { ...field, value: version.value, display: version.display }, []),
+    }),
+    mine: me !== null && version.by?.id === me.id,
+  });
 }
 
 /** Converts one of a field's conflicting values into the form that the conflict card shows. `unknown` is the label for a missing author. */
-export function toConflictSide(
-  concurrent: ConcurrentValue,
-  unknown: string,
-  translate: (display: string) => string = (display) => display,
-): ConflictSide {
+export function toConflictSide(concurrent: ConcurrentValue, unknown: string): ConflictSide {
   return {
     key: concurrent.edit,
     value: concurrent.value,
-    display: translate(concurrent.display),
+    display: concurrent.display,
     by: concurrent.by?.title ?? unknown,
     at: concurrent.at,
     device: concurrent.device,
@@ -131,21 +140,22 @@ export function toConflictSide(
 }
 
 /** Shows a field's conflicting values and calls `resolve` with the one that the user chooses or merges. Renders nothing without any. */
-export function FieldConflict({
-  field,
-  label,
-  display,
-  resolve,
-  edit,
-}: {
+export function FieldConflict(props: FieldConflictProps) {
+  return props.field.conflicts.length === 0 ? null : <FieldVersions {...props} />;
+}
+
+interface FieldConflictProps {
   field: FieldView;
   label: string;
   display: string;
   resolve: (value: FieldValue, display: string) => void;
   edit?: () => void;
-}) {
+}
+
+function FieldVersions({ field, label, display, resolve, edit }: FieldConflictProps) {
   const t = useText();
-  if (field.conflicts.length === 0) return null;
+  const me = useMyself();
+  const toSide = useConflictSides(field);
   const shown: ConflictSide = {
     key: 'shown',
     value: field.value,
@@ -153,14 +163,13 @@ export function FieldConflict({
     by: field.by?.title ?? t.common.unknownPerson,
     at: field.at ?? null,
     device: '',
+    mine: me !== null && field.by?.id === me.id,
   };
   return (
     <ConflictCard
       label={label}
       current={shown}
-      others={field.conflicts.map((concurrent) =>
-        toConflictSide(concurrent, t.common.unknownPerson, valueTranslator(t, field.type)),
-      )}
+      others={field.conflicts.map(toSide)}
       resolve={resolve}
       edit={edit}
       text={field.rule === 'text'}

@@ -8,7 +8,7 @@ import { type Language, textsIn } from '@/lib/i18n';
 import { LanguageContext } from '@/state/language';
 import { FieldInput } from './FieldInput';
 import { type FieldSpec, formatFieldValue, resolveFieldSpec } from './spec';
-import { findUnresolvedField } from './useSubmission';
+import { findUnresolvedField } from '@/ui/unresolvedFields';
 
 async function typeInto(type: FieldSpec['type'], language: Language, text: string) {
   const name = type === 'text' ? 'unit_worth' : 'n';
@@ -43,7 +43,7 @@ it.each([
   const { input, saved } = await typeInto(type, language, text);
   expect(saved).toBe(want);
   expect(input).toHaveValue(text);
-  expect(findUnresolvedField()).toBeNull();
+  expect(findUnresolvedField(document)).toBeNull();
 });
 
 it.each([
@@ -58,7 +58,7 @@ it.each([
     expect(saved).toBe('null');
     expect(input).toHaveValue(text);
     expect(screen.getByText(says)).toBeInTheDocument();
-    expect(findUnresolvedField()).toBe(input);
+    expect(findUnresolvedField(document)).toBe(input);
   },
 );
 

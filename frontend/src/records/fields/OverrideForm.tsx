@@ -1,10 +1,9 @@
-import { Button, Group } from '@mantine/core';
-import { type SubmitEvent, useState } from 'react';
+import { useState } from 'react';
 import type { FieldValue, FieldView, RecordView } from '@/bridge/api.gen';
 import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
-import { Dialog } from '@/ui/Dialog';
+import { FormDialog, useForm } from '@/ui/Form';
 import { FieldInput } from './FieldInput';
 import { resolveFieldSpec } from './spec';
 
@@ -28,50 +27,28 @@ export function OverrideForm({ title, action, record, edits, shown, reason, clos
   const meta = useMeta();
   const [chosen, setChosen] = useState<FieldValue>(shown.value);
   const [reasonText, setReasonText] = useState<FieldValue>(reason.value);
-  const [tried, setTried] = useState(false);
-  const [busy, setBusy] = useState(false);
   const specs = [shown, reason].map((field) => ({ ...resolveFieldSpec(t, meta, record.kind, field), required: true }));
   const values = [chosen, reasonText];
   const isBlank = (value: FieldValue | undefined) => typeof value !== 'string' || value.trim() === '';
-  const submit = async () => {
-    setTried(true);
-    if (values.some(isBlank) || busy) return;
-    setBusy(true);
+  const form = useForm(async () => {
+    if (values.some(isBlank)) return;
     const stored = await edits.save(action, [
       { op: 'set', field: shown.name, value: chosen, seen: shown.seen },
       { op: 'set', field: reason.name, value: reasonText, seen: reason.seen },
     ]);
-    setBusy(false);
     if (stored) close();
-  };
+  });
   return (
-    <Dialog opened onClose={close} title={title}>
-      <form
-        onSubmit={(event: SubmitEvent<HTMLFormElement>) => {
-          event.preventDefault();
-          void submit();
-        }}
-        noValidate
-        style={{ display: 'grid', gap: 12 }}
-      >
-        {specs.map((spec, i) => (
-          <FieldInput
-            key={spec.name}
-            spec={spec}
-            value={values[i] ?? null}
-            onChange={i === 0 ? setChosen : setReasonText}
-            error={tried && isBlank(values[i]) ? t.newTicket.missing({ label: spec.label }) : undefined}
-          />
-        ))}
-        <Group gap={8}>
-          <Button type="submit" loading={busy}>
-            {title}
-          </Button>
-          <Button variant="subtle" color="gray" onClick={close}>
-            {t.common.back}
-          </Button>
-        </Group>
-      </form>
-    </Dialog>
+    <FormDialog form={form} onClose={close} title={title} noValidate submitLabel={title} onBack={close}>
+      {specs.map((spec, i) => (
+        <FieldInput
+          key={spec.name}
+          spec={spec}
+          value={values[i] ?? null}
+          onChange={i === 0 ? setChosen : setReasonText}
+          error={form.tried && isBlank(values[i]) ? t.newTicket.missing({ label: spec.label }) : undefined}
+        />
+      ))}
+    </FormDialog>
   );
 }

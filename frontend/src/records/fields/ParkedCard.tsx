@@ -1,118 +1,106 @@
-import { Button, CopyButton, Group } from '@mantine/core';
+import { Button, Group } from '@mantine/core';
 import { IconHandStop } from '@tabler/icons-react';
+import { useState } from 'react';
+import { api } from '@/bridge/api';
 import type { ParkedEdit } from '@/bridge/api.gen';
-import { parkedTitle, errorMessage, fieldLabel } from '@/lib/i18n';
-import { isTicket, useParkedActions, optionsForReason } from '@/state/parked';
+import { isTicketKind } from '@/bridge/ticketKinds';
+import { type Catalogue, errorMessage } from '@/lib/i18n';
+import { newId } from '@/lib/ids';
 import { useText } from '@/state/language';
-import { RelativeTime } from '@/ui/RelativeTime';
-import { TextButton } from '@/ui/buttons';
-import { RecordLink } from '../links';
-import { enteredOn } from './enteredOn';
+import { useSettlement } from '@/state/settlement';
+import { toast, toastError } from '@/state/toasts';
+import { CorrectionForm } from './CorrectionForm';
 import { FieldDiff } from './FieldDiff';
-import { ProposedValues } from './ProposedValues';
+import { ParkedContent, typedText } from './ParkedContent';
 import classes from './property.module.css';
 
-const actions = ['again', 'look', 'dismiss'] as const;
-
-/**
- * Shows a parked edit: why it was not applied, its author, the proposed values and all typed text. Buttons dismiss it,
- * reuse the text and, if the reason for parking it allows that, retry it.
- */
-export function ParkedCard({
-  parked,
-  dismiss,
-  useText: takeText,
-  onRecordPage = false,
-}: {
+interface ParkedCardProps {
   parked: ParkedEdit;
-  dismiss: () => void;
   /** copies the typed text into an editor, from where it can be sent */
   useText?: ((text: string) => void) | undefined;
-  /** the card is shown on the page of the edit's record */
-  onRecordPage?: boolean;
-}) {
+}
+
+/** Shows an action that was not applied: why, all that was entered, and the ways of settling it that the server offers the reader. */
+export function ParkedCard({ parked, useText: takeText }: ParkedCardProps) {
   const t = useText();
-  const { retry, saveAsNote: keepNote, busy } = useParkedActions(parked);
-  const options = optionsForReason(parked.reason.code);
-  const linked = !onRecordPage && parked.record.kind !== '';
-  // On the record's own page there is nothing to open.
-  const first = options.recommended === 'look' && !linked ? 'dismiss' : options.recommended;
-  const renderAction = (action: typeof first) => {
-    const look = { size: 'compact-xs', variant: action === first ? 'filled' : 'default' } as const;
-    if (action === 'dismiss')
-      return (
-        <Button {...look} key={action} onClick={dismiss}>
-          {t.ticket.dismiss}
-        </Button>
-      );
-    if (action === 'look')
-      return (
-        linked && (
-          <Button {...look} key={action} renderRoot={(props) => <RecordLink record={parked.record} {...props} />}>
-            {t.pendingEdits.editAndResubmit}
-          </Button>
-        )
-      );
-    return (
-      options.retry !== null && (
-        <Button {...look} key={action} onClick={retry} loading={busy}>
-          {t.pendingEdits[options.retry]}
-        </Button>
-      )
-    );
-  };
-  const title = parkedTitle(t, parked.action);
-  const typed = parked.texts.map((entry) => entry.text).join('\n\n');
-  const proposed = parked.proposed ?? [];
-  const otherTexts = parked.texts.filter((entry) => !proposed.some(({ field }) => field === entry.field));
+  const title = t.ticket.parkedEditTitle;
+  const reason = errorMessage(t, parked.reason.code, parked.reason.sentence);
+  const refusal = parked.options?.refusal ?? reason;
   return (
     <div className={classes.card} role="group" aria-label={title}>
       <div className={classes.cardTitle}>
         <IconHandStop size={16} stroke={1.5} aria-hidden />
         <span>{title}</span>
       </div>
-      <div>{errorMessage(t, parked.reason.code, parked.reason.sentence)}</div>
+      <div className={classes.parkedText}>{reason}</div>
       <FieldDiff changed={parked.changed ?? []} />
-      <ProposedValues values={proposed} />
-      {otherTexts.map((entry, i) => (
-        <div key={i} className={classes.held}>
-          <div className={classes.heldMeta}>{fieldLabel(t, entry.label)}</div>
-          <div className={classes.parkedText}>{entry.text}</div>
-        </div>
-      ))}
-      {parked.kept && typed !== '' && <div>{t.pendingEdits.alreadySaved}</div>}
-      <div className={classes.heldMeta}>
-        {t.ticket.by({ person: parked.by?.title ?? t.common.unknownPerson })} · <RelativeTime at={parked.at} /> ·{' '}
-        {enteredOn(t, parked)}
-      </div>
-      <Group gap={6}>
-        {[first, ...actions.filter((action) => action !== first)].map(renderAction)}
-        {takeText !== undefined && typed !== '' && (
-          <Button
-            size="compact-xs"
-            variant="default"
-            onClick={() => {
-              takeText(typed);
-            }}
-          >
-            {t.ticket.useText}
-          </Button>
-        )}
-        {takeText === undefined &&
-          typed !== '' &&
-          !parked.kept &&
-          isTicket(parked) &&
-          parked.reason.code !== 'device_compromised' && (
-            <Button size="compact-xs" variant="default" onClick={keepNote} disabled={busy}>
-              {t.pendingEdits.keepNote}
-            </Button>
-          )}
-        {typed !== '' && (
-          <CopyButton value={typed}>
-            {({ copied, copy }) => <TextButton onClick={copy}>{copied ? t.common.copied : t.common.copy}</TextButton>}
-          </CopyButton>
-        )}
-      </Group>
+      <ParkedContent parked={parked} />
+      {parked.kept && parked.texts.length > 0 && <div>{t.pendingEdits.alreadySaved}</div>}
+      {refusal !== reason && <div>{refusal}</div>}
+      <SettleButtons parked={parked} useText={takeText} />
     </div>
+  );
+}
+
+function applyLabel(t: Catalogue, { decision, mine }: ParkedEdit): string {
+  if (decision === undefined) return mine ? t.conflicts.apply : t.conflicts.applyAsMe;
+  return mine ? t.conflicts.applyMine : t.pendingEdits.applyDecision;
+}
+
+function SettleButtons({ parked, useText: takeText }: ParkedCardProps) {
+  const t = useText();
+  const { settle, progress } = useSettlement();
+  const [isEditing, setEditing] = useState(false);
+  const [refusal, setRefusal] = useState<string>();
+  const [noteId] = useState(newId); // a second click then adds no second note
+  const { options = { keep: false, apply: false }, edit, record } = parked;
+  const typed = typedText(parked);
+  const choose = async (choice: 'keep' | 'apply') => {
+    setRefusal((await settle([{ edit, choice }]))?.[0]);
+  };
+  const saveAsNote = async () => {
+    await api.note(record.id, { text: typed, item: noteId });
+    toast({ tone: 'good', message: t.pendingEdits.savedAsNote });
+    await choose('keep');
+  };
+  const button = (name: string, label: string, onClick: () => void) => (
+    <Button
+      size="compact-xs"
+      variant={name === options.recommended ? 'filled' : 'default'}
+      disabled={progress !== null}
+      onClick={onClick}
+    >
+      {label}
+    </Button>
+  );
+  const keepLabel = parked.decision === undefined ? t.ticket.dismiss : t.pendingEdits.keepDecision;
+  const offersNote = options.keep && options.untrusted !== true && isTicketKind(record.kind);
+  return (
+    <>
+      {refusal !== undefined && <div role="alert">{refusal}</div>}
+      <Group gap={6}>
+        {options.apply && button('apply', applyLabel(t, parked), () => void choose('apply'))}
+        {(options.form ?? options.replies) !== undefined &&
+          button('edit', t.conflicts.editAndApply, () => {
+            setEditing(true);
+          })}
+        {options.keep && button('keep', keepLabel, () => void choose('keep'))}
+        {typed !== '' &&
+          !parked.kept &&
+          (takeText === undefined
+            ? offersNote && button('note', t.pendingEdits.keepNote, () => void saveAsNote().catch(toastError))
+            : button('note', t.ticket.useText, () => {
+                takeText(typed);
+              }))}
+      </Group>
+      {isEditing && (
+        <CorrectionForm
+          parked={parked}
+          close={() => {
+            setEditing(false);
+          }}
+        />
+      )}
+    </>
   );
 }

@@ -21,7 +21,7 @@ import { describeSampleSource, sampleSourcesField } from './sampleSources';
 import { type FieldSpec, currencyOf, withDefaultValue, resolveFieldSpec, formatFieldValue } from './spec';
 import { type FieldEdit, useFieldEdit } from './useFieldEdit';
 import { useFocusAfterEditing } from './useFocusAfterEditing';
-import { findIncompleteInput } from './useSubmission';
+import { findIncompleteInput } from '@/ui/unresolvedFields';
 import { PropertyValue } from './PropertyValue';
 
 interface PropertyProps {

@@ -30,12 +30,16 @@ export function ProposedValues({ values }: { values: readonly ProposedValue[] })
     );
   const line = (proposal: ProposedValue, caption: string, words: string[] | null) => (
     <div className={classes.parkedText}>
-      <span className={classes.heldMeta}>{caption}: </span>
+      {proposal.effect !== 'add' && <span className={classes.heldMeta}>{caption}: </span>}
       <span>{words?.length ? formatValues(proposal, words) : t.pendingEdits.noValue}</span>
     </div>
   );
   return values.map((proposal, i) => (
-    <div key={i} className={classes.held}>
+    <div
+      key={i}
+      className={classes.held}
+      data-long={proposal.type === 'markdown' || proposal.type === 'entry' || undefined}
+    >
       <div className={classes.heldMeta}>
         {proposal.record !== undefined && `${proposal.record.number ?? proposal.record.title} · `}
         {fieldLabel(t, proposal.label)}

@@ -4,7 +4,7 @@ import { diffWords, mergeWords, type DiffSegment } from '@/lib/wordDiff';
 import { useText } from '@/state/language';
 import { RelativeTime } from '@/ui/RelativeTime';
 import type { ConflictSide } from './ConflictCard';
-import { enteredOn } from './enteredOn';
+import { enteredBy, enteredOn } from './enteredOn';
 import { TextDiff } from './TextDiff';
 import classes from './textMerge.module.css';
 
@@ -103,7 +103,7 @@ function Version({
   return (
     <div className={classes.column}>
       <div className={classes.head}>
-        <b>{current ? t.ticket.currentValue : t.ticket.conflictingValue}</b> {t.ticket.by({ person: side.by })} ·{' '}
+        <b>{current ? t.ticket.currentValue : t.ticket.conflictingValue}</b> {enteredBy(t, side)} ·{' '}
         <RelativeTime at={side.at} />
         {side.device === '' ? '' : ` · ${enteredOn(t, side)}`}
       </div>
@@ -117,7 +117,9 @@ function Version({
         variant={current ? 'default' : 'filled'}
         onClick={choose}
       >
-        {current ? t.textMerge.keepOf({ person: side.by }) : t.textMerge.useOf({ person: side.by })}
+        {side.mine === true
+          ? t.textMerge[current ? 'keepMine' : 'useMine']
+          : t.textMerge[current ? 'keepOf' : 'useOf']({ person: side.by })}
       </Button>
     </div>
   );

@@ -1,4 +1,4 @@
-import { Button, Select } from '@mantine/core';
+import { Button } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { queries } from '@/bridge/queries';
@@ -7,6 +7,7 @@ import { type Version, versionsOf } from './textVersions';
 import { diffWords } from '@/lib/wordDiff';
 import { useLanguage, useText } from '@/state/language';
 import { Dialog } from '@/ui/Dialog';
+import { Select } from '@/ui/inputs/Select';
 import { TextDiff } from './TextDiff';
 import classes from './textMerge.module.css';
 
@@ -70,7 +71,6 @@ function Comparison({ versions }: { versions: readonly Version[] }) {
             aria-label={side === 0 ? t.knowledgeReview.older : t.knowledgeReview.newer}
             data={data}
             value={String(sides[side])}
-            allowDeselect={false}
             onChange={choose(side)}
           />
           <div className={classes.version}>

@@ -277,22 +277,28 @@ describe('a parked edit', () => {
     texts: [{ field: 'resolution_text', label: 'resolution_text', text: 'Replaced the token.' }],
     mine: true,
     kept: true,
+    options: { keep: true, apply: false },
   };
 
-  it('shows the reason and all typed text', async () => {
-    mockApi(responses());
-    const dismiss = vi.fn();
+  it('offers to copy a text that is not yet a note', async () => {
+    mockApi(responses({}));
     const take = vi.fn();
-    await renderWithProviders(<ParkedCard parked={parked} dismiss={dismiss} useText={take} />);
-    const card = screen.getByRole('group', { name: '“resolve” could not be applied' });
+    await renderWithProviders(<ParkedCard parked={{ ...parked, kept: false }} useText={take} />);
+    await userEvent.click(screen.getByRole('button', { name: 'Copy text to a note' }));
+    expect(take).toHaveBeenCalledWith('Replaced the token.');
+  });
+
+  it('shows the reason and all typed text', async () => {
+    const requests = mockApi(responses({ 'POST /conflicts/settle': { results: [{ result: 'settled' }] } }));
+    const take = vi.fn();
+    await renderWithProviders(<ParkedCard parked={parked} useText={take} />);
+    const card = screen.getByRole('group', { name: 'This edit could not be applied' });
     expect(card).toHaveTextContent('It was already on hold.');
     expect(card).toHaveTextContent('Replaced the token.');
     expect(card).toHaveTextContent('The text has already been added to the ticket as a note.');
-    expect(within(card).queryByRole('button', { name: 'Save as note' })).toBeNull();
-    await userEvent.click(within(card).getByRole('button', { name: 'Copy text to a note' }));
+    expect(within(card).queryByRole('button', { name: /note/ })).toBeNull();
     await userEvent.click(within(card).getByRole('button', { name: 'Dismiss' }));
-    expect(take).toHaveBeenCalledWith('Replaced the token.');
-    expect(dismiss).toHaveBeenCalledOnce();
+    expect(requests.find(({ method }) => method === 'POST')?.body).toEqual({ items: [{ edit: 'e3', choice: 'keep' }] });
   });
 });
 

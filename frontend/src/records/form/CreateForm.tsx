@@ -1,6 +1,6 @@
-import { Button, Group, Kbd, Select } from '@mantine/core';
+import { Button, Group, Kbd } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
-import { type SubmitEvent, useState } from 'react';
+import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { FieldValue, RecordView } from '@/bridge/api.gen';
 import type { Kind, Values } from '@/bridge/types';
@@ -13,17 +13,18 @@ import { useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
 import { rawText } from '@/state/mutations';
 import { useShortcuts } from '@/state/shortcuts';
-import { toast, toastError } from '@/state/toasts';
+import { toast } from '@/state/toasts';
 import { pushIrreversible } from '@/state/undo';
 import { TextButton } from '@/ui/buttons';
+import { Form, SubmitButton, useForm } from '@/ui/Form';
+import { Select } from '@/ui/inputs/Select';
 import classes from './CreateForm.module.css';
 import { useDraftAttachments } from '../attachments/useDraftAttachments';
 import { MoreFieldsButton } from '../fields/MoreFieldsButton';
 import { fieldHelp } from '../fields/fieldHelp';
-import { isFieldApplicable } from '../fields/fieldConditions';
+import { isFieldApplicable } from '@/state/fieldConditions';
 import { FieldInput } from '../fields/FieldInput';
 import { type FieldSpec, resolveFieldSpec } from '../fields/spec';
-import { findUnresolvedField, useSubmission } from '../fields/useSubmission';
 import { useKind } from '../kinds';
 import { CertificateEditor, certificateField } from '../fields/CertificateEditor';
 import { MarkdownEditor } from '../fields/MarkdownEditor';
@@ -107,8 +108,6 @@ export function CreateForm({
     dropDraft();
     dropUnusedDraftFiles();
   };
-  const [tried, setTried] = useState(false);
-  const [busy, setBusy] = useState(false);
   const [expanded, setExpanded] = useState(false);
   useShortcuts([{ keys: 'Escape', label: t.shortcuts.back, group: 'everywhere', run: onBack }]);
   const defined = meta?.kinds.find((definition) => definition.name === kind)?.fields ?? [];
@@ -154,70 +153,46 @@ export function CreateForm({
   const outsiderConfirmation = useOutsiderConfirmation(restriction);
   const findOutsider = useOutsiderCheck(restriction);
   const attachments = useDraftAttachments(Object.values(draft.values).map(rawText).join('\n'));
-  const submit = async () => {
-    setTried(true);
+  const form = useForm(async (_another, reset) => {
     // An untouched required switch counts as false.
     const off = specs.filter((spec) => spec.required && spec.type === 'flag').map(({ name }) => [name, false] as const);
     const values: Values = { ...Object.fromEntries(off), ...initial, ...draft.values };
-    if (busy || specs.some((spec) => spec.required && isBlank(values[spec.name]))) return;
-    const unfinished = findUnresolvedField();
-    if (unfinished !== null) {
-      unfinished.focus();
+    if (specs.some((spec) => spec.required && isBlank(values[spec.name]))) return;
+    if (!attachments.checkComplete()) return;
+    // Pictures are attached once the record exists, which only the members of its team can do.
+    if (!attachments.isEmpty && (await findOutsider()) !== undefined) {
+      toast({ tone: 'bad', message: t.draftFiles.membersOnly });
       return;
     }
-    if (!attachments.checkComplete()) return;
-    setBusy(true);
-    try {
-      // Pictures are attached once the record exists, which only the members of its team can do.
-      if (!attachments.isEmpty && (await findOutsider()) !== undefined) {
-        toast({ tone: 'bad', message: t.draftFiles.membersOnly });
-        setBusy(false);
-        return;
-      }
-      const id = draft.id || newId();
-      const filledValues = Object.fromEntries(
-        Object.entries(values)
-          .filter(([, value]) => !isBlank(value))
-          .map(([name, value]) => [name, typeof value === 'string' ? withAttachedPictures(value, id) : value]),
-      );
-      const template = (draft.template ?? '') === '' ? {} : { template: draft.template ?? '' };
-      const record = await api.create(kind, {
-        id,
-        action: 'create',
-        fields: filledValues,
-        ...template,
-      });
-      pushIrreversible('create', record);
-      await attachments.attachTo(record.id);
-      drop();
-      setTried(false);
-      void client.invalidateQueries({ queryKey: keys.listOf(kind) });
-      toast({
-        tone: 'good',
-        message:
-          record.placeholder === true
-            ? outsiderConfirmation({ number: numberOf(record) || record.title })
-            : t.newTicket.created({ number: record.title }),
-      });
-      onCreated(record);
-    } catch (error) {
-      toastError(error);
-    }
-    setBusy(false);
-  };
-  const { send, onKey } = useSubmission(submit);
+    const id = draft.id || newId();
+    const filledValues = Object.fromEntries(
+      Object.entries(values)
+        .filter(([, value]) => !isBlank(value))
+        .map(([name, value]) => [name, typeof value === 'string' ? withAttachedPictures(value, id) : value]),
+    );
+    const template = (draft.template ?? '') === '' ? {} : { template: draft.template ?? '' };
+    const record = await api.create(kind, {
+      id,
+      action: 'create',
+      fields: filledValues,
+      ...template,
+    });
+    pushIrreversible('create', record);
+    await attachments.attachTo(record.id);
+    drop();
+    reset();
+    void client.invalidateQueries({ queryKey: keys.listOf(kind) });
+    toast({
+      tone: 'good',
+      message:
+        record.placeholder === true
+          ? outsiderConfirmation({ number: numberOf(record) || record.title })
+          : t.newTicket.created({ number: record.title }),
+    });
+    onCreated(record);
+  });
   return (
-    // Ctrl+Enter works from every input inside.
-    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
-    <form
-      className={classes.form}
-      noValidate
-      onKeyDown={onKey}
-      onSubmit={(event: SubmitEvent<HTMLFormElement>) => {
-        event.preventDefault();
-        send();
-      }}
-    >
+    <Form form={form} className={classes.form} noValidate>
       {restored && draft.id !== '' && (
         <div className={classes.restored}>
           {t.newTicket.restored} <TextButton onClick={drop}>{t.newTicket.startOver}</TextButton>
@@ -228,7 +203,9 @@ export function CreateForm({
           className={classes.wide ?? ''}
           aria-label={t.newTicket.template}
           placeholder={t.newTicket.template}
-          clearable
+          onClear={() => {
+            applyTemplate(null);
+          }}
           value={draft.template === '' ? null : (draft.template ?? null)}
           onChange={applyTemplate}
           data={templates.map((option) => ({ value: option.key, label: t.term(option.label) }))}
@@ -276,7 +253,7 @@ export function CreateForm({
                 set(spec, null, typed);
               }}
               error={
-                tried && spec.required && isBlank(value)
+                form.tried && spec.required && isBlank(value)
                   ? (missing ?? t.newTicket.missing({ label: spec.label }))
                   : undefined
               }
@@ -297,15 +274,13 @@ export function CreateForm({
         }}
       />
       <Group gap={8} className={classes.wide ?? ''}>
-        <Button type="submit" size="sm" loading={busy}>
-          {submitLabel}
-        </Button>
+        <SubmitButton size="sm">{submitLabel}</SubmitButton>
         <Kbd>{t.ticket.sendKey}</Kbd>
         <Button variant="subtle" color="gray" size="sm" onClick={onBack}>
           {t.common.back}
         </Button>
         {hint !== undefined && <span className="faint">{hint}</span>}
       </Group>
-    </form>
+    </Form>
   );
 }

@@ -12,8 +12,7 @@ export interface FormFields {
 /** A form with at most this many fields shows all of them. */
 const shortFormMaxFields = 8;
 
-/** The name prefix of custom fields. */
-const customFieldPrefix = 'own_';
+export const isCustomField = ({ name }: { name: string }): boolean => name.startsWith('own_');
 
 /**
  * Reports whether a field belongs in the creation form. Read-only fields, the reasons and the hold date that a
@@ -37,7 +36,7 @@ export function keyFieldPredicate(kind: KindDetail): (field: FieldMeta) => boole
   const later = new Set(kind.states.flatMap((state) => state.steps.flatMap((step) => step.required)));
   return (field) =>
     field.required ||
-    field.name.startsWith(customFieldPrefix) ||
+    isCustomField(field) ||
     kind.asked.includes(field.name) ||
     (kind.filters.includes(field.name) && field.aside !== true) ||
     (field.shownWhen ?? []).length > 0 ||

@@ -1,11 +1,12 @@
 import { screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
+import { useState } from 'react';
 import { expect, it } from 'vitest';
 import { textsIn } from '@/lib/i18n';
 import { toasts } from '@/state/toasts';
 import { undoStack } from '@/state/undo';
-import { ana, makeField, mockApi, renderWithProviders } from '@test/world';
-import { BulkBar } from './BulkBar';
+import { ana, errorResponse, makeField, mockApi, renderWithProviders } from '@test/world';
+import { BulkBar, type BulkDialog } from './BulkBar';
 
 const hr = { id: 't-hr', title: 'HR', kind: 'team' };
 const nothing = () => undefined;
@@ -54,4 +55,42 @@ it('does not offer to undo a bulk edit whose category restricted the tickets', a
   });
   expect(toasts.get()[0]?.action).toBeUndefined();
   expect(undoStack.get().at(-1)).toEqual({ action: 'macro', done: [], restricts: true });
+});
+
+it('opens its dialog again with the typed text when the edit fails', async () => {
+  const requests = mockApi({
+    'GET /macros': { macros: [] },
+    'POST /records/changes': () => errorResponse(503, 'busy', 'Try again.'),
+  });
+  const Bar = () => {
+    const [dialog, setDialog] = useState<BulkDialog>('tag');
+    return (
+      <BulkBar
+        ids={['r1']}
+        all={false}
+        selectAll={nothing}
+        wholeList={{ list: { kind: ['incident'] } }}
+        total={1}
+        kind={undefined}
+        dialog={dialog}
+        setDialog={setDialog}
+        clear={nothing}
+        onEdited={() => Promise.resolve()}
+        bar={false}
+        assigneeField={undefined}
+        hasTags
+        labels={textsIn('en').records}
+      />
+    );
+  };
+  await renderWithProviders(<Bar />);
+  await userEvent.type(await screen.findByRole('textbox'), 'heavy{Enter}');
+  await waitFor(() => {
+    expect(toasts.get().at(-1)?.message).toBe('Try again.');
+  });
+  expect(await screen.findByRole('textbox')).toHaveValue('heavy');
+  await userEvent.type(screen.getByRole('textbox'), '{Enter}');
+  await waitFor(() => {
+    expect(requests.filter(({ method }) => method === 'POST')).toHaveLength(2);
+  });
 });

@@ -1,7 +1,7 @@
 import { Button, Menu, TextInput } from '@mantine/core';
 import { IconChevronDown, IconX } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { type SubmitEvent, useEffect, useState } from 'react';
+import { useEffect, useState } from 'react';
 import type { KindDetail } from '@/bridge/api.gen';
 import { isTicketKind } from '@/bridge/ticketKinds';
 import type { BulkTarget, Mutation } from '@/bridge/types';
@@ -19,7 +19,8 @@ import { MergeForm } from '@/records/page/MergeForm';
 import { ProblemForm } from '@/records/page/ProblemForm';
 import { useToastWithUndo } from '@/records/useUndo';
 import { DropdownMenu } from '@/ui/dropdowns';
-import { BulkEdit } from './BulkEdit';
+import { Form, useForm } from '@/ui/Form';
+import { BulkEdit, type BulkEntries } from './BulkEdit';
 import { BulkMacro } from './BulkMacro';
 import { BulkReply } from './BulkReply';
 import type { ListLabels } from './listDefinition';
@@ -71,6 +72,8 @@ export function BulkBar(props: BulkProps) {
   const toastWithUndo = useToastWithUndo();
   const macros = useQuery(queries.macros(wholeList.list.kind ?? [])).data ?? [];
   const [busy, setBusy] = useState(false);
+  // A dialog closes at once, so that the next key reaches the list. If the edit fails, it opens again with these entries.
+  const [entered, setEntered] = useState<{ tag?: string; edit?: BulkEntries }>({});
   const target: BulkTarget = all ? wholeList : { records: ids };
   const size = all ? total : ids.length;
   const tooMany = size > bulkEditMax;
@@ -115,6 +118,7 @@ export function BulkBar(props: BulkProps) {
         },
         restricts,
       );
+      setEntered({});
       const { changed, refused } = result;
       // The toast of an irreversible edit has no Undo button.
       if (changed > 0) toastWithUndo(labels.bulkDone({ count: changed }), result);
@@ -124,6 +128,7 @@ export function BulkBar(props: BulkProps) {
       else if (changed > 0) await props.onEdited();
     } catch (error) {
       toastError(error);
+      if (dialog !== null) setDialog(dialog);
     } finally {
       setBusy(false);
     }
@@ -160,6 +165,7 @@ export function BulkBar(props: BulkProps) {
     ofTickets && mayMakeProblems && menuItem('problem', t.problems.bulkLink),
   ];
   const closeDialog = () => {
+    setEntered({});
     setDialog(null);
   };
 
@@ -238,8 +244,10 @@ export function BulkBar(props: BulkProps) {
         size="sm"
       >
         <TagForm
+          initial={entered.tag ?? ''}
           submit={(word) => {
-            void run('tag', [{ op: 'add', field: 'tags', value: word }]);
+            setEntered({ tag: word });
+            return run('tag', [{ op: 'add', field: 'tags', value: word }]);
           }}
         />
       </Dialog>
@@ -248,12 +256,7 @@ export function BulkBar(props: BulkProps) {
         onClose={closeDialog}
         title={labels.bulkPreview({ count: size, action: t.records.bulkReply })}
       >
-        <BulkReply
-          id={ids[0] ?? ''}
-          target={target}
-          labels={labels}
-          submit={(reply) => void run('reply', [], { reply })}
-        />
+        <BulkReply id={ids[0] ?? ''} target={target} labels={labels} submit={(reply) => run('reply', [], { reply })} />
       </Dialog>
       <Dialog
         opened={dialog === 'macro'}
@@ -307,7 +310,11 @@ export function BulkBar(props: BulkProps) {
             preset={statusPreset}
             target={target}
             labels={labels}
-            submit={(action, changes, restricts) => run(action, changes, undefined, restricts)}
+            initial={entered.edit}
+            submit={(action, changes, restricts, edit) => {
+              setEntered({ edit });
+              return run(action, changes, undefined, restricts);
+            }}
           />
         </Dialog>
       )}
@@ -316,15 +323,12 @@ export function BulkBar(props: BulkProps) {
 }
 
 /** Asks for one tag and submits it trimmed, unless it is blank. */
-function TagForm({ submit }: { submit: (word: string) => void }) {
+function TagForm({ initial, submit }: { initial: string; submit: (word: string) => Promise<void> }) {
   const t = useText();
-  const [word, setWord] = useState('');
-  const send = (event: SubmitEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    if (word.trim() !== '') submit(word.trim());
-  };
+  const [word, setWord] = useState(initial);
+  const form = useForm(() => submit(word.trim()));
   return (
-    <form onSubmit={send}>
+    <Form form={form} disabled={word.trim() === ''} submitLabel={t.common.add}>
       <TextInput
         label={t.tickets.tagName}
         value={word}
@@ -333,9 +337,6 @@ function TagForm({ submit }: { submit: (word: string) => void }) {
         }}
         data-autofocus
       />
-      <Button type="submit" mt="sm" disabled={word.trim() === ''}>
-        {t.common.add}
-      </Button>
-    </form>
+    </Form>
   );
 }

@@ -1,7 +1,7 @@
-import { Alert, Button, Group } from '@mantine/core';
+import { Alert } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { type SubmitEvent, useState } from 'react';
+import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type {
   FieldEffect,
@@ -19,12 +19,22 @@ import { useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
 import { FieldInput } from '@/records/fields/FieldInput';
 import { resolveFieldSpec } from '@/records/fields/spec';
-import { useSubmission } from '@/records/fields/useSubmission';
 import type { ListLabels } from './listDefinition';
 import { type StatusChoice, statusChoices } from './sharedStatuses';
 import { CategoryWarning } from '@/records/restriction/CategoryWarning';
 import { optionsQuery, restrictionField, useCategoryTeam } from '@/records/restriction/restriction';
 import { RestrictionEffects, RestrictionWarning } from '@/records/restriction/TeamReaders';
+import { Form, useForm } from '@/ui/Form';
+
+/** What the user has entered in the form. */
+export interface BulkEntries {
+  name: string | null;
+  value: FieldValue;
+  display: string;
+  subcategory: string | null;
+  extraValues: Values;
+  reportedNames: string[];
+}
 
 interface BulkEditProps {
   kind: KindDetail;
@@ -34,8 +44,10 @@ interface BulkEditProps {
   labels: ListLabels;
   /** limits the form to one field, and gives its initial value */
   preset?: { field: string; value: FieldValue } | undefined;
+  /** the entries of an edit that has failed */
+  initial?: BulkEntries | undefined;
   /** `restricts` says that the edit sets the restriction, or a category that restricts the records. */
-  submit: (action: string, changes: readonly Mutation[], restricts: boolean) => Promise<void>;
+  submit: (action: string, changes: readonly Mutation[], restricts: boolean, entries: BulkEntries) => Promise<void>;
 }
 
 const typingMs = 300;
@@ -67,16 +79,16 @@ function additionalRequiredFields(
  * A form that edits one field or the state of many records. It requests a dry run to preview how many will be updated and why others will
  * not, and passes the mutations to `submit` instead of saving them itself.
  */
-export function BulkEdit({ kind, otherKinds, target, labels, preset, submit }: BulkEditProps) {
+export function BulkEdit({ kind, otherKinds, target, labels, preset, initial, submit }: BulkEditProps) {
   const t = useText();
   const meta = useMeta();
-  const [name, setName] = useState(preset?.field ?? null);
-  const [value, setValue] = useState(preset?.value ?? null);
-  const [display, setDisplay] = useState('');
-  const [subcategory, setSubcategory] = useState<string | null>(null);
-  const [extraValues, setExtraValues] = useState<Values>({});
+  const [name, setName] = useState(initial?.name ?? preset?.field ?? null);
+  const [value, setValue] = useState(initial?.value ?? preset?.value ?? null);
+  const [display, setDisplay] = useState(initial?.display ?? '');
+  const [subcategory, setSubcategory] = useState(initial?.subcategory ?? null);
+  const [extraValues, setExtraValues] = useState(initial?.extraValues ?? {});
   // A status on the way to the chosen one may require further fields, which only the preview reveals.
-  const [reportedNames, setReportedNames] = useState<string[]>([]);
+  const [reportedNames, setReportedNames] = useState(initial?.reportedNames ?? []);
   const kinds = [kind, ...otherKinds];
   const statuses = statusChoices(t, kinds);
   const fields = kinds
@@ -134,18 +146,17 @@ export function BulkEdit({ kind, otherKinds, target, labels, preset, submit }: B
   const isMissing = (one: FieldMeta) => !(one.name in filledValues) && missingNames.includes(one.name);
   const lastFilled = extraFields.findLastIndex((one) => one.name in filledValues);
   const awaitsInput = lastFilled < 0 || preview?.changed === 0;
-  const submission = useSubmission(async () => {
-    if (!changesNothing)
-      await submit(isStatus ? 'transition' : 'edit', changes, isRestriction || categoryTeam !== undefined);
-  });
-  const send = (event: SubmitEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    submission.send();
-  };
+  const entries = { name, value, display, subcategory, extraValues, reportedNames };
+  const form = useForm(() =>
+    submit(isStatus ? 'transition' : 'edit', changes, isRestriction || categoryTeam !== undefined, entries),
+  );
   return (
-    // Ctrl+Enter works from every input inside.
-    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
-    <form onSubmit={send} onKeyDown={submission.onKey} style={{ display: 'grid', gap: 12 }}>
+    <Form
+      form={form}
+      disabled={changesNothing}
+      submitLabel={t.records.bulkApply}
+      submitProps={{ loading: plan.isFetching }}
+    >
       {preset === undefined && (
         <FieldInput
           spec={{
@@ -211,12 +222,7 @@ export function BulkEdit({ kind, otherKinds, target, labels, preset, submit }: B
       {changes.length > 0 && preview !== undefined && (
         <BulkPreview plan={preview} labels={labels} awaitedFields={awaitsInput ? emptyFields : []} />
       )}
-      <Group gap={8}>
-        <Button type="submit" disabled={changesNothing} loading={plan.isFetching}>
-          {t.records.bulkApply}
-        </Button>
-      </Group>
-    </form>
+    </Form>
   );
 }
 

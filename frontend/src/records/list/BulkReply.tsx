@@ -1,11 +1,11 @@
-import { Button, Group } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
-import { type SubmitEvent, useState } from 'react';
+import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { BulkTarget } from '@/bridge/types';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
-import { SearchSelect } from '@/ui/inputs/SearchSelect';
+import { Form, useForm } from '@/ui/Form';
+import { Select } from '@/ui/inputs/Select';
 import { BulkPreview } from './BulkEdit';
 import type { ListLabels } from './listDefinition';
 
@@ -14,7 +14,7 @@ interface BulkReplyProps {
   id: string;
   target: BulkTarget;
   labels: ListLabels;
-  submit: (reply: string) => void;
+  submit: (reply: string) => Promise<void>;
 }
 
 /**
@@ -33,14 +33,18 @@ export function BulkReply({ id, target, labels, submit }: BulkReplyProps) {
     enabled: key !== null,
     gcTime: 0,
   });
-  const send = (event: SubmitEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    if (key !== null && plan.data !== undefined && plan.data.changed > 0) submit(key);
-  };
+  const form = useForm(async () => {
+    if (key !== null && plan.data !== undefined) await submit(key);
+  });
   if (data !== undefined && replies.length === 0) return <p>{t.records.bulkReplyNone}</p>;
   return (
-    <form onSubmit={send} style={{ display: 'grid', gap: 12 }}>
-      <SearchSelect
+    <Form
+      form={form}
+      disabled={key === null || plan.data?.changed === 0}
+      submitLabel={t.records.bulkSend}
+      submitProps={{ loading: plan.isFetching }}
+    >
+      <Select
         label={t.ticket.cannedResponses}
         data={replies.map((one) => ({ value: one.key, label: t.term(one.label) }))}
         value={key}
@@ -55,11 +59,6 @@ export function BulkReply({ id, target, labels, submit }: BulkReplyProps) {
         </div>
       )}
       {plan.data !== undefined && <BulkPreview plan={plan.data} labels={labels} />}
-      <Group gap={8}>
-        <Button type="submit" disabled={key === null || plan.data?.changed === 0} loading={plan.isFetching}>
-          {t.records.bulkSend}
-        </Button>
-      </Group>
-    </form>
+    </Form>
   );
 }

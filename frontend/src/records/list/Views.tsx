@@ -1,6 +1,6 @@
-import { Button, Checkbox, Group, Menu, Stack, TextInput } from '@mantine/core';
+import { Button, Checkbox, Menu, TextInput } from '@mantine/core';
 import { IconCheck, IconChevronDown, IconPencil, IconPin, IconTrash } from '@tabler/icons-react';
-import { type SubmitEvent, useState } from 'react';
+import { useState } from 'react';
 import {
   isUnmodifiedQuery,
   isSameQuery,
@@ -22,6 +22,7 @@ import { Dialog } from '@/ui/Dialog';
 import { RefInput } from '@/records/fields/RefInput';
 import { SegmentedControl } from '@/ui/SegmentedControl';
 import { DropdownMenu } from '@/ui/dropdowns';
+import { Form, useForm } from '@/ui/Form';
 
 /** Returns the label of a built-in view. */
 export function viewName(t: Catalogue, kind: KindDetail | undefined, view: BuiltInView): string {
@@ -239,65 +240,51 @@ function ViewForm({
   const [team, setTeam] = useState<string | null>(view?.team ?? null);
   const [teamName, setTeamName] = useState(view?.teamName ?? '');
   const [isDefault, setIsDefault] = useState(view?.usual ?? false);
-  const [busy, setBusy] = useState(false);
   const isComplete = title.trim() !== '' && (audience !== 'team' || team !== null);
-  const send = async (event: SubmitEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    if (!isComplete || busy) return;
-    setBusy(true);
-    await submit({ title: title.trim(), for: audience, team, usual: isDefault });
-    setBusy(false);
-  };
+  const form = useForm(() => submit({ title: title.trim(), for: audience, team, usual: isDefault }));
   return (
-    <form onSubmit={(event) => void send(event)}>
-      <Stack gap={12}>
-        <TextInput
-          label={t.records.view.name}
-          value={title}
-          onChange={(e) => {
-            setTitle(e.currentTarget.value);
+    <Form form={form} disabled={!isComplete} submitLabel={t.common.save}>
+      <TextInput
+        label={t.records.view.name}
+        value={title}
+        onChange={(e) => {
+          setTitle(e.currentTarget.value);
+        }}
+        data-autofocus
+      />
+      {mayShare && (
+        <SegmentedControl
+          aria-label={t.records.view.for}
+          value={audience}
+          onChange={(value) => {
+            setAudience(value);
           }}
-          data-autofocus
+          data={[
+            { value: 'person', label: t.records.view.person },
+            { value: 'team', label: t.records.view.aTeam },
+            { value: 'site', label: t.records.view.aSite },
+          ]}
         />
-        {mayShare && (
-          <SegmentedControl
-            aria-label={t.records.view.for}
-            value={audience}
-            onChange={(value) => {
-              setAudience(value);
-            }}
-            data={[
-              { value: 'person', label: t.records.view.person },
-              { value: 'team', label: t.records.view.aTeam },
-              { value: 'site', label: t.records.view.aSite },
-            ]}
-          />
-        )}
-        {audience === 'team' && (
-          <RefInput
-            label={t.tickets.team}
-            target="team"
-            value={team}
-            display={teamName}
-            onChange={(id, name) => {
-              setTeam(id);
-              setTeamName(name ?? '');
-            }}
-          />
-        )}
-        <Checkbox
-          label={t.records.view.makeDefault}
-          checked={isDefault}
-          onChange={(e) => {
-            setIsDefault(e.currentTarget.checked);
+      )}
+      {audience === 'team' && (
+        <RefInput
+          label={t.tickets.team}
+          target="team"
+          value={team}
+          display={teamName}
+          onChange={(id, name) => {
+            setTeam(id);
+            setTeamName(name ?? '');
           }}
         />
-        <Group>
-          <Button type="submit" loading={busy} disabled={!isComplete}>
-            {t.common.save}
-          </Button>
-        </Group>
-      </Stack>
-    </form>
+      )}
+      <Checkbox
+        label={t.records.view.makeDefault}
+        checked={isDefault}
+        onChange={(e) => {
+          setIsDefault(e.currentTarget.checked);
+        }}
+      />
+    </Form>
   );
 }

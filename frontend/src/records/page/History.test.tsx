@@ -77,7 +77,7 @@ it('says that a rejected edit was submitted, and that its text was saved as a no
     <EditLine rows={[rejected, { ...rejected, field: 'notes', toDisplay: 'Resolution: Restarted' }]} />,
   );
   expect(screen.getByRole('listitem')).toHaveTextContent(
-    /submitted the edit “change status”not applied.*Text saved as a noteResolution: Restarted$/,
+    /submitted the edit “change status”not applied.*Text saved as a noteResolution: RestartedShow what was entered$/,
   );
 });
 

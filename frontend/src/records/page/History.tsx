@@ -20,6 +20,7 @@ import { describeSampleSource, sampleSourcesField } from '../fields/sampleSource
 import { currenciesAt } from './historyCurrency';
 import { describeVote, isVote, withoutRepeatedReasons } from './historyVotes';
 import classes from './History.module.css';
+import { RejectedEntries } from '../fields/SettledCard';
 import { RecordLink } from '../links';
 import { restrictionField } from '../restriction/restriction';
 import { PendingDot } from '@/ui/PendingDot';
@@ -269,6 +270,7 @@ export function EditLine({ rows, withRecord = false, meta, historyOf }: EditLine
       ) : (
         lines
       )}
+      {rejected !== undefined && !withRecord && <RejectedEntries edit={rejected.edit} />}
       {records
         .filter((record) => record.title !== '')
         .slice(0, recordsMax)
@@ -349,7 +351,7 @@ function FieldChange({ row, name, meta, history }: FieldChangeProps) {
     );
   const [before, after] = trimToFirstDifference(oldValue, newValue, shownMax);
   const from = formatShort(before, language);
-  const to = formatShort(after, language);
+  const to = row.field === 'automation' ? newValue : formatShort(after, language); // A rule's failure appears only here.
   return (
     <div className={classes.part}>
       {name !== '' && <span className={classes.what}>{name}</span>}

@@ -1,7 +1,7 @@
-import { Button, Group, Select } from '@mantine/core';
+import { Button, Group } from '@mantine/core';
 import { IconLock, IconPlus, IconX } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { type SubmitEvent, useState } from 'react';
+import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { LinkList, RecordSummary, RecordView } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
@@ -12,7 +12,6 @@ import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { toast, toastError } from '@/state/toasts';
 import { RefInput } from '../fields/RefInput';
-import { findUnresolvedField, useSubmission } from '../fields/useSubmission';
 import { useAllKinds, useKind } from '../kinds';
 import { numberOf, RecordLink } from '../links';
 import { StatusBadge } from '@/ui/badges';
@@ -20,6 +19,8 @@ import { IconButton } from '@/ui/buttons';
 import { RecordIcon } from '../RecordIcon';
 import classes from './Links.module.css';
 import { revealForm } from '@/ui/reveal';
+import { Form, SubmitButton, useForm } from '@/ui/Form';
+import { Select } from '@/ui/inputs/Select';
 
 const linked = 'linked';
 
@@ -197,34 +198,18 @@ function LinkForm({ record, linkTypes, link, close }: LinkFormProps) {
     (meaning) => found.data !== undefined && meaning.usualWith?.includes(found.data.kind) === true,
   );
   const as = chosen ?? (usual ?? linkTypes[0])?.as ?? '';
-  const [tried, setTried] = useState(false);
-  const [busy, setBusy] = useState(false);
-  const submit = async () => {
-    setTried(true);
-    if (other === null || busy) {
-      findUnresolvedField()?.focus();
-      return;
-    }
-    setBusy(true);
-    const done = await link({ as, to: other.id });
-    setBusy(false);
-    if (done) close();
-  };
-  const { send, onKey } = useSubmission(submit);
+  const form = useForm(async () => {
+    if (other !== null && (await link({ as, to: other.id }))) close();
+  });
   return (
-    // Escape and Ctrl+Enter work from every input inside.
-    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
-    <form
+    <Form
+      form={form}
       ref={revealForm}
       className={classes.form}
       aria-label={t.links.add}
       noValidate
-      onSubmit={(event: SubmitEvent<HTMLFormElement>) => {
-        event.preventDefault();
-        send();
-      }}
       onKeyDown={(event) => {
-        if (onKey(event) || event.key !== 'Escape' || event.defaultPrevented) return;
+        if (event.key !== 'Escape' || event.defaultPrevented) return;
         event.stopPropagation();
         close();
       }}
@@ -242,25 +227,20 @@ function LinkForm({ record, linkTypes, link, close }: LinkFormProps) {
         onChange={(id, name) => {
           setOther(id === null ? null : { id, name });
         }}
-        error={tried && other === null ? t.links.missing : undefined}
+        error={form.tried && other === null ? t.links.missing : undefined}
       />
       <Select
         label={t.links.meaning}
         data={linkTypes.map((meaning) => ({ value: meaning.as, label: linkTypeLabel(t, meaning) }))}
         value={as}
-        onChange={(next) => {
-          if (next !== null) setChosen(next);
-        }}
-        allowDeselect={false}
+        onChange={setChosen}
       />
       <Group gap={8}>
-        <Button type="submit" size="compact-sm" loading={busy}>
-          {t.links.link}
-        </Button>
+        <SubmitButton size="compact-sm">{t.links.link}</SubmitButton>
         <Button variant="subtle" color="gray" size="compact-sm" onClick={close}>
           {t.common.cancel}
         </Button>
       </Group>
-    </form>
+    </Form>
   );
 }

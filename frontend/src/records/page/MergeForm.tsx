@@ -1,6 +1,5 @@
-import { Button, Group } from '@mantine/core';
 import { useQueries, useQuery, useQueryClient } from '@tanstack/react-query';
-import { type SubmitEvent, useState } from 'react';
+import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { RecordView } from '@/bridge/api.gen';
 import type { Mutation } from '@/bridge/types';
@@ -9,7 +8,7 @@ import { ticketKinds } from '@/bridge/ticketKinds';
 import { errorMessage } from '@/lib/i18n';
 import { bulkEdit, toastRefusals } from '@/state/bulk';
 import { useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
+import { Form, useForm } from '@/ui/Form';
 import { RefInput } from '../fields/RefInput';
 import { numberOf } from '../links';
 import { useToastWithUndo } from '../useUndo';
@@ -30,7 +29,6 @@ export function MergeForm({ ids, close }: { ids: readonly string[]; close: (merg
   const client = useQueryClient();
   const toastWithUndo = useToastWithUndo();
   const [chosen, setChosen] = useState<string | null | undefined>(undefined);
-  const [busy, setBusy] = useState(false);
   const several = ids.length > 1;
   const known = useQueries({
     queries: several ? ids.slice(0, maxCandidates).map((id) => queries.basicRecord(id)) : [],
@@ -51,27 +49,26 @@ export function MergeForm({ ids, close }: { ids: readonly string[]; close: (merg
     gcTime: 0,
   });
   const targetLabel = target === undefined ? '' : `${numberOf(target)} ${target.title}`;
-  const merge = async (event: SubmitEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    if (busy || plan.data === undefined || plan.data.changed === 0) return;
-    setBusy(true);
-    try {
-      const result = await bulkEdit(client, { records }, { action: 'merge', changes: mergedInto(into) });
-      toastRefusals(result);
-      if (result.changed > 0) {
-        close(true);
-        toastWithUndo(
-          t.ticketMerge.done({ count: result.changed, target: target === undefined ? '' : numberOf(target) }),
-          result,
-        );
-      } else await plan.refetch();
-    } catch (error) {
-      toastError(error);
-    }
-    setBusy(false);
-  };
+  const form = useForm(async () => {
+    const result = await bulkEdit(client, { records }, { action: 'merge', changes: mergedInto(into) });
+    toastRefusals(result);
+    if (result.changed > 0) {
+      close(true);
+      toastWithUndo(
+        t.ticketMerge.done({ count: result.changed, target: target === undefined ? '' : numberOf(target) }),
+        result,
+      );
+    } else await plan.refetch();
+  });
   return (
-    <form onSubmit={(event) => void merge(event)} style={{ display: 'grid', gap: 12 }}>
+    <Form
+      form={form}
+      disabled={plan.data === undefined || plan.data.changed === 0}
+      submitLabel={t.ticketMerge.act}
+      onCancel={() => {
+        close(false);
+      }}
+    >
       <RefInput
         label={t.ticketMerge.into}
         placeholder={t.ticketMerge.find}
@@ -98,19 +95,6 @@ export function MergeForm({ ids, close }: { ids: readonly string[]; close: (merg
           ))}
         </div>
       )}
-      <Group gap={8}>
-        <Button type="submit" loading={busy} disabled={plan.data === undefined || plan.data.changed === 0}>
-          {t.ticketMerge.act}
-        </Button>
-        <Button
-          variant="default"
-          onClick={() => {
-            close(false);
-          }}
-        >
-          {t.common.cancel}
-        </Button>
-      </Group>
-    </form>
+    </Form>
   );
 }

@@ -1,13 +1,12 @@
-import { Button, Group } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
-import { type SubmitEvent, useState } from 'react';
+import { useState } from 'react';
 import { api } from '@/bridge/api';
 import { keys } from '@/bridge/keys';
 import { updateCachedRecord } from '@/state/edits';
 import { useText } from '@/state/language';
-import { toast, toastError } from '@/state/toasts';
-import { findUnresolvedField } from '../fields/useSubmission';
+import { toast } from '@/state/toasts';
+import { Form, useForm } from '@/ui/Form';
 import { RefInput } from '../fields/RefInput';
 import { useRecordPath } from '../kinds';
 
@@ -18,33 +17,22 @@ export function ProblemForm({ ids, close }: { ids: readonly string[]; close: () 
   const navigate = useNavigate();
   const pathOf = useRecordPath();
   const [existing, setExisting] = useState<{ id: string; name: string } | null>(null);
-  const [busy, setBusy] = useState(false);
-  const submit = async (event: SubmitEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    const unfinished = findUnresolvedField();
-    unfinished?.focus();
-    if (busy || unfinished !== null) return;
-    setBusy(true);
-    try {
-      if (existing === null) {
-        const created = await api.createProblem([...ids]);
-        updateCachedRecord(client, created);
-        toast({ tone: 'good', message: t.problems.created({ title: created.title }) });
-        close();
-        await navigate({ to: pathOf(created) });
-        return;
-      }
-      for (const id of ids) await api.link(id, { as: 'caused_by', to: existing.id });
-      for (const id of [...ids, existing.id]) void client.invalidateQueries({ queryKey: keys.record(id) });
-      toast({ tone: 'good', message: t.problems.linked({ count: ids.length, title: existing.name }) });
+  const form = useForm(async () => {
+    if (existing === null) {
+      const created = await api.createProblem([...ids]);
+      updateCachedRecord(client, created);
+      toast({ tone: 'good', message: t.problems.created({ title: created.title }) });
       close();
-    } catch (error) {
-      toastError(error);
+      await navigate({ to: pathOf(created) });
+      return;
     }
-    setBusy(false);
-  };
+    for (const id of ids) await api.link(id, { as: 'caused_by', to: existing.id });
+    for (const id of [...ids, existing.id]) void client.invalidateQueries({ queryKey: keys.record(id) });
+    toast({ tone: 'good', message: t.problems.linked({ count: ids.length, title: existing.name }) });
+    close();
+  });
   return (
-    <form onSubmit={(event) => void submit(event)} style={{ display: 'grid', gap: 12 }}>
+    <Form form={form} submitLabel={existing === null ? t.problems.create : t.problems.linkTickets} onCancel={close}>
       <RefInput
         label={t.problems.existing}
         placeholder={t.problems.existingHint}
@@ -55,14 +43,6 @@ export function ProblemForm({ ids, close }: { ids: readonly string[]; close: () 
           setExisting(id === null ? null : { id, name: name ?? '' });
         }}
       />
-      <Group gap={8}>
-        <Button type="submit" loading={busy}>
-          {existing === null ? t.problems.create : t.problems.linkTickets}
-        </Button>
-        <Button variant="default" onClick={close}>
-          {t.common.cancel}
-        </Button>
-      </Group>
-    </form>
+    </Form>
   );
 }

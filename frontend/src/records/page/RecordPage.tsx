@@ -18,6 +18,8 @@ import { History } from './History';
 import type { RouteTarget } from '../feature';
 import { useKind, useKindConfig } from '../kinds';
 import { numberOf } from '../links';
+import { IncompleteNotice } from '../IncompleteNotice';
+import { DoubleWorkNotices } from './DoubleWorkCard';
 import { UpdateRequired } from '../UpdateRequired';
 import { MacroButton } from '../macros/MacroButton';
 import { PdfMenu } from '../pdf/PdfMenu';
@@ -135,6 +137,8 @@ export function RecordPage({
               </div>
             )}
             <UpdateRequired record={record} />
+            <IncompleteNotice record={record} />
+            <DoubleWorkNotices id={record.id} />
             {lead}
             {children(edits)}
             {history && (

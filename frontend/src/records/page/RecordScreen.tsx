@@ -161,13 +161,7 @@ function LoadedRecordScreen({
       {() => (
         <>
           {record.parked.map((parked) => (
-            <ParkedCard
-              key={parked.edit}
-              parked={parked}
-              dismiss={() => void edits.dismiss(parked.edit)}
-              useText={prefillNote}
-              onRecordPage
-            />
+            <ParkedCard key={parked.edit} parked={parked} useText={prefillNote} />
           ))}
           <EditsSinceDecision changed={record.sinceDecided ?? []} />
           {(kind.topSections ?? []).map((Section, i) => (

@@ -1,6 +1,6 @@
 import type { FieldView, KindDetail } from '@/bridge/api.gen';
 import type { Values } from '@/bridge/types';
-import { isFieldApplicable } from '../fields/fieldConditions';
+import { isFieldApplicable } from '@/state/fieldConditions';
 import { keyFieldPredicate } from '../form/formFields';
 import { isShownAsRestriction } from '../restriction/restriction';
 

@@ -1,7 +1,7 @@
-import { Button, Group, Radio } from '@mantine/core';
+import { Group, Radio } from '@mantine/core';
 import { IconLock, IconLockOpen } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
-import { type SubmitEvent, useState } from 'react';
+import { useState } from 'react';
 import type { FieldView, RecordView, Ref } from '@/bridge/api.gen';
 import { useRecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
@@ -11,9 +11,9 @@ import { toast } from '@/state/toasts';
 import { ButtonTooltip } from '@/ui/ButtonTooltip';
 import { Dialog } from '@/ui/Dialog';
 import { IconButton } from '@/ui/buttons';
+import { Form, useForm } from '@/ui/Form';
 import { RefInput } from '../fields/RefInput';
 import { optionsQuery, restrictionField, useReaders } from './restriction';
-import classes from './restriction.module.css';
 import { RestrictionEffects, RestrictionWarning } from './TeamReaders';
 
 /** Opens the dialog that restricts a record, gives it to another team or lifts its restriction. Hidden if the user cannot do that. */
@@ -69,26 +69,24 @@ function RestrictForm({ record, field, kindTeam, close }: RestrictFormProps) {
   const current = rawText(field.value);
   const [team, setTeam] = useState({ id: kindTeam?.id ?? current, name: kindTeam?.title ?? field.display ?? '' });
   const [lifts, setLifts] = useState(false);
-  const [busy, setBusy] = useState(false);
   const isUnavailable = useQuery(optionsQuery()).data?.available === false;
   const readers = useReaders(team.id);
   const isReady = !isUnavailable && (lifts || (team.id !== current && (readers?.members.length ?? 0) > 0));
-  const save = async () => {
-    setBusy(true);
+  const form = useForm(async () => {
     const change = { op: 'set', field: field.name, value: lifts ? null : team.id, seen: seenOfAll(field) } as const;
     // Undo is not offered, because lifting a restriction must be a decision of its own.
     const saved = await edits.save('edit', [change], { final: true, display: lifts ? '' : team.name });
-    setBusy(false);
     if (!saved) return;
     toast({ tone: 'good', message: lifts ? t.restriction.lifted : t.restriction.done({ team: team.name }) });
     close();
-  };
-  const submit = (event: SubmitEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    if (isReady && !busy) void save();
-  };
+  });
   return (
-    <form className={classes.stack} onSubmit={submit}>
+    <Form
+      form={form}
+      disabled={!isReady}
+      submitLabel={lifts ? t.restriction.lift : t.restriction.restrict}
+      onCancel={close}
+    >
       {isUnavailable && <RestrictionWarning>{t.restriction.unavailable}</RestrictionWarning>}
       {current === '' && record.restrictedTo !== undefined && <p>{t.restriction.liftPending}</p>}
       {kindTeam !== undefined && <p>{t.restriction.wholeType({ team: kindTeam.title })}</p>}
@@ -119,14 +117,6 @@ function RestrictForm({ record, field, kindTeam, close }: RestrictFormProps) {
         />
       )}
       {(lifts || team.id !== '') && <RestrictionEffects team={lifts ? '' : team.id} />}
-      <Group gap={8}>
-        <Button type="submit" disabled={!isReady} loading={busy}>
-          {lifts ? t.restriction.lift : t.restriction.restrict}
-        </Button>
-        <Button variant="default" onClick={close}>
-          {t.common.cancel}
-        </Button>
-      </Group>
-    </form>
+    </Form>
   );
 }

@@ -1,5 +1,5 @@
 import { Button, Group, Stack, TextInput } from '@mantine/core';
-import { type KeyboardEvent, type SubmitEvent, useRef, useState } from 'react';
+import { type KeyboardEvent, useRef, useState } from 'react';
 import type { TimeEntry } from '@/bridge/api.gen';
 import { dayOf } from '@/lib/days';
 import { newId } from '@/lib/ids';
@@ -12,6 +12,7 @@ import { DateInput } from '@/ui/inputs/DateInput';
 import { maxLoggedMinutes } from './steps';
 import type { EntryValues } from './useTimeEntries';
 import { revealForm } from '@/ui/reveal';
+import { Form, SubmitButton, useForm } from '@/ui/Form';
 
 interface Draft {
   duration: string;
@@ -43,7 +44,6 @@ export function TimeEntryForm({ draftKey, entry, autoFocus, save, close }: TimeE
     text: before.note,
   };
   const [draft, setDraft, dropDraft] = useDraft(draftKey, initial, isDraft);
-  const [isChecked, setChecked] = useState(false);
   const durationInput = useRef<HTMLInputElement>(null);
   const minutes = parseMinutes(draft.duration) ?? 0;
   const isValid = minutes >= 1 && minutes <= maxLoggedMinutes;
@@ -52,21 +52,17 @@ export function TimeEntryForm({ draftKey, entry, autoFocus, save, close }: TimeE
     dropDraft();
     close();
   };
-  const submit = async (event: SubmitEvent) => {
-    event.preventDefault();
-    setChecked(true);
+  const form = useForm(async () => {
     if (!isValid) durationInput.current?.focus();
     else if (!isInFuture && (await save({ minutes, day: draft.day, note: draft.text.trim() }, before))) finish();
-  };
+  });
   const closeOnEscape = (event: KeyboardEvent) => {
     if (event.key !== 'Escape') return;
     event.stopPropagation();
     close();
   };
   return (
-    // Escape bubbles up from the fields.
-    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
-    <form ref={autoFocus ? revealForm : undefined} onSubmit={(event) => void submit(event)} onKeyDown={closeOnEscape}>
+    <Form form={form} ref={autoFocus ? revealForm : undefined} onKeyDown={closeOnEscape}>
       <Stack gap="xs" my="xs">
         <Group grow align="flex-start" gap="xs">
           <TextInput
@@ -75,7 +71,7 @@ export function TimeEntryForm({ draftKey, entry, autoFocus, save, close }: TimeE
             placeholder={t.timeEntries.durationExample}
             description={isValid ? formatDurationMinutes(t, minutes) : undefined}
             inputWrapperOrder={['label', 'input', 'description', 'error']}
-            error={isChecked && !isValid ? t.timeEntries.invalidDuration : undefined}
+            error={form.tried && !isValid ? t.timeEntries.invalidDuration : undefined}
             withAsterisk
             autoComplete="off"
             autoFocus={autoFocus}
@@ -103,14 +99,12 @@ export function TimeEntryForm({ draftKey, entry, autoFocus, save, close }: TimeE
           }}
         />
         <Group gap="xs">
-          <Button type="submit" size="compact-sm">
-            {t.timeEntries.save}
-          </Button>
+          <SubmitButton size="compact-sm">{t.timeEntries.save}</SubmitButton>
           <Button variant="default" size="compact-sm" onClick={finish}>
             {t.common.cancel}
           </Button>
         </Group>
       </Stack>
-    </form>
+    </Form>
   );
 }

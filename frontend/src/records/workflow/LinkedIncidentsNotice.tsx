@@ -1,7 +1,7 @@
 import type { ProblemFixEffect } from '@/bridge/api.gen';
 import type { Values } from '@/bridge/types';
 import { useText } from '@/state/language';
-import { isFieldApplicable } from '../fields/fieldConditions';
+import { isFieldApplicable } from '@/state/fieldConditions';
 import classes from './LinkedIncidentsNotice.module.css';
 import { numberOf } from '../links';
 

@@ -1,28 +1,23 @@
-import { Alert, Button, Group } from '@mantine/core';
-import { type SubmitEvent, useRef, useState } from 'react';
+import { Alert } from '@mantine/core';
+import { useState } from 'react';
 import type { FormField, RecordView, Transition } from '@/bridge/api.gen';
 import { withoutPictures } from '@/lib/pictures';
 import type { Values } from '@/bridge/types';
 import { isTicketKind } from '@/bridge/ticketKinds';
-import { useDraft } from '@/state/drafts';
+import { isValues, useDraft } from '@/state/drafts';
 import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
 import { rawText } from '@/state/mutations';
-import { Dialog } from '@/ui/Dialog';
+import { FormDialog, useForm } from '@/ui/Form';
+import { isFieldApplicable } from '@/state/fieldConditions';
 import { FieldInput } from '../fields/FieldInput';
 import { resolveFieldSpec } from '../fields/spec';
-import { findUnresolvedField, useSubmission } from '../fields/useSubmission';
 import { CategoryWarning } from '../restriction/CategoryWarning';
 import { restrictingCategory, useCategoryTeam } from '../restriction/restriction';
 import { LinkedIncidentsNotice } from './LinkedIncidentsNotice';
 
 const resolutionField = 'resolution_text';
-
-/** Reports whether a stored draft is an object that can hold a form's values by field name. They are not checked. */
-function isValues(value: unknown): value is Values {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
 
 /** Returns the form's initial values: the record's current value, or else the field's default. A switch defaults to false. */
 function initialValues(record: RecordView, formFields: readonly FormField[]): Values {
@@ -56,13 +51,6 @@ interface TransitionFormProps {
 export function TransitionForm({ record, from, next, edits, reply = '', close }: TransitionFormProps) {
   const t = useText();
   const meta = useMeta();
-  const requiredSpecs = next.required.map((field) =>
-    resolveFieldSpec(t, meta, record.kind, { ...field, required: true }),
-  );
-  const specs = [
-    ...requiredSpecs,
-    ...(next.offered ?? []).map((field) => resolveFieldSpec(t, meta, record.kind, field)),
-  ];
   const initial = initialValues(record, [...next.required, ...(next.offered ?? [])]);
   // The reply is kept, because the composer is emptied once it has been sent.
   const [suggested] = useState(
@@ -73,82 +61,68 @@ export function TransitionForm({ record, from, next, edits, reply = '', close }:
   const showsSuggestion = suggested !== '' && !hasEditedResolution && rawText(stored[resolutionField]) === '';
   const values = showsSuggestion ? { ...stored, [resolutionField]: suggested } : stored;
   const categoryTeam = useCategoryTeam(record.kind, restrictingCategory(record, rawText(values['category'])));
-  const [tried, setTried] = useState(false);
-  const [busy, setBusy] = useState(false);
-  // A second click can arrive before React renders the first, or while the form is closing.
-  const submitted = useRef(false);
-  const missing = requiredSpecs.filter(({ name }) => rawText(values[name]) === '');
-  const submit = async () => {
-    setTried(true);
-    if (missing.length > 0 || submitted.current) return;
-    const unfinished = findUnresolvedField();
-    if (unfinished !== null) {
-      unfinished.focus();
-      return;
-    }
-    submitted.current = true;
-    setBusy(true);
-    const filledValues = Object.fromEntries(Object.entries(values).filter(([, value]) => (value ?? '') !== ''));
+  const recordValues = Object.fromEntries(record.fields.map(({ name, value }) => [name, value]));
+  const hidden = (next.offered ?? []).filter(
+    (field) => !isFieldApplicable(field.shownWhen, { ...recordValues, ...values }),
+  );
+  const specs = [
+    ...next.required.map((field) => ({ ...field, required: true })),
+    ...(next.offered ?? []).filter((field) => !hidden.includes(field)),
+  ].map((field) => resolveFieldSpec(t, meta, record.kind, field));
+  const missing = specs.filter(({ name, required }) => required && rawText(values[name]) === '');
+  const form = useForm(async () => {
+    if (missing.length > 0) return;
+    const filledValues = Object.fromEntries(
+      Object.entries(values).filter(
+        ([name, value]) => (value ?? '') !== '' && !hidden.some((field) => field.name === name),
+      ),
+    );
     // Undo would not lift a restriction.
     const isSaved = await edits.save('transition', [{ op: 'transition', to: next.to, from, with: filledValues }], {
       final: categoryTeam !== undefined,
     });
-    setBusy(false);
-    if (!isSaved) {
-      submitted.current = false;
-      return;
-    }
+    if (!isSaved) return;
     dropDraft();
     close();
-  };
-  const onSubmit = (event: SubmitEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    send();
-  };
-  const { send, onKey } = useSubmission(submit);
+  });
   return (
-    <Dialog opened onClose={close} title={t.ticket.transitionTitle({ status: t.term(next.label) })}>
-      {/* Ctrl+Enter works from every input inside. */}
-      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions */}
-      <form onSubmit={onSubmit} onKeyDown={onKey} noValidate style={{ display: 'grid', gap: 12 }}>
-        {(next.tasks ?? 0) > 0 && (
-          <Alert variant="light" color="yellow" title={t.tasks.stillOpen({ count: next.tasks ?? 0 })}>
-            {t.tasks.stillOpenHint}
-          </Alert>
-        )}
-        {specs.map((spec) => (
-          <FieldInput
-            key={spec.name}
-            spec={spec}
-            value={values[spec.name] ?? null}
-            onChange={(value) => {
-              if (spec.name === resolutionField) setEditedResolution(true);
-              setValues({ ...stored, [spec.name]: value });
-            }}
-            onLeftOpen={() => {
-              setValues({ ...stored, [spec.name]: null });
-            }}
-            error={tried && missing.includes(spec) ? t.newTicket.missing({ label: spec.label }) : undefined}
-            minRows={3}
-          />
-        ))}
-        {showsSuggestion && <p className="muted">{t.ticket.resolutionFromReply}</p>}
-        {isTicketKind(record.kind) && specs.some(({ name }) => name === 'hold_reason') && (
-          <p className="muted">
-            {t.ticket.holdReasonHidden} {t.ticket.holdEnds}
-          </p>
-        )}
-        <CategoryWarning team={categoryTeam} />
-        {next.frees !== undefined && <LinkedIncidentsNotice effect={next.frees} values={values} />}
-        <Group gap={8}>
-          <Button type="submit" loading={busy}>
-            {t.term(next.label)}
-          </Button>
-          <Button variant="subtle" color="gray" onClick={close}>
-            {t.common.back}
-          </Button>
-        </Group>
-      </form>
-    </Dialog>
+    <FormDialog
+      form={form}
+      onClose={close}
+      title={t.ticket.transitionTitle({ status: t.term(next.label) })}
+      noValidate
+      submitLabel={t.term(next.label)}
+      onBack={close}
+    >
+      {(next.tasks ?? 0) > 0 && (
+        <Alert variant="light" color="yellow" title={t.tasks.stillOpen({ count: next.tasks ?? 0 })}>
+          {t.tasks.stillOpenHint}
+        </Alert>
+      )}
+      {specs.map((spec) => (
+        <FieldInput
+          key={spec.name}
+          spec={spec}
+          value={values[spec.name] ?? null}
+          onChange={(value) => {
+            if (spec.name === resolutionField) setEditedResolution(true);
+            setValues({ ...stored, [spec.name]: value });
+          }}
+          onLeftOpen={() => {
+            setValues({ ...stored, [spec.name]: null });
+          }}
+          error={form.tried && missing.includes(spec) ? t.newTicket.missing({ label: spec.label }) : undefined}
+          minRows={3}
+        />
+      ))}
+      {showsSuggestion && <p className="muted">{t.ticket.resolutionFromReply}</p>}
+      {isTicketKind(record.kind) && specs.some(({ name }) => name === 'hold_reason') && (
+        <p className="muted">
+          {t.ticket.holdReasonHidden} {t.ticket.holdEnds}
+        </p>
+      )}
+      <CategoryWarning team={categoryTeam} />
+      {next.frees !== undefined && <LinkedIncidentsNotice effect={next.frees} values={values} />}
+    </FormDialog>
   );
 }

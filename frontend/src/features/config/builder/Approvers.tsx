@@ -1,7 +1,7 @@
 import { Checkbox } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useText } from '@/state/language';
-import { SearchMultiSelect, SearchSelect } from '@/ui/inputs/SearchSelect';
+import { MultiSelect, Select } from '@/ui/inputs/Select';
 import shared from '../editors.module.css';
 import {
   getMapping,
@@ -89,14 +89,13 @@ function GroupSettings({ questions, ...part }: PartProps & { questions: readonly
     change((group) => withValue(group, name, next));
   };
   const select = (name: 'role' | 'team', options: typeof teams) => (
-    <SearchSelect
+    <Select
       size="xs"
       label={texts.members[name]}
-      allowDeselect={false}
       value={getString(value, name)}
       data={including([{ value: '', label: t.common.none }, ...options], [getString(value, name)])}
       onChange={(next) => {
-        set(name, next ?? '');
+        set(name, next);
       }}
     />
   );
@@ -127,7 +126,7 @@ function GroupSettings({ questions, ...part }: PartProps & { questions: readonly
           {select('role', roles)}
           {select('team', teams)}
         </div>
-        <SearchMultiSelect
+        <MultiSelect
           size="xs"
           label={texts.members.people}
           limit={20}
@@ -139,14 +138,13 @@ function GroupSettings({ questions, ...part }: PartProps & { questions: readonly
         />
       </fieldset>
       <div className={shared.pair}>
-        <SearchSelect
+        <Select
           size="xs"
           label={texts.quorum}
-          allowDeselect={false}
           value={quorum}
           data={including(quorums, [quorum])}
           onChange={(next) => {
-            set('quorum', next === 'any' ? '' : (next ?? ''));
+            set('quorum', next === 'any' ? '' : next);
           }}
         />
         <PriceSetting {...part} name="over" label={texts.threshold} />

@@ -1,5 +1,5 @@
 import { useText } from '@/state/language';
-import { SearchMultiSelect, SearchSelect } from '@/ui/inputs/SearchSelect';
+import { MultiSelect, Select } from '@/ui/inputs/Select';
 import { getMapping, getMappings, getStrings, type Mapping, withValue } from '../formValue';
 import { RemoveButton } from '../PresetFields';
 import classes from './builder.module.css';
@@ -36,7 +36,7 @@ export function Conditions({ title, questions, value, change }: ConditionsProps)
         return (
           <div key={key} className={classes.condition}>
             <span>{question}</span>
-            <SearchMultiSelect
+            <MultiSelect
               size="xs"
               aria-label={texts.answersTo({ question })}
               value={getStrings(when, key)}
@@ -56,7 +56,7 @@ export function Conditions({ title, questions, value, change }: ConditionsProps)
         );
       })}
       {unused.length > 0 && (
-        <SearchSelect
+        <Select
           size="xs"
           className={classes.narrow}
           aria-label={texts.addCondition}
@@ -64,7 +64,7 @@ export function Conditions({ title, questions, value, change }: ConditionsProps)
           value={null}
           data={including(unused.map(optionOf))}
           onChange={(key) => {
-            if (key !== null) set(key, [typeOf(find(key)) === 'flag' ? yes : wildcard]);
+            set(key, [typeOf(find(key)) === 'flag' ? yes : wildcard]);
           }}
         />
       )}

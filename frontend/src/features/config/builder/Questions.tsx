@@ -1,6 +1,6 @@
 import { Checkbox } from '@mantine/core';
 import { useText } from '@/state/language';
-import { SearchSelect } from '@/ui/inputs/SearchSelect';
+import { Select } from '@/ui/inputs/Select';
 import { CommitInput } from '../CommitInput';
 import shared from '../editors.module.css';
 import { getMapping, getMappings, type Mapping, moveItem, type UpdateValue, withValue } from '../formValue';
@@ -76,15 +76,13 @@ function QuestionSettings({ question, earlier, changeForm }: QuestionSettingsPro
     <>
       <div className={shared.pair}>
         <TextSetting {...part} name="label" label={texts.question} required />
-        <SearchSelect
+        <Select
           size="xs"
           label={texts.type}
-          allowDeselect={false}
           value={type}
           data={questionTypes.map((one) => ({ value: one, label: texts.types[one] }))}
-          onChange={(next) => {
-            const chosen = questionTypes.find((one) => one === next);
-            if (chosen !== undefined && chosen !== type) changeForm((form) => withQuestionType(form, key, chosen));
+          onChange={(chosen) => {
+            changeForm((form) => withQuestionType(form, key, chosen));
           }}
         />
       </div>

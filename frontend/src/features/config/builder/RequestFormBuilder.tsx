@@ -1,5 +1,5 @@
 import { useText } from '@/state/language';
-import { SearchSelect } from '@/ui/inputs/SearchSelect';
+import { Select } from '@/ui/inputs/Select';
 import shared from '../editors.module.css';
 import { getMapping, getMappings, getString, getStrings, type UpdateValue, withValue } from '../formValue';
 import { useFileValue } from '../useFileValue';
@@ -58,24 +58,22 @@ function RequestSettings(form: PartProps) {
         required
       />
       <div className={shared.pair}>
-        <SearchSelect
+        <Select
           size="xs"
           label={t.tickets.category}
-          allowDeselect={false}
           value={category}
           data={including([none, ...categories.map(optionOf)], [category])}
           onChange={(next) => {
-            change((current) => withValue(withValue(current, 'category', next ?? ''), 'subcategory', ''));
+            change((current) => withValue(withValue(current, 'category', next), 'subcategory', ''));
           }}
         />
-        <SearchSelect
+        <Select
           size="xs"
           label={texts.subcategory}
-          allowDeselect={false}
           value={subcategory}
           data={including([none], [...subcategories, subcategory])}
           onChange={(next) => {
-            change((current) => withValue(current, 'subcategory', next ?? ''));
+            change((current) => withValue(current, 'subcategory', next));
           }}
         />
       </div>

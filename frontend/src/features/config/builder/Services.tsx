@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
-import { SearchMultiSelect } from '@/ui/inputs/SearchSelect';
+import { MultiSelect } from '@/ui/inputs/Select';
 import { getStrings } from '../formValue';
 import classes from './builder.module.css';
 import { type PartProps, wildcard } from './formEdits';
@@ -16,7 +16,7 @@ export function Services({ value, change }: PartProps) {
   const options = (services ?? []).map(({ title }) => ({ value: title, label: title }));
   return (
     <div>
-      <SearchMultiSelect
+      <MultiSelect
         size="xs"
         label={texts.services}
         description={texts.servicesHint}

@@ -1,5 +1,5 @@
 import { useText } from '@/state/language';
-import { SearchMultiSelect, SearchSelect } from '@/ui/inputs/SearchSelect';
+import { MultiSelect, Select } from '@/ui/inputs/Select';
 import { CommitTextarea } from '../ActionFields';
 import shared from '../editors.module.css';
 import { getMappings, getString, getStrings, type Mapping, moveItem, withValue } from '../formValue';
@@ -78,18 +78,17 @@ function TaskSettings({ earlier, questions, ...part }: TaskSettingsProps) {
         }}
       />
       <div className={shared.pair}>
-        <SearchSelect
+        <Select
           size="xs"
           label={texts.team}
-          allowDeselect={false}
           value={getString(value, 'team')}
           data={including([{ value: '', label: texts.requestTeam }, ...teams], [getString(value, 'team')])}
           onChange={(next) => {
-            set('team', next ?? '');
+            set('team', next);
           }}
         />
         {earlier.length > 0 && (
-          <SearchMultiSelect
+          <MultiSelect
             size="xs"
             label={texts.after}
             value={getStrings(value, 'after')}

@@ -3,7 +3,7 @@ import { type ReactNode, useRef, useState } from 'react';
 import { languages } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { TextButton } from '@/ui/buttons';
-import { SearchSelect } from '@/ui/inputs/SearchSelect';
+import { Select } from '@/ui/inputs/Select';
 import shared from '../editors.module.css';
 import { getMapping, getString, type Mapping, type UpdateValue } from '../formValue';
 import classes from './mail.module.css';
@@ -32,29 +32,23 @@ export function MailTemplatesForm({ value, change }: { value: Mapping; change: U
       }}
     >
       <div className={classes.choice}>
-        <SearchSelect
+        <Select
           size="xs"
           label={messages.template}
-          allowDeselect={false}
           maxDropdownHeight={420}
           value={template}
           data={templateGroups.map(({ id, names }) => ({
             group: messages.groups[id],
             items: names.map((name) => ({ value: name, label: labelOf(name) })),
           }))}
-          onChange={(next) => {
-            setTemplate(templateGroups.flatMap(({ names }) => names).find((name) => name === next) ?? template);
-          }}
+          onChange={setTemplate}
         />
-        <SearchSelect
+        <Select
           size="xs"
           label={messages.language}
-          allowDeselect={false}
           value={language}
           data={languages.map(({ tag, name }) => ({ value: tag, label: name }))}
-          onChange={(next) => {
-            setLanguage(next ?? language);
-          }}
+          onChange={setLanguage}
         />
       </div>
     </TemplateEditor>

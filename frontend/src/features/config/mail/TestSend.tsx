@@ -1,9 +1,10 @@
-import { Alert, Button, TextInput } from '@mantine/core';
-import { useMutation, useQuery } from '@tanstack/react-query';
+import { Alert, TextInput } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { ExampleMail } from '@/bridge/api.gen';
+import type { ExampleMail, TestMail } from '@/bridge/api.gen';
 import { get, post } from '@/bridge/http';
 import { useText } from '@/state/language';
+import { Form, FormError, SubmitButton, useForm } from '@/ui/Form';
 import shared from '../editors.module.css';
 import classes from './mail.module.css';
 
@@ -13,8 +14,14 @@ const pollMs = 1000;
 export function TestSend({ example }: { example: ExampleMail }) {
   const messages = useText().mailDesign.test;
   const [to, setTo] = useState('');
-  const request = useMutation({ mutationFn: () => post('/mail/test', { body: { ...example, to } }) });
-  const requested = request.data;
+  const [requested, setRequested] = useState<TestMail>();
+  const form = useForm(
+    async () => {
+      setRequested(undefined);
+      setRequested(await post('/mail/test', { body: { ...example, to } }));
+    },
+    { inlineError: true },
+  );
   const latest = useQuery({
     queryKey: ['testMail', requested?.id],
     queryFn: ({ signal }) => get('/mail/test', { signal }),
@@ -23,16 +30,13 @@ export function TestSend({ example }: { example: ExampleMail }) {
   }).data;
   const outcome = latest ?? requested;
   return (
-    <form
+    <Form
+      form={form}
       className={shared.section}
       aria-label={messages.title}
       // The recipient is not part of the file, so typing it must not count as an edit.
       onInput={(event) => {
         event.stopPropagation();
-      }}
-      onSubmit={(event) => {
-        event.preventDefault();
-        request.mutate();
       }}
     >
       <h3 className={shared.title}>{messages.title}</h3>
@@ -49,11 +53,11 @@ export function TestSend({ example }: { example: ExampleMail }) {
             setTo(event.currentTarget.value);
           }}
         />
-        <Button type="submit" size="xs" variant="default" loading={request.isPending}>
+        <SubmitButton size="xs" variant="default">
           {messages.send}
-        </Button>
+        </SubmitButton>
       </div>
-      {request.isError && <Alert color="red">{request.error.message}</Alert>}
+      <FormError error={form.error} />
       <div role="status">
         {outcome?.state === 'waiting' && messages.waiting}
         {outcome?.state === 'sent' && messages.sent({ address: outcome.to })}
@@ -64,6 +68,6 @@ export function TestSend({ example }: { example: ExampleMail }) {
           {outcome.response !== undefined && <p className={`mono ${classes.response ?? ''}`}>{outcome.response}</p>}
         </Alert>
       )}
-    </form>
+    </Form>
   );
 }

@@ -1,4 +1,4 @@
-import { Alert, Anchor, Button, Group, Stack, TextInput } from '@mantine/core';
+import { Anchor, Group, Stack, TextInput } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
 import type { GoogleConsentPage } from '@/bridge/api.gen';
@@ -6,7 +6,8 @@ import { connectionApi } from '@/bridge/connections';
 import { openLink } from '@/bridge/window';
 import { followExternalLink } from '@/records/externalLinks';
 import { useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
+import { toastError, describeError } from '@/state/toasts';
+import { Form, FormError, SubmitButton, useForm } from '@/ui/Form';
 
 const pollMs = 1000;
 
@@ -23,22 +24,20 @@ export function GoogleConsent({ id, isConnected, onGranted }: GoogleConsentProps
   const messages = t.mailboxSetup.consent;
   const [clientSecret, setClientSecret] = useState('');
   const [granted, setGranted] = useState(false);
-  const starting = useMutation({
-    mutationFn: () => connectionApi.startGoogleConsent(id, clientSecret),
-    onSuccess: ({ url }) => {
+  const [page, setPage] = useState<GoogleConsentPage>();
+  const form = useForm(
+    async () => {
+      setPage(undefined);
+      const started = await connectionApi.startGoogleConsent(id, clientSecret);
+      setPage(started);
       setGranted(false);
-      openLink(url).catch(toastError);
+      openLink(started.url).catch(toastError);
     },
-    gcTime: 0,
-  });
+    { inlineError: true },
+  );
   return (
     <Stack gap="sm">
-      <form
-        onSubmit={(event) => {
-          event.preventDefault();
-          starting.mutate();
-        }}
-      >
+      <Form form={form}>
         <Group align="end" maw={640}>
           <TextInput
             flex={1}
@@ -52,19 +51,17 @@ export function GoogleConsent({ id, isConnected, onGranted }: GoogleConsentProps
               setClientSecret(event.currentTarget.value);
             }}
           />
-          <Button type="submit" variant={isConnected ? 'default' : 'filled'} loading={starting.isPending}>
-            {messages.signIn}
-          </Button>
+          <SubmitButton variant={isConnected ? 'default' : 'filled'}>{messages.signIn}</SubmitButton>
         </Group>
-      </form>
-      {starting.isError && <Alert color="red">{starting.error.message}</Alert>}
-      {starting.isSuccess && (
+      </Form>
+      <FormError error={form.error} />
+      {page !== undefined && (
         <PendingConsent
-          key={starting.data.url}
+          key={page.url}
           id={id}
-          page={starting.data}
+          page={page}
           onGranted={() => {
-            starting.reset();
+            setPage(undefined);
             setClientSecret('');
             setGranted(true);
             onGranted?.();
@@ -80,31 +77,21 @@ export function GoogleConsent({ id, isConnected, onGranted }: GoogleConsentProps
 function PendingConsent({ id, page, onGranted }: { id: string; page: GoogleConsentPage; onGranted: () => void }) {
   const messages = useText().mailboxSetup.consent;
   const [address, setAddress] = useState('');
-  const options = {
-    mutationFn: (pasted: string) => connectionApi.finishGoogleConsent(id, pasted),
-    onSuccess: ({ granted }: { granted: boolean }) => {
-      if (granted) onGranted();
-    },
-    gcTime: 0,
+  const finish = async (pasted: string) => {
+    if ((await connectionApi.finishGoogleConsent(id, pasted)).granted) onGranted();
   };
-  const pasting = useMutation(options);
-  const polling = useMutation(options);
+  const form = useForm(() => finish(address), { inlineError: true });
+  const polling = useMutation({ mutationFn: finish, gcTime: 0 });
   const { mutate: poll, submittedAt } = polling;
-  const isWaiting = page.listening && !polling.isPending && !polling.isError && !pasting.isPending;
+  const isWaiting = page.listening && !polling.isPending && !polling.isError && !form.pending;
   useEffect(() => {
     const timer = isWaiting ? setTimeout(poll, pollMs, '') : undefined;
     return () => {
       clearTimeout(timer);
     };
   }, [isWaiting, poll, submittedAt]);
-  const error = pasting.error ?? polling.error;
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        pasting.mutate(address);
-      }}
-    >
+    <Form form={form}>
       <Stack gap="sm" maw={640}>
         <div>
           {messages.continueInBrowser}{' '}
@@ -125,12 +112,10 @@ function PendingConsent({ id, page, onGranted }: { id: string; page: GoogleConse
               setAddress(event.currentTarget.value);
             }}
           />
-          <Button type="submit" variant="default" loading={pasting.isPending}>
-            {messages.finish}
-          </Button>
+          <SubmitButton variant="default">{messages.finish}</SubmitButton>
         </Group>
-        {error !== null && <Alert color="red">{error.message}</Alert>}
+        <FormError error={form.error ?? (polling.error && describeError(polling.error))} />
       </Stack>
-    </form>
+    </Form>
   );
 }

@@ -1,4 +1,4 @@
-import { Alert, Button, Checkbox, Group, Stack, TextInput } from '@mantine/core';
+import { Checkbox, TextInput } from '@mantine/core';
 import { useState } from 'react';
 import type { FieldValue } from '@/bridge/api.gen';
 import { MoreFieldsButton } from '@/records/fields/MoreFieldsButton';
@@ -6,10 +6,10 @@ import { CertificateEditor, certificateField } from '@/records/fields/Certificat
 import { fieldHelp } from '@/records/fields/fieldHelp';
 import { FieldInput } from '@/records/fields/FieldInput';
 import { resolveFieldSpec } from '@/records/fields/spec';
-import { findUnresolvedField } from '@/records/fields/useSubmission';
 import { useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
 import { rawText } from '@/state/mutations';
+import { Form, useForm } from '@/ui/Form';
 import { useConnection } from '../ConnectionStatus';
 import classes from '../setup.module.css';
 import { TestRecipient, type TestRunner } from './MailboxTest';
@@ -37,11 +37,11 @@ interface MailboxSettingsProps {
   secrets: TypedSecrets;
   onSecrets: (secrets: TypedSecrets) => void;
   runner: TestRunner;
-  saving: { mutate: () => void; isPending: boolean; error: Error | null };
+  save: () => Promise<void>;
 }
 
 /** The second step of the setup: the mailbox's settings, beside the steps to take at the provider. */
-export function MailboxSettings({ draft, onDraft, secrets, onSecrets, runner, saving }: MailboxSettingsProps) {
+export function MailboxSettings({ draft, onDraft, secrets, onSecrets, runner, save }: MailboxSettingsProps) {
   const t = useText();
   const messages = t.mailboxSetup;
   const saved = useConnection(draft.id);
@@ -49,9 +49,9 @@ export function MailboxSettings({ draft, onDraft, secrets, onSecrets, runner, sa
   const advanced = [...form.advanced, ...advancedFields];
   const isBlank = (name: string) => rawText(draft.values[name]).trim() === '';
   const [expanded, setExpanded] = useState(!advanced.every(isBlank));
-  const [tried, setTried] = useState(false);
+  const saving = useForm(() => !requiredFields(draft).some(isBlank) && save(), { inlineError: true });
   const inputs = (names: readonly string[]) =>
-    names.map((name) => <SettingInput key={name} name={name} draft={draft} onDraft={onDraft} tried={tried} />);
+    names.map((name) => <SettingInput key={name} name={name} draft={draft} onDraft={onDraft} tried={saving.tried} />);
   const secretInput = (which: keyof TypedSecrets, label: string, isStored: boolean, isNeeded: boolean) => (
     <TextInput
       type="password"
@@ -68,58 +68,40 @@ export function MailboxSettings({ draft, onDraft, secrets, onSecrets, runner, sa
   return (
     <div className={classes.columns}>
       <ProviderGuide provider={draft.provider} />
-      <form
-        onSubmit={(event) => {
-          event.preventDefault();
-          setTried(true);
-          const unfinished = findUnresolvedField();
-          if (unfinished !== null) unfinished.focus();
-          else if (!requiredFields(draft).some(isBlank)) saving.mutate();
+      <Form
+        form={saving}
+        submitLabel={form.secret === undefined ? messages.saveAndContinue : messages.saveAndTest}
+        onBack={() => {
+          onDraft({ ...draft, step: 'provider' });
         }}
       >
-        <Stack gap="sm">
-          {inputs([...identityFields, ...serverFields(draft)])}
-          {form.secret !== undefined &&
-            secretInput(
-              'own',
-              t.connections.secrets[form.secret],
-              saved?.hasSecret === true,
-              draft.provider !== 'password' || !isBlank('imap_server'),
-            )}
-          <Checkbox
-            label={messages.useRelay}
-            description={messages.useRelayHint}
-            checked={draft.usesRelay}
-            onChange={(event) => {
-              onDraft({ ...draft, usesRelay: event.currentTarget.checked });
-            }}
-          />
-          {draft.usesRelay && inputs(relayFields)}
-          {draft.usesRelay &&
-            !isBlank('relay_account') &&
-            secretInput('relay', t.connections.secrets.relay, saved?.hasRelaySecret === true, true)}
-          {inputs(ticketFields)}
-          <TestRecipient runner={runner} />
-          {expanded && inputs(advanced)}
-          <div>
-            <MoreFieldsButton expanded={expanded} onChange={setExpanded} />
-          </div>
-          {saving.error !== null && <Alert color="red">{saving.error.message}</Alert>}
-          <Group>
-            <Button type="submit" loading={saving.isPending}>
-              {form.secret === undefined ? messages.saveAndContinue : messages.saveAndTest}
-            </Button>
-            <Button
-              variant="default"
-              onClick={() => {
-                onDraft({ ...draft, step: 'provider' });
-              }}
-            >
-              {t.common.back}
-            </Button>
-          </Group>
-        </Stack>
-      </form>
+        {inputs([...identityFields, ...serverFields(draft)])}
+        {form.secret !== undefined &&
+          secretInput(
+            'own',
+            t.connections.secrets[form.secret],
+            saved?.hasSecret === true,
+            draft.provider !== 'password' || !isBlank('imap_server'),
+          )}
+        <Checkbox
+          label={messages.useRelay}
+          description={messages.useRelayHint}
+          checked={draft.usesRelay}
+          onChange={(event) => {
+            onDraft({ ...draft, usesRelay: event.currentTarget.checked });
+          }}
+        />
+        {draft.usesRelay && inputs(relayFields)}
+        {draft.usesRelay &&
+          !isBlank('relay_account') &&
+          secretInput('relay', t.connections.secrets.relay, saved?.hasRelaySecret === true, true)}
+        {inputs(ticketFields)}
+        <TestRecipient runner={runner} />
+        {expanded && inputs(advanced)}
+        <div>
+          <MoreFieldsButton expanded={expanded} onChange={setExpanded} />
+        </div>
+      </Form>
     </div>
   );
 }

@@ -1,4 +1,4 @@
-import { Alert, Button, Group, Stack, TextInput } from '@mantine/core';
+import { Group, Stack, TextInput } from '@mantine/core';
 import { IconAlertTriangle, IconCheck, IconCircleX, IconClock, IconMinus } from '@tabler/icons-react';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -13,6 +13,8 @@ import { rawText } from '@/state/mutations';
 import { ToneBadge } from '@/ui/badges';
 import { Section } from '@/ui/page';
 import { RelativeTime } from '@/ui/RelativeTime';
+import { Form, FormError, SubmitButton, useForm } from '@/ui/Form';
+import { describeError } from '@/state/toasts';
 import classes from '../setup.module.css';
 
 const stepBadges = {
@@ -63,24 +65,23 @@ export function MailboxTest({ id, runner }: { id: string; runner: TestRunner }) 
   const messages = useText().mailboxSetup.test;
   const query = useQuery(connectionQueries.mailboxTest(id));
   const { state = 'none', node = '', at, steps = [] } = query.data ?? {};
+  // The runner holds the request, because the steps before this one start tests too.
+  const form = useForm(() => {
+    runner.starting.mutate(id);
+  });
   const error = runner.starting.error ?? query.error;
   return (
     <Stack gap="sm">
       <div className="muted">{messages.where}</div>
-      <form
-        onSubmit={(event) => {
-          event.preventDefault();
-          runner.starting.mutate(id);
-        }}
-      >
+      <Form form={form}>
         <Group align="end" maw={640}>
           <TestRecipient runner={runner} />
-          <Button type="submit" variant="default" loading={runner.starting.isPending}>
+          <SubmitButton variant="default" loading={runner.starting.isPending}>
             {messages.run}
-          </Button>
+          </SubmitButton>
         </Group>
-      </form>
-      {error !== null && <Alert color="red">{error.message}</Alert>}
+      </Form>
+      <FormError error={error && describeError(error)} />
       <Group gap="xs">
         <b role="status">
           {state === 'waiting' ? messages.waiting : state !== 'none' && messages.states[state]({ node })}

@@ -11,6 +11,7 @@ import { toastError } from '@/state/toasts';
 import { Page, Section } from '@/ui/page';
 import { Loaded } from '@/ui/states';
 import { TextButton } from '@/ui/buttons';
+import { Form, SubmitButton, useForm } from '@/ui/Form';
 import { useConnection } from '../ConnectionStatus';
 import { GoogleConsent } from './GoogleConsent';
 import classes from '../setup.module.css';
@@ -48,21 +49,19 @@ function MailboxSetup({ connections }: { connections: readonly ConnectionView[] 
   const [secrets, setSecrets] = useState(noSecrets);
   const runner = useTestRunner();
   const hasSecret = useConnection(draft.id)?.hasSecret === true;
-  const saving = useMutation({
-    mutationFn: async () => {
-      const settings = settingsOf(draft);
-      const id = draft.id || (await createPausedMailbox(settings));
-      if (draft.id === '') setDraft({ ...draft, id });
-      else await updateMailbox(id, settings);
-      // A secret is bound to the servers, so it is saved again with them.
-      const isTyped = providerForms[draft.provider].secret !== undefined;
-      if (isTyped && secrets.own !== '') await connectionApi.setSecret(id, secrets.own);
-      if (settings['relay_account'] !== null && secrets.relay !== '')
-        await connectionApi.setRelaySecret(id, secrets.relay);
-      if (isTyped || hasSecret) await runner.starting.mutateAsync(id);
-      setDraft({ ...draft, id, step: 'test' });
-    },
-  });
+  const save = async () => {
+    const settings = settingsOf(draft);
+    const id = draft.id || (await createPausedMailbox(settings));
+    if (draft.id === '') setDraft({ ...draft, id });
+    else await updateMailbox(id, settings);
+    // A secret is bound to the servers, so it is saved again with them.
+    const isTyped = providerForms[draft.provider].secret !== undefined;
+    if (isTyped && secrets.own !== '') await connectionApi.setSecret(id, secrets.own);
+    if (settings['relay_account'] !== null && secrets.relay !== '')
+      await connectionApi.setRelaySecret(id, secrets.relay);
+    if (isTyped || hasSecret) await runner.starting.mutateAsync(id);
+    setDraft({ ...draft, id, step: 'test' });
+  };
   return (
     <div className={classes.setup}>
       <ol className={classes.progress} aria-label={messages.progress}>
@@ -102,7 +101,7 @@ function MailboxSetup({ connections }: { connections: readonly ConnectionView[] 
           secrets={secrets}
           onSecrets={setSecrets}
           runner={runner}
-          saving={saving}
+          save={save}
         />
       )}
       {draft.step === 'test' && <TestAndActivate draft={draft} onDraft={setDraft} runner={runner} onDone={dropDraft} />}
@@ -118,13 +117,11 @@ interface StepProps {
 /** The first step of the setup. */
 function ProviderChoice({ draft, onDraft }: StepProps) {
   const messages = useText().mailboxSetup;
+  const form = useForm(() => {
+    onDraft({ ...draft, step: 'settings' });
+  });
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        onDraft({ ...draft, step: 'settings' });
-      }}
-    >
+    <Form form={form}>
       <Radio.Group
         label={messages.chooseProvider}
         value={draft.provider}
@@ -143,8 +140,8 @@ function ProviderChoice({ draft, onDraft }: StepProps) {
           ))}
         </Stack>
       </Radio.Group>
-      <Button type="submit">{messages.continue}</Button>
-    </form>
+      <SubmitButton>{messages.continue}</SubmitButton>
+    </Form>
   );
 }
 

@@ -17,7 +17,7 @@ import { DateInput } from '@/ui/inputs/DateInput';
 import { Page } from '@/ui/page';
 import { Loaded } from '@/ui/states';
 import { IconButton } from '@/ui/buttons';
-import { SearchSelect } from '@/ui/inputs/SearchSelect';
+import { Select } from '@/ui/inputs/Select';
 import classes from './dispatch.module.css';
 import type { Drag, Planner } from './drag';
 import { PlanForm } from './PlanForm';
@@ -117,18 +117,17 @@ function Toolbar({ day, today, team, show }: ToolbarProps) {
           if (next !== '') show({ day: next });
         }}
       />
-      <SearchSelect
+      <Select
         size="xs"
         w={200}
         aria-label={t.dispatch.team}
-        allowDeselect={false}
         value={team}
         data={[
           { value: '', label: t.dispatch.allTeams },
           ...teams.map(({ id, title }) => ({ value: id, label: title })),
         ]}
         onChange={(next) => {
-          show({ team: next ?? '' });
+          show({ team: next });
         }}
       />
     </div>

@@ -1,17 +1,17 @@
-import { Alert, Button, Group, Stack, TextInput } from '@mantine/core';
+import { Alert, Button, Group, TextInput } from '@mantine/core';
 import { IconAlertTriangle } from '@tabler/icons-react';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { type SubmitEvent, useState } from 'react';
+import { useState } from 'react';
 import type { DispatchJob } from '@/bridge/api.gen';
 import { formatIsoDay, fromLocalInput, toLocalInput } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
-import { findUnresolvedField, useSubmission } from '@/records/fields/useSubmission';
 import { numberOf, RecordLink } from '@/records/links';
 import { DateInput } from '@/ui/inputs/DateInput';
 import { MinutesInput } from '@/ui/inputs/NumberInputs';
 import { Picker, pickerSearchText } from '@/ui/inputs/Picker';
 import { filterOptions } from '@/ui/inputs/pickerOptions';
+import { Form, useForm } from '@/ui/Form';
 import { daySlot, formatSlot, minuteMs, overlappingJobs, overlaps, type Plan, proposedStart, slotOf } from './slots';
 import { boardQuery, type SavePlan } from './usePlanning';
 
@@ -38,7 +38,6 @@ export function PlanForm({ job, day, team, mayPlan, savePlan, close }: PlanFormP
   const initialStart = saved !== null && overlaps(saved, daySlot(day)) ? savedStart : proposed;
   const [technician, setTechnician] = useState(job.assignee?.id ?? null);
   const [typedName, setTypedName] = useState<string | null>(null);
-  const [wasSubmitted, setSubmitted] = useState(false);
   const [date, setDate] = useState(initialStart.slice(0, 10));
   const [time, setTime] = useState(initialStart.slice(11));
   const [minutes, setMinutes] = useState<number | null>(
@@ -61,97 +60,85 @@ export function PlanForm({ job, day, team, mayPlan, savePlan, close }: PlanFormP
   const save = async (next: Plan | null) => {
     if (await savePlan(job, () => next)) close();
   };
-  const { send } = useSubmission(async () => {
-    setSubmitted(true);
-    const unresolved = findUnresolvedField();
-    if (unresolved !== null) unresolved.focus();
-    else if (plan !== null) await save(plan);
-  });
-  const submit = (event: SubmitEvent) => {
-    event.preventDefault();
-    send();
-  };
+  const form = useForm(() => plan !== null && save(plan));
   return (
-    <form onSubmit={submit}>
-      <Stack gap="sm">
-        <p>
-          <RecordLink record={job} />
-          {job.place !== '' && <span className="muted"> · {job.place}</span>}
-        </p>
-        <Picker
-          label={t.dispatch.technician}
-          description={t.dispatch.becomesAssignee}
+    <Form
+      form={form}
+      disabled={!mayPlan}
+      submitLabel={t.dispatch.plan}
+      onCancel={close}
+      actions={
+        saved !== null && (
+          <Button variant="subtle" color="gray" ml="auto" disabled={!mayPlan} onClick={() => void save(null)}>
+            {t.dispatch.remove}
+          </Button>
+        )
+      }
+    >
+      <p>
+        <RecordLink record={job} />
+        {job.place !== '' && <span className="muted"> · {job.place}</span>}
+      </p>
+      <Picker
+        label={t.dispatch.technician}
+        description={t.dispatch.becomesAssignee}
+        required
+        clearable={false}
+        error={
+          form.tried && (technician === null || (typedName ?? technicianName) !== technicianName)
+            ? t.requests.wrong.missing
+            : undefined
+        }
+        display={technicianName}
+        typed={typedName}
+        onTyped={setTypedName}
+        options={filterOptions(options, pickerSearchText(technician, technicianName, typedName))}
+        value={technician}
+        onChange={setTechnician}
+      />
+      <Group grow align="flex-start" gap="xs">
+        <DateInput label={t.dispatch.date} required value={date} onChange={setDate} />
+        <TextInput
+          type="time"
+          label={t.dispatch.start}
           required
-          clearable={false}
-          error={
-            wasSubmitted && (technician === null || (typedName ?? technicianName) !== technicianName)
-              ? t.requests.wrong.missing
-              : undefined
-          }
-          display={technicianName}
-          typed={typedName}
-          onTyped={setTypedName}
-          options={filterOptions(options, pickerSearchText(technician, technicianName, typedName))}
-          value={technician}
-          onChange={setTechnician}
+          value={time}
+          onChange={(event) => {
+            setTime(event.currentTarget.value);
+          }}
         />
-        <Group grow align="flex-start" gap="xs">
-          <DateInput label={t.dispatch.date} required value={date} onChange={setDate} />
-          <TextInput
-            type="time"
-            label={t.dispatch.start}
-            required
-            value={time}
-            onChange={(event) => {
-              setTime(event.currentTarget.value);
-            }}
-          />
-          <MinutesInput
-            label={t.timeEntries.duration}
-            required
-            value={minutes}
-            onChange={setMinutes}
-            error={minutes === 0 ? t.dispatch.tooShort : undefined}
-          />
-        </Group>
-        {plan !== null && plan.start !== saved?.start && plan.end < now.getTime() && (
-          <Alert variant="light" color="yellow" icon={<IconAlertTriangle size={18} stroke={1.5} />}>
-            {t.dispatch.pastWarning}
-          </Alert>
-        )}
-        {row?.absentUntil !== undefined && (
-          <Alert variant="light" color="yellow" icon={<IconAlertTriangle size={18} stroke={1.5} />}>
-            {t.dispatch.absentWarning({
-              technician: row.technician.title,
-              date: formatIsoDay(row.absentUntil, language),
+        <MinutesInput
+          label={t.timeEntries.duration}
+          required
+          value={minutes}
+          onChange={setMinutes}
+          error={minutes === 0 ? t.dispatch.tooShort : undefined}
+        />
+      </Group>
+      {plan !== null && plan.start !== saved?.start && plan.end < now.getTime() && (
+        <Alert variant="light" color="yellow" icon={<IconAlertTriangle size={18} stroke={1.5} />}>
+          {t.dispatch.pastWarning}
+        </Alert>
+      )}
+      {row?.absentUntil !== undefined && (
+        <Alert variant="light" color="yellow" icon={<IconAlertTriangle size={18} stroke={1.5} />}>
+          {t.dispatch.absentWarning({
+            technician: row.technician.title,
+            date: formatIsoDay(row.absentUntil, language),
+          })}
+        </Alert>
+      )}
+      {overlapping.map((other) => {
+        const slot = slotOf(other);
+        return (
+          <Alert key={other.id} variant="light" color="yellow" icon={<IconAlertTriangle size={18} stroke={1.5} />}>
+            {t.dispatch.overlapsWith({
+              job: `${numberOf(other)} ${other.title}`,
+              time: slot === null ? '' : formatSlot(slot, language),
             })}
           </Alert>
-        )}
-        {overlapping.map((other) => {
-          const slot = slotOf(other);
-          return (
-            <Alert key={other.id} variant="light" color="yellow" icon={<IconAlertTriangle size={18} stroke={1.5} />}>
-              {t.dispatch.overlapsWith({
-                job: `${numberOf(other)} ${other.title}`,
-                time: slot === null ? '' : formatSlot(slot, language),
-              })}
-            </Alert>
-          );
-        })}
-        <Group gap="xs">
-          <Button type="submit" disabled={!mayPlan}>
-            {t.dispatch.plan}
-          </Button>
-          <Button variant="default" onClick={close}>
-            {t.common.cancel}
-          </Button>
-          {saved !== null && (
-            <Button variant="subtle" color="gray" ml="auto" disabled={!mayPlan} onClick={() => void save(null)}>
-              {t.dispatch.remove}
-            </Button>
-          )}
-        </Group>
-      </Stack>
-    </form>
+        );
+      })}
+    </Form>
   );
 }

@@ -4,7 +4,7 @@ import { useEffect, useRef } from 'react';
 import type { Report } from '@/bridge/api.gen';
 import { recordsFileUrl, reportQueries, type ReportQuery, withoutCell } from '@/bridge/reports';
 import { ExportReport } from '@/entities/reports/ExportReport';
-import { MetricTable } from '@/entities/reports/MetricTable';
+import { Table } from '@/ui/Table';
 import { formatLocale } from '@/lib/i18n';
 import { formatDateTime } from '@/lib/time';
 import { numberOf, RecordLink } from '@/records/links';
@@ -127,7 +127,8 @@ function RecordRows({ report: { records = [], period } }: { report: Report }) {
   if (records.length === 0) return null;
   const hasValues = records.some(({ text }) => text !== '');
   return (
-    <MetricTable
+    <Table
+      scrollable
       label={period}
       columns={[
         { label: t.fields.number },

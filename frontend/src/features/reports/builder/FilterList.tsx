@@ -1,10 +1,11 @@
-import { CloseButton, NativeSelect } from '@mantine/core';
+import { CloseButton } from '@mantine/core';
 import { useRef, useState } from 'react';
 import type { ReportField } from '@/bridge/api.gen';
 import { standardListDefaults } from '@/lib/recordQuery';
 import { useFieldLabelByName, useKind } from '@/records/kinds';
 import { applicableViews, viewName } from '@/records/list/Views';
 import { useText } from '@/state/language';
+import { Select } from '@/ui/inputs/Select';
 import classes from './builder.module.css';
 import type { ControlsProps } from './controls';
 import { type Filter, formatFilters, noValue, parseFilters } from './filters';
@@ -105,15 +106,19 @@ function FilterRow({ field, subject, filter, autoFocus, onChange, onRemove }: Fi
       <div className={classes.filterHead}>
         <span>{label}</span>
         {field.name !== 'view' && (
-          <NativeSelect
+          <Select
             aria-label={messages.operator}
             data={operators.map(({ name }) => ({ value: name, label: messages.operators[name] }))}
-            value={operators.find(({ negated, empty }) => negated === filter.negated && empty === isEmpty)?.name}
-            onChange={({ currentTarget: { selectedIndex } }) => {
-              const { negated, empty } = operators[selectedIndex] ?? operators[0];
+            value={
+              operators.find(({ negated, empty }) => negated === filter.negated && empty === isEmpty)?.name ??
+              operators[0].name
+            }
+            onChange={(chosen) => {
+              const { negated, empty } = operators.find(({ name }) => name === chosen) ?? operators[0];
               const kept = isEmpty ? [] : filter.values;
               onChange({ ...filter, negated, values: empty ? [noValue] : kept });
             }}
+            fit
           />
         )}
         <CloseButton aria-label={t.common.removeFilter({ name: label })} onClick={onRemove} />

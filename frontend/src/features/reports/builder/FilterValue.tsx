@@ -1,4 +1,4 @@
-import { Checkbox, Group, NativeSelect, TagsInput } from '@mantine/core';
+import { Checkbox, Group, TagsInput } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import type { ReportField } from '@/bridge/api.gen';
 import { reportQueries } from '@/bridge/reports';
@@ -10,6 +10,7 @@ import { formatDateRange } from '@/records/list/DateFilter';
 import { parseRangeBound } from '@/records/list/NumberRangeFilter';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
+import { Select } from '@/ui/inputs/Select';
 import { DayRangeInput } from '../DayRangeInput';
 import { DeferredInput } from '../DeferredInput';
 import { noValue } from './filters';
@@ -120,14 +121,15 @@ function DateRange({ field, values: [range = ''], onChange, autoFocus }: FilterV
     presets.push({ value: range, label: formatDateRange(t, language, range) });
   return (
     <>
-      <NativeSelect
+      <Select
         aria-label={fieldPath(field)}
         autoFocus={autoFocus}
         data={presets}
         value={range}
-        onChange={({ currentTarget: { value } }) => {
+        onChange={(value) => {
           onChange(value === '' ? [] : [value]);
         }}
+        fit
       />
       {isFixed && (
         <DayRangeInput

@@ -1,6 +1,6 @@
-import { NativeSelect } from '@mantine/core';
 import { Fragment } from 'react';
 import { useText } from '@/state/language';
+import { Select } from '@/ui/inputs/Select';
 import type { ControlsProps } from './controls';
 import { choiceOption, fieldOptions, OptionPicker } from './OptionPicker';
 import { canGroupBy, dividesPeriod, groupingName, groupingsOf } from './queryRules';
@@ -39,13 +39,14 @@ export function GroupingControls({ list, fields, query, set }: ControlsProps) {
           }}
         />
         {isDate(name) && (
-          <NativeSelect
+          <Select
             label={messages.interval}
             data={list.intervals.filter(({ key }) => key !== 'time').map(choiceOption)}
             value={interval}
-            onChange={({ currentTarget: { value } }) => {
+            onChange={(value) => {
               change(position, `${name}:${value}`);
             }}
+            fit
           />
         )}
       </Fragment>

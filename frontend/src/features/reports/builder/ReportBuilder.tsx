@@ -1,8 +1,8 @@
-import { Button, Group, NativeSelect } from '@mantine/core';
+import { Button, Group } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { queries } from '@/bridge/queries';
-import { chartTypes, fromSearch, reportQueries, type ReportQuery, toSearch, withoutCell } from '@/bridge/reports';
+import { fromSearch, reportQueries, type ReportQuery, toSearch, withoutCell } from '@/bridge/reports';
 import { firstParam } from '@/lib/search';
 import type { ScreenProps } from '@/records/feature';
 import { mayCreate, useKind } from '@/records/kinds';
@@ -10,6 +10,7 @@ import { RecordLink } from '@/records/links';
 import { useLanguage, useText } from '@/state/language';
 import { Page } from '@/ui/page';
 import { Loaded } from '@/ui/states';
+import { Select } from '@/ui/inputs/Select';
 import { AddToDashboard } from '../AddToDashboard';
 import { chartTypesFor } from '../chartTypes';
 import { withSupportedOptions } from '../options';
@@ -89,18 +90,19 @@ export function ReportBuilder({ search, setSearch }: ScreenProps) {
             {(report) => (
               <>
                 <Group gap="xs" mb="sm" align="end">
-                  <NativeSelect
+                  <Select
                     label={t.charts.type}
                     mr="auto"
                     data={chartTypesFor(report).map((value) => ({
                       value,
                       label: t.charts.types[value],
                     }))}
-                    value={chosen.chart ?? 'auto'}
-                    onChange={({ currentTarget: { value } }) => {
+                    value={chartTypesFor(report).find((type) => type === chosen.chart) ?? 'auto'}
+                    onChange={(value) => {
                       setTable(false);
-                      show({ ...chosen, chart: chartTypes.find((type) => type === value && type !== 'auto') });
+                      show({ ...chosen, chart: value === 'auto' ? undefined : value });
                     }}
+                    fit
                   />
                   <TableSwitch value={table} onChange={setTable} />
                   <ReportExportButtons question={whole} title={title} />

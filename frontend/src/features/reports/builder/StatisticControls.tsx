@@ -1,5 +1,5 @@
-import { NativeSelect } from '@mantine/core';
 import { useText } from '@/state/language';
+import { Select } from '@/ui/inputs/Select';
 import { DeferredInput } from '../DeferredInput';
 import { statisticOf } from '../options';
 import type { ControlsProps } from './controls';
@@ -16,13 +16,14 @@ export function StatisticControls({ list, query, set }: ControlsProps) {
   return (
     <>
       {metric !== undefined && (
-        <NativeSelect
+        <Select
           label={messages.statistic}
           data={Object.entries(messages.statistics).map(([value, label]) => ({ value, label }))}
           value={hasPercentile ? 'p90' : statisticOf({ ...query, figure: metric.name })}
-          onChange={({ currentTarget: { value } }) => {
+          onChange={(value) => {
             set({ statistic: value, percentile: undefined });
           }}
+          fit
         />
       )}
       {hasPercentile && (

@@ -1,13 +1,14 @@
-import { Alert, Button, Group, NativeSelect, Stack, TextInput } from '@mantine/core';
+import { Alert, Button, Group, Stack, TextInput } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
-import { type ChangeEvent, useState } from 'react';
+import { useState } from 'react';
 import type { RecordView } from '@/bridge/api.gen';
 import { reportQueries, type ReportQuery } from '@/bridge/reports';
-import { findUnresolvedField, useSubmission } from '@/records/fields/useSubmission';
 import { useLanguage, useText } from '@/state/language';
 import { choicesOf, useMeta } from '@/state/metadata';
 import { asList, rawText } from '@/state/mutations';
 import { Dialog } from '@/ui/Dialog';
+import { Form, SubmitButton, useForm } from '@/ui/Form';
+import { Select } from '@/ui/inputs/Select';
 import { PeriodSelector, ScopeSelector } from '../Selectors';
 import { DeliveryWarning } from './DeliveryWarning';
 import { fieldsOf, serviceReport, valueOf } from './reportRecord';
@@ -81,10 +82,7 @@ function SaveReportForm({ question, title, record: current, delivery, onClose }:
   const reportName = typedName ?? suggested ?? '';
   const isUnnamed = reportName.trim() === '';
   const save = useSaveReport(onClose);
-  const { send } = useSubmission(async (asNew) => {
-    const unresolved = findUnresolvedField();
-    unresolved?.focus();
-    if (unresolved !== null) return;
+  const form = useForm((asNew) => {
     const key = schedule === storedSchedule ? stored('report_schedule') : schedule;
     const values = {
       ...fieldsOf(query),
@@ -93,13 +91,11 @@ function SaveReportForm({ question, title, record: current, delivery, onClose }:
       report_schedule: key || null,
       watchers,
     };
-    await new Promise((onSettled) => {
-      save.mutate({ values, record: asNew ? undefined : record }, { onSettled });
-    });
+    return save(values, asNew ? undefined : record);
   });
   const bind = (name: keyof typeof settings) => ({
     value: settings[name],
-    onChange: ({ currentTarget: { value } }: ChangeEvent<HTMLInputElement | HTMLSelectElement>) => {
+    onChange: (value: string) => {
       setSettings({ ...settings, [name]: value });
     },
   });
@@ -111,12 +107,7 @@ function SaveReportForm({ question, title, record: current, delivery, onClose }:
   const startsEmpty =
     isPeriodic && query.figure !== 'backlog' && emptyPeriods[schedule]?.includes(query.period ?? '') === true;
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        send();
-      }}
-    >
+    <Form form={form} disabled={isUnnamed}>
       <Stack gap="sm">
         <TextInput
           label={t.common.name}
@@ -138,16 +129,17 @@ function SaveReportForm({ question, title, record: current, delivery, onClose }:
                 }}
               />
             ))}
-            <NativeSelect
+            <Select
               label={t.serviceReport.sections}
               data={[
                 { value: '', label: t.charts.types.auto },
                 ...Object.entries(t.serviceReport.sectionChoices).map(([value, label]) => ({ value, label })),
               ]}
               value={query.by ?? ''}
-              onChange={({ currentTarget: { value } }) => {
+              onChange={(value) => {
                 setQuery({ ...query, by: value });
               }}
+              fit
             />
           </Group>
         )}
@@ -160,7 +152,7 @@ function SaveReportForm({ question, title, record: current, delivery, onClose }:
             }}
           />
         )}
-        <NativeSelect
+        <Select
           label={messages.schedule}
           data={[
             { value: '', label: messages.notScheduled },
@@ -174,8 +166,8 @@ function SaveReportForm({ question, title, record: current, delivery, onClose }:
           <>
             <RecipientsInput value={watchers} onChange={setWatchers} />
             <Group gap="xs" grow>
-              <NativeSelect label={messages.format} data={options('report_format')} {...bind('report_format')} />
-              <NativeSelect label={messages.language} data={options('language')} {...bind('language')} />
+              <Select label={messages.format} data={options('report_format')} {...bind('report_format')} fit />
+              <Select label={messages.language} data={options('language')} {...bind('language')} fit />
             </Group>
             {(startsEmpty || (query.to ?? '') !== '') && (
               <Alert color="yellow" p="xs">
@@ -189,22 +181,10 @@ function SaveReportForm({ question, title, record: current, delivery, onClose }:
           <Button variant="subtle" color="gray" onClick={onClose}>
             {t.common.cancel}
           </Button>
-          {record !== undefined && (
-            <Button
-              variant="default"
-              disabled={isUnnamed}
-              onClick={() => {
-                send(true);
-              }}
-            >
-              {messages.saveAsNew}
-            </Button>
-          )}
-          <Button type="submit" disabled={isUnnamed} loading={save.isPending}>
-            {record === undefined ? messages.save : messages.update}
-          </Button>
+          {record !== undefined && <SubmitButton another>{messages.saveAsNew}</SubmitButton>}
+          <SubmitButton>{record === undefined ? messages.save : messages.update}</SubmitButton>
         </Group>
       </Stack>
-    </form>
+    </Form>
   );
 }

@@ -1,4 +1,4 @@
-import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { useRef } from 'react';
 import { api } from '@/bridge/api';
@@ -8,7 +8,6 @@ import { useRecordPath } from '@/records/kinds';
 import { saveEdit } from '@/state/edits';
 import { asList, mutationsFor } from '@/state/mutations';
 import { newPersonFrom, useAddPerson } from '@/state/newPerson';
-import { toastError } from '@/state/toasts';
 import { isNewRecipient } from './reportRecord';
 
 /** Creates a saved report, or updates `record`, and opens its page. Only the fields that change are written. */
@@ -26,31 +25,23 @@ export function useSaveReport(onSaved: () => void) {
     await addPerson(newPersonFrom(id, recipient));
     return id;
   };
-  return useMutation({
-    mutationFn: async ({
-      values: entered,
-      record,
-    }: {
-      values: Record<string, FieldValue>;
-      record: RecordView | undefined;
-    }) => {
-      const watchers = await Promise.all(asList(entered['watchers'] ?? null).map(personFor));
-      const values: typeof entered = { ...entered, watchers };
-      if (record === undefined) {
-        const fields = Object.fromEntries(Object.entries(values).filter(([, value]) => value !== null));
-        return api.create('report', { id: newId(), fields });
-      }
-      const changes = record.fields.flatMap((field) => {
-        const next = values[field.name];
-        return next === undefined ? [] : mutationsFor(field, field, next);
-      });
-      return (await saveEdit(client, record.id, 'edit', changes)) ? record : undefined;
-    },
-    onSuccess: async (saved) => {
-      if (saved === undefined) return;
-      onSaved();
-      await navigate({ to: pathOf(saved) });
-    },
-    onError: toastError,
-  });
+  const store = async (entered: Record<string, FieldValue>, record: RecordView | undefined) => {
+    const watchers = await Promise.all(asList(entered['watchers'] ?? null).map(personFor));
+    const values: typeof entered = { ...entered, watchers };
+    if (record === undefined) {
+      const fields = Object.fromEntries(Object.entries(values).filter(([, value]) => value !== null));
+      return api.create('report', { id: newId(), fields });
+    }
+    const changes = record.fields.flatMap((field) => {
+      const next = values[field.name];
+      return next === undefined ? [] : mutationsFor(field, field, next);
+    });
+    return (await saveEdit(client, record.id, 'edit', changes)) ? record : undefined;
+  };
+  return async (values: Record<string, FieldValue>, record: RecordView | undefined) => {
+    const saved = await store(values, record);
+    if (saved === undefined) return;
+    onSaved();
+    await navigate({ to: pathOf(saved) });
+  };
 }

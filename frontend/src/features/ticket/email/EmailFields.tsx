@@ -1,10 +1,11 @@
-import { Select, Textarea, TextInput } from '@mantine/core';
+import { Textarea, TextInput } from '@mantine/core';
 import { useId, useState } from 'react';
 import type { TicketView } from '@/bridge/api.gen';
 import { markdownToPlainText } from '@/lib/plainText';
 import { type Draft, emptyDraft, type RecipientField } from '@/records/conversation/composerDraft';
 import { useText } from '@/state/language';
 import { TextButton } from '@/ui/buttons';
+import { Select } from '@/ui/inputs/Select';
 import classes from './email.module.css';
 import { type EmailTarget, forwardDraft, missingIn, newSideDraft, sideDraft, unsentSideDrafts } from './emailDraft';
 import { RecipientInput } from './RecipientInput';
@@ -139,10 +140,7 @@ export function SidePicker({ ticket, value, onChange }: SidePickerProps) {
         className={classes.field}
         data={[...options].map(([name, label]) => ({ value: name, label }))}
         value={options.has(value) ? value : newSideDraft}
-        allowDeselect={false}
-        onChange={(next) => {
-          onChange(next ?? newSideDraft);
-        }}
+        onChange={onChange}
       />
     </div>
   );

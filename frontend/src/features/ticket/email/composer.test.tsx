@@ -66,12 +66,12 @@ afterEach(() => {
 });
 
 it.each([
-  ['stopped', 'Done', ['on_hold', 'new'], /was not emailed/],
-  ['sent', '', ['on_hold'], /already been emailed, so nothing was undone/],
-])('undoes a reply and its status as a whole, or not at all, if its email is %s', async (email, text, steps, says) => {
+  ['stopped', 'Done', /was not emailed/],
+  ['sent', '', /already been emailed, so nothing was undone/],
+])('undoes a reply and its status as a whole, or not at all, if its email is %s', async (email, text, says) => {
   writeDraft('r1/reply', { item: 'm1', text: 'Done' });
   const requests = await open({
-    'POST /records/r1/changes': ticketIn('on_hold'),
+    'POST /tickets/r1/emails': ticketIn('on_hold'),
     'GET /records/r1': ticketIn('on_hold'),
     'POST /tickets/r1/messages/m1/undo': { email, ticket: ticketIn('on_hold') },
   });
@@ -83,10 +83,10 @@ it.each([
   await userEvent.click(button('Undo last'));
   await waitFor(() => {
     expect(toasts.get().at(-1)?.message).toMatch(says);
-    expect(requests.filter(({ path }) => path === '/records/r1/changes')).toMatchObject(
-      steps.map((to) => ({ body: { changes: [{ to }] } })),
-    );
   });
+  expect(requests.filter(({ path }) => ['/records/r1/changes', '/tickets/r1/emails'].includes(path))).toMatchObject([
+    { body: { text: 'Done', assignOnStart: true, changes: [{ op: 'transition', to: 'on_hold' }] } },
+  ]);
   expect(screen.getByLabelText('Reply', { selector: 'section' }).querySelector('textarea')).toHaveValue(text);
   expect(undoStack.get()).toHaveLength(email === 'sent' ? 1 : 0);
 });

@@ -19,7 +19,11 @@ interface EmailComposer {
   /** chooses the side draft that the composer shows */
   selectSide: (draftName: string) => void;
   /** saves an entry with its recipients, or returns undefined if it is a note or a reply that has none */
-  send: (entry: NewEntry, changes: readonly MutationRequest[], draft: Draft) => Promise<TicketView> | undefined;
+  send: (
+    entry: NewEntry & { assignOnStart?: boolean },
+    changes: readonly MutationRequest[],
+    draft: Draft,
+  ) => Promise<TicketView> | undefined;
 }
 
 interface ComposerEvents {

@@ -8,7 +8,7 @@ import { ToneBadge } from '@/ui/badges';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { useSession } from '../../datasets';
 import { useDraft } from '../../drafts';
-import { enqueue, useUnsent } from '../../outbox';
+import { enqueue, isStatusParked, useUnsent } from '../../outbox';
 import { Buttons, Card, Inline, RenderedText, TypedText, UnsentBadge } from '../../ui/layout';
 import { Form } from './Form';
 import { type JobProps, subjectOf } from './job';
@@ -66,7 +66,7 @@ function Composer({ job, kind }: JobProps & { kind: Kind }) {
   const send = () =>
     enqueue(kind, {
       record: job.id,
-      input: { text },
+      input: { text, ...(kind === 'reply' && isStatusParked(job.id) && { sawConflict: true }) },
       label: (t) => t.ticket[kind],
       subject: subjectOf(job),
       text,

@@ -11,7 +11,7 @@ interface FormInputProps {
   setValue: (value: string) => void;
 }
 
-/** The native input for a field that a status change asks for. */
+/** The native input for a field that a status change or an incomplete job asks for. */
 export function FormInput({ field, value, setValue }: FormInputProps) {
   const t = useText();
   const language = useLanguage();

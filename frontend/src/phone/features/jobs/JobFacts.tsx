@@ -1,4 +1,4 @@
-import { IconClockExclamation } from '@tabler/icons-react';
+import { IconClockExclamation, IconForms } from '@tabler/icons-react';
 import { RestrictionBadge } from '@/records/restriction/RestrictionBadge';
 import { formatJobTime, formatVisitProgress, isLate } from '@/records/visits/jobTime';
 import { useNow } from '@/state/clock';
@@ -6,7 +6,7 @@ import { useLanguage, useText } from '@/state/language';
 import { PriorityBadge, StatusBadge, ToneBadge } from '@/ui/badges';
 import { ConflictBadge } from '../../ui/Conflicts';
 import { Inline, UnsentBadge } from '../../ui/layout';
-import type { JobProps } from './job';
+import { isIncomplete, type JobProps } from './job';
 
 /** A job's number, times, status and priority, and the progress of the user's visit. */
 export function JobFacts({ job }: JobProps) {
@@ -28,6 +28,7 @@ export function JobFacts({ job }: JobProps) {
       {job.priority && <PriorityBadge priority={job.priority.key} label={job.priority.label} />}
       {job.visit !== null && <b>{formatVisitProgress(t, job.visit, now, language)}</b>}
       {hasConflict && <ConflictBadge />}
+      {isIncomplete(job) && <ToneBadge tone="risk" icon={IconForms} label={t.pendingEdits.incompleteTitle} />}
       {job.pending && <UnsentBadge />}
     </Inline>
   );

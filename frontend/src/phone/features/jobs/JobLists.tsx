@@ -6,6 +6,7 @@ import { useNow } from '@/state/clock';
 import { useText } from '@/state/language';
 import { useDataset } from '../../datasets';
 import { Row, Rows, Section } from '../../ui/layout';
+import { DoubleWork } from './DoubleWork';
 import { listOf } from './job';
 import { JobFacts } from './JobFacts';
 import { useJobs } from './useJobs';
@@ -22,6 +23,7 @@ export function JobLists() {
   const [today, others, finished] = [jobsIn('today'), jobsIn('others'), jobsIn('finished')];
   return (
     <>
+      <DoubleWork />
       <Section title={t.visits.today}>
         {today.length === 0 ? <p>{t.visits.nothing}</p> : <JobRows jobs={today} />}
       </Section>

@@ -8,7 +8,9 @@ import { NotOnPhone, Screen } from '../../ui/Screen';
 import { Assets, ScanScreen } from './Assets';
 import { Contact } from './Contact';
 import { Conversation } from './Conversation';
+import { DoubleWork } from './DoubleWork';
 import { EditableText } from './EditableText';
+import { Incomplete } from './Incomplete';
 import { currentVisit, type JobProps, subjectOf } from './job';
 import { JobFacts } from './JobFacts';
 import classes from './jobs.module.css';
@@ -44,9 +46,16 @@ export function JobScreen() {
     <Screen title={job.title} back="/">
       <JobFacts job={job} />
       {!job.assigned && <Notice tone="risk">{t.phoneJobs.reassigned}</Notice>}
+      {job.statusPhase === 'paused' && job.holdReason !== undefined && (
+        <Notice tone="risk">
+          {t.term('Hold reason')}: {job.holdReason}
+        </Notice>
+      )}
       {[job, ...job.visits].map((record) => (
         <Conflicts key={record.id} fields={record.fields} />
       ))}
+      <DoubleWork job={job.id} />
+      <Incomplete job={job} />
       <Buttons>
         {!isVisitOver && <VisitSteps job={job} />}
         <Button

@@ -3,6 +3,7 @@ import { Fragment, useState } from 'react';
 import { useLocation } from 'wouter';
 import type { PhoneFormField, PhoneJobTransition } from '@/bridge/api.gen';
 import { fieldLabel, type Message } from '@/lib/i18n';
+import { isFieldApplicable } from '@/state/fieldConditions';
 import { useLanguage, useText } from '@/state/language';
 import { rawText } from '@/state/mutations';
 import { useDataset } from '../../datasets';
@@ -54,9 +55,9 @@ function TransitionForm({ job: current, next, close }: JobProps & { next: PhoneJ
   const [definitions] = useState(useDataset('jobs')?.formFields[job.kind] ?? {});
   const { required = [], optional = [], tasks = 0 } = next;
   const names = [...required, ...optional];
-  const fields = names
+  const inputs = names
     .flatMap((name) => definitions[name] ?? [])
-    .map((field) => ({ ...field, required: required.includes(field.name) }));
+    .map((field) => ({ ...field, required: field.required || required.includes(field.name) }));
   const form = useDraftForm(
     formKey(job.id, next),
     ['status', ...names].flatMap((name) => seenIn(job, name).seen),
@@ -65,6 +66,8 @@ function TransitionForm({ job: current, next, close }: JobProps & { next: PhoneJ
     name === 'resolution_text' ? (job.visit?.done ?? '') : type === 'ref' ? rawText(seenIn(job, name).value) : '';
   const textOf = (field: PhoneFormField) => form.texts[field.name] ?? suggestionFor(field);
   const valueOf = (field: PhoneFormField) => parseInput(field, textOf(field), language);
+  const values = Object.fromEntries(inputs.map((field) => [field.name, valueOf(field)]));
+  const fields = inputs.filter((field) => required.includes(field.name) || isFieldApplicable(field.shownWhen, values));
   const displayOf = (field: PhoneFormField, text: string) =>
     optionsOf(t, field)?.find(({ value }) => value === text)?.label ?? text;
   const describe = (field: PhoneFormField) => `${fieldLabel(t, field.label)}: ${displayOf(field, textOf(field))}`;
@@ -72,10 +75,10 @@ function TransitionForm({ job: current, next, close }: JobProps & { next: PhoneJ
     t.ticket.moveTo({ status: t.term(job.statuses.find(({ key }) => key === next.to)?.label ?? next.to) });
   const save = async () => {
     const filled = fields.filter((field) => valueOf(field) !== null);
-    const values = Object.fromEntries(filled.map((field) => [field.name, valueOf(field)]));
+    const filledValues = Object.fromEntries(filled.map((field) => [field.name, valueOf(field)]));
     const isStored = await enqueue('transition', {
       record: job.id,
-      input: { from: job.status ?? '', to: next.to, with: values, seen: [...new Set(form.baseline)] },
+      input: { from: job.status ?? '', to: next.to, with: filledValues, seen: [...new Set(form.baseline)] },
       label: title,
       subject: subjectOf(job),
       text: filled.map(describe).join('\n'),

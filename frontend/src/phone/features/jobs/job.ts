@@ -24,6 +24,9 @@ export function seenIn({ fields }: EditableRecord, name: string): { value: Field
   return { value: field?.value ?? null, seen: field?.seen ?? [] };
 }
 
+export const isIncomplete = ({ incomplete = [], openQuestions = [] }: PhoneJob): boolean =>
+  incomplete.length + openQuestions.length > 0;
+
 /** Returns the user's newest visit. */
 export const currentVisit = (job: PhoneJob): PhoneVisit | undefined =>
   job.visits.find(({ id }) => id === job.visit?.id);

@@ -81,6 +81,7 @@ function withStatus(job: PhoneJob, key: string | undefined): PhoneJob {
 const withJobValue = (job: PhoneJob, name: string, value: FieldValue): PhoneJob => ({
   ...job,
   fields: withValue(job.fields, name, value),
+  incomplete: job.incomplete?.filter((missing) => missing.name !== name || value === null),
   place: name === 'location' ? rawText(value) : job.place,
 });
 

@@ -60,10 +60,11 @@ function PageCard({ page, isOnly }: { page: ShownPage; isOnly: boolean }) {
   );
 }
 
-function IncidentFacts({ page: { escalatedFrom, service, requester, descriptionHtml } }: { page: PhonePage }) {
+function IncidentFacts({ page: { failure, escalatedFrom, service, requester, descriptionHtml } }: { page: PhonePage }) {
   const t = useText();
   return (
     <>
+      {failure !== undefined && <p>{failure}</p>}
       {escalatedFrom !== undefined && <p>{t.phonePages.escalatedFrom({ name: escalatedFrom })}</p>}
       {service !== undefined && <p className="muted">{t.phonePages.service({ name: service })}</p>}
       {requester !== undefined && <p className="muted">{t.phonePages.requester({ name: requester })}</p>}

@@ -1,0 +1,27 @@
+package api
+
+import (
+	"context"
+	"net/http"
+
+	"holdfast/backend/site"
+	"holdfast/backend/web"
+)
+
+type jobInput struct {
+	Name string `path:"name"`
+}
+
+// registerJobs adds the routes that list this device's background jobs and run one of them.
+func (s *routes) registerJobs(router *web.Router) {
+	web.Handle(
+		router, http.MethodGet, "/background-jobs", "list-background-jobs", "List this device's background jobs with their last results",
+		web.WithoutInput(s.Server, site.ListJobs),
+	)
+	web.Handle(
+		router, http.MethodPost, "/background-jobs/{name}/run", "run-background-job", "Run a background job now",
+		web.WithReadContext(s.Server, func(ctx context.Context, r *site.ReadContext, in *jobInput) (site.BackgroundJobs, error) {
+			return site.RunJob(ctx, r, in.Name)
+		}),
+	)
+}

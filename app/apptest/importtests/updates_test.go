@@ -1,0 +1,57 @@
+package importtests_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"holdfast/app/apptest"
+	"holdfast/backend/core/testinput"
+	"holdfast/backend/site"
+)
+
+func TestDuplicateNamesAreImportedOnceWithAWarning(t *testing.T) {
+	checkDuplicateNames(t, `name,address,address2,city,state,country,zip,manager,manager username,currency
+Depot,1 Quay Street,,Lyon,,FR,69001,,,EUR
+Annex,2 Mill Lane,,Lyon,,FR,69002,,,EUR
+Depot,3 Hill Road,,Lille,,FR,59000,,,EUR
+Annex,4 Park Row,,Lille,,FR,59001,,,EUR
+`)
+}
+
+func TestDuplicateNamesInTheSampleOfSnipeIT(t *testing.T) {
+	checkDuplicateNames(t, testinput.ReadShared(t, "corpora/snipe-it/locations-sample.csv"))
+}
+
+// checkDuplicateNames takes a table of locations in which two names occur twice.
+func checkDuplicateNames(t *testing.T, file string) {
+	p := apptest.New(t)
+	rows := strings.Count(strings.TrimSpace(file), "\n")
+	first := p.ImportDetected(t, file).Plan
+	if first.Create["location"] != rows-2 || first.Skip != 2 {
+		t.Errorf("%d rows give %+v", rows, first)
+	}
+	apptest.AssertContains(t, fmt.Sprint(first.Warnings), "duplicate_name name 2")
+	if again := p.ImportDetected(t, file).Plan; again.Skip != rows || again.Failed > 0 {
+		t.Errorf("the second import gives %+v", again)
+	}
+
+	const namesakes = "Name,E-mail\nMiller,a@one.example\nMiller,b@two.example\n"
+	if plan := p.ImportTable(t, "supplier", namesakes, site.ImportCorrections{}).Plan; plan.Create["supplier"] != 2 ||
+		len(plan.Warnings) != 1 {
+		t.Errorf("two suppliers of one name give %+v", plan)
+	}
+	if plan := p.ImportTable(t, "supplier", namesakes, site.ImportCorrections{}).Plan; plan.Skip != 2 || plan.Failed > 0 {
+		t.Errorf("their second import gives %+v", plan)
+	}
+}
+
+func TestImportShowsDateDifferencesInTheSiteZone(t *testing.T) {
+	p := apptest.New(t, apptest.FrozenAt(apptest.OfficeStart),
+		apptest.WithSite(site.SiteOptions{Name: "Berlin", Code: "BER", Person: "Ana", Zone: "Europe/Berlin"}))
+	p.ImportDetected(t, "Name,Asset Tag\nnb-1,A-1\n")
+	got := p.ImportDetected(t, "Asset Tag,Warranty until\nA-1,2028-01-31\n").Plan.Differences
+	if len(got) != 1 || !got[0].Day || got[0].There != "2028-01-31T00:00:00+01:00" {
+		t.Errorf("the differences are %+v", got)
+	}
+}

@@ -1,0 +1,148 @@
+package cluster
+
+import (
+	"context"
+	"crypto/ed25519"
+	"encoding/json"
+	"path/filepath"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk"
+	"holdfast/backend/site"
+	"holdfast/sync/backup"
+	"holdfast/sync/syncer"
+)
+
+// lastBackupKey is the metadata key of this device's newest verified backup.
+const lastBackupKey = "backup/last"
+
+// Backup writes what this device holds, except damaged attachments, to a file encrypted to the recovery key, and verifies the file by
+// restoring it. It then saves it as the newest backup and tells the cluster which commits it covers. It fails without the permission to
+// manage the cluster, for a relative path, without a recovery key, or while another backup runs.
+func (a Admin) Backup(ctx context.Context, file string) (site.Backup, error) {
+	const op = "program.Backup"
+	if err := a.checkMayManage(ctx, op); err != nil {
+		return site.Backup{}, err
+	}
+	if !filepath.IsAbs(file) {
+		return site.Backup{}, fault.New(
+			fault.Invalid, op, i18n.T("cluster.backupPath", "Enter an absolute path for the backup, such as /mnt/backup/holdfast.age."),
+		)
+	}
+	if !a.backupMu.TryLock() {
+		return site.Backup{}, fault.New(fault.Unavailable, op, backup.AlreadyRunning)
+	}
+	defer a.backupMu.Unlock()
+	return BackupSource{a}.createAndRecord(ctx, file, func(request backup.Request) (backup.Result, error) {
+		request.File = file
+		return backup.Create(ctx, request)
+	})
+}
+
+// BackupSource gives scheduled backups access to this device's data.
+type BackupSource struct{ admin Admin }
+
+// NewBackupSource returns the source for a running service.
+func NewBackupSource(s *Service) BackupSource { return BackupSource{Admin{s}} }
+
+// Authorise fails unless the operator may manage backups.
+func (b BackupSource) Authorise(ctx context.Context) error {
+	return b.admin.checkMayManage(ctx, "cluster.Backups")
+}
+
+// CheckReady fails without a recovery key, and on a device that no longer belongs to the cluster, whose outdated backups would look like
+// the newest ones.
+func (b BackupSource) CheckReady() error {
+	if b.admin.IsFenced() || b.admin.Status().Revoked {
+		return fault.New(fault.Forbidden, "cluster.Backups", i18n.T(
+			"backup.deviceExcluded", "This device no longer belongs to the cluster. Schedule the backups on one of its nodes.",
+		))
+	}
+	_, err := b.recipient()
+	return err
+}
+
+// recipient returns the public half of the recovery key.
+func (b BackupSource) recipient() (ed25519.PublicKey, error) {
+	const op = "program.Backup"
+	recipient, err := desk.BackupRecipient(b.admin.replica.Store)
+	if err != nil {
+		return nil, err
+	}
+	if len(recipient) != ed25519.PublicKeySize {
+		return nil, fault.New(
+			fault.NotFound,
+			op,
+			i18n.T(
+				"cluster.backupNeedsKey",
+				"Backups are encrypted with the cluster's recovery key, and none has been created yet. Create one by running holdfast recovery-key on a node.",
+			),
+		)
+	}
+	return recipient, nil
+}
+
+// backupCreator stores and verifies the requested backup, under a name of its choice.
+type backupCreator = func(backup.Request) (backup.Result, error)
+
+// BackUp waits for a manual backup to finish, calls create, and records the result as Admin.Backup does.
+func (b BackupSource) BackUp(ctx context.Context, location string, create backupCreator) (site.Backup, error) {
+	b.admin.backupMu.Lock()
+	defer b.admin.backupMu.Unlock()
+	return b.createAndRecord(ctx, location, create)
+}
+
+// createAndRecord calls create, saves the result as the newest backup and announces it. The caller holds backupMu.
+func (b BackupSource) createAndRecord(ctx context.Context, file string, create backupCreator) (site.Backup, error) {
+	a, replica := b.admin, b.admin.replica
+	recipient, err := b.recipient()
+	if err != nil {
+		return site.Backup{}, err
+	}
+	membership, now := replica.Trust.Membership(), replica.wall().UTC()
+	result, err := create(backup.Request{
+		Store: replica.Store, Recipient: recipient, Scratch: replica.folder.Path(BackupTrialFolder),
+		Head: backup.Header{
+			Cluster: membership.Cluster.String(), ClusterName: membership.ClusterName, Authority: membership.Authority,
+			Site: replica.Actor().Site, Person: replica.Actor().Person, Made: now.Unix(), Statements: replica.Generations.Statements(),
+			NodeAddresses: syncer.NodeAddresses(replica.Store),
+		},
+	})
+	if err != nil {
+		return site.Backup{}, err
+	}
+	view := site.Backup{
+		File: file, At: now, Bytes: result.Bytes, Files: result.Blobs, Waiting: int(result.Head.Pending),
+		Spaces: len(result.Head.Frontiers),
+	}
+	view.DamagedFiles = result.Damaged
+	raw, err := json.Marshal(view)
+	if err != nil {
+		return site.Backup{}, err
+	}
+	if err := replica.Store.SetMeta(ctx, lastBackupKey, raw); err != nil {
+		return view, err
+	}
+	a.warnOnError(
+		ctx, "the backup's position could not be recorded; the next backup will record it",
+		replica.Desk.Cluster().AnnounceBackup(ctx, replica.Maintainer(), result.Head.Frontiers),
+	)
+	return view, nil
+}
+
+// BackupTrialFolder is the folder in which a backup is restored to verify it.
+const BackupTrialFolder = "backup-trial"
+
+// lastBackup returns this device's newest verified backup, or nil.
+func (a Admin) lastBackup() *site.Backup {
+	raw, err := a.replica.Store.Meta(lastBackupKey)
+	if err != nil || raw == nil {
+		return nil
+	}
+	view := &site.Backup{}
+	if json.Unmarshal(raw, view) != nil {
+		return nil
+	}
+	return view
+}

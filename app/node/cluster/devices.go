@@ -1,0 +1,187 @@
+package cluster
+
+import (
+	"context"
+	"strings"
+	"time"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/core/limit"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/policy"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/site"
+	"holdfast/sync/enrol"
+)
+
+// Devices returns all devices of the cluster, sorted by name.
+func (a Admin) Devices(context.Context) ([]site.Device, error) {
+	rows, err := a.replica.deviceRows()
+	if err != nil {
+		return nil, err
+	}
+	devices, lastSeen := make([]site.Device, 0, len(rows)), a.lastExchanges()
+	for _, row := range rows {
+		state, err := a.replica.Store.View(row.ID)
+		if err != nil {
+			return nil, err
+		}
+		if state == nil { // the list may lag behind a parked creation
+			continue
+		}
+		device := site.Device{
+			NamedID: site.NamedID{ID: record.DeviceID(row.ID).String(), Name: row.Title}, Role: state.Shown(identity.FieldRole).AsText(),
+			Site: state.Shown(identity.FieldSite).AsText(), Enrolled: row.Created.Time(),
+			Revoked:   revocationText(state.Shown(identity.FieldRevoked).AsText()),
+			RevokedAs: state.Shown(identity.FieldRevokedAs).AsText(), Wipe: state.Shown(identity.FieldWipe).AsFlag(),
+			Cloned: state.Shown(identity.FieldCopied).AsFlag(), Person: a.replica.PersonRef(state.Shown(identity.FieldPerson).AsRef()),
+			LastSeen: lastSeen[record.DeviceID(row.ID)], LeftBehind: a.replica.leftBehindIn(record.DeviceID(row.ID)),
+			ClockOffset: int(state.Shown(identity.FieldClockSkew).AsInteger()),
+			Version:     a.versionOf(state),
+		}
+		a.replica.describeAdmission(&device, state)
+		for _, person := range state.Refs(identity.FieldPeople) {
+			if ref := a.replica.PersonRef(person); ref != nil {
+				device.SharedWith = append(device.SharedWith, *ref)
+			}
+		}
+		device.Sites = []string{}
+		for _, element := range state.Fields[identity.FieldSites].Elements {
+			device.Sites = append(device.Sites, element.Value.AsText())
+		}
+		devices = append(devices, device)
+	}
+	return devices, nil
+}
+
+// deviceRows returns the list rows of all devices of the cluster, sorted by name.
+func (r *Replica) deviceRows() ([]query.Row, error) {
+	var all []query.Row
+	for {
+		page, err := r.Tables.For(identity.Device).List(query.Request{Order: query.OrderTitle, Offset: len(all), Limit: limit.PageRowsMax})
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, page.Rows...)
+		if len(page.Rows) == 0 || len(all) >= page.Total {
+			return all, nil
+		}
+	}
+}
+
+// deviceStates returns the records of all devices with their tentative edits, sorted by name.
+func (r *Replica) deviceStates() ([]*record.State, error) {
+	rows, err := r.deviceRows()
+	if err != nil {
+		return nil, err
+	}
+	states := make([]*record.State, 0, len(rows))
+	for _, row := range rows {
+		state, err := r.Store.View(row.ID)
+		if err != nil {
+			return nil, err
+		}
+		if state != nil { // the list may lag behind a parked creation
+			states = append(states, state)
+		}
+	}
+	return states, nil
+}
+
+// PersonRef returns an API reference to a person, or nil for the zero id.
+func (r *Replica) PersonRef(id record.ID) *site.Ref {
+	if id == (record.ID{}) {
+		return nil
+	}
+	row, _ := r.Tables.Row(id)
+	return &site.Ref{ID: id.String(), Title: row.Title, Kind: identity.Person}
+}
+
+// lastExchanges returns when each device last synced with this one, including those that have left the cluster.
+func (a Admin) lastExchanges() map[record.DeviceID]*time.Time {
+	times := map[record.DeviceID]*time.Time{}
+	for _, peer := range a.syncer.Status().Peers {
+		if !peer.LastExchange.IsZero() {
+			times[peer.Device] = &peer.LastExchange
+		}
+	}
+	return times
+}
+
+// Revoke saves the edit that revokes a device; it takes effect when committed, and for a provisional device at once. It fails for this
+// device itself, or if the operator may not revoke devices.
+func (a Admin) Revoke(ctx context.Context, id string, request site.RevokeDeviceRequest) error {
+	const op = "program.ShutOut"
+	device, err := record.ParseDevice(id)
+	if err != nil {
+		return err
+	}
+	if device == a.replica.Trust.Identity().Device {
+		return fault.New(
+			fault.Invalid, op,
+			i18n.T("cluster.revokeSelf", "You cannot revoke the device that you are using. Revoke it from another device."),
+		)
+	}
+	if err := a.checkMayRevoke(ctx, op); err != nil {
+		return err
+	}
+	return a.replica.Desk.Cluster().Revoke(ctx, a.replica.operator(ctx), device, desk.Revocation{
+		Why: request.Why, As: request.As, Wipe: request.Wipe,
+	})
+}
+
+// Reinstate reinstates a revoked device. It takes effect when the edit is committed.
+func (a Admin) Reinstate(ctx context.Context, id string) error {
+	const op = "program.LetIn"
+	device, err := record.ParseDevice(id)
+	if err != nil {
+		return err
+	}
+	if err := a.checkMayRevoke(ctx, op); err != nil {
+		return err
+	}
+	return a.replica.Desk.Cluster().Readmit(ctx, a.replica.operator(ctx), device)
+}
+
+// checkMayRevoke fails with fault.Forbidden unless the operator may revoke devices. A node that belongs to no person always may.
+func (a Admin) checkMayRevoke(ctx context.Context, op string) error {
+	person := a.replica.operator(ctx).Person
+	if person == (record.ID{}) {
+		return nil
+	}
+	may, err := a.replica.Desk.May(person, []string{policy.DeviceRevoke})
+	if err == nil && !may[policy.DeviceRevoke] {
+		err = fault.New(
+			fault.Forbidden, op,
+			i18n.T(
+				"cluster.revokeForbidden",
+				"Your roles do not allow you to revoke or reinstate devices. Contact an administrator of your site.",
+			),
+		)
+	}
+	return err
+}
+
+// reasonRemoved is the stored reason for revoking a node that was removed from the cluster.
+const reasonRemoved = "Removed from the cluster"
+
+// revocationText makes the reasons that this or an earlier release generates translatable. One that a person typed stays as it is.
+func revocationText(reason string) i18n.Text {
+	if reason == reasonRemoved || reason == "Taken out of the group of nodes" {
+		return i18n.T("cluster.revokedAsRemoved", "Removed from the cluster")
+	}
+	for _, prefix := range []string{"Rejoined as ", "It joined again as "} {
+		if device, found := strings.CutPrefix(reason, prefix); found && !strings.Contains(device, " ") {
+			return i18n.T("cluster.revokedAsRejoined", "Rejoined as {{.device}}", "device", device)
+		}
+	}
+	for _, refusal := range enrol.AdmissionRefusals() {
+		if refusal.String() == reason {
+			return refusal
+		}
+	}
+	return i18n.Verbatim(reason)
+}

@@ -1,0 +1,150 @@
+package cluster
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"golang.org/x/mod/semver"
+
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/site"
+	"holdfast/sync/enrol"
+	"holdfast/sync/syncer"
+)
+
+// How often a node records versions. It retries sooner while there is no leader, as may be the case when a device connects.
+const (
+	versionInterval           = time.Minute
+	leaderlessVersionInterval = time.Second
+)
+
+// watchVersions makes a node record which program version it and its peers run, so that every device can show it. It does so periodically
+// and as soon as a peer counts as connected, until ctx ends. Without a Raft member it returns at once.
+func (s *Service) watchVersions(ctx context.Context) {
+	if s.node == nil {
+		return
+	}
+	changes, unsubscribe := s.syncer.Changes()
+	defer unsubscribe()
+	recheck := time.NewTicker(versionInterval)
+	defer recheck.Stop()
+	var checked map[record.DeviceID]string
+	for {
+		checked = s.recordVersions(ctx, checked)
+		var retry <-chan time.Time
+		if s.node.Leader().Leader == (record.DeviceID{}) {
+			retry = time.After(leaderlessVersionInterval)
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-changes:
+		case <-retry:
+		case <-recheck.C:
+			checked = nil
+		}
+	}
+}
+
+// recordVersions records the versions of the devices that this node handles, and returns them by device. It skips those that are already
+// in checked, its previous result, because the sync status changes with every edit. A device whose record has not arrived is left out.
+func (s *Service) recordVersions(ctx context.Context, checked map[record.DeviceID]string) map[record.DeviceID]string {
+	versions := map[record.DeviceID]string{}
+	for _, device := range s.devicesToRecord() {
+		version := s.syncer.VersionOf(device)
+		if previous, found := checked[device]; !found || previous != version {
+			exists, err := s.recordVersion(ctx, device, version)
+			s.warnOnError(ctx, "the version of a device could not be recorded yet", err)
+			if !exists && err == nil {
+				continue
+			}
+		}
+		versions[device] = version
+	}
+	return versions
+}
+
+// devicesToRecord returns the connected devices whose versions this node records. Each device is handled by one node: a desktop by the
+// node that it is connected to, and nodes by the leader. There are none while the leader's version is unknown, since a leader of the first
+// release would park the edits.
+func (s *Service) devicesToRecord() []record.DeviceID {
+	leadership := s.node.Leader()
+	if s.syncer.VersionOf(leadership.Leader) == "" {
+		return nil
+	}
+	var devices []record.DeviceID
+	for _, peer := range s.syncer.Status().Peers {
+		if peer.Connected && (leadership.Self || peer.Role != enrol.Node) {
+			devices = append(devices, peer.Device)
+		}
+	}
+	if leadership.Self && len(devices) > 0 {
+		devices = append(devices, leadership.Leader)
+	}
+	return devices
+}
+
+// recordVersion saves an edit with a device's program version, unless its record already has it. exists is false if there is no record.
+func (s *Service) recordVersion(ctx context.Context, device record.DeviceID, version string) (exists bool, err error) {
+	state, err := s.replica.Store.View(identity.DeviceRecord(device))
+	if err != nil || state == nil || state.Text(identity.FieldVersion) == version {
+		return state != nil, err
+	}
+	mutation := state.SetMutation(identity.FieldVersion, record.Text(version))
+	_, err = s.replica.Store.Append(ctx, record.Draft{Space: state.Space, Action: "note_version", Mutations: []record.Mutation{mutation}})
+	return true, err
+}
+
+// versionOf returns the program version that a device runs, or "" if it is unknown.
+func (a Admin) versionOf(device *record.State) string {
+	if record.DeviceID(device.ID) == a.device.ID() {
+		return a.config.Version
+	}
+	return cmp.Or(device.Text(identity.FieldVersion), a.syncer.VersionOf(record.DeviceID(device.ID)))
+}
+
+// olderNodeChecks warns about a connected node with an older version. Edits that it does not understand stay pending, and nothing else
+// would explain why.
+func (s *Service) olderNodeChecks(peers []syncer.PeerStatus) []site.Check {
+	own := "v" + s.syncer.VersionOf(s.device.ID())
+	for _, peer := range peers {
+		// The first release tells no version, which counts as the oldest.
+		if peer.Role == enrol.Node && peer.Connected && semver.Compare("v"+s.syncer.VersionOf(peer.Device), own) < 0 {
+			return []site.Check{{
+				Name: "older_node", About: peer.Name,
+				Sentence: i18n.T(
+					"cluster.olderNode",
+					"A sync node runs an older version of Holdfast. Edits that it does not support, and all your edits after them, stay pending until the nodes are upgraded. No data is lost.",
+				),
+			}}
+		}
+	}
+	return nil
+}
+
+// NodesBefore names the current nodes, reachable or not, that last ran a version before a release such as "0.3.0". own is this
+// program's version: in a development build, a node that reports no version does not count as older.
+func (r *Replica) NodesBefore(release, own string, running *syncer.Syncer) (names []string) {
+	for _, peer := range running.Status().Peers {
+		if peer.Role != enrol.Node || r.isFormerNode(peer.Device) {
+			continue
+		}
+		device, err := r.Store.View(identity.DeviceRecord(peer.Device))
+		if err == nil && device != nil && len(device.Shown(identity.FieldRevoked)) == 0 &&
+			isBeforeRelease(cmp.Or(running.VersionOf(peer.Device), device.Text(identity.FieldVersion)), release, own) {
+			names = append(names, cmp.Or(device.Text(identity.FieldTitle), peer.Device.String()))
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+// isBeforeRelease reports whether a device's version precedes a release and its pre-releases. The first release reports no version, but
+// neither do development builds, so a missing one counts as earlier only if own, this program's version, has a number.
+func isBeforeRelease(version, release, own string) bool {
+	return (version != "" || semver.IsValid("v"+own)) && semver.Compare("v"+version, "v"+release+"-0") < 0
+}

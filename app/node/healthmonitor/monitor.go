@@ -1,0 +1,185 @@
+// Package healthmonitor watches Holdfast's own sync nodes. Each node measures itself and sends the sample to all connected devices. The
+// result is served to people, to Prometheus and to load balancers, and checks that keep failing raise alerts. See DESIGN.md.
+package healthmonitor
+
+import (
+	"context"
+	"encoding/json"
+	"maps"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"holdfast/app/node/cluster"
+	"holdfast/app/node/health"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/scheduler"
+	"holdfast/backend/site"
+)
+
+const (
+	// observationsKey is the metadata key under which a device keeps the other nodes' latest samples, for a start without a connection.
+	observationsKey = "health/observations"
+	// roundsPerSave limits how often they are written while the program runs.
+	roundsPerSave = 20
+)
+
+// Config is what New needs.
+type Config struct {
+	Cluster  cluster.Vitals
+	Env      *scheduler.Env
+	Services *site.Services
+	Folder   string // the data folder
+	// GatewayExpiry returns when the gateway's certificate expires, or nil if there is none.
+	GatewayExpiry func() *time.Time
+	// BackupSchedule returns the state of this device's scheduled backups.
+	BackupSchedule func() health.Schedule
+}
+
+// Monitor knows the health of the cluster as this device sees it. It is safe for concurrent use.
+type Monitor struct {
+	Config
+
+	mu           sync.Mutex
+	observations map[string]health.Observation // of the other nodes, by device id
+	isUnsaved    bool
+	lag          health.LagMeter
+
+	roundMu  sync.Mutex
+	streaks  health.Streaks
+	failures health.Failures
+}
+
+// New returns a monitor that receives samples and answers the routes of APIModule. It sends and raises nothing until Run is called.
+func New(c Config) *Monitor {
+	m := &Monitor{Config: c}
+	if raw, err := c.Env.Store.Meta(observationsKey); err != nil || json.Unmarshal(raw, &m.observations) != nil || m.observations == nil {
+		m.observations = map[string]health.Observation{} // the next samples replace whatever was lost
+	}
+	c.Cluster.Subscribe(m.receive)
+	monitorOf(c.Services).Store(m)
+	return m
+}
+
+// monitorOf returns the place where routes find the monitor of a site.
+func monitorOf(services *site.Services) *atomic.Pointer[Monitor] {
+	return site.SiteCache[atomic.Pointer[Monitor]](services)
+}
+
+// now returns the time without its monotonic reading, by which a sample from before a laptop's sleep would still look current.
+func (m *Monitor) now() time.Time { return m.Env.Now().Round(0) }
+
+// receive keeps another node's sample.
+func (m *Monitor) receive(node record.DeviceID, encoded string) {
+	if sample, isValid := health.ParseSample(encoded); isValid {
+		m.mu.Lock()
+		defer m.mu.Unlock()
+		m.observations[node.String()], m.isUnsaved = health.Observation{Sample: sample, At: m.now()}, true
+	}
+}
+
+// Run runs a round at each tick until ctx ends, and saves the received samples from time to time and at the end.
+func (m *Monitor) Run(ctx context.Context, ticks <-chan time.Time) {
+	defer m.save(context.WithoutCancel(ctx))
+	for round := 1; ; round++ {
+		select {
+		case <-ctx.Done():
+			return
+		case <-ticks:
+		}
+		if err := m.RunRound(ctx); err != nil && ctx.Err() == nil {
+			m.Env.Log.Warn("the health checks could not be completed; retrying", "error", err)
+		}
+		if round%roundsPerSave == 0 {
+			m.save(ctx)
+		}
+	}
+}
+
+// RunRound measures this node, publishes the sample, and raises or clears the alerts that are due. It does nothing on other devices.
+func (m *Monitor) RunRound(ctx context.Context) error {
+	if !m.Cluster.Replica().IsNode() {
+		return nil
+	}
+	m.roundMu.Lock()
+	defer m.roundMu.Unlock()
+	report, own, err := m.evaluate()
+	if err != nil {
+		return err
+	}
+	encoded, err := json.Marshal(own)
+	if err != nil {
+		return err
+	}
+	m.Cluster.Publish(string(encoded))
+	m.logChanges(report)
+	m.streaks.NextRound(m.now())
+	if !m.Cluster.IsMember() || own.Disk.IsFull {
+		return nil
+	}
+	return m.updateAlerts(ctx, report, own.IsLeader)
+}
+
+// logChanges logs each check that has begun to fail or passes again. The caller holds roundMu.
+func (m *Monitor) logChanges(report *health.Report) {
+	for _, check := range m.failures.Update(report) {
+		log := m.Env.Log
+		if check.Node != nil {
+			log = log.With("node", check.Node.Name)
+		}
+		// The check is named in the message, because the log file leaves out text attributes.
+		if check.State == health.Failing {
+			log.Warn("the health check " + check.Name + " is failing")
+		} else {
+			log.Info("the health check " + check.Name + " passes again")
+		}
+	}
+}
+
+// evaluate returns the health of the cluster. A node first measures itself, and also returns that sample; other devices return nil.
+// It also updates site.ReportedBackup.
+func (m *Monitor) evaluate() (report *health.Report, own *health.Sample, err error) {
+	nodes, err := m.Cluster.Nodes()
+	if err == nil && m.Cluster.Replica().IsNode() {
+		own, err = m.measure()
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	now := m.now()
+	// After the clock was set back, an observation from the future would make all current ones look stale.
+	maps.DeleteFunc(m.observations, func(id string, observation health.Observation) bool {
+		return observation.At.Sub(now) > health.Interval ||
+			!slices.ContainsFunc(nodes, func(node health.Node) bool { return node.ID == id })
+	})
+	for i := range nodes {
+		nodes[i].Observation = m.observations[nodes[i].ID]
+		if own != nil && nodes[i].ID == m.Env.Device.String() {
+			nodes[i].Observation = health.Observation{Sample: *own, At: now}
+		}
+	}
+	report = health.Evaluate(nodes)
+	site.SiteCache[site.ReportedBackup](m.Services).Store(new(report.LastBackup))
+	return report, own, nil
+}
+
+// save writes the observations to the store's local metadata, if there are new ones. A failure is only logged.
+func (m *Monitor) save(ctx context.Context) {
+	m.mu.Lock()
+	observations, isUnsaved := maps.Clone(m.observations), m.isUnsaved
+	m.isUnsaved = false
+	m.mu.Unlock()
+	if !isUnsaved {
+		return
+	}
+	raw, err := json.Marshal(observations)
+	if err == nil {
+		err = m.Env.Store.SetMeta(ctx, observationsKey, raw)
+	}
+	if err != nil {
+		m.Env.Log.Warn("the last known health of the nodes could not be saved", "error", err)
+	}
+}

@@ -1,0 +1,181 @@
+package desk
+
+import (
+	"slices"
+	"sync/atomic"
+
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/service/form"
+)
+
+// An edit does not say which configuration its author had. The leader therefore accepts required fields, choices and transitions as an
+// earlier version defined them. Permissions, approvals, restrictions and statuses are always those in force.
+
+// heldEarlier reports whether a condition holds for this desk under any earlier configuration.
+func heldEarlier(d *Desk, condition func(earlier *Desk) bool) bool {
+	versions := d.Rulebook().Earlier
+	if versions == nil {
+		return false
+	}
+	for rules := range versions {
+		earlier := *d
+		earlier.rulebook, earlier.extended = func() *Rulebook { return rules }, &atomic.Pointer[extendedKinds]{}
+		if condition(&earlier) {
+			return true
+		}
+	}
+	return false
+}
+
+// wasCreatableEarlier reports whether a new record has the fields that an earlier configuration required.
+func (d validator) wasCreatableEarlier(kind string, values map[string]record.Value) bool {
+	return heldEarlier(d.Desk, func(earlier *Desk) bool { return earlier.validator().validateNewRecord(kind, values) == nil })
+}
+
+// EarlierChoice returns a choice as the newest earlier configuration that offered it defined it, or false.
+func EarlierChoice(d *Desk, kind, field, key string) (choice record.Choice, wasOffered bool) {
+	wasOffered = heldEarlier(d, func(earlier *Desk) bool {
+		choices := earlier.Rulebook().Choices(kind, field)
+		at := slices.IndexFunc(choices, func(c record.Choice) bool { return c.Key == key })
+		if at >= 0 {
+			choice = choices[at]
+		}
+		return at >= 0
+	})
+	return choice, wasOffered
+}
+
+// wasChoiceEarlier reports whether an earlier configuration offered a value.
+func (d validator) wasChoiceEarlier(kind *record.Kind, written record.Pair) bool {
+	_, wasOffered := EarlierChoice(d.Desk, kind.Name, written.Field, written.Value.AsText())
+	return wasOffered
+}
+
+// wasCompleteEarlier reports whether an earlier configuration had a transition, and required no field for it that the record lacks.
+func (d *Desk) wasCompleteEarlier(state *record.State, m *record.Mutation, from string) bool {
+	return heldEarlier(d, func(earlier *Desk) bool {
+		machine, ok := earlier.WorkflowOf(state)
+		return ok && machine.Allowed(from, m.Value.AsText()) == nil &&
+			len(earlier.MissingFields(machine, state, m, from, false)) == 0
+	})
+}
+
+// wasAllowedEarlier reports whether an earlier configuration had a transition.
+func (d *Desk) wasAllowedEarlier(state *record.State, from, to string) bool {
+	return heldEarlier(d, func(earlier *Desk) bool {
+		machine, ok := earlier.WorkflowOf(state)
+		return ok && machine.Allowed(from, to) == nil
+	})
+}
+
+// workflowOfClient returns the newest workflow that can have offered a transition to a client: directly, or as a way to a resolved status
+// for which it sent the fields. It returns nil if there is none, or if the desk is not saving a client's action.
+func (d *Desk) workflowOfClient(state *record.State, m *record.Mutation) (machine *workflow.Machine) {
+	from, to := state.Text(m.Field), m.Value.AsText()
+	offers := func(version *Desk) (ok bool) {
+		if machine, ok = version.WorkflowOf(state); !ok || machine.Allowed(from, to) == nil {
+			return ok
+		}
+		lacksFields := func(step workflow.Transition) bool {
+			probe := &record.Mutation{Value: record.Text(step.To), With: m.With}
+			return step.To != to && len(d.MissingFields(machine, state, probe, step.From, false)) > 0
+		}
+		path := machine.ShortestPath(from, to, nil)
+		return machine.Phase(to) == workflow.Resolved && len(path) > 0 && !slices.ContainsFunc(path, lacksFields)
+	}
+	if d.clientActedAt.IsZero() || !offers(d) && !heldEarlier(d, offers) {
+		return nil
+	}
+	return machine
+}
+
+// outlastsRemoval reports whether a transition that the workflow no longer has still applies: its last version needed no role, its target
+// exists, and it avoids no approval that the way to that target needs now.
+func (d *Desk) outlastsRemoval(state *record.State, from, to string) (wasFree bool) {
+	now := d.statusRules(state)
+	anyStep := func(string, string) bool { return true }
+	freeStep := func(from, to string) bool { return !now.machine.IsDecision(from, to) }
+	start := from
+	if !now.leadsTo(from, to, anyStep) {
+		start = now.machine.Initial()
+	}
+	needsApproval := now.leadsTo(start, to, anyStep) && !now.leadsTo(start, to, freeStep)
+	if needsApproval || !slices.ContainsFunc(now.machine.States(), func(s workflow.State) bool { return s.Key == to }) {
+		return false
+	}
+	heldEarlier(d, func(earlier *Desk) bool {
+		machine, ok := earlier.WorkflowOf(state)
+		existed := ok && machine.Allowed(from, to) == nil
+		wasFree = existed && !machine.IsDecision(from, to)
+		return existed
+	})
+	return wasFree
+}
+
+// earlierSubmission reads a request's answers by the version of its form that gave its description. It returns nil if there is none.
+func (d Approvals) earlierSubmission(state *record.State, current *form.Form, answers map[string]string) (found *form.Submission) {
+	heldEarlier(d.Desk, func(earlier *Desk) bool {
+		if forms := earlier.Rulebook().Form; forms != nil && forms(current.Key) != nil {
+			submission, isValid := current.FillAsAsked(forms(current.Key), answers)
+			if isValid && submission.IsDescribedBy(state.Text(trait.FieldDescription)) {
+				found = &submission
+			}
+		}
+		return found != nil
+	})
+	return found
+}
+
+// OpenQuestions returns the labels of the questions to which an unfinished request has no valid answer, because its form has changed.
+func (d Approvals) OpenQuestions(state *record.State) (labels []string) {
+	if submission := d.FormOf(state); submission != nil && d.IsActive(state) {
+		for _, question := range submission.Open {
+			labels = append(labels, question.Label)
+		}
+	}
+	return labels
+}
+
+// WithEarlierField returns a desk in which a kind still has a custom field that was removed. For any other field, it returns d.
+func WithEarlierField(d *Desk, kind *record.Kind, name string) *Desk {
+	if _, exists := kind.Field(name); exists {
+		return d
+	}
+	own := *d
+	heldEarlier(d, func(earlier *Desk) bool {
+		fields := earlier.Rulebook().Fields[kind.Name]
+		at := slices.IndexFunc(fields, func(field record.Definition) bool { return field.Name == name })
+		if at >= 0 {
+			own.kinds = d.kinds.With(map[string][]record.Definition{kind.Name: {fields[at]}})
+			own.extended = &atomic.Pointer[extendedKinds]{}
+		}
+		return at >= 0
+	})
+	return &own
+}
+
+// IncompleteFields returns the names of the fields that an unfinished or resolved record needs under the configuration in force: required
+// ones that are empty, and choices that no longer exist. Imported history is taken as it is.
+func (d *Desk) IncompleteFields(state *record.State) (names []string) {
+	kind, known := d.Kinds().Kind(state.Kind)
+	machine, hasWorkflow := d.Workflow(state.Kind)
+	if !known || !hasWorkflow || state.Archived || wasImported(state) ||
+		!d.IsActive(state) && d.PhaseOf(state) != string(workflow.Resolved) {
+		return nil
+	}
+	var required []string
+	if status := workflowField(kind); state.Origin(status).Author != (record.ID{}) { // the system need not fill what a status requires
+		required = machine.Required("", state.Text(status))
+	}
+	for _, field := range kind.Fields {
+		isRequired := field.Required && field.Shown(state.Shown) || slices.Contains(required, field.Name)
+		value := record.Pair{Field: field.Name, Value: state.Shown(field.Name)}
+		isRemoved := d.validator().validateChoice(kind, nil, value) != nil && d.IsActive(state) // finished work keeps what it says
+		if !field.Hidden && (isRequired && !isFilled(state, field.Name) || isRemoved) {
+			names = append(names, field.Name)
+		}
+	}
+	return names
+}

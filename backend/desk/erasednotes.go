@@ -1,0 +1,101 @@
+package desk
+
+import (
+	"bytes"
+	"slices"
+	"strings"
+
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+)
+
+// copyingNote is a note in which the leader kept a text of a parked edit, and the field that the text was meant for.
+type copyingNote struct {
+	record.Item
+	field string
+}
+
+// copyingNotes returns the record's notes that still hold a field of a parked transition, or a withheld reply that is erased.
+func copyingNotes(d *Desk, state *record.State) (notes []copyingNote) {
+	var withheld []record.ID
+	for _, reply := range state.Fields[trait.FieldReplies].Items {
+		if bytes.Contains(reply.Value, []byte(record.Removed)) && reply.Value.AsNamed()[trait.ItemText].AsText() == record.Removed {
+			withheld = append(withheld, trait.WithheldID(reply.ID))
+		}
+	}
+	kind, known := d.Kinds().Kind(state.Kind)
+	for _, note := range state.Fields[trait.FieldNotes].Items {
+		if !known || note.ID.Version() != nameBased && !bytes.Contains(note.Value, []byte(record.KeptFieldPrefix)) ||
+			note.Value.IsErased() {
+			continue
+		}
+		if slices.Contains(withheld, note.ID) {
+			notes = append(notes, copyingNote{note, trait.FieldReplies})
+		}
+		entry := note.Value.AsNamed()
+		text := entry[trait.ItemText].AsText()
+		for i := range kind.Fields {
+			rest, hasLabel := strings.CutPrefix(text, kind.Fields[i].Label)
+			if entry[record.KeptFieldPrefix+kind.Fields[i].Name].AsFlag() ||
+				hasLabel && strings.HasPrefix(rest, ": ") && record.IsKeptNote(state.ID, &note) {
+				notes = append(notes, copyingNote{note, kind.Fields[i].Name})
+			}
+		}
+	}
+	return notes
+}
+
+// nameBased is the UUID version of the notes that the leader makes.
+const nameBased = 5
+
+// notesRepeating returns the ids of the other notes in which the leader has kept the text of a reply or note. They must be found before
+// that entry is erased, because only the text connects them.
+func notesRepeating(state *record.State, field string, id record.ID) (ids []record.ID) {
+	entries := state.Fields[field].Items
+	at := slices.IndexFunc(entries, func(entry record.Item) bool { return entry.ID == id })
+	if at < 0 || field != trait.FieldNotes && field != trait.FieldReplies {
+		return nil
+	}
+	read := func(entry *record.Item) (text string, isKept bool) {
+		text, isKept = entry.Value.AsNamed()[trait.ItemText].AsText(), record.IsKeptNote(state.ID, entry)
+		if isKept {
+			_, text, _ = strings.Cut(text, ": ") // the field's label
+		}
+		return text, isKept
+	}
+	erased, _ := read(&entries[at])
+	for _, note := range state.Fields[trait.FieldNotes].Items {
+		if note.ID == id || note.ID.Version() != nameBased || note.Value.IsErased() {
+			continue
+		}
+		text, isKept := read(&note)
+		if isKept && record.RepeatsText(erased, text) || (isKept || note.Edit == entries[at].Edit) && record.RepeatsText(text, erased) {
+			ids = append(ids, note.ID)
+		}
+	}
+	return ids
+}
+
+func hasCopyingNotes(d *Desk, state *record.State) bool { return len(copyingNotes(d, state)) > 0 }
+
+// eraseCopyingNotes proposes to erase the notes whose original a person has erased since. The leader does it, because that person's device
+// may not have had the note.
+func eraseCopyingNotes(c *JobContext) (drafts []record.Draft, err error) {
+	notes := copyingNotes(c.Desk, c.State)
+	if len(notes) == 0 {
+		return nil, nil
+	}
+	rows, _ := c.Desk.History(c.State.ID)
+	why := record.Named(map[string]record.Value{trait.ItemText: record.Text("This note repeated an erased text.")})
+	for _, note := range notes {
+		since := rows[slices.IndexFunc(rows, func(row record.Change) bool { return row.Edit == note.Edit })+1:]
+		if slices.ContainsFunc(since, func(row record.Change) bool {
+			return row.Action == record.ActionRedact && row.Field == note.field && row.Commit > 0 && row.Author != (record.ID{})
+		}) {
+			drafts = append(drafts, SystemDraft(c.State.Space, record.ActionRedact, []record.Mutation{{
+				Op: record.OpRedact, Record: c.State.ID, Field: trait.FieldNotes, Item: note.ID, Value: why,
+			}}))
+		}
+	}
+	return slices.CompactFunc(drafts, func(a, b record.Draft) bool { return a.Mutations[0].Item == b.Mutations[0].Item }), nil
+}

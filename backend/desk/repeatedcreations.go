@@ -1,0 +1,88 @@
+package desk
+
+import (
+	"slices"
+
+	"holdfast/backend/engine/record"
+)
+
+// adoptCreation changes m as if its author had seen the record's creation, if they saw an edit that never reached the field. Somebody
+// whose identical creation was committed without effect thus edits the shared record without a conflict with its first values.
+func adoptCreation(state *record.State, m *record.Mutation) {
+	if m.Op != record.OpSet && m.Op != record.OpText && m.Op != record.OpRemove {
+		return
+	}
+	field := state.Fields[m.Field]
+	if field.HasArrived(state.Created.Edit) && slices.ContainsFunc(m.Seen, func(id record.EditID) bool { return !field.HasArrived(id) }) {
+		m.Seen = append(slices.Clip(m.Seen), state.Created.Edit)
+	}
+}
+
+// repeatsImport reports whether an import creates a record that has or had the same values, as when two people import one file.
+func (d *Decider) repeatsImport(r record.Reader, e *record.Edit) (bool, error) {
+	if e.Action != ActionImport || len(e.Mutations) == 0 || e.Mutations[0].Op != record.OpCreate {
+		return false, nil
+	}
+	existing, err := r.Committed(e.Mutations[0].Record)
+	if existing == nil || existing.Space != e.Space || existing.Kind != e.Mutations[0].Kind ||
+		slices.ContainsFunc(e.Mutations, func(m record.Mutation) bool { return m.Record != existing.ID }) {
+		return false, err
+	}
+	return d.hasOrHadValues(existing, e), nil
+}
+
+// repeatsRetry reports whether somebody else has already applied the parked action that an edit applies, and has created its records with
+// the same values.
+func (d *Decider) repeatsRetry(r record.Reader, e *record.Edit) (bool, error) {
+	id, isRetry := e.RetryReceiptID()
+	if !isRetry {
+		return false, nil
+	}
+	receipt, err := r.Committed(id)
+	for _, m := range e.Mutations {
+		if m.Op != record.OpCreate || receipt == nil {
+			continue
+		}
+		if existing, err := r.Committed(m.Record); existing == nil || !d.hasOrHadValues(existing, e) {
+			return false, err
+		}
+	}
+	return receipt != nil, err
+}
+
+// hasOrHadValues reports whether a record has the values with which an edit would create it, or was created with them.
+func (d *Decider) hasOrHadValues(existing *record.State, e *record.Edit) bool {
+	for name, wanted := range record.Fold(existing.ID, nil, []*record.Edit{e}).Fields {
+		stored := existing.Fields[name]
+		same := wanted.Sum == stored.Sum && (len(wanted.Values) == 0 || existing.Shown(name).Equal(wanted.Values[0].Value))
+		for _, element := range wanted.Elements {
+			same = same && holdsValue(existing, record.Pair{Field: name, Value: element.Value})
+		}
+		for _, item := range wanted.Items {
+			same = same && slices.ContainsFunc(stored.Items, func(other record.Item) bool { return other.Value.Equal(item.Value) })
+		}
+		if !same && !d.wasCreatedWith(existing, name, wanted) {
+			return false
+		}
+	}
+	return true
+}
+
+// wasCreatedWith reports whether a field that has been edited since began with the given value or members.
+func (d *Decider) wasCreatedWith(state *record.State, name string, field record.Field) bool {
+	var wanted []record.Value
+	for _, element := range field.Elements {
+		wanted = append(wanted, element.Value)
+	}
+	if len(field.Values) > 0 {
+		wanted = append(wanted, field.Values[0].Value)
+	} else if field.Rule == record.RuleCounter {
+		wanted = append(wanted, record.Integer(field.Sum))
+	}
+	rows, _ := d.desk.History(state.ID) // without it, the second creation is a conflict
+	return len(wanted) > 0 && !slices.ContainsFunc(wanted, func(value record.Value) bool {
+		return !slices.ContainsFunc(rows, func(row record.Change) bool {
+			return row.Edit == state.Created.Edit && row.Field == name && row.To.Equal(value)
+		})
+	})
+}

@@ -1,0 +1,195 @@
+# Further permissions of the roles in roles.yaml. They are kept here because the first release of Holdfast would reject them there.
+rights:
+  - role: requester
+    may:
+      - access.create
+      - continuity_event.create
+  - role: technician
+    may:
+      - note.read
+      - list.export
+      - problem.*
+      - change.*
+      - release.*
+      - meeting.*
+      - task.*
+      - visit.*
+      - handover.*
+      - asset.*
+      - asset_model.*
+      - stocktake.*
+      - supply.*
+      - receipt.*
+      - contract.*
+      - licence.*
+      - supplier.*
+      - major_incident.*
+      - continuity_event.*
+      - bia.*
+      - rota.*
+      - rota_cover.*
+      - plan.*
+      - plan_step.*
+      - plan_role.*
+      - risk.*
+      - risk_alternative.*
+      - alert.*
+      - measurement.*
+      - improvement.*
+      - report.*
+      - access.*
+      - finding.*
+      - evidence.*
+      - data_breach.*
+  - role: service-owner
+    may:
+      - note.read
+      - list.export
+      - problem.*
+      - change.*
+      - release.*
+      - meeting.*
+      - task.*
+      - visit.*
+      - handover.*
+      - asset.*
+      - asset_model.*
+      - stocktake.*
+      - supply.*
+      - receipt.*
+      - contract.*
+      - licence.*
+      - supplier.*
+      - major_incident.*
+      - continuity_event.*
+      - bia.*
+      - rota.*
+      - rota_cover.*
+      - plan.*
+      - plan_step.*
+      - plan_role.*
+      - risk.*
+      - risk_alternative.*
+      - alert.*
+      - measurement.*
+      - improvement.*
+      - report.*
+      - access.*
+      - finding.*
+      - evidence.*
+      - data_breach.*
+      - budget.create
+      - budget.edit
+      - expense.create
+      - expense.edit
+      - exchange_rate.create
+      - exchange_rate.edit
+      - labour_rate.create
+      - labour_rate.edit
+      - month_close.create
+      - month_close.edit
+      - audit.create
+      - audit.edit
+      - processing.create
+      - processing.edit
+      - retention_rule.create
+      - retention_rule.edit
+  - role: change-manager
+    may:
+      - note.read
+      - list.export
+      - cab.approve
+      - change.*
+      - release.*
+      - meeting.*
+      - task.*
+      - visit.*
+      - improvement.*
+      - report.*
+      - problem.edit
+      - asset.edit
+      - access.create
+      - continuity_event.create
+  - role: finance
+    may:
+      - list.export
+      - budget.*
+      - expense.*
+      - exchange_rate.*
+      - labour_rate.*
+      - month_close.*
+      - report.*
+      - access.create
+      - continuity_event.create
+  - role: auditor
+    may:
+      - note.read
+      - list.export
+      - audit_pack.export
+      - audit.*
+      - finding.*
+      - report.*
+      - evidence.create
+      - task.create
+      - task.edit
+      - access.create
+      - continuity_event.create
+  - role: privacy-officer
+    may:
+      - note.read
+      - list.export
+      - personal_data.search
+      - processing.*
+      - data_breach.*
+      - retention_rule.*
+      - task.*
+      - report.*
+      - access.create
+      - continuity_event.create
+  - role: service-manager
+    may:
+      - note.read
+      - list.export
+      - personal_data.search
+      - audit_pack.export
+      - problem.*
+      - change.*
+      - release.*
+      - meeting.*
+      - task.*
+      - visit.*
+      - handover.*
+      - asset.*
+      - asset_model.*
+      - stocktake.*
+      - supply.*
+      - receipt.*
+      - contract.*
+      - licence.*
+      - supplier.*
+      - major_incident.*
+      - continuity_event.*
+      - bia.*
+      - rota.*
+      - rota_cover.*
+      - plan.*
+      - plan_step.*
+      - plan_role.*
+      - risk.*
+      - risk_alternative.*
+      - alert.*
+      - measurement.*
+      - improvement.*
+      - report.*
+      - access.*
+      - finding.*
+      - evidence.*
+      - data_breach.*
+      - budget.*
+      - expense.*
+      - exchange_rate.*
+      - labour_rate.*
+      - month_close.*
+      - audit.*
+      - processing.*
+      - retention_rule.*

@@ -1,0 +1,71 @@
+package store
+
+import (
+	"bytes"
+
+	"holdfast/backend/engine/record"
+)
+
+// parkedRow is a row of famParked. After an erasure it is a stub, and Remains holds what is left of the edit for people to settle. Remains
+// is not signed, and so is never sent as an edit.
+type parkedRow struct {
+	Commit
+	Remains *record.Payload `cbor:"20,keyasint,omitempty"`
+}
+
+// addParkedCommits adds to found the parked edits that hold data which a redaction erases. Their commits may be trimmed or stubs.
+func (r *reader) addParkedCommits(space record.Space, of *record.Redaction, found map[uint64]*record.RedactedCommit) error {
+	return scan(r.txn, spaceKey(famParked, space), func(_, value []byte) error {
+		parked, err := decodeParkedEdit(value)
+		if err == nil && of.Affects(parked.Edit) {
+			found[parked.Outcome.Commit] = &record.RedactedCommit{Number: parked.Outcome.Commit}
+		}
+		return err
+	})
+}
+
+// keepParkedRemains adds to the pending update what an erasure leaves of parked edits, and returns the ids of those edits.
+func (a *applier) keepParkedRemains(r *record.Redaction, affected map[record.EditID]bool) (map[record.EditID]bool, error) {
+	text, err := a.reader.erasedEntryText(a.entry.Space, r)
+	if err != nil {
+		return nil, err
+	}
+	kept := map[record.EditID]bool{}
+	return kept, scan(a.reader.txn, spaceKey(famParked, a.entry.Space), func(key, value []byte) error {
+		parked, err := decodeParkedEdit(value)
+		if err != nil {
+			return err
+		}
+		edit := parked.Edit
+		if !affected[edit.ID] && !edit.Redacted() || len(edit.Mutations) == 0 || edit.IsRestrictionStep() {
+			return nil
+		}
+		row := parkedRow{Remains: r.Remains(&edit.Payload, text)}
+		if err := record.Decode(value, &row.Commit); err != nil {
+			return err
+		}
+		if row.Outcome, err = record.Encode(parked.Outcome.Stub()); err != nil {
+			return err
+		}
+		row.Sealed.Payload, row.Redacted, kept[edit.ID] = nil, true, true
+		return a.update.set.putEncoded(bytes.Clone(key), &row)
+	})
+}
+
+// erasedEntryText returns the text of the list entry that a redaction is about to erase, or "".
+func (r *reader) erasedEntryText(space record.Space, of *record.Redaction) (string, error) {
+	raw, err := get(r.txn, recordKey(famState, space, of.Record))
+	if raw == nil || err != nil {
+		return "", err
+	}
+	state, err := record.DecodeState(raw)
+	if err != nil {
+		return "", err
+	}
+	for _, item := range state.Fields[of.Field].Items {
+		if item.ID == of.Item {
+			return item.Value.AsNamed()[record.EntryText].AsText(), nil
+		}
+	}
+	return "", nil
+}

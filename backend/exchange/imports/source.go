@@ -1,0 +1,276 @@
+package imports
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/goccy/go-yaml"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/policy"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store/sealedfile"
+	"holdfast/backend/exchange"
+	"holdfast/backend/exchange/reconcile"
+	"holdfast/backend/format/tabular"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/site"
+)
+
+// source is a file being read, with the mapping that is in use.
+type source struct {
+	exchange.Source
+	file             *sealedfile.File
+	content          io.ReadSeeker // the table to read
+	name             string        // of the file
+	mapping          string
+	columns          []string
+	view             *site.ImportTable
+	hasOpenQuestions bool // questions must be answered before the import
+	isInventory      bool // its view and mapping describe reported fields, not a table
+	directory        *exchange.Directory
+	newTitles        map[record.ID]string // of the assets that an inventory creates
+	// survey is the table's survey, from the plan or from this read.
+	survey    *exchange.Survey
+	onScanned func(rows int)
+}
+
+func (s *source) close() {
+	// The file was only read, so a close error loses nothing.
+	_ = s.file.Close()
+}
+
+// openSource opens the job's file as a ServiceNow log, an inventory, a table or an export, detecting the format if none is declared. A
+// corrected kind is saved in the job's request. If the file cannot be read in that format, the job still gets the columns and mapping found
+// so far, so that the user can correct them.
+func (im *Imports) openSource(ctx context.Context, j *job, mapping string, corrections *site.ImportCorrections) (*source, error) {
+	const op = "imports.source"
+	file, err := im.box.Open(j.path)
+	if err != nil {
+		return nil, fault.Wrap(err, fault.Invalid, op, i18n.T("imports.emptyFile", "The file is empty. Choose another one."))
+	}
+	s := &source{file: file, content: file, name: j.request.Name, mapping: mapping, survey: j.survey, onScanned: im.progress(j)}
+	if s.survey != nil {
+		s.columns = j.view.Columns
+	}
+	kind := j.request.Kind
+	if corrections.Kind != "" {
+		im.update(j, func(*site.Import) { j.request.Kind = corrections.Kind })
+	}
+	as := j.request.As
+	if as == site.ImportAuto && j.format == "" {
+		if j.format, err = im.detectFormat(s); err != nil {
+			s.close()
+			return nil, err
+		}
+	}
+	if as == site.ImportAuto {
+		as = j.format
+	}
+	switch as {
+	case "servicenow-log":
+		err = im.openLog(s)
+	case formatInventory:
+		err = im.openInventory(ctx, s, corrections)
+	case "csv":
+		if err = refuseInventory(file); err == nil {
+			err = im.openTable(ctx, s, kind, corrections)
+		}
+	default:
+		err = im.openExport(ctx, s)
+	}
+	if err != nil {
+		s.close()
+		// Publish the columns and the mapping, so that the user can correct the mapping and check the file again.
+		im.update(j, func(view *site.Import) {
+			view.Mapping, view.Columns, view.Table = cmp.Or(s.mapping, view.Mapping), s.columns, s.view
+		})
+		return nil, err
+	}
+	s.Source = exchange.WithMissingFields(s.Source, im.config.Kinds(), im.config.RequiredFields)
+	return s, nil
+}
+
+const gzipSignature = "\x1f\x8b"
+
+// detectFormat determines the file's format from its content, and stores a table's headings in s.
+func (im *Imports) detectFormat(s *source) (string, error) {
+	file := s.file
+	start := make([]byte, 64)
+	n, err := io.ReadFull(file, start)
+	if err != nil && !errors.Is(err, io.ErrUnexpectedEOF) && !errors.Is(err, io.EOF) {
+		return "", err
+	}
+	if _, err := file.Seek(0, io.SeekStart); err != nil {
+		return "", err
+	}
+	if strings.HasPrefix(string(start[:n]), gzipSignature) {
+		return "", fault.New(fault.Invalid, "imports.detectFormat", i18n.T(
+			"imports.compressedFile", "The file is compressed with gzip. Unpack it, and import the unpacked file.",
+		))
+	}
+	if strings.HasPrefix(strings.TrimSpace(string(start[:n])), "{") && exchange.RequireExport(file) == nil {
+		return "jsonl", nil
+	}
+	if found, err := isInventory(file); found || err != nil {
+		return formatInventory, err
+	}
+	table, err := tabular.Open(file, tabular.Options{})
+	if err != nil {
+		return "", err
+	}
+	if table.Question == nil {
+		s.columns = table.Headings
+	}
+	mapping, _, err := im.config.LogMapping("")
+	if err == nil && table.Question == nil && exchange.IsLog(&mapping, table.Headings) {
+		return "servicenow-log", nil
+	}
+	return "csv", nil
+}
+
+// space returns the space that imports write to: that of the importing user's site.
+func (im *Imports) space() record.Space { return record.SiteSpace(im.config.Actor.Site) }
+
+// openExport makes s read a Holdfast export, and maps its records to those that already exist under other ids. It fails for any other
+// JSON.
+func (im *Imports) openExport(ctx context.Context, s *source) error {
+	if err := exchange.RequireExport(s.file); err != nil {
+		return cmp.Or(refuseInventory(s.file), err)
+	}
+	directory, err := exchange.NewDirectory(ctx, im.config.Store)
+	if err != nil {
+		return err
+	}
+	importer, err := im.importer()
+	if err != nil {
+		return err
+	}
+	directory.MayReserveNumbers = importer.IsAdministrator && !im.config.HasOutdatedNode()
+	lines := exchange.ReadLines(s.file, im.config.Kinds(), im.config.Store)
+	s.Source, s.directory = lines, directory
+	return lines.Survey(s.file, directory, importer)
+}
+
+// importer returns how far an export may be restored here. Only an administrator creates records at other sites, and only at those that
+// this device syncs.
+func (im *Imports) importer() (exchange.Importer, error) {
+	isAdministrator, err := im.config.May(im.config.Actor.Person, policy.RoleGrant)
+	if err != nil || !isAdministrator {
+		return exchange.Importer{}, err
+	}
+	device, err := im.config.Store.View(identity.DeviceRecord(im.config.Device))
+	return exchange.Importer{IsAdministrator: true, MayUseSite: func(code string) bool {
+		return device != nil && desk.SiteCodePattern.MatchString(code) &&
+			(device.Text(identity.FieldRole) == identity.RoleNode || slices.Contains(identity.SitesOf(device), code))
+	}}, err
+}
+
+// openLog makes s read its file as a ServiceNow incident event log. It uses the column mapping in s.mapping or, without one, the
+// configured mapping, and stores the text of the one that it used in s.mapping.
+func (im *Imports) openLog(s *source) error {
+	mapping, text, err := im.config.LogMapping(s.mapping)
+	if err != nil {
+		return err
+	}
+	s.mapping = text
+	s.Source, err = exchange.ReadLog(s.file, mapping, im.space(), im.config.Store)
+	return err
+}
+
+// openTable makes s read a table with the supplied, saved or suggested mapping and the user's corrections. It stores the resulting
+// mapping, layout and open questions in s even if reading the table fails.
+func (im *Imports) openTable(ctx context.Context, s *source, kind string, corrections *site.ImportCorrections) error {
+	found, saved, err := im.mappingFor(s)
+	if err != nil {
+		return err
+	}
+	mapping, outdated := found.Mapping, saved && !found.KindChecked
+	if saved && kind != "" && kind != mapping.Kind && !(ticket.IsTicket(kind) && ticket.IsTicket(mapping.Kind)) {
+		mapping = exchange.TableMapping{Answers: mapping.Answers} // the saved columns belong to another kind
+	}
+	saved = saved && kind == "" && corrections.Kind == ""
+	mapping.Kind = cmp.Or(kind, mapping.Kind)
+	proposed := len(mapping.Fields) == 0 || cmp.Or(corrections.Kind, mapping.Kind) != mapping.Kind
+	if mapping, err = applyCorrections(mapping, corrections); err != nil {
+		return err
+	}
+	if proposed {
+		mapping.Fields = nil
+	}
+	if s.directory == nil {
+		if s.directory, err = exchange.NewDirectory(ctx, im.config.Store); err != nil {
+			return err
+		}
+	}
+	options := exchange.TableOptions{
+		Corrected: corrections.Columns,
+		Space:     im.space(), Views: im.config.Store, Directory: s.directory, Choice: im.choice, Phase: im.config.Phase,
+		Initial: im.config.Initial,
+		Zone:    im.config.Zone(),
+		Columns: s.columns, SavedMapping: saved, Survey: s.survey, OnScanned: s.onScanned, Now: im.config.Wall(),
+		Outdated: outdated, FileName: s.name, Locale: im.noteLocale(),
+	}
+	table, err := exchange.ReadTable(s.content, mapping, im.config.Kinds(), options)
+	if table != nil {
+		s.columns, s.hasOpenQuestions = slices.Clone(table.Headings), table.HasOpenQuestions()
+		s.view, s.survey = im.tableView(&table.Layout), nil
+		if err == nil && !s.hasOpenQuestions {
+			s.survey = &table.Survey
+		}
+		shown, marshalErr := yaml.Marshal(table.Mapping)
+		if marshalErr != nil {
+			return marshalErr
+		}
+		s.mapping = string(shown)
+		s.Source = reconcile.WithPrecedence(table, im.cmdb(ctx))
+	}
+	return err
+}
+
+// mappingFor returns the mapping that the user supplied. Without one it looks up the saved mapping for the table's headings; saved is then
+// true even if none was found. If the headings cannot be read either, it returns the zero mapping and false.
+func (im *Imports) mappingFor(s *source) (mapping savedMapping, saved bool, err error) {
+	const op = "imports.mapping"
+	if s.mapping != "" {
+		if err := yaml.UnmarshalWithOptions([]byte(s.mapping), &mapping.Mapping, yaml.Strict()); err != nil {
+			return mapping, false, fault.Wrap(
+				err, fault.Invalid, op,
+				i18n.T(
+					"imports.mappingUnreadable", "The mapping cannot be read: {{.detail}}", "detail", yaml.FormatError(err, false, false),
+				),
+			)
+		}
+	} else if table, err := tabular.Open(s.content, tabular.Options{Columns: s.columns}); err == nil && table.Question == nil {
+		mapping = im.mappings.find(table.Headings)
+		return mapping, true, nil
+	}
+	return mapping, false, nil
+}
+
+// choice returns the key of the option that a cell names, or "".
+func (im *Imports) choice(kind, field, word string) string {
+	var choices []config.Choice
+	for _, choice := range im.config.Choices(kind, field) {
+		choices = append(choices, config.Choice{Key: choice.Key, Label: choice.Label})
+	}
+	return exchange.MatchChoice(choices, field, word)
+}
+
+func contains(list []string, wanted string) bool { return slices.Contains(list, wanted) }
+
+// noteLocale returns the language of the notes that an import writes: the importing person's, or else English.
+func (im *Imports) noteLocale() i18n.Locale {
+	if operator, err := im.config.Store.View(im.config.Actor.Person); err == nil && operator != nil {
+		return i18n.For(operator.Text(identity.FieldLanguage), "en")
+	}
+	return i18n.For("en")
+}

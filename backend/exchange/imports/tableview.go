@@ -1,0 +1,55 @@
+package imports
+
+import (
+	"cmp"
+
+	"holdfast/backend/exchange"
+	"holdfast/backend/exchange/vocabulary"
+	"holdfast/backend/site"
+)
+
+// tableView converts a table's layout to its API form.
+func (im *Imports) tableView(layout *exchange.Layout) *site.ImportTable {
+	view := &site.ImportTable{
+		Kind: layout.Mapping.Kind, Tool: layout.Tool, Key: layout.Mapping.Key, Columns: []site.ImportColumn{}, Fields: []site.Choice{},
+		Words: []site.ImportValueMapping{}, Questions: []site.ImportQuestion{},
+	}
+	for i, heading := range layout.Headings {
+		column := site.ImportColumn{Name: heading, Field: layout.FieldOf(heading), Samples: []string{}}
+		column.Due = column.Field == "" && vocabulary.IsDue(heading)
+		if i < len(layout.Samples) {
+			column.Samples = append(column.Samples, layout.Samples[i]...)
+		}
+		view.Columns = append(view.Columns, column)
+	}
+	if kind, known := im.config.Kinds().Kind(layout.Mapping.Kind); known {
+		for _, name := range exchange.TableFields(kind) {
+			if field, _ := kind.Field(name); !field.Hidden {
+				view.Fields = append(view.Fields, site.Choice{Key: name, Label: cmp.Or(field.Label, virtualFieldLabels[name])})
+			}
+		}
+	}
+	for _, word := range layout.Words {
+		view.Words = append(view.Words, site.ImportValueMapping{
+			Field: word.Field, Word: word.Word, Key: word.Key, Known: word.Known,
+			Kept: !word.Known && exchange.AcceptsUnknownWords(word.Field), Count: word.Count,
+		})
+	}
+	for _, question := range layout.Questions {
+		asked := site.ImportQuestion{About: question.About, Answer: question.Answer, Choices: []site.ImportAnswer{}}
+		for _, choice := range question.Choices {
+			asked.Choices = append(asked.Choices, site.ImportAnswer{Key: choice.Key, Sample: choice.Sample})
+		}
+		view.Questions = append(view.Questions, asked)
+	}
+	return view
+}
+
+// virtualFieldLabels are the labels of the column targets that are not ticket fields.
+var virtualFieldLabels = map[string]string{
+	"created_at":     "Created at",
+	"changed_at":     "Updated at",
+	"caller_address": "Requester email",
+	"ticket_kind":    "Ticket type",
+	"other_details":  "Additional details",
+}

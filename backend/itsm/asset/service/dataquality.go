@@ -1,0 +1,157 @@
+package service
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/site"
+)
+
+// DataQualityIssue is an asset whose data is inconsistent.
+type DataQualityIssue struct {
+	What     string              `json:"what" enum:"duplicate,left,retired,warranty" doc:"left: its user has left; retired: it was seen after retirement; warranty: it ended before the purchase"`
+	Asset    CountedAsset        `json:"asset"`
+	Other    *site.RecordSummary `json:"other" doc:"for duplicate: the older asset with the same tag or serial number; for left: the user"`
+	Bought   *time.Time          `json:"bought,omitempty" doc:"warranty: the day of the purchase"`
+	Warranty *time.Time          `json:"warranty,omitempty" doc:"warranty: its last day"`
+}
+
+// FindDuplicates returns the assets with the same tag or serial number as an older one, at any site.
+func FindDuplicates(v *site.Services) []DataQualityIssue {
+	var found []DataQualityIssue
+	known := map[record.ID]bool{}
+	table := v.Tables.For(asset.Asset)
+	for _, ids := range append(table.Duplicates(asset.FieldSerial), table.Duplicates(asset.FieldTag)...) {
+		oldest := slices.MinFunc(ids, v.CompareCreated)
+		for _, id := range ids {
+			if id != oldest && !known[id] {
+				known[id] = true
+				other := v.RecordSummary(oldest)
+				found = append(found, DataQualityIssue{What: "duplicate", Asset: CountedAssetView(v, id, nil), Other: &other})
+			}
+		}
+	}
+	return found
+}
+
+// FindAssignedToLeavers returns the assets whose user is inactive or archived, in any open or paused status, such as in use or in repair.
+func FindAssignedToLeavers(v *site.Services) []DataQualityIssue {
+	var found []DataQualityIssue
+	left := v.Tables.For(identity.Person).Matching(map[string][]string{identity.FieldActive: {query.No}})
+	for _, key := range v.Tables.For(asset.Asset).Keys(asset.FieldUser) {
+		person, err := site.ParseID(key)
+		if err != nil || v.HasRecord(key) {
+			continue
+		}
+		if _, archived := v.LookupRow(person); archived {
+			left = append(left, person)
+		}
+	}
+	for _, person := range left {
+		for _, id := range v.Tables.For(asset.Asset).Matching(map[string][]string{
+			asset.FieldUser: {person.String()}, query.FacetPhase: {string(workflow.Open), string(workflow.Paused)},
+		}) {
+			who := v.RecordSummary(person)
+			found = append(found, DataQualityIssue{What: "left", Asset: CountedAssetView(v, id, nil), Other: &who})
+		}
+	}
+	return found
+}
+
+// FindSeenAfterRetirement returns the assets that a stock-take found, or that reported an inventory, after they were retired.
+func FindSeenAfterRetirement(v *site.Services) ([]DataQualityIssue, error) {
+	var found []DataQualityIssue
+	table := v.Tables.For(asset.Asset)
+	rounds := slices.DeleteFunc(table.Keys(asset.FieldSeenIn), func(key string) bool { return key == query.None })
+	closed := []string{string(workflow.Closed)}
+	ids := table.WithDate(asset.FieldReportedAt, map[string][]string{query.FacetPhase: closed})
+	if len(rounds) > 0 {
+		ids = append(ids, table.Matching(map[string][]string{asset.FieldSeenIn: rounds, query.FacetPhase: closed})...)
+	}
+	slices.SortFunc(ids, v.CompareCreated)
+	for _, id := range slices.Compact(ids) {
+		state, err := v.Store.View(id)
+		if err != nil {
+			return nil, err
+		}
+		if state != nil && max(lastStocktakeTime(v, state), state.Shown(asset.FieldReportedAt).AsInstant()) > retiredAt(state) {
+			found = append(found, DataQualityIssue{What: "retired", Asset: CountedAssetView(v, id, nil)})
+		}
+	}
+	return found, nil
+}
+
+// lastStocktakeTime returns the start of the newest stock-take that found an asset.
+func lastStocktakeTime(v *site.Services, state *record.State) (last clock.Stamp) {
+	for _, element := range state.Fields[asset.FieldSeenIn].Elements {
+		if row, listed := v.Tables.Row(element.Value.AsRef()); listed {
+			last = max(last, row.Created)
+		}
+	}
+	return last
+}
+
+// retiredAt returns when an asset's status was last set, which for a retired asset is its retirement. It returns 0 without a status.
+func retiredAt(state *record.State) clock.Stamp {
+	values := state.Fields[asset.FieldStatus].Values
+	if len(values) == 0 {
+		return 0
+	}
+	return values[0].When()
+}
+
+// unmergedFields are not copied by a merge, because they describe the record itself or are merged separately.
+var unmergedFields = []string{
+	record.FieldLinks, record.FieldFormerNumbers, trait.FieldSource, trait.FieldSourceNumber, trait.FieldMentioned, asset.FieldReason,
+	asset.FieldReportedAt,
+}
+
+// MergeMutations returns the mutations that clear the duplicate's unique values, and those that fill the survivor's empty fields and add
+// the set members that it lacks. It skips unmergedFields, lists such as notes, and references to the survivor itself.
+func MergeMutations(v *site.Services, duplicate, survivor *record.State) (clearDuplicate, fillSurvivor []record.Mutation) {
+	kind, _ := v.Kinds.Kind(asset.Asset)
+	for _, field := range kind.Fields {
+		if slices.Contains(unmergedFields, field.Name) {
+			continue
+		}
+		for _, element := range duplicate.Fields[field.Name].Elements {
+			if !slices.ContainsFunc(survivor.Fields[field.Name].Elements, func(own record.Element) bool {
+				return own.Value.Equal(element.Value)
+			}) {
+				fillSurvivor = append(fillSurvivor, record.Mutation{Op: record.OpAdd, Field: field.Name, Value: element.Value})
+			}
+		}
+		value := duplicate.Shown(field.Name)
+		if len(value) == 0 || value.AsRef() == survivor.ID {
+			continue
+		}
+		if field.Rule == record.RuleUnique {
+			clearDuplicate = append(clearDuplicate, record.Mutation{Op: record.OpSet, Field: field.Name})
+		}
+		switch {
+		case len(survivor.Shown(field.Name)) > 0:
+		case field.Rule == record.RuleText:
+			fillSurvivor = append(fillSurvivor, record.Mutation{Op: record.OpText, Field: field.Name, Value: value})
+		case field.Rule == record.RuleRegister, field.Rule == record.RuleUnique:
+			fillSurvivor = append(fillSurvivor, record.Mutation{Op: record.OpSet, Field: field.Name, Value: value})
+		}
+	}
+	return clearDuplicate, fillSurvivor
+}
+
+// AssetIdentifiers joins an asset's number, name, tag and serial number, so that a search for any of them finds the merge note.
+func AssetIdentifiers(v *site.Services, state *record.State) string {
+	names := []string{
+		v.NumberOf(state), state.Shown(asset.FieldName).AsText(), state.Shown(asset.FieldTag).AsText(),
+		state.Shown(asset.FieldSerial).AsText(),
+	}
+	return strings.Join(slices.DeleteFunc(names, func(name string) bool { return name == "" }), " · ")
+}

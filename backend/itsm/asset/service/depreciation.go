@@ -1,0 +1,171 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strconv"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/asset/depreciation"
+	"holdfast/backend/itsm/finance/financeconfig"
+	"holdfast/backend/site"
+)
+
+// DepreciationYear is an asset's depreciation in one fiscal year. Amounts are in minor currency units.
+type DepreciationYear struct {
+	Year         string `json:"year" doc:"such as 2026, or 2026/27 where it does not begin in January"`
+	First        string `json:"first" doc:"its first day"`
+	Last         string `json:"last"`
+	Opening      int64  `json:"before" doc:"the opening book value; the price if it was bought in that year"`
+	Depreciation int64  `json:"writtenOff"`
+	Closing      int64  `json:"after" doc:"the closing book value; 0 after disposal"`
+}
+
+// BookValueLine is one asset in the report of a fiscal year.
+type BookValueLine struct {
+	Asset        site.RecordSummary `json:"asset"`
+	Class        string             `json:"class"`
+	Bought       string             `json:"bought"`
+	Price        int64              `json:"price"`
+	Opening      int64              `json:"before"`
+	Depreciation int64              `json:"writtenOff"`
+	Closing      int64              `json:"after"`
+	Disposed     bool               `json:"left" doc:"it was sold or disposed of in the year"`
+}
+
+// BookValueTotal is the sum for one asset class, or for all assets.
+type BookValueTotal struct {
+	Class        string `json:"class" doc:"empty for the total of all classes"`
+	Label        string `json:"label"`
+	Count        int    `json:"count"`
+	Price        int64  `json:"price"`
+	Opening      int64  `json:"before"`
+	Depreciation int64  `json:"writtenOff"`
+	Closing      int64  `json:"after"`
+}
+
+// BookValueReport lists the book values of all assets in a fiscal year.
+type BookValueReport struct {
+	Year     string           `json:"year"`
+	Begins   int              `json:"begins" doc:"the calendar year in which the fiscal year begins; use it as the year parameter"`
+	First    string           `json:"first"`
+	Last     string           `json:"last"`
+	Currency string           `json:"currency"`
+	Total    BookValueTotal   `json:"total"`
+	Classes  []BookValueTotal `json:"classes" doc:"highest value first"`
+	Assets   []BookValueLine  `json:"assets" doc:"highest value first, at most 500; the export has all"`
+}
+
+// BookValuesInput is exported because the router ignores the parameters of an unexported embedded struct.
+type BookValuesInput struct {
+	site.ZoneParam
+	Year  int    `query:"year" doc:"the calendar year in which the fiscal year begins; defaults to the current one" minimum:"0" maximum:"9999"`
+	Class string `query:"class" doc:"only assets of this class"`
+}
+
+// DepreciationYearView converts one fiscal year of an asset's depreciation schedule to its API form.
+func DepreciationYearView(entry depreciation.Entry) DepreciationYear {
+	return DepreciationYear{
+		Year: fiscalYearLabel(entry.Year), First: site.FormatDate(entry.Year.First), Last: site.FormatDate(entry.Year.Last),
+		Opening: entry.OpeningValue, Depreciation: entry.Depreciation, Closing: entry.ClosingValue,
+	}
+}
+
+// fiscalYearLabel returns a label such as "2026" or "2026/27".
+func fiscalYearLabel(year depreciation.FiscalYear) string {
+	name := strconv.Itoa(year.First.Year)
+	if year.Last.Year != year.First.Year {
+		name += "/" + year.Last.String()[2:4]
+	}
+	return name
+}
+
+// ComputeBookValues returns the opening value, depreciation and closing value of the assets that were owned during a fiscal year, highest
+// closing value first, with totals by class and overall. It defaults to the current year and can be limited to one class. It leaves out
+// archived assets and those without a valid price, purchase date, useful life or residual value.
+func ComputeBookValues(ctx context.Context, v *site.Services, in *BookValuesInput) (BookValueReport, error) {
+	today, zone, err := v.Today(in.ZoneParam)
+	if err != nil {
+		return BookValueReport{}, err
+	}
+	books := financeconfig.BooksOf(v.Config.Published().Configuration())
+	year := depreciation.FiscalYearOf(today, books.YearBegins)
+	if in.Year != 0 {
+		year = depreciation.FiscalYearStarting(in.Year, books.YearBegins)
+	}
+	list := BookValueReport{
+		Year: fiscalYearLabel(year), Begins: year.First.Year, First: site.FormatDate(year.First), Last: site.FormatDate(year.Last),
+		Currency: books.Currency, Classes: []BookValueTotal{}, Assets: []BookValueLine{},
+	}
+	table := v.Tables.For(asset.Asset)
+	bought := query.Request{
+		Order:  query.OrderTitle,
+		Ranges: map[string][]query.Range{asset.FieldPurchasedAt: {{To: clock.At(year.Last.Add(1).WindowStart(zone))}}},
+	}
+	if in.Class != "" {
+		if bought.Filters, err = classFilter(v, in.Class); err != nil {
+			return list, err
+		}
+	}
+	ids, err := site.AllIDs(table, bought)
+	if err != nil {
+		return list, err
+	}
+	classes := map[string]*BookValueTotal{}
+	for _, id := range ids {
+		if err := ctx.Err(); err != nil {
+			return list, err
+		}
+		state, err := v.Store.View(id)
+		if err != nil {
+			return list, err
+		}
+		if state == nil || state.Archived {
+			continue
+		}
+		plan, _ := depreciation.PlanOf(state, books.DepreciationMonths, zone)
+		entry, here := plan.EntryFor(year)
+		if !here {
+			continue
+		}
+		line := BookValueLine{
+			Asset: v.RecordSummary(id), Class: state.Shown(asset.FieldClass).AsText(), Bought: site.FormatDate(plan.Bought),
+			Price:   plan.Price,
+			Opening: entry.OpeningValue, Depreciation: entry.Depreciation, Closing: entry.ClosingValue,
+			Disposed: !plan.Disposed.IsZero() && !year.Last.Before(plan.Disposed),
+		}
+		list.Assets = append(list.Assets, line)
+		if classes[line.Class] == nil {
+			classes[line.Class] = &BookValueTotal{Class: line.Class, Label: v.Label(asset.Asset, asset.FieldClass, line.Class)}
+		}
+		classes[line.Class].add(&line)
+		list.Total.add(&line)
+	}
+	for _, sum := range classes {
+		list.Classes = append(list.Classes, *sum)
+	}
+	slices.SortFunc(list.Classes, func(a, b BookValueTotal) int {
+		return cmp.Or(cmp.Compare(b.Closing, a.Closing), cmp.Compare(a.Label, b.Label))
+	})
+	slices.SortStableFunc(list.Assets, func(a, b BookValueLine) int { return cmp.Compare(b.Closing, a.Closing) })
+	return list, nil
+}
+
+// add counts one asset and adds its amounts to the total.
+func (t *BookValueTotal) add(line *BookValueLine) {
+	t.Count++
+	t.Price += line.Price
+	t.Opening += line.Opening
+	t.Depreciation += line.Depreciation
+	t.Closing += line.Closing
+}
+
+// classFilter returns a filter for an asset class, given by key or label.
+func classFilter(v *site.Services, class string) (map[string][]string, error) {
+	kind, _ := v.Kinds.Kind(asset.Asset)
+	keys, err := v.FacetKeys(kind, asset.FieldClass, class)
+	return map[string][]string{asset.FieldClass: keys}, err
+}

@@ -1,0 +1,376 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/asset/stocktake"
+	"holdfast/backend/site"
+)
+
+// RoundView is one person's part of a stock-take.
+type RoundView struct {
+	ID    string    `json:"id"`
+	By    *site.Ref `json:"by"`
+	Begun time.Time `json:"begun"`
+	Open  bool      `json:"open"`
+	Seen  int       `json:"seen" doc:"the number of devices found"`
+}
+
+// CountedAsset is an asset in a stock-take.
+type CountedAsset struct {
+	site.RecordSummary
+	Tag      string   `json:"tag"`
+	Location string   `json:"location" doc:"the expected location"`
+	User     string   `json:"user"`
+	By       []string `json:"by" doc:"the people who recorded the asset as seen"`
+	Pending  bool     `json:"pending" doc:"it has edits that are not synced yet"`
+}
+
+// CountedAssets holds the total and the first assets for one outcome.
+type CountedAssets struct {
+	Total  int            `json:"total"`
+	Assets []CountedAsset `json:"assets"`
+}
+
+// UnknownCode is a scanned code that matches no asset on this device.
+type UnknownCode struct {
+	Code  string `json:"code"`
+	Round string `json:"round" doc:"the record that holds it in unknown_codes"`
+	By    string `json:"by"`
+}
+
+// Stocktake combines all rounds at a location, listing each asset once.
+type Stocktake struct {
+	Place     string        `json:"place"`
+	Rounds    []RoundView   `json:"rounds" doc:"the rounds at this location in this week, earliest first"`
+	Expected  int           `json:"expected" doc:"the devices expected at this location"`
+	Found     CountedAssets `json:"found" doc:"seen at their recorded location"`
+	Missing   CountedAssets `json:"missing" doc:"expected but not seen"`
+	Lent      CountedAssets `json:"lent" doc:"expected and not seen, but on loan"`
+	Elsewhere CountedAssets `json:"elsewhere" doc:"seen, but recorded at another location or none"`
+	Retired   CountedAssets `json:"retired" doc:"seen, although they are retired or disposed of"`
+	Unknown   []UnknownCode `json:"unknown"`
+}
+
+// ScanResult is the result of one scan.
+type ScanResult struct {
+	Outcome string        `json:"outcome" enum:"found,elsewhere,retired,unknown"`
+	Again   bool          `json:"again" doc:"it was already seen in this stocktake"`
+	Code    string        `json:"code"`
+	Asset   *CountedAsset `json:"asset" doc:"null where it is unknown"`
+	Round   string        `json:"round" doc:"the round in which it was recorded"`
+}
+
+// stocktakeTally combines the rounds of one stock-take.
+type stocktakeTally struct {
+	*site.Services
+	place          string
+	rounds         []*record.State
+	counterByRound map[record.ID]string // the name of the person counting, by round
+	unknown        []UnknownCode
+	found          map[record.ID][]string // who scanned an asset before it was known on this device
+}
+
+// LoadTally loads a round, which is one person's count at a location, together with the other rounds of the same stock-take. It fails
+// with fault.Invalid for any other kind of record.
+func LoadTally(v *site.Services, round *record.State) (*stocktakeTally, error) {
+	if round.Kind != stocktake.Round {
+		return nil, fault.New(fault.Invalid, "api.stocktake", i18n.T("asset.notAStocktake", "This record is not a stocktake."))
+	}
+	records := v.Desk.Records()
+	candidates := records.Find(stocktake.Round, nil)
+	return newTally(v, round, candidates), records.Err()
+}
+
+// newTally combines a round with those of the candidates that belong to the same stock-take.
+func newTally(v *site.Services, round *record.State, candidates []*record.State) *stocktakeTally {
+	c := &stocktakeTally{
+		Services: v, place: round.Shown(stocktake.FieldLocation).AsText(), counterByRound: map[record.ID]string{},
+		found: map[record.ID][]string{},
+	}
+	states := map[record.ID]*record.State{round.ID: round}
+	roundInfos := []stocktake.RoundInfo{stocktake.RoundInfoOf(round)}
+	for _, state := range candidates {
+		if state.ID != round.ID {
+			states[state.ID], roundInfos = state, append(roundInfos, stocktake.RoundInfoOf(state))
+		}
+	}
+	for _, info := range stocktake.RelatedRounds(round.ID, roundInfos) {
+		state := states[info.ID]
+		c.rounds = append(c.rounds, state)
+		if who := v.Ref(state.Created.Author); who != nil {
+			c.counterByRound[info.ID] = who.Title
+		}
+		c.resolveUnknownCodes(state)
+	}
+	return c
+}
+
+// resolveUnknownCodes looks up a round's unknown codes again, since the assets may have synced from another device in the meantime. It
+// adds each code to t.found or t.unknown and saves nothing.
+func (t *stocktakeTally) resolveUnknownCodes(round *record.State) {
+	for _, element := range round.Fields[stocktake.FieldUnknownCodes].Elements {
+		code := element.Value.AsText()
+		if id := FindAssetByCode(t.Services, code); id != (record.ID{}) {
+			t.found[id] = append(t.found[id], t.counterByRound[round.ID])
+		} else if !slices.ContainsFunc(t.unknown, func(other UnknownCode) bool { return strings.EqualFold(other.Code, code) }) {
+			t.unknown = append(t.unknown, UnknownCode{Code: code, Round: round.ID.String(), By: t.counterByRound[round.ID]})
+		}
+	}
+}
+
+// FindAssetByCode returns the asset with a scanned code, or the zero id. It tries the code as a record id, and then each of its possible
+// spellings as a tag, a serial number and a record number, ignoring case if necessary. Among several matches, it prefers assets that are
+// not retired.
+func FindAssetByCode(v *site.Services, code string) record.ID {
+	table := v.Tables.For(asset.Asset)
+	if id, err := site.ParseID(code); err == nil { // labels of assets without a number carry the id
+		if _, listed := table.Row(id); listed {
+			return id
+		}
+	}
+	for _, spelling := range stocktake.CodeCandidates(code) {
+		for _, field := range []string{asset.FieldTag, asset.FieldSerial} {
+			found := table.Matching(map[string][]string{field: {spelling}})
+			if len(found) == 0 {
+				same := slices.DeleteFunc(table.Keys(field), func(key string) bool { return !strings.EqualFold(key, spelling) })
+				if len(same) > 0 {
+					found = table.Matching(map[string][]string{field: same})
+				}
+			}
+			if len(found) > 0 {
+				return slices.MinFunc(found, func(a, b record.ID) int {
+					return cmp.Or(cmp.Compare(retiredRank(v, a), retiredRank(v, b)), slices.Compare(a[:], b[:]))
+				})
+			}
+		}
+		if row, there := v.RowByNumber(strings.ToUpper(spelling)); there && row.Kind == asset.Asset {
+			return row.ID
+		}
+	}
+	return record.ID{}
+}
+
+// retiredRank returns 1 for a retired or disposed asset and 0 otherwise, for sorting.
+func retiredRank(v *site.Services, id record.ID) int {
+	if v.RecordSummary(id).StatusPhase == string(workflow.Closed) {
+		return 1
+	}
+	return 0
+}
+
+// seenAssets returns every asset that anybody counted in this stock-take, with the names of the people who saw it.
+func (t *stocktakeTally) seenAssets() map[record.ID][]string {
+	seen := map[record.ID][]string{}
+	for id, by := range t.found {
+		seen[id] = slices.Clone(by)
+	}
+	for _, round := range t.rounds {
+		for _, id := range t.assetsSeenIn(round.ID) {
+			if who := t.counterByRound[round.ID]; !slices.Contains(seen[id], who) {
+				seen[id] = append(seen[id], who)
+			}
+		}
+	}
+	return seen
+}
+
+// assetsSeenIn returns the assets recorded as seen in a round, which is one person's count at a location.
+func (t *stocktakeTally) assetsSeenIn(round record.ID) []record.ID {
+	return t.Tables.For(asset.Asset).Matching(map[string][]string{asset.FieldSeenIn: {round.String()}})
+}
+
+// expectedAssets returns the assets that should be at the location: in stock or in use, but not on order or in repair.
+func (t *stocktakeTally) expectedAssets() []record.ID {
+	table := t.Tables.For(asset.Asset)
+	places := slices.DeleteFunc(table.Keys(asset.FieldLocation), func(location string) bool {
+		return !stocktake.IsWithin(location, t.place)
+	})
+	if len(places) == 0 {
+		return nil
+	}
+	here := table.Matching(map[string][]string{asset.FieldLocation: places, query.FacetPhase: {string(workflow.Open)}})
+	return slices.DeleteFunc(here, func(id record.ID) bool { return t.RecordSummary(id).Status == asset.Ordered })
+}
+
+// outcome classifies an asset that was seen during a stock-take: "retired" if its status is a closed one, "found" if its recorded location
+// lies within the place being counted, and otherwise "elsewhere".
+func (t *stocktakeTally) outcome(device *CountedAsset) string {
+	switch {
+	case device.StatusPhase == string(workflow.Closed):
+		return "retired"
+	case stocktake.IsWithin(device.Location, t.place):
+		return "found"
+	}
+	return "elsewhere"
+}
+
+// CountedAssetView returns an asset as a stock-take result shows it, with its tag, location and user. by names the people who saw it.
+func CountedAssetView(v *site.Services, id record.ID, by []string) CountedAsset {
+	view := CountedAsset{RecordSummary: v.RecordSummary(id), By: append([]string{}, by...)}
+	table := v.Tables.For(asset.Asset)
+	row, listed := table.Row(id)
+	if !listed {
+		return view
+	}
+	view.Tag, view.Location = firstValue(table, &row, asset.FieldTag), firstValue(table, &row, asset.FieldLocation)
+	view.User, view.Pending = userName(v, table, &row), row.Pending
+	return view
+}
+
+// firstValue returns a row's value in a field, or "".
+func firstValue(table *query.Table, row *query.Row, field string) string {
+	if keys := table.Values(row, field); len(keys) > 0 && keys[0] != query.None {
+		return keys[0]
+	}
+	return ""
+}
+
+// userName returns the name of an asset's user, or "".
+func userName(v *site.Services, table *query.Table, row *query.Row) string {
+	if user, err := site.ParseID(firstValue(table, row, asset.FieldUser)); err == nil {
+		if who := v.Ref(user); who != nil {
+			return who.Title
+		}
+	}
+	return ""
+}
+
+// View returns the stocktake's rounds, its unknown codes, and its assets classified as found, elsewhere, retired, missing or on loan, with
+// a total and up to maxAssets entries for each outcome. An unseen asset that is on loan does not count as expected, and one with the same
+// tag as a seen asset is left out as a duplicate.
+func (t *stocktakeTally) View(maxAssets int) Stocktake {
+	view := Stocktake{Place: t.place, Rounds: []RoundView{}, Unknown: append([]UnknownCode{}, t.unknown...)}
+	for _, round := range t.rounds {
+		view.Rounds = append(view.Rounds, RoundView{
+			ID: round.ID.String(), By: t.Ref(round.Created.Author), Begun: round.Created.When().Time(),
+			Open: isRoundOpen(t.Services, round),
+			Seen: len(t.assetsSeenIn(round.ID)),
+		})
+	}
+	seen, expected := t.seenAssets(), t.expectedAssets()
+	labels := map[string]bool{}
+	lists := map[string]*CountedAssets{"found": &view.Found, "elsewhere": &view.Elsewhere, "retired": &view.Retired}
+	for id, by := range seen {
+		device := CountedAssetView(t.Services, id, by)
+		labels[strings.ToLower(device.Tag)] = true
+		list := lists[t.outcome(&device)]
+		list.Assets = append(list.Assets, device)
+	}
+	for _, id := range expected {
+		if _, was := seen[id]; was {
+			view.Expected++
+			continue
+		}
+		switch device := CountedAssetView(t.Services, id, nil); {
+		// a duplicate record of an asset that was seen; the data quality list reports it
+		case device.Tag != "" && labels[strings.ToLower(device.Tag)]:
+		case isLent(t.Services, device.Status, id):
+			view.Lent.Assets = append(view.Lent.Assets, device)
+		default:
+			view.Expected++
+			view.Missing.Assets = append(view.Missing.Assets, device)
+		}
+	}
+	for _, list := range []*CountedAssets{&view.Found, &view.Elsewhere, &view.Retired, &view.Missing, &view.Lent} {
+		slices.SortFunc(list.Assets, func(a, b CountedAsset) int {
+			return cmp.Or(cmp.Compare(a.Location, b.Location), cmp.Compare(a.Title, b.Title), cmp.Compare(a.ID, b.ID))
+		})
+		list.Total = len(list.Assets)
+		list.Assets = append([]CountedAsset{}, list.Assets[:min(list.Total, maxAssets)]...)
+	}
+	return view
+}
+
+// isLent reports whether an asset is in use and has a date on which it is due back.
+func isLent(v *site.Services, status string, id record.ID) bool {
+	table := v.Tables.For(asset.Asset)
+	row, listed := table.Row(id)
+	return listed && status == asset.InUse && table.Date(&row, asset.FieldLentUntil) != 0
+}
+
+// isRoundOpen reports whether a round, which is one person's count at a location, has not been marked as finished.
+func isRoundOpen(v *site.Services, round *record.State) bool {
+	return round.Shown(trait.FieldStatus).AsText() != stocktake.Finished
+}
+
+var InvalidScanMessage = i18n.T(
+	"asset.invalidScan", "Enter a code of up to {{.max}} characters, or the ID of an asset.", "max", stocktake.MaxCodeLength,
+)
+
+// EnsureOwnRound returns the id of the actor's open round in this stock-take, and creates one if there is none. Creating fails with
+// fault.Invalid if opened, the round that the request names, is finished.
+func (t *stocktakeTally) EnsureOwnRound(ctx context.Context, opened *record.State) (record.ID, error) {
+	for _, round := range append([]*record.State{opened}, t.rounds...) {
+		if round.Created.Author == t.Actor.Person && isRoundOpen(t.Services, round) {
+			return round.ID, nil
+		}
+	}
+	if !isRoundOpen(t.Services, opened) {
+		return record.ID{}, fault.New(
+			fault.Invalid, "api.scanAsset", i18n.T("asset.stocktakeFinished", "This stocktake is finished. Resume it or start a new one."),
+		)
+	}
+	begun, err := t.Desk.Create(ctx, t.Actor, desk.Creation{
+		Kind: stocktake.Round, Site: opened.Space.Site(), Fields: map[string]record.Value{stocktake.FieldLocation: record.Text(t.place)},
+	})
+	if err != nil {
+		return record.ID{}, err
+	}
+	if who := t.Ref(t.Actor.Person); who != nil {
+		t.counterByRound[begun.ID] = who.Title
+	}
+	return begun.ID, nil
+}
+
+// RecordScan saves that the asset seen was found in a round or, if seen is the zero id, adds code to the round's unknown codes. It returns
+// the scan's outcome, and saves nothing if the stock-take already has that asset or code.
+func (t *stocktakeTally) RecordScan(ctx context.Context, round record.ID, code string, seen record.ID) (ScanResult, error) {
+	scanned := ScanResult{Outcome: "unknown", Code: code, Round: round.String()}
+	intent := desk.Intent{
+		Record: round, Mutations: []record.Mutation{{Op: record.OpAdd, Field: stocktake.FieldUnknownCodes, Value: record.Text(code)}},
+	}
+	if seen == (record.ID{}) {
+		scanned.Again = slices.ContainsFunc(t.unknown, func(known UnknownCode) bool { return strings.EqualFold(known.Code, code) })
+	} else {
+		state, err := t.Store.View(seen)
+		if err != nil {
+			return scanned, err
+		}
+		if state == nil || state.Kind != asset.Asset {
+			return scanned, fault.New(
+				fault.NotFound, "api.scanAsset",
+				i18n.T("asset.notFound", "This asset was not found. It may belong to a site that this device does not sync."),
+			)
+		}
+		by, was := t.seenAssets()[seen]
+		if !was {
+			by = []string{t.counterByRound[round]}
+		}
+		device := CountedAssetView(t.Services, seen, by)
+		scanned.Asset, scanned.Again, scanned.Outcome = &device, was, t.outcome(&device)
+		intent = sightingIntent(seen, round)
+	}
+	if scanned.Again {
+		return scanned, nil
+	}
+	_, err := t.Desk.Edit(ctx, t.Actor, intent)
+	return scanned, err
+}
+
+// sightingIntent returns the edit that records an asset as seen in a round.
+func sightingIntent(seen, round record.ID) desk.Intent {
+	return desk.Intent{Record: seen, Mutations: []record.Mutation{{Op: record.OpAdd, Field: asset.FieldSeenIn, Value: record.Ref(round)}}}
+}

@@ -1,0 +1,109 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/asset/supply"
+	"holdfast/backend/itsm/ticket/visit"
+	"holdfast/backend/site"
+)
+
+// SupplyView is a consumable that is stocked by quantity.
+type SupplyView struct {
+	site.RecordSummary
+	Store    string `json:"store"`
+	Quantity int64  `json:"quantity"`
+	Minimum  int64  `json:"minimum" doc:"the reorder level; 0 if none is set"`
+	Low      bool   `json:"low" doc:"the reorder level is reached"`
+	Pending  bool   `json:"pending" doc:"it has edits that are not synced yet"`
+}
+
+// BuildSupplyView converts a consumable to its API form, with its location, its quantity in stock and whether it needs reordering.
+func BuildSupplyView(v *site.Services, state *record.State) SupplyView {
+	quantity, minimum := state.Fields[supply.FieldQuantity].Sum, state.Shown(supply.FieldMinimum).AsInteger()
+	return SupplyView{
+		RecordSummary: site.RecordSummary{ID: state.ID.String(), Kind: state.Kind, Title: state.Shown(trait.FieldTitle).AsText()},
+		Store: state.Shown(supply.FieldLocation).
+			AsText(),
+		Quantity: quantity, Minimum: minimum, Low: supply.NeedsReorder(quantity, minimum), Pending: state.Pending > 0,
+	}
+}
+
+// StockIntent returns the edit that adds a positive or negative amount to a supply's stock.
+func StockIntent(state *record.State, amount int64) (desk.Intent, error) {
+	if state.Kind != supply.Supply || amount == 0 {
+		message := i18n.T("asset.invalidStockMovement", "Choose a consumable and enter the quantity to add or withdraw.")
+		return desk.Intent{}, fault.New(fault.Invalid, "api.bookSupply", message)
+	}
+	count := record.Mutation{Op: record.OpCount, Field: supply.FieldQuantity, Delta: amount}
+	return desk.Intent{Record: state.ID, Mutations: []record.Mutation{count}}, nil
+}
+
+// SaveMovement saves the edits and the new records of a stock movement as one business action, or nothing if one is refused.
+func SaveMovement(ctx context.Context, r *site.ReadContext, intents []desk.Intent, creations []record.Draft) error {
+	var drafts []record.Draft
+	for _, draft := range creations {
+		if err := r.Desk.CheckLocally("api.bookSupply", draft); err != nil {
+			return err
+		}
+	}
+	for _, intent := range intents {
+		edits, err := r.Desk.EditDrafts(r.Actor, intent)
+		if err := cmp.Or(r.Cache.Err(), err); err != nil {
+			return err
+		}
+		drafts = append(drafts, edits...)
+	}
+	_, err := r.Desk.Store().Append(ctx, desk.AsOneAction(append(drafts, creations...))...)
+	return err
+}
+
+// UsageIntent returns the edit that records on usedFor that amount pieces of the supply from were used or, if negative, returned. On a
+// visit it adjusts the quantity in the parts list and the reference to the supply, removing both if nothing remains. Other records get a
+// note, and a kind without notes fails with fault.Invalid.
+func UsageIntent(v *site.Services, usedFor, from *record.State, amount int64) (desk.Intent, error) {
+	intent, name := desk.Intent{Record: usedFor.ID}, from.Shown(trait.FieldTitle).AsText()
+	if usedFor.Kind != visit.Visit {
+		if kind, known := v.Kinds.Kind(usedFor.Kind); !known || !kind.Has(trait.HasComments) {
+			return intent, fault.New(
+				fault.Invalid, "api.bookSupply",
+				i18n.T("asset.invalidPartsRecord", "Parts can only be used for a field visit, a ticket or another record that has notes."),
+			)
+		}
+		text := fmt.Sprintf("%+d × %s", amount, name)
+		if store := from.Shown(supply.FieldLocation).AsText(); store != "" {
+			text += " (" + store + ")"
+		}
+		intent.Action = "note"
+		intent.Mutations = []record.Mutation{
+			{Op: record.OpAppend, Field: trait.FieldNotes, Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(text)})},
+		}
+		return intent, nil
+	}
+	replaced, adjusted := visit.AdjustPart(visit.Read(usedFor).Parts, name, amount)
+	for _, part := range replaced {
+		if part != adjusted {
+			intent.Mutations = append(intent.Mutations, record.Mutation{
+				Op: record.OpRemove, Field: visit.FieldParts, Value: record.Text(part),
+			})
+		}
+	}
+	if adjusted != "" {
+		intent.Mutations = append(intent.Mutations, record.Mutation{
+			Op: record.OpAdd, Field: visit.FieldParts, Value: record.Text(adjusted),
+		})
+	}
+	source := record.Mutation{Op: record.OpAdd, Field: visit.FieldFromStock, Value: record.Ref(from.ID)}
+	if adjusted == "" {
+		source.Op = record.OpRemove
+	}
+	intent.Mutations = append(intent.Mutations, source)
+	return intent, nil
+}

@@ -1,0 +1,2 @@
+// Package authoritytest generates attempts to change protected facts, and hands them straight to the leader.
+package authoritytest

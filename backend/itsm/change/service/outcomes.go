@@ -1,0 +1,131 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/impact"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/change"
+	"holdfast/backend/itsm/change/changeconfig"
+	"holdfast/backend/site"
+)
+
+// TrackRecordView counts completed and successful changes.
+type TrackRecordView struct {
+	Done       int `json:"done"`
+	Successful int `json:"successful" doc:"closed as successful, with or without issues, and not the cause of any incident"`
+}
+
+// ImplementationPeriod returns when the implementation of a change began and ended, according to its history. An earlier planned start
+// counts as the beginning, and an ongoing implementation ends now. For a change that was implemented outside Holdfast, it uses the planned
+// times. Both are zero if it has not begun.
+func ImplementationPeriod(ctx context.Context, v *site.Services, state *record.State) (began, ended clock.Stamp, err error) {
+	rows, err := v.Store.History(ctx, state.ID)
+	for _, row := range rows {
+		switch {
+		case row.Field != trait.FieldStatus || row.Result == record.Parked:
+		case row.To.AsText() == change.Implement:
+			began, ended = cmp.Or(began, row.At), clock.At(v.Now())
+		case row.From.AsText() == change.Implement:
+			ended = row.At
+		}
+	}
+	start := state.Shown(trait.FieldStart).AsInstant()
+	if began == 0 && len(state.Shown(change.FieldClosureCode)) > 0 {
+		return start, max(start, state.Shown(trait.FieldEnd).AsInstant()), err
+	}
+	if began != 0 && start != 0 {
+		began = min(began, start) // users often record the start late
+	}
+	return began, ended, err
+}
+
+// ImpactedRecords returns the assets and services of a change, and everything that depends on them.
+func ImpactedRecords(v *site.Services, state *record.State) []record.ID {
+	return impact.Reach(state.Refs(change.FieldAssets, change.FieldServices), impact.Breaks, v.Tables.Relations)
+}
+
+// AffectedItems returns the services and assets that a ticket refers to. It returns none if a change is already linked as the cause.
+func AffectedItems(v *site.Services, state *record.State) ([]record.ID, error) {
+	links, err := v.Desk.Links(state)
+	var about []record.ID
+	for _, linked := range append(links, desk.Linked{To: state.Shown(trait.FieldService).AsRef()}) {
+		row, _ := v.Tables.Row(linked.To)
+		if row.Kind == change.Change && linked.As == link.CausedBy {
+			return nil, err
+		}
+		if v.Kinds.Has(row.Kind, trait.HasDependencies) {
+			about = append(about, linked.To)
+		}
+	}
+	return about, err
+}
+
+// ChangesReferencing returns the changes in the given states that have one of keys in one of fields, newest first and without
+// duplicates.
+func ChangesReferencing(v *site.Services, keys, states []string, fields ...string) []record.ID {
+	var ids []record.ID
+	for _, field := range fields {
+		ids = append(ids, v.Tables.For(change.Change).Matching(map[string][]string{field: keys, trait.FieldStatus: states})...)
+	}
+	slices.SortFunc(ids, func(a, b record.ID) int { return v.CompareCreated(b, a) })
+	return slices.Compact(ids)
+}
+
+// ReviewDeadline returns the review deadline of an emergency change that awaits review, counted from its planned end. It returns nil for
+// any other change, and for one without a planned end.
+func ReviewDeadline(v *site.Services, state *record.State) *time.Time {
+	end := state.Shown(trait.FieldEnd).AsInstant()
+	if !change.IsEmergency(state.Shown) || state.Shown(trait.FieldStatus).AsText() != change.Review || end == 0 {
+		return nil
+	}
+	return new(changeconfig.Rules(v.Config.Published().Configuration()).ReviewDue(end.Time()))
+}
+
+// IncidentsCausedBy counts the incidents that are linked to a change as caused by it.
+func IncidentsCausedBy(v *site.Services, id record.ID) int {
+	return v.Tables.For(change.Change).CountLinked(id, new(change.IncidentCount()))
+}
+
+// TrackRecord counts the outcomes of the given changes that have a closure code.
+func TrackRecord(v *site.Services, ids []record.ID) (past change.TrackRecord) {
+	table := v.Tables.For(change.Change)
+	for _, id := range ids {
+		if row, listed := table.Row(id); listed {
+			if codes := table.Values(&row, change.FieldClosureCode); len(codes) > 0 && codes[0] != query.None {
+				past.Add(codes[0], IncidentsCausedBy(v, id))
+			}
+		}
+	}
+	return past
+}
+
+// WorstTrackRecord compares the success of the recent changes that share this change's procedure with that of those by its team. It returns
+// the worse track record and the name of the shared field, or zero values if neither group has enough finished changes to judge.
+func WorstTrackRecord(v *site.Services, state *record.State) (past change.TrackRecord, by string) {
+	worst := -1
+	for _, same := range [][2]string{
+		{change.FieldProcedure, state.Shown(change.FieldProcedure).AsText()},
+		{trait.FieldTeam, state.Shown(trait.FieldTeam).AsRef().String()},
+	} {
+		if len(state.Shown(same[0])) == 0 {
+			continue
+		}
+		ids := slices.DeleteFunc(ChangesReferencing(
+			v, same[1:], []string{change.Review, change.Closed}, same[0],
+		), func(id record.ID) bool { return id == state.ID })
+		history := TrackRecord(v, ids[:min(len(ids), change.MaxHistory)])
+		if answer, known := history.SuggestedAnswer(); known && answer > worst {
+			past, by, worst = history, same[0], answer
+		}
+	}
+	return past, by
+}

@@ -1,0 +1,112 @@
+package service
+
+import (
+	"cmp"
+	"iter"
+	"slices"
+	"strings"
+	"time"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/change"
+	"holdfast/backend/site"
+)
+
+// ScheduleRow holds the changes of one asset, service, team or person.
+type ScheduleRow struct {
+	About   *site.Ref         `json:"about" doc:"null for changes without a value"`
+	Changes []ScheduledChange `json:"changes" doc:"earliest start first"`
+	Periods []int             `json:"periods" doc:"the indexes of the periods that apply to any of these changes"`
+}
+
+// ScheduledChange is a change with its time.
+type ScheduledChange struct {
+	site.RecordSummary
+	Start   time.Time `json:"start"`
+	End     time.Time `json:"end"`
+	Outage  bool      `json:"outage" doc:"the change causes an outage"`
+	Clashes int       `json:"clashes" doc:"the number of schedule conflicts"`
+}
+
+type ScheduleInput struct {
+	From time.Time `query:"from" required:"true"`
+	To   time.Time `query:"to" required:"true" doc:"at most 100 days later"`
+	By   string    `query:"by" enum:"assets,services,team,implementer" default:"services"`
+}
+
+// ChangesBetween yields the changes whose planned time overlaps [from, to), including cancelled ones.
+func ChangesBetween(v *site.Services, from, to time.Time) iter.Seq2[*query.Row, *change.Planned] {
+	return func(yield func(*query.Row, *change.Planned) bool) {
+		table := v.Tables.For(change.Change)
+		for _, id := range table.Matching(nil) {
+			row, listed := table.Row(id)
+			if !listed {
+				continue
+			}
+			start, end := clock.TimeOrZero(table.Date(&row, trait.FieldStart)), clock.TimeOrZero(table.Date(&row, trait.FieldEnd))
+			if start.IsZero() || !start.Before(to) || !end.After(from) || end.Before(start) {
+				continue
+			}
+			if !yield(&row, new(PlannedRow(table, &row))) {
+				return
+			}
+		}
+	}
+}
+
+// ScheduleRows groups the period's changes, except cancelled ones, by the field in.By. Each row has its changes with their conflict
+// counts, and the windows and blackouts that apply to them.
+func ScheduleRows(v *site.Services, in *ScheduleInput, schedule *change.Schedule) []ScheduleRow {
+	conflictCounts := map[record.ID]int{}
+	for planned, conflicts := range schedule.AllConflicts(func(planned *change.Planned) bool { return planned.Start.Before(in.To) }) {
+		conflictCounts[planned.ID] = len(conflicts)
+	}
+	table := v.Tables.For(change.Change)
+	byKey := map[string]*ScheduleRow{}
+	for row, planned := range ChangesBetween(v, in.From, in.To) {
+		scheduled := ScheduledChange{
+			RecordSummary: v.RecordSummary(row.ID), Start: planned.Start, End: planned.End,
+			Outage:  slices.Contains(table.Values(row, change.FieldOutage), query.Yes),
+			Clashes: conflictCounts[row.ID],
+		}
+		if scheduled.Status == change.Cancelled {
+			continue
+		}
+		keys := table.Values(row, in.By)
+		if len(keys) == 0 {
+			keys = []string{""}
+		}
+		for _, key := range keys {
+			if byKey[key] == nil {
+				id, _ := site.ParseID(key) // the zero id for changes without a value
+				byKey[key] = &ScheduleRow{About: v.Ref(id), Periods: []int{}}
+			}
+			line := byKey[key]
+			line.Changes = append(line.Changes, scheduled)
+			for index, window := range schedule.Windows {
+				if !slices.Contains(line.Periods, index) &&
+					(window.AssetFilter == nil || slices.ContainsFunc(planned.Assets, window.AssetFilter)) {
+					line.Periods = append(line.Periods, index)
+				}
+			}
+		}
+	}
+	rows := make([]ScheduleRow, 0, len(byKey))
+	for _, row := range byKey {
+		slices.SortFunc(row.Changes, func(a, b ScheduledChange) int { return cmp.Or(a.Start.Compare(b.Start), cmp.Compare(a.ID, b.ID)) })
+		rows = append(rows, *row)
+	}
+	slices.SortFunc(rows, func(a, b ScheduleRow) int {
+		switch { // the row of changes without a value comes last
+		case a.About == nil:
+			return 1
+		case b.About == nil:
+			return -1
+		}
+		return cmp.Or(cmp.Compare(strings.ToLower(a.About.Title), strings.ToLower(b.About.Title)), cmp.Compare(a.About.ID, b.About.ID))
+	})
+	return rows
+}

@@ -1,0 +1,25 @@
+package service
+
+import (
+	"context"
+	"time"
+
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/scheduler"
+	"holdfast/backend/site"
+)
+
+// packInterval is short enough for a USB drive that is plugged in during a coffee break, and lets a starting device sync first.
+const packInterval = 5 * time.Minute
+
+// EmergencyPackJob returns the job that keeps this device's emergency pack current.
+func EmergencyPackJob() scheduler.Job {
+	return scheduler.Job{
+		Name: "emergency-pack", Label: i18n.T("jobs.emergencyPack", "Updating the emergency pack"),
+		On: scheduler.OnEveryDevice, Interval: packInterval,
+		Run: func(ctx context.Context, env *scheduler.Env) error {
+			scheduler.State[site.Services](env).EmergencyPack.Refresh(ctx) // the keeper shows its own failures
+			return nil
+		},
+	}
+}

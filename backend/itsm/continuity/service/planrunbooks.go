@@ -1,0 +1,56 @@
+package service
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/format/markdown"
+	"holdfast/backend/site"
+	"holdfast/build/docs"
+)
+
+// builtInRunbookPrefix starts the paths of the runbooks that ship with Holdfast.
+const builtInRunbookPrefix = "holdfast/"
+
+// ListPlanRunbooks returns the published runbooks, followed by the built-in ones in the request's language. The title of one that has no
+// translation says that it is in English.
+func ListPlanRunbooks(ctx context.Context, r *site.ReadContext) (site.Runbooks, error) {
+	locale := site.RequestLocale(ctx)
+	all, err := runbooksIn(ctx, r, locale)
+	if err != nil || locale.IsZero() || strings.HasPrefix(locale.Tag(), "en") {
+		return all, err
+	}
+	for i, book := range all.Runbooks {
+		file, isBuiltIn := strings.CutPrefix(book.Path, builtInRunbookPrefix)
+		if isBuiltIn && !docs.IsRunbookTranslated(locale.Tag(), strings.TrimSuffix(file, ".md")) {
+			all.Runbooks[i].Title = locale.Text(i18n.T("continuity.runbookInEnglish", "{{.title}} (in English)", "title", book.Title))
+		}
+	}
+	return all, nil
+}
+
+// runbooksIn returns the published runbooks, followed by the built-in ones, which are in the locale's language if they are translated.
+func runbooksIn(ctx context.Context, r *site.ReadContext, locale i18n.Locale) (site.Runbooks, error) {
+	published, err := r.Config.Runbooks(ctx)
+	if err != nil {
+		return site.Runbooks{}, err
+	}
+	all, renderer := slices.Clone(published), markdown.New()
+	for _, name := range docs.RunbookNames() {
+		if name == docs.Overview {
+			continue
+		}
+		text, err := docs.Runbook(locale.Tag(), name)
+		if err != nil {
+			return site.Runbooks{}, err
+		}
+		heading, _, _ := strings.Cut(text, "\n")
+		all = append(all, site.Runbook{
+			Path: builtInRunbookPrefix + name + ".md", Title: "Holdfast: " + strings.Trim(heading, "# \r"), Text: text,
+			HTML: renderer.HTML(text),
+		})
+	}
+	return site.Runbooks{Runbooks: all}, nil
+}

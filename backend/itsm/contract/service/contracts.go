@@ -1,0 +1,138 @@
+package service
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/contract"
+	"holdfast/backend/itsm/finance/financeconfig"
+	"holdfast/backend/service/sla"
+	"holdfast/backend/site"
+)
+
+// TermsView holds a contract's term and notice dates, formatted as 2026-12-31.
+type TermsView struct {
+	End         string               `json:"end" doc:"the last day of the term; empty if it is open-ended"`
+	NoticeUntil string               `json:"noticeUntil" doc:"the last day on which notice can be given"`
+	SendBy      string               `json:"sendBy" doc:"the last working day before the notice deadline"`
+	DaysLeft    int                  `json:"daysLeft" doc:"days until the notice deadline; negative if it has passed"`
+	RenewsUntil string               `json:"goesOnUntil,omitempty" doc:"the end of the next term if no notice is given; absent if it does not renew automatically"`
+	NoticeGiven string               `json:"noticeGiven,omitempty"`
+	Yearly      int64                `json:"yearly" doc:"the annual cost in minor currency units"`
+	Currency    string               `json:"currency"`
+	Chain       []site.RecordSummary `json:"chain" doc:"the chain of renewals, oldest first, including this contract"`
+	MayRenew    bool                 `json:"mayRenew" doc:"no other contract renews it yet"`
+}
+
+// ReminderView is a contract whose notice deadline is near.
+type ReminderView struct {
+	Contract site.Ref `json:"contract"`
+	TermsView
+	Step int `json:"step" doc:"the number of days before the notice deadline: 90, 30 or 7"`
+}
+
+// BuildTermsView returns a contract's term, notice dates and annual cost as of today, including automatic renewals that are not stored yet.
+// It leaves the renewal chain empty.
+func BuildTermsView(v *site.Services, state *record.State, today sla.Date, zone *time.Location) TermsView {
+	books := financeconfig.BooksOf(v.Config.Published().Configuration())
+	terms := contract.TermsOf(state.Shown, zone)
+	if v.InPhase(state, workflow.Open) && len(state.Shown(contract.FieldNoticeGiven)) == 0 {
+		terms = terms.AsOf(today) // the leader stores the renewed term within a minute
+	}
+	notice := terms.NoticeDeadline()
+	view := TermsView{
+		End: site.FormatDate(terms.End), NoticeUntil: site.FormatDate(notice),
+		NoticeGiven: site.FormatDate(sla.FieldDate(state, contract.FieldNoticeGiven, zone)),
+		Yearly:      state.Shown(contract.FieldAnnualCost).AsInteger(), Chain: []site.RecordSummary{},
+		Currency: cmp.Or(state.Text(contract.FieldCurrency), books.Currency),
+	}
+	if !notice.IsZero() {
+		view.SendBy, view.DaysLeft = site.FormatDate(contract.SendBy(notice, books.WorkDays)), today.DaysUntil(notice)
+	}
+	if terms.RenewsAutomatically() && view.NoticeGiven == "" {
+		view.RenewsUntil = site.FormatDate(terms.Renewed().End)
+	}
+	return view
+}
+
+// RenewalChain returns all contracts in a chain of renewals, oldest first, and whether this one is the last.
+func RenewalChain(v *site.Services, state *record.State) (chain []site.RecordSummary, last bool, err error) {
+	seen := map[record.ID]bool{}
+	follow := func(as string) ([]site.RecordSummary, error) {
+		var found []site.RecordSummary
+		for at := state; at != nil; {
+			seen[at.ID] = true
+			next, err := LinkedContract(v, at, as)
+			if err != nil {
+				return nil, err
+			}
+			if next == nil || seen[next.ID] {
+				break
+			}
+			found = append(found, v.RecordSummary(next.ID))
+			at = next
+		}
+		return found, nil
+	}
+	before, err := follow(link.Renews)
+	if err != nil {
+		return nil, false, err
+	}
+	after, err := follow(link.RenewedBy)
+	slices.Reverse(before)
+	return slices.Concat(before, []site.RecordSummary{v.RecordSummary(state.ID)}, after), len(after) == 0, err
+}
+
+// LinkedContract returns the first contract to which state has a link of the given type, or nil. It skips archived contracts and
+// terminated renewals.
+func LinkedContract(v *site.Services, state *record.State, linkType string) (*record.State, error) {
+	links, err := v.Desk.Links(state)
+	if err != nil {
+		return nil, err
+	}
+	for _, l := range links {
+		if l.As != linkType {
+			continue
+		}
+		other, err := v.Store.View(l.To)
+		if err != nil {
+			return nil, err
+		}
+		terminated := other != nil && linkType == link.RenewedBy && other.Shown(trait.FieldStatus).AsText() == contract.Terminated
+		if other != nil && other.Kind == contract.Contract && !other.Archived && !terminated {
+			return other, nil
+		}
+	}
+	return nil, nil
+}
+
+// DueReminder returns the reminder for a contract and whether it is due. Only active or approved contracts without notice or renewal
+// get one.
+func DueReminder(v *site.Services, state *record.State, today sla.Date, zone *time.Location) (ReminderView, bool, error) {
+	status := state.Shown(trait.FieldStatus).AsText()
+	if state.Archived || status != contract.Active && status != contract.Approved || len(state.Shown(contract.FieldNoticeGiven)) > 0 {
+		return ReminderView{}, false, nil
+	}
+	view := ReminderView{Contract: *v.Ref(state.ID), TermsView: BuildTermsView(v, state, today, zone)}
+	notice, err := sla.ParseDate(view.NoticeUntil)
+	if err != nil {
+		return view, false, nil // the contract is open-ended
+	}
+	step, due := contract.DueReminder(notice, today)
+	if !due {
+		return view, false, nil
+	}
+	view.Step = step
+	next, err := LinkedContract(v, state, link.RenewedBy)
+	return view, next == nil, err
+}
+
+// Key joins a reminder's notice deadline and the number of days ahead of it at which the reminder is due. A contract stores this key to
+// mark that reminder as snoozed.
+func (r *ReminderView) Key() string { return fmt.Sprintf("%s %d", r.NoticeUntil, r.Step) }

@@ -1,0 +1,233 @@
+package service
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/contract"
+	"holdfast/backend/itsm/ticket"
+	ticketservice "holdfast/backend/itsm/ticket/service"
+	"holdfast/backend/service/sla"
+	"holdfast/backend/site"
+)
+
+// SupplierScorecard is a supplier's performance in the last 365 days.
+type SupplierScorecard struct {
+	Contacts    []ticketservice.Contact `json:"contacts"`
+	Targets     []site.AgreementTarget  `json:"targets" doc:"the targets agreed with the team that represents the supplier"`
+	Tickets     int                     `json:"tickets" doc:"the number of tickets assigned to that team"`
+	OpenTickets int                     `json:"openTickets"`
+	Met         int                     `json:"kept" doc:"how often the target was met"`
+	Breached    int                     `json:"broken"`
+	Minutes     *int                    `json:"minutes" doc:"the median resolution time in business minutes; null without data"`
+	Deliveries  int                     `json:"deliveries" doc:"the number of ordered assets that arrived"`
+	OnTime      int                     `json:"onTime" doc:"deliveries that arrived by the expected date"`
+	Late        int                     `json:"late" doc:"deliveries that arrived late or are overdue"`
+	Days        *int                    `json:"days" doc:"the median number of days from order to arrival"`
+	Awaited     int                     `json:"awaited" doc:"assets on order"`
+	Assets      int                     `json:"assets" doc:"assets from this supplier that are not retired"`
+	Contracts   []site.RecordSummary    `json:"contracts" doc:"current and future contracts first"`
+	Yearly      int64                   `json:"yearly" doc:"the annual cost of the active contracts, at today's exchange rates"`
+	Unconverted int                     `json:"unconverted,omitempty" doc:"the number of costs that are left out because their exchange rate is missing"`
+	Currency    string                  `json:"currency"`
+}
+
+// ScoredDays is the period that a scorecard covers, and maxScored is how many of the newest tickets or deliveries it reads.
+const (
+	ScoredDays = 365
+	maxScored  = 1000
+)
+
+// ScoreTickets fills view with the targets agreed with a supplier's team, and with the counts, met and breached targets and median time
+// of its tickets created since a time. It reads the newest maxScored tickets.
+func ScoreTickets(v *site.Services, view *SupplierScorecard, team record.ID, since time.Time) error {
+	name := v.Ref(team).Title
+	teamRecord := v.Desk.Records().Get(team)
+	if agreed := v.Config.Published().Agreements(func(file, party string) bool {
+		return v.Desk.Refers(teamRecord, file, party)
+	}); agreed != nil {
+		view.Targets = agreed
+	}
+	table := v.Tables.For(ticket.Incident)
+	var minutes []int
+	for offset := 0; offset < maxScored; offset += scorePageSize {
+		page, err := table.List(query.Request{
+			Filters: map[string][]string{trait.FieldTeam: {team.String()}},
+			Ranges:  map[string][]query.Range{query.OrderCreated: {{From: clock.At(since)}}}, Order: query.OrderCreated, Descending: true,
+			Offset: offset, Limit: scorePageSize,
+		})
+		if err != nil {
+			return err
+		}
+		view.Tickets = page.Total
+		for i := range page.Rows {
+			state, err := v.Store.View(page.Rows[i].ID)
+			if err != nil {
+				return err
+			}
+			if state == nil {
+				continue
+			}
+			if v.InPhase(state, workflow.Open) || v.InPhase(state, workflow.Paused) {
+				view.OpenTickets++
+			}
+			for _, c := range ticketservice.Clocks(v.Desk, state, v.Now()) {
+				if c.Metric != sla.Agreement || c.PartyName != name {
+					continue
+				}
+				switch {
+				case len(c.Breaches) > 0:
+					view.Breached++
+				case c.Status == sla.Met:
+					view.Met++
+				}
+				if c.Status == sla.Met {
+					minutes = append(minutes, int(c.Elapsed.Minutes()))
+				}
+			}
+		}
+		if offset+scorePageSize >= page.Total {
+			break
+		}
+	}
+	view.Minutes = median(minutes)
+	return nil
+}
+
+const scorePageSize = 200
+
+// median returns the lower median, or nil for no values. It sorts values in place.
+func median(values []int) *int {
+	if len(values) == 0 {
+		return nil
+	}
+	slices.Sort(values)
+	return &values[(len(values)-1)/2]
+}
+
+// ScoreDeliveries fills view with the numbers of current and ordered assets whose supplier field is name, ignoring case, and with the
+// punctuality and median days of the deliveries since a time, among the newest maxScored assets. An order that is overdue today counts as
+// late, and a delivery without an expected date is neither late nor on time.
+func ScoreDeliveries(
+	ctx context.Context, v *site.Services, view *SupplierScorecard, name string, since time.Time, today sla.Date, zone *time.Location,
+) error {
+	table := v.Tables.For(asset.Asset)
+	spellings := slices.DeleteFunc(
+		table.Keys(asset.FieldSupplier),
+		func(key string) bool { return !strings.EqualFold(strings.TrimSpace(key), strings.TrimSpace(name)) },
+	)
+	if len(spellings) == 0 || name == "" {
+		return nil
+	}
+	ids, err := site.AllIDs(table, query.Request{
+		Filters: map[string][]string{asset.FieldSupplier: spellings}, Order: query.OrderCreated, Descending: true,
+	})
+	if err != nil {
+		return err
+	}
+	var days []int
+	for n, id := range ids {
+		state, err := v.Store.View(id)
+		if err != nil {
+			return err
+		}
+		if state == nil || state.Archived {
+			continue
+		}
+		if !v.InPhase(state, workflow.Closed) {
+			view.Assets++
+		}
+		expected := sla.FieldDate(state, asset.FieldExpectedOn, zone)
+		if state.Shown(asset.FieldStatus).AsText() == asset.Ordered {
+			view.Assets--
+			view.Awaited++
+			if !expected.IsZero() && expected.Before(today) {
+				view.Late++
+			}
+			continue
+		}
+		if n >= maxScored {
+			continue
+		}
+		ordered, arrived, err := deliveryTimes(ctx, v, id)
+		if err != nil {
+			return err
+		}
+		if arrived.IsZero() || arrived.Before(since) {
+			continue
+		}
+		view.Deliveries++
+		arrivedOn := sla.DateOf(arrived.In(zone))
+		days = append(days, sla.DateOf(ordered.In(zone)).DaysUntil(arrivedOn))
+		switch {
+		case expected.IsZero():
+		case expected.Before(arrivedOn):
+			view.Late++
+		default:
+			view.OnTime++
+		}
+	}
+	view.Days = median(days)
+	return nil
+}
+
+// deliveryTimes returns when an asset was ordered and when it arrived, according to its history. Both are zero if it was never on
+// order.
+func deliveryTimes(ctx context.Context, v *site.Services, id record.ID) (ordered, arrived time.Time, err error) {
+	changes, err := v.Store.History(ctx, id)
+	if err != nil {
+		return ordered, arrived, err
+	}
+	for i := range changes {
+		c := &changes[i]
+		if c.Field != asset.FieldStatus || c.Result == record.Parked || c.Result == record.Poison {
+			continue
+		}
+		switch to := c.To.AsText(); {
+		case to == asset.Ordered:
+			ordered, arrived = c.At.Time(), time.Time{}
+		case !ordered.IsZero() && arrived.IsZero():
+			arrived = c.At.Time()
+		}
+	}
+	return ordered, arrived, nil
+}
+
+// ScoreContracts adds a supplier's unarchived contracts to view, ended ones last, and sums the annual cost of the active ones. A cost
+// without an exchange rate is left out of the sum and counted in view.Unconverted.
+func ScoreContracts(v *site.Services, view *SupplierScorecard, id record.ID, rates converter) error {
+	var ended []site.RecordSummary
+	for _, contractID := range v.Tables.For(contract.Contract).Matching(map[string][]string{contract.FieldSupplier: {id.String()}}) {
+		state, err := v.Store.View(contractID)
+		if err != nil {
+			return err
+		}
+		if state == nil || state.Archived {
+			continue
+		}
+		if v.InPhase(state, workflow.Closed) {
+			ended = append(ended, v.RecordSummary(contractID))
+			continue
+		}
+		view.Contracts = append(view.Contracts, v.RecordSummary(contractID))
+		if state.Shown(trait.FieldStatus).AsText() == contract.Active {
+			cost, converted := rates.convert(state.Integer(contract.FieldAnnualCost), state.Text(contract.FieldCurrency))
+			if view.Yearly += cost; !converted {
+				view.Unconverted++
+			}
+		}
+	}
+	byNumber := func(a, b site.RecordSummary) int { return strings.Compare(a.Number+a.ID, b.Number+b.ID) }
+	slices.SortFunc(view.Contracts, byNumber)
+	slices.SortFunc(ended, byNumber)
+	view.Contracts = append(view.Contracts, ended...)
+	return nil
+}

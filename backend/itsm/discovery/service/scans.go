@@ -1,0 +1,79 @@
+package service
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/discovery"
+	"holdfast/backend/scheduler"
+	"holdfast/backend/site"
+)
+
+const OpScan = "api.startDiscoveryScan"
+
+// DiscoveryScan is a scan's progress, as far as it has synced.
+type DiscoveryScan struct {
+	ID       string      `json:"id"`
+	Status   string      `json:"status" enum:"queued,running,completed,cancelled,failed"`
+	Scanner  string      `json:"scanner" doc:"the name of the scanning computer"`
+	Started  time.Time   `json:"started,omitzero"`
+	Updated  time.Time   `json:"updated"`
+	Total    int         `json:"total" doc:"the number of addresses"`
+	Done     int         `json:"done"`
+	Found    int         `json:"found" doc:"the number of addresses that answered"`
+	WithSNMP int         `json:"withSnmp"`
+	Warnings []i18n.Text `json:"warnings"`
+}
+
+// IsActive reports whether the scan has yet to end.
+func (s DiscoveryScan) IsActive() bool { return discovery.Progress{Status: s.Status}.IsActive() }
+
+// ScanJob returns the job that runs a device's scans.
+func ScanJob() scheduler.Job {
+	return scheduler.Job{
+		Name: "discovery", Label: i18n.T("jobs.discovery", "Network discovery"),
+		On: scheduler.OnEveryDevice, Interval: 2 * time.Second, Failure: "a network scan could not be recorded",
+		Run: func(ctx context.Context, env *scheduler.Env) error {
+			services := scheduler.State[site.Services](env)
+			return site.SiteCache[Queue](services).RunDue(ctx, env, services.Unseal)
+		},
+	}
+}
+
+func ScanView(r *site.ReadContext, scan *record.State) DiscoveryScan {
+	p := discovery.ProgressOf(scan)
+	return DiscoveryScan{
+		ID: scan.ID.String(), Status: p.Status, Scanner: r.Desk.NameOf(scan.Ref(discovery.FieldScanner)), Started: p.Started,
+		Updated: p.Updated, Total: p.Total, Done: p.Done, Found: p.Found, WithSNMP: p.WithSNMP, Warnings: p.Warnings(),
+	}
+}
+
+// CheckSiteIsHeld fails on a desktop that does not sync the range's site, and so has neither its scans nor its assets.
+func CheckSiteIsHeld(r *site.ReadContext, s discovery.Range) error {
+	device := r.Cache.Get(identity.DeviceRecord(r.Device))
+	if device == nil || IsNode(device) || slices.Contains(identity.SitesOf(device), s.Site) {
+		return nil
+	}
+	return fault.New(fault.Forbidden, OpScan, i18n.T(
+		"netscan.otherSite", "This computer does not sync the site {{.site}}. Scan and review this range on one that does.", "site", s.Site,
+	))
+}
+
+// CancelScan asks the scanning device to stop. It does nothing if the scan has ended.
+func CancelScan(ctx context.Context, r *site.ReadContext, id string) (DiscoveryScan, error) {
+	scan, err := r.Find(ctx, discovery.KindScan, id)
+	if err != nil {
+		return DiscoveryScan{}, err
+	}
+	view := ScanView(r, scan)
+	if view.IsActive() {
+		view.Status = discovery.Cancelled
+		_, err = r.Edit(ctx, scan.ID, "edit", scan.SetMutation(discovery.FieldCancelled, record.Flag(true)))
+	}
+	return view, err
+}

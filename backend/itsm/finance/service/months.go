@@ -1,0 +1,86 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/itsm/finance"
+	"holdfast/backend/service/metrics"
+	"holdfast/backend/site"
+)
+
+// AccountingMonths lists the months with their status.
+type AccountingMonths struct {
+	Currency string            `json:"currency"`
+	Months   []AccountingMonth `json:"months" doc:"the newest first, back to the first closed month, and at least 13"`
+	Obstacle string            `json:"obstacle,omitempty" doc:"why the reader cannot close a month on this device"`
+}
+
+// AccountingMonth is one month of the books. Amounts are in cents.
+type AccountingMonth struct {
+	Month     string       `json:"month" doc:"such as 2026-10"`
+	Status    string       `json:"status" enum:"open,closed,earlier" doc:"earlier: before the first closed month"`
+	Total     int64        `json:"total" doc:"the cost up to today, including adjustments"`
+	Adjusted  int64        `json:"adjusted" doc:"the part of the total that is adjustments"`
+	CanClose  bool         `json:"canClose"`
+	CanReopen bool         `json:"canReopen"`
+	Events    []MonthEvent `json:"events" doc:"when it was closed and reopened, the oldest first"`
+}
+
+// MonthEvent is a close or a reopening.
+type MonthEvent struct {
+	Month    string    `json:"month"`
+	Reopened bool      `json:"reopened"`
+	At       time.Time `json:"at"`
+	By       *site.Ref `json:"by,omitempty"`
+	Reason   string    `json:"reason,omitempty"`
+	Pending  bool      `json:"pending" doc:"it has not been committed yet"`
+}
+
+// ListMonths returns the months with their totals, their events and what the reader can do with them.
+func ListMonths(ctx context.Context, r *site.ReadContext, _ *site.LocaleParams, localizer site.Localizer) (AccountingMonths, error) {
+	list := AccountingMonths{Currency: r.Currency(r.Config.Published().Configuration())}
+	mayReopen := checkPermissions(r, MayClose, MayReopen) == nil
+	err := WithBooks(ctx, r, localizer.Location, func(b *Books, _ *metrics.Facts) {
+		obstacle, current := b.checkReadyToClose(), finance.MonthOf(b.today())
+		if obstacle != nil {
+			list.Obstacle = localizer.Text(fault.MessageOf(obstacle))
+		}
+		for month := current; month >= min(current-12, cmp.Or(b.Closed.First, current)); month-- {
+			view := b.monthView(month)
+			view.CanClose = obstacle == nil && b.checkIsNext(month) == nil
+			view.CanReopen = mayReopen && month == b.journal.LastClose().Month
+			list.Months = append(list.Months, view)
+		}
+	})
+	return list, err
+}
+
+// monthView returns the status, the totals and the events of a month.
+func (b *Books) monthView(month finance.Month) AccountingMonth {
+	_, sum := b.serviceCosts(b.untilToday(month.Period()))
+	view := AccountingMonth{Month: month.String(), Status: "open", Total: sum.Total, Adjusted: sum.Adjusted, Events: []MonthEvent{}}
+	if b.journal.IsClosed(month) {
+		view.Status = "closed"
+	} else if month < b.Closed.First {
+		view.Status = "earlier"
+	}
+	for _, event := range b.journal.Events {
+		if event.Month == month {
+			view.Events = append(view.Events, EventView(b.r, event))
+		}
+	}
+	return view
+}
+
+// EventView returns an event with its author, time and reason.
+func EventView(r *site.ReadContext, event finance.Event) MonthEvent {
+	view := MonthEvent{Month: event.Month.String(), Reopened: event.Reopens}
+	if state := EventRecord(r.Desk.Records(), finance.EventID(event.Sequence)); state != nil {
+		view.At, view.By = state.Created.When().Time().UTC(), r.Ref(state.Created.Author)
+		view.Reason, view.Pending = state.Text(finance.FieldReason), state.Pending > 0
+	}
+	return view
+}

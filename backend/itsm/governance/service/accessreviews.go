@@ -1,0 +1,61 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/governance"
+	"holdfast/backend/site"
+)
+
+// AccessReview lists the access grants in a review, starting with those that the user must review.
+type AccessReview struct {
+	Lines []ReviewLine `json:"lines"`
+}
+
+// ReviewLine is one access grant in a review.
+type ReviewLine struct {
+	Record   site.RecordSummary `json:"record"`
+	Reviewer string             `json:"reviewer" doc:"who answered or is asked to; empty if nobody is eligible"`
+	May      bool               `json:"may" doc:"you may answer"`
+	Answer   string             `json:"answer,omitempty" enum:"keep,change,take_away"`
+	Note     string             `json:"note"`
+}
+
+// GetAccessReview returns the grants of a review campaign with their reviewers and latest answers. Those assigned to the user come
+// first.
+func GetAccessReview(ctx context.Context, r *site.ReadContext, id string) (AccessReview, error) {
+	campaign, err := r.Find(ctx, governance.KindCampaign, id)
+	if err != nil {
+		return AccessReview{}, err
+	}
+	mine, others := []ReviewLine{}, []ReviewLine{}
+	for _, state := range r.Cache.Referring(governance.KindGrant, governance.FieldCampaigns, campaign.ID) {
+		grant := GrantOf(r.Cache, state)
+		answer, reviewers := grant.LatestAnswer(campaign.ID), grant.Reviewers(campaign.ID)
+		asked := cmp.Or(reviewers...)
+		line := ReviewLine{
+			Record: r.RecordSummary(state.ID), Reviewer: r.Ref(cmp.Or(answer.Author, asked)).TitleOrEmpty(), Answer: answer.Decision,
+			Note: answer.Note,
+			May:  slices.Contains(reviewers, r.Actor.Person) && state.Text(trait.FieldStatus) != governance.Revoked,
+		}
+		if asked == r.Actor.Person {
+			mine = append(mine, line)
+		} else {
+			others = append(others, line)
+		}
+	}
+	return AccessReview{append(mine, others...)}, nil
+}
+
+// awaitsMyAnswer reports whether a campaign has an active, unanswered grant whose first reviewer is the user.
+func awaitsMyAnswer(r *site.ReadContext, campaign *record.State) bool {
+	granted := map[string][]string{governance.FieldCampaigns: {campaign.ID.String()}, trait.FieldStatus: {governance.Granted}}
+	return slices.ContainsFunc(r.Cache.Find(governance.KindGrant, granted), func(state *record.State) bool {
+		grant := GrantOf(r.Cache, state)
+		return grant.LatestAnswer(campaign.ID).Decision == "" && cmp.Or(grant.Reviewers(campaign.ID)...) == r.Actor.Person
+	})
+}

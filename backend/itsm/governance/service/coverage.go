@@ -1,0 +1,103 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/governance"
+	"holdfast/backend/itsm/governance/governanceconfig"
+	"holdfast/backend/site"
+)
+
+// FrameworkCoverage shows how each requirement of a framework is covered.
+type FrameworkCoverage struct {
+	Label      string                `json:"label"`
+	Credit     string                `json:"credit,omitempty" doc:"the source of the numbers and titles"`
+	Frameworks []site.Choice         `json:"frameworks" doc:"all available frameworks"`
+	Tiers      []site.FacetCount     `json:"tiers" doc:"the number of entries in each tier"`
+	Entries    []RequirementCoverage `json:"entries"`
+}
+
+// RequirementCoverage is one requirement with its controls and indicator.
+type RequirementCoverage struct {
+	Number    string           `json:"number"`
+	Title     string           `json:"title"`
+	Summary   string           `json:"summary,omitempty" doc:"explains an official name in plain words"`
+	Tier      string           `json:"tier" enum:"core,supporting,linked,data,register,reference"`
+	Light     governance.Light `json:"light" enum:"none,green,amber,red" doc:"the worst of its controls and its indicator"`
+	Indicator string           `json:"indicator"`
+	Proof     *ControlResult   `json:"proof,omitempty"`
+	Kinds     []string         `json:"kinds"`
+	Controls  []ControlView    `json:"controls"`
+}
+
+// FindFramework returns the framework with a key, and all frameworks as choices. It fails with fault.NotFound for an unknown key.
+func FindFramework(r *site.ReadContext, key string) (found *governance.Framework, all []site.Choice, err error) {
+	frameworks, err := governanceconfig.Frameworks(r.Config.Published().Configuration())
+	if err != nil {
+		return nil, nil, err
+	}
+	var keys []string
+	for _, framework := range frameworks {
+		keys, all = append(keys, framework.Key), append(all, site.Choice{Key: framework.Key, Label: framework.Label})
+	}
+	if at := slices.Index(keys, strings.ToLower(key)); at >= 0 {
+		return &frameworks[at], all, nil
+	}
+	return nil, nil, fault.New(fault.NotFound, "api.coverage", i18n.T(
+		"governance.unknownFramework", "There is no framework called “{{.name}}”. Available frameworks: {{.known}}.", "name", key,
+		"known", site.Enumerate(keys),
+	))
+}
+
+// CoveringControls returns the controls of each requirement by its number: those that refer to it, and those that its entry in the
+// Statement of Applicability links.
+func CoveringControls(r *site.ReadContext, framework *governance.Framework) map[string][]*record.State {
+	covering := framework.ControlsByRequirement(r.Cache.Find(governance.KindControl, nil))
+	if framework.Key != governance.SoAFramework {
+		return covering
+	}
+	for _, requirement := range framework.Entries {
+		if entry := r.Cache.Get(governance.SoARecordID(governance.KindSoAEntry, requirement.Number)); entry != nil {
+			covering[requirement.Number] = appendMissing(covering[requirement.Number], linkedControls(r, entry))
+		}
+	}
+	return covering
+}
+
+// BuildRequirementCoverage evaluates a requirement's controls and indicator, and rates it by the worst of them.
+func BuildRequirementCoverage(
+	ctx context.Context, r *site.ReadContext, entry governance.Requirement, controls []*record.State, localizer site.Localizer,
+) RequirementCoverage {
+	view := RequirementCoverage{
+		Number: entry.Number, Title: entry.TitleIn(localizer.Locale), Tier: cmp.Or(entry.Tier, "register"), Indicator: entry.Indicator,
+		Kinds: append([]string{}, entry.Kinds...), Controls: []ControlView{},
+		Summary: cmp.Or(entry.Summary[localizer.Locale.Tag()], entry.Summary["en"]),
+	}
+	var lights []governance.Light
+	for _, state := range controls {
+		control := EvaluateControl(ctx, r, state, localizer)
+		view.Controls, lights = append(view.Controls, control), append(lights, control.Light)
+	}
+	if entry.Indicator != "" {
+		view.Proof, view.Tier = new(evaluateIndicator(ctx, r, entry.Indicator, localizer)), cmp.Or(entry.Tier, "data")
+		lights = append(lights, view.Proof.Light)
+	}
+	view.Light = governance.Worst(lights)
+	return view
+}
+
+// DescribeRequirement expands a control's reference to a requirement into the framework's name, the number and the title.
+func DescribeRequirement(frameworks []governance.Framework, reference string, localizer site.Localizer) string {
+	for _, framework := range frameworks {
+		if entry := framework.Index().Find(reference); entry != nil {
+			return framework.Label + " " + entry.Number + ": " + entry.TitleIn(localizer.Locale)
+		}
+	}
+	return localizer.Text(i18n.T("governance.unknownRequirement", "{{.reference}} is not in any framework.", "reference", reference))
+}

@@ -1,0 +1,162 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/policy"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
+	"holdfast/backend/itsm/governance"
+	"holdfast/backend/site"
+)
+
+// ErasureTarget names a field or list entry to erase.
+type ErasureTarget struct {
+	Record string `json:"record"`
+	Field  string `json:"field"`
+	Item   string `json:"item,omitempty"`
+	Former bool   `json:"former,omitempty" doc:"erase only the field's former values, and keep the current one"`
+}
+
+// ErasureResult says how many targets were erased.
+type ErasureResult struct {
+	Removed int `json:"removed"`
+}
+
+// isErasable reports whether users may permanently erase the text of a field value or list entry in a record of the given kind. A site
+// code is excluded: it says nothing about a person, and many look-ups depend on it.
+func isErasable(kind string, p *governance.Passage) bool {
+	return desk.IsErasable(kind, p.Field) && p.Field.Name != identity.FieldSite && p.Text() != ""
+}
+
+// CanErase reports whether the user has the permission to erase content permanently.
+func CanErase(r *site.ReadContext) (bool, error) {
+	may, err := r.Desk.May(r.Actor.Person, []string{policy.RecordRedact})
+	return may[policy.RecordRedact], err
+}
+
+// EraseAll permanently erases the targets in order, stops at the first error, and returns how many it erased. A file is deleted from disk
+// together with its last attachment.
+func EraseAll(ctx context.Context, r *site.ReadContext, targets []ErasureTarget, reason string) (done ErasureResult, err error) {
+	targets = slices.Compact(targets)
+	shared, err := sharedFiles(ctx, r, targets)
+	if err != nil {
+		return done, err
+	}
+	for _, target := range targets {
+		entry, err := target.Entry()
+		if err != nil {
+			return done, err
+		}
+		removal := desk.ErasureRequest{
+			Field: target.Field, Item: entry.item, Why: reason, KeepInUse: target.Former && target.Item == "" || shared[entry],
+		}
+		if _, err := r.Desk.Erase(ctx, r.Actor, entry.Record, removal); err != nil {
+			return done, err
+		}
+		done.Removed++
+	}
+	return done, nil
+}
+
+// listEntry is an entry of a record's list.
+type listEntry struct{ Record, item record.ID }
+
+// Entry parses the target's record id and its item id, which is zero for a whole field.
+func (t ErasureTarget) Entry() (entry listEntry, err error) {
+	if entry.Record, err = site.ParseID(t.Record); err == nil && t.Item != "" {
+		entry.item, err = site.ParseID(t.Item)
+	}
+	return entry, err
+}
+
+// sharedFiles reports, for each attachment that is about to be erased, whether the same content stays attached somewhere else and must
+// therefore remain on disk.
+func sharedFiles(ctx context.Context, r *site.ReadContext, targets []ErasureTarget) (map[listEntry]bool, error) {
+	if !slices.ContainsFunc(targets, func(target ErasureTarget) bool { return target.Field == attachment.Field }) {
+		return nil, nil
+	}
+	leaving := pendingErasures(r)
+	for _, target := range targets {
+		entry, err := target.Entry()
+		if err != nil {
+			return nil, err
+		}
+		leaving[entry] = true
+	}
+	content, staying := map[listEntry]record.Hash{}, map[record.Hash]bool{}
+	err := r.Store.EachView(ctx, func(state *record.State) error {
+		for _, file := range attachment.Of(state) {
+			if entry := (listEntry{state.ID, file.ID}); leaving[entry] {
+				content[entry] = file.Blob
+			} else {
+				staying[file.Blob] = true
+			}
+		}
+		return nil
+	})
+	shared := map[listEntry]bool{}
+	for entry, blob := range content {
+		shared[entry] = staying[blob]
+	}
+	return shared, err
+}
+
+// pendingErasures returns the entries whose erasure is not committed yet. sharedFiles must treat them as gone, or a file that is erased
+// from two records would stay on disk.
+func pendingErasures(r *site.ReadContext) map[listEntry]bool {
+	entries := map[listEntry]bool{}
+	for _, space := range r.Store.Spaces() {
+		for _, edit := range r.Store.PendingAfter(space, store.PendingCursor{}, r.Store.PendingIn(space)) {
+			if m := edit.Mutations; len(m) == 1 && m[0].Op.Redacts() {
+				entries[listEntry{m[0].Record, m[0].Item}] = true
+			}
+		}
+	}
+	return entries
+}
+
+// systemEraser searches and erases for the leader's jobs, with services that are not filtered for a reader.
+type systemEraser struct{ services *site.Services }
+
+func (e systemEraser) readContext() *site.ReadContext {
+	services := *e.services
+	services.Kinds, services.Actor.Person = services.Desk.Kinds(), record.ID{}
+	return services.NewReadContext()
+}
+
+// find implements PrivacyWork.Find.
+func (e systemEraser) find(ctx context.Context, of *record.State) (matches []governance.PrivacyMatch, err error) {
+	r := e.readContext()
+	var found PersonalData
+	if of.Kind == governance.KindRetention { // the cut-off moves once a day, because every device rewrites its database after an erasure
+		found, err = searchExpired(ctx, r, of, r.AsOf.Truncate(24*time.Hour), func(state *record.State) bool {
+			return !state.IsInTransit() && len(r.Store.PendingOf(state.ID)) == 0 // with tentative edits it may only seem expired
+		})
+	} else {
+		found, err = searchRestricted(ctx, r, of, record.ID{}, site.Localizer{Locale: i18n.For(), Location: r.Zone()})
+	}
+	for _, p := range found.Places {
+		matches = append(matches, governance.PrivacyMatch{
+			Record: p.id, Team: p.team, Edit: p.edit, Field: p.Field, Item: p.Item, IsFormer: p.How == "former", IsErasable: p.Removable,
+		})
+	}
+	return matches, cmp.Or(err, r.Cache.Err())
+}
+
+// erase implements PrivacyWork.Erase.
+func (e systemEraser) erase(ctx context.Context, matches []governance.PrivacyMatch, why string) error {
+	var targets []ErasureTarget
+	for _, m := range matches {
+		targets = append(targets, ErasureTarget{Record: m.Record.String(), Field: m.Field, Item: m.Item, Former: m.IsFormer})
+	}
+	_, err := EraseAll(ctx, e.readContext(), targets, why)
+	return err
+}

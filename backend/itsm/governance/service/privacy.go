@@ -1,0 +1,320 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/format/textextract"
+	"holdfast/backend/itsm/governance"
+	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/ticket/correspondence"
+	"holdfast/backend/service/metrics"
+	"holdfast/backend/site"
+)
+
+// PersonalData lists where a person appears in the records and files on this device.
+type PersonalData struct {
+	Names     []string            `json:"names" doc:"the names that were searched for"`
+	Places    []PersonalDataMatch `json:"places" doc:"at most 2,000 matches, erasable ones first"`
+	Total     int                 `json:"total"`
+	Unread    int                 `json:"unread" doc:"the number of files that could not be searched: images, scans, large or password-protected files, and files that are not on this device"`
+	MayRemove bool                `json:"mayRemove"`
+	Coverage  i18n.Text           `json:"coverage" doc:"says which records were not searched"`
+	Person    record.ID           `json:"-"`
+}
+
+// PersonalDataMatch is a field, entry or file in which a person appears.
+type PersonalDataMatch struct {
+	Record    site.RecordSummary `json:"record"`
+	Field     string             `json:"field"`
+	Label     string             `json:"label"`
+	Item      string             `json:"item,omitempty"`
+	How       string             `json:"how" enum:"own,named,wrote,filed,linked,former,unread,expired" doc:"filed: attached to their ticket; former: an overwritten value; unread: a file that could not be searched"`
+	Text      string             `json:"text"`
+	Removable bool               `json:"removable"`
+	Shared    bool               `json:"shared,omitempty" doc:"the file is also attached to other people's records, where it stays"`
+	file      *attachment.File
+	created   time.Time     // when its record was created
+	id, team  record.ID     // its record, and the team to which that is restricted
+	edit      record.EditID // see governance.PrivacyMatch.Edit
+}
+
+type PersonalInput struct {
+	site.LocaleParams
+	Person string   `query:"person" doc:"the id of their record, where they have one"`
+	Also   []string `query:"also,explode" doc:"further spellings, former names, numbers"`
+}
+
+const maxMatchesShown = 2000
+
+// PartialCoverage is stated whatever was found, because a desktop cannot know what it does not hold and a node must not tell.
+var PartialCoverage = i18n.T(
+	"governance.partialCoverage", "Records that are restricted to other teams, and sites that this device does not hold, are not included.",
+)
+
+// personalDataSearch searches all records for one person.
+type personalDataSearch struct {
+	*site.ReadContext
+	localizer site.Localizer
+	person    record.ID
+	names     governance.NameMatcher
+	found     PersonalData
+	files     textextract.Reader
+	searched  map[record.Hash]searchedFile
+	attached  map[record.Hash]int           // how often each file is attached, across all records
+	former    map[record.ID][]record.Change // history entries that overwrote a text that named the person
+}
+
+// FindSubject returns the person to search for, whose id is zero if they have no record, and their names. It fails with fault.Invalid if
+// there is nothing to search for.
+func FindSubject(
+	ctx context.Context, r *site.ReadContext, id string, also []string,
+) (_ record.ID, names governance.NameMatcher, err error) {
+	person := &record.State{}
+	if found := cmp.Or(id, findPersonByName(r, also)); found != "" {
+		if person, err = r.Find(ctx, identity.Person, found); err != nil {
+			return record.ID{}, names, err
+		}
+	}
+	if names = governance.NewNameMatcher(person, also...); len(names.Written) == 0 && id == "" {
+		err = fault.New(
+			fault.Invalid, "api.seek", i18n.T("governance.subjectRequired", "Choose a person or enter a name of at least three letters."),
+		)
+	}
+	return person.ID, names, err
+}
+
+// SearchPersonalData searches all records, overwritten values and attached files on this device for a person, given by record, by names
+// or both. It leaves out unfinished privacy requests, whose names the teams still need.
+func SearchPersonalData(ctx context.Context, r *site.ReadContext, in *PersonalInput, localizer site.Localizer) (PersonalData, error) {
+	person, names, err := FindSubject(ctx, r, in.Person, in.Also)
+	if err != nil {
+		return PersonalData{}, err
+	}
+	s := personalDataSearch{ReadContext: r, localizer: localizer, person: person, names: names}
+	return s.run(ctx, func(state *record.State) bool {
+		return state.Kind != governance.KindPrivacyRequest || governance.ProgressOf(state).IsFinal
+	})
+}
+
+// searchRestricted returns the matches of a privacy request in the records that are restricted to a team, or to any team if that is zero.
+func searchRestricted(
+	ctx context.Context, r *site.ReadContext, request *record.State, team record.ID, localizer site.Localizer,
+) (PersonalData, error) {
+	covers := func(state *record.State) bool {
+		owner := state.RestrictedTo()
+		return owner != record.ID{} && owner == cmp.Or(team, owner) && state.Ref(governance.FieldRequest) != request.ID
+	}
+	if request.Text(governance.FieldRequestType) == governance.ForRetention {
+		return searchExpired(ctx, r, request, request.Created.At.Time(), covers)
+	}
+	names := governance.MatcherOfTerms(request.Text(governance.FieldTerms))
+	s := personalDataSearch{ReadContext: r, localizer: localizer, person: request.Ref(governance.FieldSubject), names: names}
+	return s.run(ctx, covers)
+}
+
+// run searches the records that covers accepts, beginning with the person's own.
+func (s *personalDataSearch) run(ctx context.Context, covers func(*record.State) bool) (PersonalData, error) {
+	s.searched, s.attached = map[record.Hash]searchedFile{}, map[record.Hash]int{}
+	s.found = PersonalData{
+		Names: append([]string{}, s.names.Written...), Places: []PersonalDataMatch{}, Coverage: PartialCoverage, Person: s.person,
+	}
+	defer s.files.Close()
+	if err := s.searchHistories(ctx); err != nil {
+		return s.found, err
+	}
+	if person := s.Cache.Get(s.person); person != nil && covers(person) {
+		s.searchRecord(ctx, person)
+	}
+	err := s.Store.EachView(ctx, func(state *record.State) error {
+		if state.ID != s.person && covers(state) {
+			s.searchRecord(ctx, state)
+		}
+		return nil
+	})
+	s.markSharedFiles()
+	return s.found, err
+}
+
+// findPersonByName returns the id of the only person whose full name is in names, so that references to their record are found too. It
+// returns "" for none or several.
+func findPersonByName(r *site.ReadContext, names []string) string {
+	var ids []record.ID
+	for _, name := range names {
+		ids = append(ids, r.Tables.For(identity.Person).FindByTitle(strings.TrimSpace(name))...)
+	}
+	if ids = slices.Compact(ids); len(ids) != 1 {
+		return ""
+	}
+	return ids[0].String()
+}
+
+// markSharedFiles marks the matched files that are also attached elsewhere, such as a logo or a form. To find them, it subtracts the
+// matches from the counts in s.attached.
+func (s *personalDataSearch) markSharedFiles() {
+	for _, match := range s.found.Places {
+		if match.file != nil {
+			s.attached[match.file.Blob]--
+		}
+	}
+	for i, match := range s.found.Places {
+		if match.file != nil && s.attached[match.file.Blob] > 0 {
+			s.found.Places[i].Shared = true
+		}
+	}
+}
+
+// searchHistories fills s.former with the history rows whose overwritten value names the person, since histories still show those values.
+func (s *personalDataSearch) searchHistories(ctx context.Context) error {
+	s.former = map[record.ID][]record.Change{}
+	return s.Store.EachOverwritten(ctx, func(id record.ID, change *record.Change) error {
+		if s.names.Matches(change.From.AsText()) {
+			s.former[id] = append(s.former[id], *change)
+		}
+		return nil
+	})
+}
+
+// formerMatches returns the fields of a record that once named the person and are not among the present matches.
+func (s *personalDataSearch) formerMatches(
+	kind *record.Kind, state *record.State, present []PersonalDataMatch,
+) (matches []PersonalDataMatch) {
+	for _, change := range s.former[state.ID] {
+		field, known := kind.Field(change.Field)
+		listed := func(match PersonalDataMatch) bool { return match.Field == change.Field }
+		if !known || slices.ContainsFunc(present, listed) || slices.ContainsFunc(matches, listed) {
+			continue
+		}
+		if p := (governance.Passage{Field: &field, Value: change.From}); p.Text() != "" {
+			matches = append(matches, PersonalDataMatch{
+				Record: s.RecordSummary(state.ID), Field: field.Name, Label: field.Label, How: "former", Text: p.Text(),
+				Removable: isErasable(kind.Name, &p),
+			})
+		}
+	}
+	return matches
+}
+
+// searchRecord adds a record's current and former matches to s.found. Files that could not be searched are listed only if the record
+// has another match.
+func (s *personalDataSearch) searchRecord(ctx context.Context, state *record.State) {
+	kind, known := s.Kinds.Kind(state.Kind)
+	if !known {
+		return
+	}
+	var matches []PersonalDataMatch
+	for _, p := range governance.Passages(kind, state) {
+		how, file := s.matchType(ctx, state, &p)
+		if how != "" {
+			if text := passageText(s.ReadContext, kind, &p, s.localizer); text != "" && text != record.Removed {
+				if p.Field.Type == record.TypeEntry && trait.CommentHeader(p.Value) != "" {
+					text = correspondence.TextConcerning(p.Value, s.names.Matches)
+				}
+				matches = append(matches, PersonalDataMatch{
+					Record: s.RecordSummary(state.ID), Field: p.Field.Name, Label: p.Field.Label, Item: site.IDOrEmpty(p.Item),
+					How: how, Text: text, Removable: isErasable(kind.Name, &p), file: file,
+				})
+			}
+		}
+	}
+	matches = append(matches, s.formerMatches(kind, state, matches)...)
+	if slices.ContainsFunc(matches, func(p PersonalDataMatch) bool { return p.How != "unread" }) {
+		for _, match := range matches {
+			match.created, match.id, match.team = state.Created.When().Time(), state.ID, state.RestrictedTo()
+			if match.Item == "" && match.How != "former" {
+				match.edit = state.Origin(match.Field).Edit
+			}
+			if state.Kind == connection.KindProgress && match.Field == connection.FieldPosition {
+				match.Text = s.ownStrings(match.Text)
+			}
+			s.found.Places = append(s.found.Places, match)
+		}
+	}
+}
+
+// ownStrings returns the parts of an integration's stored JSON that name the person. The summary of a directory sync lists many other
+// people, who must not appear in this person's export. A conflict joins its accounts with "↔".
+func (s *personalDataSearch) ownStrings(stored string) string {
+	parts := strings.FieldsFunc(stored, func(r rune) bool { return r == '"' || r == '↔' })
+	return strings.Join(slices.Compact(slices.DeleteFunc(parts, func(part string) bool { return !s.names.Matches(part) })), ", ")
+}
+
+// searchedFile says whether a file names the person, and whether all of it could be read.
+type searchedFile struct{ named, complete bool }
+
+// searchFile reports whether an attachment mentions the person and whether all of it could be read. It caches the result by content.
+func (s *personalDataSearch) searchFile(ctx context.Context, file attachment.File) searchedFile {
+	searched, known := s.searched[file.Blob]
+	if !known {
+		content := readAttachment(s.ReadContext, file, textextract.BytesMax)
+		words, whole := s.files.Words(ctx, content)
+		searched = searchedFile{named: s.names.Matches(words), complete: whole && content != nil}
+		s.searched[file.Blob] = searched
+	}
+	return searched
+}
+
+// matchType returns how a field value or list entry relates to the person: "own" on their own record, "linked", "named", "wrote",
+// "filed" for a file on their ticket, "unread" for a file that could not be searched, or "". If it is an attachment, matchType searches
+// the file, counts it in s and returns it.
+func (s *personalDataSearch) matchType(
+	ctx context.Context, state *record.State, p *governance.Passage,
+) (how string, file *attachment.File) {
+	named := s.names.Matches(p.Text())
+	if p.Field.Name == attachment.Field {
+		if attached, is := attachment.Read(p.Value); is {
+			s.attached[attached.Blob]++
+			searched := s.searchFile(ctx, attached)
+			named, file = named || searched.named, &attached
+			if !searched.complete {
+				how = "unread"
+				s.found.Unread++
+			}
+		}
+	}
+	switch {
+	case s.person == record.ID{} && named:
+		return "named", file
+	case s.person == record.ID{}:
+		return how, file
+	case state.ID == s.person:
+		return "own", file
+	case p.Field.Type == record.TypeRef && p.Value.AsRef() == s.person:
+		return "linked", file
+	case named:
+		return "named", file
+	case p.By == s.person && p.IsFreeText(state.Kind), p.Field.Name == trait.FieldDescription && state.Ref(trait.FieldCaller) == s.person:
+		return "wrote", file
+	case file != nil && state.Ref(trait.FieldCaller) == s.person:
+		return "filed", file
+	}
+	return how, file
+}
+
+// GetPersonalData searches the records for a person's data and returns the first maxMatchesShown matches, erasable ones first, with
+// their total and whether the user may erase them.
+func GetPersonalData(ctx context.Context, r *site.ReadContext, in *PersonalInput, localizer site.Localizer) (PersonalData, error) {
+	found, err := SearchPersonalData(ctx, r, in, localizer)
+	if err == nil {
+		found.MayRemove, err = CanErase(r)
+	}
+	return found.Shortened(), err
+}
+
+// Shortened counts the matches and keeps the first maxMatchesShown, erasable ones first.
+func (d PersonalData) Shortened() PersonalData {
+	slices.SortStableFunc(d.Places, func(a, b PersonalDataMatch) int {
+		return int(metrics.BoolValue(b.Removable) - metrics.BoolValue(a.Removable))
+	})
+	d.Total, d.Places = len(d.Places), d.Places[:min(len(d.Places), maxMatchesShown)]
+	return d
+}

@@ -1,0 +1,163 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/policy"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/governance"
+)
+
+// AdvanceRequests gives a task to each team that has matches, erases what the teams have selected, and reports on the requests.
+func (w *PrivacyWork) AdvanceRequests(ctx context.Context) (err error) {
+	records := w.Desk.CommittedRecords()
+	for _, request := range records.Find(governance.KindPrivacyRequest, nil) {
+		err = errors.Join(err, w.advanceRequest(ctx, records, request))
+	}
+	return errors.Join(err, records.Err())
+}
+
+func (w *PrivacyWork) advanceRequest(ctx context.Context, records *desk.RecordCache, request *record.State) error {
+	isClosed := w.Desk.IsFinished(request)
+	switch progress := governance.ProgressOf(request); {
+	case isClosed && progress.IsFinal:
+		return nil
+	case isClosed && progress.IsOutstanding():
+		return w.reopen(ctx, request)
+	}
+	tasks := records.Referring(governance.KindPrivacyTask, governance.FieldRequest, request.ID)
+	inputs := request.Origin(trait.FieldStatus).Edit.String()
+	for _, task := range tasks {
+		if w.Desk.IsFinished(task) && task.Origin(trait.FieldStatus).Author == (record.ID{}) {
+			return w.reopen(ctx, task)
+		}
+		inputs += fmt.Sprint(w.Desk.IsFinished(task), task.SeenIn(governance.FieldSelected), isStaffed(records, task.RestrictedTo()))
+	}
+	return w.attempt(ctx, request, inputs, func() (governance.PrivacyProgress, error) {
+		progress, err := w.advanceTasks(ctx, records, request, tasks)
+		switch {
+		case err != nil || !isClosed:
+			return progress, err
+		case progress.Open > 0:
+			return progress, w.reopen(ctx, request)
+		}
+		progress.IsFinal = true
+		return progress, w.eraseTerms(ctx, request)
+	})
+}
+
+// eraseTerms erases the names in a finished erasure request, which are the last copy of them.
+func (w *PrivacyWork) eraseTerms(ctx context.Context, request *record.State) error {
+	if terms := request.Text(governance.FieldTerms); terms == "" || terms == record.Removed || !AllowsErasure(request) {
+		return nil
+	}
+	return w.erase(ctx, []governance.PrivacyMatch{{Record: request.ID, Field: governance.FieldTerms}}, request.Text(trait.FieldNumber))
+}
+
+// isStaffed reports whether a team has an active member who may work on a privacy task.
+func isStaffed(records *desk.RecordCache, team record.ID) bool {
+	return slices.ContainsFunc(records.MembersOf(team), func(member record.ID) bool {
+		roles, err := desk.RolesOf(records.Reader(), member)
+		records.Fail(err)
+		return denial(records.Desk(), roles, policy.TicketCreate).IsZero()
+	})
+}
+
+// reopen undoes a closure that new matches have overtaken, or that guardPrivacy does not judge, such as that by a confirmed rule.
+func (w *PrivacyWork) reopen(ctx context.Context, state *record.State) error {
+	machine, _ := w.Desk.Workflow(state.Kind)
+	return w.edit(ctx, state, desk.TransitionTo(state, machine.Initial()))
+}
+
+func (w *PrivacyWork) advanceTasks(
+	ctx context.Context, records *desk.RecordCache, request *record.State, tasks []*record.State,
+) (progress governance.PrivacyProgress, err error) {
+	for _, task := range tasks {
+		if err := w.eraseSelected(ctx, request, task); err != nil {
+			return progress, err
+		}
+	}
+	matches, err := w.Find(ctx, request)
+	if err != nil {
+		return progress, err
+	}
+	byTeam := map[record.ID][]governance.PrivacyMatch{}
+	for _, match := range matches {
+		byTeam[match.Team] = append(byTeam[match.Team], match)
+	}
+	tasksOf, isWorking := map[record.ID][]*record.State{}, map[record.ID]bool{}
+	countOpen := func(team record.ID) {
+		isWorking[team] = true
+		progress.Open++
+		if !isStaffed(records, team) {
+			progress.Unstaffed++
+		}
+	}
+	for _, task := range tasks {
+		progress.Tasks++
+		tasksOf[task.RestrictedTo()] = append(tasksOf[task.RestrictedTo()], task)
+		if !w.Desk.IsFinished(task) {
+			countOpen(task.RestrictedTo())
+		}
+	}
+	for team, found := range byTeam {
+		if isWorking[team] || len(tasksOf[team]) == 0 && identity.IsMember(w.Store, request.Created.Author, team) {
+			continue
+		}
+		if fresh := governance.NewMatches(found, tasksOf[team]); len(fresh) > 0 {
+			progress.Tasks++
+			countOpen(team)
+			err = cmp.Or(err, w.createTask(ctx, request, team, governance.MatchedValue(recordsOf(found), fresh)))
+		} else if AllowsErasure(request) && slices.ContainsFunc(found, func(m governance.PrivacyMatch) bool { return m.IsErasable }) {
+			progress.Kept++
+		}
+	}
+	return progress, err
+}
+
+// createTask gives the task a random id, because one that follows from the request would let outsiders ask which teams have a task.
+func (w *PrivacyWork) createTask(ctx context.Context, request *record.State, team record.ID, matched record.Value) error {
+	draft, id, err := w.Desk.CreationDraft(desk.Actor{}, desk.Creation{Kind: governance.KindPrivacyTask, Fields: map[string]record.Value{
+		trait.FieldTitle: record.Text(request.Text(trait.FieldNumber) + " " + request.Text(trait.FieldTitle)),
+		trait.FieldTeam:  record.Ref(team), record.FieldRestrictedTo: record.Ref(team), governance.FieldRequest: record.Ref(request.ID),
+		governance.FieldMatched: matched,
+	}})
+	if err == nil {
+		err = w.propose(ctx, draft)
+	}
+	if err == nil && w.Desk.CommittedRecords().Get(id) == nil {
+		return errNotCommitted
+	}
+	return err
+}
+
+// eraseSelected erases what a member has selected, as far as the leader finds it among the team's matches. The authority is that of the
+// person who made the request, so the member needs no permission to erase and can erase nothing else.
+func (w *PrivacyWork) eraseSelected(ctx context.Context, request, task *record.State) error {
+	keys := governance.ListedIDs(task, governance.FieldSelected)
+	if len(keys) == 0 || !AllowsErasure(request) {
+		return nil
+	}
+	isSelected := func(m governance.PrivacyMatch) bool {
+		return m.IsErasable && m.Team == task.RestrictedTo() && slices.Contains(keys, m.Key())
+	}
+	matches, err := w.Find(ctx, request)
+	if err != nil {
+		return err
+	}
+	why := fmt.Sprintf("%s (%s)", request.Text(trait.FieldNumber), w.Desk.NameOf(task.Origin(governance.FieldSelected).Author))
+	if err := w.erase(ctx, matchesWhere(matches, isSelected), why); err != nil {
+		return err
+	}
+	if left, err := w.Find(ctx, request); err != nil || slices.ContainsFunc(left, isSelected) {
+		return cmp.Or[error](err, errNotCommitted)
+	}
+	return w.edit(ctx, task, task.SetMutation(governance.FieldSelected, governance.IDList(nil)))
+}

@@ -1,0 +1,113 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/governance"
+)
+
+// erasuresPerBatch is how many erasures are decided before the leader checks again that they are still wanted.
+const erasuresPerBatch = 500
+
+// RunsUnattended reports whether a retention rule is as it was when somebody turned unattended runs on, and they still may.
+func RunsUnattended(records *desk.RecordCache, rule *record.State) bool {
+	approval := rule.Origin(governance.FieldUnattended)
+	return rule.Text(governance.FieldUnattended) == governance.RetentionSettings(rule) && !rule.Archived &&
+		rule.Origin(record.FieldArchived).At <= approval.At && MayRunUnattended(records, approval.Author)
+}
+
+// SetUnattended turns a rule's unattended runs on for the settings that the actor saw, or off if those are empty, and adds a note.
+func SetUnattended(ctx context.Context, d *desk.Desk, actor desk.Actor, rule *record.State, settings string, locale i18n.Locale) error {
+	text := i18n.T("governance.unattendedTurnedOn", "Unattended runs were turned on.")
+	if settings == "" {
+		text = i18n.T("governance.unattendedTurnedOff", "Unattended runs were turned off.")
+	}
+	note, err := noteOn(d, rule, locale.Text(text))
+	if err == nil {
+		set := rule.SetMutation(governance.FieldUnattended, record.Text(settings))
+		_, err = d.Edit(ctx, actor, desk.Intent{Record: rule.ID, Mutations: []record.Mutation{set, note}})
+	}
+	return err
+}
+
+func noteOn(d *desk.Desk, state *record.State, text string) (record.Mutation, error) {
+	item, err := d.NewID()
+	entry := record.Named(map[string]record.Value{trait.ItemText: record.Text(text)})
+	return record.Mutation{Op: record.OpAppend, Record: state.ID, Field: trait.FieldNotes, Item: item, Value: entry}, err
+}
+
+// RunRetention applies the retention rules that run unattended.
+func (w *PrivacyWork) RunRetention(ctx context.Context) (err error) {
+	records := w.Desk.CommittedRecords()
+	for _, rule := range records.Find(governance.KindRetention, nil) {
+		if RunsUnattended(records, rule) {
+			apply := func() (governance.PrivacyProgress, error) {
+				return governance.PrivacyProgress{}, w.applyRule(ctx, rule)
+			}
+			err = errors.Join(err, w.attempt(ctx, rule, rule.Origin(governance.FieldUnattended).Edit.String(), apply))
+		}
+	}
+	return errors.Join(err, records.Err())
+}
+
+func (w *PrivacyWork) applyRule(ctx context.Context, rule *record.State) error {
+	matches, err := w.Find(ctx, rule)
+	if err != nil || len(matches) == 0 {
+		return err
+	}
+	statuses := map[record.ID]string{} // to spare the records that are reopened during the run
+	for _, id := range recordsOf(matches) {
+		statuses[id] = usageOf(w.Desk.CommittedRecords().Get(id))
+	}
+	proposed := map[record.ID]bool{}
+	why := i18n.T("governance.unattendedReason", "Retention rule “{{.rule}}”", "rule", rule.Text(trait.FieldTitle)).String()
+	for batch := range slices.Chunk(matches, erasuresPerBatch) {
+		records := w.Desk.CommittedRecords()
+		if now := records.Get(rule.ID); now == nil || !RunsUnattended(records, now) ||
+			governance.RetentionSettings(now) != governance.RetentionSettings(rule) {
+			break
+		}
+		batch = matchesWhere(batch, func(m governance.PrivacyMatch) bool { return statuses[m.Record] == usageOf(records.Get(m.Record)) })
+		if err := w.erase(ctx, batch, why); err != nil {
+			return err
+		}
+		for _, match := range batch {
+			proposed[match.Key()] = true
+		}
+	}
+	return w.logRun(ctx, rule, proposed)
+}
+
+// usageOf returns a text that changes when a record, which may be nil, comes back into use.
+func usageOf(state *record.State) string {
+	state = cmp.Or(state, &record.State{})
+	return fmt.Sprint(state.Origin(trait.FieldStatus).Edit, state.Origin(identity.FieldActive).Edit)
+}
+
+// logRun checks that the matches with the proposed keys are gone, and notes their number on the rule.
+func (w *PrivacyWork) logRun(ctx context.Context, rule *record.State, proposed map[record.ID]bool) error {
+	left, err := w.Find(ctx, rule)
+	if err != nil || len(proposed) == 0 {
+		return err
+	}
+	if slices.ContainsFunc(left, func(m governance.PrivacyMatch) bool { return proposed[m.Key()] }) {
+		return errNotCommitted
+	}
+	text := i18n.T(
+		"governance.unattendedNote", "Texts and files erased permanently in an unattended run: {{.erased}}", "erased", len(proposed),
+	)
+	note, err := noteOn(w.Desk, rule, text.String())
+	if err != nil {
+		return err
+	}
+	return w.edit(ctx, rule, note)
+}

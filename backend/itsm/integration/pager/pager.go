@@ -1,0 +1,233 @@
+// Package pager sends pages and status updates through notification channels, and accepts the acknowledgements of pages. It runs on
+// every device, but acts only on the leader, on emergency senders and on a device with a modem. It records what it did in the ticket's
+// alert log, from which every other device learns what not to repeat. The rules are in package outbound.
+package pager
+
+import (
+	"cmp"
+	"context"
+	"log/slog"
+	"slices"
+	"sync"
+	"time"
+
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/integration/channel"
+	"holdfast/backend/itsm/integration/outbound"
+	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/people/paging"
+	"holdfast/backend/site"
+)
+
+// Config holds the dependencies of a Pager.
+type Config struct {
+	Services *site.Services
+	// IsNode says that this device may write as the system. A desktop writes its log entries in its person's name.
+	IsNode bool
+	// Contact returns the device's present contact with the cluster.
+	Contact func() Contact
+	// Secret decrypts a channel's committed secret.
+	Secret func(*record.State) (string, error)
+	// AckURL returns the base URL at which this device serves acknowledgement links, or "" to use the channel's.
+	AckURL func() string
+	Log    *slog.Logger
+	// PollInterval is how often it looks for messages that are due. Zero means one second.
+	PollInterval time.Duration
+}
+
+// Pager is the sending loop of one device. Its methods are safe for concurrent use.
+type Pager struct {
+	Config
+	desk    *desk.Desk
+	device  record.ID
+	wake    chan struct{} // signalled when a lane has finished, so that the route after a failure starts at once
+	running sync.WaitGroup
+
+	// Only Run's goroutine uses these.
+	watch   watch
+	seen    outbound.Sightings      // in the device's present role
+	polling map[record.ID]time.Time // when each channel was last asked for replies, in real time
+
+	mu      sync.Mutex
+	busy    map[lane]bool
+	results map[outbound.Key]result // of this device's own attempts, which holds even if the log cannot be written
+}
+
+// New returns a Pager that is idle until Run is called.
+func New(c Config) *Pager {
+	c.PollInterval = cmp.Or(c.PollInterval, time.Second)
+	return &Pager{
+		Config: c, desk: c.Services.Desk, device: identity.DeviceRecord(c.Services.Device), wake: make(chan struct{}, 1),
+		polling: map[record.ID]time.Time{}, busy: map[lane]bool{}, results: map[outbound.Key]result{},
+	}
+}
+
+// Run sends the pages and updates that are due, every poll interval until ctx ends, and then waits briefly for the messages that are on
+// their way. Errors are logged and retried.
+func (p *Pager) Run(ctx context.Context) {
+	defer p.running.Wait()
+	ticker := time.NewTicker(p.PollInterval)
+	defer ticker.Stop()
+	for wasFailing := false; ; {
+		err := p.RunOnce(ctx)
+		if err != nil && !wasFailing && ctx.Err() == nil {
+			p.Log.Error("pages and updates cannot be read; retrying", "error", err)
+		}
+		wasFailing = err != nil
+		select {
+		case <-ctx.Done():
+			return
+		case <-ticker.C:
+		case <-p.wake:
+		}
+	}
+}
+
+// round is what one pass of the loop works from.
+type round struct {
+	now       time.Time
+	device    record.ID
+	contact   Contact
+	situation outbound.Situation
+	// Channels and their senders count once they are committed. Tickets and their logs count at once.
+	committed, records *desk.RecordCache
+	active             []channel.Config
+	senders            map[record.ID][]*record.State // by channel or phone
+	pushAccess         *record.State                 // the settings of browser access if this device may push pages, or nil
+}
+
+// RunOnce starts sending all due pages and updates, and fetching replies, without waiting for either. It sends nothing unless this device
+// is the leader, a sender of a channel or a node that pushes to phones, or if records cannot be read, which is its only error. It must not
+// run concurrently with itself or with Run.
+func (p *Pager) RunOnce(ctx context.Context) error {
+	r := &round{now: p.Services.Now(), device: p.device, committed: p.desk.CommittedRecords(), records: p.desk.Records()}
+	r.active, r.senders = channel.Active(r.committed.Find(channel.Kind, nil)), map[record.ID][]*record.State{}
+	for _, c := range r.active {
+		r.senders[c.ID] = integrationservice.SendersOf(r.committed, c)
+	}
+	if p.IsNode {
+		r.pushAccess = integrationservice.PushAccess(r.committed)
+	}
+	hasDuty := r.pushAccess != nil || slices.ContainsFunc(r.active, func(c channel.Config) bool { return p.IsNode || r.isSender(c.ID) })
+	p.watch.noticeSleep(time.Now(), r.now)
+	if !hasDuty && !p.IsNode { // a node must know since when it leads, or it would hold back the first page through a new channel
+		return r.committed.Err()
+	}
+	r.contact = p.Contact()
+	var isNewRole bool
+	if r.situation, isNewRole = p.watch.observe(r.contact, r.now); isNewRole {
+		p.seen = nil
+	}
+	isSender := r.pushAccess != nil || slices.ContainsFunc(r.active, func(c channel.Config) bool { return r.isSender(c.ID) })
+	if !hasDuty || !r.contact.IsLeader && !isSender {
+		return r.committed.Err()
+	}
+	pages := integrationservice.PageCandidates(r.records, r.active, r.now)
+	r.addPhones(pages)
+	all := slices.Concat(pages, integrationservice.UpdateCandidates(r.records, r.active, r.now))
+	attempts := p.dueAttempts(r, append(all, p.fallbackMails(r)...))
+	if err := cmp.Or(r.committed.Err(), r.records.Err()); err != nil {
+		return err // a log that could not be read would make everything look unsent
+	}
+	p.startSending(ctx, r, attempts)
+	p.startPolling(ctx, r, pages)
+	return nil
+}
+
+// dueAttempts returns the messages for the candidates that this device should send now, each once, leaving out those for which another
+// device still has its turn. It also updates p.seen, which holds since when each message has been due.
+func (p *Pager) dueAttempts(r *round, candidates []outbound.Candidate) []outbound.Attempt {
+	var planned []outbound.Attempt
+	isPlanned := map[record.ID]bool{} // two updates with the same text find the same replies
+	for i := range candidates {
+		c, ticket := &candidates[i], r.records.Get(candidates[i].Ticket)
+		if !isPlanned[c.Alert] {
+			isAvailable := func(id record.ID) bool { return r.isAvailable(id, ticket) }
+			planned = append(planned, outbound.Plan(c, p.logByAlert(r.records, ticket)[c.Alert], isAvailable, r.now)...)
+		}
+		isPlanned[c.Alert] = true
+	}
+	// Counting from the start of a slow pass would use up the time that another device has to send a new message.
+	now := p.Services.Now()
+	p.seen = p.seen.Next(planned, p.hasSent, now)
+	return slices.DeleteFunc(planned, func(a outbound.Attempt) bool {
+		at, ok := r.situation.StartAt(&a, r.duty(&a), p.seen[a.Key])
+		return !ok || at.After(now)
+	})
+}
+
+// logByAlert returns a ticket's alert log, including this device's unsaved entries, grouped by the id of the page or update. It is cached
+// in records.
+func (p *Pager) logByAlert(records *desk.RecordCache, ticket *record.State) map[record.ID][]paging.Entry {
+	type indexKey struct{ ticket record.ID }
+	return desk.Memoise(records, indexKey{ticket.ID}, func() map[record.ID][]paging.Entry {
+		return paging.ByAlert(p.logOf(records, ticket))
+	})
+}
+
+// logOf returns a ticket's alert log, and this device's results that could not be written to it. It is cached in records.
+func (p *Pager) logOf(records *desk.RecordCache, ticket *record.State) []paging.Entry {
+	type logKey struct{ ticket record.ID }
+	return desk.Memoise(records, logKey{ticket.ID}, func() []paging.Entry {
+		return append(paging.Log(ticket), p.unwrittenEntries(ticket.ID)...)
+	})
+}
+
+// config returns the settings of the active notification channel with the id. Any other id in a route is a phone's.
+func (r *round) config(id record.ID) channel.Config {
+	if at := slices.IndexFunc(r.active, func(c channel.Config) bool { return c.ID == id }); at >= 0 {
+		return r.active[at]
+	}
+	return channel.Config{ID: id, Type: channel.WebPush}
+}
+
+// isSender reports whether this device is an emergency sender of the channel with the id, or has its modem.
+func (r *round) isSender(id record.ID) bool {
+	return slices.ContainsFunc(r.senders[id], func(device *record.State) bool { return device.ID == r.device })
+}
+
+// canSend reports whether a channel's sender can be relied on for a ticket: the device is this one, or is connected to it and holds the
+// ticket's data.
+func (r *round) canSend(device, ticket *record.State) bool {
+	return device.ID == r.device || slices.Contains(r.contact.Connected, device.ID) &&
+		(device.Text(identity.FieldRole) == identity.RoleNode || ticket.Space == record.Organisation ||
+			slices.Contains(identity.SitesOf(device), ticket.Space.Site()) && r.mayHold(device, ticket))
+}
+
+// mayHold reports whether everybody who works on a desktop may read a ticket, so that it is synced there.
+func (r *round) mayHold(device, ticket *record.State) bool {
+	return !slices.ContainsFunc(identity.PeopleOf(device), func(person record.ID) bool {
+		return !identity.MayRead(r.committed.Reader(), person, ticket)
+	})
+}
+
+// isAvailable reports whether some device can send about a ticket through the channel with the id: the leader, or else this device or a
+// connected one that is a sender of the channel and holds the ticket. Only the leader checks that a modem's device is there.
+func (r *round) isAvailable(id record.ID, ticket *record.State) bool {
+	if r.contact.NoLeaderSince.IsZero() && (r.config(id).Type != channel.Modem || !r.contact.IsLeader) {
+		return true // the leader sends, or judges whether the modem's device is there
+	}
+	return slices.ContainsFunc(r.senders[id], func(device *record.State) bool { return r.canSend(device, ticket) })
+}
+
+// duty describes this device's role in sending one message: whether it is a sender of the channel, how many connected senders take
+// precedence, whether it has failed already, and whether another sender has yet to try.
+func (r *round) duty(a *outbound.Attempt) outbound.Duty {
+	senders, ticket := r.senders[a.Channel], r.records.Get(a.Candidate.Ticket)
+	isUntried := func(device *record.State) bool { return device.ID != r.device && !a.HasFailedOn(device.ID) }
+	duty := outbound.Duty{
+		IsModem: r.config(a.Channel).Type == channel.Modem, HasSenders: len(senders) > 0, HasFailed: a.HasFailedOn(r.device),
+		HasUntriedSender: slices.ContainsFunc(senders, isUntried),
+	}
+	for _, device := range senders {
+		if duty.IsSender = device.ID == r.device; duty.IsSender {
+			break
+		}
+		if r.canSend(device, ticket) {
+			duty.Ahead++
+		}
+	}
+	return duty
+}

@@ -1,0 +1,52 @@
+package pager_test
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"testing"
+	"time"
+
+	"holdfast/app/apptest"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/integration/channel"
+	"holdfast/backend/itsm/integration/outbound"
+	"holdfast/backend/itsm/integration/pager"
+	"holdfast/backend/remote/channels/channelstest"
+)
+
+func TestASlowPassDoesNotUseUpTheLeadersTimeToSendAPage(t *testing.T) {
+	node, chat := apptest.New(t, apptest.Joinable(), apptest.Frozen()), channelstest.Start(t, channel.Slack)
+	ben := node.AddDesktop(t, "Ben")
+	saveChannel(t, node, chat, ben)
+	putOnCall(t, node, apptest.Fields{"channel": chat.Config.ID.String(), "address": "U0FIRST000", "afterMinutes": 0})
+	ben.CatchUpWith(t, node)
+	ben.GoOffline(t) // the page stays tentative
+	reportIncident(t, ben, apptest.Fields{"title": "All down", "caller_name": "Eva"})
+	ben.AwaitLists(t.Context())
+
+	now, stall, attempts := node.Clock.Now(), 3*outbound.CommitGrace, 0
+	services := ben.Services()
+	services.Now = func() time.Time { return now.Add(-stall) }
+	sender := pager.New(pager.Config{
+		Services: services, Log: slog.New(slog.DiscardHandler),
+		Contact: func() pager.Contact {
+			stall = 0 // the first pass has read the clock, and has yet to read the tickets
+			return pager.Contact{LastExchange: now}
+		},
+		Secret: func(*record.State) (string, error) {
+			attempts++
+			return "", errors.New("no secret")
+		},
+	})
+	onePass, cancel := context.WithCancel(t.Context())
+	cancel()
+	sender.Run(onePass)
+	if sender.Run(onePass); attempts != 0 {
+		t.Fatal("the sender took over a page that it had only just seen")
+	}
+	now = now.Add(outbound.CommitGrace)
+	if sender.Run(onePass); attempts != 1 {
+		t.Errorf("the sender made %d attempts after the grace period, want 1", attempts)
+	}
+}

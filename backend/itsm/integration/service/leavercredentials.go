@@ -1,0 +1,123 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/clusterrecovery"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/monitoring/alert"
+)
+
+// Credential is something in use whose issuer is inactive.
+type Credential struct {
+	Holder *record.State // a token, an alert source, the cluster, a sign-in method or a device
+	Issuer record.ID
+	Person record.ID // whom it lets in; zero if it acts as nobody
+	IsCode bool      // it is Person's sign-in code for the device, and not the device itself
+}
+
+// HistoryReader reads the history of a record.
+type HistoryReader interface {
+	History(ctx context.Context, id record.ID) ([]record.Change, error)
+}
+
+// LeaverCredentials returns what inactive people issued and may be in use.
+func LeaverCredentials(ctx context.Context, records *desk.RecordCache, from HistoryReader, now time.Time) (all []Credential) {
+	for _, holder := range secretHolders(records) {
+		if until := holder.Time(alert.FieldTokenUntil); (until.IsZero() || now.Before(until)) && !isUnused(records.Desk(), holder) {
+			all = append(all, Credential{
+				Holder: holder, Issuer: holder.Origin(secretFields[holder.Kind]).Author,
+				Person: cmp.Or(holder.Ref(connection.FieldActsAs), holder.Ref(identity.FieldPerson)),
+			})
+		}
+	}
+	for _, device := range records.Find(identity.Device, nil) {
+		if device.Text(identity.FieldRevoked) == "" {
+			inviter := cmp.Or(device.Ref(identity.FieldInvitedBy), device.Ref(identity.FieldAdmittedBy))
+			codes, err := signInCodes(ctx, from, device)
+			records.Fail(err)
+			all = append(append(all, Credential{Holder: device, Issuer: inviter, Person: device.Ref(identity.FieldPerson)}), codes...)
+		}
+	}
+	return slices.DeleteFunc(all, func(c Credential) bool { return !isLeaver(records.Get(c.Issuer)) })
+}
+
+// isLeaver reports whether a person is known and inactive.
+func isLeaver(person *record.State) bool { return person != nil && !identity.IsActive(person) }
+
+// signInCodes returns all of a device's sign-in codes, because only that device knows with which of them a PIN was chosen.
+func signInCodes(ctx context.Context, from HistoryReader, device *record.State) (codes []Credential, err error) {
+	elements := device.Fields[identity.FieldSignInCodes].Elements
+	if len(elements) == 0 {
+		return nil, nil
+	}
+	history, err := from.History(ctx, device.ID)
+	for _, element := range elements {
+		code := identity.SignInCodeFrom(element.Value)
+		issuer := identity.CodeOrigin(history, code).Author
+		codes = append(codes, Credential{Holder: device, Issuer: issuer, Person: code.Person, IsCode: true})
+	}
+	return codes, err
+}
+
+// Key identifies the credential in the API.
+func (c Credential) Key() string {
+	if c.IsCode {
+		return c.Holder.ID.String() + "_" + c.Person.String()
+	}
+	return c.Holder.ID.String()
+}
+
+// IsSuspended reports whether the credential is refused, because the person whom it lets in is inactive too. A node or a shared computer
+// works regardless of its owner.
+func (c Credential) IsSuspended(records *desk.RecordCache) bool {
+	servesOthers := c.Holder.Text(identity.FieldRole) == identity.RoleNode || len(c.Holder.Refs(identity.FieldPeople)) > 0
+	return isLeaver(records.Get(c.Person)) && (c.IsCode || !servesOthers)
+}
+
+// RevokesDevice reports whether the credential can be revoked only with its whole device, whose owner cannot be removed from it.
+func (c Credential) RevokesDevice() bool {
+	return c.Holder.Kind == identity.Device && c.Person == c.Holder.Ref(identity.FieldPerson)
+}
+
+// Label returns the credential's type and name.
+func (c Credential) Label() i18n.Text {
+	switch name := c.Holder.Text(identity.FieldTitle); {
+	case c.IsCode:
+		return i18n.T("integration.credentialCode", "Sign-in code for {{.name}}", "name", name)
+	case c.Holder.Kind == identity.Device:
+		return i18n.T("integration.credentialDevice", "Invited device: {{.name}}", "name", name)
+	case c.Holder.Kind == connection.KindToken:
+		return i18n.T("integration.credentialToken", "API token: {{.name}}", "name", name)
+	case c.Holder.Kind == alert.KindSource:
+		return i18n.T("integration.credentialSource", "Alert source token: {{.name}}", "name", name)
+	case c.Holder.Kind == clusterrecovery.Cluster:
+		return i18n.T("integration.credentialMetrics", "Metrics token")
+	case connection.IsPhone(c.Holder):
+		return i18n.T("integration.credentialPhone", "Phone: {{.name}}", "name", name)
+	default:
+		return i18n.T("integration.credentialMethod", "Sign-in method: {{.name}}", "name", name)
+	}
+}
+
+// DescribeCredentials returns the part of an offboarding request that lists a leaver's working credentials, or "".
+func DescribeCredentials(records *desk.RecordCache, all []Credential, leaver record.ID) (lines string) {
+	locale := records.Desk().LocaleFor(records.Get(leaver))
+	for _, c := range all {
+		if c.Issuer == leaver && !c.IsSuspended(records) {
+			lines += "- " + locale.Text(c.Label()) + "\n"
+		}
+	}
+	if lines == "" {
+		return ""
+	}
+	heading := i18n.T("integration.credentialsOfLeaver", "Issued by this person, to be adopted or revoked:")
+	return locale.Text(heading) + "\n\n" + lines + "\n"
+}

@@ -1,0 +1,72 @@
+package service
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/site"
+)
+
+// MailboxTest is the latest test of a mailbox.
+type MailboxTest struct {
+	State string            `json:"state" enum:"none,waiting,running,passed,failed" doc:"waiting means that no leader has started it yet"`
+	Node  string            `json:"node,omitempty" doc:"the name of the node that runs it"`
+	At    time.Time         `json:"at,omitzero"`
+	Steps []MailboxTestStep `json:"steps"`
+}
+
+// MailboxTestStep is one step of a mailbox's test.
+type MailboxTestStep struct {
+	Direction   string    `json:"direction" enum:"in,out"`
+	Name        string    `json:"name" enum:"connect,tls,sign_in,folder,send"`
+	Status      string    `json:"status" enum:"pending,passed,warning,failed,skipped"`
+	Explanation i18n.Text `json:"explanation,omitzero" doc:"what the step found or, if it failed, what to do"`
+	Response    string    `json:"response,omitempty" doc:"the server's response"`
+}
+
+// GetMailboxTest returns the state of the test that was requested last.
+func GetMailboxTest(ctx context.Context, r *site.ReadContext, id string) (MailboxTest, error) {
+	mailbox, err := r.Find(ctx, connection.KindMailbox, id)
+	if err != nil {
+		return MailboxTest{}, err
+	}
+	requested := r.Cache.Get(connection.ProgressID(mailbox.ID, connection.TestRequestJob))
+	if requested == nil {
+		return MailboxTest{State: "none", Steps: []MailboxTestStep{}}, nil
+	}
+	view := MailboxTestView(
+		connection.Jobs(mailbox), connection.DecodePosition[connection.TestRequest](requested),
+		connection.DecodePosition[connection.TestResult](r.Cache.Get(connection.ProgressID(mailbox.ID, connection.TestResultJob))),
+	)
+	view.At = requested.Changed.At.Time()
+	return view, nil
+}
+
+// MailboxTestView combines a request with its result, and ignores the result of an earlier one. Steps that are still to come are pending.
+func MailboxTestView(directions []string, request connection.TestRequest, result connection.TestResult) MailboxTest {
+	state := "running"
+	if result.Request != request.ID {
+		state, result = "waiting", connection.TestResult{}
+	}
+	view := MailboxTest{State: state, Node: result.Node, Steps: []MailboxTestStep{}}
+	for _, direction := range []string{connection.Inbound, connection.Outbound} {
+		for _, step := range result.Steps[direction] {
+			view.Steps = append(view.Steps, MailboxTestStep{direction, step.Name, step.Status, step.Explanation(), step.Response})
+		}
+		if !result.Finished && result.Steps[direction] == nil && slices.Contains(directions, direction) {
+			for _, name := range connection.TestStepNames(direction) {
+				view.Steps = append(view.Steps, MailboxTestStep{Direction: direction, Name: name, Status: connection.StepPending})
+			}
+		}
+	}
+	if result.Finished {
+		view.State = "passed"
+		if slices.ContainsFunc(view.Steps, func(step MailboxTestStep) bool { return step.Status == connection.StepFailed }) {
+			view.State = "failed"
+		}
+	}
+	return view
+}

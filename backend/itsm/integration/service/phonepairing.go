@@ -1,0 +1,84 @@
+package service
+
+import (
+	"context"
+	"encoding/base64"
+	"time"
+
+	"rsc.io/qr"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/site"
+)
+
+// PairingLink lets its holder pair one phone for a person. It is shown only once.
+type PairingLink struct {
+	Phone  string    `json:"phone" doc:"the id that the phone will have"`
+	URL    string    `json:"url"`
+	QRCode string    `json:"qrCode" doc:"a picture of the URL, as a data URL"`
+	Until  time.Time `json:"until"`
+}
+
+// PhonePairing is what a phone shows about its own pairing.
+type PhonePairing struct {
+	Name    string    `json:"name"`
+	Expires time.Time `json:"expires,omitzero" required:"false"`
+}
+
+// MissingForPhone returns the value of PairedPhones.Missing for a person. access is nil if browser access is off.
+func MissingForPhone(r *site.ReadContext, access *record.State, person record.ID) string {
+	switch {
+	case access == nil:
+		return "browserAccess"
+	case !connection.AllowsPhones(access):
+		return "phones"
+	case !MayUseBrowser(r.Desk, r.Cache.Get(person)):
+		return "role"
+	}
+	return ""
+}
+
+// CreatePairingLink saves the hash of a new pairing link and returns the link.
+func CreatePairingLink(ctx context.Context, r *site.ReadContext, id string) (PairingLink, error) {
+	person, err := r.Find(ctx, identity.Person, id)
+	if err != nil {
+		return PairingLink{}, err
+	}
+	access := ActiveBrowserAccess(r.Cache)
+	if MissingForPhone(r, access, person.ID) != "" {
+		return PairingLink{}, fault.New(fault.Invalid, "api.createPairingLink", i18n.T(
+			"integration.noPhoneAccess",
+			"Set up browser access under Integrations, allow phones there, and give this person an agent or approver role.",
+		))
+	}
+	until := r.AsOf.Add(connection.PairingLinkLifetime)
+	token, err := saveLink(ctx, r, person.ID, until, connection.HashPairingToken)
+	if err != nil {
+		return PairingLink{}, err
+	}
+	address := connection.BrowserOrigin(access.Text(connection.FieldURL)).String() + connection.PhonePath + "#/pair/" + token
+	code, err := qr.Encode(address, qr.M)
+	if err != nil {
+		return PairingLink{}, err
+	}
+	return PairingLink{
+		Phone: connection.TokenRecord(token).String(), URL: address, Until: until,
+		QRCode: "data:image/png;base64," + base64.StdEncoding.EncodeToString(code.PNG()),
+	}, nil
+}
+
+// OwnPairing describes the phone that asks.
+func OwnPairing(ctx context.Context, v *site.Services) (PhonePairing, error) {
+	principal, _ := site.PrincipalFrom(ctx)
+	records := v.Desk.CommittedRecords()
+	access, phone := ActiveBrowserAccess(records), records.Get(principal.Phone)
+	if access == nil || phone == nil {
+		return PhonePairing{}, records.Err()
+	}
+	return PhonePairing{Name: phone.Text(trait.FieldTitle), Expires: connection.PhoneExpiry(access, phone)}, nil
+}

@@ -1,0 +1,81 @@
+package apiimport
+
+import (
+	"context"
+	"strings"
+	"time"
+
+	"holdfast/backend/engine/record"
+	"holdfast/backend/exchange"
+	"holdfast/backend/itsm/integration/connector"
+	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/migration"
+	"holdfast/backend/itsm/migration/service"
+	"holdfast/backend/remote/ticketapi"
+)
+
+// session holds what a preview and a run have in common: the connection to the tool and the index of the site.
+type session struct {
+	node      *connector.Connector
+	state     *record.State
+	settings  migration.Settings
+	tool      ticketapi.Connector
+	tickets   *exchange.APITickets
+	authority integrationservice.Authority
+}
+
+// connect signs in to the tool, and returns its number of tickets. wait is ticketapi.Options.Wait.
+func (s *session) connect(ctx context.Context, wait func(context.Context, time.Duration, bool) error) (total int, err error) {
+	secret, err := s.node.Secret(s.state)
+	if err != nil {
+		return 0, err
+	}
+	if s.tool, err = ticketapi.New(ticketapi.Options{Settings: s.settings, Secret: strings.TrimSpace(secret), Wait: wait}); err != nil {
+		return 0, err
+	}
+	return s.tool.Connect(ctx)
+}
+
+// space returns the space of the site that receives the tickets.
+func (s *session) space() record.Space {
+	return record.SiteSpace(s.node.SiteFor(s.node.Services.Desk.CommittedRecords(), s.state))
+}
+
+// index reads which people and tickets exist, and what the import may do.
+func (s *session) index(ctx context.Context) (err error) {
+	v := s.node.Services
+	s.authority = integrationservice.AuthorityOf(v.Desk.CommittedRecords(), s.state)
+	s.tickets, err = exchange.NewAPITickets(ctx, s.node.Store, exchange.APIOptions{
+		Settings: s.settings, Space: s.space(), Kinds: v.Desk.Kinds(), Views: s.node.Store,
+		Phase: v.Desk.Phase, Initial: v.Desk.InitialState,
+		Choice: func(kind, field, word string) string { return service.ChoiceKey(v, kind, field, word) },
+	})
+	return err
+}
+
+// withinAuthority returns an edit on behalf of the import's responsible person, and whether they may make it.
+func (s *session) withinAuthority(draft record.Draft) (record.Draft, bool) {
+	draft.OnBehalfOf = s.authority.Responsible()
+	return draft, s.authority.Allows(draft)
+}
+
+// commit saves edits and waits until they are decided, so that uncommitted ones never pile up in memory.
+func (s *session) commit(ctx context.Context, drafts ...record.Draft) error {
+	if len(drafts) == 0 || ctx.Err() != nil {
+		return ctx.Err()
+	}
+	ids, err := s.node.Write(ctx, drafts...)
+	if err != nil {
+		return err
+	}
+	return s.node.Await(ctx, ids)
+}
+
+// saveProgress commits one of the import's progress records.
+func (s *session) saveProgress(ctx context.Context, job string, value any) error {
+	drafts, err := service.ProgressDrafts(s.node.Services.Desk, s.settings.ID, job, value)
+	if err != nil {
+		return err
+	}
+	return s.commit(ctx, drafts...)
+}

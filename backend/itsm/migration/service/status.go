@@ -1,0 +1,80 @@
+package service
+
+import (
+	"time"
+
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/migration"
+	"holdfast/backend/site"
+)
+
+// APIImportStatus is the state of an import, as last reported by the leader.
+type APIImportStatus struct {
+	Tool           string                          `json:"tool" doc:"the product's name"`
+	State          string                          `json:"state" enum:"none,waiting,importing,reconciling,following,unlocking,done,stopped,failed" doc:"waiting means that no leader has started it yet"`
+	HasSecret      bool                            `json:"hasSecret"`
+	HasCopies      bool                            `json:"hasCopies" doc:"there are read-only copies that can be cut over"`
+	Offline        bool                            `json:"offline" doc:"this device has no working leader, so the other fields may be out of date"`
+	Progress       migration.ImportProgress        `json:"progress"`
+	PhaseStarted   time.Time                       `json:"phaseStarted,omitzero"`
+	Error          i18n.Text                       `json:"error,omitzero"`
+	ThrottledUntil time.Time                       `json:"throttledUntil,omitzero" doc:"the end of a pause that the tool has asked for"`
+	CurrentAsOf    time.Time                       `json:"currentAsOf,omitzero" doc:"the start of the last complete run"`
+	NextRun        time.Time                       `json:"nextRun,omitzero" doc:"the next scheduled update, or the next attempt after an error"`
+	Preview        APIImportPreview                `json:"preview"`
+	Reconciliation *migration.ImportReconciliation `json:"reconciliation,omitempty"`
+}
+
+// APIImportPreview is the latest connection test.
+type APIImportPreview struct {
+	State  string                  `json:"state" enum:"none,waiting,passed,failed"`
+	Error  i18n.Text               `json:"error,omitzero"`
+	Sample *migration.ImportSample `json:"sample,omitempty"`
+}
+
+// StatusOf combines an import's last request with the leader's checkpoint.
+func StatusOf(r *site.ReadContext, state *record.State) APIImportStatus {
+	settings := migration.SettingsOf(state)
+	request := Progress[migration.Request](r.Cache, state.ID, migration.RequestJob)
+	run := Progress[migration.Run](r.Cache, state.ID, migration.RunJob)
+	status := APIImportStatus{
+		Tool: migration.ToolName(settings.Tool), HasSecret: r.Cache.Get(connection.SecretID(state.ID)) != nil, HasCopies: run.HasCopies,
+		Offline: r.Sync.Status().Outage != nil, Progress: run.Progress, CurrentAsOf: run.CurrentAsOf, Preview: previewOf(r, &settings),
+	}
+	switch {
+	case request.ID == "":
+		status.State = "none"
+	case request.Action == migration.ActionStop || state.Archived:
+		status.State = "stopped"
+	case request.ID != run.Request:
+		status.State = "waiting"
+	case run.Error != migration.Message{}:
+		status.State, status.Error, status.NextRun = "failed", run.Error.Text(), run.RetryAt
+	default:
+		status.State, status.PhaseStarted, status.NextRun = run.Phase, run.PhaseStarted, run.NextAt(&settings)
+		if run.ThrottledUntil.After(r.AsOf) {
+			status.ThrottledUntil = run.ThrottledUntil
+		}
+	}
+	if !run.Reconciliation.At.IsZero() {
+		status.Reconciliation = &run.Reconciliation
+	}
+	return status
+}
+
+// previewOf returns the latest connection test, unless it was made for other settings.
+func previewOf(r *site.ReadContext, settings *migration.Settings) APIImportPreview {
+	request := Progress[migration.Request](r.Cache, settings.ID, migration.PreviewRequestJob)
+	preview := Progress[migration.Preview](r.Cache, settings.ID, migration.PreviewJob)
+	switch {
+	case request.ID != preview.Request:
+		return APIImportPreview{State: "waiting"}
+	case preview.Scope != settings.Scope():
+		return APIImportPreview{State: "none"}
+	case preview.Error != migration.Message{}:
+		return APIImportPreview{State: "failed", Error: preview.Error.Text()}
+	}
+	return APIImportPreview{State: "passed", Sample: &preview.Sample}
+}

@@ -1,0 +1,168 @@
+package service
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/core/limit"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/problem"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/site"
+)
+
+// ProblemCandidate is a group of similar incidents that probably have the same cause.
+type ProblemCandidate struct {
+	Incidents []site.RecordSummary `json:"incidents" doc:"oldest first"`
+	Service   *site.Ref            `json:"service"`
+	Words     []string             `json:"words" doc:"the words that all their titles have in common"`
+	From      time.Time            `json:"from"`
+	To        time.Time            `json:"to"`
+	Reason    i18n.Text            `json:"reason" doc:"why they are shown, in one sentence"`
+}
+
+// Candidates are found among the newest incidents, up to this age in days and this count.
+const (
+	CandidateDays         = 14
+	maxCandidateIncidents = 2000
+)
+
+// RecentUnexplainedIncidents returns the incidents created since a time that have no linked cause, newest first. It leaves out those whose
+// title was erased or that moved to another site, and stops after the page on which it reaches maxCandidateIncidents.
+func RecentUnexplainedIncidents(v *site.Services, since time.Time) ([]problem.Report, error) {
+	table := v.Tables.For(ticket.Incident)
+	var reports []problem.Report
+	for offset := 0; len(reports) < maxCandidateIncidents; offset += limit.PageRowsMax {
+		page, err := table.List(query.Request{
+			Filters: map[string][]string{
+				query.FacetKind: {ticket.Incident},
+			}, Order: query.OrderCreated, Descending: true, Offset: offset, Limit: limit.PageRowsMax,
+		})
+		if err != nil {
+			return nil, err
+		}
+		for i := range page.Rows {
+			row := &page.Rows[i]
+			if row.Created.Time().Before(since) {
+				return reports, nil
+			}
+			if caused, err := hasKnownCause(v, table, row); err != nil || caused {
+				if err != nil {
+					return nil, err
+				}
+				continue
+			}
+			if row.Title == record.Removed {
+				continue // erased titles would all match each other
+			}
+			if slices.Contains(table.Values(row, query.FacetPhase), desk.PhaseMoved) {
+				continue // it would match itself under its new number
+			}
+			report := problem.Report{ID: row.ID, Title: row.Title, At: row.Created.Time()}
+			if keys := table.Values(row, trait.FieldService); len(keys) > 0 {
+				report.Service, _ = site.ParseID(keys[0])
+			}
+			reports = append(reports, report)
+		}
+		if offset+len(page.Rows) >= page.Total {
+			break
+		}
+	}
+	return reports, nil
+}
+
+// hasKnownCause reports whether an incident has a "caused by" link.
+func hasKnownCause(v *site.Services, table *query.Table, row *query.Row) (bool, error) {
+	if len(table.Values(row, record.FieldLinks)) == 0 && len(v.Tables.LinkingTo(row.ID)) == 0 {
+		return false, nil
+	}
+	state, err := v.Store.View(row.ID)
+	if err != nil || state == nil {
+		return false, err
+	}
+	links, err := v.Desk.Links(state)
+	for _, l := range links {
+		if l.As == link.CausedBy {
+			return true, err
+		}
+	}
+	return false, err
+}
+
+// CandidateView describes a non-empty group of similar incidents by their period, service and common title words.
+func CandidateView(v *site.Services, group []problem.Report) ProblemCandidate {
+	first, last := group[0], group[len(group)-1]
+	view := ProblemCandidate{
+		Incidents: []site.RecordSummary{}, Service: v.Ref(first.Service), From: first.At, To: last.At, Words: problem.Keywords(first.Title),
+	}
+	for _, report := range group {
+		view.Incidents = append(view.Incidents, v.RecordSummary(report.ID))
+		view.Words = problem.CommonWords(view.Words, problem.Keywords(report.Title))
+	}
+	view.Words = append([]string{}, view.Words...)
+	view.Reason = candidateReason(len(group), view.Service.TitleOrEmpty(), strings.Join(view.Words, " "))
+	return view
+}
+
+// candidateReason returns a sentence such as "3 incidents for Email within one day mention “login”." service is the name of their service
+// and words are the words that their titles share; either may be empty.
+func candidateReason(incidents int, service, words string) i18n.Text {
+	switch {
+	case service != "" && words != "":
+		return i18n.N(
+			"problem.candidateServiceWords", incidents, "{{.count}} incident for {{.service}} within one day mentions “{{.words}}”.",
+			"{{.count}} incidents for {{.service}} within one day mention “{{.words}}”.", "service", service, "words", words,
+		)
+	case service != "":
+		return i18n.N(
+			"problem.candidateService", incidents, "{{.count}} incident for {{.service}} within one day.",
+			"{{.count}} incidents for {{.service}} within one day.", "service", service,
+		)
+	case words != "":
+		return i18n.N(
+			"problem.candidateWords", incidents, "{{.count}} incident within one day mentions “{{.words}}”.",
+			"{{.count}} incidents within one day mention “{{.words}}”.", "words", words,
+		)
+	}
+	return i18n.N("problem.candidate", incidents, "{{.count}} incident within one day.", "{{.count}} incidents within one day.")
+}
+
+// AffectedIncident returns an incident's summary with its requester's name.
+func AffectedIncident(v *site.Services, incident *record.State) site.AffectedIncident {
+	requester := incident.Shown(trait.FieldCallerName).AsText()
+	if person := v.Ref(incident.Shown(trait.FieldCaller).AsRef()); person != nil {
+		requester = person.Title
+	}
+	return site.AffectedIncident{Incident: v.RecordSummary(incident.ID), Caller: requester}
+}
+
+// describeTransition sets view.FixEffect to what a transition that fixes a problem would do to its open incidents.
+func describeTransition(v *site.Services, step *desk.OfferedTransition, view *site.Transition) {
+	view.FixEffect = fixEffectView(v, step.Incidents)
+}
+
+// fixEffectView lists the incidents that applying a problem's fix would resolve, and those that would stay open. It returns nil for nil
+// outcomes.
+func fixEffectView(v *site.Services, outcomes *desk.IncidentOutcomes) *site.ProblemFixEffect {
+	if outcomes == nil {
+		return nil
+	}
+	view := &site.ProblemFixEffect{
+		When:   []site.ShownWhen{{Field: problem.FieldResolutionCode, Values: []string{problem.FixApplied}}},
+		Solved: []site.AffectedIncident{},
+		Open:   []site.RecordSummary{},
+	}
+	for _, incident := range outcomes.Resolved {
+		view.Solved = append(view.Solved, AffectedIncident(v, incident))
+	}
+	for _, incident := range outcomes.Open {
+		view.Open = append(view.Open, v.RecordSummary(incident.ID))
+	}
+	return view
+}

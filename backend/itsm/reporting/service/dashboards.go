@@ -1,0 +1,112 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/goccy/go-yaml"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/policy"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/service/metrics"
+	"holdfast/backend/site"
+)
+
+// DashboardList lists the dashboards for the user's roles, or all of them if the user may publish configuration.
+type DashboardList struct {
+	Dashboards []metrics.Dashboard `json:"dashboards"`
+	BuiltIn    []string            `json:"builtIn" doc:"the keys of the dashboards that every site has"`
+	Stored     []string            `json:"stored" doc:"the keys of the dashboards that have a configuration file"`
+}
+
+// DashboardSaved says whether a saved dashboard was published.
+type DashboardSaved struct {
+	Published bool `json:"published" doc:"false if it stays in this device's draft, because the draft has other edits, errors or conflicts, or the user may not publish"`
+}
+
+// ListDashboards returns the default, published and valid draft dashboards that the user may see. For the same key, the later of these
+// wins, so that edits show at once, even offline.
+func ListDashboards(ctx context.Context, r *site.ReadContext) (DashboardList, error) {
+	drafted, draftErr := DraftDashboards(ctx, r)
+	may, err := r.Desk.May(r.Actor.Person, []string{policy.ConfigPublish})
+	all, list := metrics.DefaultDashboards(), DashboardList{Dashboards: []metrics.Dashboard{}, Stored: []string{}}
+	for _, dashboard := range all {
+		list.BuiltIn = append(list.BuiltIn, dashboard.Key)
+	}
+	for _, dashboard := range slices.Concat(r.Config.Published().Dashboards(), drafted) {
+		if at := IndexOfDashboard(all, dashboard.Key); at >= 0 {
+			all[at] = dashboard
+		} else {
+			all = append(all, dashboard)
+		}
+	}
+	roles := cmp.Or(r.Cache.Get(r.Actor.Person), &record.State{}).Texts(identity.FieldRoles)
+	for _, dashboard := range all {
+		if len(dashboard.Roles) == 0 || may[policy.ConfigPublish] ||
+			slices.ContainsFunc(dashboard.Roles, func(role string) bool { return slices.Contains(roles, role) }) {
+			dashboard.Roles, dashboard.Tiles = append([]string{}, dashboard.Roles...), append([]metrics.Tile{}, dashboard.Tiles...)
+			list.Dashboards = append(list.Dashboards, dashboard)
+			if IndexOfDashboard(drafted, dashboard.Key) >= 0 {
+				list.Stored = append(list.Stored, dashboard.Key)
+			}
+		}
+	}
+	return list, cmp.Or(draftErr, err)
+}
+
+// IndexOfDashboard returns the position of the dashboard with a key, or -1.
+func IndexOfDashboard(dashboards []metrics.Dashboard, key string) int {
+	return slices.IndexFunc(dashboards, func(d metrics.Dashboard) bool { return d.Key == key })
+}
+
+// DraftDashboards returns the valid dashboards of the configuration draft.
+func DraftDashboards(ctx context.Context, r *site.ReadContext) (dashboards []metrics.Dashboard, err error) {
+	status, err := r.Config.Status(ctx)
+	for _, info := range status.Files {
+		dashboard := metrics.Dashboard{Key: config.KeyOf(info.Path)}
+		basic, extended := config.DashboardPaths(dashboard.Key)
+		isExtended := func(file site.ConfigFileInfo) bool { return file.Path == extended }
+		if !isExtended(info) && (info.Path != basic || slices.ContainsFunc(status.Files, isExtended)) {
+			continue
+		}
+		file, err := r.Config.File(ctx, info.Path, "")
+		if err == nil && yaml.Unmarshal([]byte(file.Text), &dashboard) == nil && dashboard.Validate() == nil &&
+			(isExtended(info) || config.IsBasicDashboard(dashboard)) {
+			dashboards = append(dashboards, dashboard)
+		}
+	}
+	return dashboards, err
+}
+
+// WriteDashboardFiles writes files to the configuration draft, and removes those without content. It also publishes the draft, unless that
+// has other edits or the user may not publish.
+func WriteDashboardFiles(ctx context.Context, r *site.ReadContext, message string, edits []config.FileEdit) (DashboardSaved, error) {
+	status, err := r.Config.Status(ctx)
+	if err != nil {
+		return DashboardSaved{}, err
+	}
+	edited := false
+	for _, edit := range edits {
+		before, _ := r.Config.File(ctx, edit.Path, "") // a new dashboard has no file yet
+		if before.Text == edit.Content {
+			continue
+		}
+		if _, err := r.Config.Edit(ctx, edit.Path, edit.Content, before.Commit); err != nil {
+			return DashboardSaved{}, err
+		}
+		edited = true
+	}
+	if !edited || status.Draft.Changed > 0 {
+		return DashboardSaved{status.Draft.Changed == 0}, nil
+	}
+	publication, err := r.Config.Publish(ctx, message)
+	if fault.Is(err, fault.Forbidden) {
+		return DashboardSaved{}, nil
+	}
+	// A publication that is waiting for the leader needs nothing more from the user.
+	return DashboardSaved{slices.Contains([]string{"published", "merged", "waiting"}, publication.State)}, err
+}

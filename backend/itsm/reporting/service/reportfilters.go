@@ -1,0 +1,265 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/google/uuid"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/service/metrics"
+	"holdfast/backend/service/sla"
+	"holdfast/backend/site"
+)
+
+// condition is one filter of a request.
+type condition struct {
+	name, value string
+	negated     bool
+}
+
+// parseCondition parses FIELD=VALUE, FIELD:VALUE or FIELD!=VALUE. An empty value is metrics.None. It fails with fault.Invalid.
+func parseCondition(text string) (condition, error) {
+	at := strings.IndexAny(text, "=:")
+	if at < 0 || strings.ContainsAny(text[:at], "<>") {
+		return condition{}, InvalidReport(i18n.T(
+			"reporting.invalidFilter", "“{{.filter}}” is not a valid filter. Use the form priority=1, status!=closed or price=100..500.",
+			"filter", text,
+		))
+	}
+	name, negated := strings.CutSuffix(text[:at], "!")
+	return condition{strings.TrimSpace(name), cmp.Or(strings.TrimSpace(text[at+1:]), metrics.None), negated}, nil
+}
+
+// selection is a condition that is ready to be applied, without its negation.
+type selection struct {
+	metrics.Filter
+	name         string   // of its field
+	keys         []string // the keys that its value stands for; nil for a range
+	label, value string   // for display
+}
+
+// filterResolver turns the conditions of one report into filters.
+type filterResolver struct{ *reportBuilder }
+
+// apply adds the request's conditions and search to the query, and restricts it to b.Sites if that is set. Several values of one field
+// match any of them; everything else must hold together.
+func (r filterResolver) apply(ctx context.Context) error {
+	alternatives := map[string][]metrics.Filter{}
+	for _, text := range r.params.Where {
+		c, err := parseCondition(text)
+		if err != nil {
+			return err
+		}
+		s, err := r.resolve(ctx, c)
+		if err != nil {
+			return err
+		}
+		if c.negated {
+			r.q.Where = append(r.q.Where, s.Not())
+		} else {
+			alternatives[s.name], r.report.scope[s.name] = append(alternatives[s.name], s.Filter), append(r.report.scope[s.name], s.keys...)
+		}
+		r.report.Where = append(r.report.Where, r.describe(s, c.negated))
+	}
+	for _, filters := range alternatives {
+		r.q.Where = append(r.q.Where, metrics.AnyOf(filters))
+	}
+	// A moved ticket counts at its new site, as in every metric, unless the report asks for those that were left behind.
+	asked := slices.Concat(r.report.scope[metrics.FieldPhase], r.report.scope[trait.FieldStatus])
+	if r.q.Event == metrics.Listed && slices.ContainsFunc(r.kinds, r.Fields().isMovable) && !slices.Contains(asked, query.PhaseMoved) {
+		r.q.Where = append(r.q.Where, r.Fields().storedKeys(metrics.FieldPhase)().In(query.PhaseMoved).Not())
+	}
+	if len(r.Sites) > 0 {
+		r.q.Where = append(r.q.Where, metrics.Filter{Accepts: r.isInSites})
+	}
+	return r.applySearch(ctx)
+}
+
+// isInSites reports whether a fact belongs to the organisation or to one of b.Sites. If b.Sites is empty, every fact does.
+func (b *reportBuilder) isInSites(facts *metrics.Facts, f *metrics.Packed, _ *metrics.Point) bool {
+	return len(b.Sites) == 0 || facts.Key(f, metrics.Site) == "" || slices.Contains(b.Sites, facts.Key(f, metrics.Site))
+}
+
+// describe returns the display text of a filter.
+func (r filterResolver) describe(s selection, negated bool) string {
+	if negated {
+		return s.label + " ≠ " + s.value
+	}
+	// Scripts name no language, and get the form "Field: None".
+	if label, found := missingValueLabels[s.name]; found && slices.Equal(s.keys, []string{metrics.None}) && !r.localizer.Locale.IsZero() {
+		return r.localizer.Text(label)
+	}
+	return s.label + ": " + s.value
+}
+
+// resolve finds a condition's field and what its value stands for. For a per-service metric, a customer stands for its services.
+func (r filterResolver) resolve(ctx context.Context, c condition) (selection, error) {
+	f, err := r.Fields().find(c.name)
+	switch {
+	case r.isListFilter(c.name, f):
+		return r.resolveByList(ctx, c)
+	case err != nil:
+		return selection{}, err
+	case f.number != nil:
+		return r.resolveRange(f, c.value)
+	}
+	keys, err := r.resolveKeys(f, c.value)
+	if err != nil {
+		return selection{}, err
+	}
+	var labels []string
+	for _, key := range keys {
+		if label := r.keyLabel(f, key); !slices.Contains(labels, label) {
+			labels = append(labels, label)
+		}
+	}
+	s := selection{name: f.Name, keys: keys, label: f.fullLabel(), value: strings.Join(labels, ", ")}
+	if f.is(metrics.Customer) && r.isPerService() {
+		f, keys = r.Fields().dimensionField(metrics.Service), servicesOfCustomers(r.ReadContext, keys)
+	}
+	s.Filter = f.attribute().In(keys...)
+	return s, nil
+}
+
+// resolveRange resolves a range of dates or numbers in the syntax of lists. Durations are in minutes.
+func (r filterResolver) resolveRange(f *field, word string) (s selection, err error) {
+	var span query.Range
+	stamp, zone := query.NumericStamp, r.localizer.Location
+	first, last, isRange := strings.Cut(word, "..")
+	if f.Type == typeDate {
+		span, err = site.ParseDateRange(word, r.AsOf.In(zone), func(day sla.Date) time.Time { return day.Midnight(zone) })
+		stamp = func(milliseconds int64) clock.Stamp { return clock.At(time.UnixMilli(milliseconds)) }
+		if first != "" {
+			first = r.localizer.Date(span.From.Time())
+		}
+		if last != "" {
+			last = r.localizer.Date(span.To.Time().Add(-time.Millisecond))
+		}
+	} else {
+		span, err = site.ParseNumberRange(word, f.Type == metrics.Money)
+	}
+	s.name, s.label, r.rangeFields = f.Name, f.fullLabel(), append(r.rangeFields, f)
+	switch {
+	case word == metrics.None:
+		s.value = r.keyLabel(f, word)
+	case !isRange:
+		s.value = first
+	case first == "":
+		s.value = r.localizer.Text(i18n.T("reporting.upTo", "up to {{.value}}", "value", last))
+	case last == "":
+		s.value = r.localizer.Text(i18n.T("reporting.startingFrom", "from {{.value}}", "value", first))
+	default:
+		s.value = first + " – " + last
+	}
+	s.Accepts = func(facts *metrics.Facts, fact *metrics.Packed, _ *metrics.Point) bool {
+		number, found := f.wholeNumber(facts, fact)
+		if word == metrics.None {
+			return !found
+		}
+		return found && span.Contains(stamp(number))
+	}
+	return s, err
+}
+
+// resolveKeys returns the keys that a filter value matches by id, record title (also of archived records), key, label or workflow phase.
+// The value "me" means the current user or their teams. An unknown value fails with fault.Invalid and a list of the valid ones, so that a
+// typo does not look like a result of 0.
+func (r filterResolver) resolveKeys(f *field, word string) (keys []string, err error) {
+	if keys = r.recordKeys(f, word); len(keys) > 0 {
+		return keys, nil
+	}
+	known := slices.Clone(f.definedChoices())
+	if word == metrics.None || indexOfChoice(known, word) >= 0 {
+		return []string{word}, nil
+	}
+	for _, key := range r.keysInUse(f) {
+		if key == word && f.dimension == nil { // other spellings are groups of their own
+			return []string{word}, nil
+		}
+		known = append(known, site.Choice{Key: key, Label: r.keyLabel(f, key)})
+	}
+	var labels []string
+	for _, choice := range known {
+		label := r.localizer.Term(choice.Label)
+		labels = append(labels, label)
+		if strings.EqualFold(choice.Key, word) || strings.EqualFold(choice.Label, word) || strings.EqualFold(label, word) ||
+			strings.EqualFold(choice.Phase, word) {
+			keys = append(keys, choice.Key)
+		}
+	}
+	if len(keys) == 0 {
+		keys = site.KeysByFormerLabel(known, f.Name, word)
+	}
+	if len(keys) == 0 {
+		slices.Sort(labels)
+		return nil, InvalidReport(i18n.T(
+			"reporting.unknownValue", "The field {{.field}} has no value “{{.value}}”. Available values: {{.known}}.", "field",
+			f.Name, "value", word, "known", site.Enumerate(slices.Compact(labels)),
+		))
+	}
+	return keys, nil
+}
+
+// recordKeys returns the ids of the records that a value of a reference field names.
+func (r filterResolver) recordKeys(f *field, word string) []string {
+	switch {
+	case f.Type != typeRef || word == metrics.None:
+		return nil
+	case r.HasRecord(word):
+		return []string{word}
+	case word == "me" && f.Target == identity.Person:
+		return []string{r.Actor.Person.String()}
+	case word == "me" && f.Target == identity.Team:
+		return r.MyTeams()
+	}
+	if table := r.Tables.For(f.Target); table != nil {
+		if ids := table.FindByTitle(word); len(ids) > 0 {
+			return uuid.UUIDs(ids).Strings()
+		}
+		for _, id := range table.Matching(nil) {
+			if row, _ := table.Row(id); strings.EqualFold(row.Number, word) {
+				return []string{id.String()}
+			}
+		}
+	}
+	for _, former := range r.Archived {
+		if former.Kind == f.Target && (former.ID.String() == word || strings.EqualFold(former.Text(trait.FieldTitle), word)) {
+			return []string{former.ID.String()}
+		}
+	}
+	return nil
+}
+
+// keysInUse returns the keys that occur in a field, in any period and regardless of the report's filters.
+func (r filterResolver) keysInUse(f *field) []string {
+	attribute, seen := f.attribute(), map[string]bool{}
+	if attribute.Fixed != nil {
+		return attribute.Fixed
+	}
+	var keys []string
+	for i := range r.facts.Packed {
+		fact := &r.facts.Packed[i]
+		switch keys = keys[:0]; {
+		case !r.isInSites(r.facts, fact, nil):
+		case attribute.OfPoint:
+			for p := range r.facts.Points(fact, r.q.Event) {
+				keys = attribute.Keys(keys, r.facts, fact, &p)
+			}
+		case r.q.Event != metrics.Listed && fact.HasPoints(), slices.Contains(r.kinds, r.facts.Key(fact, metrics.Kind)):
+			keys = attribute.Keys(keys, r.facts, fact, nil)
+		}
+		for _, key := range keys {
+			seen[key] = true
+		}
+	}
+	return slices.Sorted(maps.Keys(seen))
+}

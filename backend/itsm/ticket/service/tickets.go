@@ -1,0 +1,69 @@
+package service
+
+import (
+	"time"
+
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/service/sla"
+	"holdfast/backend/site"
+)
+
+// SLAClock is one SLA clock with an explanation of its due time.
+type SLAClock struct {
+	Name    string     `json:"name"`
+	Label   i18n.Text  `json:"label"`
+	Due     *time.Time `json:"due"`
+	State   string     `json:"state" enum:"running,paused,met,breached,cancelled"`
+	Explain i18n.Text  `json:"explain"`
+}
+
+// TicketView is a ticket with everything its page shows.
+type TicketView struct {
+	site.RecordView
+	Status         site.StatusView          `json:"status"`
+	Next           []site.Transition        `json:"next"`
+	Priority       site.PriorityView        `json:"priority"`
+	Conversation   []site.ConversationEntry `json:"conversation"`
+	Description    string                   `json:"descriptionHtml,omitempty" doc:"the description, rendered from its Markdown"`
+	Files          []site.EntryFile         `json:"descriptionFiles,omitempty" doc:"the files that arrived with the description"`
+	Parked         []site.ParkedEdit        `json:"parked"`
+	Clocks         []SLAClock               `json:"clocks"`
+	MovedTo        *TicketMove              `json:"movedTo,omitempty" doc:"the site to which the ticket was moved; this record is the stub left behind"`
+	MovedFrom      *TicketMove              `json:"movedFrom,omitempty" doc:"the site that the ticket came from"`
+	MergedInto     *site.RecordSummary      `json:"mergedInto,omitempty" doc:"the ticket into which this one was merged"`
+	Merged         []MergedTicket           `json:"merged,omitempty" doc:"the tickets merged into this one"`
+	Cost           *FormCost                `json:"cost,omitempty" doc:"the total price of a request, while its description still matches its form"`
+	AnswerPrices   []AnswerPrice            `json:"answerPrices,omitempty" doc:"the prices that make up the cost"`
+	Correspondence *Correspondence          `json:"correspondence,omitempty"`
+	CanAccept      bool                     `json:"canAccept,omitempty" doc:"it is assigned to you but still new, and you can start work on it"`
+	// Approval is the current round. SinceDecided lists what changed after the last decision.
+	Approval       *site.ApprovalView    `json:"approval,omitempty" doc:"the approvers and their votes"`
+	Unasked        bool                  `json:"approvalUnasked,omitempty" doc:"it awaits approval, but no approvers are configured, so nobody was notified"`
+	DirectDecision bool                  `json:"directDecisionProvisional,omitempty" doc:"it has no configured approvers, and its approval or rejection is not committed yet"`
+	DirectApproval *DirectApproval       `json:"directApproval,omitempty" doc:"how to get its approval, if it has no configured approvers"`
+	SinceDecided   []site.DifferenceView `json:"sinceDecided,omitempty" doc:"what was changed since somebody approved or rejected it"`
+}
+
+// SlaClocks returns the SLA clocks of a ticket. A clock with a breach has the state "breached", even if it has stopped, unless it is
+// paused.
+func SlaClocks(v *site.Services, state *record.State) []SLAClock {
+	clocks := []SLAClock{}
+	for _, clock := range Clocks(v.Desk, state, v.Now()) {
+		view := SLAClock{
+			Name: string(clock.Metric), Label: ClockLabels[string(clock.Metric)], State: string(clock.Status),
+			Explain: clock.Deadline.Explanation.Text(),
+		}
+		if due := clock.Deadline.Due; !due.IsZero() {
+			view.Due = &due
+		}
+		if clock.Party != "" { // an agreement is labelled with its team or supplier
+			view.Name, view.Label = view.Name+" "+clock.Party, i18n.Verbatim(clock.PartyName)
+		}
+		if len(clock.Breaches) > 0 && clock.Status != sla.Paused {
+			view.State = "breached"
+		}
+		clocks = append(clocks, view)
+	}
+	return clocks
+}

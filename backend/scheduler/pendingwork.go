@@ -1,0 +1,240 @@
+package scheduler
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"sync"
+	"time"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/limit"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
+)
+
+// Queue holds the records that may have pending work. Every replica fills its queue and only the leader works through it, so a new
+// leader need not search all records for what the last one left undone.
+type Queue struct {
+	desk   *desk.Desk
+	recent clock.Stamp   // at the start, records that changed before this are assumed to have been handled
+	added  chan struct{} // holds a value after a record was added
+
+	working sync.Mutex // held while work is proposed, when records are missing from ids
+
+	mu  sync.Mutex
+	ids map[record.ID]bool // true: the work is persistent, so it is checked however long ago the record changed
+}
+
+// recentDays is how far back records are rechecked at the start. A single node that is killed is assumed to come back sooner than that.
+const recentDays = 7
+
+// NewQueue returns an empty queue of records to check for follow-up work. now is the time of the program's start; records that changed in
+// the recentDays before it count as recent, and are checked again when they are loaded.
+func NewQueue(d *desk.Desk, now time.Time) *Queue {
+	return &Queue{desk: d, recent: clock.At(now.AddDate(0, 0, -recentDays)), added: make(chan struct{}, 1), ids: map[record.ID]bool{}}
+}
+
+// addAtLoad queues a record that is read during a full load if it may have pending work. It skips records that have not changed recently,
+// unless their work must be done however old they are.
+func (q *Queue) addAtLoad(state *record.State) {
+	if q.desk.HasPersistentWork(state) || state.Changed.At >= q.recent {
+		q.Add(state)
+	}
+}
+
+// Add queues a record if it may have pending work, and wakes the scheduler.
+func (q *Queue) Add(state *record.State) {
+	if !q.desk.MayHaveWork(state) {
+		return
+	}
+	persistent := q.desk.HasPersistentWork(state)
+	q.mu.Lock()
+	q.ids[state.ID] = persistent
+	q.mu.Unlock()
+	q.wake()
+}
+
+// AddParked queues a record that has parked edits, which may call for work that its state does not show.
+func (q *Queue) AddParked(id record.ID) {
+	q.retryLater(id)
+	q.wake()
+}
+
+// wake signals the scheduler that the queue has records. It never blocks.
+func (q *Queue) wake() {
+	select {
+	case q.added <- struct{}{}:
+	default:
+	}
+}
+
+// QueuedRecord is an entry of the queue as it is saved with the list snapshot.
+type QueuedRecord struct {
+	Record  record.ID `cbor:"1,keyasint"`
+	Lasting bool      `cbor:"2,keyasint,omitempty"` // checked however long ago the record changed
+}
+
+// Snapshot returns the records that are queued for follow-up work, so that Restore can queue them again after a restart. It returns false
+// while the scheduler is working through the queue.
+func (q *Queue) Snapshot() ([]QueuedRecord, bool) {
+	if !q.working.TryLock() {
+		return nil, false
+	}
+	defer q.working.Unlock()
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	all := make([]QueuedRecord, 0, len(q.ids))
+	for id, persistent := range q.ids {
+		all = append(all, QueuedRecord{id, persistent})
+	}
+	return all, true
+}
+
+// Restore queues the records from Snapshot again after a restart and wakes the scheduler. It skips those that have not changed recently,
+// unless their follow-up work must be done however old they are. changed returns when a record last changed.
+func (q *Queue) Restore(all []QueuedRecord, changed func(record.ID) clock.Stamp) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	for _, entry := range all {
+		if entry.Lasting || changed(entry.Record) >= q.recent {
+			q.ids[entry.Record] = entry.Lasting
+		}
+	}
+	q.wake()
+}
+
+// Len returns the number of queued records.
+func (q *Queue) Len() int {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	return len(q.ids)
+}
+
+// recordIDs returns the queued records in no particular order, without removing them.
+func (q *Queue) recordIDs() []record.ID {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	ids := make([]record.ID, 0, len(q.ids))
+	for id := range q.ids {
+		ids = append(ids, id)
+	}
+	return ids
+}
+
+// remove takes a record off the queue of records that the scheduler checks for pending work.
+func (q *Queue) remove(id record.ID) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	delete(q.ids, id)
+}
+
+// watchedStore is the store of the lists. It shows the queue every record that they load.
+type watchedStore struct {
+	*store.Store
+	queue *Queue
+}
+
+// EachView calls yield for every record, and also adds those that may have pending work to the queue. It yields placeholders too, because
+// the lists index their numbers.
+func (s watchedStore) EachView(ctx context.Context, yield func(*record.State) error) error {
+	return s.EachViewOrPlaceholder(ctx, func(state *record.State) error {
+		if !state.IsPlaceholder() {
+			s.queue.addAtLoad(state)
+		}
+		return yield(state)
+	})
+}
+
+// proposePendingWork proposes the pending work of every queued record. Handled records leave the queue; a proposal that changes them
+// queues them again. Only a deciding leader may call it.
+func (s *Scheduler) proposePendingWork(ctx context.Context) error {
+	s.pending.working.Lock()
+	defer s.pending.working.Unlock()
+	var errs []error
+	for batch := range slices.Chunk(s.pending.recordIDs(), limit.BatchEdits) {
+		if ctx.Err() != nil {
+			return ctx.Err()
+		}
+		var round desk.Round
+		errs = append(errs, s.proposeBatch(ctx, batch, &round))
+		s.pending.retryLater(round.Postponed...)
+	}
+	return errors.Join(errs...)
+}
+
+// proposeBatch proposes the pending work of some records together. If that cannot be saved, it tries each record alone, so that one
+// invalid edit does not hold up the others. Records whose work fails are retried later.
+func (s *Scheduler) proposeBatch(ctx context.Context, ids []record.ID, round *desk.Round) error {
+	var errs []error
+	var saveErr error
+	proposals := s.env.Proposals()
+	for _, id := range ids {
+		s.pending.remove(id) // first, so that any later change queues it again
+		drafts, err := s.pendingWorkOf(id, round)
+		if err != nil {
+			errs = append(errs, err)
+			s.pending.retryLater(id)
+		} else if saveErr = proposals.Add(ctx, drafts...); saveErr != nil {
+			break
+		}
+	}
+	if saveErr == nil {
+		saveErr = proposals.Send(ctx)
+	}
+	if saveErr == nil {
+		return errors.Join(errs...)
+	}
+	if len(ids) == 1 || !isRefusal(saveErr) {
+		s.pending.retryLater(ids...)
+		return saveErr
+	}
+	errs = nil
+	for _, id := range ids {
+		errs = append(errs, s.proposeBatch(ctx, []record.ID{id}, round))
+	}
+	return errors.Join(errs...)
+}
+
+// isRefusal reports whether saving failed because of an edit's content, and not because of the store.
+func isRefusal(err error) bool {
+	return slices.Contains(
+		[]fault.Code{fault.Invalid, desk.Restricted, desk.RestrictionUnavailable, desk.RestrictionTeamUnknown}, fault.CodeOf(err),
+	)
+}
+
+// recoverySettleDays is how long after a recovery devices may still bring back commits of sites that the recovering device did not
+// hold.
+const recoverySettleDays = 14
+
+// isRecoverySettled reports whether the cluster was never recovered, or last recovered more than recoverySettleDays ago.
+func (s *Scheduler) isRecoverySettled() bool {
+	recovered := s.lastRecovery()
+	return recovered.IsZero() || s.env.Now().After(recovered.AddDate(0, 0, recoverySettleDays))
+}
+
+// pendingWorkOf returns the system edits that a record's committed state calls for.
+func (s *Scheduler) pendingWorkOf(id record.ID, round *desk.Round) ([]record.Draft, error) {
+	state, err := s.env.Store.Committed(id)
+	if err != nil || state == nil {
+		return nil, err
+	}
+	return s.env.Desk.PendingWork(desk.JobContext{
+		Reader: s.env.Store, State: state, Now: s.env.Now(), RecoverySettled: s.isRecoverySettled(), Round: round,
+	})
+}
+
+// retryLater queues records again without waking the scheduler, so that they are retried in the next round.
+func (q *Queue) retryLater(ids ...record.ID) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	for _, id := range ids {
+		q.ids[id] = true
+	}
+}
+
+// Watch wraps s for loading the record lists, so that each record read in a full load is also queued if it may need follow-up work.
+func (q *Queue) Watch(s *store.Store) query.Store { return watchedStore{s, q} }

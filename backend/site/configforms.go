@@ -1,0 +1,47 @@
+package site
+
+import (
+	"time"
+
+	"holdfast/backend/core/i18n"
+)
+
+// ConfigForm is a configuration file parsed for editing in a form.
+type ConfigForm struct {
+	Text     string          `json:"text" doc:"the file's text; parts that the form did not change are preserved, including comments"`
+	Value    map[string]any  `json:"value" doc:"the parsed content; empty if the file is invalid"`
+	Problems []ConfigProblem `json:"problems"`
+	Opens    []TimeSpan      `json:"opens" doc:"for a calendar: its next opening hours; for a recurring record: its next occurrences"`
+	Zone     string          `json:"zone,omitempty" doc:"the time zone of these times"`
+}
+
+// TimeSpan is an interval, such as a calendar's opening hours.
+type TimeSpan struct {
+	From time.Time `json:"from"`
+	To   time.Time `json:"to"`
+}
+
+// Holidays lists the days read from an iCalendar file.
+type Holidays struct {
+	Days []Holiday `json:"days"`
+	Left int       `json:"left" doc:"the number of events skipped because they have a time of day"`
+
+	LastYear int `json:"lastYear,omitempty" doc:"the last year for which endless rules, such as the first Monday in May, were expanded"`
+}
+
+// Holiday is one day or several consecutive days.
+type Holiday struct {
+	From   string `json:"from" doc:"the first day, such as 2026-12-24"`
+	To     string `json:"to" doc:"the last day"`
+	Yearly bool   `json:"yearly" doc:"on the same days of every year"`
+	Name   string `json:"name"`
+	Group  string `json:"group" doc:"its category in the file, such as a country"`
+}
+
+// AgreementTarget is the resolution time agreed with a supplier or a team.
+type AgreementTarget struct {
+	Level      string    `json:"level" doc:"the service level that it is part of"`
+	Within     i18n.Text `json:"within" doc:"such as 4 hours"`
+	Calendar   string    `json:"calendar" doc:"the calendar whose business hours count"`
+	Priorities []string  `json:"priorities"`
+}

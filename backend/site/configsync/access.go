@@ -1,0 +1,45 @@
+package configsync
+
+import (
+	"context"
+
+	"holdfast/backend/engine/config"
+	"holdfast/backend/site"
+)
+
+// Access returns the draft's roles and separation of duties, or the problems of their files.
+func (se *Service) Access(ctx context.Context) (config.Access, []site.ConfigProblem, error) {
+	tree, err := se.draftTreeWith(ctx, "", "")
+	if err != nil {
+		return config.Access{}, nil, err
+	}
+	access, problems := se.env.Schema.LoadAccess(tree)
+	return access, problemViews(problems), nil
+}
+
+// EditAccess saves what edit makes of the draft's roles and separation of duties, as one commit of the draft.
+func (se *Service) EditAccess(ctx context.Context, edit func(config.Access) (config.Access, error)) error {
+	se.mu.Lock()
+	defer se.mu.Unlock()
+	draft, err := se.repository.Head(branchDraft)
+	if err != nil {
+		return err
+	}
+	tree, err := se.repository.ReadTree(ctx, draft)
+	if err != nil {
+		return err
+	}
+	edited, err := se.env.Schema.EditAccess(tree, edit)
+	if err != nil {
+		return err
+	}
+	edits := EditsBetween(tree, edited)
+	if len(edits) == 0 {
+		return nil
+	}
+	commit, err := se.repository.Commit(ctx, []config.Hash{draft}, edits, se.commitInfo(ctx, "Edit "+edits[0].Path))
+	if err != nil {
+		return err
+	}
+	return se.moveBranch(ctx, branchDraft, commit)
+}

@@ -1,0 +1,103 @@
+package configsync
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/visibility"
+	"holdfast/backend/service/automation"
+	"holdfast/backend/site"
+)
+
+// maxDryRunExamples limits the matching records that a dry run lists.
+const maxDryRunExamples = 50
+
+// DryRunRule reports on which records the automation rule in the file name would have fired, using the draft with text as that file's
+// content. It changes nothing, and examines only the newest 5,000 records unless all is set. An invalid draft, or a file without a
+// rule, is fault.Invalid.
+func (se *Service) DryRunRule(ctx context.Context, name, text string, all bool) (site.RuleDryRun, error) {
+	const op = "program.Rehearse"
+	tree, err := se.draftTreeWith(ctx, name, text)
+	if err != nil {
+		return site.RuleDryRun{}, err
+	}
+	loaded, problems := se.env.Schema.Load(tree)
+	if len(problems) > 0 {
+		return site.RuleDryRun{}, fault.New(
+			fault.Invalid, op,
+			i18n.T(
+				"configsync.problemAt", "{{.file}}, line {{.line}}: {{.problem}}", "file", problems[0].File, "line", problems[0].Line,
+				"problem", problems[0].What,
+			),
+		)
+	}
+	at := slices.IndexFunc(loaded.Automation, func(rule automation.Rule) bool { return rule.Do.File == name })
+	if at < 0 {
+		return site.RuleDryRun{}, fault.New(
+			fault.Invalid, op, i18n.T("configsync.noRule", "{{.file}} does not contain an automation rule.", "file", name),
+		)
+	}
+	return se.dryRun(ctx, &loaded.Automation[at], loaded.Kinds(), all)
+}
+
+// dryRun replays the histories of the rule's records that the actor may read, newest first, and counts where the rule would have fired.
+// Unless all is set, it checks only the newest. Those that it leaves out, or does not reach before ctx ends, count as skipped.
+func (se *Service) dryRun(ctx context.Context, rule *automation.Rule, kinds record.Catalogue, all bool) (site.RuleDryRun, error) {
+	now := se.env.Wall()
+	result := site.RuleDryRun{Examples: []site.RuleDryRunMatch{}}
+	rows := rowsOf(se.env.Tables().ForReader(visibility.For(se.env.Store, se.actor(ctx).Person)), rule.Kinds)
+	for _, row := range PreviewRows(rows, all) {
+		if ctx.Err() != nil {
+			break
+		}
+		kind, known := kinds.Kind(row.Kind)
+		if !known {
+			continue
+		}
+		changes, err := se.env.Store.History(ctx, row.ID)
+		if err != nil {
+			return result, err
+		}
+		result.Records++
+		result.Since = row.Created.Time()
+		times := automation.DryRun(rule, kind, changes, trait.FieldCaller, se.env.Desk().RefersByID(se.env.Store, rule.Do.File), now)
+		if len(times) == 0 {
+			continue
+		}
+		result.Matched++
+		result.Times += len(times)
+		if len(result.Examples) < maxDryRunExamples {
+			result.Examples = append(result.Examples, site.RuleDryRunMatch{
+				ID: row.ID.String(), Kind: row.Kind, Number: cmp.Or(row.Number, row.Provisional), Title: row.Title, At: times[len(times)-1],
+				Times: len(times),
+			})
+		}
+	}
+	result.Skipped = len(rows) - result.Records
+	return result, nil
+}
+
+// rowsOf returns the list rows of all records of the given kinds in lists.
+func rowsOf(lists *query.Tables, kinds []string) []query.Row {
+	var rows []query.Row
+	var tables []*query.Table
+	for _, kind := range kinds {
+		table := lists.For(kind)
+		if table == nil || slices.Contains(tables, table) {
+			continue
+		}
+		tables = append(tables, table)
+		for _, id := range table.Matching(nil) {
+			if row, listed := table.Row(id); listed && slices.Contains(kinds, row.Kind) {
+				rows = append(rows, row)
+			}
+		}
+	}
+	return rows
+}

@@ -1,0 +1,44 @@
+package configsync
+
+import (
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/service/form"
+	"holdfast/backend/service/sla"
+)
+
+// rulebookOf returns the desk's rules from a loaded configuration. version is shown with the name of each SLA.
+func (se *Service) rulebookOf(c *config.Configuration, version string) *desk.Rulebook {
+	rules := &desk.Rulebook{
+		Fields: c.Fields, Workflows: c.Workflows, Priorities: c.Priorities, Policy: c.Policy, HasReminders: c.SLA.HasReminders(),
+		Automation: c.Automation, Recurring: c.Recurring, Approvals: c.Approvals, Duties: c.Duties, Configuration: c,
+		ReadPublication: publicationReader{se}.readPublication,
+		Choices: func(kind, field string) []record.Choice {
+			var choices []record.Choice
+			for _, choice := range c.Choices(kind, field) {
+				choices = append(choices, record.Choice{Key: choice.Key, Label: choice.Label, Hint: choice.Means})
+			}
+			return choices
+		},
+		Form: func(key string) *form.Form {
+			for i := range c.Forms {
+				if c.Forms[i].Key == key {
+					return &c.Forms[i]
+				}
+			}
+			return nil
+		},
+		SLATargets: func(kind, named, priority string) (*sla.TargetSet, string, sla.ChangeRule) {
+			policy, targets, ok := c.SLA.Choose(kind, named, priority)
+			if !ok {
+				return nil, "", ""
+			}
+			return targets, policy.Label + " (" + version + ")", policy.OnChange
+		},
+	}
+	for _, extend := range se.env.RulebookExtensions {
+		extend(c, rules)
+	}
+	return rules
+}

@@ -1,0 +1,49 @@
+package configsync
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"holdfast/backend/engine/config"
+	"holdfast/backend/site"
+)
+
+// StarterUpdates lists the starter pack's files that the draft lacks or that have additions.
+func (se *Service) StarterUpdates(ctx context.Context) (site.StarterUpdates, error) {
+	se.mu.Lock()
+	defer se.mu.Unlock()
+	_, _, additions, err := se.starterUpdates(ctx)
+	return site.StarterUpdates{Files: append([]string{}, slices.Sorted(maps.Keys(additions))...)}, err
+}
+
+// ApplyStarterUpdates adds the files that StarterUpdates lists to the draft, for review.
+func (se *Service) ApplyStarterUpdates(ctx context.Context) (site.ConfigEditResult, error) {
+	se.mu.Lock()
+	defer se.mu.Unlock()
+	draft, tree, additions, err := se.starterUpdates(ctx)
+	if err != nil || len(additions) == 0 {
+		return site.ConfigEditResult{Commit: string(draft), Problems: []site.ConfigProblem{}, Notices: []site.ConfigProblem{}}, err
+	}
+	after := maps.Clone(tree)
+	maps.Copy(after, additions)
+	commit, err := se.repository.Commit(
+		ctx, []config.Hash{draft}, EditsBetween(tree, after), se.commitInfo(ctx, "Add new items from the starter pack"),
+	)
+	if err != nil {
+		return site.ConfigEditResult{}, err
+	}
+	return se.setDraft(ctx, commit)
+}
+
+// starterUpdates returns the draft's commit and files, and the files that the starter pack would add or extend.
+func (se *Service) starterUpdates(ctx context.Context) (draft config.Hash, tree, additions config.Tree, err error) {
+	if draft, err = se.repository.Head(branchDraft); err != nil {
+		return draft, nil, nil, err
+	}
+	if tree, err = se.repository.ReadTree(ctx, draft); err != nil {
+		return draft, nil, nil, err
+	}
+	additions, err = se.env.Schema.StarterAdditions(tree)
+	return draft, tree, additions, err
+}

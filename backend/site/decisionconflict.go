@@ -1,0 +1,182 @@
+package site
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/workflow"
+)
+
+// DecisionConflict describes the decision that a parked action has met.
+type DecisionConflict struct {
+	By       *Ref `json:"by,omitempty" doc:"who made the current decision; absent for the system"`
+	CanApply bool `json:"canApply" doc:"retrying the edit would succeed for the reader"`
+}
+
+// metDecision is the decision because of which an action was parked. It is read from the current record instead of a stored sentence, so
+// that an erased reason does not live on in it.
+type metDecision struct {
+	record.Origin
+	state  *record.State
+	kind   *record.Kind
+	wanted map[string]record.Value
+	fields []record.Definition // the status alone, or else the fields whose values differ
+}
+
+// decisionMetBy returns the decision that an action met, or nil if it was parked for another reason or no difference remains. Of
+// several records, it takes the one that was decided last.
+func decisionMetBy(v *Services, action ParkedAction) (newest *metDecision, err error) {
+	cause := action.cause()
+	if !desk.IsConcurrentDecision(cause.Outcome.Reason) && reasonCode(cause) != record.ReasonClaimed {
+		return nil, nil
+	}
+	for _, id := range editedRecords(cause.Edit) {
+		state, err := v.Store.View(id)
+		if err != nil {
+			return nil, err
+		}
+		if state == nil {
+			continue
+		}
+		kind, known := v.Kinds.Kind(state.Kind)
+		if !known {
+			continue
+		}
+		met := &metDecision{state: state, kind: kind, wanted: desk.ValuesSetBy(cause.Edit.Mutations)[id]}
+		final := desk.ValuesSetBy(action.asOneEdit().Mutations)[id]
+		for name := range met.wanted {
+			met.wanted[name] = final[name]
+		}
+		if reasonCode(cause) != string(workflow.NotAllowed) { // the status is not what it lost over
+			delete(met.wanted, StateField(kind))
+		}
+		if met.findFields(v); len(met.fields) > 0 && (newest == nil || met.At > newest.At) {
+			newest = met
+		}
+	}
+	return newest, nil
+}
+
+// findFields finds the disputed fields, and the newest edit that set one of them. If both people chose the same status, the dispute is
+// about the values that they entered with it.
+func (d *metDecision) findFields(v *Services) {
+	status, _ := d.kind.Field(StateField(d.kind))
+	wantedStatus, setsStatus := d.wanted[status.Name]
+	var decided record.Origin
+	if values := d.state.Fields[status.Name].Values; len(values) > 0 {
+		decided = v.resolveOrigin(values[0])
+	}
+	for _, field := range d.kind.Fields {
+		wanted, isSet := d.wanted[field.Name]
+		values := d.state.Fields[field.Name].Values
+		if !isSet || len(values) == 0 || field.Hidden || wanted.Equal(values[0].Value) {
+			continue
+		}
+		if origin := v.resolveOrigin(values[0]); !setsStatus || origin.Edit == decided.Edit {
+			if d.fields = append(d.fields, field); origin.At >= d.At {
+				d.Origin = origin
+			}
+		}
+	}
+	if setsStatus && (len(d.fields) == 0 || !wantedStatus.Equal(d.state.Shown(status.Name))) {
+		d.Origin, d.fields = decided, []record.Definition{status}
+	}
+}
+
+// describe says in an action's view who decided what and when.
+func (d *metDecision) describe(v *Services, view *ParkedEdit) {
+	view.Decision = &DecisionConflict{By: v.Ref(d.Author), CanApply: view.Options.Apply}
+	own := d.deed(v, view.By, view.At, func(field string) record.Value { return d.wanted[field] })
+	other := d.deed(v, view.Decision.By, d.When().Time(), d.state.Shown)
+	sentence := i18n.T("api.twoDecisions", "{{.parked}}. {{.current}}.", "parked", own, "current", other)
+	if reasons := d.reasons(v); len(reasons) > 0 {
+		sentence = i18n.T(
+			"api.twoDecisionsWithReason", "{{.parked}}. {{.current}}: “{{.reason}}”", "parked", own, "current", other,
+			"reason", i18n.Join("; ", reasons...),
+		)
+	}
+	view.Reason.Sentence = sentence
+}
+
+// reasons returns the texts that were entered with the current status.
+func (d *metDecision) reasons(v *Services) (texts []i18n.Text) {
+	machine, hasWorkflow := v.Desk.WorkflowOf(d.state)
+	if !hasWorkflow || d.fields[0].Rule != record.RuleState {
+		return nil
+	}
+	for _, name := range machine.Required("", d.state.Text(d.fields[0].Name)) {
+		field, _ := d.kind.Field(name)
+		isText := field.Type == record.TypeText || field.Type == record.TypeMarkdown
+		if isText && d.state.Text(name) != "" && d.state.Origin(name).Edit == d.Edit {
+			texts = append(texts, v.displayText(d.kind.Name, field, d.state.Shown(name)))
+		}
+	}
+	return texts
+}
+
+// deed says what one of the two people did, without a full stop. A status that the site has renamed is quoted.
+func (d *metDecision) deed(v *Services, by *Ref, at time.Time, chosen func(field string) record.Value) i18n.Text {
+	name, when := cmp.Or(by.TitleOrEmpty(), "Holdfast"), momentInWords(v, at)
+	byReader := func(you, other i18n.Text) i18n.Text {
+		if by != nil && by.ID == v.Actor.Person.String() {
+			return you
+		}
+		return other
+	}
+	userField := v.Presenter(d.kind.Name).UserField
+	if slices.ContainsFunc(d.fields, func(field record.Definition) bool { return field.Name == userField }) {
+		if len(chosen(userField)) == 0 {
+			return byReader(
+				i18n.T("api.youCheckedIn", "You checked it in {{.when}}", "when", when),
+				i18n.T("api.personCheckedIn", "{{.person}} checked it in {{.when}}", "person", name, "when", when),
+			)
+		}
+		user := v.Ref(chosen(userField).AsRef()).Label()
+		return byReader(
+			i18n.T("api.youCheckedOut", "You checked it out to {{.user}} {{.when}}", "user", user, "when", when),
+			i18n.T("api.personCheckedOut", "{{.person}} checked it out to {{.user}} {{.when}}", "person", name, "user", user, "when", when),
+		)
+	}
+	if d.fields[0].Rule != record.RuleState {
+		var labels []i18n.Text
+		for _, field := range d.fields {
+			labels = append(labels, i18n.Term(field.Label))
+		}
+		fields := i18n.And(labels...)
+		return byReader(
+			i18n.T("api.youSetFields", "You changed {{.fields}} {{.when}}", "when", when, "fields", fields),
+			i18n.T("api.personSetFields", "{{.person}} changed {{.fields}} {{.when}}", "person", name, "when", when, "fields", fields),
+		)
+	}
+	label := v.Label(d.kind.Name, d.fields[0].Name, chosen(d.fields[0].Name).AsText())
+	switch {
+	case i18n.IsLabelOf(label, "Resolved"):
+		return byReader(
+			i18n.T("api.youResolved", "You resolved this {{.when}}", "when", when),
+			i18n.T("api.personResolved", "{{.person}} resolved this {{.when}}", "person", name, "when", when),
+		)
+	case i18n.IsLabelOf(label, "On hold"):
+		return byReader(
+			i18n.T("api.youHeld", "You put it on hold {{.when}}", "when", when),
+			i18n.T("api.personHeld", "{{.person}} put it on hold {{.when}}", "person", name, "when", when),
+		)
+	}
+	to := i18n.Term(label)
+	return byReader(
+		i18n.T("api.youSetStatus", "You set the status to “{{.to}}” {{.when}}", "when", when, "to", to),
+		i18n.T("api.personSetStatus", "{{.person}} set the status to “{{.to}}” {{.when}}", "person", name, "when", when, "to", to),
+	)
+}
+
+// momentInWords returns a time in the site's zone, with its date unless that is today.
+func momentInWords(v *Services, at time.Time) i18n.Text {
+	at = at.In(v.Zone())
+	if at.Format(time.DateOnly) == v.Now().In(v.Zone()).Format(time.DateOnly) {
+		return i18n.T("api.atTime", "at {{.time}}", "time", v.locale.Time(at))
+	}
+	return i18n.T("api.onDayAtTime", "on {{.day}} at {{.time}}", "day", i18n.Date(at), "time", v.locale.Time(at))
+}

@@ -1,0 +1,97 @@
+package site
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk"
+	"holdfast/backend/desk/doublework"
+	"holdfast/backend/engine/record"
+)
+
+// DoubleWork is something that people did twice because they could not see each other's edits.
+type DoubleWork struct {
+	ID       string          `json:"id"`
+	Type     string          `json:"type" doc:"such as renewal, email_address, technician, licence_seat, stock or major_incident"`
+	Sentence i18n.Text       `json:"sentence" doc:"who did what, and how to correct it"`
+	Records  []RecordSummary `json:"records"`
+	People   []Ref           `json:"people" doc:"who did the work"`
+	Mine     bool            `json:"mine"`
+
+	Refusal   i18n.Text `json:"refusal,omitzero" doc:"why the reader cannot accept it"`
+	Escalated bool      `json:"escalated,omitempty" doc:"it has been open for a day, and has passed to the reader"`
+
+	Finding doublework.Finding `json:"-"`
+}
+
+// Includes reports whether a history row comes from one of the competing actions, whose edits in several spaces are saved together.
+func (w *DoubleWork) Includes(row record.Change) bool {
+	return slices.ContainsFunc(w.Finding.Claims, func(claim doublework.Claim) bool {
+		return claim.Author == row.Author && claim.At.Time().Sub(row.At.Time()).Abs() < time.Second
+	})
+}
+
+// DoubleWorkRules returns a Module.DoubleWork for rules that need no services.
+func DoubleWorkRules(rules ...doublework.Rule) func(*Services) []doublework.Rule {
+	return func(*Services) []doublework.Rule { return rules }
+}
+
+// doubleWorkSource returns the unfiltered records and the rules of all areas, because all readers share one index.
+func doubleWorkSource(v *Services) doublework.Source {
+	all := v.all()
+	source := doublework.Source{Desk: all.Desk, Tables: all.Tables, Now: all.Now()}
+	for i := range all.Extensions.All {
+		if rules := all.Extensions.All[i].DoubleWork; rules != nil {
+			source.Rules = append(source.Rules, rules(all)...)
+		}
+	}
+	return source
+}
+
+// FindDoubleWork returns the findings of which the reader may see every record.
+func FindDoubleWork(v *Services) ([]DoubleWork, error) {
+	views, source, records := []DoubleWork{}, doubleWorkSource(v), v.Desk.Records()
+	isHidden := func(id record.ID) bool { return records.Get(id) == nil || records.Get(id).IsPlaceholder() }
+	for _, rule := range source.Rules {
+		findings, err := SiteCache[doublework.Index](v).Find(source, &rule)
+		if err != nil {
+			return nil, err
+		}
+		for _, finding := range findings {
+			if slices.ContainsFunc(finding.Records(), isHidden) {
+				continue
+			}
+			if view := doubleWorkView(v, records, &rule, finding); !view.Sentence.IsZero() {
+				view.Escalated = partiesToDoubleWork(records, &view).DeliveryAt(v, records, source.Now).IsEscalated
+				views = append(views, view)
+			}
+		}
+	}
+	return views, records.Err()
+}
+
+func doubleWorkView(v *Services, records *desk.RecordCache, rule *doublework.Rule, finding doublework.Finding) DoubleWork {
+	view := DoubleWork{ID: finding.ID, Type: rule.Name, Mine: slices.Contains(finding.People(), v.Actor.Person), Finding: finding}
+	for _, id := range finding.Records() {
+		view.Records = append(view.Records, v.RecordSummary(id))
+	}
+	var names []i18n.Text
+	for _, id := range finding.People() {
+		person := v.Ref(id)
+		view.People, names = append(view.People, *person), append(names, i18n.Verbatim(person.Title))
+	}
+	if _, err := finding.AcceptDrafts(v.Desk, v.Actor); fault.Is(err, fault.Forbidden) {
+		view.Refusal = fault.MessageOf(err)
+	}
+	view.Sentence = rule.Describe(records, finding.Claims, i18n.And(names...))
+	return view
+}
+
+// acceptVisibleWork keeps newly saved edits from being flagged together with work that their author could see.
+func acceptVisibleWork(ctx context.Context, v *Services, saved []record.Draft, ids []record.EditID) {
+	// The edits are saved, so the request must not fail. After an error they are flagged, and a person can accept them.
+	_ = SiteCache[doublework.Index](v).AcceptVisible(ctx, doubleWorkSource(v), v.Desk, saved, ids)
+}

@@ -1,0 +1,78 @@
+package site
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/policy"
+	"holdfast/backend/scheduler"
+)
+
+// Scheduler runs this device's background jobs.
+type Scheduler interface {
+	Results() []scheduler.Result
+	RunJob(ctx context.Context, name string) error
+}
+
+// BackgroundJobs lists the jobs that run on this device.
+type BackgroundJobs struct {
+	Jobs []BackgroundJob `json:"jobs"`
+}
+
+// BackgroundJob is a job with the result of its last run.
+type BackgroundJob struct {
+	Name    string     `json:"name"`
+	Label   i18n.Text  `json:"label"`
+	LastRun time.Time  `json:"lastRun,omitzero" doc:"absent if it has not run since the start"`
+	Cause   *i18n.Text `json:"cause,omitempty" doc:"why the last run failed; absent if it succeeded"`
+}
+
+// ListJobs returns this device's jobs. It needs the permission to manage the cluster.
+func ListJobs(_ context.Context, r *ReadContext) (BackgroundJobs, error) {
+	list := BackgroundJobs{Jobs: []BackgroundJob{}}
+	if err := CheckPermission(r.Services, policy.ClusterManage); err != nil {
+		return list, err
+	}
+	for _, result := range r.Scheduler.Results() {
+		job := BackgroundJob{Name: result.Name, Label: result.Label, LastRun: result.At}
+		if result.Err != nil {
+			job.Cause = new(fault.MessageOf(result.Err))
+		}
+		list.Jobs = append(list.Jobs, job)
+	}
+	return list, nil
+}
+
+// RunJob runs one of this device's jobs now, and returns the list with its result. It fails with fault.NotFound for any other job.
+func RunJob(ctx context.Context, r *ReadContext, name string) (BackgroundJobs, error) {
+	list, err := ListJobs(ctx, r)
+	if err != nil {
+		return list, err
+	}
+	if !slices.ContainsFunc(list.Jobs, func(job BackgroundJob) bool { return job.Name == name }) {
+		return list, fault.New(fault.NotFound, "site.RunJob", i18n.T(
+			"jobs.notHere", "This job does not run on this device. Reload the list of background jobs.",
+		))
+	}
+	_ = r.Scheduler.RunJob(ctx, name) // the list shows a failure
+	return ListJobs(ctx, r)
+}
+
+// jobFailuresTolerated is how many runs in a row may fail without a health check failing. A change of leader can interrupt any one run.
+const jobFailuresTolerated = 1
+
+// jobChecks returns a failed check for each job that keeps failing. Everybody sees those, so they leave out the cause.
+func jobChecks(v *Services) (checks []Check) {
+	for _, result := range v.Scheduler.Results() {
+		if result.Failures > jobFailuresTolerated {
+			checks = append(checks, Check{Name: "background_job", About: result.Name, Count: result.Failures, Sentence: i18n.T(
+				"jobs.failing", "The background job “{{.job}}” keeps failing. An administrator finds the cause under Sync → Health.",
+				"job", result.Label,
+			)})
+		}
+	}
+	return checks
+}

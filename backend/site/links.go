@@ -1,0 +1,90 @@
+package site
+
+import (
+	"cmp"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+)
+
+// RecordSummary identifies a record and shows its status.
+type RecordSummary struct {
+	ID          string `json:"id"`
+	Kind        string `json:"kind"`
+	Number      string `json:"number,omitempty"`
+	Provisional string `json:"provisional,omitempty"`
+	Title       string `json:"title"`
+	Status      string `json:"status,omitempty"`
+	StatusLabel string `json:"statusLabel,omitempty"`
+	StatusPhase string `json:"statusPhase,omitempty"`
+	Icon        string `json:"icon,omitempty" doc:"for an asset: the icon of its class, such as laptop"`
+	Placeholder bool   `json:"placeholder,omitempty" doc:"the record is restricted, and the reader may know only its kind and number"`
+}
+
+// RecordSummary returns a record's summary from its list row. An archived record or a placeholder gets no status or icon, and for a
+// record that is not on this device only the id is set.
+func (se *Services) RecordSummary(id record.ID) RecordSummary {
+	view := RecordSummary{ID: id.String()}
+	row, placeholder, ok := lookUpRow(se, id)
+	if !ok {
+		return view
+	}
+	view.Kind, view.Number, view.Provisional, view.Title = row.Kind, row.Number, row.Provisional, row.Title
+	if view.Placeholder = placeholder; placeholder {
+		return view
+	}
+	table := se.Tables.For(row.Kind)
+	if _, listed := table.Row(id); !listed {
+		return view
+	}
+	first := func(facet string) string {
+		if keys := table.Values(&row, facet); len(keys) > 0 && keys[0] != query.None {
+			return keys[0]
+		}
+		return ""
+	}
+	view.Status, view.StatusPhase = se.StoredStatus(row.ID, cmp.Or(first("status"), first("stage"))), first(query.FacetPhase)
+	if view.Status != "" {
+		view.StatusLabel = se.Label(row.Kind, "status", view.Status)
+	}
+	if field := se.Presenter(row.Kind).IconField; field != "" && first(field) != "" {
+		view.Icon = se.choiceIcon(row.Kind, field, first(field))
+	}
+	return view
+}
+
+// describeLink returns the display text of a link for the history.
+func (se *Services) describeLink(value record.Value) i18n.Text {
+	stored, ok := record.LinkIn(value)
+	if !ok {
+		return i18n.Text{}
+	}
+	linkType, _ := link.Of(stored.As)
+	other := se.Ref(stored.To)
+	if other.Placeholder {
+		return i18n.Join(" ", i18n.Term(linkType.Label), i18n.Verbatim(other.Label()))
+	}
+	return i18n.Join(" ", i18n.Term(linkType.Label), i18n.Verbatim(cmp.Or(other.Number, other.Title, other.ID)))
+}
+
+// parseLink parses the JSON form of a link: {"as": "caused_by", "to": id}.
+func parseLink(definition record.Definition, input any) (record.Value, error) {
+	parts, _ := input.(map[string]any)
+	as, _ := parts["as"].(string)
+	to, _ := parts["to"].(string)
+	id, err := ParseID(to)
+	if err != nil || as == "" {
+		return nil, fault.New(
+			fault.Invalid,
+			"api.linkOf",
+			i18n.T(
+				"api.invalidLink", "“{{.field}}” expects a link type and the ID of the other record, such as {{.example}}.", "field",
+				i18n.Term(definition.Label), "example", `{"as": "caused_by", "to": "…"}`,
+			),
+		)
+	}
+	return record.Link{As: as, To: id}.Value(), nil
+}

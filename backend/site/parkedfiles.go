@@ -1,0 +1,60 @@
+package site
+
+import (
+	"slices"
+
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/entryfile"
+	"holdfast/backend/engine/record"
+)
+
+// ParkedFile is a file that a parked action would attach.
+type ParkedFile struct {
+	Item  string `json:"item"`
+	Name  string `json:"name"`
+	Media string `json:"media"`
+	Size  int64  `json:"size"`
+	State string `json:"state" enum:"here,coming,waiting,elsewhere"`
+}
+
+// Files returns the files that came with an action, or that its replies list. Those of compromised devices are not offered.
+func (a ParkedAction) Files(v *Services) (files []attachment.File) {
+	for _, p := range a.Parts {
+		for _, m := range p.Edit.Mutations {
+			if m.Op != record.OpAppend || isQuarantined(p) {
+				continue
+			}
+			found := listedFiles(v, &m)
+			if file, ok := attachment.Read(m.Value); ok && m.Field == attachment.Field && slices.Contains(p.Edit.Blobs, file.Blob) {
+				file.ID = m.Item
+				found = append(found, file)
+			}
+			for _, file := range found {
+				if !slices.ContainsFunc(files, func(other attachment.File) bool { return other.ID == file.ID }) {
+					files = append(files, file)
+				}
+			}
+		}
+	}
+	return files
+}
+
+// listedFiles returns the files of a record that a new reply or note lists.
+func listedFiles(v *Services, m *record.Mutation) []attachment.File {
+	state, _ := v.Store.View(m.Record) // without it, the card has only the files that came with the action
+	if state == nil {
+		return nil
+	}
+	return slices.DeleteFunc(attachment.Of(state), func(file attachment.File) bool { return !entryfile.Lists(m.Value, file.ID) })
+}
+
+func parkedFileViews(v *Services, action ParkedAction) (views []ParkedFile) {
+	for _, f := range action.Files(v) {
+		views = append(views, ParkedFileView(v, &f))
+	}
+	return views
+}
+
+func ParkedFileView(v *Services, f *attachment.File) ParkedFile {
+	return ParkedFile{Item: f.ID.String(), Name: f.Name, Media: f.Media, Size: f.Size, State: v.Files.Status(f.Blob).State}
+}

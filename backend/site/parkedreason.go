@@ -1,0 +1,58 @@
+package site
+
+import (
+	"slices"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
+	"holdfast/backend/engine/workflow"
+)
+
+// personalRefusals are the messages that address an edit's author, as those about a missing permission do.
+var personalRefusals = []string{"desk.accountInactive", "desk.ownRequest", "desk.notApprover"}
+
+// reasonView tells the reader why the leader parked an edit.
+func reasonView(v *Services, parked store.ParkedEdit) ReasonView {
+	reason := parked.Outcome.Reason
+	if reason == nil {
+		return ReasonView{}
+	}
+	isPersonal := reason.Code == string(fault.Forbidden) || slices.Contains(personalRefusals, reason.Message().ID())
+	if author := v.Ref(parked.Edit.Author).TitleOrEmpty(); isPersonal && author != "" && parked.Edit.Author != v.Actor.Person {
+		return ReasonView{reason.Code, i18n.T(
+			"api.authorNotPermitted", "{{.person}} did not have permission for this edit when it was synced.", "person", author,
+		)}
+	}
+	if reason.Message().ID() == "desk.staleTransition" {
+		if sentence, wasRemoved := removedFromWorkflow(v, parked.Edit); wasRemoved {
+			return ReasonView{reason.Code, sentence}
+		}
+	}
+	label := func(transition *record.Mutation) string { return targetLabel(v, parked.Edit, transition) }
+	return ReasonView{reason.Code, desk.ParkedMessage(parked.Edit, reason, label)}
+}
+
+// removedFromWorkflow names a status or transition that an edit uses and that the workflow no longer has, if there is one.
+func removedFromWorkflow(v *Services, edit *record.Edit) (i18n.Text, bool) {
+	for _, m := range slices.Backward(edit.Mutations) {
+		state, _ := v.Store.View(m.Record) // without it, the leader's reason is shown
+		if m.Op != record.OpTransition || state == nil {
+			continue
+		}
+		machine, hasWorkflow := v.Desk.WorkflowOf(state)
+		switch to := m.Value.AsText(); {
+		case !hasWorkflow:
+		case !slices.ContainsFunc(machine.States(), func(s workflow.State) bool { return s.Key == to }):
+			return i18n.T("api.statusRemoved", "The chosen status has been removed from the workflow."), true
+		case edit.Action != desk.ActionUndo && m.From != to && machine.Allowed(m.From, to) != nil:
+			return i18n.T(
+				"api.transitionRemoved", "The transition from “{{.from}}” to “{{.to}}” has been removed from the workflow.",
+				"from", i18n.Term(machine.Label(m.From)), "to", i18n.Term(machine.Label(to)),
+			), true
+		}
+	}
+	return i18n.Text{}, false
+}

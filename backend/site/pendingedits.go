@@ -1,0 +1,136 @@
+package site
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
+)
+
+// PendingEdit is a tentative edit.
+type PendingEdit struct {
+	Edit           string      `json:"edit"`
+	Record         Ref         `json:"record"`
+	Action         string      `json:"action"`
+	At             time.Time   `json:"at"`
+	By             *Ref        `json:"by"`
+	Device         string      `json:"device"`
+	Texts          []TypedText `json:"texts" doc:"the text that the user entered"`
+	Status         string      `json:"status,omitempty" doc:"the label of the status to which the edit changes its record"`
+	Newer          bool        `json:"newer" doc:"made by a newer version of Holdfast; it is kept, and takes effect after an update"`
+	MissingRecords []string    `json:"lacks" doc:"missing records that it changes and that no known edit creates; they block it and all later edits of its device. See give-up-changes"`
+	BlockedBy      string      `json:"behind,omitempty" doc:"the earlier edit of the same device that blocks it"`
+}
+
+// PendingEdits lists the tentative edits, oldest first.
+type PendingEdits struct {
+	Edits []PendingEdit `json:"edits"`
+	Total int           `json:"total"`
+}
+
+// BuildPendingEdits returns up to maxEdits tentative edits of all spaces, oldest first, and their total number. An edit that follows a
+// blocked edit of the same device names it in BlockedBy.
+func BuildPendingEdits(v *Services, maxEdits int) (PendingEdits, error) {
+	list := PendingEdits{Edits: []PendingEdit{}, Total: v.Store.PendingCount()}
+	for _, space := range v.Store.Spaces() {
+		blockers := map[record.Incarnation]string{}
+		for _, edit := range v.Store.PendingAfter(space, store.PendingCursor{}, maxEdits) {
+			view, err := pendingEditView(v, edit)
+			if err != nil {
+				return list, err
+			}
+			if view.BlockedBy = blockers[edit.ID.Incarnation]; view.BlockedBy == "" && len(view.MissingRecords) > 0 {
+				blockers[edit.ID.Incarnation] = view.Edit
+			}
+			list.Edits = append(list.Edits, view)
+		}
+	}
+	slices.SortStableFunc(list.Edits, func(a, b PendingEdit) int { return a.At.Compare(b.At) })
+	list.Edits = list.Edits[:min(len(list.Edits), maxEdits)]
+	return list, nil
+}
+
+// pendingEditView returns the JSON form of a tentative edit, with its typed texts and the missing records that block it. The caller
+// sets BlockedBy.
+func pendingEditView(v *Services, edit *record.Edit) (PendingEdit, error) {
+	view := PendingEdit{
+		Edit: edit.ID.String(), Action: edit.Action, At: edit.Time.Time(), By: v.Ref(edit.Author),
+		Device: v.DeviceName(edit.ID.Device).Name, Newer: v.isFromNewerVersion(edit), Texts: typedTexts(v, edit),
+		MissingRecords: []string{},
+	}
+	if len(edit.Mutations) > 0 {
+		view.Record = *v.Ref(edit.Mutations[0].Record)
+	}
+	for i := range edit.Mutations {
+		if m := &edit.Mutations[i]; m.Op == record.OpTransition && m.Record == edit.Mutations[0].Record {
+			view.Status = targetLabel(v, edit, m) // the last one, because those before it are intermediate
+		}
+	}
+	missing, err := missingRecords(v, edit)
+	for _, id := range missing {
+		view.MissingRecords = append(view.MissingRecords, id.String())
+	}
+	return view, err
+}
+
+// isFromNewerVersion reports whether an edit takes effect only after this program or the nodes are updated.
+func (se *Services) isFromNewerVersion(edit *record.Edit) bool {
+	return record.NeedsNewerRelease(edit) || !se.Kinds.Understands(edit)
+}
+
+// missingRecords returns the records that an edit changes but that neither exist nor are created by a tentative edit.
+func missingRecords(v *Services, edit *record.Edit) ([]record.ID, error) {
+	missing, err := record.MissingRecords(v.Store, edit)
+	return slices.DeleteFunc(missing, func(id record.ID) bool {
+		return slices.ContainsFunc(v.Store.PendingOf(id), func(other *record.Edit) bool { return other.Creates(id) })
+	}), err
+}
+
+// Discard gives up blocked edits, and dismisses the whole actions of parked ones.
+func (s Settler) Discard(ctx context.Context, op string, ids []record.EditID) error {
+	edits := make([]*record.Edit, 0, len(ids))
+	for _, id := range ids {
+		if _, isParked := s.Open[id]; isParked {
+			continue
+		}
+		edit, err := s.Store.Edit(id)
+		if err != nil {
+			return err
+		}
+		if edit == nil {
+			return fault.New(
+				fault.NotFound, op,
+				i18n.T("api.editDiscarded", "This edit is no longer on this device. It may already have been discarded."),
+			)
+		}
+		missing, err := missingRecords(s.Services, edit)
+		if err != nil {
+			return err
+		}
+		if len(missing) == 0 {
+			return fault.New(
+				fault.Conflict, op,
+				i18n.T(
+					"api.editNotBlocked",
+					"This edit does not depend on a missing record and will sync automatically. Nothing was discarded.",
+				),
+			)
+		}
+		edits = append(edits, edit)
+	}
+	if err := s.Desk.GiveUp(ctx, s.Actor, edits); err != nil {
+		return err
+	}
+	for _, id := range ids {
+		if action, isOpen := s.Open[id]; isOpen {
+			if err := s.dismiss(ctx, action); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,33 @@
+package site
+
+import (
+	"slices"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/policy"
+	"holdfast/backend/engine/record"
+)
+
+// IsUnenforced reports whether a permission is one for exporting, on a site that does not enforce those.
+func IsUnenforced(v *Services, permission string) bool {
+	isExport := permission == policy.RecordExport ||
+		slices.ContainsFunc(policy.ExportActions(), func(action policy.Action) bool { return action.Name == permission })
+	return isExport && !v.Config.Published().Configuration().Exports.RequirePermission
+}
+
+// CheckPermission fails with fault.Forbidden unless the actor has a permission or does not need it. The operator of a node that belongs to
+// no person has no roles, and needs none.
+func CheckPermission(v *Services, permission string) error {
+	if permission == "" || v.Actor.Person == (record.ID{}) || IsUnenforced(v, permission) {
+		return nil
+	}
+	roles, err := desk.RolesOf(v.Desk.Views(), v.Actor.Person)
+	if err != nil {
+		return err
+	}
+	if decision := v.Desk.Rulebook().Policy.May(roles, permission); !decision.Allowed {
+		return fault.New(fault.Forbidden, "api.admit", decision.Reason)
+	}
+	return nil
+}

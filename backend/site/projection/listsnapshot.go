@@ -1,0 +1,283 @@
+package projection
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"io"
+	"io/fs"
+	"log/slog"
+	"math"
+	"os"
+	"path/filepath"
+	"slices"
+	"sync"
+	"time"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/core/diskfile"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
+	"holdfast/backend/scheduler"
+)
+
+const (
+	// SnapshotFolder is inside the data folder. Its one file holds a snapshot of the lists, so that a start reads only what changed
+	// since. It can be deleted at any time.
+	SnapshotFolder   = "lists"
+	snapshotFileName = "rows"
+)
+
+// snapshotFile writes the lists to disk and reads them back.
+type snapshotFile struct {
+	folder string
+	key    []byte // of an encrypted data folder
+	log    *slog.Logger
+	mu     sync.Mutex // held while the file is written or removed
+}
+
+// snapshotHeader says what a snapshot is valid for: the records at a store position, under one program version and one configuration.
+type snapshotHeader struct {
+	Version       string                   `cbor:"1,keyasint"`
+	Configuration string                   `cbor:"2,keyasint"`
+	Position      store.Position           `cbor:"3,keyasint"`
+	Records       int                      `cbor:"4,keyasint"`
+	Tended        []scheduler.QueuedRecord `cbor:"5,keyasint,omitempty"`
+	Looked        []byte                   `cbor:"6,keyasint,omitempty"` // a scheduler.CheckCache snapshot
+}
+
+// path returns the path of the file that caches the record lists between starts.
+func (f *snapshotFile) path() string { return filepath.Join(f.folder, snapshotFileName) }
+
+// removeLeftovers deletes temporary files that a crash left behind.
+func (f *snapshotFile) removeLeftovers() {
+	entries, err := os.ReadDir(f.folder)
+	for _, entry := range entries {
+		if entry.Name() != snapshotFileName {
+			err = errors.Join(err, os.Remove(filepath.Join(f.folder, entry.Name())))
+		}
+	}
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		f.log.Warn("leftover list snapshot files could not be removed", "error", err)
+	}
+}
+
+// restore fills empty tables from the file if isValid accepts its header, and reports whether it did. A rejected or unreadable file is
+// deleted, because it may hold erased content.
+func (f *snapshotFile) restore(tables *query.Tables, isValid func(*snapshotHeader) bool) bool {
+	f.removeLeftovers()
+	file, err := os.Open(f.path())
+	if errors.Is(err, fs.ErrNotExist) {
+		return false
+	}
+	if err == nil {
+		err = tables.Restore(file, f.key, func(raw string) bool {
+			var header snapshotHeader
+			return record.Decode([]byte(raw), &header) == nil && isValid(&header)
+		})
+		err = errors.Join(err, file.Close())
+	}
+	if err == nil {
+		return true
+	}
+	f.log.Info("the lists are being rebuilt from all records", "reason", err)
+	if err := f.discard(); err != nil {
+		f.log.Warn("the previous list snapshot could not be removed", "error", err)
+	}
+	return false
+}
+
+// save writes the list tables and the header to the snapshot file. If stillValid returns false at the end, it discards what it wrote and
+// fails with errConfigurationChanged.
+func (f *snapshotFile) save(tables *query.Tables, header *snapshotHeader, stillValid func() bool) error {
+	raw, err := record.Encode(header)
+	if err != nil {
+		return err
+	}
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if err := os.MkdirAll(f.folder, 0o700); err != nil {
+		return err
+	}
+	return diskfile.Write(f.path(), 0o600, func(to io.Writer) error {
+		buffered := bufio.NewWriterSize(to, 1<<20)
+		err := errors.Join(tables.Save(buffered, f.key, string(raw)), buffered.Flush())
+		if err == nil && !stillValid() {
+			err = errConfigurationChanged
+		}
+		return err
+	})
+}
+
+// errConfigurationChanged aborts a snapshot whose configuration is no longer in force.
+var errConfigurationChanged = errors.New("the active configuration changed")
+
+// discard deletes the folder with the file that caches the record lists between starts.
+func (f *snapshotFile) discard() error {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return os.RemoveAll(f.folder)
+}
+
+// restoreSnapshot fills the lists and the scheduler's pending work and overdue checks from the snapshot, and brings them up to date. It
+// returns false, leaving them empty, if all records must be read.
+func (f *Feed) restoreSnapshot(ctx context.Context) (bool, error) {
+	var changed []record.ID
+	var sinceErr error
+	var pending []scheduler.QueuedRecord
+	var checks []byte
+	restored := f.snapshot.restore(f.tables, func(header *snapshotHeader) bool {
+		if header.Version != f.version || header.Configuration != f.configuration.Commit() {
+			return false
+		}
+		ok := false
+		changed, ok, sinceErr = f.store.Since(ctx, header.Position, maxIncrementalChanges(header.Records))
+		pending, checks = header.Tended, header.Looked
+		return ok
+	})
+	if sinceErr != nil || !restored {
+		return false, sinceErr
+	}
+	f.overdue.Restore(checks, f.configuration.Rulebook())
+	f.savedChecks.Store(int64(f.overdue.Len()))
+	f.savedPending.Store(int64(len(pending)))
+	f.pending.Restore(pending, func(id record.ID) clock.Stamp {
+		row, _ := f.tables.Row(id)
+		return row.Edited
+	})
+	f.unsavedRows.Store(int64(len(changed)))
+	return true, f.refreshRestoredRows(ctx, append(changed, f.unreliableRows()...))
+}
+
+// maxSavedPendingWork limits the pending-work entries in a snapshot. The queue is longer only briefly.
+const maxSavedPendingWork = 100_000
+
+// maxIncrementalChanges returns up to how many changes it is faster to read the changed records than all records, given their total number.
+func maxIncrementalChanges(records int) uint64 { return uint64(records/2 + 1000) }
+
+// unreliableRows returns the records whose rows may be wrong even without a new commit: those with tentative edits, which a power cut
+// can lose, and those with parked edits.
+func (f *Feed) unreliableRows() []record.ID {
+	ids := f.tables.Matching(query.FacetMark, query.MarkPending, query.MarkParked)
+	return append(ids, f.parked.recordIDs()...)
+}
+
+// refreshBatchSize is how many records are read at once to refresh their rows.
+const refreshBatchSize = 1000
+
+// refreshRestoredRows updates or removes the list rows of the given records, updates those of their dependents, and passes the records to
+// the scheduler's queue of pending work.
+func (f *Feed) refreshRestoredRows(ctx context.Context, ids []record.ID) error {
+	for batch := range slices.Chunk(ids, refreshBatchSize) {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		states, gone, err := f.readRecords(batch)
+		if err != nil {
+			return err
+		}
+		f.tables.Remove(gone...)
+		for _, state := range states {
+			f.pending.Add(state)
+		}
+		f.tables.Refresh(states...)
+		if _, err := f.refreshDependents(states); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// A new snapshot is written once enough rows differ from the last one. The threshold is low after a quiet period and at closing. During
+// constant work it is high, but keeps the next start fast after a crash.
+var (
+	thresholdWhenIdle = threshold{100, 100}
+	thresholdWhenBusy = threshold{4, 5000}
+	thresholdAtClose  = threshold{500, 20}
+)
+
+// threshold is a number of rows: all rows divided by divisor, plus extra.
+type threshold struct{ divisor, extra int }
+
+// idleTime is how long the store must be unchanged for the feed to count as idle.
+const idleTime = 15 * time.Second
+
+// DropSnapshot deletes the snapshot, which may hold erased content, and makes a new one due.
+func (f *Feed) DropSnapshot() error {
+	f.unsavedRows.Store(int64(f.tables.Len()))
+	return f.snapshot.discard()
+}
+
+// verifyStore checks the database's newly written table files for damage while the program is idle, which the next start would otherwise
+// have to do. It stops when f closes, and only logs a failure.
+func (f *Feed) verifyStore(ctx context.Context) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	go func() {
+		select {
+		case <-f.closing:
+			cancel()
+		case <-ctx.Done():
+		}
+	}()
+	if err := f.store.VerifyNewTables(ctx); err != nil && ctx.Err() == nil {
+		f.log.Warn("the new database tables could not be verified; the next start may take longer", "error", err)
+	}
+}
+
+// isSnapshotOutdated reports whether the lists are worth saving to disk again: whether the changed rows and scheduler work that the next
+// start would have to redo exceed minimum, which is a fraction of all rows plus a constant.
+func (f *Feed) isSnapshotOutdated(minimum threshold) bool {
+	// work that the next start would repeat
+	done := max(0, int(f.savedPending.Load())-f.pending.Len(), f.overdue.Len()-int(f.savedChecks.Load()))
+	return int(f.unsavedRows.Load())+done > f.tables.Len()/minimum.divisor+minimum.extra
+}
+
+// startSnapshot starts writing a snapshot if the last one is outdated and the store is writable. It returns false if it must be called
+// again because the lists are behind the store, a job is running, too much work is queued or a snapshot is being written.
+func (f *Feed) startSnapshot(minimum threshold) bool {
+	if !f.isSnapshotOutdated(minimum) || f.store.ReadOnly() {
+		return true
+	}
+	if !f.snapshotMu.TryLock() {
+		return false
+	}
+	pending, ok := f.pending.Snapshot()
+	checks, stillValid := f.overdue.Snapshot()
+	position, reached := f.snapshotCheckpoint.reachedPosition(f)
+	if !ok || !stillValid || !reached || len(pending) > maxSavedPendingWork {
+		f.snapshotMu.Unlock()
+		return false
+	}
+	commit, changed := f.configuration.Commit(), f.unsavedRows.Load()
+	header := &snapshotHeader{
+		Version: f.version, Configuration: commit, Position: position, Records: f.tables.Len(), Tended: pending, Looked: checks,
+	}
+	f.background.Go(func() {
+		defer f.snapshotMu.Unlock()
+		if err := f.snapshot.save(f.tables, header, func() bool { return f.configuration.Commit() == commit }); err != nil {
+			f.log.Warn("the list snapshot could not be written; the next start may take longer", "error", err)
+			return
+		}
+		f.unsavedRows.Add(-changed)
+		f.savedPending.Store(int64(len(pending)))
+		f.savedChecks.Store(int64(len(checks) / scheduler.CheckBytes))
+	})
+	return true
+}
+
+// UnsavedRows returns how many rows may differ from the snapshot on disk.
+func (f *Feed) UnsavedRows() int { return int(f.unsavedRows.Load()) }
+
+// SaveSnapshot writes the snapshot however few rows have changed, unless the store is read-only, and waits for it. It returns false if it
+// must be called again because the lists are behind the store, a job is running, too much work is queued or a snapshot is being written. A
+// failed write is only logged.
+func (f *Feed) SaveSnapshot() bool {
+	if !f.startSnapshot(threshold{divisor: 1, extra: math.MinInt32}) {
+		return false
+	}
+	f.snapshotMu.Lock()
+	defer f.snapshotMu.Unlock()
+	return true
+}

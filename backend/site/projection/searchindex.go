@@ -1,0 +1,212 @@
+package projection
+
+import (
+	"context"
+	"os"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/search"
+	"holdfast/backend/engine/store"
+	"holdfast/backend/site"
+	"holdfast/backend/site/broadcast"
+	"holdfast/backend/site/storewatch"
+)
+
+// indexState is what the feed knows about the search index.
+type indexState struct {
+	next       checkpoint
+	unmarked   atomic.Int64 // documents indexed since the last mark
+	rebuilding atomic.Int32 // rebuilds that are running or have failed; while there are any, no mark is set
+	running    atomic.Int32 // rebuilds that have not ended yet; unlike Feed.rebuilds, it may be awaited while another one starts
+	started    atomic.Int32 // all rebuilds so far
+}
+
+// indexMark describes the index's content: the records at a store position, as indexed by one program version.
+type indexMark struct {
+	Version  string         `cbor:"1,keyasint"`
+	Position store.Position `cbor:"2,keyasint"`
+	Records  int            `cbor:"3,keyasint"`
+}
+
+// indexBatchSize is how many documents are passed to the index at once.
+const indexBatchSize = 1000
+
+// maxUnmarkedDocuments is how far the index may run ahead of its mark while changes keep coming. After a crash, the next start indexes
+// that many again.
+const maxUnmarkedDocuments = 2000
+
+// loadIndex indexes the records that changed since the store position saved in the search index, or starts a rebuild if that is unknown.
+func (f *Feed) loadIndex(ctx context.Context) error {
+	ids, ok, err := f.UnindexedRecords(ctx)
+	if err != nil {
+		return err
+	}
+	if !ok {
+		f.RebuildIndex()
+		return nil
+	}
+	for batch := range slices.Chunk(ids, indexBatchSize) {
+		states, gone, err := f.readRecords(batch)
+		if err != nil {
+			return err
+		}
+		f.indexRecords(states, gone)
+	}
+	return nil
+}
+
+// UnindexedRecords returns the records that changed since the store position saved in the search index, or false if any record may have.
+func (f *Feed) UnindexedRecords(ctx context.Context) ([]record.ID, bool, error) {
+	var header indexMark
+	if f.index.WasReset() || record.Decode([]byte(f.index.Checkpoint()), &header) != nil || header.Version != f.version {
+		return nil, false, nil
+	}
+	return f.store.Since(ctx, header.Position, maxIncrementalChanges(header.Records))
+}
+
+// RebuildIndex rebuilds the search index from all records in the background. Changes are still indexed meanwhile.
+func (f *Feed) RebuildIndex() {
+	f.indexState.rebuilding.Add(1)
+	f.indexState.running.Add(1)
+	f.indexState.started.Add(1)
+	f.log.Info("the search index is being repopulated")
+	f.rebuilds.Go(func() {
+		defer f.indexState.running.Add(-1)
+		position, _ := f.store.Position()
+		err := f.index.Rebuild(f.encodeMark(position), func(put func(...search.Document)) error {
+			batch := make([]search.Document, 0, indexBatchSize)
+			err := f.store.EachView(f.ctx, func(state *record.State) error {
+				if batch = append(batch, f.desk.SearchDocument(state)); len(batch) == indexBatchSize {
+					put(batch...)
+					batch = batch[:0]
+				}
+				return nil
+			})
+			put(batch...)
+			return err
+		})
+		if err == nil {
+			f.indexState.rebuilding.Add(-1)
+			// Searches during the rebuild were incomplete, and the interface keeps results until something changes.
+			f.changes.Send(site.ChangeEvent{IDs: []string{}, Kinds: []string{broadcast.AllKinds}})
+		} else if f.ctx.Err() == nil {
+			f.log.Error("the search index is incomplete until the next start", "error", err)
+		}
+	})
+}
+
+// AwaitIndex waits until the feed has applied everything that the store holds now and no rebuild of the search index is running, or until
+// the feed ends. It returns the error of ctx.
+func (f *Feed) AwaitIndex(ctx context.Context) error {
+	f.CatchUp(ctx) // first, because a change may start a rebuild
+	for f.indexState.running.Load() > 0 && ctx.Err() == nil {
+		select {
+		case <-ctx.Done():
+		case <-time.After(10 * time.Millisecond):
+		}
+	}
+	return ctx.Err()
+}
+
+// WithCompleteIndex calls read after AwaitIndex, and again if a rebuild began in the meantime, which may have hidden records from it. It
+// returns the error of read or of ctx.
+func (f *Feed) WithCompleteIndex(ctx context.Context, read func() error) error {
+	for {
+		started := f.indexState.started.Load()
+		if err := f.AwaitIndex(ctx); err != nil {
+			return err
+		}
+		if err := read(); err != nil || f.indexState.started.Load() == started {
+			return err
+		}
+	}
+}
+
+// encodeMark encodes a store position, with the feed's version and record count, as the search index's checkpoint. It returns "" on
+// failure.
+func (f *Feed) encodeMark(position store.Position) string {
+	raw, err := record.Encode(indexMark{f.version, position, f.tables.Len()})
+	if err != nil {
+		return "" // without a mark, the next start rebuilds the index
+	}
+	return string(raw)
+}
+
+// indexRecords adds or updates the documents of states, and removes those of gone.
+func (f *Feed) indexRecords(states []*record.State, gone []record.ID) {
+	documents := make([]search.Document, 0, len(states)+len(gone))
+	for _, state := range states {
+		documents = append(documents, f.desk.SearchDocument(state))
+	}
+	for _, id := range gone {
+		documents = append(documents, search.Document{ID: id, Gone: true})
+	}
+	f.index.Put(documents...)
+	f.indexState.unmarked.Add(int64(len(documents)))
+}
+
+// markIndex saves the current store position as the search index's checkpoint if more than ahead documents were indexed since the last one
+// and no rebuild is running or has failed. It returns false if it must be called again because the feed is behind the store.
+func (f *Feed) markIndex(ahead int) bool {
+	if int(f.indexState.unmarked.Load()) <= ahead || f.indexState.rebuilding.Load() > 0 {
+		return true
+	}
+	position, reached := f.indexState.next.reachedPosition(f)
+	if !reached {
+		return false
+	}
+	f.index.SetCheckpoint(f.encodeMark(position))
+	f.indexState.unmarked.Store(0)
+	return true
+}
+
+// FlushIndex waits for running rebuilds of the search index, and then until its documents and the store position that it has reached
+// are on disk. A failure is only logged.
+func (f *Feed) FlushIndex(ctx context.Context) {
+	f.rebuilds.Wait()
+	if err := f.index.Flush(ctx); err != nil {
+		f.log.Warn("a part of the search index will be rebuilt at the next start", "error", err)
+	}
+}
+
+// purgedIndexKey is the metadata key of the number of redactions that the search index has followed.
+const purgedIndexKey = "purged/index"
+
+// OpenIndex opens the search index in c.Dir. An index that may still hold erased text is removed first. On a read-only store, the
+// index is read-only too.
+func OpenIndex(ctx context.Context, s *store.Store, c search.Config) (*search.Index, error) {
+	if err := removeIndexAfterErasure(ctx, s, c.Dir); err != nil {
+		return nil, err
+	}
+	c.ReadOnly = s.ReadOnly()
+	return search.Open(c)
+}
+
+// removeIndexAfterErasure deletes the search index if something was erased since it was last deleted.
+func removeIndexAfterErasure(ctx context.Context, s *store.Store, folder string) error {
+	count := s.Redactions()
+	if done, err := storewatch.Progress(s, purgedIndexKey); err != nil || done == count {
+		return err
+	}
+	if err := os.RemoveAll(folder); err != nil {
+		return fault.Wrap(
+			err,
+			fault.ReadOnly,
+			"program.freshIndex",
+			i18n.T(
+				"projection.indexNotDeleted",
+				"The search index may contain permanently erased content and could not be deleted. Delete {{.folder}} manually; the index is rebuilt at the next start.",
+				"folder", folder,
+			),
+		)
+	}
+	if s.ReadOnly() {
+		return nil
+	}
+	return storewatch.SetProgress(ctx, s, purgedIndexKey, count)
+}

@@ -1,0 +1,174 @@
+package site
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/search"
+	"holdfast/backend/engine/visibility"
+	"holdfast/backend/site/presence"
+)
+
+// As returns services that act for a person and show only what that person may read: the restricted records of other teams are
+// placeholders, and in no list, search or metric. Use them for one request or message, because they remember team memberships. The
+// leader accepts edits in another person's name only from a node, or from a computer that the person shares.
+func (se *Services) As(person record.ID) *Services {
+	return se.filtered(person, visibility.For(se.all().Store, person), &Scope{})
+}
+
+// AsRequester is like As, but also shows the restricted records of which the person is the requester. It is for the portal, whose pages
+// show requesters only the public part of a ticket.
+func (se *Services) AsRequester(person record.ID) *Services {
+	return se.filtered(person, visibility.ForRequester(se.all().Store, person), &Scope{})
+}
+
+// WithoutRestricted returns services that hide every restricted record, for output whose readers are unknown. The actor stays the same.
+func (se *Services) WithoutRestricted() *Services {
+	return se.filtered(se.Actor.Person, visibility.For(se.all().Store, record.ID{}), &Scope{})
+}
+
+// all returns the unfiltered services.
+func (se *Services) all() *Services { return cmp.Or(se.unfiltered, se) }
+
+// ForRequest returns the services of a request's principal, or of the device's own person if there is none; an Unattended request sees no
+// restricted records. It refuses a principal who is unknown or inactive. The device's own person is always admitted locally, so that they
+// can read why they cannot work.
+func (se *Services) ForRequest(ctx context.Context, op string) (*Services, error) {
+	principal, named := PrincipalFrom(ctx)
+	if !named && ctx.Value(UnattendedKey{}) != nil { // anybody with its address can read a feed
+		return se.WithoutRestricted(), nil
+	}
+	if !named || principal.Channel == Local && principal.Person == se.Actor.Person {
+		return se.As(se.Actor.Person), nil
+	}
+	isUnknown := principal.Channel != Local && StoredKind(se, principal.Person) != identity.Person
+	if principal.Person == (record.ID{}) || isUnknown || se.Desk.IsInactive(principal.Person) {
+		return nil, fault.New(
+			desk.PersonInactive, op, i18n.T("api.principalInactive", "Your account is inactive. Contact an administrator."),
+		)
+	}
+	member := principal.Person
+	if (principal.Channel == Token || principal.Channel == Phone) && (principal.Scope == nil || !principal.Scope.Restricted) {
+		member = record.ID{}
+	}
+	filter := visibility.For(se.all().Store, member)
+	if !ReadsNotes(ctx, se.Desk.Has) {
+		filter = filter.WithoutNotes(se.Desk.Kinds())
+	}
+	own := se.filtered(principal.Person, filter, cmp.Or(principal.TokenScope(), &Scope{}))
+	if principal.Channel == Browser || principal.Channel == Phone { // the node's site says nothing about where the person works
+		records := own.Desk.Records()
+		own.Actor.Site = records.SiteOf(cmp.Or(records.Get(principal.Person), &record.State{}), se.Actor.Site)
+	}
+	return own, nil
+}
+
+// filtered returns a copy of the unfiltered services that acts for a person, and shows only what filter and scope.Kinds allow.
+func (se *Services) filtered(person record.ID, filter *visibility.Filter, scope *Scope) *Services {
+	all := se.all()
+	if se.hidesNotes { // a handler that changes the reader still answers the same request
+		filter = filter.WithoutNotes(se.Kinds)
+	}
+	own := *all
+	own.unfiltered, own.locale, own.Actor.Person, own.Kinds = all, se.locale, person, all.Desk.Kinds()
+	own.Store = readersStore{all.Store, filter}
+	own.Tables = all.Tables.ForReader(filter, scope.Kinds...)
+	own.Search = readersSearch{all.Search, own.Tables.Hides, scope}
+	if own.hidesNotes = filter.HidesNotes(); own.hidesNotes {
+		own.Search = searchWithoutNotes{own.Search, all, filter}
+	}
+	own.MetricCache = all.MetricCache.ForReader(filter)
+	own.Presence = readersPresence{all.Presence}
+	reader := desk.Reader{Filter: filter, Tables: own.Tables}
+	reader.CheckDrafts = func(ctx context.Context, drafts []record.Draft) error {
+		if len(scope.Kinds) > 0 {
+			if err := scope.checkDrafts(&own, drafts); err != nil {
+				return err
+			}
+		}
+		if scope.Check != nil {
+			if err := scope.Check(all.Desk, drafts); err != nil {
+				return err
+			}
+		}
+		return ValidateInput(ctx, &own, drafts...)
+	}
+	reader.AfterSave = func(ctx context.Context, saved []record.Draft, ids []record.EditID) {
+		acceptVisibleWork(ctx, &own, saved, ids)
+	}
+	own.Desk = all.Desk.Restrictions().ForReader(reader)
+	own.Config = readersConfiguration{all.Config, reader}
+	return &own
+}
+
+// readersSearch leaves hidden records, and kinds outside a token's scope, out of every search.
+type readersSearch struct {
+	index Search
+	hides func(record.ID) bool
+	scope *Scope
+}
+
+// Search returns the best hits among the visible records.
+func (s readersSearch) Search(ctx context.Context, q search.Request) ([]search.Hit, error) {
+	if !s.narrow(&q) {
+		return nil, nil
+	}
+	return s.index.Search(ctx, q)
+}
+
+// All returns every visible record that matches.
+func (s readersSearch) All(ctx context.Context, q search.Request) ([]record.ID, error) {
+	if !s.narrow(&q) {
+		return nil, nil
+	}
+	return s.index.All(ctx, q)
+}
+
+// narrow limits a request to what the reader may see. It returns false if the request asks only for kinds outside the scope.
+func (s readersSearch) narrow(q *search.Request) bool {
+	if excludes := q.Hides; excludes != nil {
+		q.Hides = func(id record.ID) bool { return excludes(id) || s.hides(id) }
+	} else {
+		q.Hides = s.hides
+	}
+	if len(q.Kinds) == 0 {
+		q.Kinds = s.scope.Kinds
+		return true
+	}
+	q.Kinds = slices.DeleteFunc(slices.Clone(q.Kinds), func(kind string) bool { return !s.scope.Covers(kind) })
+	return len(q.Kinds) > 0
+}
+
+// readersPresence does not tell who has a hidden record open.
+type readersPresence struct{ all Presence }
+
+// Announce publishes a person's activity on a record and returns who else has it open. For a placeholder it does neither.
+func (p readersPresence) Announce(state *record.State, person record.ID, signal presence.Signal) []Viewer {
+	if state.IsPlaceholder() {
+		return nil
+	}
+	return p.all.Announce(state, person, signal)
+}
+
+// readersConfiguration previews the configuration's draft only on the records that the reader may see.
+type readersConfiguration struct {
+	Configuration
+	reader desk.Reader
+}
+
+// DraftDesks returns the preview desks of Configuration.DraftDesks, limited to the records that the reader may see.
+func (c readersConfiguration) DraftDesks(ctx context.Context, path, text string) (draft, retroactive *desk.Desk, err error) {
+	if draft, retroactive, err = c.Configuration.DraftDesks(ctx, path, text); err != nil {
+		return nil, nil, err
+	}
+	if retroactive != nil {
+		retroactive = retroactive.Restrictions().ForReader(c.reader)
+	}
+	return draft.Restrictions().ForReader(c.reader), retroactive, nil
+}

@@ -1,0 +1,180 @@
+package site
+
+import (
+	"context"
+	"slices"
+	"strconv"
+	"strings"
+
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/core/limit"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/format/tabular"
+	"holdfast/backend/service/sla"
+)
+
+// TableColumn is a column of an exported table.
+type TableColumn struct {
+	Name    string
+	Heading string    // in CSV and XLSX files; scripts read it, so it keeps its released wording
+	Label   i18n.Text // the heading in a PDF
+}
+
+// KindColumn holds the record type.
+var KindColumn = TableColumn{query.FacetKind, "Kind", i18n.T("api.columnKind", "Record type")}
+
+// BuiltInColumns are the export columns that are not fields.
+var BuiltInColumns = []TableColumn{
+	{query.OrderCreated, "Created", i18n.T("api.columnCreated", "Created")},
+	{query.OrderChanged, "Changed", i18n.T("api.columnUpdated", "Updated")},
+	{"due", "Due", i18n.T("api.columnDue", "Due")},
+	KindColumn,
+	{query.FacetSite, "Site", i18n.T("api.columnSite", "Site")},
+}
+
+// WithRestrictionColumn appends the column of the team to which a record is restricted, if columns lack it and any of the records is
+// restricted. An import of the file then restricts those records again, and the columns that scripts know keep their places.
+func WithRestrictionColumn(v *Services, kind *record.Kind, columns []TableColumn, ids []record.ID) []TableColumn {
+	field, restrictable := kind.Field(record.FieldRestrictedTo)
+	if !restrictable || slices.ContainsFunc(columns, func(c TableColumn) bool { return c.Name == field.Name }) {
+		return columns
+	}
+	table := v.Tables.For(kind.Name)
+	for _, id := range ids {
+		if row, listed := table.Row(id); listed && rowRestriction(table, &row) != (record.ID{}) {
+			return append(slices.Clip(columns), TableColumn{field.Name, field.Label, i18n.Term(field.Label)})
+		}
+	}
+	return columns
+}
+
+// AllIDs returns the ids on all pages of a query, in order. It removes duplicates, because the list may change between pages.
+func AllIDs(table *query.Table, q query.Request) ([]record.ID, error) {
+	var ids []record.ID
+	seen := map[record.ID]bool{}
+	for q.Limit = limit.PageRowsMax; ; q.Offset += q.Limit {
+		page, err := table.List(q)
+		if err != nil {
+			return nil, err
+		}
+		for i := range page.Rows {
+			if id := page.Rows[i].ID; !seen[id] {
+				seen[id] = true
+				ids = append(ids, id)
+			}
+		}
+		if q.Offset+q.Limit >= page.Total {
+			return ids, nil
+		}
+	}
+}
+
+// WriteTable writes the headings and a row for each record, skipping records that no longer exist or are of an unknown kind.
+func WriteTable(ctx context.Context, v *Services, table tabular.Writer, columns []TableColumn, ids []record.ID, localizer Localizer) error {
+	cells := make([]tabular.Cell, len(columns))
+	for i, column := range columns {
+		cells[i] = tabular.Cell{Text: column.Heading}
+	}
+	if err := table.Write(cells); err != nil {
+		return err
+	}
+	for _, id := range ids {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		state, err := v.Store.View(id)
+		if err != nil {
+			return err
+		}
+		if state == nil {
+			continue
+		}
+		kind, known := v.Kinds.Kind(state.Kind)
+		if !known {
+			continue
+		}
+		for i, column := range columns {
+			cells[i] = tableCell(v, kind, state, column.Name, localizer)
+		}
+		if err := table.Write(cells); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// tableCell returns a record's value for a field, a built-in column or a count of linked records, in a form that an import can read back.
+// Times are in the localizer's time zone, and the members of a set are joined with semicolons.
+func tableCell(v *Services, kind *record.Kind, state *record.State, column string, localizer Localizer) tabular.Cell {
+	zone := localizer.Location
+	switch column {
+	case query.OrderCreated:
+		return tabular.Cell{At: state.Created.When().Time().In(zone)}
+	case query.OrderChanged:
+		return tabular.Cell{At: state.LastChange(trait.SLALogFields...).Time().In(zone)}
+	case "due":
+		if row, listed := v.Tables.Row(state.ID); listed && row.Due != 0 {
+			return tabular.Cell{At: row.Due.Time().In(zone)}
+		}
+		return tabular.Cell{}
+	case query.FacetKind:
+		return tabular.Cell{Text: localizer.Override(kind.Label)}
+	}
+	for i := range kind.Counted {
+		if kind.Counted[i].Name == column {
+			return tabular.Cell{Text: strconv.Itoa(v.Tables.For(kind.Name).CountLinked(state.ID, &kind.Counted[i])), Number: true}
+		}
+	}
+	definition, has := kind.Field(column)
+	if !has && column == query.FacetSite {
+		return tabular.Cell{Text: state.Space.Site()}
+	}
+	field := state.Fields[column]
+	if definition.Rule == record.RuleCounter {
+		return tabular.Cell{Text: strconv.FormatInt(field.Sum, 10), Number: true}
+	}
+	if definition.Rule == record.RuleSet {
+		words := make([]string, 0, len(field.Elements))
+		for _, element := range field.Elements {
+			words = append(words, localizeExportValue(v, localizer, kind, definition, element.Value))
+		}
+		return tabular.Cell{Text: strings.Join(words, "; ")}
+	}
+	value := state.Shown(column)
+	switch {
+	case len(value) == 0:
+		return tabular.Cell{}
+	case definition.Day:
+		return tabular.Cell{At: sla.DateFromStored(value.AsInstant().Time(), zone).Midnight(zone)}
+	case definition.Type == record.TypeInstant:
+		return tabular.Cell{At: value.AsInstant().Time().In(zone)}
+	}
+	return tabular.Cell{
+		Text:   localizeExportValue(v, localizer, kind, definition, value),
+		Number: definition.Type == record.TypeInteger || definition.Type == record.TypeMoney,
+	}
+}
+
+// localizeExportValue applies the reader's label overrides to choices and flags. Text that users typed stays unchanged.
+func localizeExportValue(v *Services, localizer Localizer, kind *record.Kind, definition record.Definition, value record.Value) string {
+	words := v.ExportValue(kind, definition, value)
+	if definition.Type == record.TypeChoice || definition.Type == record.TypeFlag {
+		return localizer.Override(words)
+	}
+	return words
+}
+
+// ExportValue returns a value as text for an export. A reference to a ticket or a similar record is written as its number, so that it
+// identifies one record. People, services and records without a number are written by name, which need not be unique.
+func (se *Services) ExportValue(kind *record.Kind, definition record.Definition, value record.Value) string {
+	target, known := se.Kinds.Kind(definition.Target)
+	isNumbered := known && target.Prefix != "" && !se.Presenter(target.Name).ExportedByTitle
+	if definition.Type == record.TypeRef && (isNumbered || definition.Target == "") {
+		if other := se.Ref(value.AsRef()); other != nil && other.Number != "" {
+			return other.Number
+		}
+	}
+	return se.display(kind.Name, definition, value)
+}

@@ -1,0 +1,397 @@
+package site
+
+import (
+	"cmp"
+	"encoding/base64"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/service/automation"
+)
+
+// Ref returns a reference to a record, or nil for the zero id. For a record that is not on this device, only the id is set.
+func (se *Services) Ref(id record.ID) *Ref {
+	if id == (record.ID{}) {
+		return nil
+	}
+	row, placeholder, ok := lookUpRow(se, id)
+	if !ok && id == se.Actor.Person { // a rebuilt database may not have the actor's record yet
+		return &Ref{ID: id.String(), Title: se.Desk.NameOf(id), Kind: identity.Person}
+	}
+	if !ok {
+		return &Ref{ID: id.String()}
+	}
+	return &Ref{ID: id.String(), Title: row.Title, Number: cmp.Or(row.Number, row.Provisional), Kind: row.Kind, Placeholder: placeholder}
+}
+
+// LookupRow returns a record's list row, and whether there is one. An archived record is in no list, so it gets a minimal row and true,
+// which lets references still show its name. So does a placeholder.
+func (se *Services) LookupRow(id record.ID) (query.Row, bool) {
+	row, _, found := lookUpRow(se, id)
+	return row, found
+}
+
+// lookUpRow is LookupRow, and also reports whether the row is a placeholder's.
+func lookUpRow(se *Services, id record.ID) (row query.Row, placeholder, found bool) {
+	if row, listed := se.Tables.Row(id); listed {
+		return row, false, true
+	}
+	state, err := se.Store.View(id)
+	if err != nil || state == nil || !state.Archived {
+		return query.Row{}, false, false
+	}
+	if state.IsPlaceholder() {
+		return placeholderRow(se, state), true, true
+	}
+	kind, known := se.Kinds.Kind(state.Kind)
+	if !known {
+		return query.Row{}, false, false
+	}
+	return query.Row{
+		ID: id, Kind: state.Kind, Title: state.Shown(kind.Title).AsText(), Number: state.Shown(record.FieldNumber).AsText(),
+		Provisional: se.Provisional(state),
+	}, false, true
+}
+
+// DeviceName returns a device's id with the name from its record.
+func (se *Services) DeviceName(id record.DeviceID) NamedID {
+	name := ""
+	if row, ok := se.LookupRow(record.ID(id)); ok {
+		name = row.Title
+	}
+	return NamedID{ID: id.String(), Name: name}
+}
+
+// RecordView converts a record to its JSON form, with its number, its possible duplicates and every other field except lists. A conflict
+// about archiving appears as an extra field. A record of an unknown kind has no fields and is marked as needing a newer version.
+// A reader outside a restricted record's team gets the view of its placeholder.
+func (se *Services) RecordView(state *record.State) RecordView {
+	if isWithheld(se, state) {
+		return PlaceholderView(se, state)
+	}
+	kind, known := se.Kinds.Kind(state.Kind)
+	if !known {
+		kind = &record.Kind{Name: state.Kind, Label: state.Kind}
+	}
+	view := RecordView{
+		ID: state.ID.String(), Kind: state.Kind, Space: string(state.Space), Site: state.Space.Site(),
+		Provisional: se.Provisional(state), Title: state.Shown(kind.Title).AsText(), Archived: state.Archived, Pending: state.Pending,
+		CreatedAt: state.Created.When().Time(), CreatedBy: se.Ref(openedBy(state)),
+		ChangedAt: state.LastChange(trait.SLALogFields...).Time(),
+		Fields:    make([]FieldView, 0, len(kind.Fields)), DuplicateOf: []Ref{}, Newer: !known || se.needsNewerVersion(kind, state),
+		Sight:        base64.RawURLEncoding.EncodeToString(se.Desk.Approvals().SubjectVersion(state)),
+		RestrictedTo: se.Ref(state.RestrictedTo()), Incomplete: se.Desk.IncompleteFields(state),
+		OpenQuestions: se.Desk.Approvals().OpenQuestions(state),
+	}
+	if number := state.Shown("number").AsText(); number != "" {
+		view.Number = &number
+	}
+	for _, definition := range kind.Fields {
+		if definition.Rule == record.RuleList || definition.Rule == record.RuleNumber || definition.Hidden ||
+			record.IsPlacementField(definition.Name) {
+			continue
+		}
+		field := se.shownField(state, definition.Name)
+		view.Fields = append(view.Fields, se.fieldView(state.Kind, definition, &field))
+		for _, written := range field.Values {
+			if other := se.Ref(written.Duplicate); other != nil {
+				view.DuplicateOf = append(view.DuplicateOf, *other)
+			}
+		}
+	}
+	if conflicted := kind.ConflictedFields(state); len(conflicted) > 0 && conflicted[len(conflicted)-1].Name == record.FieldArchived {
+		field := state.Fields[record.FieldArchived]
+		view.Fields = append(view.Fields, se.fieldView(state.Kind, conflicted[len(conflicted)-1], &field))
+	}
+	return view
+}
+
+// needsNewerVersion reports whether a record has fields or tentative edits that only a newer version of Holdfast understands.
+func (se *Services) needsNewerVersion(kind *record.Kind, state *record.State) bool {
+	for name := range state.Fields {
+		_, defined := kind.Field(name)
+		if !defined && name != record.FieldArchived && !record.IsPlacementField(name) &&
+			!strings.HasPrefix(name, record.CustomFieldPrefix) {
+			return true
+		}
+	}
+	return state.Pending > 0 && slices.ContainsFunc(se.Store.PendingOf(state.ID), se.isFromNewerVersion)
+}
+
+// fieldView returns a field's JSON value and display text, with the edit ids that a client sends back as seen. A single-valued field
+// also gets its author, time and conflicting values.
+func (se *Services) fieldView(kind string, definition record.Definition, field *record.Field) FieldView {
+	view := FieldView{
+		Name: definition.Name, Label: definition.Label, Type: string(definition.Type), Rule: string(definition.Rule),
+		Seen: formatEditIDs(field.Seen()), Pending: field.Pending, Day: definition.Day, ReadOnly: se.IsReadOnly(kind, definition),
+		Conflicts: []ConcurrentValue{},
+	}
+	switch definition.Rule {
+	case record.RuleSet:
+		members := make([]any, 0, len(field.Elements))
+		texts := make([]string, 0, len(field.Elements))
+		for _, element := range field.Elements {
+			members = append(members, jsonValue(definition.Type, element.Value))
+			texts = append(texts, se.display(kind, definition, element.Value))
+			view.Seen = append(view.Seen, formatEditIDs(element.Adds)...)
+		}
+		view.Value, view.Display = members, strings.Join(texts, ", ")
+	case record.RuleCounter:
+		view.Value = field.Sum
+	default:
+		if len(field.Values) == 0 {
+			return view
+		}
+		shown := field.Values[0]
+		at := shown.Origin.When().Time()
+		view.Value, view.Display = jsonValue(definition.Type, shown.Value), se.display(kind, definition, shown.Value)
+		view.By, view.At = se.Ref(shown.Author), &at
+		if definition.Type == record.TypeText && definition.Target != "" {
+			view.Names = se.refByTitle(definition.Target, shown.Value.AsText())
+		}
+		for _, other := range field.Conflicts() {
+			view.Conflicts = append(view.Conflicts, se.concurrentValue(kind, definition, other))
+		}
+	}
+	return view
+}
+
+// refByTitle returns the record of a kind with a title, or nil unless exactly one matches.
+func (se *Services) refByTitle(kind, title string) *Ref {
+	table := se.Tables.For(kind)
+	if table == nil || title == "" {
+		return nil
+	}
+	if found := table.FindByTitle(title); len(found) == 1 {
+		return se.Ref(found[0])
+	}
+	return nil
+}
+
+// concurrentValue returns the JSON form of one of a field's conflicting values, with its author, time and device, and for a text the
+// version that it started from.
+func (se *Services) concurrentValue(kind string, definition record.Definition, written record.Held) ConcurrentValue {
+	written.Origin = se.resolveOrigin(written)
+	return ConcurrentValue{
+		Base: se.baseText(definition, written),
+		Edit: written.Edit.String(), Value: jsonValue(definition.Type, written.Value), Display: se.display(kind, definition, written.Value),
+		By: se.Ref(written.Author), At: written.Origin.When().Time(), FromPhone: written.Edit.HoldsClientActions(),
+		Device: cmp.Or(se.DeviceName(written.Edit.Device).Name, written.Edit.Device.String()),
+	}
+}
+
+// resolveOrigin returns who wrote a field value and when. A value that was stored with only its edit's id, as happens in a conflict
+// between archiving and editing a record, gets its author and time from that edit, if the store still has it.
+func (se *Services) resolveOrigin(written record.Held) record.Origin {
+	if written.At != 0 {
+		return written.Origin
+	}
+	edit, err := se.Store.Edit(written.Edit)
+	if err != nil || edit == nil {
+		return written.Origin // the log entry is no longer retained
+	}
+	return record.Origin{Edit: written.Edit, Author: edit.Author, At: edit.Time}
+}
+
+// baseText returns the text that the author of a value started from. It returns nil if the field is not a text or the edit is no longer
+// retained.
+func (se *Services) baseText(definition record.Definition, written record.Held) *string {
+	if definition.Rule != record.RuleText {
+		return nil
+	}
+	edit, err := se.Store.Edit(written.Edit)
+	if err != nil || edit == nil {
+		return nil
+	}
+	for i := range edit.Mutations {
+		if m := &edit.Mutations[i]; m.Op == record.OpText && m.Field == definition.Name && m.Value.Equal(written.Value) {
+			base := m.Base.AsText()
+			return &base
+		}
+	}
+	return nil
+}
+
+// IsReadOnly reports whether the program maintains a field, so that users cannot set it, as with computed fields, the priority and the
+// resolution time. In machine-written and internal kinds, every field except the status and the end time is read-only.
+func (se *Services) IsReadOnly(kind string, definition record.Definition) bool {
+	presenter := se.Presenter(kind)
+	if presenter.MachineWritten || se.Kinds.Has(kind, trait.Internal) { // these records hold what a tool or a node observed
+		return definition.Name != trait.FieldStatus && definition.Name != trait.FieldEnd
+	}
+	if se.Extensions.fieldHas(definition.Name, Computed) || slices.Contains(presenter.ComputedFields, definition.Name) ||
+		kind == identity.Device && identity.IsAdmissionEvidence(definition.Name) ||
+		kind == identity.Device && (definition.Name == identity.FieldPeople || definition.Name == identity.FieldSignInCodes) ||
+		kind == identity.Team && definition.Name == identity.FieldHoldsRestricted ||
+		definition.Hidden || definition.Name == identity.FieldDirectoryGrants {
+		return true
+	}
+	switch definition.Name {
+	case record.FieldFormerNumbers, trait.FieldMentioned, sitemove.FieldMovedTo, sitemove.FieldMovedAs, sitemove.FieldMovedFrom:
+		return true
+	case trait.FieldPriority:
+		return se.Kinds.Has(kind, trait.Prioritised)
+	case trait.FieldResolvedAt, trait.FieldClosedAt, trait.FieldReopenCount:
+		return se.Kinds.Has(kind, trait.HasWorkflow)
+	case trait.FieldSource, trait.FieldSourceNumber:
+		return se.Kinds.Has(kind, trait.Imported)
+	case trait.FieldForm, trait.FieldDeciders:
+		return se.Kinds.Has(kind, trait.HasApprovals)
+	case "key", "certificate", "role":
+		return kind == "device"
+	}
+	return false
+}
+
+// jsonValue converts a field value to its JSON form.
+func jsonValue(kind record.Type, value record.Value) any {
+	if len(value) == 0 {
+		return nil
+	}
+	switch kind {
+	case record.TypeRef:
+		return value.AsRef().String()
+	case record.TypeInteger, record.TypeMoney:
+		return value.AsInteger()
+	case record.TypeFlag:
+		return value.AsFlag()
+	case record.TypeInstant:
+		return value.AsInstant().Time().Format(time.RFC3339)
+	case record.TypeEntry, record.TypeLink:
+		return jsonEntry(value)
+	}
+	return value.AsText()
+}
+
+// jsonEntry converts a structured value to a JSON object, inferring the type of each part.
+func jsonEntry(value record.Value) map[string]any {
+	group := map[string]any{}
+	for name, part := range value.AsNamed() {
+		switch {
+		case part.AsText() != "":
+			group[name] = part.AsText()
+		case part.AsRef() != (record.ID{}):
+			group[name] = part.AsRef().String()
+		case part.AsFlag():
+			group[name] = true
+		default:
+			group[name] = part.AsInteger()
+		}
+	}
+	return group
+}
+
+// display returns a value as text, such as the label of a choice or the title of a referenced record.
+func (se *Services) display(kind string, definition record.Definition, value record.Value) string {
+	if len(value) == 0 {
+		return ""
+	}
+	definition, value = displayedAs(se, kind, definition, value)
+	switch definition.Type {
+	case record.TypeRef:
+		return se.Ref(value.AsRef()).Label()
+	case record.TypeChoice:
+		return choiceLabel(se, kind, definition, value.AsText())
+	case record.TypeInteger:
+		return strconv.FormatInt(value.AsInteger(), 10)
+	case record.TypeMoney:
+		return strconv.FormatFloat(float64(value.AsInteger())/MoneyScale, 'f', 2, 64)
+	case record.TypeFlag:
+		return strconv.FormatBool(value.AsFlag())
+	case record.TypeInstant:
+		return value.AsInstant().Time().Format(time.RFC3339)
+	case record.TypeEntry:
+		return se.displayText(kind, definition, value).String()
+	case record.TypeLink:
+		return se.describeLink(value).String()
+	}
+	return se.Label(kind, definition.Name, value.AsText())
+}
+
+// choiceLabel is like Services.Label, but a choice that has been removed from the configuration keeps the label that it had.
+func choiceLabel(v *Services, kind string, field record.Definition, key string) string {
+	label := v.Label(kind, field.Name, key)
+	if label != key || field.Open || field.Rule == record.RuleState {
+		return label
+	}
+	earlier, _ := desk.EarlierChoice(v.Desk, kind, field.Name, key)
+	return cmp.Or(earlier.Label, key)
+}
+
+// displayedAs applies Presenter.DisplayAs: it returns the field whose key or id a text stores, and the text as a value of that field.
+// Other values are returned unchanged.
+func displayedAs(v *Services, kind string, definition record.Definition, value record.Value) (record.Definition, record.Value) {
+	name, isMapped := v.Presenter(kind).DisplayAs[definition.Name]
+	if !isMapped {
+		return definition, value
+	}
+	described, _ := v.Kinds.Kind(kind)
+	other, _ := described.Field(name)
+	if other.Type != record.TypeRef {
+		return other, value
+	}
+	if id, err := ParseID(value.AsText()); err == nil && id != (record.ID{}) {
+		return other, record.Ref(id)
+	}
+	return definition, value
+}
+
+// displayText returns a field's value as text for people. Unlike display, it keeps the description of a link or list entry translatable.
+func (se *Services) displayText(kind string, definition record.Definition, value record.Value) i18n.Text {
+	if len(value) > 0 && definition.Type == record.TypeLink {
+		return se.describeLink(value)
+	}
+	if len(value) == 0 || definition.Type != record.TypeEntry {
+		return i18n.Verbatim(se.display(kind, definition, value))
+	}
+	if text, known := se.Extensions.describeEntry(se, definition.Name, value); known {
+		return text
+	}
+	return describeEntry(value)
+}
+
+// describeEntry returns the display text of an automation run, an attachment or a site move.
+func describeEntry(value record.Value) i18n.Text {
+	if run := automation.DecodeRun(record.ID{}, value); run.Completes != (record.ID{}) || run.Failure != "" {
+		return i18n.Join(" ", i18n.Verbatim(run.Label+"."), run.FailureText())
+	}
+	file, _ := attachment.Read(value)
+	return i18n.Verbatim(cmp.Or(file.Name, sitemove.SiteIn(value)))
+}
+
+// MoneyScale is the number of minor units, such as cents, in one unit of currency.
+const MoneyScale = 100
+
+// formatEditIDs returns the ids as sorted strings.
+func formatEditIDs(ids []record.EditID) []string {
+	texts := make([]string, 0, len(ids))
+	for _, id := range ids {
+		texts = append(texts, id.String())
+	}
+	slices.Sort(texts)
+	return texts
+}
+
+// openedBy returns who opened a record, which is normally its creator. For an imported record it is not the importer but the person whom
+// the imported event log names, or else the requester. It is the zero id if neither is known.
+func openedBy(state *record.State) record.ID {
+	facts := state.Fields[trait.FieldSource].Values
+	if len(facts) == 0 {
+		return state.Created.Author
+	}
+	hasEventLog := facts[0].Value.AsNamed()["steps"] != nil // an event log usually names who opened each ticket
+	if !hasEventLog || facts[0].Author == state.Created.Author {
+		return state.Shown(trait.FieldCaller).AsRef()
+	}
+	return state.Created.Author
+}

@@ -1,0 +1,48 @@
+package site
+
+import (
+	"context"
+	"slices"
+
+	"holdfast/backend/engine/record"
+)
+
+// EditMark separates the edits that this device has made so far from later ones.
+type EditMark struct {
+	After []string `json:"after" doc:"pass it to settle, which then reports the later edits that were rejected"`
+}
+
+// RefusedEdit is an edit of this device that the leader parked for review.
+type RefusedEdit struct {
+	Edit    string     `json:"edit"`
+	Records []string   `json:"records" doc:"the ids of the records that it changes"`
+	Reason  ReasonView `json:"reason"`
+}
+
+// RefusedAfter returns the current user's edits on this device that the leader refused (parked) and that are newer than the edit ids in
+// mark, which a script fetched before it began writing.
+func RefusedAfter(ctx context.Context, v *Services, mark *EditMark) ([]RefusedEdit, error) {
+	earlier := map[record.Incarnation]uint64{}
+	for _, text := range mark.After {
+		id, err := record.ParseEditID(text)
+		if err != nil {
+			return nil, err
+		}
+		earlier[id.Incarnation] = id.Sequence
+	}
+	var refused []RefusedEdit
+	parked, err := AllParked(ctx, v.Store)
+	for _, p := range parked {
+		if id := p.Edit.ID; id.Device != v.Device || p.Edit.Author != v.Actor.Person || id.Sequence <= earlier[id.Incarnation] {
+			continue
+		}
+		edit := RefusedEdit{Edit: p.Edit.ID.String(), Reason: reasonView(v, p)}
+		for i := range p.Edit.Mutations {
+			if id := p.Edit.Mutations[i].Record.String(); !slices.Contains(edit.Records, id) {
+				edit.Records = append(edit.Records, id)
+			}
+		}
+		refused = append(refused, edit)
+	}
+	return refused, err
+}

@@ -1,0 +1,187 @@
+package site
+
+import (
+	"cmp"
+	"html"
+	"slices"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/search"
+	"holdfast/backend/format/markdown"
+)
+
+// SearchHit is one record found.
+type SearchHit struct {
+	ID           string    `json:"id"`
+	Kind         string    `json:"kind"`
+	Number       *string   `json:"number"`
+	Provisional  string    `json:"provisional"`
+	Title        string    `json:"title"`
+	Formerly     []string  `json:"formerly,omitempty" doc:"its former numbers, from an import or from before a move"`
+	Snippet      string    `json:"snippet" doc:"escaped HTML with <mark> around the matches"`
+	Status       string    `json:"status,omitempty"`
+	ChangedAt    time.Time `json:"changedAt"`
+	Score        float64   `json:"score"`
+	RestrictedTo *Ref      `json:"restrictedTo,omitempty" doc:"the team whose members alone can read the record"`
+	Placeholder  bool      `json:"placeholder,omitempty" doc:"the record is restricted, and the reader may know only its kind and number"`
+}
+
+// DefaultSearchKinds returns the kinds that a search covers when it names none. It returns nil, which stands for all kinds and
+// spares the index a filter, unless there are records to hide.
+func DefaultSearchKinds(v *Services) []string {
+	var kinds []string
+	hides := false
+	for i := range v.Kinds {
+		if name := v.Kinds[i].Name; !v.Presenter(name).HiddenFromSearch {
+			kinds = append(kinds, name)
+		} else if v.Tables.For(name).Len() > 0 {
+			hides = true
+		}
+	}
+	if !hides {
+		return nil
+	}
+	return kinds
+}
+
+// SearchHitView returns a hit with its title, status, former numbers and a snippet around the search text. It returns false if the
+// record is no longer listed.
+func SearchHitView(v *Services, hit search.Hit, text string) (SearchHit, bool) {
+	row, ok := v.Tables.Row(hit.ID)
+	if !ok {
+		return SearchHit{}, false
+	}
+	view := SearchHit{
+		ID: row.ID.String(), Kind: row.Kind, Provisional: row.Provisional, Title: row.Title, Score: hit.Score,
+		ChangedAt: row.Changed.Time(),
+	}
+	if row.Number != "" {
+		view.Number = &row.Number
+	}
+	if state, err := v.Store.View(hit.ID); err == nil && state != nil {
+		document := v.Desk.SearchDocument(state)
+		view.Snippet, view.RestrictedTo = Snippet(document.Text, text), v.Ref(state.RestrictedTo())
+		view.Formerly = slices.DeleteFunc(document.Names, func(name string) bool { return name == row.Number || name == row.Provisional })
+		if status := cmp.Or(state.Shown("status").AsText(), state.Shown("stage").AsText()); status != "" {
+			view.Status = v.Label(row.Kind, "status", status)
+		} else if statusOf := v.Presenter(row.Kind).SearchStatus; statusOf != nil {
+			view.Status = statusOf(v, state)
+		}
+	}
+	return view, true
+}
+
+// snippetBytes is the approximate length of a snippet, and snippetBefore is how much of it precedes the first match.
+const (
+	snippetBytes  = 160
+	snippetBefore = 40
+)
+
+// Snippet returns an HTML excerpt of a Markdown text around the first match of the search words in request, with the matches in <mark>
+// elements. Without a match it returns the start of the text.
+func Snippet(text, request string) string {
+	text = markdown.StripMarkers(aroundFirstMatch(text, request))
+	part := text
+	for from := range search.Highlights(text, request) {
+		part = text[nextWordStart(text, from-snippetBefore, from):]
+		break
+	}
+	if len(part) > snippetBytes {
+		end := runeStart(part, snippetBytes)
+		if space := strings.LastIndexAny(part[:end], " \n"); space > snippetBytes/2 {
+			end = space
+		}
+		part = part[:end]
+	}
+	var out strings.Builder
+	written := 0
+	for from, to := range search.Highlights(part, request) {
+		out.WriteString(html.EscapeString(part[written:from]) + "<mark>" + html.EscapeString(part[from:to]) + "</mark>")
+		written = to
+	}
+	out.WriteString(html.EscapeString(part[written:]))
+	return strings.Join(strings.Fields(out.String()), " ")
+}
+
+// aroundFirstMatch returns the surroundings of the first match of request, or the start of the text without a match, so that the cost
+// of stripping Markdown does not grow with the text.
+func aroundFirstMatch(text, request string) string {
+	const margin = 1000
+	first := 0
+	for from := range search.Highlights(text, request) {
+		first = from
+		break
+	}
+	return text[nextWordStart(text, first-margin, first):runeStart(text, min(first+margin, len(text)))]
+}
+
+// nextWordStart returns the offset of the first word that starts between at and upTo. If there is none, it returns the start of the
+// rune at offset at.
+func nextWordStart(text string, at, upTo int) int {
+	if at <= 0 {
+		return 0
+	}
+	at = runeStart(text, at)
+	if space := strings.IndexAny(text[at:upTo], " \n"); space >= 0 {
+		return at + space + 1
+	}
+	return at
+}
+
+// runeStart returns the offset of the rune that contains the byte at offset at.
+func runeStart(text string, at int) int {
+	for at > 0 && at < len(text) && !utf8.RuneStart(text[at]) {
+		at--
+	}
+	return at
+}
+
+// typedTexts returns the non-empty text values in an edit with their fields, including the texts of replies and notes and the keys of
+// choices. It leaves out workflow states, and hidden and unknown fields.
+func typedTexts(v *Services, edit *record.Edit) []TypedText {
+	texts := []TypedText{}
+	add := func(kind *record.Kind, field string, value record.Value) {
+		text := cmp.Or(value.AsText(), value.AsNamed()["text"].AsText())
+		definition, ok := kind.Field(field)
+		if text == "" || !ok || definition.Hidden || definition.Rule == record.RuleState {
+			return
+		}
+		texts = append(texts, TypedText{Field: field, Label: definition.Label, Text: text, Choice: definition.Type == record.TypeChoice})
+	}
+	for i := range edit.Mutations {
+		m := &edit.Mutations[i]
+		if kind := v.mutationKind(edit, m); kind != nil {
+			add(kind, m.Field, m.Value)
+			for _, pair := range m.With {
+				add(kind, pair.Field, pair.Value)
+			}
+		}
+	}
+	return texts
+}
+
+// mutationKind returns the kind of a mutation's record. If the record is not on this device, it uses the kind that the edit creates, or
+// else the first kind with the mutation's field.
+func (se *Services) mutationKind(edit *record.Edit, m *record.Mutation) *record.Kind {
+	name := ""
+	if row, here := se.Tables.Row(m.Record); here {
+		name = row.Kind
+	}
+	for i := range edit.Mutations {
+		if creation := &edit.Mutations[i]; name == "" && creation.Op == record.OpCreate && creation.Record == m.Record {
+			name = creation.Kind
+		}
+	}
+	if kind, known := se.Kinds.Kind(name); known || name != "" {
+		return kind
+	}
+	for i := range se.Kinds {
+		if _, has := se.Kinds[i].Field(m.Field); has {
+			return &se.Kinds[i]
+		}
+	}
+	return nil
+}

@@ -1,0 +1,101 @@
+package site
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
+)
+
+// Settlement says who applied or dismissed a parked action.
+type Settlement struct {
+	By      *Ref      `json:"by"`
+	At      time.Time `json:"at"`
+	Applied bool      `json:"applied,omitempty" doc:"it was applied, not dismissed; proposed then holds the applied values"`
+}
+
+// AppliedEdit returns, for display, what the edits that settled an action did to its records. A dismissed action yields no mutations.
+func AppliedEdit(v *Services, action ParkedAction, settledBy map[record.EditID]record.Header) *record.Edit {
+	applied, records, isAdded := &record.Edit{}, action.Records(), map[record.EditID]bool{}
+	for _, parked := range action.edits() {
+		by := settledBy[parked.ID]
+		settling := tentativeSettlement(v, parked)
+		if settling == nil {
+			settling, _ = v.Store.Edit(by.ID)
+		}
+		if settling == nil && by.Action != "settle" { // only its header is left, and a retry has the action of what it repeats
+			settling = parked
+		}
+		if settling == nil || isAdded[settling.ID] || by.Action == desk.ActionUndo && parked.Action != desk.ActionUndo {
+			continue
+		}
+		isAdded[settling.ID] = true
+		for _, m := range settling.Mutations {
+			if m.Op != record.OpSettle && slices.Contains(records, m.Record) {
+				applied.Mutations = append(applied.Mutations, m)
+			}
+		}
+	}
+	applied.Mutations = v.Desk.WithoutDocuments(applied.Mutations)
+	return applied
+}
+
+// SettledActions returns the actions that people have settled, even tentatively, and that may still be shown. It also returns the header
+// of the edit that settled each parked one.
+func SettledActions(ctx context.Context, v *Services) ([]ParkedAction, map[record.EditID]record.Header, error) {
+	parked, err := AllParked(ctx, v.Store)
+	if err != nil {
+		return nil, nil, err
+	}
+	settled := map[record.EditID]store.SettledEdit{}
+	for _, p := range parked { // these come first, so that a settlement that is committed meanwhile is still found
+		if by := tentativeSettlement(v, p.Edit); by != nil {
+			settled[p.Edit.ID] = store.SettledEdit{ParkedEdit: p, By: by.Header}
+		}
+	}
+	committed, err := v.Store.SettledEdits(ctx)
+	if err != nil {
+		return nil, nil, err
+	}
+	for _, s := range committed {
+		settled[s.Edit.ID] = s
+	}
+	var shown []store.ParkedEdit
+	settledBy := map[record.EditID]record.Header{}
+	for id, s := range settled {
+		isWithdrawn, err := mayHoldWithdrawnContent(ctx, v, s.ParkedEdit)
+		if err != nil {
+			return nil, nil, err
+		}
+		if !isWithdrawn && !isQuarantined(s.ParkedEdit) && s.By.Author != (record.ID{}) {
+			shown, settledBy[id] = append(shown, s.ParkedEdit), s.By
+		}
+	}
+	return GroupParked(shown), settledBy, nil
+}
+
+// mayHoldWithdrawnContent reports whether a parked edit may repeat something that was erased or restricted. Its author may have missed an
+// erasure of a field that it changes, and any later erasure in its records may have removed a copy of its text.
+func mayHoldWithdrawnContent(ctx context.Context, v *Services, p store.ParkedEdit) (bool, error) {
+	for _, id := range editedRecords(p.Edit) {
+		state, err := v.Store.View(id)
+		hasLeft := state != nil && state.Space != p.Edit.Space
+		if state != nil && state.IsPlaceholder() { // a restricted record that was never created has one too
+			hasLeft = !p.Edit.Space.IsRestricted()
+		}
+		if err != nil || hasLeft {
+			return true, err
+		}
+		rows, err := v.Store.History(ctx, id)
+		if err != nil || slices.ContainsFunc(rows, func(row record.Change) bool {
+			erasure := record.Redaction{Record: id, Field: row.Field}
+			return row.Action == record.ActionRedact && (row.Commit == 0 || row.Commit > p.Outcome.Commit || erasure.Affects(p.Edit))
+		}) {
+			return true, err
+		}
+	}
+	return reasonCode(p) == desk.ReasonErased, nil
+}

@@ -1,0 +1,77 @@
+package site
+
+import (
+	"slices"
+
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/trait"
+)
+
+// SharedStatus is a status of a list that holds several kinds, with the equivalent status of each kind that has one.
+type SharedStatus struct {
+	Key      string       `json:"key" doc:"the key of the first of the statuses"`
+	Phase    string       `json:"phase"`
+	Statuses []KindStatus `json:"statuses"`
+}
+
+// KindStatus is a status in the workflow of one kind.
+type KindStatus struct {
+	Kind  string `json:"kind"`
+	Key   string `json:"key"`
+	Label string `json:"label"`
+}
+
+// keys returns the distinct keys of the equivalent statuses.
+func (s SharedStatus) keys() (keys []string) {
+	for _, status := range s.Statuses {
+		if !slices.Contains(keys, status.Key) {
+			keys = append(keys, status.Key)
+		}
+	}
+	return keys
+}
+
+// SharedColumns returns a board's columns for shared statuses, followed by those of columns that belong to none of them, such as a status
+// that was removed from a workflow.
+func SharedColumns(v *Services, table *query.Table, q query.Request, shared []SharedStatus, columns []BoardColumn) ([]BoardColumn, error) {
+	joined := make([]BoardColumn, 0, len(shared))
+	for _, status := range shared {
+		keys := status.keys()
+		column := BoardColumn{
+			FacetCount: FacetCount{Key: status.Key, Label: status.Statuses[0].Label}, Phase: status.Phase, Statuses: status.Statuses,
+			Records: []Row{},
+		}
+		columns = slices.DeleteFunc(columns, func(own BoardColumn) bool {
+			if !slices.Contains(keys, own.Key) || own.Count == 0 {
+				return slices.Contains(keys, own.Key)
+			}
+			column.Count, column.Records = column.Count+own.Count, own.Records
+			column.Keys = append(column.Keys, own.Key)
+			return true
+		})
+		if len(column.Keys) > 1 { // the first records of several statuses have to be sorted together
+			page, err := table.List(withFilter(q, trait.FieldStatus, column.Keys))
+			if err != nil {
+				return nil, err
+			}
+			column.Records = make([]Row, 0, len(page.Rows))
+			for i := range page.Rows {
+				column.Records = append(column.Records, v.RowView(table, &page.Rows[i]))
+			}
+		}
+		joined = append(joined, column)
+	}
+	return append(joined, columns...), nil
+}
+
+// withFilter returns a request in which a facet is filtered by the given keys instead of its own.
+func withFilter(q query.Request, facet string, keys []string) query.Request {
+	filters := map[string][]string{facet: keys}
+	for name, wanted := range q.Filters {
+		if name != facet {
+			filters[name] = wanted
+		}
+	}
+	q.Filters = filters
+	return q
+}

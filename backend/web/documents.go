@@ -1,0 +1,67 @@
+package web
+
+import (
+	"cmp"
+	"context"
+	"io"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/site"
+)
+
+// localizedInput is an operation input that embeds LocaleParams.
+type localizedInput interface {
+	Localizer(*site.Services) (site.Localizer, error)
+}
+
+// WithDocument adapts a function that writes a file to a download handler. It supplies a ReadContext and a Localizer, and converts
+// errors, including the record cache's, to Failures.
+func WithDocument[I localizedInput](
+	s *Server, write func(context.Context, *site.ReadContext, I, site.Localizer) (*huma.StreamResponse, error),
+) func(context.Context, I) (*huma.StreamResponse, error) {
+	return func(ctx context.Context, in I) (*huma.StreamResponse, error) {
+		v, err := s.Services(ctx, "api.laidOut")
+		if err != nil {
+			return nil, ProblemFrom(err)
+		}
+		localizer, err := in.Localizer(v)
+		if err != nil {
+			return nil, ProblemFrom(err)
+		}
+		r := v.NewReadContext()
+		file, err := write(ctx, r, in, localizer)
+		if err := cmp.Or(r.Cache.Err(), err); err != nil {
+			return nil, ProblemFrom(err)
+		}
+		return file, nil
+	}
+}
+
+// DownloadBytes returns a response that sends content as a file with the given name.
+func DownloadBytes(media, name string, content []byte) *huma.StreamResponse {
+	return Download(media, name, func(_ context.Context, w io.Writer) error {
+		_, err := w.Write(content)
+		return err
+	})
+}
+
+// Localized supplies a Localizer to a handler. The time zone defaults to the site's, so that colleagues get the same metrics wherever
+// they are.
+func Localized[I localizedInput, O any](
+	handle func(context.Context, *site.ReadContext, I, site.Localizer) (O, error),
+) func(context.Context, *site.ReadContext, I) (O, error) {
+	return func(ctx context.Context, r *site.ReadContext, in I) (out O, err error) {
+		localizer, err := in.Localizer(r.Services)
+		if err != nil {
+			return out, err
+		}
+		return handle(ctx, r, in, localizer)
+	}
+}
+
+// LocalizedByID is the input of an operation that takes a record id and locale parameters.
+type LocalizedByID struct {
+	ByID
+	site.LocaleParams
+}

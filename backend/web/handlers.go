@@ -1,0 +1,83 @@
+package web
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/site"
+)
+
+// Base is the path that every operation begins with.
+const Base = "/api/v1"
+
+// Handle registers a JSON operation. path is relative to Base, and id is the OpenAPI operation id.
+func Handle[I, O any](router *Router, method, path, id, summary string, handle func(context.Context, *I) (*O, error)) {
+	register(router, huma.Operation{OperationID: id, Method: method, Path: Base + path, Summary: summary}, handle)
+}
+
+// HandleChunk is like Handle for uploads of file chunks. It skips body validation, which would parse the content twice, so handle must
+// check the size.
+func HandleChunk[I, O any](router *Router, method, path, id, summary string, handle func(context.Context, *I) (*O, error)) {
+	register(router, huma.Operation{OperationID: id, Method: method, Path: Base + path, Summary: summary, SkipValidateBody: true}, handle)
+}
+
+// register adds a JSON operation that responds with status 200, limits its body to maxBodyBytes and converts its errors to Failures.
+func register[I, O any](router *Router, o huma.Operation, handle func(context.Context, *I) (*O, error)) {
+	o.DefaultStatus, o.MaxBodyBytes = http.StatusOK, maxBodyBytes
+	addRoute(router, func() huma.Operation { return o }, func(ctx context.Context, input *I) (*O, error) {
+		output, err := handle(ctx, input)
+		if err != nil {
+			return nil, ProblemFrom(err)
+		}
+		return output, nil
+	})
+}
+
+// maxBodyBytes limits a request body. It fits an edit of limit.EditBytesMax as escaped JSON.
+const maxBodyBytes = 4 << 20
+
+// Body is a response with a JSON body.
+type Body[T any] struct{ Body T }
+
+// None is the input of an operation without parameters.
+type None struct{}
+
+// Respond wraps value in a response body, or returns err if it is not nil.
+func Respond[T any](value T, err error) (*Body[T], error) {
+	if err != nil {
+		return nil, err
+	}
+	return &Body[T]{value}, nil
+}
+
+// WithReadContext adapts a function that takes a ReadContext to a JSON handler. An error from the record cache fails the request.
+func WithReadContext[I, O any](
+	s *Server, handle func(context.Context, *site.ReadContext, *I) (O, error),
+) func(context.Context, *I) (*Body[O], error) {
+	return func(ctx context.Context, in *I) (*Body[O], error) {
+		v, err := s.Services(ctx, "api.read")
+		if err != nil {
+			return nil, err
+		}
+		r := v.NewReadContext()
+		out, err := handle(ctx, r, in)
+		return Respond(out, cmp.Or(r.Cache.Err(), err))
+	}
+}
+
+// WithoutInput is like [WithReadContext] for an operation without parameters.
+func WithoutInput[O any](
+	s *Server, run func(context.Context, *site.ReadContext) (O, error),
+) func(context.Context, *None) (*Body[O], error) {
+	return WithReadContext(s, func(ctx context.Context, r *site.ReadContext, _ *None) (O, error) { return run(ctx, r) })
+}
+
+// WithID is like [WithReadContext] for an operation whose only parameter is a record's id.
+func WithID[O any](
+	s *Server, run func(context.Context, *site.ReadContext, string) (O, error),
+) func(context.Context, *ByID) (*Body[O], error) {
+	return WithReadContext(s, func(ctx context.Context, r *site.ReadContext, in *ByID) (O, error) { return run(ctx, r, in.ID) })
+}

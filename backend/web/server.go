@@ -1,0 +1,104 @@
+package web
+
+import (
+	"context"
+	"log/slog"
+	"net/http"
+	"strings"
+	"sync"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/site"
+)
+
+// HandleList registers GET /path as the list of a kind. label is the kind's plural, for the operation's summary.
+func (s *Server) HandleList(router *Router, path, label, kind string) {
+	Handle(router, http.MethodGet, "/"+path, "list-"+path, "List "+strings.ToLower(label)+" with filters, sorting and counts",
+		func(ctx context.Context, in *site.ListInput) (*Body[site.Page], error) {
+			return s.ListPage(ctx, in, kind)
+		})
+}
+
+// ListPage responds with the result of [Services.ListPage].
+func (s *Server) ListPage(ctx context.Context, in *site.ListInput, kind string, others ...string) (*Body[site.Page], error) {
+	v, err := s.Services(ctx, "api.list")
+	if err != nil {
+		return nil, err
+	}
+	return Respond(v.ListPage(ctx, in, kind, others...))
+}
+
+// ByID is the path parameter that identifies a record.
+type ByID struct {
+	ID string `path:"id" format:"uuid"`
+}
+
+// LoadRecord returns the site's services and the record with the id in text. A missing record fails as in NotFoundError, and
+// one that the reader may not see with desk.Restricted.
+func (s *Server) LoadRecord(ctx context.Context, op, text string) (*site.Services, *record.State, error) {
+	v, err := s.Services(ctx, op)
+	if err != nil {
+		return nil, nil, err
+	}
+	id, err := site.ParseID(text)
+	if err != nil {
+		return nil, nil, err
+	}
+	state, err := v.Store.View(id)
+	if err == nil && state == nil {
+		err = v.NotFoundError(ctx, op, id)
+	} else if err == nil {
+		err = site.CheckReadable(v, op, state)
+	}
+	return v, state, err
+}
+
+// Host is the running program, which provides the services of its site.
+type Host interface {
+	// Services returns the unfiltered services of this device's site, or nil before the first run is complete. Handlers use
+	// Server.Services instead.
+	Services() *site.Services
+	// Wiped returns a message if an administrator had this device's data erased, and the empty text otherwise.
+	Wiped() i18n.Text
+	// Locked returns the reason why the encrypted data folder must be unlocked, or "" if it is open.
+	Locked() fault.Code
+	// AwaitLists blocks until the lists show every edit that is saved now, or until ctx ends.
+	AwaitLists(ctx context.Context)
+}
+
+// Server gives handlers the services of a request's principal.
+type Server struct {
+	host Host
+	log  *slog.Logger
+
+	phoneLocks sync.Map // a mutex for each person, held while an action of theirs is looked up and saved
+}
+
+// NewServer returns a server for host. Without a host, it can only describe the API.
+func NewServer(host Host, log *slog.Logger) *Server { return &Server{host: host, log: log} }
+
+// Services returns the site's services on behalf of the request's principal, filtered to what they may read. It fails if the device has
+// no site yet, was wiped or has a locked data folder, or if the principal is inactive. op only names the calling operation in that error.
+func (s *Server) Services(ctx context.Context, op string) (*site.Services, error) {
+	services := s.host.Services()
+	if wiped := s.host.Wiped(); services == nil && !wiped.IsZero() {
+		return nil, fault.New(
+			CodeNotSetUp, op,
+			i18n.Join(" ", wiped, i18n.T("api.joinAgain", "Join a site with a new invitation to work on this device again.")),
+		)
+	}
+	if locked := s.host.Locked(); services == nil && locked != "" {
+		return nil, fault.New(
+			locked, op, i18n.T("api.locked", "The data folder is locked. Unlock it in the Holdfast window, then try again."),
+		)
+	}
+	if services == nil {
+		return nil, fault.New(
+			CodeNotSetUp, op, i18n.T("api.noSite", "This device has no site yet. Create a site, or join one with an invitation."),
+		)
+	}
+	services = site.InRequestLanguage(ctx, services)
+	return services.ForRequest(ctx, op)
+}

@@ -1,0 +1,50 @@
+import { Button, Group } from '@mantine/core';
+import { useMutation, useQuery } from '@tanstack/react-query';
+import { governanceApi, governanceQueries } from '@/bridge/governance';
+import { useLanguage, useText } from '@/state/language';
+import { toastError } from '@/state/toasts';
+import { ConfirmButton } from '@/ui/ConfirmButton';
+import type { SectionProps } from '@/records/feature';
+import { PrivacyProgress } from './PrivacyProgress';
+
+/** Shows whether a retention rule runs unattended, and lets an administrator turn that on. */
+export function UnattendedRetention({ record }: SectionProps) {
+  const t = useText();
+  const language = useLanguage();
+  const { settings, unattended } = useQuery(governanceQueries.privacyStatus(record.id)).data ?? {};
+  const { mutate, isPending } = useMutation({
+    mutationFn: (approved: string) => governanceApi.setUnattended(record.id, approved, language),
+    onError: toastError,
+  });
+  return (
+    <div>
+      <PrivacyProgress record={record} />
+      <Group mt="sm">
+        {settings !== undefined && unattended !== 'on' && (
+          <ConfirmButton
+            key={settings}
+            danger
+            size="sm"
+            label={t.governance.turnOnUnattended}
+            message={t.governance.confirmUnattended}
+            disabled={isPending}
+            onConfirm={() => {
+              mutate(settings);
+            }}
+          />
+        )}
+        {unattended !== undefined && (
+          <Button
+            variant="default"
+            disabled={isPending}
+            onClick={() => {
+              mutate('');
+            }}
+          >
+            {t.governance.turnOffUnattended}
+          </Button>
+        )}
+      </Group>
+    </div>
+  );
+}
