@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -173,5 +174,38 @@ func TestAnUnreadableDeviceFolderIsNamed(t *testing.T) {
 	}
 	if err := checkReadable(filepath.Dir(device)); !fault.Is(err, fault.ReadOnly) || !strings.Contains(fault.SentenceOf(err), device) {
 		t.Errorf("the refusal must name the folder: %v", err)
+	}
+}
+
+func TestAnUnwritableFolderOfTheStoreIsNamedAndNothingChanges(t *testing.T) {
+	testtier.Slow(t)
+	if rerunIfPrivileged(t) {
+		return
+	}
+	laptop, _, ticket := offlineLaptop(t)
+	store := filepath.Join(laptop, "store")
+	contents := func() map[string]string {
+		all := map[string]string{}
+		for _, file := range filesIn(t, store) {
+			if content, _ := os.ReadFile(file); filepath.Base(file) != "LOCK" {
+				all[file] = string(content)
+			}
+		}
+		return all
+	}
+	before := contents()
+	databases, _ := filepath.Glob(filepath.Join(store, "db", "*"))
+	for _, folder := range []string{store, filepath.Join(store, "journal"), databases[0]} {
+		if err := os.Chmod(folder, 0o500); err != nil {
+			t.Fatal(err)
+		}
+		refusal := checkDataIsThere(t, laptop, datafolder.Keys{}, ticket)
+		_ = os.Chmod(folder, 0o700)
+		if !strings.Contains(fault.SentenceOf(refusal), folder+" (") || !maps.Equal(contents(), before) {
+			t.Errorf("the start must name %s and change nothing: %v", folder, refusal)
+		}
+	}
+	if err := checkDataIsThere(t, laptop, datafolder.Keys{}, ticket); err != nil {
+		t.Error(err)
 	}
 }

@@ -41,7 +41,7 @@ func AccessFault(err error, path string) error {
 	))
 }
 
-// CheckAccess opens the files below root that match the slash-separated patterns with flag, and matching folders for reading. It changes
+// CheckAccess opens the files below root that match the slash-separated patterns with flag, and checks folders likewise. It changes
 // nothing. A virus scanner or backup program may hold a file briefly, so it retries for about two seconds before it returns an
 // AccessFault. Missing files pass, and so do temporary files and those that were set aside as damaged.
 func CheckAccess(root string, flag int, patterns ...string) error {
@@ -51,7 +51,7 @@ func CheckAccess(root string, flag int, patterns ...string) error {
 			return err
 		}
 		for _, name := range names {
-			if strings.Contains(name, DamagedSuffix) || strings.Contains("/"+name, "/.") {
+			if strings.Contains(name, DamagedSuffix) || name != "." && strings.Contains("/"+name, "/.") {
 				continue
 			}
 			path := filepath.Join(root, name)
@@ -67,7 +67,9 @@ func CheckAccess(root string, flag int, patterns ...string) error {
 func probe(path string, flag int) error {
 	info, err := os.Stat(path)
 	if err == nil && info.IsDir() {
-		_, err = os.ReadDir(path)
+		if _, err = os.ReadDir(path); err == nil && flag != os.O_RDONLY {
+			err = checkWritable(path)
+		}
 	}
 	if err != nil || !info.Mode().IsRegular() {
 		return err

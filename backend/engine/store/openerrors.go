@@ -27,7 +27,7 @@ func checkAccess(cfg *Config) error {
 	if cfg.ReadOnly {
 		flag = os.O_RDONLY
 	}
-	patterns := []string{journalName + "/*.log"}
+	patterns := []string{".", journalName, journalName + "/*.log", databasesName + "/*"}
 	for _, name := range []string{"*.sst", "*.vlog", "*.mem", "DISCARD", badger.ManifestFilename, badger.KeyRegistryFileName + "*"} {
 		patterns = append(patterns, databasesName+"/*/"+name)
 	}
