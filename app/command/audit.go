@@ -26,7 +26,9 @@ func (e *environment) auditCommand() *cobra.Command {
 			)),
 			Args: oneArg,
 			RunE: func(c *cobra.Command, args []string) error {
-				return e.withClient(c.Context(), func(conn *client) error { return e.saveResponse(c.Context(), conn, "/audits", args[0]) })
+				return e.withClient(c.Context(), func(conn *client) error {
+					return e.saveResponse(c.Context(), conn, "/audits", args[0], copyAll)
+				})
 			},
 		},
 		&cobra.Command{

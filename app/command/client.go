@@ -256,5 +256,5 @@ func (c *client) download(ctx context.Context, path, file string, stderr printer
 		decoded, _ := new(mime.WordDecoder).DecodeHeader(header) // one that cannot be decoded is printed as it is
 		stderr.warn(i18n.Verbatim(cmp.Or(decoded, header)))
 	}
-	return saveDownload(file, response.Body)
+	return saveDownload(file, response.Body, copyAll)
 }

@@ -36,8 +36,16 @@ func (b checkedBody) Read(p []byte) (int, error) {
 	return n, fault.New(fault.Code(failure.Code), failure.Op, i18n.Verbatim(failure.Detail))
 }
 
+// copier writes a download to its destination.
+type copier func(to io.Writer, from io.Reader) error
+
+func copyAll(to io.Writer, from io.Reader) error {
+	_, err := io.Copy(to, from)
+	return err
+}
+
 // saveDownload writes a download to path. An existing file is replaced only once the download is complete, and keeps its permissions.
-func saveDownload(path string, body io.Reader) (err error) {
+func saveDownload(path string, body io.Reader, write copier) (err error) {
 	mode := fs.FileMode(0o600)
 	if info, statErr := os.Stat(path); statErr == nil {
 		existing, openErr := os.OpenFile(path, os.O_WRONLY, 0)
@@ -46,7 +54,7 @@ func saveDownload(path string, body io.Reader) (err error) {
 		}
 		if !info.Mode().IsRegular() { // a pipe or a device, such as /dev/null, must not be replaced
 			defer closeInto(existing.Close, &err)
-			return copyDownload(existing, body, path)
+			return downloadError(write(existing, body), path)
 		}
 		_ = existing.Close() // nothing was written
 		mode = info.Mode().Perm()
@@ -56,7 +64,7 @@ func saveDownload(path string, body io.Reader) (err error) {
 	}
 	var copyErr error
 	err = diskfile.Write(path, mode, func(to io.Writer) error {
-		copyErr = copyDownload(to, body, path)
+		copyErr = downloadError(write(to, body), path)
 		return copyErr
 	})
 	if copyErr != nil {
@@ -74,10 +82,9 @@ func unwritableFileError(err error, path string) error {
 	)
 }
 
-// copyDownload copies a download to the destination called path, and explains a failure.
-func copyDownload(to io.Writer, body io.Reader, path string) error {
+// downloadError explains a failure to copy a download to the destination called path. It returns nil for nil.
+func downloadError(err error, path string) error {
 	const op = "command.saveTo"
-	_, err := io.Copy(to, body)
 	if _, isExplained := errors.AsType[*fault.Fault](err); err == nil || isExplained {
 		return err
 	}

@@ -43,7 +43,11 @@ func TestAFailedExportNamesTheAttachmentAndKeepsTheExistingFile(t *testing.T) {
 	must(t, os.Remove(blobs[0]))
 	must(t, os.WriteFile(blobs[0], []byte("42"), 0o600))
 	for range 2 { // the first export moves the damaged file aside
-		expectOutput(t, command.ExitDone, "lacks the attachment “invoice.txt”", "export", file, "--data", folder)
+		expectOutput(t, command.ExitDone, "lacks the attachment “invoice.txt”", "export", file+".new", "--data", folder)
+		apptest.AssertOmits(t, expectOutput(t, command.ExitDone, "Wrote", "export", file, "--data", folder), "lacks")
+		if after, _ := os.ReadFile(file); !strings.HasSuffix(string(after), `"data":"NDIgZXVyb3M="}`+"\n") {
+			t.Errorf("the last copy of the attachment was overwritten:\n%s", after)
+		}
 	}
 }
 

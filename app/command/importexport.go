@@ -404,10 +404,7 @@ func (e *environment) exportCommand() *cobra.Command {
 		Args:  oneArg,
 		RunE: func(c *cobra.Command, args []string) error {
 			return e.withClient(c.Context(), func(conn *client) error {
-				var absent absentFiles
-				err := e.saveResponse(c.Context(), conn, fmt.Sprintf("/exports?files=%t", files), args[0], &absent)
-				absent.warn(e.stderr())
-				return err
+				return e.saveResponse(c.Context(), conn, fmt.Sprintf("/exports?files=%t", files), args[0], e.exportCopier(args[0]))
 			})
 		},
 	}
@@ -418,19 +415,40 @@ func (e *environment) exportCommand() *cobra.Command {
 	return c
 }
 
+// exportCopier returns the copier for an export that replaces the file at path. A missing attachment gets only a warning, because a laptop
+// need not store every file.
+func (e *environment) exportCopier(path string) copier {
+	return func(to io.Writer, export io.Reader) error {
+		var earlier io.Reader = http.NoBody
+		if info, err := os.Stat(path); err == nil && info.Mode().IsRegular() && path != "-" {
+			if file, err := os.Open(path); err == nil {
+				defer file.Close()
+				earlier = file
+			}
+		}
+		absent, err := exchange.CopyExport(to, export, earlier)
+		for _, name := range absent {
+			e.stderr().println(i18n.T(
+				"command.attachmentAbsent",
+				"Warning: the export lacks the attachment “{{.name}}”, which is damaged or not stored on this device.", "name", name,
+			))
+		}
+		return err
+	}
+}
+
 // saveResponse sends a POST request without a body to the API path operation. It writes the response to the file at path, or to
-// standard output for "-", and to each of the observers.
-func (e *environment) saveResponse(ctx context.Context, conn *client, operation, path string, observers ...io.Writer) error {
+// standard output for "-".
+func (e *environment) saveResponse(ctx context.Context, conn *client, operation, path string, write copier) error {
 	response, err := conn.send(ctx, http.MethodPost, operation, nil)
 	if err != nil {
 		return err
 	}
 	defer response.Body.Close()
-	body := io.TeeReader(response.Body, io.MultiWriter(observers...))
 	if path == "-" {
-		return copyDownload(e.Stdout, body, path)
+		return downloadError(write(e.Stdout, response.Body), path)
 	}
-	if err := saveDownload(path, body); err != nil {
+	if err := saveDownload(path, response.Body, write); err != nil {
 		return err
 	}
 	if !e.asJSON {

@@ -1,7 +1,6 @@
 package exchange
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"encoding/hex"
@@ -33,13 +32,6 @@ type fileLine struct {
 	Data   []byte    `json:"data,omitempty"`
 	Absent bool      `json:"absent,omitempty"`
 	Name   string    `json:"name,omitempty"` // of an absent file
-}
-
-// AbsentFile returns the name of the attachment whose absence a line of an export records, if it does.
-func AbsentFile(line []byte) (name string, isAbsent bool) {
-	var read fileLine
-	isAbsent = bytes.Contains(line, []byte(`"absent":true`)) && json.Unmarshal(line, &read) == nil && read.Kind == kindFile && read.Absent
-	return read.Name, isAbsent
 }
 
 // FileChunk is a part of an attachment.

@@ -184,9 +184,12 @@ function ExportSection() {
       // A browser session cannot ask how large the node's attachments are, and the file is built in memory.
       const includeFiles = !inBrowserSession() && (await api.filePolicy()).figures.bytes <= maxAttachmentBytes;
       if (!includeFiles && !inBrowserSession()) toast({ tone: 'idle', message: t.importExport.filesTooLarge });
+      const text = await api.exportAll(includeFiles);
+      const count = text.match(/"at":0,"absent":true/g)?.length ?? 0;
+      if (count > 0) toast({ tone: 'risk', message: t.importExport.filesAbsent({ count }) });
       return saveText(
         { title: t.importExport.exportTitle, name, kind: t.importExport.exportKind, extensions: ['jsonl'] },
-        await api.exportAll(includeFiles),
+        text,
         'application/x-ndjson',
       );
     },

@@ -2775,6 +2775,7 @@ export interface Messages {
     exportHint: string;
     exportButton: string;
     exporting: string;
+    filesAbsent: (values: { count: number }) => string;
     filesTooLarge: string;
     exported: (values: { path: string }) => string;
     exportKind: string;
