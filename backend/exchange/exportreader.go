@@ -13,6 +13,7 @@ import (
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/change"
 )
 
 // ExportReader is the Source for a file that Write produced. It is not safe for concurrent use. It parses ahead on all cores, because
@@ -199,6 +200,9 @@ func (r *ExportReader) lineToItem(parser *fastParser, number int, raw []byte) (I
 func (r *ExportReader) restore(item *Item, kind *record.Kind, line *exportLine) (err error) {
 	r.survey.settleMove(line)
 	r.survey.settleRestriction(line, kind)
+	if kind.Name == change.Change && len(line.value(change.FieldRisk)) == 0 {
+		line.set(change.FieldRisk, nil) // otherwise the leader would assess it by today's services and rules
+	}
 	if item.Mutations, err = line.mutations(kind); err != nil {
 		return err
 	}

@@ -18,6 +18,7 @@ import (
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
+	"holdfast/backend/itsm/catalog"
 	financeservice "holdfast/backend/itsm/finance/service"
 	"holdfast/backend/itsm/governance"
 	governanceservice "holdfast/backend/itsm/governance/service"
@@ -81,7 +82,10 @@ func factsOf(t *testing.T, export string, founder record.ID) map[string]any {
 		delete(line, "values")
 		name := fmt.Sprint(line["kind"], " ", line["id"], " ")
 		for _, value := range values {
-			facts[fmt.Sprint(name, "field ", value.(map[string]any)["field"])] = value
+			// An import stores a missing risk as an empty one.
+			if stored := value.(map[string]any); stored["field"] != "risk" || stored["value"] != nil {
+				facts[fmt.Sprint(name, "field ", stored["field"])] = value
+			}
 		}
 		sets, _ := line["members"].(map[string]any)
 		for _, set := range sets {
@@ -195,6 +199,22 @@ func TestAFullExportKeepsDerivedDatesInAnotherTimeZone(t *testing.T) {
 	}
 }
 
+func TestAnImportedChangeIsNotAssessedAgain(t *testing.T) {
+	from, into := emptySite(t, "LYO"), emptySite(t, "LYO")
+	service := from.CreateLiveService(t, "Payroll")
+	id := from.Create(t, "change", apptest.Fields{"title": "Upgrade", "type": "normal", "services": []string{service}, "outage": true})
+	from.Settle(t)
+	from.Edit(t, service, apptest.Fields{"op": "set", "field": catalog.FieldContinuityClass, "value": "critical"})
+	export := exportOf(t, from)
+	importWhole(t, into, withoutLines(export, `"kind":"change"`))
+	importWhole(t, into, export)
+	if risk := into.Record(t, id).Text("risk"); risk != "" {
+		t.Errorf("the import gave the change the risk %q", risk)
+	}
+	into.Edit(t, id, apptest.Fields{"op": "set", "field": "title", "value": "Upgrade the database"})
+	into.WaitForField(t, id, "risk", "high")
+}
+
 func TestClosedMonthsFollowATeamThatExistsAlready(t *testing.T) {
 	from, into, other := emptySite(t, "LYO"), emptySite(t, "LYO"), emptySite(t, "LYO")
 	closeMonthsWithRestrictedCost(t, from, joinTeamHR(t, from))
@@ -233,7 +253,7 @@ func TestAnImportedMoveIsNotCarriedOutAgain(t *testing.T) {
 	}
 }
 
-// In a large file, the leader sees a request long before its tasks.
+// In a large file, the leader sees a request or a grant long before its tasks.
 func TestImportedRequestsAndGrantsKeepTheirTasks(t *testing.T) {
 	options := site.SiteOptions{Name: "Lyon", Code: "LYO", Person: "Ana", Starter: true}
 	from, into := apptest.New(t, apptest.WithSite(options), apptest.FrozenAt(exportDay)), emptySite(t, "LYO")
@@ -256,11 +276,13 @@ func TestImportedRequestsAndGrantsKeepTheirTasks(t *testing.T) {
 	export := exportOf(t, from)
 	apptest.AssertContains(t, export, "Grant: ")
 
-	into.Import(t, withoutLines(withoutLines(export, `"kind":"task"`), `"kind":"access"`))
+	into.Import(t, withoutLines(export, `"kind":"task"`))
+	runAccessJob(t, into)
 	if draft, err := ticketservice.Fulfil(into.Desk(), into.Store(), into.Record(t, request)); draft != nil || err != nil {
 		t.Errorf("the leader creates the tasks anew (%v)", err)
 	}
 	importWhole(t, into, export)
+	into.Clock.Advance(10 * time.Minute)
 	runAccessJob(t, into)
 	assertSameRecords(t, export, from, into)
 }

@@ -55,6 +55,9 @@ func AccessEdits(d *desk.Desk, site string, now time.Time) (drafts []record.Draf
 				drafts = append(drafts, record.Draft{Space: state.Space, Action: desk.ActionAccess, Mutations: []record.Mutation{joins}})
 			}
 		}
+		if wasJustImported(state.Origin(trait.FieldStatus), now) {
+			continue
+		}
 		for _, wanted := range accessTasks(records, grant) {
 			if wanted.Site = sites[holder]; records.Get(wanted.ID) == nil {
 				draft, _, err := d.CreationDraft(desk.Actor{}, wanted)

@@ -151,15 +151,12 @@ func ListControls(ctx context.Context, r *site.ReadContext, in *controlsInput, l
 	return list, nil
 }
 
-// importGrace is how long a control's imported result stands, because its evidence follows it in the file.
-const importGrace = 5 * time.Minute
-
 // ControlStatusUpdates returns an unsaved update of the recorded result, Passed or Failed, for each existing control that has become
 // effective or ceased to be so. An unrated control counts as not effective.
 func ControlStatusUpdates(ctx context.Context, v *site.Services) (updates []desk.Creation, err error) {
 	r := v.NewReadContext()
 	for _, state := range r.Cache.Find(governance.KindControl, nil) {
-		if recorded := state.Origin(governance.FieldRecordedResult); recorded.On != 0 && v.Now().Sub(recorded.At.Time()) < importGrace {
+		if wasJustImported(state.Origin(governance.FieldRecordedResult), v.Now()) {
 			continue
 		}
 		effective := EvaluateControl(ctx, r, state, site.Localizer{Location: r.Zone()}).Light.IsEffective()
