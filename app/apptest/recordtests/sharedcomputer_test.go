@@ -327,3 +327,27 @@ func TestAddingAnOutsiderWarnsOfRestrictedRecords(t *testing.T) {
 		t.Errorf("the warning about a member names %v", teams)
 	}
 }
+
+func TestAnOvertakenPublicationIsResubmittedInItsAuthorsName(t *testing.T) {
+	ana, computer, _ := managedOffice(t)
+	choosePIN(t, computer, ownerOf(computer), "")
+	dora := ana.Create(t, "person", apptest.Fields{"title": "Dora"})
+	ana.CommitEdit(t, dora, apptest.Fields{"op": "add", "field": "roles", "value": "administrator"})
+	code := issueCode(t, ana, computer, dora)
+	ana.Settle(t)
+	computer.CatchUpWith(t, ana)
+	choosePIN(t, computer, dora, code)
+	computer.GoOffline(t)
+	const file, rule = "automation/tag.yaml", "label: Tag\nwhen: [created]\nif: {title: [printer]}\nthen:\n  tags: [print]\n"
+	asDora := site.WithPrincipal(t.Context(), site.Principal{Person: uuid.MustParse(dora)})
+	if _, err := computer.Services().Config.Edit(asDora, file, rule, ""); err != nil {
+		t.Fatal(err)
+	}
+	apptest.Post[site.Publication](t, computer, "/config/publish", apptest.Fields{"message": "Tag printers"})
+	ana.PublishFile(t, "runbooks/unrelated.md", "---\ntitle: Unrelated\n---\n\nText\n")
+	computer.GoOnline(t)
+	waittest.Equal(t, "the rule's publisher", dora, func() string {
+		person, _ := ana.Desk().Rulebook().Publisher(file)
+		return person.String()
+	})
+}

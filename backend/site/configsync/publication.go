@@ -2,6 +2,7 @@ package configsync
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -290,11 +291,18 @@ func (se *Service) retryIfRequested(ctx context.Context) {
 }
 
 // resubmitOvertaken dismisses this device's attempts to publish the configuration that were parked because another publication came
-// first, and submits the draft again. It does nothing if there are none, or while an attempt is still tentative.
+// first, and submits the draft again in their author's name. It does nothing while an attempt is tentative, or if they have several
+// authors, because one of those would become responsible for the others' files.
 func (se *Service) resubmitOvertaken(ctx context.Context) error {
 	if se.pendingCommit() != "" {
 		return nil // its outcome decides what happens next
 	}
+	overtaken, err := se.OvertakenPublications(ctx)
+	authors := slices.Compact(slices.Collect(maps.Values(overtaken)))
+	if err != nil || len(authors) != 1 {
+		return err
+	}
+	ctx = site.WithPrincipal(ctx, site.Principal{Person: authors[0]})
 	if edits, err := se.othersEdits(ctx, se.current.Load().Commit); err != nil || edits.files != "" {
 		return err // nobody is there to take responsibility for them, so the attempt stays parked
 	}
@@ -313,7 +321,7 @@ func (se *Service) dismissOvertaken(ctx context.Context) (int, error) {
 		return 0, err
 	}
 	mutations := make([]record.Mutation, 0, len(overtaken))
-	for _, edit := range overtaken {
+	for _, edit := range slices.SortedFunc(maps.Keys(overtaken), record.EditID.Compare) {
 		mutations = append(mutations, record.Mutation{Op: record.OpSettle, Seen: []record.EditID{edit}})
 	}
 	_, err = se.env.Desk().Edit(ctx, se.actor(ctx), desk.Intent{
@@ -323,8 +331,8 @@ func (se *Service) dismissOvertaken(ctx context.Context) (int, error) {
 }
 
 // OvertakenPublications returns this device's publications that were parked because another one came first, except those that have been
-// dismissed, even by a tentative edit.
-func (se *Service) OvertakenPublications(ctx context.Context) ([]record.EditID, error) {
+// dismissed, even by a tentative edit. The values are their authors.
+func (se *Service) OvertakenPublications(ctx context.Context) (map[record.EditID]record.ID, error) {
 	settled := map[record.EditID]bool{}
 	for _, edit := range se.env.Store.PendingOf(desk.RepositoryID) {
 		for _, m := range edit.Mutations {
@@ -333,7 +341,7 @@ func (se *Service) OvertakenPublications(ctx context.Context) ([]record.EditID, 
 			}
 		}
 	}
-	var found []record.EditID
+	found := map[record.EditID]record.ID{}
 	for cursor := ""; ; {
 		page, next, err := se.env.Store.Parked(ctx, cursor)
 		if err != nil {
@@ -342,7 +350,7 @@ func (se *Service) OvertakenPublications(ctx context.Context) ([]record.EditID, 
 		for _, p := range page {
 			own := p.Edit.ID.Device == se.env.Device && p.Edit.Action == desk.ActionPublish && !settled[p.Edit.ID]
 			if own && p.Outcome.Reason != nil && p.Outcome.Reason.Code == record.ReasonClaimed {
-				found = append(found, p.Edit.ID)
+				found[p.Edit.ID] = p.Edit.Author
 			}
 		}
 		if cursor = next; next == "" {
