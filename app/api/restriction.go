@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -50,7 +51,7 @@ func (s *routes) registerRestriction(router *web.Router) {
 // restrictionOptions reports whether all nodes know restricted records, and the team to which the described record would be restricted.
 func restrictionOptions(_ context.Context, r *site.ReadContext, in *restrictionInput) (RestrictionOptions, error) {
 	team, err := DefaultRestriction(r.Services, in.Kind, in.Category, in.Form)
-	return RestrictionOptions{Available: !r.Desk.HasOutdatedNode(), Default: r.Ref(team)}, err
+	return RestrictionOptions{Available: r.Desk.Features().IsOn(desk.RestrictedRecords), Default: r.Ref(team)}, err
 }
 
 // DefaultRestriction returns the team to which the configuration restricts a new record, or zero. A request form's category replaces the

@@ -7,6 +7,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/program"
+	"holdfast/backend/core/feature"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
@@ -69,7 +70,7 @@ func (a *App) AddOutdatedNode(t testing.TB) {
 		}
 	}()
 	t.Cleanup(func() { <-joined })
-	waittest.True(t, "the outdated node", a.Desk().HasOutdatedNode)
+	waittest.True(t, "the outdated node", func() bool { return !a.Desk().Features().IsOn(feature.Feature{Since: "0.3.0"}) })
 }
 
 // invite returns the invitation for a new device with a role. a must be the founder of a joinable site.

@@ -16,6 +16,7 @@ import (
 	"holdfast/app/node/healthmonitor"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/config"
@@ -231,7 +232,7 @@ func (s *activeSite) newDesk(saved desk.Store, rulebook func() *desk.Rulebook) (
 		},
 		Names:  s.names,
 		Tables: func() *query.Tables { return s.tables }, Now: s.program.config.Wall, Modules: itsm.DeskModules(),
-		History: s.store.History, Tentative: s.store.PendingOf, IsLeaderless: s.isLeaderless, OutdatedNodes: s.outdatedNodes,
+		History: s.store.History, Tentative: s.store.PendingOf, IsLeaderless: s.isLeaderless, Features: s.features,
 		Spaces: s.store, Envelopes: s.replica, Generation: s.replica.Generations.Generation(), NumberGaps: s.replica.Generations.NumberGaps,
 		MayHold: func(space record.Space) bool {
 			return s.replica.IsNode() || s.replica.MayHold(s.program.folder.Device.ID(), space)
@@ -245,13 +246,13 @@ func (s *activeSite) isLeaderless() bool {
 	return running != nil && running.IsLeaderless()
 }
 
-// outdatedNodes names the nodes whose release predates provisional approvals. There are none until syncing has started.
-func (s *activeSite) outdatedNodes() []string {
+// features returns the gate for the nodes' present versions. It knows no nodes until syncing has started.
+func (s *activeSite) features() feature.Gate {
 	running := s.syncer.Load()
 	if running == nil {
-		return nil
+		return feature.Gate{}
 	}
-	return s.replica.NodesBefore("0.3.0", s.program.config.Version, running)
+	return s.replica.Features(running, running.Status().Peers)
 }
 
 // startProjection fills the lists and the search index, and keeps them current. It also creates the report cache and the scheduler's
@@ -359,7 +360,7 @@ func (s *activeSite) startImports(context.Context) error {
 	var err error
 	s.imports, err = imports.New(imports.Config{
 		Dir: s.program.folder.Path("incoming"), Store: scheduler.NewPacedStore(s.store), Files: s.store.Blobs(), Kinds: s.desk.Kinds,
-		Actor: s.actor(), HasNumberGaps: s.desk.Cluster().HasNumberGaps, HasOutdatedNode: s.desk.HasOutdatedNode,
+		Actor: s.actor(), HasNumberGaps: s.desk.Cluster().HasNumberGaps, Features: s.features,
 		Device: s.program.folder.Device.ID(),
 		Tables: func() *query.Tables { return s.tables }, CatchUp: func(ctx context.Context) { s.feed.CatchUp(ctx) },
 		Configuration: func() *config.Configuration { return s.config.Published().Configuration() },

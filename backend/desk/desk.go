@@ -15,6 +15,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/policy"
@@ -104,8 +105,8 @@ type Config struct {
 	Tentative func(record.ID) []*record.Edit
 	// IsLeaderless reports whether this device has no working leader, so that it must advance approvals itself. Nil means that it has one.
 	IsLeaderless func() bool
-	// OutdatedNodes names the nodes whose release does not know ActionAdvance or channels. Nil means that there are none.
-	OutdatedNodes func() []string
+	// Features returns the gate for the nodes' present versions. Nil means that every feature is on.
+	Features func() feature.Gate
 
 	// Spaces reads the copies of restricted records. Without it, records are never transferred when their restriction changes.
 	Spaces Spaces
@@ -144,7 +145,7 @@ type Desk struct {
 	names            NameHistory
 	tentative        func(record.ID) []*record.Edit
 	isLeaderless     func() bool
-	outdatedNodes    func() []string
+	features         func() feature.Gate
 	spaces           Spaces
 	mayHold          func(record.Space) bool
 	envelopes        Envelopes
@@ -176,8 +177,8 @@ func New(c Config) (*Desk, error) {
 	if c.IsLeaderless == nil {
 		c.IsLeaderless = func() bool { return false }
 	}
-	if c.OutdatedNodes == nil {
-		c.OutdatedNodes = func() []string { return nil }
+	if c.Features == nil {
+		c.Features = func() feature.Gate { return feature.Gate{} }
 	}
 	if c.MayHold == nil {
 		c.MayHold = func(record.Space) bool { return true }
@@ -197,7 +198,7 @@ func New(c Config) (*Desk, error) {
 		store: c.Store, kinds: c.Kinds, rulebook: c.Rulebook, newID: c.NewID, defaultWorkflows: machines, hooks: hooksOf(modules),
 		log: c.Log, verifyAdmission: c.VerifyAdmission, extended: &atomic.Pointer[extendedKinds]{}, creating: &recordLocks{},
 		isSystemDevice: c.IsSystemDevice, backlinks: c.Backlinks, having: c.Having, names: c.Names, tentative: c.Tentative,
-		history: c.History, tables: c.Tables, now: c.Now, isLeaderless: c.IsLeaderless, outdatedNodes: c.OutdatedNodes,
+		history: c.History, tables: c.Tables, now: c.Now, isLeaderless: c.IsLeaderless, features: c.Features,
 		spaces: c.Spaces, mayHold: c.MayHold, envelopes: c.Envelopes, raftGeneration: c.Generation, numberGaps: c.NumberGaps,
 	}
 	if d.names == nil {
@@ -217,15 +218,8 @@ func (d *Desk) IsTentative(id record.ID, edit record.EditID) bool {
 	return slices.ContainsFunc(d.tentative(id), func(e *record.Edit) bool { return e.ID == edit })
 }
 
-// HasOutdatedNode reports whether any node, reachable or not, runs a release that knows neither provisional approvals nor notification
-// channels.
-func (d *Desk) HasOutdatedNode() bool { return len(d.outdatedNodes()) > 0 }
-
-// WithOutdatedNodes adds the names of the outdated nodes to a refusal that they cause.
-func (d Cluster) WithOutdatedNodes(refusal i18n.Text) i18n.Text {
-	names := i18n.And(i18n.Each(i18n.Verbatim, d.outdatedNodes())...)
-	return i18n.Join(" ", refusal, i18n.T("desk.outdatedNodes", "Not upgraded yet: {{.nodes}}.", "nodes", names))
-}
+// Features returns the gate that says which features all sync nodes support.
+func (d *Desk) Features() feature.Gate { return d.features() }
 
 // Rulebook returns the rules of the configuration in force.
 func (d *Desk) Rulebook() *Rulebook { return d.rulebook() }

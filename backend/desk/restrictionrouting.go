@@ -5,11 +5,18 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 )
+
+// RestrictedRecords live in spaces that older nodes do not know.
+var RestrictedRecords = feature.Feature{Since: "0.3.0", Code: RestrictionUnavailable, Refusal: i18n.T(
+	"desk.restrictionUnavailable",
+	"Records cannot be restricted until all sync nodes have been upgraded. Nothing was saved. Ask an administrator to upgrade them.",
+)}
 
 // Route puts drafts into the spaces of their records, so that no other code has to know about restricted spaces. It restricts new records
 // as their parents and the configuration demand, reserves their numbers, splits a draft whose records are in different spaces, and seals
@@ -165,8 +172,10 @@ func (r *router) split(draft *record.Draft) ([]*part, error) {
 				current.Follows = max(current.Follows, restriction.position)
 			}
 		}
-		if value, _ := restrictionSetBy(m); len(value) > 0 && r.HasOutdatedNode() {
-			return nil, errRestrictionUnavailable(r.Desk)
+		if value, _ := restrictionSetBy(m); len(value) > 0 {
+			if err := r.Features().Require("desk.Route", RestrictedRecords); err != nil {
+				return nil, err
+			}
 		}
 		current.Mutations = append(current.Mutations, *m)
 	}
@@ -295,8 +304,8 @@ func (r *router) add(p *part) error {
 		if m.Op != record.OpCreate {
 			continue
 		}
-		if r.HasOutdatedNode() {
-			return errRestrictionUnavailable(r.Desk)
+		if err := r.Features().Require("desk.Route", RestrictedRecords); err != nil {
+			return err
 		}
 		if !r.created[m.Record].namesTeam {
 			p.Mutations = append(p.Mutations, record.Mutation{
@@ -324,12 +333,4 @@ func (r *router) add(p *part) error {
 	envelope, err := r.seal(p.Draft, record.EditID{})
 	r.routed = append(r.routed, envelope)
 	return err
-}
-
-// errRestrictionUnavailable returns the error for restricting a record while a node does not know restricted records.
-func errRestrictionUnavailable(d *Desk) error {
-	return fault.New(RestrictionUnavailable, "desk.Route", d.Cluster().WithOutdatedNodes(i18n.T(
-		"desk.restrictionUnavailable",
-		"Records cannot be restricted until all sync nodes have been upgraded. Nothing was saved. Ask an administrator to upgrade them.",
-	)))
 }

@@ -44,7 +44,7 @@ type kindRestrictions struct {
 func (k *kindRestrictions) apply(ctx context.Context, env *Env) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	if env.Desk.HasOutdatedNode() {
+	if !env.Desk.Features().IsOn(desk.RestrictedRecords) {
 		return nil
 	}
 	teams := env.Desk.Restrictions().RestrictedKinds()

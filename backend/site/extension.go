@@ -5,6 +5,7 @@ import (
 	"maps"
 	"time"
 
+	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/desk/doublework"
@@ -91,6 +92,8 @@ type Presenter struct {
 	// SearchStatus returns the label that a search hit shows as its status, for a kind without a workflow.
 	SearchStatus func(v *Services, state *record.State) string
 
+	// Needs refuses saving while a node does not know the kind. As the leader, it would hold back all later edits of this device too.
+	Needs feature.Feature
 	// Validate refuses entered values that only lists or reports can check, such as a query. Unlike a desk guard, it runs only on the
 	// device on which a person saves them or imports them from a table, and never on the leader.
 	Validate func(ctx context.Context, r *ReadContext, edit EnteredValues) error

@@ -6,8 +6,6 @@ import (
 	"maps"
 	"slices"
 
-	"holdfast/backend/core/fault"
-	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 )
@@ -20,8 +18,8 @@ type EnteredValues struct {
 	Result *record.State
 }
 
-// ValidateInput runs Presenter.Validate for each record that the drafts create or edit, and returns the first error. An undo is exempt,
-// because it restores what the record held.
+// ValidateInput checks Presenter.Needs and Validate for each record that the drafts create or edit, and returns the first error. An undo is
+// exempt, because it restores what the record held.
 func ValidateInput(ctx context.Context, v *Services, drafts ...record.Draft) error {
 	for i := range drafts {
 		if drafts[i].Action == desk.ActionUndo {
@@ -41,17 +39,6 @@ func ValidateInput(ctx context.Context, v *Services, drafts ...record.Draft) err
 	return nil
 }
 
-// RequireUpgradedNodes is the Presenter.Validate of a kind that release 0.2 does not know. Its leader would leave the edit pending, and
-// with it all later edits of this device.
-func RequireUpgradedNodes(_ context.Context, r *ReadContext, _ EnteredValues) error {
-	if !r.Desk.HasOutdatedNode() {
-		return nil
-	}
-	return fault.New(fault.NewerFormat, "api.validateInput", r.Desk.Cluster().WithOutdatedNodes(i18n.T(
-		"api.recordNeedsUpgrade", "This cannot be saved until all sync nodes are upgraded. Ask an administrator to upgrade them.",
-	)))
-}
-
 // validateRecordInput validates what a draft enters into one record. first is its first mutation of that record.
 func validateRecordInput(ctx context.Context, v *Services, first *record.Mutation, draft *record.Draft) error {
 	before := &record.State{ID: first.Record, Kind: first.Kind}
@@ -62,7 +49,13 @@ func validateRecordInput(ctx context.Context, v *Services, first *record.Mutatio
 		}
 		before = cmp.Or(stored, before)
 	}
-	if validate := v.Presenter(before.Kind).Validate; validate != nil {
+	presenter := v.Presenter(before.Kind)
+	if presenter.Needs.Since != "" { // most kinds need nothing, and an import should not look up the nodes for each row
+		if err := v.Desk.Features().Require("api.validateInput", presenter.Needs); err != nil {
+			return err
+		}
+	}
+	if validate := presenter.Validate; validate != nil {
 		if v.unfiltered == nil { // a message lists valid values, which must not come from records that the author may not read
 			v = v.As(draft.Author)
 		}

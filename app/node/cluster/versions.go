@@ -3,12 +3,9 @@ package cluster
 import (
 	"cmp"
 	"context"
-	"slices"
 	"time"
 
-	"golang.org/x/mod/semver"
-
-	"holdfast/backend/core/i18n"
+	"holdfast/backend/core/feature"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
@@ -110,41 +107,27 @@ func (a Admin) versionOf(device *record.State) string {
 // olderNodeChecks warns about a connected node with an older version. Edits that it does not understand stay pending, and nothing else
 // would explain why.
 func (s *Service) olderNodeChecks(peers []syncer.PeerStatus) []site.Check {
-	own := "v" + s.syncer.VersionOf(s.device.ID())
-	for _, peer := range peers {
-		// The first release tells no version, which counts as the oldest.
-		if peer.Role == enrol.Node && peer.Connected && semver.Compare("v"+s.syncer.VersionOf(peer.Device), own) < 0 {
-			return []site.Check{{
-				Name: "older_node", About: peer.Name,
-				Sentence: i18n.T(
-					"cluster.olderNode",
-					"A sync node runs an older version of Holdfast. Edits that it does not support, and all your edits after them, stay pending until the nodes are upgraded. No data is lost.",
-				),
-			}}
-		}
+	names, warning := s.replica.Features(s.syncer, peers).Connected().OlderNodes()
+	if len(names) == 0 {
+		return nil
 	}
-	return nil
+	return []site.Check{{Name: "older_node", About: names[0], Sentence: warning}}
 }
 
-// NodesBefore names the current nodes, reachable or not, that last ran a version before a release such as "0.3.0". own is this
-// program's version: in a development build, a node that reports no version does not count as older.
-func (r *Replica) NodesBefore(release, own string, running *syncer.Syncer) (names []string) {
-	for _, peer := range running.Status().Peers {
+// Features returns the gate for the current nodes among the peers, reachable or not.
+func (r *Replica) Features(running *syncer.Syncer, peers []syncer.PeerStatus) feature.Gate {
+	gate := feature.Gate{OwnVersion: running.VersionOf(r.Trust.Identity().Device)}
+	for _, peer := range peers {
 		if peer.Role != enrol.Node || r.isFormerNode(peer.Device) {
 			continue
 		}
 		device, err := r.Store.View(identity.DeviceRecord(peer.Device))
-		if err == nil && device != nil && len(device.Shown(identity.FieldRevoked)) == 0 &&
-			isBeforeRelease(cmp.Or(running.VersionOf(peer.Device), device.Text(identity.FieldVersion)), release, own) {
-			names = append(names, cmp.Or(device.Text(identity.FieldTitle), peer.Device.String()))
+		if err == nil && device != nil && len(device.Shown(identity.FieldRevoked)) == 0 {
+			gate.Nodes = append(gate.Nodes, feature.Node{
+				Name: cmp.Or(device.Text(identity.FieldTitle), peer.Device.String()), IsConnected: peer.Connected,
+				Version: cmp.Or(running.VersionOf(peer.Device), device.Text(identity.FieldVersion)),
+			})
 		}
 	}
-	slices.Sort(names)
-	return names
-}
-
-// isBeforeRelease reports whether a device's version precedes a release and its pre-releases. The first release reports no version, but
-// neither do development builds, so a missing one counts as earlier only if own, this program's version, has a number.
-func isBeforeRelease(version, release, own string) bool {
-	return (version != "" || semver.IsValid("v"+own)) && semver.Compare("v"+version, "v"+release+"-0") < 0
+	return gate
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/goccy/go-yaml"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/config"
@@ -24,6 +25,9 @@ import (
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/site"
 )
+
+// reservedNumbers are held by placeholders, which older nodes do not know.
+var reservedNumbers = feature.Feature{Since: "0.3.0"}
 
 // source is a file being read, with the mapping that is in use.
 type source struct {
@@ -154,7 +158,7 @@ func (im *Imports) openExport(ctx context.Context, s *source) error {
 	if err != nil {
 		return err
 	}
-	directory.MayReserveNumbers = importer.IsAdministrator && !im.config.HasOutdatedNode()
+	directory.MayReserveNumbers = importer.IsAdministrator && im.config.Features().IsOn(reservedNumbers)
 	lines := exchange.ReadLines(s.file, im.config.Kinds(), im.config.Store)
 	s.Source, s.directory = lines, directory
 	return lines.Survey(s.file, directory, importer)

@@ -26,7 +26,7 @@ var areaAdapters = []string{
 // purePackages only compute, except for those in areaAdapters. They return the same result on every replica, and can be tested without a
 // disk, a network or a clock. A new area's model is pure without being listed.
 var purePackages = []string{
-	"./backend/core/clock", "./backend/core/fault", "./backend/core/i18n", "./backend/core/limit",
+	"./backend/core/clock", "./backend/core/fault", "./backend/core/feature", "./backend/core/i18n", "./backend/core/limit",
 	"./backend/engine/attachment", "./backend/engine/audit", "./backend/engine/clusterrecovery", "./backend/engine/entryfile",
 	"./backend/engine/identity", "./backend/engine/impact", "./backend/engine/link", "./backend/engine/policy",
 	"./backend/engine/priority", "./backend/engine/record/...", "./backend/engine/reference", "./backend/engine/savedview",

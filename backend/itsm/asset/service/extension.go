@@ -1,6 +1,7 @@
 package service
 
 import (
+	"holdfast/backend/core/feature"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/asset/assetmodel"
@@ -15,7 +16,7 @@ func Extension() site.Extension {
 		Kinds: map[string]site.Presenter{
 			asset.Asset:      {IconField: asset.FieldClass, UserField: asset.FieldUser},
 			stocktake.Round:  {PhoneFields: []string{trait.FieldStatus}},
-			assetmodel.Model: {Validate: site.RequireUpgradedNodes},
+			assetmodel.Model: {Needs: feature.Feature{Since: "0.3.0"}},
 		},
 		Fields: map[string]site.FieldOptions{
 			asset.FieldSeenIn:        site.Computed,

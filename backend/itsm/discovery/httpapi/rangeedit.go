@@ -26,7 +26,7 @@ func saveRange(ctx context.Context, r *site.ReadContext, in *saveRangeInput) (di
 		_, err = r.Find(ctx, discovery.KindRange, in.ID)
 	}
 	s, invalid := discoveryservice.RequestedRange(r, id, &in.Body)
-	outdated := site.RequireUpgradedNodes(ctx, r, site.EnteredValues{})
+	outdated := r.Desk.Features().Require("api.validateInput", discoveryservice.Feature)
 	if err := cmp.Or(site.CheckPermission(r.Services, policy.ConfigPublish), outdated, err, invalid); err != nil {
 		return discoveryservice.DiscoveryRange{}, err
 	}

@@ -1,6 +1,7 @@
 package service
 
 import (
+	"holdfast/backend/core/feature"
 	"holdfast/backend/itsm/finance"
 	"holdfast/backend/site"
 )
@@ -11,7 +12,7 @@ func Extension() site.Extension {
 		Kinds: map[string]site.Presenter{
 			finance.KindClose:      {HiddenFromActivity: true, CreatedByArea: true},
 			finance.KindStatement:  {HiddenFromActivity: true, CreatedByArea: true},
-			finance.KindLabourRate: {Validate: site.RequireUpgradedNodes},
+			finance.KindLabourRate: {Needs: feature.Feature{Since: "0.3.0"}},
 		},
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
@@ -15,6 +16,11 @@ import (
 	"holdfast/backend/service/metrics"
 	"holdfast/backend/site"
 )
+
+// monthCloses are records of a kind that older nodes do not know.
+var monthCloses = feature.Feature{Since: "0.3.0", Code: fault.Conflict, Refusal: i18n.T(
+	"finance.closeNeedsUpgrade", "Months cannot be closed until all sync nodes are upgraded. Ask an administrator to upgrade them.",
+)}
 
 const opClose = "finance.closeMonth"
 
@@ -42,12 +48,8 @@ func (b *Books) checkReadyToClose() error {
 		))
 	case awaited != 0:
 		return fault.New(fault.Conflict, opClose, awaitedMessage(awaited))
-	case b.r.Desk.HasOutdatedNode():
-		return fault.New(fault.Conflict, opClose, b.r.Desk.Cluster().WithOutdatedNodes(i18n.T(
-			"finance.closeNeedsUpgrade", "Months cannot be closed until all sync nodes are upgraded. Ask an administrator to upgrade them.",
-		)))
 	}
-	return nil
+	return b.r.Desk.Features().Require(opClose, monthCloses)
 }
 
 // checkIsNext fails unless a month has ended and is the next one to be closed.

@@ -7,12 +7,16 @@ import (
 	"slices"
 	"time"
 
+	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/itsm/governance"
 	governanceservice "holdfast/backend/itsm/governance/service"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
 )
+
+// unattendedRetention needs a leader that runs retention rules by itself.
+var unattendedRetention = feature.Feature{Since: "0.3.0"}
 
 // RetentionDryRun reports what a retention rule would erase now.
 type RetentionDryRun struct {
@@ -62,7 +66,7 @@ func (s routes) registerRetention(router *web.Router) {
 func setUnattended(ctx context.Context, r *site.ReadContext, in *unattendedInput, localizer site.Localizer) (PrivacyStatus, error) {
 	rule, err := r.Find(ctx, governance.KindRetention, in.ID)
 	if err == nil && in.Body.Settings != "" {
-		err = site.RequireUpgradedNodes(ctx, r, site.EnteredValues{})
+		err = r.Desk.Features().Require("api.setUnattended", unattendedRetention)
 	}
 	if err == nil {
 		err = governanceservice.SetUnattended(ctx, r.Desk, r.Actor, rule, in.Body.Settings, localizer.Locale)

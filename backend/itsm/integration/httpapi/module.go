@@ -3,6 +3,7 @@
 package httpapi
 
 import (
+	"holdfast/backend/core/feature"
 	"holdfast/backend/itsm/integration/connection"
 	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/site"
@@ -23,8 +24,8 @@ func Extension() site.Extension {
 		Brand:         integrationservice.BrandLetterhead,
 		Checks:        leaverCredentialChecks,
 		Kinds: map[string]site.Presenter{
-			connection.KindEntra:           {Validate: integrationservice.ValidateCloudDirectory},
-			connection.KindGoogleDirectory: {Validate: integrationservice.ValidateCloudDirectory},
+			connection.KindEntra:           {Needs: feature.Feature{Since: "0.3.0"}, Validate: integrationservice.ValidateCloudDirectory},
+			connection.KindGoogleDirectory: {Needs: feature.Feature{Since: "0.3.0"}, Validate: integrationservice.ValidateCloudDirectory},
 		},
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
@@ -18,6 +19,11 @@ import (
 	"holdfast/backend/remote/channels"
 	"holdfast/backend/site"
 )
+
+// notificationChannels are records of a kind that older nodes do not know.
+var notificationChannels = feature.Feature{Since: "0.3.0", Code: fault.Unavailable, Refusal: i18n.T(
+	"channel.olderNode", "A sync node runs an older version of Holdfast. Upgrade all nodes before you create a channel.",
+)}
 
 // ChannelList holds the notification channels, and the devices that can send through them.
 type ChannelList struct {
@@ -140,12 +146,12 @@ func ChannelDrafts(r *site.ReadContext, id record.ID, before *record.State, c ch
 		}
 		return r.Desk.EditDrafts(r.Actor, desk.Intent{Record: id, Action: "edit", Mutations: mutations})
 	}
-	status := r.Sync.Status()
-	if status.Outage != nil && r.Desk.HasOutdatedNode() || // the notice covers only connected nodes
-		slices.ContainsFunc(status.Notices, func(notice site.Check) bool { return notice.Name == "older_node" }) {
-		return nil, fault.New(fault.Unavailable, "api.saveChannel", i18n.T(
-			"channel.olderNode", "A sync node runs an older version of Holdfast. Upgrade all nodes before you create a channel.",
-		))
+	features := r.Desk.Features()
+	if r.Sync.Status().Outage == nil { // while the cluster works, a node that is down must not keep people from setting up paging
+		features = features.Connected()
+	}
+	if err := features.Require("api.saveChannel", notificationChannels); err != nil {
+		return nil, err
 	}
 	maps.DeleteFunc(fields, func(_ string, value record.Value) bool { return len(value) == 0 })
 	senders := map[string][]record.Value{}

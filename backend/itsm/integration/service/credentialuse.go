@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/clusterrecovery"
@@ -14,6 +15,9 @@ import (
 	"holdfast/backend/itsm/integration/connection"
 	"holdfast/backend/itsm/monitoring/alert"
 )
+
+// useTracking relies on every node to record a token's first use.
+var useTracking = feature.Feature{Since: "0.3.0"}
 
 // secretFields names, by kind, the field with the hash of a credential. Whoever wrote that field last is the credential's issuer.
 var secretFields = map[string]string{
@@ -78,7 +82,7 @@ func trackCredentials(c *desk.EffectContext) (marks []record.Mutation) {
 			if before != nil && identity.IsActive(before) != identity.IsActive(after) {
 				marks = append(marks, after.SetMutation(identity.FieldWasInactive, record.Flag(true)))
 			}
-		case m.Field != field, len(m.Value) == 0, c.Edit.Action == desk.ActionImport, c.Desk.HasOutdatedNode():
+		case m.Field != field, len(m.Value) == 0, c.Edit.Action == desk.ActionImport, !c.Desk.Features().IsOn(useTracking):
 		case before == nil || !before.Shown(field).Equal(m.Value):
 			marks = append(marks, after.SetMutation(identity.FieldUseTracked, record.Flag(true)))
 		}

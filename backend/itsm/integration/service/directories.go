@@ -1,7 +1,6 @@
 package service
 
 import (
-	"cmp"
 	"context"
 
 	"holdfast/backend/engine/record"
@@ -18,7 +17,7 @@ func FindDirectory(ctx context.Context, r *site.ReadContext, id string) (*record
 	return r.Find(ctx, connection.KindDirectory, id) // fails with the usual message
 }
 
-// ValidateCloudDirectory refuses malformed settings, and any edit while a node of an earlier release could become the leader.
-func ValidateCloudDirectory(ctx context.Context, r *site.ReadContext, edit site.EnteredValues) error {
-	return cmp.Or(site.RequireUpgradedNodes(ctx, r, edit), clouddirectory.ValidateSettings(edit.Added))
+// ValidateCloudDirectory refuses malformed settings.
+func ValidateCloudDirectory(_ context.Context, _ *site.ReadContext, edit site.EnteredValues) error {
+	return clouddirectory.ValidateSettings(edit.Added)
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/policy"
@@ -19,7 +20,9 @@ const Op = "api.apiImport"
 
 // Extension returns what the area tells the generic views and operations about its records.
 func Extension() site.Extension {
-	return site.Extension{Kinds: map[string]site.Presenter{migration.Kind: {Validate: validateSettings}}}
+	return site.Extension{Kinds: map[string]site.Presenter{
+		migration.Kind: {Needs: feature.Feature{Since: "0.3.0"}, Validate: validateSettings},
+	}}
 }
 
 // FindImport returns an import's record to somebody who may administer it.
@@ -37,7 +40,7 @@ func FindImport(ctx context.Context, r *site.ReadContext, id string) (*record.St
 }
 
 // validateSettings refuses settings with which an import cannot run.
-func validateSettings(ctx context.Context, r *site.ReadContext, edit site.EnteredValues) error {
+func validateSettings(_ context.Context, r *site.ReadContext, edit site.EnteredValues) error {
 	settings := migration.SettingsOf(edit.Result)
 	if problem := settings.Problem(); !problem.IsZero() {
 		return fault.New(fault.Invalid, Op, problem)
@@ -50,7 +53,7 @@ func validateSettings(ctx context.Context, r *site.ReadContext, edit site.Entere
 			))
 		}
 	}
-	return site.RequireUpgradedNodes(ctx, r, edit)
+	return nil
 }
 
 // ChoiceKey returns the key of the status or other choice that a word names, or "".

@@ -1,6 +1,7 @@
 package service
 
 import (
+	"holdfast/backend/core/feature"
 	"holdfast/backend/itsm/reporting"
 	"holdfast/backend/site"
 )
@@ -14,7 +15,7 @@ func Extension() site.Extension {
 			reporting.KindComment: {
 				CreatedByArea:  true,
 				ComputedFields: []string{reporting.FieldFrom, reporting.FieldTo, reporting.FieldCommentScope},
-				Validate:       site.RequireUpgradedNodes,
+				Needs:          feature.Feature{Since: "0.3.0"},
 			},
 		},
 	}

@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
@@ -20,6 +21,9 @@ import (
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/scheduler"
 )
+
+// automaticAssignment proposes edits that an older leader would not recognise as obsolete.
+var automaticAssignment = feature.Feature{Since: "0.3.0"}
 
 // AssignmentJob is the name of the leader's job that assigns tickets.
 const AssignmentJob = "automatic-assignment"
@@ -53,7 +57,7 @@ func assignTickets(ctx context.Context, env *scheduler.Env) error {
 	records := env.Desk.CommittedRecords()
 	methods := map[string][]string{identity.FieldAssignmentMethod: {identity.AssignRoundRobin, identity.AssignByLoad}}
 	teams := records.Find(identity.Team, methods)
-	if len(teams) == 0 || env.Desk.HasOutdatedNode() {
+	if len(teams) == 0 || !env.Desk.Features().IsOn(automaticAssignment) {
 		return records.Err()
 	}
 	env.CatchUp(ctx) // loads and turns must include the previous run's assignments

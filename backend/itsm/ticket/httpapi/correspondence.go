@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/attachment"
@@ -23,6 +24,12 @@ import (
 	"holdfast/backend/site"
 	"holdfast/backend/web"
 )
+
+// chosenRecipients are ignored by an older leader, which mails every reply to the requesters and the watchers, and to nobody else.
+var chosenRecipients = feature.Feature{Since: "0.3.0", Refusal: i18n.T(
+	"correspondence.outdatedNode",
+	"A sync node runs an earlier version of Holdfast, which cannot send email to chosen recipients. Update all sync nodes first.",
+)}
 
 // EmailRequest is a reply or a message of a side conversation, with its recipients.
 type EmailRequest struct {
@@ -196,8 +203,7 @@ func (e *outgoingEmail) reply() ([]record.Mutation, error) {
 	if err != nil {
 		return nil, err
 	}
-	// An outdated leader mails every reply to the requesters and the watchers, and to nobody else.
-	if plan.IsDefault && (len(plan.Watchers)+len(plan.Cc)+len(plan.Bcc) == 0 || e.records.Desk().HasOutdatedNode()) {
+	if plan.IsDefault && (len(plan.Watchers)+len(plan.Cc)+len(plan.Bcc) == 0 || !e.records.Desk().Features().IsOn(chosenRecipients)) {
 		return e.ordinaryReply(), nil
 	}
 	e.header, e.unwatch = plan.Header, plan.Unwatch
@@ -270,11 +276,8 @@ func (e *outgoingEmail) outgoingValues(quoted string) (map[string]record.Value, 
 			return nil, ticketservice.TooManyRecipients()
 		}
 	}
-	if e.records.Desk().HasOutdatedNode() {
-		return nil, fault.New(fault.NewerFormat, ticketservice.OpSendEmail, e.records.Desk().Cluster().WithOutdatedNodes(i18n.T(
-			"correspondence.outdatedNode",
-			"A sync node runs an earlier version of Holdfast, which cannot send email to chosen recipients. Update all sync nodes first.",
-		)))
+	if err := e.records.Desk().Features().Require(ticketservice.OpSendEmail, chosenRecipients); err != nil {
+		return nil, err
 	}
 	values := correspondence.EntryValues(e.request.Text, quoted, &e.header)
 	values[trait.ItemOutgoing] = record.Flag(true)

@@ -36,7 +36,7 @@ func (h routes) verify(ctx context.Context, r *site.ReadContext, in *web.Body[se
 	device, keysErr := h.installer.Device()
 	manifest, manifestErr := update.ParseManifest(signed.Manifest)
 	if err := cmp.Or(
-		site.CheckPermission(r.Services, policy.ClusterManage), site.RequireUpgradedNodes(ctx, r, site.EnteredValues{}),
+		site.CheckPermission(r.Services, policy.ClusterManage), r.Desk.Features().Require(service.Op, service.Feature),
 		keysErr, manifestErr, signed.Verify(device.Keys),
 	); err != nil {
 		return VerifiedUpdate{}, err

@@ -19,7 +19,7 @@ func ReportVersion(ctx context.Context, d *desk.Desk, device record.DeviceID, ve
 		return records.Err()
 	}
 	owner := state.Ref(identity.FieldPerson)
-	if owner == (record.ID{}) || d.HasOutdatedNode() || len(records.Find(update.Kind, nil)) == 0 {
+	if owner == (record.ID{}) || !d.Features().IsOn(Feature) || len(records.Find(update.Kind, nil)) == 0 {
 		return records.Err()
 	}
 	report := state.SetMutation(identity.FieldVersion, record.Text(version))

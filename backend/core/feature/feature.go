@@ -1,0 +1,92 @@
+// Package feature keeps a cluster of mixed versions safe. Any sync node may become the leader, and a leader holds back or misjudges what
+// its release does not know. So a feature declares the release that it needs, and the Gate turns it on once every node runs that release.
+package feature
+
+import (
+	"cmp"
+	"slices"
+
+	"golang.org/x/mod/semver"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+)
+
+// Feature is something that nodes of earlier releases do not support. The zero Feature is always on.
+type Feature struct {
+	// Since is the first release that supports it, such as "0.3.0". Its pre-releases count too.
+	Since string
+	// Refusal and Code say that the feature is off. They default to a general sentence and fault.NewerFormat.
+	Refusal i18n.Text
+	Code    fault.Code
+}
+
+// Node is another current sync node, with the version that it last ran. The first release and development builds report none.
+type Node struct {
+	Name, Version string
+	IsConnected   bool
+}
+
+// Gate decides which features are on, by what one device knows at one moment. In the zero Gate, all are.
+type Gate struct {
+	OwnVersion string
+	Nodes      []Node
+}
+
+// IsOn reports whether every node supports a feature.
+func (g Gate) IsOn(f Feature) bool { return len(g.awaited(f)) == 0 }
+
+// WhyOff explains that a feature is off, and names the nodes that it waits for. It returns the empty text if the feature is on.
+func (g Gate) WhyOff(f Feature) i18n.Text {
+	if f.Refusal.IsZero() {
+		f.Refusal = i18n.T("feature.off", "This cannot be saved until all sync nodes are upgraded. Ask an administrator to upgrade them.")
+	}
+	return naming(f.Refusal, g.awaited(f))
+}
+
+// Require fails on behalf of op, with the text of WhyOff, if a feature is off.
+func (g Gate) Require(op string, f Feature) error {
+	if g.IsOn(f) {
+		return nil
+	}
+	return fault.New(cmp.Or(f.Code, fault.NewerFormat), op, g.WhyOff(f))
+}
+
+// Connected returns a gate that disregards the nodes to which this device is not connected.
+func (g Gate) Connected() Gate {
+	g.Nodes = slices.DeleteFunc(slices.Clone(g.Nodes), func(n Node) bool { return !n.IsConnected })
+	return g
+}
+
+// OlderNodes names the nodes that run an older version than this device, and returns the warning about them.
+func (g Gate) OlderNodes() (names []string, warning i18n.Text) {
+	names = g.nodesBefore(g.OwnVersion)
+	return names, naming(i18n.T(
+		"feature.olderNode",
+		"A sync node runs an older version of Holdfast. Edits that it does not support, and all your edits after them, stay pending until the nodes are upgraded. No data is lost.",
+	), names)
+}
+
+// awaited names the nodes that do not support a feature.
+func (g Gate) awaited(f Feature) []string { return g.nodesBefore(f.Since + "-0") }
+
+// nodesBefore returns the sorted names of the nodes that precede a version, or none if it is not a version number. A node without a
+// version counts as the first release, unless this program is a development build itself.
+func (g Gate) nodesBefore(version string) (names []string) {
+	for _, n := range g.Nodes {
+		if (n.Version != "" || semver.IsValid("v"+g.OwnVersion)) && semver.Compare("v"+n.Version, "v"+version) < 0 {
+			names = append(names, n.Name)
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+// naming adds the nodes that cause a message to it. It returns the empty text if there are none.
+func naming(message i18n.Text, nodes []string) i18n.Text {
+	if len(nodes) == 0 {
+		return i18n.Text{}
+	}
+	names := i18n.And(i18n.Each(i18n.Verbatim, nodes)...)
+	return i18n.Join(" ", message, i18n.T("feature.awaitedNodes", "Not upgraded yet: {{.nodes}}.", "nodes", names))
+}
