@@ -5,7 +5,6 @@ import (
 	"sync"
 	"time"
 
-	"holdfast/app/node/cluster"
 	"holdfast/app/node/health"
 	"holdfast/app/node/healthmonitor"
 )
@@ -14,7 +13,7 @@ import (
 func (s *activeSite) startHealthMonitor() {
 	p := s.program
 	s.health = healthmonitor.New(healthmonitor.Config{
-		Cluster: cluster.Vitals{Service: s.cluster}, Env: s.jobEnv, Services: s.services, Folder: p.config.Data,
+		Cluster: s.cluster, Env: s.jobEnv, Services: s.services, Folder: p.config.Data,
 		GatewayExpiry: p.gatewayExpiry.Load, BackupSchedule: s.backups.Health,
 	})
 	ctx, cancel := context.WithCancel(context.Background())

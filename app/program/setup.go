@@ -61,7 +61,7 @@ func (p *Program) CreateSite(ctx context.Context, options site.SiteOptions) (rec
 		return recoveryCode, err
 	}
 	if options.Keep {
-		if _, err := (cluster.Admin{Service: p.site.cluster}).RecoveryKey(foundingCtx, true); err != nil {
+		if _, err := p.site.cluster.RecoveryKey(foundingCtx, true); err != nil {
 			p.config.Log.Warn("the new site has no recovery key yet; the Sync screen asks for one", "error", err)
 		}
 	}

@@ -410,7 +410,7 @@ func (s *activeSite) choices(kind, field string) []site.Choice {
 func (s *activeSite) newServices() *site.Services {
 	return &site.Services{
 		Desk: s.desk, Kinds: s.desk.Kinds(), Store: s.store, Tables: s.tables, Search: s.index, Config: s.config,
-		Sync: cluster.Admin{Service: s.cluster}, Exchange: s.imports, Audit: s.replica, Bundles: s.bundles, Backups: s.backups,
+		Sync: s.cluster, Exchange: s.imports, Audit: s.replica, Bundles: s.bundles, Backups: s.backups,
 		Files: s.files, Presence: s.cluster.Presence(), EmergencyPack: s.newPackWriter(), MetricCache: s.metricCache,
 		Actor: s.actor(), Device: s.program.folder.Device.ID(), Provisional: s.provisionalNumber, Now: s.program.config.Wall,
 		Markdown: markdown.NewForRecords(), ComputerZone: s.program.ComputerZone(), Extensions: extensions(),

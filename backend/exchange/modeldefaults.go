@@ -9,12 +9,6 @@ import (
 	"holdfast/backend/itsm/asset/assetmodel"
 )
 
-// modelDefaults gives assets the values of their model, whichever of the two is imported first.
-type modelDefaults struct{ *Table }
-
-// modelDefaults returns the table's operations that pass the values of asset models on to assets.
-func (t *Table) modelDefaults() modelDefaults { return modelDefaults{t} }
-
 // modelValues holds the inherited fields of the models of one name, by record and field.
 type modelValues map[record.ID]map[string]record.Value
 
@@ -29,19 +23,19 @@ func (v modelValues) agreedOn(field string) (agreed record.Value) {
 	return agreed
 }
 
-// named returns the values of the models with a name, which it reads on first use.
-func (m modelDefaults) named(name string) (modelValues, error) {
+// modelNamed returns the values of the models with a name, which it reads on first use.
+func (t *Table) modelNamed(name string) (modelValues, error) {
 	key := normaliseName(name)
-	if values, read := m.models[key]; read {
+	if values, read := t.models[key]; read {
 		return values, nil
 	}
-	kind, _ := m.kinds.Kind(assetmodel.Model)
-	if err := m.options.Directory.IndexKind(kind); err != nil {
+	kind, _ := t.kinds.Kind(assetmodel.Model)
+	if err := t.options.Directory.IndexKind(kind); err != nil {
 		return nil, err
 	}
 	values := modelValues{}
-	for _, entry := range m.options.Directory.byName[nameKey{assetmodel.Model, key}] {
-		state, err := m.views.View(entry.ID)
+	for _, entry := range t.options.Directory.byName[nameKey{assetmodel.Model, key}] {
+		state, err := t.views.View(entry.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -49,7 +43,7 @@ func (m modelDefaults) named(name string) (modelValues, error) {
 			values[entry.ID] = inheritedValues(state)
 		}
 	}
-	m.models[key] = values
+	t.models[key] = values
 	return values, nil
 }
 
@@ -64,9 +58,9 @@ func inheritedValues(model *record.State) map[string]record.Value {
 	return values
 }
 
-// noteImported remembers the values that a model has after item, for queueAssetUpdates.
-func (m modelDefaults) noteImported(item *Item, existing *record.State) error {
-	models, err := m.named(item.Title)
+// noteImportedModel remembers the values that a model has after item, for queueAssetUpdates.
+func (t *Table) noteImportedModel(item *Item, existing *record.State) error {
+	models, err := t.modelNamed(item.Title)
 	if err != nil || item.Space.IsRestricted() {
 		return err
 	}
@@ -78,21 +72,21 @@ func (m modelDefaults) noteImported(item *Item, existing *record.State) error {
 }
 
 // queueAssetUpdates fills the empty fields of the site's assets whose models were in the table.
-func (m modelDefaults) queueAssetUpdates() error {
-	kind, _ := m.kinds.Kind(asset.Asset)
-	return m.options.Directory.each(func(state *record.State) error {
-		if state.Kind != asset.Asset || state.Archived || state.Space.Site() != m.space.Site() {
+func (t *Table) queueAssetUpdates() error {
+	kind, _ := t.kinds.Kind(asset.Asset)
+	return t.options.Directory.each(func(state *record.State) error {
+		if state.Kind != asset.Asset || state.Archived || state.Space.Site() != t.space.Site() {
 			return nil
 		}
 		item := Item{Kind: asset.Asset, Space: state.Space, Record: state.ID, Title: state.Text(kind.Title), Referenced: true}
-		b := &rowBuilder{table: m.Table, item: &item, rowTimes: rowTimes{created: m.options.Now}}
-		models := m.models[normaliseName(state.Text(asset.FieldModel))]
+		b := &rowBuilder{table: t, item: &item, rowTimes: rowTimes{created: t.options.Now}}
+		models := t.models[normaliseName(state.Text(asset.FieldModel))]
 		for _, field := range assetmodel.InheritedFields() {
 			b.setDefault(field, models.agreedOn(field), state)
 		}
 		if len(item.Mutations) > 0 {
 			item.describeUpdates(kind, state)
-			m.queue = append(m.queue, item)
+			t.queue = append(t.queue, item)
 		}
 		return nil
 	})
@@ -104,7 +98,7 @@ func (b *rowBuilder) addModelDefaults() (problem i18n.Text, err error) {
 	if t.kind.Name != asset.Asset || t.cellOf(b.cells, asset.FieldModel) == "" {
 		return i18n.Text{}, nil
 	}
-	models, err := t.modelDefaults().named(t.cellOf(b.cells, asset.FieldModel))
+	models, err := t.modelNamed(t.cellOf(b.cells, asset.FieldModel))
 	for _, field := range assetmodel.InheritedFields() {
 		value := models.agreedOn(field)
 		var existing *record.State

@@ -13,12 +13,6 @@ import (
 	"holdfast/backend/exchange/vocabulary"
 )
 
-// nameResolver turns the names in a table's cells into references, and queues the people and other records that do not exist yet.
-type nameResolver struct{ *Table }
-
-// nameResolver returns the table's operations that turn names in cells into references to records.
-func (t *Table) nameResolver() nameResolver { return nameResolver{t} }
-
 // ambiguityMessage returns the error text for a cell that matches several records.
 func (t *Table) ambiguityMessage(column, cell, kind string, count int) i18n.Text {
 	label := kind
@@ -32,10 +26,10 @@ func (t *Table) ambiguityMessage(column, cell, kind string, count int) i18n.Text
 	)
 }
 
-// resolve returns the id of the record that a cell names, which may be an archived person or another row of the table, or the zero id for a
-// cell that means nobody. It queues a new record if none exists, and an update if the table adds details to an existing person. problem is
-// set if the name is ambiguous, or if it is unknown and its kind is not created from a name alone.
-func (r nameResolver) resolve(item *Item, field record.Definition, cell string) (id record.ID, problem i18n.Text, err error) {
+// resolveName returns the id of the record that a cell names, which may be an archived person or another row of the table, or the zero id
+// for a cell that means nobody. It queues a new record if none exists, and an update if the table adds details to an existing person.
+// problem is set if the name is ambiguous, or if it is unknown and its kind is not created from a name alone.
+func (t *Table) resolveName(item *Item, field record.Definition, cell string) (id record.ID, problem i18n.Text, err error) {
 	ref := parsePerson(cell)
 	if ref == (personRef{}) {
 		return record.ID{}, i18n.Text{}, nil
@@ -43,49 +37,49 @@ func (r nameResolver) resolve(item *Item, field record.Definition, cell string) 
 	if field.Target != identity.Person {
 		ref = personRef{name: cell}
 	}
-	target, known := r.kinds.Kind(field.Target)
+	target, known := t.kinds.Kind(field.Target)
 	if known && nameFields[field.Target] == nil {
-		if err := r.options.Directory.IndexKind(target); err != nil {
+		if err := t.options.Directory.IndexKind(target); err != nil {
 			return record.ID{}, i18n.Text{}, err
 		}
 	}
-	found := r.options.Directory.Match(field.Target, cell)
+	found := t.options.Directory.Match(field.Target, cell)
 	if len(found) == 0 && field.Target == identity.Person {
-		found = r.options.Directory.Person(ref.name, ref.address, r.people.logins[ref])
+		found = t.options.Directory.Person(ref.name, ref.address, t.people.logins[ref])
 	}
-	if len(found) == 0 && field.Target == identity.Person && r.rowIDs[normaliseName(cell)] == (record.ID{}) {
-		if archived := r.options.Directory.archived.Person(ref.name, ref.address, r.people.logins[ref]); len(archived) == 1 {
-			r.reportMatch(item, field.Target, cell, archived[0])
+	if len(found) == 0 && field.Target == identity.Person && t.rowIDs[normaliseName(cell)] == (record.ID{}) {
+		if archived := t.options.Directory.archived.Person(ref.name, ref.address, t.people.logins[ref]); len(archived) == 1 {
+			t.reportMatch(item, field.Target, cell, archived[0])
 			return archived[0].ID, i18n.Text{}, nil // lists still name people who have left
 		}
 	}
 	switch len(found) {
 	case 0:
-		if row := r.rowIDs[normaliseName(cell)]; field.Target == r.kind.Name && row != (record.ID{}) {
+		if row := t.rowIDs[normaliseName(cell)]; field.Target == t.kind.Name && row != (record.ID{}) {
 			return row, i18n.Text{}, nil
 		}
 		if known && !isKnownByName(target) {
 			return id, i18n.T(
 				"exchange.unknownReference",
 				"The value “{{.value}}” in the column {{.column}} matches no record of the type “{{.kind}}”. Import those records first, or use the record's number.",
-				"column", r.headingOf(field.Name), "value", cell, "kind", i18n.Term(target.Label),
+				"column", t.headingOf(field.Name), "value", cell, "kind", i18n.Term(target.Label),
 			), nil
 		}
-		id, err = r.queueNewRecord(item, field.Target, ref, cell)
+		id, err = t.queueNewRecord(item, field.Target, ref, cell)
 		return id, i18n.Text{}, err
 	case 1:
-		r.reportMatch(item, field.Target, cell, found[0])
-		return found[0].ID, i18n.Text{}, r.updatePerson(found[0], ref, item.Line)
+		t.reportMatch(item, field.Target, cell, found[0])
+		return found[0].ID, i18n.Text{}, t.updatePerson(found[0], ref, item.Line)
 	}
-	return id, r.ambiguityMessage(r.headingOf(field.Name), cell, field.Target, len(found)), nil
+	return id, t.ambiguityMessage(t.headingOf(field.Name), cell, field.Target, len(found)), nil
 }
 
 // updatePerson queues at most one update for an existing person with what the table adds: the full name of a person whose title is only the
 // login, and an address if the person never had one and the table does not list several for that name.
-func (r nameResolver) updatePerson(known DirectoryEntry, ref personRef, line int) error {
-	full := r.people.complete(ref)
+func (t *Table) updatePerson(known DirectoryEntry, ref personRef, line int) error {
+	full := t.people.complete(ref)
 	var updates []record.Mutation
-	if full.address != "" && known.Address == "" && len(r.people.addresses[normaliseName(ref.name)]) < 2 {
+	if full.address != "" && known.Address == "" && len(t.people.addresses[normaliseName(ref.name)]) < 2 {
 		updates = append(updates, record.Mutation{
 			Op: record.OpSet, Record: known.ID, Field: identity.FieldEmail, Value: record.Text(full.address),
 		})
@@ -96,11 +90,11 @@ func (r nameResolver) updatePerson(known DirectoryEntry, ref personRef, line int
 			Op: record.OpSet, Record: known.ID, Field: identity.FieldTitle, Value: record.Text(full.name),
 		})
 	}
-	if len(updates) == 0 || r.completed[known.ID] {
+	if len(updates) == 0 || t.completed[known.ID] {
 		return nil
 	}
-	r.completed[known.ID] = true
-	existing, err := r.views.View(known.ID)
+	t.completed[known.ID] = true
+	existing, err := t.views.View(known.ID)
 	if err != nil || existing == nil || existing.Kind != identity.Person {
 		return err
 	}
@@ -111,8 +105,8 @@ func (r nameResolver) updatePerson(known DirectoryEntry, ref personRef, line int
 		updates[i].Seen = existing.SeenIn(updates[i].Field)
 	}
 	if len(updates) > 0 {
-		r.queue = append(
-			r.queue,
+		t.queue = append(
+			t.queue,
 			Item{
 				Line: line, Kind: identity.Person, Space: existing.Space, Record: known.ID, Title: known.Title, Referenced: true,
 				Mutations: updates,
@@ -123,32 +117,32 @@ func (r nameResolver) updatePerson(known DirectoryEntry, ref personRef, line int
 }
 
 // reportMatch notes in the item which record a name was resolved to, once for each name.
-func (r nameResolver) reportMatch(item *Item, kind, cell string, known DirectoryEntry) {
+func (t *Table) reportMatch(item *Item, kind, cell string, known DirectoryEntry) {
 	a := nameKey{kind, normaliseName(cell)}
-	if r.matched[a] {
+	if t.matched[a] {
 		return
 	}
-	r.matched[a] = true
+	t.matched[a] = true
 	item.Matches = append(item.Matches, Match{Line: item.Line, Kind: kind, Name: cell, DirectoryEntry: known})
 }
 
 // queueNewRecord queues a record for a name that does not exist yet, and returns its id. For a person it also sets the login, and reports
 // on item if the name in cell was matched to a different one.
-func (r nameResolver) queueNewRecord(item *Item, kind string, person personRef, cell string) (record.ID, error) {
+func (t *Table) queueNewRecord(item *Item, kind string, person personRef, cell string) (record.ID, error) {
 	if kind != identity.Person {
-		return r.ensureRecord(kind, r.firstSpelling(kind, person.name), item.Line)
+		return t.ensureRecord(kind, t.firstSpelling(kind, person.name), item.Line)
 	}
-	login := r.people.logins[person]
-	person = r.people.complete(person)
+	login := t.people.logins[person]
+	person = t.people.complete(person)
 	identity := person.name
-	if len(r.people.addresses[normaliseName(person.name)]) > 1 && person.address != "" {
+	if len(t.people.addresses[normaliseName(person.name)]) > 1 && person.address != "" {
 		identity += " <" + person.address + ">"
 	}
-	id, err := r.ensureRecordWithKey(kind, identity, person.name, person.address, item.Line)
+	id, err := t.ensureRecordWithKey(kind, identity, person.name, person.address, item.Line)
 	if written := parsePerson(cell).name; written != "" && normaliseName(written) != normaliseName(person.name) {
-		r.reportMatch(item, kind, cell, DirectoryEntry{ID: id, Title: person.name})
+		t.reportMatch(item, kind, cell, DirectoryEntry{ID: id, Title: person.name})
 	}
-	r.setLogin(id, login)
+	t.setLogin(id, login)
 	return id, err
 }
 
@@ -254,9 +248,9 @@ func (t *Table) accountsIn(cells []string) map[string]string {
 var jiraAccountID = regexp.MustCompile(`^(\w+:[\w-]+|[0-9a-f]{24})$`)
 
 // reportMissingName notes on a queued new person that the table has only an account id instead of a name.
-func (r nameResolver) reportMissingName(id record.ID, name string) {
-	for i := range r.queue {
-		if item := &r.queue[i]; item.Record == id && item.IsNew && jiraAccountID.MatchString(name) {
+func (t *Table) reportMissingName(id record.ID, name string) {
+	for i := range t.queue {
+		if item := &t.queue[i]; item.Record == id && item.IsNew && jiraAccountID.MatchString(name) {
 			item.MissingFields = append(item.MissingFields, accountWithoutNamePrefix+name)
 		}
 	}

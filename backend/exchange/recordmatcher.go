@@ -15,63 +15,57 @@ import (
 	"holdfast/backend/itsm/contract/supplier"
 )
 
-// recordMatcher decides which record a row describes: an existing one, that of an earlier row, or a new one.
-type recordMatcher struct{ *Table }
-
-// recordMatcher returns the table's operations that decide which record a row describes.
-func (t *Table) recordMatcher() recordMatcher { return recordMatcher{t} }
-
 // assignID sets the item's record id, derived from the row's identifying value, its source number or else all its cells, and returns the
 // record if it already exists. A plain number such as 17 is unique within one list only, so it is combined with the row's creation
 // time, or else its title.
-func (m recordMatcher) assignID(item *Item, cells []string) (existing *record.State, err error) {
-	if key := m.identityKey(cells); key != "" {
-		return m.lookUp(item, key)
+func (t *Table) assignID(item *Item, cells []string) (existing *record.State, err error) {
+	if key := t.identityKey(cells); key != "" {
+		return t.lookUp(item, key)
 	}
 	key := strings.Join(cells, "\x1f")
-	number := m.sourceNumber(cells)
+	number := t.sourceNumber(cells)
 	if number != "" {
 		key = number
 	}
-	existing, err = m.lookUp(item, key)
+	existing, err = t.lookUp(item, key)
 	if err != nil || !isDigits(number) {
 		return existing, err
 	}
-	if existing != nil && existing.Shown(m.kind.Title).AsText() == item.Title {
+	if existing != nil && existing.Shown(t.kind.Title).AsText() == item.Title {
 		return existing, nil // an earlier release derived the id from the number alone
 	}
-	created, isDay := m.cellOf(cells, vocabulary.CreatedAt), false
+	created, isDay := t.cellOf(cells, vocabulary.CreatedAt), false
 	if created == "" {
 		created = item.Title
-	} else if at, ok := m.parseAnyDate(created); ok {
+	} else if at, ok := t.parseAnyDate(created); ok {
 		created, isDay = at.UTC().Format("2006-01-02T15:04"), at.Equal(startOfDay(at))
 	}
-	existing, err = m.lookUp(item, number+"\x1f"+created)
-	if err != nil || existing == nil || !isDay || shareWord(existing.Shown(m.kind.Title).AsText(), item.Title) {
+	existing, err = t.lookUp(item, number+"\x1f"+created)
+	if err != nil || existing == nil || !isDay || shareWord(existing.Shown(t.kind.Title).AsText(), item.Title) {
 		return existing, err
 	}
-	return m.lookUp(item, number+"\x1f"+created+"\x1f"+item.Title) // two different lists were started on the same day
+	return t.lookUp(item, number+"\x1f"+created+"\x1f"+item.Title) // two different lists were started on the same day
 }
 
 // markSeen remembers the row and reports whether an earlier row described the same record.
-func (m recordMatcher) markSeen(item *Item, cells []string) bool {
-	repeated := m.seen[item.Record]
-	m.seen[item.Record] = true
-	if isKnownByName(m.kind) { // rows that differ in spelling only
-		row := nameKey{m.kind.Name, normaliseRow(cells)}
-		repeated = repeated || m.taken[row]
-		m.taken[row] = true
+func (t *Table) markSeen(item *Item, cells []string) bool {
+	repeated := t.seen[item.Record]
+	t.seen[item.Record] = true
+	if isKnownByName(t.kind) { // rows that differ in spelling only
+		row := nameKey{t.kind.Name, normaliseRow(cells)}
+		repeated = repeated || t.taken[row]
+		t.taken[row] = true
 	}
-	if m.isListedByName() {
-		repeated = m.repeatsName(item.Title, cells) || repeated
+	if t.isListedByName() {
+		repeated = t.repeatsName(item.Title, cells) || repeated
 	}
-	if m.kind.Name != identity.Person {
+	if t.kind.Name != identity.Person {
 		return repeated
 	}
 	for _, field := range []string{identity.FieldLogin, identity.FieldEmail} {
-		if name := (nameKey{field, normaliseName(m.cellOf(cells, field))}); name.name != "" {
-			repeated = repeated || m.taken[name]
-			m.taken[name] = true
+		if name := (nameKey{field, normaliseName(t.cellOf(cells, field))}); name.name != "" {
+			repeated = repeated || t.taken[name]
+			t.taken[name] = true
 		}
 	}
 	return repeated
@@ -84,23 +78,23 @@ func (t *Table) isListedByName() bool {
 
 // repeatsName remembers the row, and adds a warning if an earlier row has the same name. It reports whether an earlier row also agrees
 // in all other cells that are imported.
-func (m recordMatcher) repeatsName(title string, cells []string) (duplicate bool) {
-	column := slices.Index(m.targets, m.kind.Title)
+func (t *Table) repeatsName(title string, cells []string) (duplicate bool) {
+	column := slices.Index(t.targets, t.kind.Title)
 	if column < 0 || title == "" {
 		return false
 	}
 	imported := slices.Clone(cells)
-	for i, target := range m.targets {
+	for i, target := range t.targets {
 		if target == "" {
 			imported[i] = ""
 		}
 	}
 	name, row := nameKey{"name", normaliseName(title)}, nameKey{"imported cells", normaliseRow(imported)}
-	if m.taken[name] {
-		m.warn(WarnDuplicateName, column, title)
+	if t.taken[name] {
+		t.warn(WarnDuplicateName, column, title)
 	}
-	duplicate = m.taken[row]
-	m.taken[name], m.taken[row] = true, true
+	duplicate = t.taken[row]
+	t.taken[name], t.taken[row] = true, true
 	return duplicate
 }
 
@@ -114,9 +108,9 @@ func normaliseRow(cells []string) string {
 }
 
 // lookUp sets the item's record id from a key and returns the existing record with that id, if any.
-func (m recordMatcher) lookUp(item *Item, key string) (*record.State, error) {
-	item.Record = m.deriveID("row:"+m.defaultKind.Name, key)
-	return m.views.View(item.Record)
+func (t *Table) lookUp(item *Item, key string) (*record.State, error) {
+	item.Record = t.deriveID("row:"+t.defaultKind.Name, key)
+	return t.views.View(item.Record)
 }
 
 // startOfDay returns midnight of a time's date, in that time's own zone.
@@ -135,56 +129,56 @@ func shareWord(a, b string) bool {
 
 // findExisting returns the existing record that a row matches by number, unique value or name, indexing the kind's records if necessary.
 // problem is set if the match is ambiguous. A person with a different login or e-mail address does not match a namesake.
-func (m recordMatcher) findExisting(row tabular.Row) (existing *record.State, problem i18n.Text, err error) {
+func (t *Table) findExisting(row tabular.Row) (existing *record.State, problem i18n.Text, err error) {
 	cells := row.Cells
-	if len(m.identifying) > 0 {
-		return m.findByIdentifier(row)
+	if len(t.identifying) > 0 {
+		return t.findByIdentifier(row)
 	}
-	if holder, err := m.findByUniqueValue(cells); err != nil || holder != (record.ID{}) {
-		existing, err = m.views.View(holder)
+	if holder, err := t.findByUniqueValue(cells); err != nil || holder != (record.ID{}) {
+		existing, err = t.views.View(holder)
 		return existing, i18n.Text{}, err
 	}
-	if nameFields[m.kind.Name] == nil && isKnownByName(m.kind) {
-		if err := m.options.Directory.IndexKind(m.kind); err != nil {
+	if nameFields[t.kind.Name] == nil && isKnownByName(t.kind) {
+		if err := t.options.Directory.IndexKind(t.kind); err != nil {
 			return nil, i18n.Text{}, err
 		}
 	}
-	if m.kind.Name == supply.Supply {
-		return m.findSupply(cells)
+	if t.kind.Name == supply.Supply {
+		return t.findSupply(cells)
 	}
-	if date := seriesDateField(m.kind.Name); date != "" && m.cellOf(cells, date) != "" {
-		existing, err = m.findByNameAndDate(cells)
+	if date := seriesDateField(t.kind.Name); date != "" && t.cellOf(cells, date) != "" {
+		existing, err = t.findByNameAndDate(cells)
 		return existing, i18n.Text{}, err
 	}
-	found, column, cell := m.nameMatches(cells)
+	found, column, cell := t.nameMatches(cells)
 	switch len(found) {
 	case 0:
 		return nil, i18n.Text{}, nil
 	case 1:
-		existing, err = m.views.View(found[0].ID)
+		existing, err = t.views.View(found[0].ID)
 		return existing, i18n.Text{}, err
 	}
-	return nil, m.ambiguityMessage(column, cell, m.kind.Name, len(found)), nil
+	return nil, t.ambiguityMessage(column, cell, t.kind.Name, len(found)), nil
 }
 
 // findByUniqueValue returns the id of the existing record that has the row's number or one of its unique values, or the zero id. On
 // first use it loads the kind's records into the import's directory index.
-func (m recordMatcher) findByUniqueValue(cells []string) (record.ID, error) {
-	if found, _, err := m.ownerOfNumber(cells); err != nil || found != (record.ID{}) {
+func (t *Table) findByUniqueValue(cells []string) (record.ID, error) {
+	if found, _, err := t.ownerOfNumber(cells); err != nil || found != (record.ID{}) {
 		return found, err
 	}
-	return m.findByUniqueField(cells)
+	return t.findByUniqueField(cells)
 }
 
 // findByUniqueField returns the id of the existing record that has one of the row's unique values, or the zero id. It never finds a person;
 // nameMatches matches people by address and login.
-func (m recordMatcher) findByUniqueField(cells []string) (record.ID, error) {
-	for _, field := range m.kind.Fields {
-		if field.Rule != record.RuleUnique || m.kind.Name == identity.Person {
+func (t *Table) findByUniqueField(cells []string) (record.ID, error) {
+	for _, field := range t.kind.Fields {
+		if field.Rule != record.RuleUnique || t.kind.Name == identity.Person {
 			continue
 		}
-		if cell := m.identifierIn(field, cells); cell != "" {
-			if found, err := m.ownerOf(field.Name, cell); err != nil || found != (record.ID{}) {
+		if cell := t.identifierIn(field, cells); cell != "" {
+			if found, err := t.ownerOf(field.Name, cell); err != nil || found != (record.ID{}) {
 				return found, err
 			}
 		}
@@ -194,11 +188,11 @@ func (m recordMatcher) findByUniqueField(cells []string) (record.ID, error) {
 
 // ownerOf returns the id of the existing record with the value in a unique field, or the zero id. On first use it loads the kind's
 // records into the import's directory index.
-func (m recordMatcher) ownerOf(field, value string) (record.ID, error) {
-	if err := m.options.Directory.IndexKind(m.kind); err != nil {
+func (t *Table) ownerOf(field, value string) (record.ID, error) {
+	if err := t.options.Directory.IndexKind(t.kind); err != nil {
 		return record.ID{}, err
 	}
-	if found := m.options.Directory.byName[uniqueKey(m.kind.Name, field, value)]; len(found) > 0 {
+	if found := t.options.Directory.byName[uniqueKey(t.kind.Name, field, value)]; len(found) > 0 {
 		return found[0].ID, nil
 	}
 	return record.ID{}, nil
@@ -206,12 +200,12 @@ func (m recordMatcher) ownerOf(field, value string) (record.ID, error) {
 
 // isDistinctPerson reports whether the row describes a person with a login or an address, and neither of those belongs to an existing
 // person or an earlier row.
-func (m recordMatcher) isDistinctPerson(cells []string) bool {
+func (t *Table) isDistinctPerson(cells []string) bool {
 	hasIdentifier := false
 	for _, field := range []string{identity.FieldLogin, identity.FieldEmail} {
-		cell := m.cellOf(cells, field)
-		if m.kind.Name != identity.Person || m.taken[nameKey{field, normaliseName(cell)}] ||
-			len(m.options.Directory.Match(identity.Person, cell)) > 0 {
+		cell := t.cellOf(cells, field)
+		if t.kind.Name != identity.Person || t.taken[nameKey{field, normaliseName(cell)}] ||
+			len(t.options.Directory.Match(identity.Person, cell)) > 0 {
 			return false
 		}
 		hasIdentifier = hasIdentifier || cell != ""
@@ -221,20 +215,20 @@ func (m recordMatcher) isDistinctPerson(cells []string) bool {
 
 // nameMatches returns the existing records with the row's name, and the heading and cell that hold the name. People are matched by email
 // address or login before their name.
-func (m recordMatcher) nameMatches(cells []string) (found []DirectoryEntry, column, cell string) {
-	fields := nameFields[m.kind.Name]
-	if fields == nil && isKnownByName(m.kind) {
-		fields = []string{m.kind.Title}
+func (t *Table) nameMatches(cells []string) (found []DirectoryEntry, column, cell string) {
+	fields := nameFields[t.kind.Name]
+	if fields == nil && isKnownByName(t.kind) {
+		fields = []string{t.kind.Title}
 	}
-	if m.kind.Name == identity.Person {
-		name, column := m.explicitTitle(cells), m.headingOf(identity.FieldTitle)
-		return m.options.Directory.Person(
-			givenNameFirst(name), m.cellOf(cells, identity.FieldEmail), m.cellOf(cells, identity.FieldLogin),
+	if t.kind.Name == identity.Person {
+		name, column := t.explicitTitle(cells), t.headingOf(identity.FieldTitle)
+		return t.options.Directory.Person(
+			givenNameFirst(name), t.cellOf(cells, identity.FieldEmail), t.cellOf(cells, identity.FieldLogin),
 		), column, name
 	}
 	for i := len(fields) - 1; i >= 0; i-- {
-		if cell := m.cellOf(cells, fields[i]); cell != "" {
-			return m.options.Directory.Match(m.kind.Name, cell), m.headingOf(fields[i]), cell
+		if cell := t.cellOf(cells, fields[i]); cell != "" {
+			return t.options.Directory.Match(t.kind.Name, cell), t.headingOf(fields[i]), cell
 		}
 	}
 	return nil, "", ""

@@ -13,14 +13,14 @@ func recordRestricted() i18n.Text {
 
 // resolveRestriction returns a reference to the team that a cell of the restriction column names. Unlike resolve, it creates no team,
 // which would have no members to read the record. problem is set unless exactly one team matches.
-func (r nameResolver) resolveRestriction(item *Item, cell string) (value record.Value, problem i18n.Text, err error) {
-	column := r.headingOf(record.FieldRestrictedTo)
-	switch found := r.options.Directory.Match(identity.Team, cell); {
+func (t *Table) resolveRestriction(item *Item, cell string) (value record.Value, problem i18n.Text, err error) {
+	column := t.headingOf(record.FieldRestrictedTo)
+	switch found := t.options.Directory.Match(identity.Team, cell); {
 	case len(found) == 1:
-		r.reportMatch(item, identity.Team, cell, found[0])
+		t.reportMatch(item, identity.Team, cell, found[0])
 		return record.Ref(found[0].ID), i18n.Text{}, nil
 	case len(found) > 1:
-		return nil, r.ambiguityMessage(column, cell, identity.Team, len(found)), nil
+		return nil, t.ambiguityMessage(column, cell, identity.Team, len(found)), nil
 	case isBlank(cell):
 		return nil, i18n.Text{}, nil
 	}

@@ -28,13 +28,13 @@ type snipeImport struct {
 
 // detectSnipeIT sets the kind if the table is one of Snipe-IT's, unless the user chose another. It fails for a list that has no
 // counterpart in Holdfast.
-func (d kindDetector) detectSnipeIT() error {
-	file := snipeit.Detect(d.Headings)
-	d.secret = make([]bool, len(d.Headings))
-	for i, heading := range d.Headings {
-		d.secret[i] = vocabulary.IsSecret(heading) || file != nil && file.IsSecret(i)
+func (t *Table) detectSnipeIT() error {
+	file := snipeit.Detect(t.Headings)
+	t.secret = make([]bool, len(t.Headings))
+	for i, heading := range t.Headings {
+		t.secret[i] = vocabulary.IsSecret(heading) || file != nil && file.IsSecret(i)
 	}
-	if file == nil || cmp.Or(d.Mapping.Kind, file.Kind) != file.Kind {
+	if file == nil || cmp.Or(t.Mapping.Kind, file.Kind) != file.Kind {
 		return nil
 	}
 	if file.Content == snipeit.Unsupported {
@@ -43,7 +43,7 @@ func (d kindDetector) detectSnipeIT() error {
 			"Snipe-IT's lists of categories, manufacturers and companies need no import, because their names arrive with the other files. Continue with the next file.",
 		), nil)
 	}
-	d.Mapping.Kind, d.snipe = file.Kind, &snipeImport{Table: d.Table, file: file, logins: map[record.ID]string{}}
+	t.Mapping.Kind, t.snipe = file.Kind, &snipeImport{Table: t, file: file, logins: map[record.ID]string{}}
 	return nil
 }
 

@@ -64,7 +64,7 @@ func (s *snipeImport) planRecords(rows []snipeRow) error {
 		}
 	}
 	if s.kind.Name == assetmodel.Model {
-		s.pending = append(s.pending, s.modelDefaults().queueAssetUpdates)
+		s.pending = append(s.pending, s.queueAssetUpdates)
 	}
 	return nil
 }

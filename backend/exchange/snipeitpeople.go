@@ -73,14 +73,14 @@ func (s *snipeImport) resolvePerson(item *Item, person snipeit.Holder) (record.I
 		key := "snipe-it:" + normaliseName(cmp.Or(person.Login, person.Email, person.Name))
 		id, err := s.ensureRecordWithKey(identity.Person, key, title, person.Email, item.Line)
 		if len(s.queue) > queued {
-			s.nameResolver().setLogin(id, person.Login)
+			s.setLogin(id, person.Login)
 		}
 		return id, err
 	case 1:
 		if found[0].Login == "" && person.Login != "" {
 			s.logins[found[0].ID] = person.Login
 		}
-		s.nameResolver().reportMatch(item, identity.Person, title, found[0])
+		s.reportMatch(item, identity.Person, title, found[0])
 		return found[0].ID, s.completePerson(found[0].ID, person, item.Line)
 	}
 	return record.ID{}, nil

@@ -70,7 +70,7 @@ func (s *snipeImport) buildEntry(item *Item, e *snipeEntry) (problem i18n.Text, 
 		s.maskProductKey(item, e.Cells)
 	}
 	if s.kind.Name == assetmodel.Model {
-		err = s.modelDefaults().noteImported(item, e.existing)
+		err = s.noteImportedModel(item, e.existing)
 	}
 	return i18n.Text{}, err
 }

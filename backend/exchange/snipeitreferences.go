@@ -96,7 +96,7 @@ func (s *snipeImport) addParentLocation(b *rowBuilder, e *snipeEntry) (err error
 	case len(rows) == 0 && len(stored) == 1:
 		id = stored[0].ID
 	case len(rows)+len(stored) == 0:
-		id, err = s.ensureRecord(identity.Location, s.nameResolver().firstSpelling(identity.Location, name), e.Line)
+		id, err = s.ensureRecord(identity.Location, s.firstSpelling(identity.Location, name), e.Line)
 	}
 	b.addReference(identity.FieldParentLocation, id, slices.Index(s.targets, identity.FieldParentLocation), name)
 	return err

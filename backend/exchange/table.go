@@ -120,11 +120,11 @@ func ReadTable(from io.ReadSeeker, mapping TableMapping, kinds record.Catalogue,
 	if options.Outdated {
 		t.upgradeMapping()
 	}
-	if err := t.kindDetector().detectSnipeIT(); err != nil {
+	if err := t.detectSnipeIT(); err != nil {
 		return t, err
 	}
 	if t.snipe == nil && (t.Mapping.Kind == "" || options.SavedMapping) {
-		if err := t.kindDetector().detect(from); err != nil || t.HasOpenQuestions() {
+		if err := t.detectKind(from); err != nil || t.HasOpenQuestions() {
 			return t, err
 		}
 	}
@@ -321,7 +321,7 @@ func (t *Table) queueRow(row tabular.Row) error {
 	item := Item{Line: row.Line, Kind: t.kind.Name, Title: title, Steps: 1, IsNew: true}
 	defer t.switchKind(t.defaultKind)
 	t.switchKind(t.kindFromNumber(row.Cells))
-	_, problem, err := t.recordMatcher().ownerOfNumber(row.Cells)
+	_, problem, err := t.ownerOfNumber(row.Cells)
 	if err != nil {
 		return err
 	}
@@ -329,15 +329,15 @@ func (t *Table) queueRow(row tabular.Row) error {
 		t.reject(row.Line, problem)
 		return nil
 	}
-	match, problem, err := t.recordMatcher().findExisting(row)
+	match, problem, err := t.findExisting(row)
 	if err != nil {
 		return err
 	}
-	existing, err := t.recordMatcher().assignID(&item, row.Cells)
+	existing, err := t.assignID(&item, row.Cells)
 	if err != nil {
 		return err
 	}
-	if match != nil && !(t.seen[match.ID] && t.recordMatcher().isDistinctPerson(row.Cells)) {
+	if match != nil && !(t.seen[match.ID] && t.isDistinctPerson(row.Cells)) {
 		existing, item.Record, item.Space = match, match.ID, match.Space
 	}
 	if existing != nil && existing.Space.IsRestricted() {
@@ -346,7 +346,7 @@ func (t *Table) queueRow(row tabular.Row) error {
 	t.switchKind(t.rowKind(row.Cells, existing))
 	item.Kind = t.kind.Name
 	var skip i18n.Text
-	if t.recordMatcher().markSeen(&item, row.Cells) {
+	if t.markSeen(&item, row.Cells) {
 		skip = duplicateRecord()
 	} else if existing != nil {
 		skip = t.skipReason(existing)
@@ -384,7 +384,7 @@ func (t *Table) queueRow(row tabular.Row) error {
 	if item.IsNew {
 		t.noteLeftOut(&item, row.Cells)
 	}
-	t.recordMatcher().noteIdentifiers(row)
+	t.noteIdentifiers(row)
 	t.warnOfUnusedText(row.Cells)
 	item.Warnings = t.warnings
 	t.queue = append(t.queue, item)

@@ -56,10 +56,10 @@ func (t *Table) identifyingCell(cells []string) (field, value string) {
 }
 
 // noteIdentifiers remembers the line of each identifying value in the row.
-func (m recordMatcher) noteIdentifiers(row tabular.Row) {
-	for _, field := range m.identifying {
-		if value := m.identifierIn(field, row.Cells); value != "" {
-			m.identifierLines[nameKey{field.Name, normaliseName(value)}] = row.Line
+func (t *Table) noteIdentifiers(row tabular.Row) {
+	for _, field := range t.identifying {
+		if value := t.identifierIn(field, row.Cells); value != "" {
+			t.identifierLines[nameKey{field.Name, normaliseName(value)}] = row.Line
 		}
 	}
 }
@@ -67,66 +67,66 @@ func (m recordMatcher) noteIdentifiers(row tabular.Row) {
 // findByIdentifier returns the existing record for a row of a kind with identifying fields: by its number, by the first identifying
 // value that exists, or else by name. problem is set if a value belongs to another record or an earlier row. It first has the
 // directory index the kind's records.
-func (m recordMatcher) findByIdentifier(row tabular.Row) (existing *record.State, problem i18n.Text, err error) {
-	if err := m.options.Directory.IndexKind(m.kind); err != nil {
+func (t *Table) findByIdentifier(row tabular.Row) (existing *record.State, problem i18n.Text, err error) {
+	if err := t.options.Directory.IndexKind(t.kind); err != nil {
 		return nil, i18n.Text{}, err
 	}
-	owner, _, err := m.ownerOfNumber(row.Cells)
+	owner, _, err := t.ownerOfNumber(row.Cells)
 	if err != nil {
 		return nil, i18n.Text{}, err
 	}
 	if owner != (record.ID{}) {
-		existing, err = m.views.View(owner)
+		existing, err = t.views.View(owner)
 		return existing, i18n.Text{}, err
 	}
-	for _, field := range m.identifying {
-		value := m.identifierIn(field, row.Cells)
+	for _, field := range t.identifying {
+		value := t.identifierIn(field, row.Cells)
 		if value == "" {
 			continue
 		}
-		id, err := m.ownerOf(field.Name, value)
+		id, err := t.ownerOf(field.Name, value)
 		if err != nil {
 			return nil, i18n.Text{}, err
 		}
 		if id != (record.ID{}) {
-			existing, err = m.views.View(id)
-			if err == nil && existing != nil && m.hasOtherIdentifier(existing, row.Cells) &&
-				normaliseName(existing.Shown(m.kind.Title).AsText()) != normaliseName(m.cellOf(row.Cells, m.kind.Title)) {
+			existing, err = t.views.View(id)
+			if err == nil && existing != nil && t.hasOtherIdentifier(existing, row.Cells) &&
+				normaliseName(existing.Shown(t.kind.Title).AsText()) != normaliseName(t.cellOf(row.Cells, t.kind.Title)) {
 				return nil, i18n.T(
 					"exchange.identifierInUse",
 					"The value “{{.value}}” in the column {{.column}} already belongs to {{.record}}. Correct the line or that record.",
-					"column", m.headingOf(field.Name), "value", value, "record", existing.Shown(m.kind.Title).AsText(),
+					"column", t.headingOf(field.Name), "value", value, "record", existing.Shown(t.kind.Title).AsText(),
 				), nil
 			}
 			return existing, i18n.Text{}, err
 		}
-		if line := m.identifierLines[nameKey{field.Name, normaliseName(value)}]; line > 0 &&
-			m.identityKey(row.Cells) != field.Name+"\x1f"+normaliseName(value) {
+		if line := t.identifierLines[nameKey{field.Name, normaliseName(value)}]; line > 0 &&
+			t.identityKey(row.Cells) != field.Name+"\x1f"+normaliseName(value) {
 			return nil, i18n.T(
 				"exchange.identifierRepeated",
 				"The value “{{.value}}” in the column {{.column}} also appears in line {{.line}}, but must be unique. Correct one of the two lines.",
-				"column", m.headingOf(field.Name), "value", value, "line", line,
+				"column", t.headingOf(field.Name), "value", value, "line", line,
 			), nil
 		}
 	}
-	return m.findByName(row)
+	return t.findByName(row)
 }
 
 // findByName returns the one existing record with the row's name whose tag and serial number do not contradict the row. It returns nil
 // if the row was imported before. Several matches are a problem, unless the row has a tag or serial number and so is a new record.
-func (m recordMatcher) findByName(row tabular.Row) (existing *record.State, problem i18n.Text, err error) {
-	if known, err := m.assignID(&Item{}, row.Cells); known != nil || err != nil {
+func (t *Table) findByName(row tabular.Row) (existing *record.State, problem i18n.Text, err error) {
+	if known, err := t.assignID(&Item{}, row.Cells); known != nil || err != nil {
 		return nil, i18n.Text{}, err
 	}
 	var found *record.State
 	matches := 0
-	name := m.cellOf(row.Cells, m.kind.Title)
-	for _, known := range m.options.Directory.Match(m.kind.Name, name) {
-		state, err := m.views.View(known.ID)
+	name := t.cellOf(row.Cells, t.kind.Title)
+	for _, known := range t.options.Directory.Match(t.kind.Name, name) {
+		state, err := t.views.View(known.ID)
 		if err != nil {
 			return nil, i18n.Text{}, err
 		}
-		if state != nil && !m.hasOtherIdentifier(state, row.Cells) {
+		if state != nil && !t.hasOtherIdentifier(state, row.Cells) {
 			found = state
 			matches++
 		}
@@ -134,16 +134,16 @@ func (m recordMatcher) findByName(row tabular.Row) (existing *record.State, prob
 	switch {
 	case matches <= 1:
 		return found, i18n.Text{}, nil
-	case m.identityKey(row.Cells) != "":
+	case t.identityKey(row.Cells) != "":
 		return nil, i18n.Text{}, nil
 	}
-	return nil, m.ambiguityMessage(m.headingOf(m.kind.Title), name, m.kind.Name, matches), nil
+	return nil, t.ambiguityMessage(t.headingOf(t.kind.Title), name, t.kind.Name, matches), nil
 }
 
 // hasOtherIdentifier reports whether the record and the row have different values in an identifying field.
-func (m recordMatcher) hasOtherIdentifier(state *record.State, cells []string) bool {
-	for _, field := range m.identifying {
-		own, stored := m.identifierIn(field, cells), m.storedIdentifier(state, field)
+func (t *Table) hasOtherIdentifier(state *record.State, cells []string) bool {
+	for _, field := range t.identifying {
+		own, stored := t.identifierIn(field, cells), t.storedIdentifier(state, field)
 		if own != "" && stored != "" && normaliseName(own) != normaliseName(stored) {
 			return true
 		}
@@ -176,9 +176,9 @@ func (t *Table) combinePersonColumns(cells []string, target, cell string) string
 }
 
 // setLogin adds a login to a queued new person.
-func (r nameResolver) setLogin(id record.ID, login string) {
-	for i := range r.queue {
-		if item := &r.queue[i]; item.Record == id && item.IsNew && login != "" {
+func (t *Table) setLogin(id record.ID, login string) {
+	for i := range t.queue {
+		if item := &t.queue[i]; item.Record == id && item.IsNew && login != "" {
 			item.Mutations = append(item.Mutations, record.Mutation{
 				Op: record.OpSet, Record: id, Field: identity.FieldLogin, Value: record.Text(login),
 			})

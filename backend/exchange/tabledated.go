@@ -31,22 +31,22 @@ type byDate map[int64][]record.ID
 
 // findByNameAndDate returns the existing record with the row's name and date that the row does not contradict, or nil if the row is a
 // new one.
-func (m recordMatcher) findByNameAndDate(cells []string) (*record.State, error) {
-	date, _ := m.kind.Field(seriesDateField(m.kind.Name))
-	at, readable := m.parseDate(slices.Index(m.targets, date.Name), m.cellOf(cells, date.Name))
+func (t *Table) findByNameAndDate(cells []string) (*record.State, error) {
+	date, _ := t.kind.Field(seriesDateField(t.kind.Name))
+	at, readable := t.parseDate(slices.Index(t.targets, date.Name), t.cellOf(cells, date.Name))
 	if !readable {
 		return nil, nil // buildMutations reports the bad date
 	}
 	if date.Day {
-		at = m.storedDate(at)
+		at = t.storedDate(at)
 	}
-	namesakes, err := m.recordsByDate(cells, date)
+	namesakes, err := t.recordsByDate(cells, date)
 	if err != nil {
 		return nil, err
 	}
-	for _, id := range namesakes[m.dateKey(date, at)] {
-		existing, err := m.views.View(id)
-		if err != nil || existing != nil && !m.contradicts(cells, existing) {
+	for _, id := range namesakes[t.dateKey(date, at)] {
+		existing, err := t.views.View(id)
+		if err != nil || existing != nil && !t.contradicts(cells, existing) {
 			return existing, err
 		}
 	}
@@ -55,14 +55,14 @@ func (m recordMatcher) findByNameAndDate(cells []string) (*record.State, error) 
 
 // recordsByDate returns the ids of the existing records with the row's name, indexed by their value in the date field. It caches them,
 // because a recurring record such as an expense may have thousands of one name.
-func (m recordMatcher) recordsByDate(cells []string, date record.Definition) (byDate, error) {
-	name := nameKey{m.kind.Name, normaliseName(m.cellOf(cells, m.kind.Title))}
-	if known, read := m.dated[name]; read {
+func (t *Table) recordsByDate(cells []string, date record.Definition) (byDate, error) {
+	name := nameKey{t.kind.Name, normaliseName(t.cellOf(cells, t.kind.Title))}
+	if known, read := t.dated[name]; read {
 		return known, nil
 	}
 	dated := byDate{}
-	for _, entry := range m.options.Directory.byName[name] {
-		existing, err := m.views.View(entry.ID)
+	for _, entry := range t.options.Directory.byName[name] {
+		existing, err := t.views.View(entry.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -71,19 +71,19 @@ func (m recordMatcher) recordsByDate(cells []string, date record.Definition) (by
 		}
 		at := existing.Shown(date.Name).AsInstant().Time()
 		// exported lists have no seconds
-		for _, second := range slices.Compact([]int64{m.dateKey(date, at), m.dateKey(date, at.Truncate(time.Minute))}) {
+		for _, second := range slices.Compact([]int64{t.dateKey(date, at), t.dateKey(date, at.Truncate(time.Minute))}) {
 			dated[second] = append(dated[second], entry.ID)
 		}
 	}
-	m.dated[name] = dated
+	t.dated[name] = dated
 	return dated, nil
 }
 
 // dateKey converts at, a value of the field date, to the Unix seconds by which rows and existing records are matched. A date-only field
 // uses midnight UTC of the date.
-func (m recordMatcher) dateKey(date record.Definition, at time.Time) int64 {
+func (t *Table) dateKey(date record.Definition, at time.Time) int64 {
 	if date.Day {
-		at = sla.DateFromStored(at, m.zone).Midnight(time.UTC)
+		at = sla.DateFromStored(at, t.zone).Midnight(time.UTC)
 	}
 	return at.Unix()
 }
@@ -99,20 +99,20 @@ func (t *Table) storedDate(cell time.Time) time.Time {
 
 // contradicts reports whether a row differs from the existing record in a reference or, for an expense, in an amount; for other kinds a
 // different amount may be a correction. Other fields, and values that only one side has, are ignored.
-func (m recordMatcher) contradicts(cells []string, existing *record.State) bool {
-	return slices.ContainsFunc(m.kind.Fields, func(field record.Definition) bool {
-		cell, stored := m.cellOf(cells, field.Name), existing.Shown(field.Name)
+func (t *Table) contradicts(cells []string, existing *record.State) bool {
+	return slices.ContainsFunc(t.kind.Fields, func(field record.Definition) bool {
+		cell, stored := t.cellOf(cells, field.Name), existing.Shown(field.Name)
 		if cell == "" || len(stored) == 0 {
 			return false
 		}
 		switch field.Type {
 		case record.TypeRef:
-			return !slices.ContainsFunc(m.options.Directory.Match(field.Target, cell), func(entry DirectoryEntry) bool {
+			return !slices.ContainsFunc(t.options.Directory.Match(field.Target, cell), func(entry DirectoryEntry) bool {
 				return entry.ID == stored.AsRef()
 			})
 		case record.TypeMoney:
-			amount, _, _ := m.parseScalar(field, slices.Index(m.targets, field.Name), cell) // an unreadable amount is nil, and so differs
-			return m.kind.Name == finance.KindExpense && !amount.Equal(stored)
+			amount, _, _ := t.parseScalar(field, slices.Index(t.targets, field.Name), cell) // an unreadable amount is nil, and so differs
+			return t.kind.Name == finance.KindExpense && !amount.Equal(stored)
 		}
 		return false
 	})

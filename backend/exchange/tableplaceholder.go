@@ -16,8 +16,8 @@ func (t *Table) isPlaceholder(field record.Definition, value string) bool {
 
 // storedIdentifier returns an existing record's value in an identifying field, such as its tag or serial number, or "" if that value is
 // only a placeholder.
-func (m recordMatcher) storedIdentifier(state *record.State, field record.Definition) string {
-	if value := valueText(state.Shown(field.Name)); !m.isPlaceholder(field, value) {
+func (t *Table) storedIdentifier(state *record.State, field record.Definition) string {
+	if value := valueText(state.Shown(field.Name)); !t.isPlaceholder(field, value) {
 		return value
 	}
 	return ""

@@ -162,7 +162,7 @@ func (b *rowBuilder) parseValue(field record.Definition, column int, word string
 	switch field.Type {
 	case record.TypeRef:
 		if field.Name == record.FieldRestrictedTo {
-			return t.nameResolver().resolveRestriction(b.item, word)
+			return t.resolveRestriction(b.item, word)
 		}
 		if field.Target == "" { // a record of any kind, identified by its number
 			other, err := t.findByNumber(word)
@@ -172,7 +172,7 @@ func (b *rowBuilder) parseValue(field record.Definition, column int, word string
 			}
 			return record.Ref(other.id), i18n.Text{}, err
 		}
-		id, problem, err := t.nameResolver().resolve(b.item, field, word)
+		id, problem, err := t.resolveName(b.item, field, word)
 		if id == (record.ID{}) {
 			return nil, problem, err
 		}
@@ -187,14 +187,14 @@ func (b *rowBuilder) parseValue(field record.Definition, column int, word string
 		if known || !AcceptsUnknownWords(field.Name) {
 			return textOrNil(key), i18n.Text{}, nil
 		}
-		return t.nameResolver().resolveCustomCategory(b.item, word)
+		return t.resolveCustomCategory(b.item, word)
 	case record.TypeInstant, record.TypeInteger, record.TypeMoney, record.TypeFlag:
 		return t.parseScalar(field, column, word)
 	case record.TypeMarkdown:
 		return record.Text(t.toMarkdown(word)), i18n.Text{}, nil
 	}
 	if field.Target == supplier.Supplier { // the field holds a name, and contracts need a record to choose
-		if _, _, err := t.nameResolver().resolve(b.item, field, joinLines(word)); err != nil {
+		if _, _, err := t.resolveName(b.item, field, joinLines(word)); err != nil {
 			return nil, i18n.Text{}, err
 		}
 	}
@@ -382,10 +382,10 @@ func (b *rowBuilder) addComments() (problem i18n.Text, err error) {
 		}
 		if person := parsePerson(t.nameOfAccount(b.cells, parsed.account)); person != (personRef{}) {
 			author := record.Definition{Name: target, Target: identity.Person}
-			if m.By, problem, err = t.nameResolver().resolve(b.item, author, person.cellText()); !problem.IsZero() || err != nil {
+			if m.By, problem, err = t.resolveName(b.item, author, person.cellText()); !problem.IsZero() || err != nil {
 				return problem, err
 			}
-			t.nameResolver().reportMissingName(m.By, person.name)
+			t.reportMissingName(m.By, person.name)
 		}
 		b.add(m)
 	}

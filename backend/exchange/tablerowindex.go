@@ -54,14 +54,14 @@ func (t *Table) indexRows(from io.ReadSeeker) error {
 
 // indexRow determines the id of a row's record and stores it in item.Record, and notes the record's kind in t.rowKinds.
 func (t *Table) indexRow(item *Item, cells []string) error {
-	existing, err := t.recordMatcher().assignID(item, cells)
+	existing, err := t.assignID(item, cells)
 	if err != nil {
 		return err
 	}
 	t.switchKind(t.kindFromNumber(cells))
 	defer t.switchKind(t.defaultKind)
 	if isHoldfastNumber(t.kind, t.sourceNumber(cells)) || len(t.identifying) > 0 {
-		holder, err := t.recordMatcher().findByUniqueValue(cells)
+		holder, err := t.findByUniqueValue(cells)
 		if err != nil {
 			return err
 		}

@@ -8,25 +8,25 @@ import (
 
 // firstSpelling returns a name as the table first spells it, and remembers the spelling of a new name, so that other spellings refer to
 // the same new record.
-func (r nameResolver) firstSpelling(kind, name string) string {
+func (t *Table) firstSpelling(kind, name string) string {
 	key := nameKey{kind, normaliseName(name)}
-	if _, seen := r.firstSpellings[key]; !seen {
-		r.firstSpellings[key] = name
+	if _, seen := t.firstSpellings[key]; !seen {
+		t.firstSpellings[key] = name
 	}
-	return r.firstSpellings[key]
+	return t.firstSpellings[key]
 }
 
 // resolveCustomCategory returns the site's own category for a word that the configuration lacks, queueing a new category if needed. A
 // match with a different spelling is noted in item.
-func (r nameResolver) resolveCustomCategory(item *Item, word string) (category record.Value, problem i18n.Text, err error) {
-	switch found := r.options.Directory.Match(ticket.Category, word); {
+func (t *Table) resolveCustomCategory(item *Item, word string) (category record.Value, problem i18n.Text, err error) {
+	switch found := t.options.Directory.Match(ticket.Category, word); {
 	case len(found) > 0 && found[0].Title != word:
-		r.reportMatch(item, ticket.Category, word, found[0])
+		t.reportMatch(item, ticket.Category, word, found[0])
 		return record.Text(found[0].Title), i18n.Text{}, nil
 	case len(found) > 0:
 		return record.Text(word), i18n.Text{}, nil
 	}
-	word = r.firstSpelling(ticket.Category, word)
-	_, err = r.ensureRecord(ticket.Category, word, item.Line)
+	word = t.firstSpelling(ticket.Category, word)
+	_, err = t.ensureRecord(ticket.Category, word, item.Line)
 	return record.Text(word), i18n.Text{}, err
 }

@@ -147,26 +147,26 @@ func evidentKind(fits, named []kindFit) string {
 	return ""
 }
 
-// chooseOrAsk sets the mapping's kind if the headings suggest exactly one, and otherwise adds a question for the user. If the user has
+// chooseKindOrAsk sets the mapping's kind if the headings suggest exactly one, and otherwise adds a question for the user. If the user has
 // already mapped columns, it does not ask and assumes incidents, or people for a table with e-mail addresses and no ticket title.
-func (d kindDetector) chooseOrAsk() {
-	fits := rankKinds(d.Headings, d.kinds)
-	candidates := suggestKinds(d.Headings, fits)
-	mapped := kindFit{fields: d.options.Corrected}.mapsAnyOf(trait.FieldTitle) || len(d.Mapping.Fields) > 0
+func (t *Table) chooseKindOrAsk() {
+	fits := rankKinds(t.Headings, t.kinds)
+	candidates := suggestKinds(t.Headings, fits)
+	mapped := kindFit{fields: t.options.Corrected}.mapsAnyOf(trait.FieldTitle) || len(t.Mapping.Fields) > 0
 	switch {
 	case len(candidates) == 1:
-		d.Mapping.Kind = candidates[0]
+		t.Mapping.Kind = candidates[0]
 	case mapped && fitOf(fits, identity.Person).mapsAnyOf(identity.FieldEmail) && !fitOf(fits, ticket.Incident).hasName:
-		d.Mapping.Kind = identity.Person
+		t.Mapping.Kind = identity.Person
 	case mapped:
-		d.Mapping.Kind = ticket.Incident
+		t.Mapping.Kind = ticket.Incident
 	default:
 		var choices []QuestionChoice
 		for _, kind := range candidates {
 			fields := fitOf(fits, kind).fields
-			used := slices.DeleteFunc(slices.Clone(d.Headings), func(heading string) bool { return fields[heading] == "" })
+			used := slices.DeleteFunc(slices.Clone(t.Headings), func(heading string) bool { return fields[heading] == "" })
 			choices = append(choices, QuestionChoice{Key: kind, Sample: i18n.Verbatim(truncateSample(strings.Join(used, ", ")))})
 		}
-		d.addQuestion(QuestionKind, "", choices...)
+		t.addQuestion(QuestionKind, "", choices...)
 	}
 }

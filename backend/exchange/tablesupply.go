@@ -13,14 +13,14 @@ func isStock(kind *record.Kind, field string) bool {
 
 // findSupply returns the existing supply for a row, or nil; problem is set if several match. The same item in another location is another
 // supply, with its own stock.
-func (m recordMatcher) findSupply(cells []string) (existing *record.State, problem i18n.Text, err error) {
-	if existing, err = m.assignID(&Item{}, cells); existing != nil || err != nil {
+func (t *Table) findSupply(cells []string) (existing *record.State, problem i18n.Text, err error) {
+	if existing, err = t.assignID(&Item{}, cells); existing != nil || err != nil {
 		return existing, i18n.Text{}, err
 	}
-	name, location := m.cellOf(cells, m.kind.Title), m.cellOf(cells, supply.FieldLocation)
+	name, location := t.cellOf(cells, t.kind.Title), t.cellOf(cells, supply.FieldLocation)
 	var found []*record.State
-	for _, known := range m.options.Directory.Match(m.kind.Name, name) {
-		state, err := m.views.View(known.ID)
+	for _, known := range t.options.Directory.Match(t.kind.Name, name) {
+		state, err := t.views.View(known.ID)
 		if err != nil {
 			return nil, i18n.Text{}, err
 		}
@@ -37,7 +37,7 @@ func (m recordMatcher) findSupply(cells []string) (existing *record.State, probl
 	case 1:
 		return found[0], i18n.Text{}, nil
 	}
-	return nil, m.ambiguityMessage(m.headingOf(m.kind.Title), name, m.kind.Name, len(found)), nil
+	return nil, t.ambiguityMessage(t.headingOf(t.kind.Title), name, t.kind.Name, len(found)), nil
 }
 
 // completeStock adds the mutation count, which sets the quantity, to item if the existing supply was never counted. Otherwise the stock

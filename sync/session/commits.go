@@ -241,11 +241,11 @@ func (s *Session) nextCommitsMessage(ctx context.Context, state *spaceState) (Me
 		frontier.Generation < s.cfg.Generations.Generation()) {
 		return nil, nil
 	}
-	if state.source != nil && s.snapshotTransfer().isOfferObsolete(state) {
-		s.snapshotTransfer().dropSource(state) // the peer caught up another way
+	if state.source != nil && s.isOfferObsolete(state) {
+		s.dropSource(state) // the peer caught up another way
 	}
-	if state.source != nil || s.snapshotTransfer().shouldOfferSnapshot(state, frontier) {
-		return s.snapshotTransfer().nextSnapshotMessage(ctx, state)
+	if state.source != nil || s.shouldOfferSnapshot(state, frontier) {
+		return s.nextSnapshotMessage(ctx, state)
 	}
 	commits, err := s.replica.Commits(state.space, state.sentCommit+1, batchBytes)
 	if fault.Is(err, store.Trimmed) {
@@ -268,8 +268,8 @@ func (s *Session) serveTrimmedPeer(ctx context.Context, state *spaceState, front
 			frontier.Commit,
 		)
 	}
-	if s.snapshotTransfer().shouldOfferSnapshot(state, frontier) {
-		return s.snapshotTransfer().nextSnapshotMessage(ctx, state)
+	if s.shouldOfferSnapshot(state, frontier) {
+		return s.nextSnapshotMessage(ctx, state)
 	}
 	if state.sentOutOfReach {
 		return nil, nil

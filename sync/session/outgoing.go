@@ -48,7 +48,7 @@ func (s *Session) collectOutgoing(ctx context.Context) ([]Message, error) {
 		}
 		data = append(data, messages...)
 	}
-	files, err := s.blobTransfer().nextBlobMessages()
+	files, err := s.nextBlobMessages()
 	if err != nil {
 		return s.fail(err)
 	}
@@ -56,7 +56,7 @@ func (s *Session) collectOutgoing(ctx context.Context) ([]Message, error) {
 	if s.cfg.IsOutdated != nil && s.cfg.IsOutdated() {
 		return s.End(), nil
 	}
-	s.blobTransfer().requestBlobs()
+	s.requestBlobs()
 	var out []Message
 	if progress := s.nextProgress(tails); progress != nil {
 		out = append(out, progress)
@@ -70,7 +70,7 @@ func (s *Session) collectOutgoing(ctx context.Context) ([]Message, error) {
 // nextSpaceMessages first accepts a pending snapshot offer. Unless the session is receive-only, it then returns a space's commits, and
 // its edits with their authors' introductions, until the send window is full or the peer has everything. It records them as sent.
 func (s *Session) nextSpaceMessages(ctx context.Context, state *spaceState, tails []store.Tail) ([]Message, error) {
-	if err := s.snapshotTransfer().acceptSnapshotOffer(ctx, state); err != nil {
+	if err := s.acceptSnapshotOffer(ctx, state); err != nil {
 		return nil, err
 	}
 	if s.cfg.ReceiveOnly {

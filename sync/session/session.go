@@ -282,20 +282,20 @@ func (s *Session) dispatch(ctx context.Context, m Message) error {
 func (s *Session) dispatchTransfer(ctx context.Context, m Message) error {
 	switch m := m.(type) {
 	case *SnapshotOffer:
-		return s.snapshotTransfer().handleSnapshotOffer(m)
+		return s.handleSnapshotOffer(m)
 	case *SnapshotWant:
-		return s.snapshotTransfer().handleSnapshotWant(m)
+		return s.handleSnapshotWant(m)
 	case *Snapshot:
-		return s.snapshotTransfer().handleSnapshot(ctx, m)
+		return s.handleSnapshot(ctx, m)
 	case *Preview:
-		return s.snapshotTransfer().handlePreview(m)
+		return s.handlePreview(m)
 	case *BlobWant:
-		return s.blobTransfer().handleBlobWant(m)
+		return s.handleBlobWant(m)
 	case *BlobChunk:
-		return s.blobTransfer().handleBlobChunk(ctx, m)
+		return s.handleBlobChunk(ctx, m)
 	case *BlobHave:
 		delete(s.peerLacks, m.Hash)
-		s.blobTransfer().notePeerHasBlob(m.Hash)
+		s.notePeerHasBlob(m.Hash)
 		return nil
 	}
 	return violation("session.Step", "a message is of an unknown type")
@@ -321,9 +321,9 @@ func (s *Session) fail(err error) ([]Message, error) {
 // finish ends the session and releases its claims and snapshots. err is nil for a normal end.
 func (s *Session) finish(err error) {
 	s.stage = stageOver
-	s.blobTransfer().releaseBlobs()
+	s.releaseBlobs()
 	for _, state := range s.shared {
-		s.snapshotTransfer().dropSnapshot(state)
+		s.dropSnapshot(state)
 	}
 	s.markStatusEnded(err)
 }

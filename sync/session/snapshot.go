@@ -10,16 +10,10 @@ import (
 // snapshotAbove is the default of Config.SnapshotAbove.
 const snapshotAbove = 512
 
-// snapshotTransfer is the part of a session that offers, sends and imports snapshots of a space.
-type snapshotTransfer struct{ *Session }
-
-// snapshotTransfer returns the session's transfer of snapshots.
-func (s *Session) snapshotTransfer() snapshotTransfer { return snapshotTransfer{s} }
-
 // shouldOfferSnapshot reports whether to offer the peer a snapshot instead of single commits, if Config.Snapshots is set. That holds if the
 // peer is on an abandoned branch, if it has no commits and there are more than Config.SnapshotAbove, or if those that it lacks have been
 // trimmed and it either has none or accepts a replacement of its own.
-func (s snapshotTransfer) shouldOfferSnapshot(state *spaceState, frontier record.Frontier) bool {
+func (s *Session) shouldOfferSnapshot(state *spaceState, frontier record.Frontier) bool {
 	switch {
 	case s.cfg.Snapshots == nil:
 		return false
@@ -32,14 +26,14 @@ func (s snapshotTransfer) shouldOfferSnapshot(state *spaceState, frontier record
 }
 
 // isOfferObsolete reports whether an offer that the peer has not accepted is no longer of use to it.
-func (s snapshotTransfer) isOfferObsolete(state *spaceState) bool {
+func (s *Session) isOfferObsolete(state *spaceState) bool {
 	return !state.accepted && (state.peerFrontier.Commit >= state.source.Frontier().Commit ||
 		state.peerFrontier.Commit > 0 && !s.peer.AcceptsReplacement)
 }
 
 // nextSnapshotMessage opens a snapshot and returns its offer or, once that is accepted, returns the next chunk. It returns nil while
 // the peer has not answered. After the last chunk it closes the snapshot and counts its commits as sent.
-func (s snapshotTransfer) nextSnapshotMessage(ctx context.Context, state *spaceState) (Message, error) {
+func (s *Session) nextSnapshotMessage(ctx context.Context, state *spaceState) (Message, error) {
 	if state.source == nil {
 		source, err := s.cfg.Snapshots.Open(ctx, state.space)
 		if err != nil {
@@ -71,7 +65,7 @@ func (s snapshotTransfer) nextSnapshotMessage(ctx context.Context, state *spaceS
 }
 
 // handleSnapshotWant starts sending the offered snapshot, with a preview if the peer wants the records first.
-func (s snapshotTransfer) handleSnapshotWant(m *SnapshotWant) error {
+func (s *Session) handleSnapshotWant(m *SnapshotWant) error {
 	state, err := s.sharedSpace(m.Space)
 	if err != nil {
 		return err
@@ -92,7 +86,7 @@ const previewBytes = 2 * batchBytes
 
 // queuePreview queues the records that users want to see first. The preview is sent in addition to the snapshot and is not
 // acknowledged.
-func (s snapshotTransfer) queuePreview(state *spaceState) error {
+func (s *Session) queuePreview(state *spaceState) error {
 	if s.cfg.SyncFirst == nil {
 		return nil
 	}
@@ -106,7 +100,7 @@ func (s snapshotTransfer) queuePreview(state *spaceState) error {
 
 // handlePreview passes the records sent ahead of a snapshot to the running import, so that users see them early. Without an import it
 // is a protocol violation.
-func (s snapshotTransfer) handlePreview(m *Preview) error {
+func (s *Session) handlePreview(m *Preview) error {
 	state, err := s.sharedSpace(m.Space)
 	if err != nil {
 		return err
@@ -119,7 +113,7 @@ func (s snapshotTransfer) handlePreview(m *Preview) error {
 
 // handleSnapshotOffer remembers an offer for acceptSnapshotOffer, unless an import is already running. A download of lost commits is
 // reported as failed instead. An offer to a side that takes no snapshots is a protocol violation.
-func (s snapshotTransfer) handleSnapshotOffer(m *SnapshotOffer) error {
+func (s *Session) handleSnapshotOffer(m *SnapshotOffer) error {
 	state, err := s.sharedSpace(m.Frontier.Space)
 	if err != nil {
 		return err
@@ -138,7 +132,7 @@ func (s snapshotTransfer) handleSnapshotOffer(m *SnapshotOffer) error {
 
 // acceptSnapshotOffer begins the import of a pending offer and requests its chunks, as soon as no other session is importing a snapshot
 // of the space. It drops an offer that is no longer useful or may not replace the local commits.
-func (s snapshotTransfer) acceptSnapshotOffer(ctx context.Context, state *spaceState) error {
+func (s *Session) acceptSnapshotOffer(ctx context.Context, state *spaceState) error {
 	if state.offer == nil || state.sink != nil {
 		return nil
 	}
@@ -167,7 +161,7 @@ func (s snapshotTransfer) acceptSnapshotOffer(ctx context.Context, state *spaceS
 }
 
 // handleSnapshot imports one chunk of a snapshot, and finishes the import after the last one.
-func (s snapshotTransfer) handleSnapshot(ctx context.Context, m *Snapshot) error {
+func (s *Session) handleSnapshot(ctx context.Context, m *Snapshot) error {
 	state, err := s.sharedSpace(m.Space)
 	if err != nil {
 		return err
@@ -197,13 +191,13 @@ func (s snapshotTransfer) handleSnapshot(ctx context.Context, m *Snapshot) error
 func spaceClaimKey(state *spaceState) string { return "space/" + string(state.space) }
 
 // dropSnapshot ends a space's outgoing and incoming snapshot transfers.
-func (s snapshotTransfer) dropSnapshot(state *spaceState) {
+func (s *Session) dropSnapshot(state *spaceState) {
 	s.dropSource(state)
 	s.dropSink(state)
 }
 
 // dropSource closes the snapshot that this side offered, if any.
-func (s snapshotTransfer) dropSource(state *spaceState) {
+func (s *Session) dropSource(state *spaceState) {
 	if state.source != nil {
 		state.source.Close()
 		state.source = nil
@@ -211,7 +205,7 @@ func (s snapshotTransfer) dropSource(state *spaceState) {
 }
 
 // dropSink forgets a running import and its offer, and releases the claim on the space. What was imported stays for a later attempt.
-func (s snapshotTransfer) dropSink(state *spaceState) {
+func (s *Session) dropSink(state *spaceState) {
 	if state.sink != nil {
 		s.cfg.Claims.release(spaceClaimKey(state))
 		state.sink, state.offer = nil, nil

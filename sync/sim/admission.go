@@ -37,75 +37,69 @@ const (
 	certificateField = "certificate"
 )
 
-// admissions admits a spare laptop with real grants and certificates, and models what the desk and the cluster do with them.
-type admissions struct{ *world }
-
-// admissions returns the part of the simulation that admits a spare laptop while there is no leader.
-func (w *world) admissions() admissions { return admissions{w} }
-
 // isSpare reports whether id is that of the simulation's spare laptop. It is false until one has been admitted.
-func (a admissions) isSpare(id record.DeviceID) bool {
-	return a.admission.spare != nil && a.admission.spare.ID() == id
+func (w *world) isSpare(id record.DeviceID) bool {
+	return w.admission.spare != nil && w.admission.spare.ID() == id
 }
 
-// involves reports whether d is the spare laptop or the one that admitted it. Revoking those is left to admitSpare, because a run tracks
-// only one revoked device.
-func (a admissions) involves(d *device) bool {
-	return a.admission.spare != nil && (a.isSpare(d.ID()) || d.ID() == a.admission.admitter.ID())
+// involvesSpare reports whether d is the spare laptop or the one that admitted it. Revoking those is left to admitSpare, because a run
+// tracks only one revoked device.
+func (w *world) involvesSpare(d *device) bool {
+	return w.admission.spare != nil && (w.isSpare(d.ID()) || d.ID() == w.admission.admitter.ID())
 }
 
 // isRecordedOn reports whether r holds the spare laptop's committed record.
-func (a admissions) isRecordedOn(r record.Reader) bool {
-	s, err := r.Committed(record.ID(a.admission.spare.ID()))
+func (w *world) isRecordedOn(r record.Reader) bool {
+	s, err := r.Committed(record.ID(w.admission.spare.ID()))
 	return err == nil && s != nil && s.Kind == deviceKind
 }
 
 // admitSpare suspends all leaders for some steps, and lets a random desktop admit a new one that knows only that desktop. Some other
 // devices run an earlier release. The admission may be lost, refused, revoked or recorded twice.
-func (a admissions) admitSpare() error {
-	by := pick(a.world, a.desktops())
-	if by.disk.limitedSpace > 0 || a.revocation.device != nil && a.revocation.device.ID() == by.ID() {
+func (w *world) admitSpare() error {
+	by := pick(w, w.desktops())
+	if by.disk.limitedSpace > 0 || w.revocation.device != nil && w.revocation.device.ID() == by.ID() {
 		return nil
 	}
-	if err := a.addDevice("S", false, by.spaces); err != nil {
+	if err := w.addDevice("S", false, by.spaces); err != nil {
 		return err
 	}
-	spare := a.devices[len(a.devices)-1]
+	spare := w.devices[len(w.devices)-1]
 	spare.roster = memory.NewRoster(spare.PublicKey(), by.PublicKey())
-	a.admission = admission{spare: spare, admitter: by, leaderless: true, earlier: map[record.DeviceID]bool{}}
-	for _, d := range a.devices {
-		a.admission.earlier[d.ID()] = a.chance(25) && !a.involves(d)
+	w.admission = admission{spare: spare, admitter: by, leaderless: true, earlier: map[record.DeviceID]bool{}}
+	for _, d := range w.devices {
+		w.admission.earlier[d.ID()] = w.chance(25) && !w.involvesSpare(d)
 	}
-	method := pick(a.world, []enrol.GrantMethod{enrol.AuthorisedDevice, enrol.WithRecoveryKey})
-	a.tally["spare: "+string(method)]++
-	a.tracef("the leader is lost, and %s admits %s (%s)", by.name, spare.name, method)
-	if err := a.certify(method); err != nil {
+	method := pick(w, []enrol.GrantMethod{enrol.AuthorisedDevice, enrol.WithRecoveryKey})
+	w.tally["spare: "+string(method)]++
+	w.tracef("the leader is lost, and %s admits %s (%s)", by.name, spare.name, method)
+	if err := w.certify(method); err != nil {
 		return err
 	}
-	a.scheduleAfter(15+a.rand.IntN(60), rareEvent{"leader back", 0, func(w *world) error {
+	w.scheduleAfter(15+w.rand.IntN(60), rareEvent{"leader back", 0, func(w *world) error {
 		w.admission.leaderless = false
 		return nil
 	}})
-	if err := a.recordInRandomWay(method); err != nil {
+	if err := w.recordInRandomWay(method); err != nil {
 		return err
 	}
-	return a.startWork()
+	return w.startWorkOnSpare()
 }
 
 // certify creates a certificate authority for the simulation, signs the admitting laptop's grant with it, and stores the spare laptop's
 // provisional certificate and the matching trust in a.admission.
-func (a admissions) certify(method enrol.GrantMethod) error {
-	random, by, spare := newRandomSource(a.rand.Uint64()), a.admission.admitter, a.admission.spare
-	authority, err := enrol.NewAuthority(clusterName, func() time.Time { return a.now }, random)
+func (w *world) certify(method enrol.GrantMethod) error {
+	random, by, spare := newRandomSource(w.rand.Uint64()), w.admission.admitter, w.admission.spare
+	authority, err := enrol.NewAuthority(clusterName, func() time.Time { return w.now }, random)
 	if err != nil {
 		return err
 	}
-	if a.admission.trust, err = enrol.NewTrust(authority.Certificate()); err != nil {
+	if w.admission.trust, err = enrol.NewTrust(authority.Certificate()); err != nil {
 		return err
 	}
 	sites := []string{site.Site()}
 	grant, err := authority.SignGrant(enrol.Grant{
-		Key: by.PublicKey(), Person: by.person, Sites: sites, Method: method, Expires: a.now.Add(enrol.OfflineInviteValidity).Unix(),
+		Key: by.PublicKey(), Person: by.person, Sites: sites, Method: method, Expires: w.now.Add(enrol.OfflineInviteValidity).Unix(),
 	})
 	if err != nil {
 		return err
@@ -115,47 +109,47 @@ func (a admissions) certify(method enrol.GrantMethod) error {
 		return err
 	}
 	identity := enrol.Identity{Cluster: authority.Cluster(), Role: enrol.Desktop, Name: spare.name, Person: spare.person, Sites: sites}
-	a.admission.certificate, err = enrol.IssueProvisional(signer, grant, identity, spare.PublicKey(), a.now, random)
+	w.admission.certificate, err = enrol.IssueProvisional(signer, grant, identity, spare.PublicKey(), w.now, random)
 	return err
 }
 
 // recordInRandomWay saves the edit that records the spare laptop on the laptop that admitted it, unless it randomly simulates the loss of
 // that edit. It may then also withdraw that laptop's authorisation, revoke the spare laptop, or have a node record the admission too.
-func (a admissions) recordInRandomWay(method enrol.GrantMethod) error {
-	by, spare, mayRevoke := a.admission.admitter, a.admission.spare, a.revocation.device == nil
-	if a.chance(15) {
-		a.tally["spare: admission lost"]++
+func (w *world) recordInRandomWay(method enrol.GrantMethod) error {
+	by, spare, mayRevoke := w.admission.admitter, w.admission.spare, w.revocation.device == nil
+	if w.chance(15) {
+		w.tally["spare: admission lost"]++
 		return nil
 	}
-	if err := a.saveAdmission(by); err != nil {
+	if err := w.saveAdmission(by); err != nil {
 		return err
 	}
 	switch {
-	case a.chance(40) && (mayRevoke || method == enrol.WithRecoveryKey):
-		a.admission.withdrawn = true // That must not affect an admission with the recovery key.
+	case w.chance(40) && (mayRevoke || method == enrol.WithRecoveryKey):
+		w.admission.withdrawn = true // That must not affect an admission with the recovery key.
 		if method == enrol.AuthorisedDevice {
-			a.revocation.device = spare
+			w.revocation.device = spare
 		}
-	case a.chance(40) && mayRevoke:
-		a.tally["spare: revoked before its commit"]++
-		a.revocation.device = spare
-		_, err := a.saveRevocation(by, spare, pick(a.world, []string{reasonLeft, reasonCompromised}))
+	case w.chance(40) && mayRevoke:
+		w.tally["spare: revoked before its commit"]++
+		w.revocation.device = spare
+		_, err := w.saveRevocation(by, spare, pick(w, []string{reasonLeft, reasonCompromised}))
 		return err
-	case a.chance(60):
-		return a.saveAdmission(pick(a.world, a.nodes()))
+	case w.chance(60):
+		return w.saveAdmission(pick(w, w.nodes()))
 	}
 	return nil
 }
 
-// startWork connects the spare laptop with the one that admitted it, lets it download, and makes its first edits.
-func (a admissions) startWork() error {
-	spare := a.admission.spare
-	a.partitionSide[spare] = a.partitionSide[a.admission.admitter]
-	if err := a.network().connect(a.admission.admitter, spare); err != nil {
+// startWorkOnSpare connects the spare laptop with the one that admitted it, lets it download, and makes its first edits.
+func (w *world) startWorkOnSpare() error {
+	spare := w.admission.spare
+	w.partitionSide[spare] = w.partitionSide[w.admission.admitter]
+	if err := w.connect(w.admission.admitter, spare); err != nil {
 		return err
 	}
 	for range 3 {
-		if err := errors.Join(a.network().deliverSome(), a.users().editOn(spare), a.network().poll(spare)); err != nil {
+		if err := errors.Join(w.deliverSome(), w.editOn(spare), w.poll(spare)); err != nil {
 			return err
 		}
 	}
@@ -163,10 +157,10 @@ func (a admissions) startWork() error {
 }
 
 // saveAdmission saves on a device the edit that creates the spare laptop's record.
-func (a admissions) saveAdmission(on *device) error {
-	id := record.ID(a.admission.spare.ID())
-	certificate := record.Text(base64.StdEncoding.EncodeToString(a.admission.certificate))
-	return a.users().save(on, &savedEdit{record: id, op: opRevocation, creates: true}, record.Draft{
+func (w *world) saveAdmission(on *device) error {
+	id := record.ID(w.admission.spare.ID())
+	certificate := record.Text(base64.StdEncoding.EncodeToString(w.admission.certificate))
+	return w.save(on, &savedEdit{record: id, op: opRevocation, creates: true}, record.Draft{
 		Space: record.Organisation, Author: on.person, Action: actionAdmit, Mutations: []record.Mutation{
 			{Op: record.OpCreate, Record: id, Kind: deviceKind},
 			{Op: record.OpSet, Record: id, Field: certificateField, Value: certificate},
@@ -176,11 +170,11 @@ func (a admissions) saveAdmission(on *device) error {
 
 // endOutageAndUpgradeNodes prepares the simulation's final phase, in which all devices converge: leaders decide edits again, and all nodes
 // accept provisional certificates. Desktops keep their release.
-func (a admissions) endOutageAndUpgradeNodes() {
-	a.admission.leaderless = false
-	for _, d := range a.devices {
+func (w *world) endOutageAndUpgradeNodes() {
+	w.admission.leaderless = false
+	for _, d := range w.devices {
 		if d.node {
-			delete(a.admission.earlier, d.ID())
+			delete(w.admission.earlier, d.ID())
 		}
 	}
 }
@@ -191,22 +185,22 @@ const registrationRound = 3
 // registerIfMissing has the leader record the spare laptop's admission itself if that is not committed by round registrationRound of the
 // simulation's final sync. The leader restarts first, so that this edit does not queue behind its own edits that wait for the spare
 // laptop's.
-func (a admissions) registerIfMissing(leader *device, round int) error {
-	if a.admission.spare == nil || round != registrationRound || a.isRecordedOn(leader.store) {
+func (w *world) registerIfMissing(leader *device, round int) error {
+	if w.admission.spare == nil || round != registrationRound || w.isRecordedOn(leader.store) {
 		return nil
 	}
-	if err := a.faults().killAndReopen(leader, leader.dir); err != nil {
+	if err := w.killAndReopen(leader, leader.dir); err != nil {
 		return err
 	}
-	return a.saveAdmission(leader)
+	return w.saveAdmission(leader)
 }
 
 // mayConnect reports whether two simulated devices may sync. The spare laptop and a device of an earlier release may not, which is counted
 // in the run's statistics, until the spare laptop holds its committed admission.
-func (a admissions) mayConnect(x, y *device) bool {
+func (w *world) mayConnect(x, y *device) bool {
 	for _, pair := range [][2]*device{{x, y}, {y, x}} {
-		if a.isSpare(pair[0].ID()) && a.admission.earlier[pair[1].ID()] && !a.isRecordedOn(pair[0].store) {
-			a.tally["spare: refused by an earlier release"]++
+		if w.isSpare(pair[0].ID()) && w.admission.earlier[pair[1].ID()] && !w.isRecordedOn(pair[0].store) {
+			w.tally["spare: refused by an earlier release"]++
 			return false
 		}
 	}
@@ -215,22 +209,22 @@ func (a admissions) mayConnect(x, y *device) bool {
 
 // tallyDelivery updates the run's statistics for a message delivered while there is no leader. It counts the data that the spare laptop
 // receives, and those of its edits that reach others.
-func (a admissions) tallyDelivery(to *endpoint, m session.Message) {
-	if !a.admission.leaderless {
+func (w *world) tallyDelivery(to *endpoint, m session.Message) {
+	if !w.admission.leaderless {
 		return
 	}
 	switch m := m.(type) {
 	case *session.Commits, *session.Snapshot:
-		a.tally["spare: received without a leader"] += btoi(a.isSpare(to.device.ID()))
+		w.tally["spare: received without a leader"] += btoi(w.isSpare(to.device.ID()))
 	case *session.Edits:
-		held := a.isSpare(m.Incarnation.Device) && to.device.store.HeldSequence(m.Space, m.Incarnation) > 0
-		a.tally["spare: handed on an edit without a leader"] += btoi(held && !a.isSpare(to.device.ID()))
+		held := w.isSpare(m.Incarnation.Device) && to.device.store.HeldSequence(m.Space, m.Incarnation) > 0
+		w.tally["spare: handed on an edit without a leader"] += btoi(held && !w.isSpare(to.device.ID()))
 	}
 }
 
 // admissionRoster is a device's roster, in which the spare laptop is known by its provisional certificate or its committed record.
 type admissionRoster struct {
-	admissions
+	*world
 	of *device
 }
 
@@ -274,14 +268,14 @@ func (r admissionRoster) Admit(ctx context.Context, introduced session.Device) e
 // admissionDecider adds the rules for a spare laptop to a node's decider.
 type admissionDecider struct {
 	decider
-	admissions admissions
-	leader     *device
+	world  *world
+	leader *device
 }
 
 // Ready reports whether the simulated leader can decide an edit yet. Beyond the usual conditions, the spare laptop's edits wait until its
 // record is committed.
 func (d admissionDecider) Ready(committed record.Reader, edit *record.Edit) bool {
-	return d.decider.Ready(committed, edit) && (!d.admissions.isSpare(edit.ID.Device) || d.admissions.isRecordedOn(committed))
+	return d.decider.Ready(committed, edit) && (!d.world.isSpare(edit.ID.Device) || d.world.isRecordedOn(committed))
 }
 
 // Decide decides an edit as the simulated leader. A second admission of the spare laptop is committed without effect, and one that
@@ -289,7 +283,7 @@ func (d admissionDecider) Ready(committed record.Reader, edit *record.Edit) bool
 func (d admissionDecider) Decide(
 	ctx context.Context, committed record.Reader, edit *record.Edit, received clock.Stamp,
 ) (*record.Outcome, map[record.ID]*record.State, error) {
-	a := d.admissions
+	a := d.world
 	if edit.Action != actionAdmit {
 		return d.decider.Decide(ctx, committed, edit, received)
 	}
@@ -342,9 +336,9 @@ func refusalIn(c *store.Commit) (string, error) {
 	return o.Writes[at].State.Values[0].Value.AsText(), nil
 }
 
-// checkPlan fails if a leader has decided an edit of the spare laptop before its admission.
-func (a admissions) checkPlan(before *plannedState, plan *node.Plan) error {
-	if a.admission.spare == nil || a.isRecordedOn(before) {
+// checkAdmissionPlan fails if a leader has decided an edit of the spare laptop before its admission.
+func (w *world) checkAdmissionPlan(before *plannedState, plan *node.Plan) error {
+	if w.admission.spare == nil || w.isRecordedOn(before) {
 		return nil
 	}
 	for _, sealed := range plan.Entry.Edits {
@@ -352,43 +346,43 @@ func (a admissions) checkPlan(before *plannedState, plan *node.Plan) error {
 		if err != nil || e.Action == actionAdmit {
 			return err
 		}
-		if a.isSpare(e.ID.Device) {
+		if w.isSpare(e.ID.Device) {
 			return fmt.Errorf("edit %s of the spare laptop is decided before its admission", shortID(e.ID))
 		}
 	}
 	return nil
 }
 
-// checkHistory checks on the final leader that exactly one commit created the spare laptop's record, as revoked if its authorisation was
-// withdrawn, and that its edits are committed under its person. checkParkedIfRevoked covers the edits of a revoked one.
-func (a admissions) checkHistory(n *device) error {
-	spare := a.admission.spare
+// checkAdmissionHistory checks on the final leader that exactly one commit created the spare laptop's record, as revoked if its
+// authorisation was withdrawn, and that its edits are committed under its person. checkParkedIfRevoked covers the edits of a revoked one.
+func (w *world) checkAdmissionHistory(n *device) error {
+	spare := w.admission.spare
 	if spare == nil {
 		return nil
 	}
 	creations := 0
 	for _, space := range n.spaces {
-		for _, c := range a.finalHistory(space) {
+		for _, c := range w.finalHistory(space) {
 			var o record.Outcome
 			e, err := record.Open(c.Sealed)
 			if err = errors.Join(err, record.Decode(c.Outcome, &o)); err != nil {
 				return err
 			}
-			if a.isSpare(e.ID.Device) {
+			if w.isSpare(e.ID.Device) {
 				if e.Author != spare.person {
 					return fmt.Errorf("edit %s of the spare laptop is committed for %s", shortID(e.ID), e.Author)
 				}
-				a.tally["spare: edit applied"] += btoi(o.Result == record.Applied)
+				w.tally["spare: edit applied"] += btoi(o.Result == record.Applied)
 			}
 			if e.Action != actionAdmit || len(o.Writes) == 0 {
 				continue
 			}
 			creations++
 			refusal, err := refusalIn(&c)
-			if err != nil || refusal == "" && a.admission.withdrawn && a.revocation.device == spare {
+			if err != nil || refusal == "" && w.admission.withdrawn && w.revocation.device == spare {
 				return errors.Join(errors.New("the spare laptop was admitted after the authorisation was withdrawn"), err)
 			}
-			a.tally["spare: recorded as revoked"] += btoi(refusal != "")
+			w.tally["spare: recorded as revoked"] += btoi(refusal != "")
 		}
 	}
 	if creations != 1 {

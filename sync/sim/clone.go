@@ -12,21 +12,21 @@ import (
 
 // cloneDesktop copies a desktop's disk, including its key, and runs both copies, as after restoring an image on a second machine. It
 // happens at most once per run. If the device was stopped cleanly, both copies believe that they may continue its incarnations.
-func (f faults) cloneDesktop() error {
-	d := pick(f.world, f.devices)
-	if d.node || f.cloned || d.disk.limitedSpace > 0 || f.revocation.device == d {
+func (w *world) cloneDesktop() error {
+	d := pick(w, w.devices)
+	if d.node || w.cloned || d.disk.limitedSpace > 0 || w.revocation.device == d {
 		return nil
 	}
-	f.cloned, f.clonedID = true, d.ID()
-	f.network().disconnect(d)
-	running := f.chance(30)
-	f.tracef("%s is cloned, running: %v", d.name, running)
+	w.cloned, w.clonedID = true, d.ID()
+	w.disconnect(d)
+	running := w.chance(30)
+	w.tracef("%s is cloned, running: %v", d.name, running)
 	twin := *d
 	twin.name, twin.claims, twin.lastFrontiers = d.name+"'", session.NewClaims(), map[record.Space]record.Frontier{}
-	twin.dir, twin.random, twin.disk = filepath.Join(f.dir, twin.name), newRandomSource(f.rand.Uint64()), newDisk(f.rand.Uint64())
+	twin.dir, twin.random, twin.disk = filepath.Join(w.dir, twin.name), newRandomSource(w.rand.Uint64()), newDisk(w.rand.Uint64())
 	copied := func() error { return copyFolder(d.dir, twin.dir) }
 	stopped := func() error { return d.store.Close() }
-	order := []func() error{stopped, copied, func() error { return f.matchCleanMarker(d, &twin) }}
+	order := []func() error{stopped, copied, func() error { return w.matchCleanMarker(d, &twin) }}
 	if running {
 		order = []func() error{copied, stopped}
 	}
@@ -35,19 +35,19 @@ func (f faults) cloneDesktop() error {
 			return err
 		}
 	}
-	f.devices = append(f.devices, &twin)
-	err := f.openUndamaged(d)
-	return errors.Join(err, f.openUndamaged(&twin))
+	w.devices = append(w.devices, &twin)
+	err := w.openUndamaged(d)
+	return errors.Join(err, w.openUndamaged(&twin))
 }
 
 // matchCleanMarker makes twin, a copy of the stopped device d, unable to notice that it is a copy, as on a cloned virtual disk. It rewrites
 // twin's CLEAN file, which a store leaves at a clean shutdown, so that it identifies twin's folder but lists d's incarnations.
-func (f faults) matchCleanMarker(d, twin *device) error {
+func (w *world) matchCleanMarker(d, twin *device) error {
 	var original, copied cleanMarker
 	if err := readMarker(d.dir, &original); err != nil {
 		return err
 	}
-	if err := f.openUndamaged(twin); err != nil {
+	if err := w.openUndamaged(twin); err != nil {
 		return err
 	}
 	if err := twin.store.Close(); err != nil {
@@ -86,20 +86,20 @@ func readMarker(dir string, into *cleanMarker) error {
 
 // finalOutcome returns the outcome of an edit. If another edit was committed under the same ID, it returns the outcome of the edit's
 // resubmission and counts that in the tally. An edit without either is an error, unless its device is gone.
-func (ch checker) finalOutcome(e *savedEdit, outcomes map[record.EditID]*record.Outcome) (*record.Outcome, error) {
+func (w *world) finalOutcome(e *savedEdit, outcomes map[record.EditID]*record.Outcome) (*record.Outcome, error) {
 	if o := outcomes[e.id]; o != nil && o.Hash == e.hash {
 		return o, nil
 	}
 	if e.by.gone {
 		return nil, nil
 	}
-	quarantined, err := e.by.store.Quarantine(ch.ctx)
+	quarantined, err := e.by.store.Quarantine(w.ctx)
 	if err != nil {
 		return nil, err
 	}
 	for _, q := range quarantined {
 		if q.Edit == e.id && q.Sealed.Hash() == e.hash && !q.NewID.IsZero() {
-			ch.tally["offered again"]++
+			w.tally["offered again"]++
 			return outcomes[q.NewID], nil
 		}
 	}

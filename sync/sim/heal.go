@@ -18,18 +18,18 @@ func (w *world) heal() error {
 	clear(w.partitionSide)
 	for _, d := range w.devices {
 		if d.disk.limitedSpace > 0 {
-			if err := w.faults().freeDisk(d); err != nil {
+			if err := w.freeDisk(d); err != nil {
 				return err
 			}
 		}
 	}
 	for len(w.links) > 0 {
-		w.network().cut(w.links[0])
+		w.cut(w.links[0])
 	}
 	if err := w.finishUpgrades(); err != nil {
 		return err
 	}
-	w.admissions().endOutageAndUpgradeNodes()
+	w.endOutageAndUpgradeNodes()
 	leader := w.finalLeader()
 	for n := range maxHealRounds {
 		if n == maxHealRounds/2 {
@@ -38,8 +38,8 @@ func (w *world) heal() error {
 			}
 		}
 		for _, d := range w.devices {
-			if d != leader && !w.network().areLinked(d, leader) {
-				if err := w.network().connect(leader, d); err != nil {
+			if d != leader && !w.areLinked(d, leader) {
+				if err := w.connect(leader, d); err != nil {
 					return err
 				}
 			}
@@ -47,10 +47,10 @@ func (w *world) heal() error {
 		if err := w.syncRound(leader); err != nil {
 			return err
 		}
-		if err := w.admissions().registerIfMissing(leader, n); err != nil {
+		if err := w.registerIfMissing(leader, n); err != nil {
 			return err
 		}
-		if !w.hasConverged(leader) || w.teams().checkSettled(leader) != nil {
+		if !w.hasConverged(leader) || w.checkTeamsSettled(leader) != nil {
 			continue
 		}
 		savedNumbers, err := w.saveAllFormerNumbers()
@@ -63,30 +63,30 @@ func (w *world) heal() error {
 		}
 		w.convergedOnce = w.convergedOnce || !savedNumbers && !proposed
 	}
-	return errors.Join(w.convergenceError(), w.teams().checkSettled(leader))
+	return errors.Join(w.convergenceError(), w.checkTeamsSettled(leader))
 }
 
 // syncRound lets each device do its background work and poll its sessions. It then delivers all messages in flight, lets the leader decide
 // its pending edits, and applies the result on all nodes.
 func (w *world) syncRound(leader *device) error {
 	for _, d := range w.devices {
-		if err := errors.Join(w.saveFormerNumbers(d), w.teams().leaveIfOutsider(d), w.network().poll(d)); err != nil {
+		if err := errors.Join(w.saveFormerNumbers(d), w.leaveIfOutsider(d), w.poll(d)); err != nil {
 			return err
 		}
 	}
-	for all := w.network().endpointsWithFrames(); len(all) > 0; all = w.network().endpointsWithFrames() {
-		if err := w.network().deliver(pick(w, all)); err != nil {
+	for all := w.endpointsWithFrames(); len(all) > 0; all = w.endpointsWithFrames() {
+		if err := w.deliver(pick(w, all)); err != nil {
 			return err
 		}
 	}
-	if err := w.raft().catchUp(leader); err != nil {
+	if err := w.catchUp(leader); err != nil {
 		return err
 	}
-	if err := w.raft().proposeEntries(leader); err != nil {
+	if err := w.proposeEntries(leader); err != nil {
 		return err
 	}
 	for _, n := range w.nodes() {
-		if err := w.raft().catchUp(n); err != nil {
+		if err := w.catchUp(n); err != nil {
 			return err
 		}
 	}
@@ -96,7 +96,7 @@ func (w *world) syncRound(leader *device) error {
 // hasConverged reports whether syncing is complete: no frames are in flight, the leader has committed any spare laptop's admission, each
 // live session's peer has confirmed everything, and all devices except a revoked one are at the leader's frontiers without pending edits.
 func (w *world) hasConverged(leader *device) bool {
-	if len(w.network().endpointsWithFrames()) > 0 || w.admission.spare != nil && !w.admissions().isRecordedOn(leader.store) {
+	if len(w.endpointsWithFrames()) > 0 || w.admission.spare != nil && !w.isRecordedOn(leader.store) {
 		return false
 	}
 	for _, d := range w.devices {

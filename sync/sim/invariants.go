@@ -10,53 +10,47 @@ import (
 	"holdfast/backend/engine/store"
 )
 
-// checker verifies the invariants that must hold once the world has been healed.
-type checker struct{ *world }
-
-// checker returns the world's invariant checks.
-func (w *world) checker() checker { return checker{w} }
-
 // checkAll returns every invariant violation that remains after healing. It also updates the ledger for edits that were quarantined, not
 // synced or lost, and counts the outcomes in the run's tally.
-func (ch checker) checkAll() error {
+func (w *world) checkAll() error {
 	var all []error
-	for _, d := range ch.devices {
-		all = append(all, ch.checkDevice(d))
+	for _, d := range w.devices {
+		all = append(all, w.checkDevice(d))
 	}
-	n := ch.finalLeader()
+	n := w.finalLeader()
 	outcomes := map[record.EditID]*record.Outcome{}
 	for _, space := range n.spaces {
-		all = append(all, ch.collectOutcomes(n, space, outcomes))
+		all = append(all, w.collectOutcomes(n, space, outcomes))
 	}
-	all = append(all, ch.markQuarantinedByPeers(outcomes), ch.markUnsyncedEdits(n, outcomes))
-	ch.dropLostEdits(outcomes)
+	all = append(all, w.markQuarantinedByPeers(outcomes), w.markUnsyncedEdits(n, outcomes))
+	w.dropLostEdits(outcomes)
 	for _, space := range n.spaces {
-		all = append(all, ch.checkNumbers(n, space), ch.checkUnique(n, space), ch.checkModel(n, space), ch.checkFormerNumbers(n, space))
+		all = append(all, w.checkNumbers(n, space), w.checkUnique(n, space), w.checkModel(n, space), w.checkFormerNumbers(n, space))
 	}
-	revocations, err := ch.revocationsByCommit()
+	revocations, err := w.revocationsByCommit()
 	all = append(all, err)
-	for _, entry := range ch.ledger.edits {
+	for _, entry := range w.ledger.edits {
 		if !entry.ticket {
-			all = append(all, ch.checkSavedEdit(n, entry, outcomes, revocations))
+			all = append(all, w.checkSavedEdit(n, entry, outcomes, revocations))
 		}
 	}
-	if ch.moving {
-		all = append(all, ch.mover.check(ch.world, n, outcomes, revocations))
+	if w.moving {
+		all = append(all, w.mover.check(w, n, outcomes, revocations))
 	}
-	all = append(all, ch.checkCounters(n, outcomes), ch.admissions().checkHistory(n), ch.team.leak, ch.teams().checkNotes(n))
+	all = append(all, w.checkCounters(n, outcomes), w.checkAdmissionHistory(n), w.team.leak, w.checkNotes(n))
 	for _, o := range outcomes {
-		ch.tally[string(o.Result)]++
+		w.tally[string(o.Result)]++
 	}
-	if len(outcomes) != len(ch.ledger.edits)-len(ch.revocation.unsynced) {
-		all = append(all, fmt.Errorf("%d edits were saved and %d decided", len(ch.ledger.edits), len(outcomes)))
+	if len(outcomes) != len(w.ledger.edits)-len(w.revocation.unsynced) {
+		all = append(all, fmt.Errorf("%d edits were saved and %d decided", len(w.ledger.edits), len(outcomes)))
 	}
 	return errors.Join(all...)
 }
 
 // checkDevice verifies a device's store and checks that no edit is quarantined, unless the run cloned or rolled back a device. Unless d
 // is revoked, it also checks that every record, as users would see it, equals its committed state.
-func (ch checker) checkDevice(d *device) error {
-	findings, err := d.store.Verify(ch.ctx)
+func (w *world) checkDevice(d *device) error {
+	findings, err := d.store.Verify(w.ctx)
 	if err != nil {
 		return err
 	}
@@ -65,17 +59,17 @@ func (ch checker) checkDevice(d *device) error {
 			return slices.ContainsFunc(d.store.Health().Damage, func(damage i18n.Text) bool { return damage.String() == f.What.String() })
 		})
 	}
-	quarantined, err := d.store.Quarantine(ch.ctx)
+	quarantined, err := d.store.Quarantine(w.ctx)
 	if err != nil {
 		return err
 	}
-	if len(findings) > 0 || len(quarantined) > 0 && !ch.cloned {
+	if len(findings) > 0 || len(quarantined) > 0 && !w.cloned {
 		return fmt.Errorf("%s: findings %v, set aside %d", d.name, findings, len(quarantined))
 	}
-	if excluded, err := ch.isExcluded(d, ch.finalLeader()); excluded || err != nil {
+	if excluded, err := w.isExcluded(d, w.finalLeader()); excluded || err != nil {
 		return err
 	}
-	return d.store.EachView(ch.ctx, func(view *record.State) error {
+	return d.store.EachView(w.ctx, func(view *record.State) error {
 		committed, err := d.store.Committed(view.ID)
 		if err != nil {
 			return err
@@ -89,11 +83,11 @@ func (ch checker) checkDevice(d *device) error {
 
 // collectOutcomes archives a node's commits of a space and adds their outcomes to the map. It checks that commit numbers have no gaps and
 // that no edit was decided twice.
-func (ch checker) collectOutcomes(n *device, space record.Space, outcomes map[record.EditID]*record.Outcome) error {
-	if err := ch.archiveCommits(n, space); err != nil {
+func (w *world) collectOutcomes(n *device, space record.Space, outcomes map[record.EditID]*record.Outcome) error {
+	if err := w.archiveCommits(n, space); err != nil {
 		return err
 	}
-	history := ch.finalHistory(space)
+	history := w.finalHistory(space)
 	for i := range history {
 		if err := addOutcome(&history[i], uint64(i)+1, outcomes); err != nil {
 			return fmt.Errorf("%s: %w", space, err)
@@ -124,15 +118,15 @@ func addOutcome(commit *store.Commit, number uint64, outcomes map[record.EditID]
 // checkSavedEdit checks that an acknowledged edit has the expected outcome and that everything the user typed can be found on node n. Edits
 // that never reached a leader are exempt, and those affected by the revocation are left to checkRevokedEdit. revocations gives the revoked
 // device's revocation reason after each commit of the organisation's space, or "" for none.
-func (ch checker) checkSavedEdit(n *device, e *savedEdit, outcomes map[record.EditID]*record.Outcome, revocations []string) error {
-	if ch.revocation.unsynced[e] {
+func (w *world) checkSavedEdit(n *device, e *savedEdit, outcomes map[record.EditID]*record.Outcome, revocations []string) error {
+	if w.revocation.unsynced[e] {
 		return nil
 	}
-	o, err := ch.finalOutcome(e, outcomes)
+	o, err := w.finalOutcome(e, outcomes)
 	if err != nil {
 		return err
 	}
-	if done, err := ch.checkRevokedEdit(n, e, o, revocations); done || err != nil {
+	if done, err := w.checkRevokedEdit(n, e, o, revocations); done || err != nil {
 		return err
 	}
 	if o == nil {
@@ -152,7 +146,7 @@ func (ch checker) checkSavedEdit(n *device, e *savedEdit, outcomes map[record.Ed
 	if len(e.value) == 0 && !e.refused {
 		return nil
 	}
-	found, err := ch.isValueFindable(n, e, o)
+	found, err := w.isValueFindable(n, e, o)
 	if err == nil && !found {
 		err = fmt.Errorf("the value %q of edit %s (%s %s, %s) cannot be found", e.value.AsText(), shortID(e.id), e.op, e.field, o.Result)
 	}
@@ -160,23 +154,23 @@ func (ch checker) checkSavedEdit(n *device, e *savedEdit, outcomes map[record.Ed
 }
 
 // isValueFindable reports whether the edit's value is in the record's history, or the edit is kept as a parked one.
-func (ch checker) isValueFindable(n *device, e *savedEdit, o *record.Outcome) (bool, error) {
+func (w *world) isValueFindable(n *device, e *savedEdit, o *record.Outcome) (bool, error) {
 	if o.Result == record.Parked {
 		stored, err := n.store.Edit(o.Edit)
 		return err == nil && stored != nil && len(stored.Mutations) > 0 && o.Reason != nil, err
 	}
-	rows, err := n.store.History(ch.ctx, e.record)
+	rows, err := n.store.History(w.ctx, e.record)
 	return slices.ContainsFunc(rows, func(c record.Change) bool { return c.Edit == o.Edit && c.To.Equal(e.value) }), err
 }
 
 // checkCounters checks that each counter equals the sum of the deltas of the edits that were not parked.
-func (ch checker) checkCounters(n *device, outcomes map[record.EditID]*record.Outcome) error {
+func (w *world) checkCounters(n *device, outcomes map[record.EditID]*record.Outcome) error {
 	sums := map[record.ID]int64{}
-	for _, e := range ch.ledger.edits {
-		if e.op != record.OpCount && e.op != opRaise || ch.revocation.unsynced[e] {
+	for _, e := range w.ledger.edits {
+		if e.op != record.OpCount && e.op != opRaise || w.revocation.unsynced[e] {
 			continue
 		}
-		o, err := ch.finalOutcome(e, outcomes)
+		o, err := w.finalOutcome(e, outcomes)
 		if err != nil {
 			return err
 		}
@@ -197,9 +191,9 @@ func (ch checker) checkCounters(n *device, outcomes map[record.EditID]*record.Ou
 }
 
 // checkNumbers checks that the numbers of a space's records are distinct and have no gaps.
-func (ch checker) checkNumbers(n *device, space record.Space) error {
+func (w *world) checkNumbers(n *device, space record.Space) error {
 	var numbers []string
-	for _, id := range ch.ledger.records[space] {
+	for _, id := range w.ledger.records[space] {
 		s, err := n.store.Committed(id)
 		if err != nil || s == nil {
 			return fmt.Errorf("record %s is not there: %w", id, err)
@@ -220,9 +214,9 @@ func (ch checker) checkNumbers(n *device, space record.Space) error {
 }
 
 // checkUnique checks that a duplicate serial number is flagged on all of its records but one.
-func (ch checker) checkUnique(n *device, space record.Space) error {
+func (w *world) checkUnique(n *device, space record.Space) error {
 	holders := map[string]int{}
-	for _, id := range ch.ledger.records[space] {
+	for _, id := range w.ledger.records[space] {
 		s, err := n.store.Committed(id)
 		if err != nil || s == nil {
 			return fmt.Errorf("record %s is not there: %w", id, err)

@@ -19,7 +19,7 @@ func (w *world) recoverOnIsolatedLeader() error {
 	if allowed, err := w.canRecoverOn(founder); err != nil || !allowed {
 		return err
 	}
-	w.network().disconnect(founder)
+	w.disconnect(founder)
 	for _, space := range founder.spaces {
 		if err := w.archiveCommits(founder, space); err != nil {
 			return err
@@ -47,29 +47,29 @@ func (w *world) recoverOnIsolatedLeader() error {
 
 // writeAndCommit makes random edits on a node, proposes them and applies the resulting entries.
 func (w *world) writeAndCommit(n *device) error {
-	if err := w.raft().catchUp(n); err != nil {
+	if err := w.catchUp(n); err != nil {
 		return err
 	}
 	for range isolatedEdits {
-		if err := w.users().editOn(n); err != nil {
+		if err := w.editOn(n); err != nil {
 			return err
 		}
 	}
-	if err := w.raft().proposeEntries(n); err != nil {
+	if err := w.proposeEntries(n); err != nil {
 		return err
 	}
-	return w.raft().catchUp(n)
+	return w.catchUp(n)
 }
 
 // leadInIsolation lets a node decide its pending edits and some new ones, and apply those entries as Recover does with the log of a
 // lost Raft cluster.
 func (w *world) leadInIsolation(founder *device) error {
 	for range 1 + w.rand.IntN(isolatedEdits) {
-		if err := w.users().editOn(founder); err != nil {
+		if err := w.editOn(founder); err != nil {
 			return err
 		}
 	}
-	if err := w.raft().proposeEntries(founder); err != nil {
+	if err := w.proposeEntries(founder); err != nil {
 		return err
 	}
 	for i := range founder.activeIn.log {
@@ -81,7 +81,7 @@ func (w *world) leadInIsolation(founder *device) error {
 		}
 	}
 	w.tracef("%s has %d entries that nobody else has", founder.name, len(founder.activeIn.log))
-	return w.raft().catchUp(founder)
+	return w.catchUp(founder)
 }
 
 // isolatedTail returns the chain hash at each commit of a space that founder made while it was a leader cut off from the other nodes,

@@ -20,16 +20,16 @@ const (
 
 // damageJournal damages a frame in the middle of a device's journal. The store must report it, keep what it can read, and continue. The
 // frame's edits, and those that cannot be synced without them, may be lost.
-func (f faults) damageJournal() error {
-	d := pick(f.world, f.devices)
-	if !f.mayLoseData(d) || d.disk.limitedSpace > 0 {
+func (w *world) damageJournal() error {
+	d := pick(w, w.devices)
+	if !w.mayLoseData(d) || d.disk.limitedSpace > 0 {
 		return nil
 	}
-	return f.withDataLoss(d, func() error {
+	return w.withDataLoss(d, func() error {
 		if err := d.store.Close(); err != nil {
 			return err
 		}
-		if f.chance(50) { // as after a kill
+		if w.chance(50) { // as after a kill
 			if err := os.Remove(filepath.Join(d.dir, markerName)); err != nil {
 				return err
 			}
@@ -38,12 +38,12 @@ func (f faults) damageJournal() error {
 		if err != nil {
 			return err
 		}
-		if err := f.openStore(d); err != nil {
+		if err := w.openStore(d); err != nil {
 			return err
 		}
 		reported := d.store.Health().Damage
-		f.tracef("the journal of %s is damaged: %v, told of %d faults", d.name, hit, len(reported))
-		f.tally["scratched"] += btoi(hit)
+		w.tracef("the journal of %s is damaged: %v, told of %d faults", d.name, hit, len(reported))
+		w.tally["scratched"] += btoi(hit)
 		d.journalDamaged = d.journalDamaged || hit
 		if hit && !slices.ContainsFunc(reported, func(message i18n.Text) bool { return !message.IsZero() }) {
 			return fmt.Errorf("%s does not say that its journal is damaged", d.name)
@@ -51,7 +51,7 @@ func (f faults) damageJournal() error {
 		if err := d.store.Close(); err != nil {
 			return err
 		}
-		return f.openUndamaged(d) // The damage is reported only once.
+		return w.openUndamaged(d) // The damage is reported only once.
 	})
 }
 

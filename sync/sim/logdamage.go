@@ -12,25 +12,25 @@ const logDamageTables = 3
 
 // damageCommitLog damages the part of a node's database table that holds the commit log, with later commits in another table. The
 // salvaged log must end on an entry boundary, because no later Raft entry would apply in the middle of one.
-func (f faults) damageCommitLog() error {
-	eligible := slices.DeleteFunc(f.nodes(), func(n *device) bool { return !f.mayLoseData(n) || n.disk.limitedSpace > 0 })
+func (w *world) damageCommitLog() error {
+	eligible := slices.DeleteFunc(w.nodes(), func(n *device) bool { return !w.mayLoseData(n) || n.disk.limitedSpace > 0 })
 	if len(eligible) == 0 {
 		return nil
 	}
-	n := pick(f.world, eligible)
+	n := pick(w, eligible)
 	for range logDamageTables {
-		if err := f.commitManyEdits(n); err != nil {
+		if err := w.commitManyEdits(n); err != nil {
 			return err
 		}
-		f.network().disconnect(n)
+		w.disconnect(n)
 		if err := n.store.Close(); err != nil {
 			return err
 		}
-		if err := f.openUndamaged(n); err != nil {
+		if err := w.openUndamaged(n); err != nil {
 			return err
 		}
 	}
-	return f.withDataLoss(n, func() error {
+	return w.withDataLoss(n, func() error {
 		if err := n.store.Close(); err != nil {
 			return err
 		}
@@ -38,35 +38,35 @@ func (f faults) damageCommitLog() error {
 		if err != nil {
 			return err
 		}
-		f.tracef("the log of %s is damaged: %s", n.name, what)
-		if err := f.openStore(n); err != nil {
+		w.tracef("the log of %s is damaged: %s", n.name, what)
+		if err := w.openStore(n); err != nil {
 			return err
 		}
 		if n.store.Health().Rebuilt == "" {
 			return fmt.Errorf("%s does not say that its database is damaged", n.name)
 		}
-		f.tally["gouged"]++
+		w.tally["gouged"]++
 		for _, space := range n.spaces {
-			f.tally["gouged log taken up in part"] += btoi(n.store.Frontier(space).Commit > 0)
+			w.tally["gouged log taken up in part"] += btoi(n.store.Frontier(space).Commit > 0)
 		}
 		return nil
 	})
 }
 
 // commitManyEdits lets a node save a dozen edits and commit them in entries of several edits.
-func (f faults) commitManyEdits(n *device) error {
-	if err := f.raft().catchUp(n); err != nil {
+func (w *world) commitManyEdits(n *device) error {
+	if err := w.catchUp(n); err != nil {
 		return err
 	}
 	for range 12 {
-		if err := f.users().editOn(n); err != nil {
+		if err := w.editOn(n); err != nil {
 			return err
 		}
 	}
-	if err := f.raft().proposeEntries(n); err != nil {
+	if err := w.proposeEntries(n); err != nil {
 		return err
 	}
-	return f.raft().catchUp(n)
+	return w.catchUp(n)
 }
 
 // corruptOldestTable flips bytes near the start of the database's oldest table, where the commit log's rows are. It returns a description

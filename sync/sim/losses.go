@@ -20,7 +20,7 @@ func (w *world) withDataLoss(d *device, inject func() error) error {
 		w.tracef("%s keeps its disk: edits would be left of a record that only it can create", d.name)
 		return nil
 	}
-	w.network().disconnect(d)
+	w.disconnect(d)
 	clear(d.lastFrontiers)
 	if err := errors.Join(w.markNumbersLost(d), inject()); err != nil {
 		return err
@@ -110,24 +110,24 @@ func (w *world) mayLoseData(d *device) bool {
 
 // dropLostEdits exempts from the final checks the edits that a simulated data loss destroyed and that have no outcome. It removes them,
 // and the records that they created, from the ledger (the list of saves that must survive).
-func (ch checker) dropLostEdits(outcomes map[record.EditID]*record.Outcome) {
+func (w *world) dropLostEdits(outcomes map[record.EditID]*record.Outcome) {
 	gone := map[record.ID]bool{}
-	kept := ch.ledger.edits[:0]
-	for _, e := range ch.ledger.edits {
-		if o := outcomes[e.id]; e.possiblyLost && !ch.revocation.unsynced[e] && (o == nil || o.Hash != e.hash) {
+	kept := w.ledger.edits[:0]
+	for _, e := range w.ledger.edits {
+		if o := outcomes[e.id]; e.possiblyLost && !w.revocation.unsynced[e] && (o == nil || o.Hash != e.hash) {
 			gone[e.record] = gone[e.record] || e.creates
 			continue
 		}
 		kept = append(kept, e)
 	}
-	ch.ledger.edits = kept
-	for space, ids := range ch.ledger.records {
+	w.ledger.edits = kept
+	for space, ids := range w.ledger.records {
 		var left []record.ID
 		for _, id := range ids {
 			if !gone[id] {
 				left = append(left, id)
 			}
 		}
-		ch.ledger.records[space] = left
+		w.ledger.records[space] = left
 	}
 }

@@ -49,11 +49,11 @@ func newModel() *model {
 }
 
 // checkModel replays a space's final history into the reference model, and fails if the records on device n differ from it.
-func (ch checker) checkModel(n *device, space record.Space) error {
+func (w *world) checkModel(n *device, space record.Space) error {
 	m := newModel()
-	history := ch.finalHistory(space)
+	history := w.finalHistory(space)
 	for i := range history {
-		if err := m.applyCommit(&history[i], ch.mover); err != nil {
+		if err := m.applyCommit(&history[i], w.mover); err != nil {
 			return fmt.Errorf("commit %d of %s: %w", i+1, space, err)
 		}
 	}

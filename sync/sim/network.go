@@ -34,41 +34,35 @@ func (e *endpoint) peer() *endpoint {
 	return e.link.ends[0]
 }
 
-// network connects devices and delivers, delays, drops, duplicates and reorders their messages.
-type network struct{ *world }
-
-// network returns the world's simulated network.
-func (w *world) network() network { return network{w} }
-
 // connectRandomPair connects two random devices, unless they share an ID, are partitioned or are already linked.
-func (n network) connectRandomPair() error {
-	a, b := pick(n.world, n.devices), pick(n.world, n.devices)
-	if a.ID() == b.ID() || n.partitionSide[a] != n.partitionSide[b] || n.areLinked(a, b) {
+func (w *world) connectRandomPair() error {
+	a, b := pick(w, w.devices), pick(w, w.devices)
+	if a.ID() == b.ID() || w.partitionSide[a] != w.partitionSide[b] || w.areLinked(a, b) {
 		return nil
 	}
-	return n.connect(a, b)
+	return w.connect(a, b)
 }
 
-func (n network) areLinked(a, b *device) bool {
-	return slices.ContainsFunc(n.links, func(l *link) bool {
+func (w *world) areLinked(a, b *device) bool {
+	return slices.ContainsFunc(w.links, func(l *link) bool {
 		return l.ends[0].device == a && l.ends[1].device == b || l.ends[0].device == b && l.ends[1].device == a
 	})
 }
 
 // connect starts a session between two devices and sends their Hellos. If one knows that the other is revoked, it starts none and
 // carries out a requested wipe instead. Nor does it start one if a device of an earlier release refuses the spare laptop.
-func (n network) connect(a, b *device) error {
-	if refused, err := n.isEitherRevoked(a, b); err != nil || refused {
-		n.tally["refused an outcast"] += btoi(refused)
+func (w *world) connect(a, b *device) error {
+	if refused, err := w.isEitherRevoked(a, b); err != nil || refused {
+		w.tally["refused an outcast"] += btoi(refused)
 		if err != nil {
 			return err
 		}
-		return n.wipeIfRequested(a, b)
+		return w.wipeIfRequested(a, b)
 	}
-	if !n.admissions().mayConnect(a, b) {
+	if !w.mayConnect(a, b) {
 		return nil
 	}
-	n.tracef("%s and %s connect", a.name, b.name)
+	w.tracef("%s and %s connect", a.name, b.name)
 	var common []record.Space
 	for _, space := range a.spaces {
 		if slices.Contains(b.spaces, space) {
@@ -78,36 +72,36 @@ func (n network) connect(a, b *device) error {
 	var generations [2]session.Generations
 	for i, d := range []*device{a, b} {
 		var err error
-		if generations[i], err = n.sessionGenerations(d); err != nil {
+		if generations[i], err = w.sessionGenerations(d); err != nil {
 			return err
 		}
 	}
-	l := &link{slow: n.chance(15)}
+	l := &link{slow: w.chance(15)}
 	var configs [2]session.Config
 	for i, d := range []*device{a, b} {
 		configs[i] = session.Config{
 			Self: d.ID(), Peer: []*device{b, a}[i].ID(), Cluster: clusterName, Spaces: common, CommitsFromRaft: d.activeIn != nil,
-			Generation: d.raftGeneration(), Generations: generations[i], Devices: admissionRoster{n.admissions(), d},
-			Snapshots: session.SnapshotsOf(d.store), SnapshotAbove: 1 + n.rand.Uint64N(20), Claims: d.claims,
+			Generation: d.raftGeneration(), Generations: generations[i], Devices: admissionRoster{w, d},
+			Snapshots: session.SnapshotsOf(d.store), SnapshotAbove: 1 + w.rand.Uint64N(20), Claims: d.claims,
 			Trusted: []*device{b, a}[i].node,
 		}
 	}
-	n.teams().addToSessions([2]*device{a, b}, &configs)
+	w.addTeamsToSessions([2]*device{a, b}, &configs)
 	for i, d := range []*device{a, b} {
 		l.ends[i] = &endpoint{device: d, link: l, session: session.New(configs[i], d.store)}
 	}
-	n.links = append(n.links, l)
+	w.links = append(w.links, l)
 	for _, e := range l.ends {
-		n.send(e, e.session.Start())
+		w.send(e, e.session.Start())
 	}
 	return nil
 }
 
 // send encodes messages and puts them in flight to the other end of the link.
-func (n network) send(from *endpoint, messages []session.Message) {
+func (w *world) send(from *endpoint, messages []session.Message) {
 	to := from.peer()
 	for _, m := range messages {
-		n.teams().checkSent(from.device, to.device, m)
+		w.checkRestrictedSent(from.device, to.device, m)
 		frame, err := session.Encode(m)
 		if err != nil {
 			panic(err) // A session has just built this message, so it must encode.
@@ -117,53 +111,53 @@ func (n network) send(from *endpoint, messages []session.Message) {
 }
 
 // cut ends both sessions of a link and removes it, losing the frames in flight.
-func (n network) cut(l *link) {
+func (w *world) cut(l *link) {
 	for _, e := range l.ends {
 		e.session.End()
 	}
-	n.links = slices.DeleteFunc(n.links, func(other *link) bool { return other == l })
+	w.links = slices.DeleteFunc(w.links, func(other *link) bool { return other == l })
 }
 
 // disconnect cuts all of a device's links.
-func (n network) disconnect(d *device) {
-	for _, l := range slices.Clone(n.links) {
+func (w *world) disconnect(d *device) {
+	for _, l := range slices.Clone(w.links) {
 		if l.ends[0].device == d || l.ends[1].device == d {
-			n.cut(l)
+			w.cut(l)
 		}
 	}
 }
 
 // cutRandomLink cuts one link, if there is any.
-func (n network) cutRandomLink() error {
-	if len(n.links) > 0 {
-		l := pick(n.world, n.links)
-		n.tracef("%s and %s are cut", l.ends[0].device.name, l.ends[1].device.name)
-		n.cut(l)
+func (w *world) cutRandomLink() error {
+	if len(w.links) > 0 {
+		l := pick(w, w.links)
+		w.tracef("%s and %s are cut", l.ends[0].device.name, l.ends[1].device.name)
+		w.cut(l)
 	}
 	return nil
 }
 
 // partition splits the devices into two random sides and cuts the links between them, or with equal chance removes the partition.
-func (n network) partition() error {
-	clear(n.partitionSide)
-	if n.chance(50) {
-		for _, d := range n.devices {
-			n.partitionSide[d] = n.chance(50)
+func (w *world) partition() error {
+	clear(w.partitionSide)
+	if w.chance(50) {
+		for _, d := range w.devices {
+			w.partitionSide[d] = w.chance(50)
 		}
 	}
-	n.tracef("the network is parted anew")
-	for _, l := range slices.Clone(n.links) {
-		if n.partitionSide[l.ends[0].device] != n.partitionSide[l.ends[1].device] {
-			n.cut(l)
+	w.tracef("the network is parted anew")
+	for _, l := range slices.Clone(w.links) {
+		if w.partitionSide[l.ends[0].device] != w.partitionSide[l.ends[1].device] {
+			w.cut(l)
 		}
 	}
 	return nil
 }
 
 // endpointsWithFrames returns the endpoints that have frames in flight.
-func (n network) endpointsWithFrames() []*endpoint {
+func (w *world) endpointsWithFrames() []*endpoint {
 	var all []*endpoint
-	for _, l := range n.links {
+	for _, l := range w.links {
 		for _, e := range l.ends {
 			if len(e.inbox) > 0 {
 				all = append(all, e)
@@ -174,45 +168,45 @@ func (n network) endpointsWithFrames() []*endpoint {
 }
 
 // duplicateFrame makes a frame arrive twice.
-func (n network) duplicateFrame() error {
-	n.tamper("comes twice", func(frames [][]byte) [][]byte { return slices.Insert(frames, 0, frames[0]) })
+func (w *world) duplicateFrame() error {
+	w.tamper("comes twice", func(frames [][]byte) [][]byte { return slices.Insert(frames, 0, frames[0]) })
 	return nil
 }
 
 // dropFrame discards a frame in flight.
-func (n network) dropFrame() error {
-	n.tamper("is lost", func(frames [][]byte) [][]byte { return slices.Delete(frames, 0, 1) })
+func (w *world) dropFrame() error {
+	w.tamper("is lost", func(frames [][]byte) [][]byte { return slices.Delete(frames, 0, 1) })
 	return nil
 }
 
 // reorderFrame delays a frame until after all that follow it.
-func (n network) reorderFrame() error {
-	n.tamper("comes late", func(frames [][]byte) [][]byte { return append(frames[1:], frames[0]) })
+func (w *world) reorderFrame() error {
+	w.tamper("comes late", func(frames [][]byte) [][]byte { return append(frames[1:], frames[0]) })
 	return nil
 }
 
 // tamper replaces the frames in flight to a random endpoint with the result of change, and marks the link as tampered with. how
 // describes the fault in the trace. It does nothing if no frames are in flight.
-func (n network) tamper(how string, change func([][]byte) [][]byte) {
-	if all := n.endpointsWithFrames(); len(all) > 0 {
-		e := pick(n.world, all)
-		n.tracef("a message to %s %s", e.device.name, how)
+func (w *world) tamper(how string, change func([][]byte) [][]byte) {
+	if all := w.endpointsWithFrames(); len(all) > 0 {
+		e := pick(w, all)
+		w.tracef("a message to %s %s", e.device.name, how)
 		e.inbox, e.link.tampered = change(slices.Clone(e.inbox)), true
 	}
 }
 
 // deliverSome delivers up to six frames, and usually skips those on slow links.
-func (n network) deliverSome() error {
-	for range 1 + n.rand.IntN(6) {
-		all := n.endpointsWithFrames()
+func (w *world) deliverSome() error {
+	for range 1 + w.rand.IntN(6) {
+		all := w.endpointsWithFrames()
 		if len(all) == 0 {
 			return nil
 		}
-		e := pick(n.world, all)
-		if e.link.slow && n.chance(70) {
+		e := pick(w, all)
+		if e.link.slow && w.chance(70) {
 			continue
 		}
-		if err := n.deliver(e); err != nil {
+		if err := w.deliver(e); err != nil {
 			return err
 		}
 	}
@@ -221,67 +215,67 @@ func (n network) deliverSome() error {
 
 // deliver hands the next frame to an endpoint's session, sends the replies, cuts the link if the session ended, and settles and checks
 // the device. It fails if no injected fault explains a session's error.
-func (n network) deliver(e *endpoint) error {
+func (w *world) deliver(e *endpoint) error {
 	frame := e.inbox[0]
 	e.inbox = e.inbox[1:]
 	m, err := session.Decode(frame)
 	if err != nil {
 		return err
 	}
-	n.tally[strings.TrimPrefix(fmt.Sprintf("%T", m), "*session.")]++
-	if err := n.expectFormerNumbers(e.device); err != nil {
+	w.tally[strings.TrimPrefix(fmt.Sprintf("%T", m), "*session.")]++
+	if err := w.expectFormerNumbers(e.device); err != nil {
 		return err
 	}
-	replaced := n.detectReplacement(e.device, m)
-	replies, err := e.session.Step(n.ctx, m)
+	replaced := w.detectReplacement(e.device, m)
+	replies, err := e.session.Step(w.ctx, m)
 	if replaced() {
-		n.tally["replaced"]++
+		w.tally["replaced"]++
 	}
-	n.tracef("%s -> %s  %s  %08x", e.peer().device.name, e.device.name, describe(m), crc32.ChecksumIEEE(frame))
-	n.send(e, replies)
-	n.admissions().tallyDelivery(e, m)
+	w.tracef("%s -> %s  %s  %08x", e.peer().device.name, e.device.name, describe(m), crc32.ChecksumIEEE(frame))
+	w.send(e, replies)
+	w.tallyDelivery(e, m)
 	if err != nil {
-		n.tracef("%s ends the session: %s", e.device.name, fault.CodeOf(err))
-		if !n.isExpectedError(e, err) {
+		w.tracef("%s ends the session: %s", e.device.name, fault.CodeOf(err))
+		if !w.isExpectedError(e, err) {
 			return err
 		}
 	}
 	if e.session.IsOver() {
-		n.cut(e.link)
+		w.cut(e.link)
 	}
-	return errors.Join(n.followRecovery(e.device), n.settleAndCheck(e.device))
+	return errors.Join(w.followRecovery(e.device), w.settleAndCheck(e.device))
 }
 
 // isExpectedError reports whether an injected fault explains the error that ended a session.
-func (n network) isExpectedError(e *endpoint, err error) bool {
+func (w *world) isExpectedError(e *endpoint, err error) bool {
 	switch {
 	case fault.Is(err, session.CodeViolation):
 		return e.link.tampered
 	case fault.Is(err, session.CodeGenerationBehind):
-		return n.recovery.hasHappened() // One of them has just learned of the recovery, or is about to.
+		return w.recovery.hasHappened() // One of them has just learned of the recovery, or is about to.
 	case fault.Is(err, session.CodeFailure):
 		return e.peer().device.disk.limitedSpace > 0 // The other side failed and does not say why.
 	}
-	return n.isExpectedDiskFull(e.device, err)
+	return w.isExpectedDiskFull(e.device, err)
 }
 
 // pollRandomDevice lets the sync sessions of a random device look for local changes and send them to their peers.
-func (n network) pollRandomDevice() error { return n.poll(pick(n.world, n.devices)) }
+func (w *world) pollRandomDevice() error { return w.poll(pick(w, w.devices)) }
 
 // poll tells a device's sessions that its replica may have changed, sends what they return, and cuts the links whose session ended.
-func (n network) poll(d *device) error {
-	for _, l := range slices.Clone(n.links) {
+func (w *world) poll(d *device) error {
+	for _, l := range slices.Clone(w.links) {
 		for _, e := range l.ends {
 			if e.device != d {
 				continue
 			}
-			messages, err := e.session.Poll(n.ctx)
-			n.send(e, messages)
-			if err != nil && !n.isExpectedError(e, err) {
+			messages, err := e.session.Poll(w.ctx)
+			w.send(e, messages)
+			if err != nil && !w.isExpectedError(e, err) {
 				return err
 			}
 			if e.session.IsOver() {
-				n.cut(l)
+				w.cut(l)
 			}
 		}
 	}

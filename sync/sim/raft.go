@@ -34,25 +34,19 @@ func (p *plannedState) sequence(incarnation record.Incarnation) uint64 {
 	return p.store.CommittedSequence(p.space, incarnation)
 }
 
-// raft models Raft as one shared log. Any node may act as leader, even with stale state; every node then rejects its entries alike.
-type raft struct{ *world }
-
-// raft returns the world's model of Raft.
-func (w *world) raft() raft { return raft{w} }
-
 // leadOnRandomNode lets a random node propose the follow-up edits of site moves and decide its pending edits. Usually it first catches up
 // with the log, as a real leader's barrier ensures.
-func (r raft) leadOnRandomNode() error {
-	n := pick(r.world, r.nodes())
-	if r.chance(80) {
-		if err := r.catchUp(n); err != nil {
+func (w *world) leadOnRandomNode() error {
+	n := pick(w, w.nodes())
+	if w.chance(80) {
+		if err := w.catchUp(n); err != nil {
 			return err
 		}
 	}
-	if _, err := r.proposeMoveFollowUps(n); err != nil {
+	if _, err := w.proposeMoveFollowUps(n); err != nil {
 		return err
 	}
-	return r.proposeEntries(n)
+	return w.proposeEntries(n)
 }
 
 // newPlannedState returns a node's committed state of a space, with no proposed entries yet.
@@ -73,22 +67,22 @@ const maxRivalEntries = 5
 
 // leadOnAllNodes simulates rival leaders: every node saves edits of its own and proposes entries of one edit each. This tests that an
 // entry which builds on a rejected one is rejected too, even if a rival's entry has made its commit number fit.
-func (r raft) leadOnAllNodes() error {
-	for _, n := range r.nodes() {
-		if err := r.catchUp(n); err != nil {
+func (w *world) leadOnAllNodes() error {
+	for _, n := range w.nodes() {
+		if err := w.catchUp(n); err != nil {
 			return err
 		}
 		for range 3 {
-			if err := r.users().editOn(n); err != nil {
+			if err := w.editOn(n); err != nil {
 				return err
 			}
 		}
 	}
-	for _, n := range r.nodes() {
+	for _, n := range w.nodes() {
 		for _, space := range n.spaces {
 			a := newPlannedState(n, space)
-			for range 1 + r.rand.IntN(maxRivalEntries) {
-				if more, err := r.proposeEntry(n, a, 1); err != nil || !more {
+			for range 1 + w.rand.IntN(maxRivalEntries) {
+				if more, err := w.proposeEntry(n, a, 1); err != nil || !more {
 					if err != nil {
 						return err
 					}
@@ -102,14 +96,14 @@ func (r raft) leadOnAllNodes() error {
 
 // proposeEntries lets a node deliver its committed envelopes and then propose a few entries for each of its spaces, each on top of the
 // previous ones. All of them may be rejected.
-func (r raft) proposeEntries(n *device) error {
-	if err := r.teams().deliverEnvelopes(n); err != nil {
+func (w *world) proposeEntries(n *device) error {
+	if err := w.deliverEnvelopes(n); err != nil {
 		return err
 	}
-	for _, space := range r.teams().spacesOf(n) {
+	for _, space := range w.spacesOf(n) {
 		a := newPlannedState(n, space)
-		for range 1 + r.rand.IntN(3) {
-			more, err := r.proposeEntry(n, a, 1+r.rand.IntN(20))
+		for range 1 + w.rand.IntN(3) {
+			more, err := w.proposeEntry(n, a, 1+w.rand.IntN(20))
 			if err != nil {
 				return err
 			}
@@ -123,14 +117,14 @@ func (r raft) proposeEntries(n *device) error {
 
 // proposeEntry appends the leader's next entry, of at most maxEdits edits, to the log, and advances the planned state a past it. It
 // returns false if there is nothing to decide, or while the run simulates a cluster without a leader.
-func (r raft) proposeEntry(n *device, a *plannedState, maxEdits int) (bool, error) {
-	if r.admission.leaderless {
+func (w *world) proposeEntry(n *device, a *plannedState, maxEdits int) (bool, error) {
+	if w.admission.leaderless {
 		return false, nil
 	}
-	evaluator := admissionDecider{decider{n.kinds(), n.upgraded, r.mover, n.store}, r.admissions(), n}
+	evaluator := admissionDecider{decider{n.kinds(), n.upgraded, w.mover, n.store}, w, n}
 	planner := node.Planner{Decider: evaluator}
-	plan, err := planner.Plan(r.ctx, node.PlanInput{
-		Frontier: a.frontier, Generation: n.activeIn.generation, Now: clock.At(r.now.Add(n.skew)), Committed: a, Sequence: a.sequence,
+	plan, err := planner.Plan(w.ctx, node.PlanInput{
+		Frontier: a.frontier, Generation: n.activeIn.generation, Now: clock.At(w.now.Add(n.skew)), Committed: a, Sequence: a.sequence,
 		Pending: func(after store.PendingCursor, maxEdits int) []*record.Edit {
 			return n.store.PendingAfter(a.space, after, maxEdits)
 		},
@@ -146,11 +140,11 @@ func (r raft) proposeEntry(n *device, a *plannedState, maxEdits int) (bool, erro
 	if plan.Failed != nil {
 		return false, plan.Failed
 	}
-	if err := r.admissions().checkPlan(a, plan); err != nil {
+	if err := w.checkAdmissionPlan(a, plan); err != nil {
 		return false, err
 	}
-	r.tracef("%s proposes %s %d..%d", n.name, a.space, a.frontier.Commit+1, plan.Frontier.Commit)
-	r.recordPlannedAt(n, &plan.Entry)
+	w.tracef("%s proposes %s %d..%d", n.name, a.space, a.frontier.Commit+1, plan.Frontier.Commit)
+	w.recordPlannedAt(n, &plan.Entry)
 	n.activeIn.log = append(n.activeIn.log, plan.Entry)
 	a.frontier = plan.Frontier
 	maps.Copy(a.states, plan.States)
@@ -159,10 +153,10 @@ func (r raft) proposeEntry(n *device, a *plannedState, maxEdits int) (bool, erro
 }
 
 // applySome applies up to four entries on a random node.
-func (r raft) applySome() error {
-	n := pick(r.world, r.nodes())
-	for range 1 + r.rand.IntN(4) {
-		if more, err := r.applyNext(n); !more || err != nil {
+func (w *world) applySome() error {
+	n := pick(w, w.nodes())
+	for range 1 + w.rand.IntN(4) {
+		if more, err := w.applyNext(n); !more || err != nil {
 			return err
 		}
 	}
@@ -170,37 +164,37 @@ func (r raft) applySome() error {
 }
 
 // catchUp applies all remaining entries of the log on a node.
-func (r raft) catchUp(n *device) error {
+func (w *world) catchUp(n *device) error {
 	for {
-		if more, err := r.applyNext(n); !more || err != nil {
+		if more, err := w.applyNext(n); !more || err != nil {
 			return err
 		}
 	}
 }
 
 // applyNext applies the log's next entry on a node. It returns false if there is none or the disk is full.
-func (r raft) applyNext(n *device) (bool, error) {
+func (w *world) applyNext(n *device) (bool, error) {
 	at := n.store.RaftPosition().Index
 	entry, found, err := n.activeIn.entryAfter(at)
 	if err != nil || !found {
 		return false, err
 	}
 	position := store.RaftPosition{Index: at + 1, Term: 1}
-	applied, err := n.store.Apply(r.ctx, entry, position)
-	if r.isExpectedDiskFull(n, err) {
+	applied, err := n.store.Apply(w.ctx, entry, position)
+	if w.isExpectedDiskFull(n, err) {
 		return false, nil
 	}
 	if err != nil {
 		return false, err
 	}
-	r.tracef("%s applies entry %d of %s at %d: %v", n.name, at+1, entry.Space, entry.EvaluatedAt, applied)
+	w.tracef("%s applies entry %d of %s at %d: %v", n.name, at+1, entry.Space, entry.EvaluatedAt, applied)
 	if !applied {
-		if err := n.store.NotePosition(r.ctx, position); err != nil {
-			if r.isExpectedDiskFull(n, err) {
+		if err := n.store.NotePosition(w.ctx, position); err != nil {
+			if w.isExpectedDiskFull(n, err) {
 				return false, nil
 			}
 			return false, err
 		}
 	}
-	return true, r.settleAndCheck(n)
+	return true, w.settleAndCheck(n)
 }

@@ -14,15 +14,15 @@ var rareEvents = []rareEvent{
 	{"revoked", 25, (*world).revokeDesktop},
 	{"re-form", 25, (*world).recoverOnRandomDevice},
 	{"upgrade", 25, (*world).upgradeNext},
-	{"rivals", 30, func(w *world) error { return w.raft().leadOnAllNodes() }},
+	{"rivals", 30, func(w *world) error { return w.leadOnAllNodes() }},
 	{contentionEvent, 40, (*world).enableContention},
-	{"scratch", 25, func(w *world) error { return w.faults().damageJournal() }},
-	{"gouge", 40, func(w *world) error { return w.faults().damageCommitLog() }},
-	{"rewind", 40, func(w *world) error { return w.faults().scheduleRollback() }},
+	{"scratch", 25, func(w *world) error { return w.damageJournal() }},
+	{"gouge", 40, func(w *world) error { return w.damageCommitLog() }},
+	{"rewind", 40, func(w *world) error { return w.scheduleRollback() }},
 	{"wipe", 20, (*world).requestWipe},
 	{"re-form astray", 20, (*world).recoverOnIsolatedLeader},
 	{movesEvent, 25, (*world).enableTicketMoves},
-	{"offline admission", 20, func(w *world) error { return w.admissions().admitSpare() }},
+	{"offline admission", 20, func(w *world) error { return w.admitSpare() }},
 }
 
 // scheduleRareEvents decides from the seed which of the first count entries of rareEvents occur in a run of the given number of steps.

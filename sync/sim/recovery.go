@@ -92,10 +92,10 @@ func (w *world) recoverOnRandomDevice() error {
 // recoverOn simulates a disaster recovery: it permanently loses a random set of the other nodes, signs the statement of a new generation,
 // and restarts founder as the first node of a new Raft cluster. It may schedule another node to join later.
 func (w *world) recoverOn(founder *device) error {
-	w.network().disconnect(founder)
+	w.disconnect(founder)
 	if founder.activeIn != nil { // It may apply more of its log first.
 		for range w.rand.IntN(len(founder.activeIn.log) + 1) {
-			if _, err := w.raft().applyNext(founder); err != nil {
+			if _, err := w.applyNext(founder); err != nil {
 				return err
 			}
 		}
@@ -142,7 +142,7 @@ func (w *world) recoverOn(founder *device) error {
 // these could not be resubmitted.
 func (w *world) canRecoverOn(founder *device) (bool, error) {
 	if founder.disk.limitedSpace > 0 || !w.mayLoseData(founder) || founder == w.revocation.device || w.recovery.hasHappened() ||
-		w.admissions().isSpare(founder.ID()) {
+		w.isSpare(founder.ID()) {
 		return false, nil
 	}
 	for _, d := range w.devices {
@@ -167,7 +167,7 @@ func (w *world) loseNode(n *device) error {
 	for _, e := range exclusive {
 		e.possiblyLost = true
 	}
-	w.network().disconnect(n)
+	w.disconnect(n)
 	n.gone = true
 	w.devices = slices.DeleteFunc(w.devices, func(d *device) bool { return d == n })
 	return n.store.Close()
@@ -305,7 +305,7 @@ func (w *world) followRecovery(d *device) error {
 		w.tracef("%s stands down", d.name)
 		w.tally["fenced"]++
 	}
-	w.network().disconnect(d)
+	w.disconnect(d)
 	return nil
 }
 
@@ -395,7 +395,7 @@ func (w *world) saveFormerNumbers(d *device) error {
 		}
 		if s.Shown(record.FieldNumber).AsText() != withdrawn.Number {
 			entry := &savedEdit{record: withdrawn.Record, op: record.OpAdd, field: record.FieldFormerNumbers, number: withdrawn.Number}
-			err = w.users().save(d, entry, record.Draft{Space: s.Space, Author: d.person, Action: "recover", Mutations: []record.Mutation{
+			err = w.save(d, entry, record.Draft{Space: s.Space, Author: d.person, Action: "recover", Mutations: []record.Mutation{
 				{Op: record.OpAdd, Record: withdrawn.Record, Field: record.FieldFormerNumbers, Value: record.Text(withdrawn.Number)},
 			}})
 			w.tally["former number"]++
@@ -421,14 +421,14 @@ func (w *world) saveAllFormerNumbers() (bool, error) {
 
 // checkFormerNumbers checks that each record of a space still has, as its number or a former one, every number that it had on an
 // abandoned branch. Numbers that may have been lost with a device's data are exempt.
-func (ch checker) checkFormerNumbers(n *device, space record.Space) error {
-	for _, id := range ch.ledger.records[space] {
+func (w *world) checkFormerNumbers(n *device, space record.Space) error {
+	for _, id := range w.ledger.records[space] {
 		s, err := n.store.Committed(id)
 		if err != nil || s == nil {
 			return fmt.Errorf("record %s is not there: %w", id, err)
 		}
-		for number := range ch.recovery.formerNumbers[id] {
-			if ch.recovery.lostNumbers[id][number] {
+		for number := range w.recovery.formerNumbers[id] {
+			if w.recovery.lostNumbers[id][number] {
 				continue
 			}
 			isNumber := func(e record.Element) bool { return e.Value.AsText() == number }

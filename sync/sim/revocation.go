@@ -48,7 +48,7 @@ func revocationReason(r record.Reader, id record.DeviceID) (string, error) {
 // revokeDesktop revokes a random desktop, which may hold edits that nobody has seen. It may be readmitted later.
 func (w *world) revokeDesktop() error {
 	d, by := pick(w, w.desktops()), pick(w, w.devices)
-	if w.revocation.device != nil || d.ID() == by.ID() || !w.mayLoseData(d) || w.admissions().involves(d) {
+	if w.revocation.device != nil || d.ID() == by.ID() || !w.mayLoseData(d) || w.involvesSpare(d) {
 		return nil
 	}
 	if exclusive, err := w.heldOnlyBy(d); err != nil || w.wouldOrphanEdits(d, exclusive) {
@@ -82,7 +82,7 @@ func (w *world) readmitToUnblock(leader *device) error {
 	w.tally["let in for what it alone had"]++
 	// In the same incarnation, the readmission would queue behind edits that wait for the revoked device.
 	if leader.store.PendingIn(record.Organisation) > 0 {
-		if err := w.faults().killAndReopen(leader, leader.dir); err != nil {
+		if err := w.killAndReopen(leader, leader.dir); err != nil {
 			return err
 		}
 	}
@@ -112,7 +112,7 @@ func (w *world) saveRevocation(by, target *device, reason string) (bool, error) 
 	draft.Mutations = append(draft.Mutations, m)
 	before := len(w.ledger.edits)
 	draft.Space = record.Organisation
-	err = w.users().save(by, entry, draft)
+	err = w.save(by, entry, draft)
 	return len(w.ledger.edits) > before, err
 }
 
@@ -146,7 +146,7 @@ func (w *world) cutRevokedLinks(d *device) error {
 		if excluded {
 			w.tally["talk ended with an outcast"]++
 			w.tracef("%s and %s part", a.name, b.name)
-			w.network().cut(l)
+			w.cut(l)
 		}
 	}
 	return nil
@@ -175,36 +175,36 @@ func (w *world) recordPlannedAt(n *device, entry *record.Entry) {
 
 // markUnsyncedEdits runs before the other checks. It marks and tallies the edits that stay on the revoked device, and removes the records
 // that therefore never came to exist from the ledger.
-func (ch checker) markUnsyncedEdits(n *device, outcomes map[record.EditID]*record.Outcome) error {
-	d := ch.revocation.device
+func (w *world) markUnsyncedEdits(n *device, outcomes map[record.EditID]*record.Outcome) error {
+	d := w.revocation.device
 	if d == nil {
 		return nil
 	}
 	excluded := false
 	if !d.gone {
 		var err error
-		if excluded, err = ch.isExcluded(d, n); err != nil {
+		if excluded, err = w.isExcluded(d, n); err != nil {
 			return err
 		}
 	}
-	for _, e := range ch.ledger.edits {
-		o, err := ch.finalOutcome(e, outcomes)
+	for _, e := range w.ledger.edits {
+		o, err := w.finalOutcome(e, outcomes)
 		if excluded && (err != nil || o == nil) {
-			held, err := ch.holdsEdit(d, e)
+			held, err := w.holdsEdit(d, e)
 			if err != nil {
 				return err
 			}
 			if held {
-				ch.tally["kept by an outcast"]++
-				ch.revocation.unsynced[e] = true
+				w.tally["kept by an outcast"]++
+				w.revocation.unsynced[e] = true
 			}
 		}
-		if e.creates && (ch.revocation.unsynced[e] || o != nil && parkedForRevocation(o) != "") {
-			ch.revocation.uncreated[e.record] = true
+		if e.creates && (w.revocation.unsynced[e] || o != nil && parkedForRevocation(o) != "") {
+			w.revocation.uncreated[e.record] = true
 		}
 	}
-	for space, ids := range ch.ledger.records {
-		ch.ledger.records[space] = slices.DeleteFunc(ids, func(id record.ID) bool { return ch.revocation.uncreated[id] })
+	for space, ids := range w.ledger.records {
+		w.ledger.records[space] = slices.DeleteFunc(ids, func(id record.ID) bool { return w.revocation.uncreated[id] })
 	}
 	return nil
 }
@@ -219,12 +219,12 @@ func parkedForRevocation(o *record.Outcome) string {
 
 // revocationsByCommit returns the revoked device's revocation reason after each commit of the organisation's space, indexed by commit
 // number. It is "" while the device belongs to the cluster, as at index 0.
-func (ch checker) revocationsByCommit() ([]string, error) {
+func (w *world) revocationsByCommit() ([]string, error) {
 	all := []string{""}
-	if ch.revocation.device == nil {
+	if w.revocation.device == nil {
 		return all, nil
 	}
-	history := ch.finalHistory(record.Organisation)
+	history := w.finalHistory(record.Organisation)
 	for i := range history {
 		c := &history[i]
 		e, err := record.Open(c.Sealed)
@@ -234,7 +234,7 @@ func (ch checker) revocationsByCommit() ([]string, error) {
 		now := all[i]
 		for k := range e.Mutations {
 			m := &e.Mutations[k]
-			if m.Record == record.ID(ch.revocation.device.ID()) && m.Op == record.OpSet && m.Field == revokedField {
+			if m.Record == record.ID(w.revocation.device.ID()) && m.Op == record.OpSet && m.Field == revokedField {
 				now = m.Value.AsText()
 			}
 		}
@@ -252,9 +252,9 @@ func (ch checker) revocationsByCommit() ([]string, error) {
 
 // checkParkedIfRevoked checks that an edit is parked for revocation exactly if it was decided while its device was revoked, and counts such
 // edits in the tally. revocations gives the kind of revocation in force at each commit of the organisation's space, or "" for none.
-func (ch checker) checkParkedIfRevoked(e *savedEdit, o *record.Outcome, revocations []string) error {
+func (w *world) checkParkedIfRevoked(e *savedEdit, o *record.Outcome, revocations []string) error {
 	why := parkedForRevocation(o)
-	if o.Edit.Device != ch.revocation.device.ID() {
+	if o.Edit.Device != w.revocation.device.ID() {
 		if why != "" {
 			return fmt.Errorf("edit %s of %s is parked as %s, which is not revoked", shortID(e.id), e.by.name, why)
 		}
@@ -264,8 +264,8 @@ func (ch checker) checkParkedIfRevoked(e *savedEdit, o *record.Outcome, revocati
 	if e.space == record.Organisation {
 		known = []uint64{o.Commit - 1}
 		// Commit numbers from another branch would be meaningless.
-	} else if raw, err := record.Encode(o); err == nil && !ch.recovery.hasHappened() {
-		known = ch.revocation.plannedAt[record.ChainHash(record.Hash{}, raw)]
+	} else if raw, err := record.Encode(o); err == nil && !w.recovery.hasHappened() {
+		known = w.revocation.plannedAt[record.ChainHash(record.Hash{}, raw)]
 	}
 	if len(known) > 0 && !slices.ContainsFunc(known, func(at uint64) bool { return revocations[at] == why }) {
 		return fmt.Errorf(
@@ -279,7 +279,7 @@ func (ch checker) checkParkedIfRevoked(e *savedEdit, o *record.Outcome, revocati
 		)
 	}
 	if why != "" {
-		ch.tally["set aside, "+why]++
+		w.tally["set aside, "+why]++
 	}
 	return nil
 }
@@ -287,22 +287,22 @@ func (ch checker) checkParkedIfRevoked(e *savedEdit, o *record.Outcome, revocati
 // checkRevokedEdit checks that an edit is parked exactly as the revocation demands, and that such an edit is listed for review and left
 // no comment. An edit of a record that was never created must be parked too, and is counted in the tally. done is true if no other check
 // applies to the edit.
-func (ch checker) checkRevokedEdit(n *device, e *savedEdit, o *record.Outcome, revocations []string) (done bool, err error) {
-	if ch.revocation.device == nil || o == nil {
+func (w *world) checkRevokedEdit(n *device, e *savedEdit, o *record.Outcome, revocations []string) (done bool, err error) {
+	if w.revocation.device == nil || o == nil {
 		return false, nil
 	}
-	if err := ch.checkParkedIfRevoked(e, o, revocations); err != nil {
+	if err := w.checkParkedIfRevoked(e, o, revocations); err != nil {
 		return true, err
 	}
-	lost := ch.revocation.uncreated[e.record]
+	lost := w.revocation.uncreated[e.record]
 	if parkedForRevocation(o) == "" && !lost {
 		return false, nil
 	}
 	if o.Result != record.Parked {
 		return true, fmt.Errorf("edit %s is %s, and its record was never made", shortID(e.id), o.Result)
 	}
-	ch.tally["parked with its record"] += btoi(lost && parkedForRevocation(o) == "")
-	if found, err := ch.isListedForReview(n, o); err != nil || !found {
+	w.tally["parked with its record"] += btoi(lost && parkedForRevocation(o) == "")
+	if found, err := w.isListedForReview(n, o); err != nil || !found {
 		return true, fmt.Errorf("edit %s is set aside and not to be found: %w", shortID(e.id), err)
 	}
 	s, err := n.store.Committed(e.record)
@@ -314,9 +314,9 @@ func (ch checker) checkRevokedEdit(n *device, e *savedEdit, o *record.Outcome, r
 }
 
 // isListedForReview reports whether a parked edit is listed for review with its mutations and reason.
-func (ch checker) isListedForReview(n *device, o *record.Outcome) (bool, error) {
+func (w *world) isListedForReview(n *device, o *record.Outcome) (bool, error) {
 	for cursor, first := "", true; first || cursor != ""; first = false {
-		edits, next, err := n.store.Parked(ch.ctx, cursor)
+		edits, next, err := n.store.Parked(w.ctx, cursor)
 		if err != nil {
 			return false, err
 		}

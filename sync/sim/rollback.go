@@ -14,54 +14,54 @@ import (
 // scheduleRollback copies a stopped desktop's folder and restores it in place some steps later, as a file-by-file restore does. The
 // copy's clean marker matches the folder, so the device continues its incarnations from their old positions. At most one device per run
 // is cloned or rolled back.
-func (f faults) scheduleRollback() error {
-	d := pick(f.world, f.desktops())
-	if f.cloned || d.disk.limitedSpace > 0 || d == f.revocation.device {
+func (w *world) scheduleRollback() error {
+	d := pick(w, w.desktops())
+	if w.cloned || d.disk.limitedSpace > 0 || d == w.revocation.device {
 		return nil
 	}
-	f.cloned, f.clonedID = true, d.ID()
-	folder := filepath.Join(f.dir, d.name+".before")
-	f.network().disconnect(d)
-	if err := errors.Join(d.store.Close(), copyFolder(d.dir, folder), f.openUndamaged(d)); err != nil {
+	w.cloned, w.clonedID = true, d.ID()
+	folder := filepath.Join(w.dir, d.name+".before")
+	w.disconnect(d)
+	if err := errors.Join(d.store.Close(), copyFolder(d.dir, folder), w.openUndamaged(d)); err != nil {
 		return err
 	}
-	f.tracef("%s is backed up, to be put back in place", d.name)
-	since := len(f.ledger.edits)
-	f.scheduleAfter(10+f.rand.IntN(60), rareEvent{"put back", 0, func(w *world) error { return w.faults().rollBack(d, folder, since) }})
+	w.tracef("%s is backed up, to be put back in place", d.name)
+	since := len(w.ledger.edits)
+	w.scheduleAfter(10+w.rand.IntN(60), rareEvent{"put back", 0, func(w *world) error { return w.rollBack(d, folder, since) }})
 	return nil
 }
 
 // rollBack overwrites a desktop's data with the older copy in folder, so that it forgets its later edits and may reuse their IDs. since is
 // the number of edits that the run had saved when the copy was made. It skips a device that is gone, revoked, now a node or out of disk
 // space, and one that has created a record since then, because other edits could depend on a creation that nobody would resubmit.
-func (f faults) rollBack(d *device, folder string, since int) error {
+func (w *world) rollBack(d *device, folder string, since int) error {
 	creates := func(e *savedEdit) bool { return e.by == d && e.creates }
-	if d.gone || d.disk.limitedSpace > 0 || !slices.Contains(f.devices, d) || d.node || d == f.revocation.device ||
-		slices.ContainsFunc(f.ledger.edits[min(since, len(f.ledger.edits)):], creates) {
+	if d.gone || d.disk.limitedSpace > 0 || !slices.Contains(w.devices, d) || d.node || d == w.revocation.device ||
+		slices.ContainsFunc(w.ledger.edits[min(since, len(w.ledger.edits)):], creates) {
 		return nil
 	}
-	f.rolledBack = d
-	return f.withDataLoss(d, func() error {
-		f.tracef("%s is put back in place as it was", d.name)
-		f.tally["put back in place"]++
+	w.rolledBack = d
+	return w.withDataLoss(d, func() error {
+		w.tracef("%s is put back in place as it was", d.name)
+		w.tally["put back in place"]++
 		if err := d.store.Close(); err != nil {
 			return err
 		}
 		if err := replaceContent(d.dir, folder); err != nil {
 			return err
 		}
-		if err := f.openUndamaged(d); err != nil {
+		if err := w.openUndamaged(d); err != nil {
 			return err
 		}
-		if f.chance(70) { // It writes before any peer can tell it what it has forgotten.
-			for range 1 + f.rand.IntN(4) {
-				before := len(f.ledger.edits)
-				if err := f.users().editOn(d); err != nil {
+		if w.chance(70) { // It writes before any peer can tell it what it has forgotten.
+			for range 1 + w.rand.IntN(4) {
+				before := len(w.ledger.edits)
+				if err := w.editOn(d); err != nil {
 					return err
 				}
-				if now := f.ledger.edits; len(now) > before &&
+				if now := w.ledger.edits; len(now) > before &&
 					slices.ContainsFunc(now[:before], func(e *savedEdit) bool { return e.id == now[before].id }) {
-					f.tally["an id given twice"]++
+					w.tally["an id given twice"]++
 				}
 			}
 		}
@@ -71,30 +71,30 @@ func (f faults) rollBack(d *device, folder string, since int) error {
 
 // markQuarantinedByPeers exempts from the checks the edits that a rolled-back device forgot and whose IDs it reused, provided that
 // another device has them in quarantine. It marks them in ch.revocation.unsynced and counts them in the tally.
-func (ch checker) markQuarantinedByPeers(outcomes map[record.EditID]*record.Outcome) error {
-	if ch.rolledBack == nil {
+func (w *world) markQuarantinedByPeers(outcomes map[record.EditID]*record.Outcome) error {
+	if w.rolledBack == nil {
 		return nil
 	}
 	quarantinedByPeer := map[record.Hash]bool{}
-	for _, d := range ch.devices {
-		quarantined, err := d.store.Quarantine(ch.ctx)
+	for _, d := range w.devices {
+		quarantined, err := d.store.Quarantine(w.ctx)
 		if err != nil {
 			return err
 		}
 		for i := range quarantined {
 			quarantinedByPeer[quarantined[i].Sealed.Hash()] = quarantinedByPeer[quarantined[i].Sealed.Hash()] ||
-				d.ID() != ch.rolledBack.ID()
+				d.ID() != w.rolledBack.ID()
 		}
 	}
-	own, err := ch.rolledBack.store.Quarantine(ch.ctx)
+	own, err := w.rolledBack.store.Quarantine(w.ctx)
 	if err != nil {
 		return err
 	}
-	for _, e := range ch.ledger.edits {
+	for _, e := range w.ledger.edits {
 		mine := slices.ContainsFunc(own, func(q store.Quarantined) bool { return q.Sealed.Hash() == e.hash })
-		if o := outcomes[e.id]; e.by == ch.rolledBack && !mine && quarantinedByPeer[e.hash] && (o == nil || o.Hash != e.hash) {
-			ch.tally["kept aside by others"]++
-			ch.revocation.unsynced[e] = true
+		if o := outcomes[e.id]; e.by == w.rolledBack && !mine && quarantinedByPeer[e.hash] && (o == nil || o.Hash != e.hash) {
+			w.tally["kept aside by others"]++
+			w.revocation.unsynced[e] = true
 		}
 	}
 	return nil

@@ -29,20 +29,20 @@ var teamEvents = []event{
 	{"kill", 2, func(w *world) error {
 		d := pick(w, w.devices)
 		w.tracef("%s is killed", d.name)
-		return w.faults().killAndReopen(d, d.dir)
+		return w.killAndReopen(d, d.dir)
 	}},
-	{"partition", 4, func(w *world) error { return w.network().partition() }},
-	{"membership", 7, func(w *world) error { return w.teams().changeMembership() }},
-	{"double", 1, func(w *world) error { return w.network().duplicateFrame() }},
-	{"lose", 1, func(w *world) error { return w.network().dropFrame() }},
-	{"cut", 2, func(w *world) error { return w.network().cutRandomLink() }},
-	{"connect", 20, func(w *world) error { return w.network().connectRandomPair() }},
-	{"note", 18, func(w *world) error { return w.teams().writeNote() }},
-	{"leave", 12, func(w *world) error { return w.teams().leaveIfOutsider(pick(w, w.devices)) }},
-	{"lead", 22, func(w *world) error { return w.raft().leadOnRandomNode() }},
-	{"apply", 25, func(w *world) error { return w.raft().applySome() }},
-	{"poll", 35, func(w *world) error { return w.network().pollRandomDevice() }},
-	{"deliver", 100, func(w *world) error { return errors.Join(w.network().deliverSome(), w.network().deliverSome()) }},
+	{"partition", 4, func(w *world) error { return w.partition() }},
+	{"membership", 7, func(w *world) error { return w.changeMembership() }},
+	{"double", 1, func(w *world) error { return w.duplicateFrame() }},
+	{"lose", 1, func(w *world) error { return w.dropFrame() }},
+	{"cut", 2, func(w *world) error { return w.cutRandomLink() }},
+	{"connect", 20, func(w *world) error { return w.connectRandomPair() }},
+	{"note", 18, func(w *world) error { return w.writeNote() }},
+	{"leave", 12, func(w *world) error { return w.leaveIfOutsider(pick(w, w.devices)) }},
+	{"lead", 22, func(w *world) error { return w.leadOnRandomNode() }},
+	{"apply", 25, func(w *world) error { return w.applySome() }},
+	{"poll", 35, func(w *world) error { return w.pollRandomDevice() }},
+	{"deliver", 100, func(w *world) error { return errors.Join(w.deliverSome(), w.deliverSome()) }},
 }
 
 // teamState is what a run with a team keeps for its checks.
@@ -67,31 +67,25 @@ type envelope struct {
 	delivered bool
 }
 
-// teams changes the team's members, works in its space, and erases that from leavers as the program does.
-type teams struct{ *world }
-
-// teams returns the world's team.
-func (w *world) teams() teams { return teams{w} }
-
-// found creates the team with the first two desktops as members, and lets every device learn of it.
-func (t teams) found() error {
-	n := t.nodes()[0]
+// foundTeams creates the team with the first two desktops as members, and lets every device learn of it.
+func (w *world) foundTeams() error {
+	n := w.nodes()[0]
 	draft := record.Draft{Space: record.Organisation, Author: n.person, Action: "found", Mutations: []record.Mutation{
 		{Op: record.OpCreate, Record: teamID, Kind: "team"},
 	}}
-	for _, d := range t.desktops()[:2] {
+	for _, d := range w.desktops()[:2] {
 		draft.Mutations = append(draft.Mutations, record.Mutation{
 			Op: record.OpAdd, Record: teamID, Field: "tags", Value: record.Text(d.name),
 		})
 	}
-	if err := t.users().save(n, &savedEdit{record: teamID, op: "team"}, draft); err != nil {
+	if err := w.save(n, &savedEdit{record: teamID, op: "team"}, draft); err != nil {
 		return err
 	}
-	return t.heal()
+	return w.heal()
 }
 
 // mayHold reports whether a device may hold the team's space, by the committed records of judge.
-func (t teams) mayHold(judge, d *device) bool {
+func (w *world) mayHold(judge, d *device) bool {
 	if d.node {
 		return true
 	}
@@ -105,10 +99,10 @@ func memberIndex(team *record.State, d *device) int {
 }
 
 // changeMembership adds a random desktop to the team or removes it, usually on a node, and otherwise on any device.
-func (t teams) changeMembership() error {
-	by, d := pick(t.world, t.nodes()), pick(t.world, t.desktops())
-	if t.chance(25) {
-		by = pick(t.world, t.devices)
+func (w *world) changeMembership() error {
+	by, d := pick(w, w.nodes()), pick(w, w.desktops())
+	if w.chance(25) {
+		by = pick(w, w.devices)
 	}
 	team, err := by.store.View(teamID)
 	if err != nil {
@@ -118,24 +112,24 @@ func (t teams) changeMembership() error {
 	if at := memberIndex(team, d); at >= 0 {
 		m.Op, m.Seen = record.OpRemove, team.Fields["tags"].Elements[at].Adds
 	}
-	t.tracef("%s changes the team: %s %s", by.name, m.Op, d.name)
-	t.tally["team: changed across a partition"] += btoi(t.partitionSide[by] != t.partitionSide[d])
+	w.tracef("%s changes the team: %s %s", by.name, m.Op, d.name)
+	w.tally["team: changed across a partition"] += btoi(w.partitionSide[by] != w.partitionSide[d])
 	draft := record.Draft{Space: record.Organisation, Author: by.person, Action: "membership", Mutations: []record.Mutation{m}}
-	return t.users().save(by, &savedEdit{record: teamID, op: "team"}, draft)
+	return w.save(by, &savedEdit{record: teamID, op: "team"}, draft)
 }
 
 // writeNote lets a desktop that takes itself for a member add a note to a memo that it has, or to a new one.
-func (t teams) writeNote() error {
-	d := pick(t.world, t.desktops())
-	if !t.mayHold(d, d) {
+func (w *world) writeNote() error {
+	d := pick(w, w.desktops())
+	if !w.mayHold(d, d) {
 		return nil
 	}
-	note := &teamNote{memo: t.users().newID(), item: t.users().newID(), by: d.name}
+	note := &teamNote{memo: w.newID(), item: w.newID(), by: d.name}
 	draft := record.Draft{Space: teamSpace, Author: d.person, Action: "note"}
 	var existing *record.State
-	if len(t.team.notes) > 0 && t.chance(70) {
+	if len(w.team.notes) > 0 && w.chance(70) {
 		var err error
-		if existing, err = d.store.View(pick(t.world, t.team.notes).memo); err != nil {
+		if existing, err = d.store.View(pick(w, w.team.notes).memo); err != nil {
 			return err
 		}
 	}
@@ -145,52 +139,52 @@ func (t teams) writeNote() error {
 		draft.Mutations = []record.Mutation{{Op: record.OpCreate, Record: note.memo, Kind: "memo"}}
 	}
 	draft.Mutations = append(draft.Mutations, record.Mutation{
-		Op: record.OpAppend, Record: note.memo, Field: "notes", Item: note.item, Value: t.users().uniqueValue(),
+		Op: record.OpAppend, Record: note.memo, Field: "notes", Item: note.item, Value: w.uniqueValue(),
 	})
-	ids, err := d.store.Append(t.ctx, draft)
+	ids, err := d.store.Append(w.ctx, draft)
 	if err != nil {
 		return err
 	}
-	t.tracef("%s writes %s: a note on %s", d.name, shortID(ids[0]), note.memo.String()[:8])
-	t.team.notes = append(t.team.notes, note)
-	return t.settleAndCheck(d)
+	w.tracef("%s writes %s: a note on %s", d.name, shortID(ids[0]), note.memo.String()[:8])
+	w.team.notes = append(w.team.notes, note)
+	return w.settleAndCheck(d)
 }
 
 // leaveIfOutsider erases the team's space from a device that knows that it may not hold it, after handing over its own tentative edits.
 // Sometimes the device is killed in between.
-func (t teams) leaveIfOutsider(d *device) error {
-	if !t.team.enabled || t.mayHold(d, d) || !slices.Contains(d.store.HeldSpaces(), teamSpace) {
+func (w *world) leaveIfOutsider(d *device) error {
+	if !w.team.enabled || w.mayHold(d, d) || !slices.Contains(d.store.HeldSpaces(), teamSpace) {
 		return nil
 	}
 	edits := d.store.EditsToHandOver(teamSpace)
 	for _, e := range edits {
-		sealed := &envelope{id: t.users().newID(), edit: e}
+		sealed := &envelope{id: w.newID(), edit: e}
 		draft := record.Draft{Space: site, Author: d.person, Action: "seal", Mutations: []record.Mutation{
 			{Op: record.OpCreate, Record: sealed.id, Kind: "envelope"},
 		}}
-		if err := t.users().save(d, &savedEdit{record: sealed.id, op: "seal"}, draft); err != nil {
+		if err := w.save(d, &savedEdit{record: sealed.id, op: "seal"}, draft); err != nil {
 			return err
 		}
-		t.team.envelopes = append(t.team.envelopes, sealed)
+		w.team.envelopes = append(w.team.envelopes, sealed)
 	}
-	t.tally["team: handed over"] += len(edits)
-	if err := d.store.MarkHandedOver(t.ctx, edits); err != nil {
+	w.tally["team: handed over"] += len(edits)
+	if err := d.store.MarkHandedOver(w.ctx, edits); err != nil {
 		return err
 	}
-	t.network().disconnect(d)
-	if t.chance(15) {
-		t.tracef("%s is killed while it leaves the team", d.name)
-		return t.faults().killAndReopen(d, d.dir)
+	w.disconnect(d)
+	if w.chance(15) {
+		w.tracef("%s is killed while it leaves the team", d.name)
+		return w.killAndReopen(d, d.dir)
 	}
-	t.tracef("%s erases the team's space", d.name)
-	t.tally["team: erased"]++
-	t.team.erased[d] = true
-	return d.store.Leave(t.ctx, teamSpace)
+	w.tracef("%s erases the team's space", d.name)
+	w.tally["team: erased"]++
+	w.team.erased[d] = true
+	return d.store.Leave(w.ctx, teamSpace)
 }
 
 // deliverEnvelopes lets a leading node save the edits of the committed envelopes again. One whose memo does not exist yet waits.
-func (t teams) deliverEnvelopes(n *device) error {
-	for _, sealed := range t.team.envelopes {
+func (w *world) deliverEnvelopes(n *device) error {
+	for _, sealed := range w.team.envelopes {
 		first := sealed.edit.Mutations[0]
 		committed, err := n.store.Committed(sealed.id)
 		memo, memoErr := n.store.Committed(first.Record)
@@ -202,7 +196,7 @@ func (t teams) deliverEnvelopes(n *device) error {
 		}
 		sealed.delivered = true
 		draft := record.Draft{Space: teamSpace, Author: sealed.edit.Author, Action: "deliver", Mutations: sealed.edit.Mutations}
-		if _, err := n.store.Append(t.ctx, draft); err != nil {
+		if _, err := n.store.Append(w.ctx, draft); err != nil {
 			return err
 		}
 	}
@@ -210,45 +204,45 @@ func (t teams) deliverEnvelopes(n *device) error {
 }
 
 // spacesOf returns the spaces whose edits a node decides.
-func (t teams) spacesOf(n *device) []record.Space {
-	if !t.team.enabled {
+func (w *world) spacesOf(n *device) []record.Space {
+	if !w.team.enabled {
 		return n.spaces
 	}
 	return append(slices.Clone(n.spaces), teamSpace)
 }
 
-// addToSessions lets the two ends of a new session choose their restricted spaces, as the syncer does.
-func (t teams) addToSessions(ends [2]*device, configs *[2]session.Config) {
-	if !t.team.enabled {
+// addTeamsToSessions lets the two ends of a new session choose their restricted spaces, as the syncer does.
+func (w *world) addTeamsToSessions(ends [2]*device, configs *[2]session.Config) {
+	if !w.team.enabled {
 		return
 	}
 	var selections [2]*restricted.Selection
 	for i, d := range ends {
-		selections[i] = restricted.Select(d.store, func(record.Space) bool { return t.mayHold(d, ends[0]) && t.mayHold(d, ends[1]) })
+		selections[i] = restricted.Select(d.store, func(record.Space) bool { return w.mayHold(d, ends[0]) && w.mayHold(d, ends[1]) })
 	}
 	for i, selection := range selections {
 		configs[i].Spaces = slices.Concat(configs[i].Spaces, selection.Accept(selections[1-i].Offer()))
 		configs[i].IsOutdated = func() bool {
 			isOutdated := selection.IsOutdated()
-			t.tally["team: session outdated"] += btoi(isOutdated)
+			w.tally["team: session outdated"] += btoi(isOutdated)
 			return isOutdated
 		}
 	}
 }
 
-// checkSent notes a leak if a message concerns the team's space although its sender knows that the receiver may not hold that.
-func (t teams) checkSent(from, to *device, m session.Message) {
+// checkRestrictedSent notes a leak if a message concerns the team's space although its sender knows that the receiver may not hold that.
+func (w *world) checkRestrictedSent(from, to *device, m session.Message) {
 	if !slices.Contains(spacesIn(m), teamSpace) {
 		return
 	}
-	if !t.mayHold(from, to) && t.team.leak == nil {
-		t.team.leak = fmt.Errorf("%s sent %s to %s, which it knows to be outside the team", from.name, describe(m), to.name)
+	if !w.mayHold(from, to) && w.team.leak == nil {
+		w.team.leak = fmt.Errorf("%s sent %s to %s, which it knows to be outside the team", from.name, describe(m), to.name)
 	}
 	if _, isEdits := m.(*session.Edits); isEdits && !from.node && !to.node {
-		t.tally["team: laptop to laptop"]++
+		w.tally["team: laptop to laptop"]++
 	}
-	if _, isCommits := m.(*session.Commits); isCommits && t.team.erased[to] {
-		t.tally["team: rejoined"]++
+	if _, isCommits := m.(*session.Commits); isCommits && w.team.erased[to] {
+		w.tally["team: rejoined"]++
 	}
 }
 
@@ -277,18 +271,18 @@ func spacesIn(m session.Message) (spaces []record.Space) {
 	return spaces
 }
 
-// checkSettled fails unless every envelope is delivered, nodes and members are at the leader's frontier of the team's space without
+// checkTeamsSettled fails unless every envelope is delivered, nodes and members are at the leader's frontier of the team's space without
 // tentative edits, and no other device holds anything of it.
-func (t teams) checkSettled(leader *device) error {
-	if slices.ContainsFunc(t.team.envelopes, func(sealed *envelope) bool { return !sealed.delivered }) {
+func (w *world) checkTeamsSettled(leader *device) error {
+	if slices.ContainsFunc(w.team.envelopes, func(sealed *envelope) bool { return !sealed.delivered }) {
 		return errors.New("an envelope was not delivered")
 	}
-	for _, d := range t.devices {
+	for _, d := range w.devices {
 		switch {
-		case !t.team.enabled:
-		case !t.mayHold(leader, d) && slices.Contains(d.store.HeldSpaces(), teamSpace):
+		case !w.team.enabled:
+		case !w.mayHold(leader, d) && slices.Contains(d.store.HeldSpaces(), teamSpace):
 			return fmt.Errorf("%s is outside the team and holds its space", d.name)
-		case t.mayHold(leader, d) && (d.store.PendingIn(teamSpace) > 0 || d.store.Frontier(teamSpace) != leader.store.Frontier(teamSpace)):
+		case w.mayHold(leader, d) && (d.store.PendingIn(teamSpace) > 0 || d.store.Frontier(teamSpace) != leader.store.Frontier(teamSpace)):
 			return fmt.Errorf(
 				"%s stands in the team's space at %d with %d pending",
 				d.name, d.store.Frontier(teamSpace).Commit, d.store.PendingIn(teamSpace),
@@ -299,8 +293,8 @@ func (t teams) checkSettled(leader *device) error {
 }
 
 // checkNotes fails unless every note that a member saved is in its memo on node n exactly once.
-func (t teams) checkNotes(n *device) error {
-	for _, note := range t.team.notes {
+func (w *world) checkNotes(n *device) error {
+	for _, note := range w.team.notes {
 		memo, err := n.store.Committed(note.memo)
 		if err != nil || memo == nil {
 			return errors.Join(fmt.Errorf("the memo %s of a note by %s is not there", note.memo, note.by), err)

@@ -139,11 +139,11 @@ func (t *ticketDesk) checkEdit(w *world, n *device, e *savedEdit, outcomes map[r
 	if w.revocation.unsynced[e] {
 		return nil
 	}
-	o, err := w.checker().finalOutcome(e, outcomes)
+	o, err := w.finalOutcome(e, outcomes)
 	if err != nil {
 		return err
 	}
-	if done, err := w.checker().checkRevokedEdit(n, e, o, revocations); done || err != nil {
+	if done, err := w.checkRevokedEdit(n, e, o, revocations); done || err != nil {
 		return err
 	}
 	if o == nil {
@@ -152,7 +152,7 @@ func (t *ticketDesk) checkEdit(w *world, n *device, e *savedEdit, outcomes map[r
 	system := e.op != opTicket && e.number == ""
 	if o.Result == record.Parked {
 		w.tally["moves: parked as "+o.Reason.Code]++
-		found, err := w.checker().isListedForReview(n, o)
+		found, err := w.isListedForReview(n, o)
 		undone := w.recovery.hasHappened() &&
 			(o.Reason.Code == reasonNotSent && e.op == desk.ActionArrive || o.Reason.Code == record.ReasonUnknown && !system)
 		if !undone && (system || !slices.Contains(allowedParkReasons, o.Reason.Code)) || !found || err != nil {
@@ -176,7 +176,7 @@ func (t *ticketDesk) checkEdit(w *world, n *device, e *savedEdit, outcomes map[r
 	if len(e.value) == 0 {
 		return nil
 	}
-	found, err := w.checker().isValueFindable(n, e, o)
+	found, err := w.isValueFindable(n, e, o)
 	if err == nil && !found {
 		err = fmt.Errorf("the value %q of edit %s (%s) cannot be found", e.value.AsText(), shortID(e.id), o.Result)
 	}

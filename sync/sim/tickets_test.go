@@ -179,10 +179,10 @@ func (t *ticketDesk) maybeEditTicket(w *world) error {
 	}
 	if view == nil || t.chance(8) {
 		entry, draft := t.draftCreation(w, d)
-		return w.users().save(d, entry, draft)
+		return w.save(d, entry, draft)
 	}
 	entry, draft := t.draftUpdate(w, d, view)
-	return w.users().save(d, entry, draft)
+	return w.save(d, entry, draft)
 }
 
 // pickTicket returns the view of one of the newest tickets that a device has, or nil.
@@ -203,7 +203,7 @@ func (t *ticketDesk) pickTicket(d *device) (*record.State, error) {
 const opTicket record.Op = "ticket"
 
 func (t *ticketDesk) draftCreation(w *world, d *device) (*savedEdit, record.Draft) {
-	e := &savedEdit{record: t.newID(), op: opTicket, field: trait.FieldTitle, value: w.users().uniqueValue(), creates: true}
+	e := &savedEdit{record: t.newID(), op: opTicket, field: trait.FieldTitle, value: w.uniqueValue(), creates: true}
 	return e, record.Draft{Space: choose(t, d.spaces[1:]), Author: d.person, Action: "create", Mutations: []record.Mutation{
 		{Op: record.OpCreate, Record: e.record, Kind: ticket.Incident},
 		{Op: record.OpSet, Record: e.record, Field: trait.FieldTitle, Value: e.value},
@@ -242,7 +242,7 @@ func (t *ticketDesk) draftUpdate(w *world, d *device, v *record.State) (*savedEd
 }
 
 func (*ticketDesk) uniqueComment(w *world) record.Value {
-	return record.Named(map[string]record.Value{trait.ItemText: w.users().uniqueValue()})
+	return record.Named(map[string]record.Value{trait.ItemText: w.uniqueValue()})
 }
 
 func (t *ticketDesk) randomMutation(w *world, e *savedEdit, v *record.State) record.Mutation {
@@ -254,7 +254,7 @@ func (t *ticketDesk) randomMutation(w *world, e *savedEdit, v *record.State) rec
 			Seen: v.SeenIn(sitemove.FieldMovedTo),
 		}
 	case n < 50:
-		e.value = w.users().uniqueValue()
+		e.value = w.uniqueValue()
 		return record.Mutation{Op: record.OpSet, Field: trait.FieldTitle, Value: e.value, Seen: v.SeenIn(trait.FieldTitle)}
 	case n < 60:
 		return record.Mutation{
@@ -299,7 +299,7 @@ func (t *ticketDesk) proposeFollowUps(w *world, n *device) (wrote bool, err erro
 			}
 			w.tally["moves: "+draft.Action]++
 			entry := &savedEdit{record: draft.Mutations[0].Record, op: record.Op(draft.Action), creates: draft.Action == desk.ActionArrive}
-			if err := w.users().save(n, entry, draft); err != nil {
+			if err := w.save(n, entry, draft); err != nil {
 				return wrote, err
 			}
 			wrote = true

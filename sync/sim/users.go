@@ -47,51 +47,45 @@ func newLedger() ledger {
 	return ledger{records: map[record.Space][]record.ID{}}
 }
 
-// users makes random edits on the devices and records every acknowledged one in the ledger.
-type users struct{ *world }
-
-// users returns the world's simulated users.
-func (w *world) users() users { return users{w} }
-
 // editOnRandomDevice lets a simulated user create or modify a record on a randomly chosen device.
-func (u users) editOnRandomDevice() error { return u.editOn(pick(u.world, u.devices)) }
+func (w *world) editOnRandomDevice() error { return w.editOn(pick(w, w.devices)) }
 
 // editOn saves a random edit on a device.
-func (u users) editOn(d *device) error {
-	space := pick(u.world, d.spaces)
-	if d.upgraded && u.chance(newerPercent) {
-		entry, draft, err := u.draftNewerEdit(d, space)
+func (w *world) editOn(d *device) error {
+	space := pick(w, d.spaces)
+	if d.upgraded && w.chance(newerPercent) {
+		entry, draft, err := w.draftNewerEdit(d, space)
 		if err != nil || entry == nil {
 			return err
 		}
-		return u.save(d, entry, draft)
+		return w.save(d, entry, draft)
 	}
-	view, err := u.pickRecord(d, space)
+	view, err := w.pickRecord(d, space)
 	if err != nil {
 		return err
 	}
 	var entry *savedEdit
 	var draft record.Draft
-	if view == nil || u.chance(6) {
-		entry, draft = u.draftCreation(d, space)
+	if view == nil || w.chance(6) {
+		entry, draft = w.draftCreation(d, space)
 	} else {
-		entry, draft = u.draftUpdate(d, view)
+		entry, draft = w.draftUpdate(d, view)
 	}
 	draft.Space = space
-	return u.save(d, entry, draft)
+	return w.save(d, entry, draft)
 }
 
 // save saves a draft on a device and, if that is acknowledged, adds it to the ledger and checks the device. A refusal by a full disk is
 // ignored, and a save cut off by a power failure is remembered as unacknowledged.
-func (u users) save(d *device, entry *savedEdit, draft record.Draft) error {
+func (w *world) save(d *device, entry *savedEdit, draft record.Draft) error {
 	entry.space, entry.by = draft.Space, d
-	ids, err := d.store.Append(u.ctx, draft)
+	ids, err := d.store.Append(w.ctx, draft)
 	switch {
-	case u.isExpectedDiskFull(d, err):
+	case w.isExpectedDiskFull(d, err):
 		return nil
 	case err != nil && d.disk.hasLostPower():
-		u.tracef("%s does not get an answer to %s of %s", d.name, entry.op, entry.record.String()[:8])
-		u.ledger.unacknowledged = append(u.ledger.unacknowledged, unacknowledgedSave{entry, draft})
+		w.tracef("%s does not get an answer to %s of %s", d.name, entry.op, entry.record.String()[:8])
+		w.ledger.unacknowledged = append(w.ledger.unacknowledged, unacknowledgedSave{entry, draft})
 		return nil
 	case err != nil:
 		return err
@@ -100,29 +94,29 @@ func (u users) save(d *device, entry *savedEdit, draft record.Draft) error {
 	if !held {
 		return fmt.Errorf("edit %s was saved and is not held", shortID(ids[0]))
 	}
-	u.addToLedger(entry, saved)
+	w.addToLedger(entry, saved)
 	if d.disk.hasLostPower() {
 		return nil
 	}
-	return u.settleAndCheck(d)
+	return w.settleAndCheck(d)
 }
 
 // addToLedger records an acknowledged edit, and the record if the edit creates one. It notifies the ticket mover of an edit of a
 // ticket.
-func (u users) addToLedger(entry *savedEdit, saved *record.Edit) {
+func (w *world) addToLedger(entry *savedEdit, saved *record.Edit) {
 	entry.id, entry.hash = saved.ID, saved.Sealed.Hash()
-	u.ledger.edits = append(u.ledger.edits, entry)
-	if u.moving && u.mover.concerns(saved) {
+	w.ledger.edits = append(w.ledger.edits, entry)
+	if w.moving && w.mover.concerns(saved) {
 		entry.ticket = true
-		u.mover.onSaved(entry)
+		w.mover.onSaved(entry)
 	}
 	if entry.op == opGizmo {
-		u.gizmos[entry.space] = append(u.gizmos[entry.space], entry.record)
+		w.gizmos[entry.space] = append(w.gizmos[entry.space], entry.record)
 	}
 	if entry.op == record.OpCreate {
-		u.ledger.records[entry.space] = append(u.ledger.records[entry.space], entry.record)
+		w.ledger.records[entry.space] = append(w.ledger.records[entry.space], entry.record)
 	}
-	u.tracef("%s writes %s: %s of %s", entry.by.name, shortID(entry.id), entry.op, entry.record.String()[:8])
+	w.tracef("%s writes %s: %s of %s", entry.by.name, shortID(entry.id), entry.op, entry.record.String()[:8])
 }
 
 // has reports whether an edit with the same id and hash is listed as acknowledged to a user.
@@ -132,16 +126,16 @@ func (l *ledger) has(saved *record.Edit) bool {
 
 // adoptUnacknowledged adds to the ledger the saves that survived a power cut without being acknowledged. From now on they must not be
 // lost.
-func (u users) adoptUnacknowledged(d *device) {
-	for _, attempt := range u.ledger.unacknowledged {
+func (w *world) adoptUnacknowledged(d *device) {
+	for _, attempt := range w.ledger.unacknowledged {
 		for _, held := range d.store.Pending(attempt.draft.Space) {
-			if !u.ledger.has(held) && attempt.matches(held) {
-				u.tally["unanswered and there"]++
-				u.addToLedger(attempt.entry, held)
+			if !w.ledger.has(held) && attempt.matches(held) {
+				w.tally["unanswered and there"]++
+				w.addToLedger(attempt.entry, held)
 			}
 		}
 	}
-	u.ledger.unacknowledged = nil
+	w.ledger.unacknowledged = nil
 }
 
 // matches reports whether the edit is the one that this save wrote.
@@ -158,13 +152,13 @@ func shortID(id record.EditID) string {
 }
 
 // pickRecord returns the device's view of one of the space's newest records, or nil if it finds none.
-func (u users) pickRecord(d *device, space record.Space) (*record.State, error) {
-	all := u.ledger.records[space]
+func (w *world) pickRecord(d *device, space record.Space) (*record.State, error) {
+	all := w.ledger.records[space]
 	for range 3 {
 		if len(all) == 0 {
 			break
 		}
-		id := all[len(all)-1-u.rand.IntN(min(len(all), 4))] // Most work is on a few records, so that edits conflict.
+		id := all[len(all)-1-w.rand.IntN(min(len(all), 4))] // Most work is on a few records, so that edits conflict.
 		view, err := d.store.View(id)
 		if view != nil || err != nil {
 			return view, err
@@ -174,29 +168,29 @@ func (u users) pickRecord(d *device, space record.Space) (*record.State, error) 
 }
 
 // newID returns a seeded random record ID in the form of a version 7 UUID.
-func (u users) newID() record.ID {
+func (w *world) newID() record.ID {
 	var id record.ID
 	for i := range id {
-		id[i] = byte(u.rand.Uint32())
+		id[i] = byte(w.rand.Uint32())
 	}
 	id[6], id[8] = id[6]&0x0f|0x70, id[8]&0x3f|0x80
 	return id
 }
 
 // uniqueValue advances a counter and returns a text such as "value 7", which is unique within the run.
-func (u users) uniqueValue() record.Value {
-	u.ledger.valueCount++
-	return record.Text(fmt.Sprintf("value %d", u.ledger.valueCount))
+func (w *world) uniqueValue() record.Value {
+	w.ledger.valueCount++
+	return record.Text(fmt.Sprintf("value %d", w.ledger.valueCount))
 }
 
 // draftCreation drafts a new record with a unique title, and returns with it what the final checks expect of that edit. The record is of
 // the test kind "part" in the organisation's space, and of the test kind "case" elsewhere.
-func (u users) draftCreation(d *device, space record.Space) (*savedEdit, record.Draft) {
+func (w *world) draftCreation(d *device, space record.Space) (*savedEdit, record.Draft) {
 	kind := "case"
 	if space == record.Organisation {
 		kind = "part"
 	}
-	e := &savedEdit{record: u.newID(), op: record.OpCreate, field: "title", value: u.uniqueValue(), creates: true}
+	e := &savedEdit{record: w.newID(), op: record.OpCreate, field: "title", value: w.uniqueValue(), creates: true}
 	return e, record.Draft{Space: space, Author: d.person, Action: "create", Mutations: []record.Mutation{
 		{Op: record.OpCreate, Record: e.record, Kind: kind},
 		{Op: record.OpSet, Record: e.record, Field: "title", Value: e.value},
@@ -216,25 +210,25 @@ var initialText = func() string {
 
 // draftUpdate drafts a random mutation of a record as the device sees it, sometimes with a comment or as a forbidden action, and
 // returns its ledger entry too.
-func (u users) draftUpdate(d *device, v *record.State) (*savedEdit, record.Draft) {
+func (w *world) draftUpdate(d *device, v *record.State) (*savedEdit, record.Draft) {
 	e := &savedEdit{record: v.ID}
 	from := ordinaryMutations
-	if u.contended && u.chance(50) {
+	if w.contended && w.chance(50) {
 		from = contendedMutations
 	}
-	m := pick(u.world, from)(u.world, e, v)
+	m := pick(w, from)(w, e, v)
 	m.Record = v.ID
 	e.op, e.field = m.Op, m.Field
 	draft := record.Draft{Space: v.Space, Author: d.person, Action: string(m.Op), Mutations: []record.Mutation{m}}
 	if m.Op == record.OpAppend {
 		e.comment = m.Item
-	} else if u.chance(20) {
-		e.comment = u.newID()
+	} else if w.chance(20) {
+		e.comment = w.newID()
 		draft.Mutations = append(draft.Mutations, record.Mutation{
-			Op: record.OpAppend, Record: v.ID, Field: "notes", Item: e.comment, Value: u.uniqueValue(),
+			Op: record.OpAppend, Record: v.ID, Field: "notes", Item: e.comment, Value: w.uniqueValue(),
 		})
 	}
-	if u.chance(3) {
+	if w.chance(3) {
 		draft.Action, e.refused = "forbidden", true
 	}
 	return e, draft
@@ -244,7 +238,7 @@ func (u users) draftUpdate(d *device, v *record.State) (*savedEdit, record.Draft
 func rewriteLine(w *world, _ *savedEdit, v *record.State) record.Mutation {
 	base := v.Shown("body")
 	lines := strings.Split(base.AsText(), "\n")
-	lines[2*w.rand.IntN((len(lines)+1)/2)] = w.users().uniqueValue().AsText()
+	lines[2*w.rand.IntN((len(lines)+1)/2)] = w.uniqueValue().AsText()
 	return record.Mutation{
 		Op: record.OpText, Field: "body", Value: record.Text(strings.Join(lines, "\n")), Base: base, Seen: v.SeenIn("body"),
 	}
@@ -270,7 +264,7 @@ var contendedMutations = []func(w *world, e *savedEdit, v *record.State) record.
 		return record.Mutation{Op: record.OpRemove, Field: "tags", Value: elements[at].Value, Seen: elements[at].Adds}
 	},
 	func(w *world, e *savedEdit, v *record.State) record.Mutation {
-		e.value = w.users().uniqueValue()
+		e.value = w.uniqueValue()
 		return record.Mutation{
 			Op:    record.OpTransition,
 			Field: "status",
@@ -292,7 +286,7 @@ func addTag(*world, *savedEdit, *record.State) record.Mutation {
 // ordinaryMutations modify a record in every way that the merge rules support.
 var ordinaryMutations = []func(w *world, e *savedEdit, v *record.State) record.Mutation{
 	func(w *world, e *savedEdit, v *record.State) record.Mutation {
-		e.value = w.users().uniqueValue()
+		e.value = w.uniqueValue()
 		return record.Mutation{Op: record.OpSet, Field: "title", Value: e.value, Seen: v.SeenIn("title")}
 	},
 	rewriteLine, rewriteLine, rewriteLine, // weighted, because texts merge only when two users edit the same one
@@ -308,7 +302,7 @@ var ordinaryMutations = []func(w *world, e *savedEdit, v *record.State) record.M
 		return record.Mutation{Op: record.OpRemove, Field: "tags", Value: el.Value, Seen: el.Adds}
 	},
 	func(w *world, _ *savedEdit, v *record.State) record.Mutation {
-		return record.Mutation{Op: record.OpAppend, Field: "notes", Item: w.users().newID(), Value: w.users().uniqueValue()}
+		return record.Mutation{Op: record.OpAppend, Field: "notes", Item: w.newID(), Value: w.uniqueValue()}
 	},
 	func(w *world, e *savedEdit, v *record.State) record.Mutation {
 		e.delta = int64(w.rand.IntN(9) - 4)
@@ -316,13 +310,13 @@ var ordinaryMutations = []func(w *world, e *savedEdit, v *record.State) record.M
 	},
 	func(w *world, e *savedEdit, v *record.State) record.Mutation {
 		from := v.Shown("status").AsText()
-		e.value = w.users().uniqueValue()
+		e.value = w.uniqueValue()
 		return record.Mutation{Op: record.OpTransition, Field: "status", From: from, Value: record.Text(pick(w, nextStatuses(from))),
 			Seen: v.SeenIn("result"),
 			With: []record.Pair{{Field: "result", Value: e.value}}}
 	},
 	func(w *world, e *savedEdit, v *record.State) record.Mutation {
-		e.value = w.users().uniqueValue()
+		e.value = w.uniqueValue()
 		return record.Mutation{Op: record.OpClaim, Field: "owner", Value: e.value, Base: v.Shown("owner"), Seen: v.SeenIn("owner")}
 	},
 	func(w *world, _ *savedEdit, v *record.State) record.Mutation {

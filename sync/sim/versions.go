@@ -108,7 +108,7 @@ func (w *world) upgradeNext() error {
 // upgradeDevice disconnects a device and restarts it on the newer release.
 func (w *world) upgradeDevice(d *device) error {
 	w.tracef("%s is upgraded", d.name)
-	w.network().disconnect(d)
+	w.disconnect(d)
 	if err := d.store.Close(); err != nil {
 		return err
 	}
@@ -130,31 +130,31 @@ func (w *world) finishUpgrades() error {
 }
 
 // draftNewerEdit drafts an edit that only the newer release can make. The ledger entry is nil if the device lacks the chosen record.
-func (u users) draftNewerEdit(d *device, space record.Space) (*savedEdit, record.Draft, error) {
+func (w *world) draftNewerEdit(d *device, space record.Space) (*savedEdit, record.Draft, error) {
 	draft := record.Draft{Space: space, Author: d.person}
-	made := u.gizmos[space]
-	if u.chance(40) && len(made) > 0 {
-		return u.draftGizmoUpdate(d, made[len(made)-1-u.rand.IntN(min(len(made), 2))], draft)
+	made := w.gizmos[space]
+	if w.chance(40) && len(made) > 0 {
+		return w.draftGizmoUpdate(d, made[len(made)-1-w.rand.IntN(min(len(made), 2))], draft)
 	}
-	view, err := u.pickRecord(d, space)
+	view, err := w.pickRecord(d, space)
 	if err != nil {
 		return nil, draft, err
 	}
-	e := &savedEdit{value: u.uniqueValue()}
+	e := &savedEdit{value: w.uniqueValue()}
 	switch {
-	case view == nil || u.chance(30):
-		e.record, e.op, e.field, e.creates = u.newID(), opGizmo, "title", true
+	case view == nil || w.chance(30):
+		e.record, e.op, e.field, e.creates = w.newID(), opGizmo, "title", true
 		draft.Mutations = []record.Mutation{
 			{Op: record.OpCreate, Record: e.record, Kind: gizmo},
 			{Op: record.OpSet, Record: e.record, Field: "title", Value: e.value},
 		}
-	case u.chance(50):
+	case w.chance(50):
 		e.record, e.op, e.field = view.ID, record.OpSet, newerField
 		draft.Mutations = []record.Mutation{{
 			Op: record.OpSet, Record: view.ID, Field: newerField, Value: e.value, Seen: view.SeenIn(newerField),
 		}}
 	default:
-		e.record, e.op, e.field, e.value, e.delta = view.ID, opRaise, "stock", nil, int64(1+u.rand.IntN(5))
+		e.record, e.op, e.field, e.value, e.delta = view.ID, opRaise, "stock", nil, int64(1+w.rand.IntN(5))
 		draft.Mutations = []record.Mutation{{Op: opRaise, Record: view.ID, Field: "stock", Delta: e.delta}}
 	}
 	draft.Action = string(e.op)
@@ -163,12 +163,12 @@ func (u users) draftNewerEdit(d *device, space record.Space) (*savedEdit, record
 
 // draftGizmoUpdate fills draft with a new title for a gizmo, a test record kind that only the simulated newer release knows. It also
 // returns what the final checks expect of the edit, or nil if the device lacks the record.
-func (u users) draftGizmoUpdate(d *device, id record.ID, draft record.Draft) (*savedEdit, record.Draft, error) {
+func (w *world) draftGizmoUpdate(d *device, id record.ID, draft record.Draft) (*savedEdit, record.Draft, error) {
 	view, err := d.store.View(id)
 	if err != nil || view == nil {
 		return nil, draft, err
 	}
-	e := &savedEdit{record: id, op: record.OpSet, field: "title", value: u.uniqueValue()}
+	e := &savedEdit{record: id, op: record.OpSet, field: "title", value: w.uniqueValue()}
 	draft.Action = "reshape"
 	draft.Mutations = []record.Mutation{{Op: record.OpSet, Record: id, Field: "title", Value: e.value, Seen: view.SeenIn("title")}}
 	return e, draft, nil

@@ -44,7 +44,7 @@ func (w *world) wipeIfRequested(a, b *device) error {
 		w.tally["wiped with its device"]++
 		e.possiblyLost = true
 	}
-	w.network().disconnect(d)
+	w.disconnect(d)
 	w.revocation.wipe, d.gone = false, true
 	w.devices = slices.DeleteFunc(slices.Clone(w.devices), func(other *device) bool { return other == d })
 	if err := d.store.Close(); err != nil {

@@ -49,7 +49,7 @@ func Run(ctx context.Context, cfg Config) (report Report, err error) {
 	}
 	if !cfg.Teams {
 		w.scheduleRareEvents(cfg.Steps, cmp.Or(cfg.RareEvents, len(rareEvents)))
-	} else if err := w.teams().found(); err != nil {
+	} else if err := w.foundTeams(); err != nil {
 		return Report{}, w.withTrace(err)
 	}
 	err = w.simulate(cfg.Steps)
@@ -66,7 +66,7 @@ func (w *world) simulate(steps int) error {
 	if err := w.heal(); err != nil {
 		return w.withTrace(err)
 	}
-	if err := w.checker().checkAll(); err != nil {
+	if err := w.checkAll(); err != nil {
 		return w.withTrace(err)
 	}
 	return nil
@@ -185,26 +185,26 @@ type event struct {
 
 // events are what may happen in a step. They are tried in this order, and the first one drawn runs.
 var events = []event{
-	{"crash", 2, func(w *world) error { return w.faults().crash() }},
-	{"restart", 1, func(w *world) error { return w.faults().restart() }},
-	{"clone", 1, func(w *world) error { return w.faults().cloneDesktop() }},
-	{"partition", 2, func(w *world) error { return w.network().partition() }},
-	{"clock", 1, func(w *world) error { return w.faults().skewClock() }},
-	{"fill", 2, func(w *world) error { return w.faults().toggleFullDisk() }},
-	{"decay", 1, func(w *world) error { return w.faults().damageDatabase() }},
-	{"backup", 2, func(w *world) error { return w.faults().backUp() }},
-	{"restore", 1, func(w *world) error { return w.faults().restoreBackup() }},
-	{"double", 2, func(w *world) error { return w.network().duplicateFrame() }},
+	{"crash", 2, func(w *world) error { return w.crash() }},
+	{"restart", 1, func(w *world) error { return w.restart() }},
+	{"clone", 1, func(w *world) error { return w.cloneDesktop() }},
+	{"partition", 2, func(w *world) error { return w.partition() }},
+	{"clock", 1, func(w *world) error { return w.skewClock() }},
+	{"fill", 2, func(w *world) error { return w.toggleFullDisk() }},
+	{"decay", 1, func(w *world) error { return w.damageDatabase() }},
+	{"backup", 2, func(w *world) error { return w.backUp() }},
+	{"restore", 1, func(w *world) error { return w.restoreBackup() }},
+	{"double", 2, func(w *world) error { return w.duplicateFrame() }},
 	{"trim", 2, (*world).trimLog},
-	{"lose", 2, func(w *world) error { return w.network().dropFrame() }},
-	{"reorder", 2, func(w *world) error { return w.network().reorderFrame() }},
-	{"cut", 3, func(w *world) error { return w.network().cutRandomLink() }},
-	{"connect", 12, func(w *world) error { return w.network().connectRandomPair() }},
-	{"edit", 25, func(w *world) error { return w.users().editOnRandomDevice() }},
-	{"lead", 20, func(w *world) error { return w.raft().leadOnRandomNode() }},
-	{"apply", 30, func(w *world) error { return w.raft().applySome() }},
-	{"poll", 30, func(w *world) error { return w.network().pollRandomDevice() }},
-	{"deliver", 100, func(w *world) error { return w.network().deliverSome() }},
+	{"lose", 2, func(w *world) error { return w.dropFrame() }},
+	{"reorder", 2, func(w *world) error { return w.reorderFrame() }},
+	{"cut", 3, func(w *world) error { return w.cutRandomLink() }},
+	{"connect", 12, func(w *world) error { return w.connectRandomPair() }},
+	{"edit", 25, func(w *world) error { return w.editOnRandomDevice() }},
+	{"lead", 20, func(w *world) error { return w.leadOnRandomNode() }},
+	{"apply", 30, func(w *world) error { return w.applySome() }},
+	{"poll", 30, func(w *world) error { return w.pollRandomDevice() }},
+	{"deliver", 100, func(w *world) error { return w.deliverSome() }},
 }
 
 // chance returns true with a probability given in percent.
@@ -240,7 +240,7 @@ func (w *world) withTrace(err error) error {
 // close cuts all links and closes every device's store.
 func (w *world) close() error {
 	for len(w.links) > 0 {
-		w.network().cut(w.links[0])
+		w.cut(w.links[0])
 	}
 	var all []error
 	for _, d := range w.devices {

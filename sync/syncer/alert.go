@@ -73,52 +73,46 @@ func (s *Syncer) SetAlert(alert session.Alert) {
 	}
 }
 
-// alertTracker is the part of the syncer that keeps the nodes' alerts and chooses which one to pass on.
-type alertTracker struct{ *Syncer }
-
-// alertTracker returns the syncer's tracking of alerts.
-func (s *Syncer) alertTracker() alertTracker { return alertTracker{s} }
-
 // recordAlert remembers the alert that a node reported, with the time, and wakes the supervisor.
-func (a alertTracker) recordAlert(node record.DeviceID, alert session.Alert) {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	a.alerts[node] = nodeAlert{alert, a.cfg.Wall()}
-	a.wakeSupervisor()
+func (s *Syncer) recordAlert(node record.DeviceID, alert session.Alert) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.alerts[node] = nodeAlert{alert, s.cfg.Wall()}
+	s.wakeSupervisor()
 }
 
 // updateAlerts chooses the alerts for nodes and desktops, makes the sessions send them if they changed, and returns the one that users
 // see. The caller holds mu.
-func (a alertTracker) updateAlerts() session.Alert {
-	v := a.alertView()
+func (s *Syncer) updateAlerts() session.Alert {
+	v := s.alertView()
 	toNodes, toDesktops := uint64(v.sentTo(enrol.Node)), uint64(v.sentTo(enrol.Desktop))
-	nodesChanged, desktopsChanged := a.nodesAlert.Swap(toNodes) != toNodes, a.desktopsAlert.Swap(toDesktops) != toDesktops
+	nodesChanged, desktopsChanged := s.nodesAlert.Swap(toNodes) != toNodes, s.desktopsAlert.Swap(toDesktops) != toDesktops
 	if nodesChanged || desktopsChanged {
-		a.pollSessions()
+		s.pollSessions()
 	}
 	return v.displayed()
 }
 
 // alertFor returns the alert that updateAlerts last chose for peers of a role.
-func (a alertTracker) alertFor(role enrol.Role) session.Alert {
+func (s *Syncer) alertFor(role enrol.Role) session.Alert {
 	if role == enrol.Node {
-		return session.Alert(a.nodesAlert.Load())
+		return session.Alert(s.nodesAlert.Load())
 	}
-	return session.Alert(a.desktopsAlert.Load())
+	return session.Alert(s.desktopsAlert.Load())
 }
 
 // alertView collects the warnings about lost commits that this device, its connected nodes and recently connected ones have raised,
 // together with this device's Raft role. The caller holds mu.
-func (a alertTracker) alertView() alertView {
-	v := alertView{own: a.ownAlert, live: map[record.DeviceID]session.Alert{}, recent: map[record.DeviceID]session.Alert{}}
-	if a.cfg.Raft != nil {
-		leader := a.cfg.Raft.Leader()
+func (s *Syncer) alertView() alertView {
+	v := alertView{own: s.ownAlert, live: map[record.DeviceID]session.Alert{}, recent: map[record.DeviceID]session.Alert{}}
+	if s.cfg.Raft != nil {
+		leader := s.cfg.Raft.Leader()
 		v.isMember, v.isLeader, v.leader = true, leader.Self, leader.Leader
 	}
-	for node, reported := range a.alerts {
-		if t := a.sessions[node]; t != nil && t.session.Status().Live {
+	for node, reported := range s.alerts {
+		if t := s.sessions[node]; t != nil && t.session.Status().Live {
 			v.live[node] = reported.alert
-		} else if a.cfg.Wall().Sub(reported.at).Abs() < alertMemory {
+		} else if s.cfg.Wall().Sub(reported.at).Abs() < alertMemory {
 			v.recent[node] = reported.alert
 		}
 	}

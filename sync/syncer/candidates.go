@@ -34,21 +34,15 @@ const (
 func (s *Syncer) NeedsDiscovery() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.prober().needsDiscoveryLocked()
+	return s.needsDiscoveryLocked()
 }
 
-// prober is the part of the syncer that probes discovered addresses to find out whether a peer answers there.
-type prober struct{ *Syncer }
-
-// prober returns the syncer's probing of discovered addresses.
-func (s *Syncer) prober() prober { return prober{s} }
-
 // needsDiscoveryLocked reports whether this is a running, unpaused desktop without a live session to a node. The caller holds mu.
-func (pr prober) needsDiscoveryLocked() bool {
-	if pr.paused || pr.cfg.Raft != nil || pr.lifetime.Err() != nil {
+func (s *Syncer) needsDiscoveryLocked() bool {
+	if s.paused || s.cfg.Raft != nil || s.lifetime.Err() != nil {
 		return false
 	}
-	for _, t := range pr.sessions {
+	for _, t := range s.sessions {
 		if t.peer.Role == enrol.Node && t.session.Status().Live {
 			return false
 		}
@@ -58,8 +52,8 @@ func (pr prober) needsDiscoveryLocked() bool {
 
 // resetProbeBackoff clears the failure count and retry delay of every address discovered on the local network, so that each may be
 // dialled again at once.
-func (pr prober) resetProbeBackoff() {
-	for _, c := range pr.candidates {
+func (s *Syncer) resetProbeBackoff() {
+	for _, c := range s.candidates {
 		c.next, c.failed = time.Time{}, 0
 	}
 }
@@ -73,7 +67,7 @@ func (s *Syncer) AddCandidate(address string) {
 	if s.candidates[address] != nil {
 		return
 	}
-	if len(s.candidates) >= candidatesMax && !s.prober().evictCandidate() {
+	if len(s.candidates) >= candidatesMax && !s.evictCandidate() {
 		return
 	}
 	s.candidates[address] = &candidate{}
@@ -82,27 +76,27 @@ func (s *Syncer) AddCandidate(address string) {
 
 // evictCandidate makes room among the addresses discovered on the local network by dropping the one that was dialled longest ago, and
 // reports whether it dropped one. It keeps addresses that are being dialled, have a session or were never tried.
-func (pr prober) evictCandidate() bool {
+func (s *Syncer) evictCandidate() bool {
 	oldest := ""
-	for address, c := range pr.candidates {
-		if c.busy || pr.hasSessionAt(address, c) || c.probedAt.IsZero() {
+	for address, c := range s.candidates {
+		if c.busy || s.hasSessionAt(address, c) || c.probedAt.IsZero() {
 			continue
 		}
-		if oldest == "" || c.probedAt.Before(pr.candidates[oldest].probedAt) {
+		if oldest == "" || c.probedAt.Before(s.candidates[oldest].probedAt) {
 			oldest = address
 		}
 	}
-	delete(pr.candidates, oldest)
+	delete(s.candidates, oldest)
 	return oldest != ""
 }
 
 // hasSessionAt reports whether there is a session with the device at a candidate's address.
-func (pr prober) hasSessionAt(address string, c *candidate) bool {
+func (s *Syncer) hasSessionAt(address string, c *candidate) bool {
 	if !c.device.IsZero() {
-		return pr.sessions[c.device] != nil
+		return s.sessions[c.device] != nil
 	}
-	for device := range pr.sessions {
-		if p := pr.peers[device]; p != nil && slices.Contains(p.Addresses, address) {
+	for device := range s.sessions {
+		if p := s.peers[device]; p != nil && slices.Contains(p.Addresses, address) {
 			return true
 		}
 	}
@@ -112,53 +106,53 @@ func (pr prober) hasSessionAt(address string, c *candidate) bool {
 // probeDueCandidates starts background probes of the due candidates that have no session, least recently probed first and at most probesMax
 // at a time. It returns the time until the next candidate is due, or zero if there is none, and does nothing while discovery is not needed.
 // The caller holds mu.
-func (pr prober) probeDueCandidates() time.Duration {
-	if len(pr.candidates) == 0 || !pr.needsDiscoveryLocked() {
+func (s *Syncer) probeDueCandidates() time.Duration {
+	if len(s.candidates) == 0 || !s.needsDiscoveryLocked() {
 		return 0
 	}
-	now, busy := pr.cfg.Wall(), 0
+	now, busy := s.cfg.Wall(), 0
 	var due []string
 	var soonest time.Duration
-	for address, c := range pr.candidates {
+	for address, c := range s.candidates {
 		switch wait := c.next.Sub(now); {
 		case c.busy:
 			busy++
-		case pr.hasSessionAt(address, c):
+		case s.hasSessionAt(address, c):
 		case wait <= 0:
 			due = append(due, address)
 		case soonest == 0 || wait < soonest:
 			soonest = wait
 		}
 	}
-	slices.SortFunc(due, func(a, b string) int { return pr.candidates[a].probedAt.Compare(pr.candidates[b].probedAt) })
+	slices.SortFunc(due, func(a, b string) int { return s.candidates[a].probedAt.Compare(s.candidates[b].probedAt) })
 	for _, address := range due[:min(len(due), max(0, probesMax-busy))] {
-		c := pr.candidates[address]
+		c := s.candidates[address]
 		c.busy, c.probedAt = true, now
-		pr.running.Go(func() { pr.probe(address, c) })
+		s.running.Go(func() { s.probe(address, c) })
 	}
 	return soonest
 }
 
 // probe dials a candidate and syncs with it if it proves to belong to the site.
-func (pr prober) probe(address string, c *candidate) {
-	conn, err := pr.cfg.Dialer.Dial(pr.lifetime, address, transport.Session, record.DeviceID{})
-	if err == nil && !pr.sharesSite(conn.Peer().Identity) {
+func (s *Syncer) probe(address string, c *candidate) {
+	conn, err := s.cfg.Dialer.Dial(s.lifetime, address, transport.Session, record.DeviceID{})
+	if err == nil && !s.sharesSite(conn.Peer().Identity) {
 		err = fault.New(
 			fault.Forbidden, "syncer.meetAt",
 			i18n.T("syncer.otherSite", "The device at {{.address}} belongs to another site.", "address", address),
 		)
 	}
-	if !pr.recordProbe(address, c, conn, err) && conn != nil {
+	if !s.recordProbe(address, c, conn, err) && conn != nil {
 		_ = conn.Close() // it was only needed to identify the device
 	}
 }
 
 // recordProbe records a probe's result: a failure backs the candidate off, and a success registers the device as a peer. If a session
 // is still needed, it starts a link on the connection and returns true; otherwise the caller closes the connection.
-func (pr prober) recordProbe(address string, c *candidate, conn *transport.Conn, err error) bool {
-	pr.mu.Lock()
-	defer pr.mu.Unlock()
-	defer pr.wakeSupervisor()
+func (s *Syncer) recordProbe(address string, c *candidate, conn *transport.Conn, err error) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	defer s.wakeSupervisor()
 	c.busy = false
 	if err != nil {
 		wait := min(probeBackoffMin<<min(c.failed, 10), probeBackoffMax)
@@ -166,30 +160,30 @@ func (pr prober) recordProbe(address string, c *candidate, conn *transport.Conn,
 			wait = probeBackoffMax
 		}
 		c.failed++
-		c.device, c.next = record.DeviceID{}, pr.cfg.Wall().Add(wait)
-		pr.cfg.Log.Debug("no device of this site answered at a discovered address", "address", address, "error", err)
+		c.device, c.next = record.DeviceID{}, s.cfg.Wall().Add(wait)
+		s.cfg.Log.Debug("no device of this site answered at a discovered address", "address", address, "error", err)
 		return false
 	}
 	remote := conn.Peer()
-	c.device, c.failed, c.next = remote.Device, 0, pr.cfg.Wall().Add(probeBackoffMin)
-	pr.addPeerAddresses(remote.Device, remote.Role)
-	p := pr.peers[remote.Device]
-	if p == nil || pr.sessions[remote.Device] != nil || !pr.needsDiscoveryLocked() {
+	c.device, c.failed, c.next = remote.Device, 0, s.cfg.Wall().Add(probeBackoffMin)
+	s.addPeerAddresses(remote.Device, remote.Role)
+	p := s.peers[remote.Device]
+	if p == nil || s.sessions[remote.Device] != nil || !s.needsDiscoveryLocked() {
 		return false
 	}
 	p.Addresses = append([]string{address}, slices.DeleteFunc(slices.Clone(p.Addresses), func(a string) bool { return a == address })...)
 	p.Addresses = p.Addresses[:min(len(p.Addresses), limit.AddressesMax)]
-	p.Role, p.Name, p.Site, p.failedRounds, p.Reached = remote.Role, remote.Name, remote.Site(), 0, pr.cfg.Wall().UTC()
-	if l := pr.links[remote.Device]; l != nil {
+	p.Role, p.Name, p.Site, p.failedRounds, p.Reached = remote.Role, remote.Name, remote.Site(), 0, s.cfg.Wall().UTC()
+	if l := s.links[remote.Device]; l != nil {
 		l.cancel()
 	}
-	pr.startLink(remote.Device, conn)
+	s.startLink(remote.Device, conn)
 	return true
 }
 
 // sharesSite reports whether a device is one to sync with: a node, or a device that reads one of this device's sites.
-func (pr prober) sharesSite(remote enrol.Identity) bool {
-	return remote.Role == enrol.Node || slices.ContainsFunc(pr.cfg.Credentials.Identity().Sites, func(site string) bool {
+func (s *Syncer) sharesSite(remote enrol.Identity) bool {
+	return remote.Role == enrol.Node || slices.ContainsFunc(s.cfg.Credentials.Identity().Sites, func(site string) bool {
 		return slices.Contains(remote.Sites, site)
 	})
 }

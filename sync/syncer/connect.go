@@ -33,7 +33,7 @@ func (s *Syncer) connectTo(ctx context.Context, address string) error {
 	if err != nil {
 		return err
 	}
-	if !s.prober().sharesSite(conn.Peer().Identity) {
+	if !s.sharesSite(conn.Peer().Identity) {
 		return errors.Join(
 			fault.New(
 				fault.Forbidden, op, i18n.T("syncer.otherSite", "The device at {{.address}} belongs to another site.", "address", address),

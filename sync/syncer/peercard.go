@@ -60,24 +60,18 @@ const (
 	recentExchange = 30 * 24 * time.Hour
 )
 
-// cardExchange is the part of the syncer that builds this device's peer cards and applies those of its peers.
-type cardExchange struct{ *Syncer }
-
-// cardExchange returns the syncer's exchange of peer cards.
-func (s *Syncer) cardExchange() cardExchange { return cardExchange{s} }
-
 // buildCard builds the complete peer card, the first frame of a connection, for a peer: this device's addresses and version and the
 // other devices that it knows, halving that list until it fits. Only between two nodes does it list spaces.
-func (e cardExchange) buildCard(to enrol.Identity) (peerCard, error) {
-	c := peerCard{Addresses: e.cfg.Addresses(), Complete: true, Version: e.cfg.Version}
+func (s *Syncer) buildCard(to enrol.Identity) (peerCard, error) {
+	c := peerCard{Addresses: s.cfg.Addresses(), Complete: true, Version: s.cfg.Version}
 	c.Addresses = c.Addresses[:min(len(c.Addresses), limit.AddressesMax)]
-	if to.Role == enrol.Node && e.cfg.Credentials.Identity().Role == enrol.Node {
-		c.Spaces = slices.DeleteFunc(e.cfg.Store.Spaces(), record.Space.IsRestricted)
+	if to.Role == enrol.Node && s.cfg.Credentials.Identity().Role == enrol.Node {
+		c.Spaces = slices.DeleteFunc(s.cfg.Store.Spaces(), record.Space.IsRestricted)
 		c.Spaces = c.Spaces[:min(len(c.Spaces), spacesMax)]
 	}
-	e.mu.Lock()
-	defer e.mu.Unlock()
-	c.Others = e.peersToAdvertise(to)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c.Others = s.peersToAdvertise(to)
 	for {
 		raw, err := record.Encode(c.Others)
 		if err != nil {
@@ -90,7 +84,7 @@ func (e cardExchange) buildCard(to enrol.Identity) (peerCard, error) {
 		}
 		c.Others = c.Others[:len(c.Others)/2]
 	}
-	if p := e.peers[to.Device]; p != nil {
+	if p := s.peers[to.Device]; p != nil {
 		c.KnownDigest = p.CardDigest
 	}
 	return c, nil
@@ -99,15 +93,15 @@ func (e cardExchange) buildCard(to enrol.Identity) (peerCard, error) {
 // peersToAdvertise returns the devices to list for a peer: nodes, and desktops of the sites that it reads. The selection is stable
 // while the devices stay the same. If not all fit, each peer gets a different subset, so that together they know all. The caller holds
 // mu.
-func (e cardExchange) peersToAdvertise(to enrol.Identity) []advertisedPeer {
+func (s *Syncer) peersToAdvertise(to enrol.Identity) []advertisedPeer {
 	type ranked struct {
 		*peer
 		rank [sha256.Size]byte
 	}
 	var all []ranked
-	since := e.cfg.Wall().Add(-recentExchange)
-	for device, p := range e.peers {
-		if !e.mayAdvertise(p, to) {
+	since := s.cfg.Wall().Add(-recentExchange)
+	for device, p := range s.peers {
+		if !s.mayAdvertise(p, to) {
 			continue
 		}
 		candidate := ranked{peer: p, rank: sha256.Sum256(slices.Concat(to.Device[:], device[:]))}
@@ -131,9 +125,9 @@ func (e cardExchange) peersToAdvertise(to enrol.Identity) []advertisedPeer {
 
 // mayAdvertise reports whether the device to may be told the addresses of another peer p: p is a node or a desktop of a site that the
 // device reads, has an address, is neither provisional nor revoked, and has no inactive user. The caller holds mu.
-func (e cardExchange) mayAdvertise(p *peer, to enrol.Identity) bool {
+func (s *Syncer) mayAdvertise(p *peer, to enrol.Identity) bool {
 	wanted := p.Role == enrol.Node || to.MayRead(record.SiteSpace(p.Site))
-	return wanted && p.Device != to.Device && !p.Provisional && len(p.Addresses) > 0 && !e.cfg.Credentials.Revoked(p.Device)
+	return wanted && p.Device != to.Device && !p.Provisional && len(p.Addresses) > 0 && !s.cfg.Credentials.Revoked(p.Device)
 }
 
 // advertised returns what other devices are told about a peer: its id, role, name, site and a copy of its first three addresses.
@@ -143,10 +137,10 @@ func (p *peer) advertised() advertisedPeer {
 
 // abbreviateCard shortens the peer card for a device by omitting the list of other known devices, leaving only that list's hash. It
 // returns c unchanged unless the device is known to support such shortened cards.
-func (e cardExchange) abbreviateCard(to record.DeviceID, c peerCard) peerCard {
-	e.mu.Lock()
-	defer e.mu.Unlock()
-	if p := e.peers[to]; p != nil && p.SupportsDigests {
+func (s *Syncer) abbreviateCard(to record.DeviceID, c peerCard) peerCard {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if p := s.peers[to]; p != nil && p.SupportsDigests {
 		c.Others, c.Complete = nil, false
 	}
 	return c
@@ -172,24 +166,24 @@ func decodeCard(raw []byte) (peerCard, error) {
 
 // applyCards records the addresses, devices and version in a peer's cards and returns the spaces that they list. others comes from the
 // second card if there was one.
-func (e cardExchange) applyCards(from enrol.Identity, c *peerCard, others []advertisedPeer) []record.Space {
-	e.mu.Lock()
-	defer e.mu.Unlock()
+func (s *Syncer) applyCards(from enrol.Identity, c *peerCard, others []advertisedPeer) []record.Space {
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	own := c.Addresses[:min(len(c.Addresses), limit.AddressesMax)]
-	e.addPeerAddresses(from.Device, from.Role)
-	if p := e.peers[from.Device]; p != nil {
+	s.addPeerAddresses(from.Device, from.Role)
+	if p := s.peers[from.Device]; p != nil {
 		p.ownAddresses, p.version = slices.Clone(own), versionPattern.FindString(c.Version)
 		if len(p.Addresses) > 0 && slices.Contains(own, p.Addresses[0]) { // still valid, and it may be the one that worked
 			own = slices.Concat(p.Addresses[:1], own)
 		}
-		p.hasMoved = e.preferAddresses(p, own) || p.hasMoved
+		p.hasMoved = s.preferAddresses(p, own) || p.hasMoved
 	}
 	for _, o := range others[:min(len(others), othersMax)] {
 		// A card's list may be older than what is known here, so only an unknown first address counts as a move.
-		p := e.peers[o.Device]
-		e.applyAdvertised(from, o, p == nil || len(o.Addresses) > 0 && !slices.Contains(p.Addresses, o.Addresses[0]))
+		p := s.peers[o.Device]
+		s.applyAdvertised(from, o, p == nil || len(o.Addresses) > 0 && !slices.Contains(p.Addresses, o.Addresses[0]))
 	}
-	if p := e.peers[from.Device]; p != nil {
+	if p := s.peers[from.Device]; p != nil {
 		p.SupportsDigests, p.CardDigest = len(c.Digest) == digestBytes, nil
 		if p.SupportsDigests {
 			p.CardDigest = c.Digest
@@ -201,9 +195,9 @@ func (e cardExchange) applyCards(from enrol.Identity, c *peerCard, others []adve
 // applyAdvertised records the name, site and addresses that the device from reports about another device. If a node has news (isNews) about
 // a desktop that is not connected here, those addresses are dialled first and announced in turn. All others are only appended. The caller
 // holds mu.
-func (e cardExchange) applyAdvertised(from enrol.Identity, o advertisedPeer, isNews bool) {
-	e.addPeerAddresses(o.Device, o.Role)
-	p := e.peers[o.Device]
+func (s *Syncer) applyAdvertised(from enrol.Identity, o advertisedPeer, isNews bool) {
+	s.addPeerAddresses(o.Device, o.Role)
+	p := s.peers[o.Device]
 	if p == nil {
 		return
 	}
@@ -212,11 +206,11 @@ func (e cardExchange) applyAdvertised(from enrol.Identity, o advertisedPeer, isN
 		p.Name, p.Site = cmp.Or(o.Name, p.Name), o.Site
 	}
 	addresses := o.Addresses[:min(len(o.Addresses), limit.AddressesMax)]
-	if !isNews || from.Role != enrol.Node || p.Role == enrol.Node || e.sessions[o.Device] != nil {
-		e.addPeerAddresses(o.Device, o.Role, addresses...)
-	} else if e.preferAddresses(p, addresses) {
+	if !isNews || from.Role != enrol.Node || p.Role == enrol.Node || s.sessions[o.Device] != nil {
+		s.addPeerAddresses(o.Device, o.Role, addresses...)
+	} else if s.preferAddresses(p, addresses) {
 		p.ownAddresses = nil
-		e.announce(p, from.Device)
+		s.announce(p, from.Device)
 	}
 }
 

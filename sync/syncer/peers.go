@@ -195,7 +195,7 @@ func isValidAddress(address string) bool {
 
 // preferAddresses puts the well-formed addresses of latest before a peer's others, and reports whether that changed the list. The
 // former first address is never dropped, because it may be the only one that works from here. The caller holds mu.
-func (e cardExchange) preferAddresses(p *peer, latest []string) bool {
+func (s *Syncer) preferAddresses(p *peer, latest []string) bool {
 	var ordered []string
 	for _, address := range slices.Concat(latest, p.Addresses) {
 		if len(ordered) < limit.AddressesMax && isValidAddress(address) && !slices.Contains(ordered, address) {
@@ -208,7 +208,7 @@ func (e cardExchange) preferAddresses(p *peer, latest []string) bool {
 	if slices.Equal(ordered, p.Addresses) {
 		return false
 	}
-	p.Addresses, p.failedRounds, e.unsaved = ordered, 0, true
+	p.Addresses, p.failedRounds, s.unsaved = ordered, 0, true
 	return true
 }
 

@@ -36,7 +36,7 @@ func TestADeviceIsListedWhereItSaysThatItIs(t *testing.T) {
 	s := &Syncer{peers: map[record.DeviceID]*peer{}, cfg: Config{Credentials: cluster.Desktop(t, "own", "LYO"), Wall: time.Now}}
 	friend := cluster.Desktop(t, "friend", "LYO").Identity()
 	for _, address := range []string{"192.0.2.1:7300", "127.0.0.1:7300", "desk.example:7000", "192.0.2.1:7300"} {
-		s.cardExchange().applyCards(friend, &peerCard{Addresses: []string{address}}, nil)
+		s.applyCards(friend, &peerCard{Addresses: []string{address}}, nil)
 		if got := s.peers[friend.Device].displayAddress(); got != address {
 			t.Errorf("it says %s and is listed at %s", address, got)
 		}
@@ -66,7 +66,7 @@ func TestLatestAddressesAreDialledFirst(t *testing.T) {
 	cluster := enroltest.New(t)
 	s := &Syncer{peers: map[record.DeviceID]*peer{}, cfg: Config{Credentials: cluster.Desktop(t, "own", "LYO"), Wall: time.Now}}
 	friend, other := cluster.Desktop(t, "friend", "LYO").Identity(), cluster.Desktop(t, "other", "LYO").Identity()
-	node, e := cluster.Node(t, "node", "LYO").Identity(), s.cardExchange()
+	node := cluster.Node(t, "node", "LYO").Identity()
 	listing := func(addresses ...string) []advertisedPeer {
 		return []advertisedPeer{{Device: friend.Device, Role: friend.Role, Addresses: addresses}}
 	}
@@ -77,20 +77,20 @@ func TestLatestAddressesAreDialledFirst(t *testing.T) {
 		}
 	}
 	s.recordVerifiedPeer(transport.Peer{Identity: friend}, "a:1")
-	e.applyCards(friend, &peerCard{Addresses: []string{"b:1", "a:1"}}, nil)
+	s.applyCards(friend, &peerCard{Addresses: []string{"b:1", "a:1"}}, nil)
 	expect("it confirmed the one that worked", "a:1", "b:1")
-	e.applyCards(friend, &peerCard{Addresses: []string{"no port", "c:1"}}, nil)
+	s.applyCards(friend, &peerCard{Addresses: []string{"no port", "c:1"}}, nil)
 	expect("it moved", "c:1", "a:1", "b:1")
-	e.applyCards(other, &peerCard{}, listing("d:1"))
+	s.applyCards(other, &peerCard{}, listing("d:1"))
 	expect("a desktop's card", "c:1", "a:1", "b:1", "d:1")
-	e.applyCards(node, &peerCard{}, listing("a:1"))
+	s.applyCards(node, &peerCard{}, listing("a:1"))
 	expect("a node's outdated card", "c:1", "a:1", "b:1", "d:1")
-	e.applyCards(node, &peerCard{}, listing("e:1", "c:1"))
+	s.applyCards(node, &peerCard{}, listing("e:1", "c:1"))
 	expect("a node's newer card", "e:1", "c:1", "a:1", "b:1", "d:1")
 	update, err := record.Encode(peerCard{Others: listing("a:1", "e:1")})
 	if err != nil {
 		t.Fatal(err)
 	}
-	e.applyUpdate(node, update)
+	s.applyCardUpdate(node, update)
 	expect("a node's update", "a:1", "e:1", "c:1", "b:1", "d:1")
 }

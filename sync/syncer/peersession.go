@@ -113,12 +113,12 @@ func (s *Syncer) sessionConfig(t *peerSession) session.Config {
 		CommitsFromRaft: s.cfg.Raft != nil, Generation: s.cfg.Generation, Generations: s.cfg.Generations, Devices: s.cfg.Devices,
 		Snapshots: session.SnapshotsOf(s.cfg.Store), Blobs: s.cfg.Store.Blobs(), Trusted: t.peer.Role == enrol.Node, Claims: s.claims,
 		SyncFirst: s.cfg.SyncFirst, Log: s.cfg.Log, Ephemeral: &t.ephemeral,
-		Alert:    func() session.Alert { return s.alertTracker().alertFor(t.peer.Role) },
-		OnAlert:  func(alert session.Alert) { s.alertTracker().recordAlert(t.peer.Device, alert) },
+		Alert:    func() session.Alert { return s.alertFor(t.peer.Role) },
+		OnAlert:  func(alert session.Alert) { s.recordAlert(t.peer.Device, alert) },
 		NoLeader: s.noLeader.Load,
 
-		NextPeerUpdate: func() []byte { return s.cardExchange().nextUpdate(t) },
-		OnPeerUpdate:   func(raw []byte) { s.cardExchange().applyUpdate(t.peer, raw) },
+		NextPeerUpdate: func() []byte { return s.nextCardUpdate(t) },
+		OnPeerUpdate:   func(raw []byte) { s.applyCardUpdate(t.peer, raw) },
 	}
 	if self.Role == enrol.Node {
 		c.Role = session.RoleNode
@@ -180,7 +180,7 @@ func (s *Syncer) registerSession(t *peerSession, remote transport.Peer) bool {
 	isNews := known == nil || known.hasMoved || known.Exchanged.IsZero() || known.Provisional || known.Site != remote.Site()
 	p := s.recordVerifiedPeer(remote, t.address)
 	if p.hasMoved = false; isNews {
-		s.cardExchange().announce(p, p.Device)
+		s.announce(p, p.Device)
 	}
 	p.received, p.covered = 0, false
 	p.hasOtherSpaces, p.restricted = !slices.Equal(p.restricted, t.restricted), t.restricted
@@ -278,12 +278,12 @@ func (s *Syncer) exchangeCards(
 	if err := framed.conn.SetDeadline(time.Now().Add(cardTimeout)); err != nil {
 		return peerCard{}, err
 	}
-	mine, err := s.cardExchange().buildCard(to)
+	mine, err := s.buildCard(to)
 	if err != nil {
 		return peerCard{}, err
 	}
 	mine.Inactive, mine.Restricted = inactive, offer
-	first := s.cardExchange().abbreviateCard(to.Device, mine)
+	first := s.abbreviateCard(to.Device, mine)
 	if err := framed.writeCard(first); err != nil {
 		return peerCard{}, err
 	}
@@ -304,7 +304,7 @@ func (s *Syncer) exchangeCards(
 		}
 		others = second.Others
 	}
-	theirs.Spaces = s.cardExchange().applyCards(to, &theirs, others)
+	theirs.Spaces = s.applyCards(to, &theirs, others)
 	return theirs, framed.conn.SetDeadline(time.Time{})
 }
 

@@ -22,31 +22,31 @@ type announcement struct {
 // announce makes this node tell its connected peers the addresses of the desktop p, which it learned from source. Only the leader passes
 // another node's report on to nodes, so that reports cannot circulate. It does nothing if this device is no Raft member or p is a node. The
 // caller holds mu.
-func (e cardExchange) announce(p *peer, source record.DeviceID) {
-	if e.cfg.Raft == nil || p.Role == enrol.Node {
+func (s *Syncer) announce(p *peer, source record.DeviceID) {
+	if s.cfg.Raft == nil || p.Role == enrol.Node {
 		return
 	}
-	p.announcement = announcement{e.lastAnnouncement.Add(1), source, source == p.Device || e.cfg.Raft.Leader().Self}
-	e.pollSessions()
+	p.announcement = announcement{s.lastAnnouncement.Add(1), source, source == p.Device || s.cfg.Raft.Leader().Self}
+	s.pollSessions()
 }
 
-// nextUpdate returns the encoded list of up to updatePeersMax new or moved desktops that a session's peer may see and has not been told of,
-// and counts them as told. It returns nil if there are none. Sessions call it at every step, so it locks only after a new announcement.
-func (e cardExchange) nextUpdate(t *peerSession) []byte {
-	if t.uploadsOnly || t.lastAnnouncement == e.lastAnnouncement.Load() {
+// nextCardUpdate returns the encoded list of up to updatePeersMax new or moved desktops that a session's peer may see and has not been told
+// of, and counts them as told. It returns nil if there are none. Sessions call it at every step, so it locks only after a new announcement.
+func (s *Syncer) nextCardUpdate(t *peerSession) []byte {
+	if t.uploadsOnly || t.lastAnnouncement == s.lastAnnouncement.Load() {
 		return nil
 	}
-	e.mu.Lock()
-	defer e.mu.Unlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	var due []*peer
-	for _, p := range e.peers {
+	for _, p := range s.peers {
 		a := p.announcement
 		if a.number > t.lastAnnouncement && a.source != t.peer.Device && (a.toNodes || t.peer.Role != enrol.Node) &&
-			e.mayAdvertise(p, t.peer) {
+			s.mayAdvertise(p, t.peer) {
 			due = append(due, p)
 		}
 	}
-	t.lastAnnouncement = e.lastAnnouncement.Load()
+	t.lastAnnouncement = s.lastAnnouncement.Load()
 	if len(due) == 0 {
 		return nil
 	}
@@ -62,24 +62,24 @@ func (e cardExchange) nextUpdate(t *peerSession) []byte {
 	}
 	raw, err := record.Encode(update)
 	if err != nil {
-		e.cfg.Log.Warn("a peer update could not be encoded", "error", err)
+		s.cfg.Log.Warn("a peer update could not be encoded", "error", err)
 		return nil
 	}
 	return raw
 }
 
-// applyUpdate records the addresses in a node's encoded list of new or moved desktops, and wakes the dialling of peers. An unreadable list
-// is only logged, because sync does not depend on it.
-func (e cardExchange) applyUpdate(from enrol.Identity, raw []byte) {
+// applyCardUpdate records the addresses in a node's encoded list of new or moved desktops, and wakes the dialling of peers. An unreadable
+// list is only logged, because sync does not depend on it.
+func (s *Syncer) applyCardUpdate(from enrol.Identity, raw []byte) {
 	update, err := decodeCard(raw)
 	if err != nil {
-		e.cfg.Log.Warn("a peer update could not be read", "peer", from.Device.String(), "error", err)
+		s.cfg.Log.Warn("a peer update could not be read", "peer", from.Device.String(), "error", err)
 		return
 	}
-	e.mu.Lock()
-	defer e.mu.Unlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	for _, o := range update.Others[:min(len(update.Others), othersMax)] {
-		e.applyAdvertised(from, o, true)
+		s.applyAdvertised(from, o, true)
 	}
-	e.wakeSupervisor()
+	s.wakeSupervisor()
 }

@@ -131,7 +131,7 @@ func (s *Syncer) currentStatus() Status {
 	}
 	now := s.cfg.Wall()
 	status := Status{Waiting: s.cfg.Store.PendingCount(), Peers: s.peerStatuses(), Import: s.importProgress(now), Inactive: s.Inactive()}
-	status.Alert = s.alertTracker().updateAlerts()
+	status.Alert = s.updateAlerts()
 	s.detectStall(status.Waiting, now)
 	status.Outage = s.updateOutage(status.Waiting, now)
 	s.announceLeaderLoss()

@@ -276,7 +276,7 @@ func (s *Syncer) IsFetching(hash record.Hash) bool { return s.claims.IsFetching(
 
 // retryLocked resets the back-off of all probes and links and wakes the supervisor at once. The caller holds mu.
 func (s *Syncer) retryLocked() {
-	s.prober().resetProbeBackoff()
+	s.resetProbeBackoff()
 	for _, p := range s.peers {
 		p.failedRounds = 0
 	}
@@ -403,7 +403,7 @@ func (s *Syncer) refresh() time.Duration {
 			}
 		})
 	}
-	soonest := s.prober().probeDueCandidates()
+	soonest := s.probeDueCandidates()
 	isSteady := s.status.State == Paused || s.status.State == UpToDate && s.offlineSince.IsZero() || s.status.State == Offline
 	if isSteady && !s.outages.mayBeginOutage() {
 		return soonest

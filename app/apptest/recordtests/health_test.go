@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"holdfast/app/apptest"
-	"holdfast/app/node/cluster"
 	"holdfast/app/node/health"
 	"holdfast/app/node/healthmonitor"
 	"holdfast/backend/core/fault"
@@ -188,7 +187,7 @@ func TestHealthAnswersWithoutAQuorum(t *testing.T) {
 	token, probe := createMetricsToken(t, first), healthmonitor.ProbeHandler(first.Health)
 	waittest.Contains(t, "/healthz", `HTTP 200 {"status":"ok"`, func() string { return getWithBearer(probe, "/healthz?quorum", "") })
 	second.Stop(t)
-	waittest.Equal(t, "the quorum", false, cluster.Vitals{Service: first.Cluster()}.HasQuorum)
+	waittest.Equal(t, "the quorum", false, first.Cluster().HasQuorum)
 	apptest.AssertContains(t, getWithBearer(probe, "/healthz", ""), `HTTP 200 {"status":"degraded","quorum":false}`)
 	apptest.AssertContains(t, getWithBearer(probe, "/healthz?quorum", ""), "HTTP 503")
 	apptest.AssertContains(t, getWithBearer(healthmonitor.ProbeHandler(second.Health), "/healthz", ""), "HTTP 503", "unavailable")

@@ -19,9 +19,6 @@ import (
 	"holdfast/backend/site"
 )
 
-// approvalVisit is a request that shows or decides approvals.
-type approvalVisit struct{ *visit }
-
 // approvalRow is a record that awaits the visitor's approval, as the home page lists it.
 type approvalRow struct {
 	site.Ref
@@ -35,7 +32,7 @@ type fact struct {
 }
 
 // approvalRows returns the records that await the visitor's approval, earliest deadline first.
-func (v approvalVisit) approvalRows() (rows []approvalRow, err error) {
+func (v *visit) approvalRows() (rows []approvalRow, err error) {
 	pending, err := v.services.PendingApprovals()
 	for _, one := range pending.Records {
 		id, _ := uuid.Parse(one.Record.ID) // an invalid id matches no record
@@ -47,12 +44,12 @@ func (v approvalVisit) approvalRows() (rows []approvalRow, err error) {
 }
 
 // applicant returns the name of a record's requester, or else of its author.
-func (v approvalVisit) applicant(state *record.State) string {
+func (v *visit) applicant(state *record.State) string {
 	return v.services.Desk.NameOf(cmp.Or(state.Ref(trait.FieldCaller), state.Created.Author))
 }
 
 // totalCost returns the price of a request from a form, or "" if it is free or its description no longer matches the answers.
-func (v approvalVisit) totalCost(state *record.State) string {
+func (v *visit) totalCost(state *record.State) string {
 	answers := v.services.Desk.Approvals().FormOf(state)
 	if answers == nil || answers.Price == (form.Price{}) || !answers.IsDescribedBy(state.Text(trait.FieldDescription)) {
 		return ""
@@ -67,7 +64,7 @@ var fieldsShownElsewhere = []string{
 
 // approvalFacts returns what an approver decides on besides the description: who asks, the cost, and every filled field that the kind puts
 // under approval, such as a change's window, risk and plans. pending is nil once the visitor has voted.
-func (v approvalVisit) approvalFacts(state *record.State, pending *site.PendingApproval) (facts []fact) {
+func (v *visit) approvalFacts(state *record.State, pending *site.PendingApproval) (facts []fact) {
 	add := func(label i18n.Text, value string, long bool) {
 		if value != "" {
 			facts = append(facts, fact{v.Localize(label), value, long})
@@ -95,7 +92,7 @@ func (v approvalVisit) approvalFacts(state *record.State, pending *site.PendingA
 }
 
 // formatField returns the value or the members of a field in the visitor's language and time zone, or "" if it is empty.
-func (v approvalVisit) formatField(state *record.State, field record.Definition) string {
+func (v *visit) formatField(state *record.State, field record.Definition) string {
 	values := []record.Value{state.Shown(field.Name)}
 	if field.Rule == record.RuleSet {
 		values = desk.ElementsOf(state)(field.Name)
@@ -110,7 +107,7 @@ func (v approvalVisit) formatField(state *record.State, field record.Definition)
 }
 
 // formatValue returns one value of a field for the visitor. A flag that is not set is "".
-func (v approvalVisit) formatValue(kind string, field record.Definition, value record.Value) string {
+func (v *visit) formatValue(kind string, field record.Definition, value record.Value) string {
 	switch field.Type {
 	case record.TypeRef:
 		ref := cmp.Or(v.services.Ref(value.AsRef()), &site.Ref{})
@@ -137,7 +134,7 @@ func (v approvalVisit) formatValue(kind string, field record.Definition, value r
 
 // submitVote records the visitor's approval or rejection of a record that awaits it. A refused vote shows the record again with the
 // reason.
-func (v approvalVisit) submitVote() error {
+func (v *visit) submitVote() error {
 	page, err := v.newRecordView(v.requestedRecord())
 	if err != nil {
 		return err

@@ -19,7 +19,7 @@ type approvalStatus struct {
 type approvalGroup struct{ Label, Progress string }
 
 // approvalStatus returns the visitor's own vote and the groups that decide the current round, unless that was withdrawn undecided.
-func (v approvalVisit) approvalStatus(state *record.State) (status approvalStatus) {
+func (v *visit) approvalStatus(state *record.State) (status approvalStatus) {
 	round, votes := approval.CurrentRound(state), v.services.Desk.Approvals().VotesOn(state)
 	for _, vote := range votes {
 		if vote.By == v.person.ID {
@@ -43,7 +43,7 @@ func (v approvalVisit) approvalStatus(state *record.State) (status approvalStatu
 }
 
 // progressOf says who has approved or rejected for a group, or from whom it still needs how many approvals.
-func (v approvalVisit) progressOf(group approval.GroupResult, counted []approval.Vote) i18n.Text {
+func (v *visit) progressOf(group approval.GroupResult, counted []approval.Vote) i18n.Text {
 	byOutcome := map[approval.Outcome][]string{}
 	for _, seat := range group.Seats {
 		outcome, person, isImported := approval.Waiting, seat, false

@@ -13,9 +13,6 @@ import (
 	catalogservice "holdfast/backend/itsm/catalog/service"
 )
 
-// catalogueVisit is a request that shows, searches or orders from the catalogue.
-type catalogueVisit struct{ *visit }
-
 // offer is a service with its request forms.
 type offer struct {
 	ID                             record.ID
@@ -36,7 +33,7 @@ func (v *visit) serviceText(service *record.State, field string) string {
 }
 
 // formsOf returns the request forms of a service, with their unchanged starter texts in the visitor's language.
-func (v catalogueVisit) formsOf(service *record.State) []catalogservice.RequestForm {
+func (v *visit) formsOf(service *record.State) []catalogservice.RequestForm {
 	forms, term := catalogservice.FormsOf(v.services, service), v.Locale.Term
 	for i, f := range forms {
 		forms[i].Label, forms[i].Description = term(f.Label), term(f.Description)
@@ -51,7 +48,7 @@ func (v catalogueVisit) formsOf(service *record.State) []catalogservice.RequestF
 }
 
 // offers returns the services that have request forms, those with the most forms first.
-func (v catalogueVisit) offers() (offers []offer) {
+func (v *visit) offers() (offers []offer) {
 	general := map[string]bool{}
 	for _, f := range v.services.Config.Published().Forms() {
 		general[f.Key] = f.ForAllServices()
@@ -79,7 +76,7 @@ func (v catalogueVisit) offers() (offers []offer) {
 
 // categories groups the offers by their service's category, in alphabetical order, with the services that have none last. A category
 // has the icon of its first service.
-func (v catalogueVisit) categories() (all []category) {
+func (v *visit) categories() (all []category) {
 	offers := v.offers()
 	slices.SortStableFunc(offers, func(a, b offer) int {
 		return cmp.Or(min(len(b.Category), 1)-min(len(a.Category), 1), cmp.Compare(sortKey(a.Category), sortKey(b.Category)))
@@ -99,7 +96,7 @@ func (v catalogueVisit) categories() (all []category) {
 func sortKey(name string) string { return norm.NFD.String(strings.ToLower(name)) }
 
 // cataloguePage shows the services of the category in the query, or of all categories if there is no such one.
-func (v catalogueVisit) cataloguePage() error {
+func (v *visit) cataloguePage() error {
 	all := v.categories()
 	page := struct {
 		All, Shown []category

@@ -63,7 +63,7 @@ func (v *visit) visibleFiles(state *record.State) (files []attachment.File, err 
 	if article := v.publishedArticle(cmp.Or(state, &record.State{}).ID); article != nil {
 		return attachment.Of(article), nil
 	}
-	if policy := (policyVisit{v}).requestedPolicy(); policy != nil && state != nil {
+	if policy := v.requestedPolicy(); policy != nil && state != nil {
 		return embeddedFiles(state, policy.Text), nil
 	}
 	page, err := v.newRecordView(state)

@@ -12,22 +12,22 @@ func (v *visit) homePage() (err error) {
 		Categories       []category
 		Lines            []listRow
 	}
-	if page.Outages, err = (statusVisit{v}).currentOutages(); err != nil {
+	if page.Outages, err = v.currentOutages(); err != nil {
 		return err
 	}
 	if v.IsMember() {
-		page.Categories = catalogueVisit{v}.categories()
+		page.Categories = v.categories()
 	}
-	if page.Approvals, err = (approvalVisit{v}).approvalRows(); err != nil {
+	if page.Approvals, err = v.approvalRows(); err != nil {
 		return err
 	}
-	page.Policies = policyVisit{v}.policies()
+	page.Policies = v.policies()
 	for _, policy := range page.Policies {
 		if policy.Acknowledged == 0 {
 			page.Unread = append(page.Unread, policy)
 		}
 	}
-	if page.Lines, err = (ticketListVisit{v}).currentTickets(); err != nil {
+	if page.Lines, err = v.currentTickets(); err != nil {
 		return err
 	}
 	return v.render("home", v.Localize(i18n.T("portal.homeTitle", "How can we help?")), page)

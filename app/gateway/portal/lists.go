@@ -59,12 +59,9 @@ const pageSize = 25
 
 var allPhases = []workflow.Phase{workflow.Open, workflow.Paused, workflow.Resolved, workflow.Closed, desk.PhaseMerged}
 
-// ticketListVisit is a request that lists or searches tickets.
-type ticketListVisit struct{ *visit }
-
 // listTickets returns, newest first, one page of the tickets in the given phases that the requesters raised or the visitor watches, and
 // that match a text unless it is empty.
-func (v ticketListVisit) listTickets(
+func (v *visit) listTickets(
 	requesters []record.ID, text string, offset int, phases ...workflow.Phase,
 ) (lines []listRow, more bool, err error) {
 	table := v.services.Tables.For(ticket.Incident)
@@ -95,7 +92,7 @@ func (v ticketListVisit) listTickets(
 
 // currentTickets returns the visitor's newest unclosed tickets, up to pageSize. A merged one keeps its own number and title, and is listed
 // while the ticket that it was merged into is not closed, unless that is listed itself.
-func (v ticketListVisit) currentTickets() ([]listRow, error) {
+func (v *visit) currentTickets() ([]listRow, error) {
 	own, unclosed := []record.ID{v.person.ID}, []workflow.Phase{workflow.Open, workflow.Paused, workflow.Resolved}
 	lines, _, err := v.listTickets(own, "", 0, unclosed...)
 	if err != nil {
@@ -115,7 +112,7 @@ func (v ticketListVisit) currentTickets() ([]listRow, error) {
 
 // ticketListPage shows one page of the tickets of the visitor and their teams, including closed and merged ones, filtered by the
 // search text in "q" if there is one.
-func (v ticketListVisit) ticketListPage() error {
+func (v *visit) ticketListPage() error {
 	from, _ := strconv.ParseUint(v.FormValue("from"), 10, 24) // an invalid offset means the first page
 	lines, more, err := v.listTickets(v.colleagues(), v.searchText("q"), int(from), allPhases...)
 	if err != nil {

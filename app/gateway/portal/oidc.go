@@ -10,18 +10,18 @@ import (
 )
 
 // provider returns the portal's OIDC provider.
-func (v signInVisit) provider() signin.Provider {
+func (v *visit) provider() signin.Provider {
 	return signin.Provider{Node: v.node, Settings: v.settings, RedirectURL: v.baseURL() + "sign-in/callback"}
 }
 
 // showProviderError logs an OIDC failure and shows the sign-in page with a message.
-func (v signInVisit) showProviderError(err error) error {
+func (v *visit) showProviderError(err error) error {
 	v.node.Log.Warn("single sign-on to the portal failed", "error", err)
 	return v.rejectSignIn(signin.ProviderFailure(err))
 }
 
 // redirectToProvider starts an OIDC sign-in: it stores its secrets in a cookie and redirects to the provider.
-func (v signInVisit) redirectToProvider() error {
+func (v *visit) redirectToProvider() error {
 	address, pending, err := v.provider().Begin(v.r.Context())
 	if err != nil {
 		return v.showProviderError(err)
@@ -33,7 +33,7 @@ func (v signInVisit) redirectToProvider() error {
 
 // providerCallback completes an OIDC sign-in. People are identified by their account. The first time they are matched by address, which
 // they confirm through a mailed link unless the provider has verified it. An unknown address outside the organisation's domains is refused.
-func (v signInVisit) providerCallback() error {
+func (v *visit) providerCallback() error {
 	pending := v.signedCookie(providerCookie)
 	v.setSignedCookie(providerCookie, "", 0)
 	user, err := v.provider().Finish(v.r.Context(), pending, v.r.Form)

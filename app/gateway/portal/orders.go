@@ -27,7 +27,7 @@ func (q question) HasPricedChoices() bool {
 
 // orderPage shows a request form. When the visitor submits it with valid answers and has seen the current price, it creates the request and
 // redirects to it instead.
-func (v catalogueVisit) orderPage() error {
+func (v *visit) orderPage() error {
 	service := cmp.Or(v.requestedRecord(), &record.State{})
 	forms := v.formsOf(service)
 	at := slices.IndexFunc(forms, func(f catalogservice.RequestForm) bool { return f.Key == v.r.PathValue("form") })
@@ -89,7 +89,7 @@ func summaryQuestion(f *catalogservice.RequestForm) string {
 }
 
 // isRestrictedByDefault reports whether the configuration restricts the requests from a form to a team.
-func (v catalogueVisit) isRestrictedByDefault(formKey string) bool {
+func (v *visit) isRestrictedByDefault(formKey string) bool {
 	team, err := api.DefaultRestriction(v.services, ticket.Request, "", formKey)
 	return err == nil && team != record.ID{} // an unknown team is reported when the form is submitted
 }

@@ -12,9 +12,6 @@ import (
 	governanceservice "holdfast/backend/itsm/governance/service"
 )
 
-// policyVisit is a request that shows or acknowledges policies.
-type policyVisit struct{ *visit }
-
 // policyView is the version of a policy that is in force. The draft is never shown.
 type policyView struct {
 	ID, Version  record.ID
@@ -24,7 +21,7 @@ type policyView struct {
 }
 
 // policies returns the policies of which the visitor is a required reader.
-func (v policyVisit) policies() (all []policyView) {
+func (v *visit) policies() (all []policyView) {
 	for _, policy := range governanceservice.PoliciesFor(v.records, v.person.ID) {
 		version := governance.CurrentPolicyVersion(policy)
 		view := policyView{ID: policy.ID, Version: version.ID, Title: policy.Text(trait.FieldTitle), Edition: v.Localize(i18n.T(
@@ -41,7 +38,7 @@ func (v policyVisit) policies() (all []policyView) {
 }
 
 // requestedPolicy returns the policy whose id is in the URL, or nil unless the visitor is one of its required readers.
-func (v policyVisit) requestedPolicy() *policyView {
+func (v *visit) requestedPolicy() *policyView {
 	for _, policy := range v.policies() {
 		if policy.ID.String() == v.r.PathValue("id") {
 			return &policy
@@ -51,12 +48,12 @@ func (v policyVisit) requestedPolicy() *policyView {
 }
 
 // policyListPage lists the policies that apply to the visitor.
-func (v policyVisit) policyListPage() error {
+func (v *visit) policyListPage() error {
 	return v.render("policies", v.Localize(i18n.T("portal.policies", "Policies")), v.policies())
 }
 
 // policyPage shows a policy, with a button to acknowledge it unless the visitor has done so.
-func (v policyVisit) policyPage() error {
+func (v *visit) policyPage() error {
 	policy := v.requestedPolicy()
 	if policy == nil {
 		return errPageNotFound
@@ -66,7 +63,7 @@ func (v policyVisit) policyPage() error {
 
 // submitAcknowledgement records that the visitor has read a policy. If another version has been published since they opened it, it shows
 // that one instead.
-func (v policyVisit) submitAcknowledgement() error {
+func (v *visit) submitAcknowledgement() error {
 	policy := v.requestedPolicy()
 	switch {
 	case policy == nil:

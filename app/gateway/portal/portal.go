@@ -41,58 +41,53 @@ func New(c Config) http.Handler {
 		}
 	}
 	add(anybody, map[string]func(*visit) error{
-		"GET sign-in":                  on(signInVisit.signInPage),
-		"POST sign-in/mail":            on(signInVisit.requestSignInLink),
-		"POST sign-in/directory":       on(signInVisit.signInByDirectory),
-		"GET sign-in/link/{token}":     on(signInVisit.linkPage),
-		"POST sign-in/link/{token}":    on(signInVisit.signInByLink),
-		"GET sign-in/provider":         on(signInVisit.redirectToProvider),
-		"GET sign-in/callback":         on(signInVisit.providerCallback),
-		"POST sign-out":                on(signInVisit.signOut),
+		"GET sign-in":                  (*visit).signInPage,
+		"POST sign-in/mail":            (*visit).requestSignInLink,
+		"POST sign-in/directory":       (*visit).signInByDirectory,
+		"GET sign-in/link/{token}":     (*visit).linkPage,
+		"POST sign-in/link/{token}":    (*visit).signInByLink,
+		"GET sign-in/provider":         (*visit).redirectToProvider,
+		"GET sign-in/callback":         (*visit).providerCallback,
+		"POST sign-out":                (*visit).signOut,
 		"GET colour.css":               (*visit).themeStylesheet,
 		"GET logo":                     (*visit).logo,
 		"POST suggestions":             (*visit).suggestArticles,
-		"GET status/feed/{id}/{token}": on(statusVisit.statusFeed),
-		"GET status/unsubscribe/{id}":  on(statusVisit.unsubscribePage),
-		"POST status/unsubscribe/{id}": on(statusVisit.unsubscribePage),
+		"GET status/feed/{id}/{token}": (*visit).statusFeed,
+		"GET status/unsubscribe/{id}":  (*visit).unsubscribePage,
+		"POST status/unsubscribe/{id}": (*visit).unsubscribePage,
 		"GET ":                         func(*visit) error { return errPageNotFound },
 	})
 	add(guests, map[string]func(*visit) error{
 		"GET {$}":                  (*visit).homePage,
-		"GET tickets":              on(ticketListVisit.ticketListPage),
+		"GET tickets":              (*visit).ticketListPage,
 		"GET report":               (*visit).incidentPage,
 		"POST report":              (*visit).submitIncident,
 		"GET records/{id}":         (*visit).recordPage,
-		"POST records/{id}":        on(replyVisit.submitReply),
+		"POST records/{id}":        (*visit).submitReply,
 		"GET records/{id}/{form}":  (*visit).openFormsPage,
 		"GET tickets/{number}":     (*visit).openByNumber,
-		"GET policies":             on(policyVisit.policyListPage),
-		"GET policies/{id}":        on(policyVisit.policyPage),
-		"POST policies/{id}":       on(policyVisit.submitAcknowledgement),
+		"GET policies":             (*visit).policyListPage,
+		"GET policies/{id}":        (*visit).policyPage,
+		"POST policies/{id}":       (*visit).submitAcknowledgement,
 		"POST records/{id}/solved": (*visit).submitSolved,
-		"POST records/{id}/vote":   on(approvalVisit.submitVote),
+		"POST records/{id}/vote":   (*visit).submitVote,
 		"POST records/{id}/survey": (*visit).submitRating,
 		"GET records/{id}/attachments/{file}/content": (*visit).downloadFile,
 	})
 	add(members, map[string]func(*visit) error{
-		"GET order":              on(catalogueVisit.cataloguePage),
-		"GET order/{id}/{form}":  on(catalogueVisit.orderPage),
-		"POST order/{id}/{form}": on(catalogueVisit.orderPage),
+		"GET order":              (*visit).cataloguePage,
+		"GET order/{id}/{form}":  (*visit).orderPage,
+		"POST order/{id}/{form}": (*visit).orderPage,
 		"GET articles":           (*visit).articleListPage,
 		"GET articles/{id}":      (*visit).articlePage,
-		"GET status":             on(statusVisit.statusPage),
-		"POST status":            on(statusVisit.submitSubscription),
-		"POST status/feed":       on(statusVisit.resetFeed),
-		"GET search":             on(catalogueVisit.searchPage),
+		"GET status":             (*visit).statusPage,
+		"POST status":            (*visit).submitSubscription,
+		"POST status/feed":       (*visit).resetFeed,
+		"GET search":             (*visit).searchPage,
 	})
 	mux.Handle("GET "+connection.PortalPath+"static/{file...}", http.HandlerFunc(serveStatic))
 	mux.Handle("GET /{$}", http.RedirectHandler(connection.PortalPath, http.StatusSeeOther))
 	return http.NewCrossOriginProtection().Handler(mux)
-}
-
-// on adapts a method of a type that wraps a visit to a page handler.
-func on[V ~struct{ *visit }](handle func(V) error) func(*visit) error {
-	return func(v *visit) error { return handle(V{v}) }
 }
 
 // access is the level that a visitor needs to open a page.
@@ -123,7 +118,7 @@ func (p *portal) pageHandler(level access, handle func(*visit) error) http.Handl
 		}
 		switch {
 		case level != anybody && v.person == nil:
-			err = signInVisit{v}.requireSignIn()
+			err = v.requireSignIn()
 		case level == members && !v.IsMember():
 			err = errPageNotFound
 		default:

@@ -61,9 +61,9 @@ func (v *visit) newRecordView(state *record.State) (*recordView, error) {
 		asked, s.Asked = false, nil
 	}
 	if asked {
-		s.Facts = approvalVisit{v}.approvalFacts(state, s.Asked)
+		s.Facts = v.approvalFacts(state, s.Asked)
 	}
-	s.Approval = approvalVisit{v}.approvalStatus(state)
+	s.Approval = v.approvalStatus(state)
 	if asked && (len(threads) == 0 || threads[0].since != 0) {
 		s.Messages = []message{v.description(state)}
 	}

@@ -14,11 +14,8 @@ import (
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
-// replyVisit is a request that answers a ticket.
-type replyVisit struct{ *visit }
-
 // submitReply adds a reply to a ticket, which reopens a resolved one. A reply to a closed ticket becomes a follow-up, as a mail does.
-func (v replyVisit) submitReply() error {
+func (v *visit) submitReply() error {
 	state := v.requestedRecord()
 	if state == nil || !v.follows(state) {
 		return errPageNotFound
@@ -58,7 +55,7 @@ func (v replyVisit) submitReply() error {
 }
 
 // saveReply appends a message to a ticket's replies.
-func (v replyVisit) saveReply(state *record.State, m ticketservice.Message) error {
+func (v *visit) saveReply(state *record.State, m ticketservice.Message) error {
 	m.Text = withPictures(markdown.Escape(m.Text), state.ID, m.Files)
 	if m.Text == "" { // a reply needs a text
 		m.Text = markdown.Escape(m.Files[0].Name)
@@ -68,12 +65,12 @@ func (v replyVisit) saveReply(state *record.State, m ticketservice.Message) erro
 }
 
 // showReply redirects to a reply in its conversation, where the confirmation appears.
-func (v replyVisit) showReply(state *record.State, reply record.ID, confirmation string) error {
+func (v *visit) showReply(state *record.State, reply record.ID, confirmation string) error {
 	return v.redirect("records/" + state.ID.String() + "?sent=" + confirmation + "&reply=" + reply.String() + "#message-" + reply.String())
 }
 
 // createFollowUp creates an incident from a message to a closed ticket. It is linked to that ticket and keeps its title and restriction.
-func (v replyVisit) createFollowUp(closed *record.State, m ticketservice.Message) error {
+func (v *visit) createFollowUp(closed *record.State, m ticketservice.Message) error {
 	m.ID = uuid.NewSHA1(m.ID, closed.ID[:])
 	incident := newIncident(v.newListRow(closed).Title, &m)
 	incident.Fields[record.FieldRestrictedTo] = record.Ref(closed.RestrictedTo())

@@ -27,7 +27,7 @@ func (v *visit) searchText(name string) string {
 }
 
 // searchPage shows the tickets, articles and services that match the text in "q".
-func (v catalogueVisit) searchPage() (err error) {
+func (v *visit) searchPage() (err error) {
 	var page struct {
 		Offers   []offer
 		Articles []articleRow
@@ -41,7 +41,7 @@ func (v catalogueVisit) searchPage() (err error) {
 		if page.Articles, err = v.findArticles(text, pageSize, false); err != nil {
 			return err
 		}
-		if page.Lines, _, err = (ticketListVisit(v)).listTickets(v.colleagues(), text, 0, allPhases...); err != nil {
+		if page.Lines, _, err = v.listTickets(v.colleagues(), text, 0, allPhases...); err != nil {
 			return err
 		}
 		page.Count = v.Localize(i18n.N(
@@ -53,7 +53,7 @@ func (v catalogueVisit) searchPage() (err error) {
 }
 
 // findOffers returns the services that match a text best. Request forms are not in the search index, so their labels are compared here.
-func (v catalogueVisit) findOffers(text string) ([]offer, error) {
+func (v *visit) findOffers(text string) ([]offer, error) {
 	indexed, err := v.services.Search.All(v.r.Context(), search.Request{Text: text, Kinds: []string{catalog.Service}})
 	if err != nil {
 		return nil, err

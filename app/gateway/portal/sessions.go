@@ -13,7 +13,7 @@ import (
 
 // session returns the person of the request's session, and the id of the record whose existence ends it. Both are zero without a valid
 // session. A tentative record counts, so that signing out needs no leader.
-func (v signInVisit) session() (person, end record.ID) {
+func (v *visit) session() (person, end record.ID) {
 	named, _, _ := strings.Cut(v.signedCookie(sessionCookie), " ")
 	cookie, err := v.r.Cookie(sessionCookie)
 	if err != nil || named == "" {
@@ -28,7 +28,7 @@ func (v signInVisit) session() (person, end record.ID) {
 }
 
 // replaceSession ends the browser's session and gives it a new one. The random part tells it from the person's other sessions.
-func (v signInVisit) replaceSession(person record.ID) error {
+func (v *visit) replaceSession(person record.ID) error {
 	if err := v.endSession(); err != nil {
 		return err
 	}
@@ -37,7 +37,7 @@ func (v signInVisit) replaceSession(person record.ID) error {
 }
 
 // endSession makes the nodes refuse the request's session cookie and every copy of it.
-func (v signInVisit) endSession() error {
+func (v *visit) endSession() error {
 	_, end := v.session()
 	if end == (record.ID{}) {
 		return nil

@@ -23,9 +23,6 @@ import (
 
 var unknownVisitor = i18n.T("portal.noAccount", "We could not find an active account for you. Please contact the service desk.")
 
-// signInVisit is a request that signs a visitor in or out.
-type signInVisit struct{ *visit }
-
 // signInLink is what a mailed link stands for. It holds the page to return to, because a mail app may open it in another browser.
 type signInLink struct {
 	address, returnPage string
@@ -33,23 +30,23 @@ type signInLink struct {
 }
 
 // mailbox returns the oldest active mailbox that can send, or nil.
-func (v signInVisit) mailbox() *record.State {
+func (v *visit) mailbox() *record.State {
 	return integrationservice.SendingMailbox(v.services.Desk.CommittedRecords())
 }
 
 // canMailLinks reports whether sign-in by mailed link is enabled and a mailbox can send it.
-func (v signInVisit) canMailLinks() bool {
+func (v *visit) canMailLinks() bool {
 	return !v.settings.Shown(connection.FieldNoLinks).AsFlag() && v.mailbox() != nil
 }
 
 // directory returns the connection record of the LDAP directory against which the portal checks passwords, or nil.
-func (v signInVisit) directory() *record.State {
+func (v *visit) directory() *record.State {
 	return v.services.Desk.CommittedRecords().Get(v.settings.Ref(connection.FieldDirectory))
 }
 
 // requireSignIn redirects to the sign-in page, and remembers the requested page in a cookie. After a form, that page says that nothing was
 // sent.
-func (v signInVisit) requireSignIn() error {
+func (v *visit) requireSignIn() error {
 	v.setSignedCookie(returnCookie, pageOfRequest(v.r), signin.Window)
 	if v.r.Method != http.MethodPost {
 		return v.redirect("sign-in")
@@ -60,7 +57,7 @@ func (v signInVisit) requireSignIn() error {
 }
 
 // signInPage shows the sign-in methods that are set up: mailed link, directory and OIDC.
-func (v signInVisit) signInPage() error {
+func (v *visit) signInPage() error {
 	methods := struct{ Mail, Directory, Provider, Agents bool }{
 		v.canMailLinks(), connection.IsActive(v.directory()), v.settings.Text(connection.FieldIssuer) != "",
 		integrationservice.ActiveBrowserAccess(v.services.Desk.CommittedRecords()) != nil,
@@ -69,18 +66,18 @@ func (v signInVisit) signInPage() error {
 }
 
 // rejectSignIn shows the sign-in page again with an error message.
-func (v signInVisit) rejectSignIn(reason i18n.Text) error {
+func (v *visit) rejectSignIn(reason i18n.Text) error {
 	v.ErrorMessage = reason
 	return v.signInPage()
 }
 
 // visitorAddress returns the visitor's IP address. The proxies of browser access count even while that is paused.
-func (v signInVisit) visitorAddress() string {
+func (v *visit) visitorAddress() string {
 	return signin.VisitorAddress(v.r, integrationservice.ConfiguredBrowserAccess(v.node.Services.Desk.CommittedRecords()))
 }
 
 // allowSignInAttempt counts a sign-in attempt and reports whether it is within the rate limits. If not, it sets v.ErrorMessage.
-func (v signInVisit) allowSignInAttempt(name string) bool {
+func (v *visit) allowSignInAttempt(name string) bool {
 	if !v.portal.limiter.AllowAttempt(v.visitorAddress(), name, v.services.Now()) {
 		v.ErrorMessage = signin.TooManyAttempts
 	}
@@ -89,7 +86,7 @@ func (v signInVisit) allowSignInAttempt(name string) bool {
 
 // requestSignInLink mails a sign-in link, subject to the rate limits, if the address is an active person's or a new one in the
 // organisation's domains. Other addresses get no mail but the same response, which therefore does not reveal who is known.
-func (v signInVisit) requestSignInLink() error {
+func (v *visit) requestSignInLink() error {
 	address := cmp.Or(mail.Addresses(v.FormValue("email"))...).Email
 	book, err := v.node.AddressBook()
 	switch person := book.ByAddress(address); {
@@ -106,7 +103,7 @@ func (v signInVisit) requestSignInLink() error {
 }
 
 // withholdLink responds as sendLink does, but sends nothing.
-func (v signInVisit) withholdLink(address string) error {
+func (v *visit) withholdLink(address string) error {
 	if err := v.node.SendNow(v.r.Context(), v.mailbox(), "", "", nil); err != nil {
 		return internalError(err)
 	}
@@ -114,7 +111,7 @@ func (v signInVisit) withholdLink(address string) error {
 }
 
 // sendLink issues a single-use sign-in link, mails it to the address and shows the confirmation page.
-func (v signInVisit) sendLink(address string) error {
+func (v *visit) sendLink(address string) error {
 	book, err := v.node.AddressBook()
 	if err != nil {
 		return err
@@ -148,7 +145,7 @@ func internalError(err error) error {
 
 // linkSentPage tells the visitor to look for the sign-in link in their mail. Its wording depends only on the address's domain, and so does
 // not reveal who is known.
-func (v signInVisit) linkSentPage(address string) error {
+func (v *visit) linkSentPage(address string) error {
 	sentence := i18n.T(
 		"portal.linkSent", "If your address is registered with us, we have sent a sign-in link to {{.address}}.", "address", address,
 	)
@@ -162,13 +159,13 @@ func (v signInVisit) linkSentPage(address string) error {
 
 // linkPage shows the page that a mailed sign-in link opens. It asks for a click before the single-use link is consumed, because mail
 // scanners open every link.
-func (v signInVisit) linkPage() error {
+func (v *visit) linkPage() error {
 	return v.render("link", v.Localize(i18n.T("portal.signIn", "Sign in")), nil)
 }
 
 // signInByLink consumes a mailed link and starts a session for its address. If the link confirms an OIDC sign-in from this browser, it
 // also ties that account to the person.
-func (v signInVisit) signInByLink() error {
+func (v *visit) signInByLink() error {
 	link, valid := v.portal.links.Redeem(v.r.PathValue("token"), v.services.Now())
 	if !valid {
 		return v.rejectSignIn(i18n.T("portal.linkExpired", "This link has expired or has already been used. Please request a new one."))
@@ -186,7 +183,7 @@ func (v signInVisit) signInByLink() error {
 }
 
 // signInByDirectory checks a user name and password against the directory, subject to the rate limits, and starts a session.
-func (v signInVisit) signInByDirectory() error {
+func (v *visit) signInByDirectory() error {
 	if !connection.IsActive(v.directory()) || !v.allowSignInAttempt(v.FormValue("login")) {
 		return v.signInPage()
 	}
@@ -205,7 +202,7 @@ func (v signInVisit) signInByDirectory() error {
 // startSession signs in the person whose record has the account in field, or else the person with the verified address, who is created
 // if necessary. It stores the account on the person, and the visitor's language if the person has none, so that their mail uses it. It
 // then sets the session cookie and redirects. Inactive people and those tied to another account are refused.
-func (v signInVisit) startSession(user mail.Address, field, account string) error {
+func (v *visit) startSession(user mail.Address, field, account string) error {
 	book, err := v.node.AddressBook()
 	if err != nil {
 		return err
@@ -249,7 +246,7 @@ func (v signInVisit) startSession(user mail.Address, field, account string) erro
 }
 
 // signOut ends the session, deletes its cookie and redirects to the sign-in page.
-func (v signInVisit) signOut() error {
+func (v *visit) signOut() error {
 	v.setSignedCookie(sessionCookie, "", 0)
 	if err := v.endSession(); err != nil {
 		return err

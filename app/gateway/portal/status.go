@@ -24,9 +24,6 @@ import (
 	"holdfast/backend/site"
 )
 
-// statusVisit is a request for the status page, its subscription or its feed.
-type statusVisit struct{ *visit }
-
 // serviceChoice is a service that the visitor can subscribe to.
 type serviceChoice struct {
 	ID     record.ID
@@ -35,7 +32,7 @@ type serviceChoice struct {
 }
 
 // statusPage shows the service status in the visitor's language and time zone, followed by their subscription.
-func (v statusVisit) statusPage() error {
+func (v *visit) statusPage() error {
 	html, _, err := continuityservice.StatusHTML(v.services, v.Locale, v.zone())
 	if err != nil {
 		return err
@@ -60,7 +57,7 @@ var extentClasses = func() *strings.Replacer {
 }()
 
 // currentOutages returns the titles of the ongoing outages, or none if the visitor is not a member.
-func (v statusVisit) currentOutages() (titles []string, err error) {
+func (v *visit) currentOutages() (titles []string, err error) {
 	if v.IsMember() {
 		_, titles, err = continuityservice.StatusHTML(v.services, i18n.Locale{}, time.UTC)
 	}
@@ -68,7 +65,7 @@ func (v statusVisit) currentOutages() (titles []string, err error) {
 }
 
 // serviceChoices returns the live services and any others that a person subscribes to, sorted by name.
-func (v statusVisit) serviceChoices(person *record.State) (choices []serviceChoice) {
+func (v *visit) serviceChoices(person *record.State) (choices []serviceChoice) {
 	r, chosen := v.services.NewReadContext(), person.Refs(identity.FieldStatusServices)
 	for _, service := range continuityservice.ServicesInUse(r) {
 		if subscribed := slices.Contains(chosen, service.ID); subscribed || continuityservice.IsLive(r, service.ID) {
@@ -81,7 +78,7 @@ func (v statusVisit) serviceChoices(person *record.State) (choices []serviceChoi
 }
 
 // feedAddress returns the URL of a person's feed in the visitor's language, or "" if they have not created one.
-func (v statusVisit) feedAddress(person *record.State) string {
+func (v *visit) feedAddress(person *record.State) string {
 	token := identity.FeedToken(person)
 	if token == "" {
 		return ""
@@ -91,7 +88,7 @@ func (v statusVisit) feedAddress(person *record.State) string {
 
 // submitSubscription saves from the posted form whether the visitor wants status updates by email, and for which services, and redirects to
 // the status page. If a selected service is unknown, it saves nothing and shows the page with an error.
-func (v statusVisit) submitSubscription() error {
+func (v *visit) submitSubscription() error {
 	person := v.records.Get(v.person.ID)
 	var chosen []record.ID
 	for _, choice := range v.serviceChoices(person) {
@@ -108,14 +105,14 @@ func (v statusVisit) submitSubscription() error {
 
 // resetFeed creates the visitor's status feed or gives it a new address, which invalidates the previous one, and redirects to the status
 // page.
-func (v statusVisit) resetFeed() error {
+func (v *visit) resetFeed() error {
 	person := v.records.Get(v.person.ID)
 	return v.saveOwnSubscription(person, []record.Mutation{identity.FeedTokenMutation(person, rand.Text())}, "feed")
 }
 
 // saveOwnSubscription saves mutations of the visitor's own record and redirects to the status page. It counts against their rate limit, and
 // fails with fault.Invalid beyond it.
-func (v statusVisit) saveOwnSubscription(person *record.State, mutations []record.Mutation, confirmation string) error {
+func (v *visit) saveOwnSubscription(person *record.State, mutations []record.Mutation, confirmation string) error {
 	if !v.portal.limiter.Allow(person.ID.String(), messagesMax, v.services.Now()) {
 		return fault.New(fault.Invalid, "portal", i18n.T("portal.tooManyAttempts", "Too many attempts. Please try again in 15 minutes."))
 	}
@@ -126,7 +123,7 @@ func (v statusVisit) saveOwnSubscription(person *record.State, mutations []recor
 }
 
 // savePerson writes mutations of a person's record as a system edit. It writes nothing if there are none.
-func (v statusVisit) savePerson(person *record.State, mutations []record.Mutation) error {
+func (v *visit) savePerson(person *record.State, mutations []record.Mutation) error {
 	if len(mutations) == 0 {
 		return nil
 	}
@@ -135,7 +132,7 @@ func (v statusVisit) savePerson(person *record.State, mutations []record.Mutatio
 
 // statusFeed serves a person's Atom feed. Feed readers cannot sign in, so the token in the URL stands in for that. It stops working
 // when the person is deactivated or is no longer a member of the organisation.
-func (v statusVisit) statusFeed() error {
+func (v *visit) statusFeed() error {
 	person := v.requestedRecord()
 	if person == nil || person.Kind != identity.Person || !identity.IsActive(person) || !v.belongsToOrganisation(person) ||
 		subtle.ConstantTimeCompare([]byte(identity.FeedToken(person)), []byte(v.r.PathValue("token"))) != 1 {
@@ -154,7 +151,7 @@ func (v statusVisit) statusFeed() error {
 
 // unsubscribePage ends the mail subscription of the person to whom a status mail was sent, without signing in. The link contains the id
 // of that mail's delivery. A GET only shows a button, because mail scanners follow links.
-func (v statusVisit) unsubscribePage() error {
+func (v *visit) unsubscribePage() error {
 	id, _ := uuid.Parse(v.r.PathValue("id")) // an invalid id matches no record
 	delivery := v.records.Get(id)
 	if delivery == nil || delivery.Kind != connection.KindDelivery ||

@@ -104,7 +104,7 @@ func (v *visit) readMessage() (*ticketservice.Message, error) {
 
 // incidentPage shows the form for reporting an incident, below the current outages.
 func (v *visit) incidentPage() error {
-	outages, err := statusVisit{v}.currentOutages()
+	outages, err := v.currentOutages()
 	if err != nil {
 		return err
 	}

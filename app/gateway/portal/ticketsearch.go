@@ -12,7 +12,7 @@ import (
 )
 
 // findTickets returns those of the tickets that match a text, or else its correction.
-func (v ticketListVisit) findTickets(tickets []record.ID, text string) (found []record.ID, failure error) {
+func (v *visit) findTickets(tickets []record.ID, text string) (found []record.ID, failure error) {
 	listed := map[record.ID]bool{}
 	for _, id := range tickets {
 		listed[id] = true
@@ -30,7 +30,7 @@ func (v ticketListVisit) findTickets(tickets []record.ID, text string) (found []
 
 // showsWords reports whether all words of a text are in a ticket's numbers, title or description, and the visitor may read those. The
 // index alone would reveal which words are in internal notes.
-func (v ticketListVisit) showsWords(state *record.State, text string) bool {
+func (v *visit) showsWords(state *record.State, text string) bool {
 	if state == nil || !v.followsDirectly(state) {
 		return false
 	}

@@ -75,7 +75,7 @@ func (p *portal) newVisit(w http.ResponseWriter, r *http.Request) (*visit, error
 			),
 		)
 	}
-	id, _ := signInVisit{v}.session()
+	id, _ := v.session()
 	if person := cmp.Or(committed.Get(id), v.records.Get(id)); person != nil && identity.IsActive(person) {
 		v.person, v.services = person, v.services.AsRequester(id)
 	}

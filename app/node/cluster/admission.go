@@ -140,14 +140,14 @@ func (r *Replica) similarNames(name string, except record.ID) []string {
 
 // Invite creates an invite for one device, with its text and QR code; the site defaults to the operator's. A device that is not a
 // sync node needs a grant or the recovery key; see inviteOffline. It fails if the operator may not invite or the person is inactive.
-func (a Admin) Invite(ctx context.Context, request site.InviteRequest) (site.Invite, error) {
+func (s *Service) Invite(ctx context.Context, request site.InviteRequest) (site.Invite, error) {
 	const op = "program.Invite"
-	actor := a.replica.operator(ctx)
+	actor := s.replica.operator(ctx)
 	requested := enrol.InviteRequest{
 		Site: cmp.Or(
 			request.Site,
 			actor.Site,
-		), Role: enrol.Role(request.Role), Addresses: a.Addresses(), IssuedBy: actor.Person,
+		), Role: enrol.Role(request.Role), Addresses: s.Addresses(), IssuedBy: actor.Person,
 		ValidFor: time.Duration(request.Hours) * time.Hour,
 	}
 	if request.Person != "" {
@@ -155,12 +155,12 @@ func (a Admin) Invite(ctx context.Context, request site.InviteRequest) (site.Inv
 		if err != nil {
 			return site.Invite{}, err
 		}
-		if a.replica.Desk.IsInactive(id) {
+		if s.replica.Desk.IsInactive(id) {
 			return site.Invite{}, errInactiveInvitee(op)
 		}
 		requested.Person = id
 	}
-	invite, err := a.issueInvite(ctx, requested, strings.TrimSpace(request.RecoveryKey))
+	invite, err := s.issueInvite(ctx, requested, strings.TrimSpace(request.RecoveryKey))
 	if err != nil {
 		return site.Invite{}, err
 	}
@@ -181,21 +181,21 @@ func (a Admin) Invite(ctx context.Context, request site.InviteRequest) (site.Inv
 
 // issueInvite creates an invite and records it in the ledger: on a node if its user may invite, and on a laptop through inviteOffline.
 // recoveryKey is "" unless the user entered one, which a node refuses.
-func (a Admin) issueInvite(ctx context.Context, request enrol.InviteRequest, recoveryKey string) (enrol.Invite, error) {
+func (s *Service) issueInvite(ctx context.Context, request enrol.InviteRequest, recoveryKey string) (enrol.Invite, error) {
 	const op = "program.Invite"
-	if a.issuer == nil {
+	if s.issuer == nil {
 		// A laptop's grant was given for its owner, not for whoever shares it.
-		if recoveryKey == "" && request.IssuedBy != a.replica.Actor().Person {
-			if err := a.checkMayInvite(ctx, op); err != nil {
+		if recoveryKey == "" && request.IssuedBy != s.replica.Actor().Person {
+			if err := s.checkMayInvite(ctx, op); err != nil {
 				return enrol.Invite{}, err
 			}
 		}
-		if err := a.checkInvitee(request); err != nil && recoveryKey == "" && a.checkMayInvite(ctx, op) == nil {
+		if err := s.checkInvitee(request); err != nil && recoveryKey == "" && s.checkMayInvite(ctx, op) == nil {
 			return enrol.Invite{}, err
 		}
-		return a.inviteOffline(ctx, request, recoveryKey)
+		return s.inviteOffline(ctx, request, recoveryKey)
 	}
-	if err := a.checkMayInvite(ctx, op); err != nil {
+	if err := s.checkMayInvite(ctx, op); err != nil {
 		return enrol.Invite{}, err
 	}
 	if recoveryKey != "" {
@@ -204,15 +204,15 @@ func (a Admin) issueInvite(ctx context.Context, request enrol.InviteRequest, rec
 			"A node creates invitations without the recovery key. If the cluster has no leader, create the invitation on a laptop.",
 		))
 	}
-	if err := a.checkInvitee(request); err != nil {
+	if err := s.checkInvitee(request); err != nil {
 		return enrol.Invite{}, err
 	}
-	return a.issuer.Invite(ctx, request)
+	return s.issuer.Invite(ctx, request)
 }
 
 // checkInvitee fails with fault.Forbidden if the issuer of an invite could not create its device's record by hand.
-func (a Admin) checkInvitee(request enrol.InviteRequest) error {
-	d := a.replica.Desk
+func (s *Service) checkInvitee(request enrol.InviteRequest) error {
+	d := s.replica.Desk
 	id, err := d.NewID()
 	if err != nil {
 		return err
@@ -225,12 +225,12 @@ func (a Admin) checkInvitee(request enrol.InviteRequest) error {
 }
 
 // checkMayInvite fails with fault.Forbidden unless the operator may invite devices. A node that belongs to no person always may.
-func (a Admin) checkMayInvite(ctx context.Context, op string) error {
-	person := a.replica.operator(ctx).Person
+func (s *Service) checkMayInvite(ctx context.Context, op string) error {
+	person := s.replica.operator(ctx).Person
 	if person == (record.ID{}) {
 		return nil
 	}
-	if may, err := a.replica.Desk.May(person, []string{policy.DeviceInvite}); err != nil || !may[policy.DeviceInvite] {
+	if may, err := s.replica.Desk.May(person, []string{policy.DeviceInvite}); err != nil || !may[policy.DeviceInvite] {
 		return fault.New(
 			fault.Forbidden, op,
 			i18n.T("cluster.inviteForbidden", "Your roles do not allow you to invite devices. Contact an administrator of your site."),
@@ -240,39 +240,39 @@ func (a Admin) checkMayInvite(ctx context.Context, op string) error {
 }
 
 // WithdrawInvite withdraws an unused invite that this device created.
-func (a Admin) WithdrawInvite(ctx context.Context, id string) error {
+func (s *Service) WithdrawInvite(ctx context.Context, id string) error {
 	const op = "program.WithdrawInvite"
 	raw, err := hex.DecodeString(id)
-	if err != nil || len(raw) != len(enrol.InviteID{}) || a.ledger == nil {
+	if err != nil || len(raw) != len(enrol.InviteID{}) || s.ledger == nil {
 		return fault.New(
 			enrol.InviteUnknown, op,
 			i18n.T("cluster.foreignInvite", "This invitation was not created on this device. Withdraw it on the device that created it."),
 		)
 	}
-	if a.issuer != nil { // a laptop's user may have invited with the recovery key instead of a role
-		if err := a.checkMayInvite(ctx, op); err != nil {
+	if s.issuer != nil { // a laptop's user may have invited with the recovery key instead of a role
+		if err := s.checkMayInvite(ctx, op); err != nil {
 			return err
 		}
 	}
-	return a.ledger.Withdraw(ctx, enrol.InviteID(raw))
+	return s.ledger.Withdraw(ctx, enrol.InviteID(raw))
 }
 
 // Invites returns the invites that this device created, without withdrawn and lapsed ones, newest first.
-func (a Admin) Invites(ctx context.Context) ([]site.Invite, error) {
-	if a.ledger == nil {
+func (s *Service) Invites(ctx context.Context) ([]site.Invite, error) {
+	if s.ledger == nil {
 		return []site.Invite{}, nil
 	}
-	issued, err := a.ledger.List(ctx)
+	issued, err := s.ledger.List(ctx)
 	if err != nil {
 		return nil, err
 	}
 	invites := make([]site.Invite, 0, len(issued))
 	for _, i := range issued {
-		if i.Withdrawn || a.replica.hasLapsed(i) {
+		if i.Withdrawn || s.replica.hasLapsed(i) {
 			continue
 		}
 		view := site.Invite{
-			ID: hex.EncodeToString(i.ID[:]), Person: a.replica.PersonRef(i.Person), Role: string(i.Role), Expires: i.Expires,
+			ID: hex.EncodeToString(i.ID[:]), Person: s.replica.PersonRef(i.Person), Role: string(i.Role), Expires: i.Expires,
 			Addresses: []string{},
 		}
 		if !i.UsedAt.IsZero() {

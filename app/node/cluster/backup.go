@@ -20,9 +20,9 @@ const lastBackupKey = "backup/last"
 // Backup writes what this device holds, except damaged attachments, to a file encrypted to the recovery key, and verifies the file by
 // restoring it. It then saves it as the newest backup and tells the cluster which commits it covers. It fails without the permission to
 // manage the cluster, for a relative path, without a recovery key, or while another backup runs.
-func (a Admin) Backup(ctx context.Context, file string) (site.Backup, error) {
+func (s *Service) Backup(ctx context.Context, file string) (site.Backup, error) {
 	const op = "program.Backup"
-	if err := a.checkMayManage(ctx, op); err != nil {
+	if err := s.checkMayManage(ctx, op); err != nil {
 		return site.Backup{}, err
 	}
 	if !filepath.IsAbs(file) {
@@ -30,31 +30,31 @@ func (a Admin) Backup(ctx context.Context, file string) (site.Backup, error) {
 			fault.Invalid, op, i18n.T("cluster.backupPath", "Enter an absolute path for the backup, such as /mnt/backup/holdfast.age."),
 		)
 	}
-	if !a.backupMu.TryLock() {
+	if !s.backupMu.TryLock() {
 		return site.Backup{}, fault.New(fault.Unavailable, op, backup.AlreadyRunning)
 	}
-	defer a.backupMu.Unlock()
-	return BackupSource{a}.createAndRecord(ctx, file, func(request backup.Request) (backup.Result, error) {
+	defer s.backupMu.Unlock()
+	return BackupSource{s}.createAndRecord(ctx, file, func(request backup.Request) (backup.Result, error) {
 		request.File = file
 		return backup.Create(ctx, request)
 	})
 }
 
 // BackupSource gives scheduled backups access to this device's data.
-type BackupSource struct{ admin Admin }
+type BackupSource struct{ service *Service }
 
 // NewBackupSource returns the source for a running service.
-func NewBackupSource(s *Service) BackupSource { return BackupSource{Admin{s}} }
+func NewBackupSource(s *Service) BackupSource { return BackupSource{s} }
 
 // Authorise fails unless the operator may manage backups.
 func (b BackupSource) Authorise(ctx context.Context) error {
-	return b.admin.checkMayManage(ctx, "cluster.Backups")
+	return b.service.checkMayManage(ctx, "cluster.Backups")
 }
 
 // CheckReady fails without a recovery key, and on a device that no longer belongs to the cluster, whose outdated backups would look like
 // the newest ones.
 func (b BackupSource) CheckReady() error {
-	if b.admin.IsFenced() || b.admin.Status().Revoked {
+	if b.service.IsFenced() || b.service.Status().Revoked {
 		return fault.New(fault.Forbidden, "cluster.Backups", i18n.T(
 			"backup.deviceExcluded", "This device no longer belongs to the cluster. Schedule the backups on one of its nodes.",
 		))
@@ -66,7 +66,7 @@ func (b BackupSource) CheckReady() error {
 // recipient returns the public half of the recovery key.
 func (b BackupSource) recipient() (ed25519.PublicKey, error) {
 	const op = "program.Backup"
-	recipient, err := desk.BackupRecipient(b.admin.replica.Store)
+	recipient, err := desk.BackupRecipient(b.service.replica.Store)
 	if err != nil {
 		return nil, err
 	}
@@ -86,16 +86,16 @@ func (b BackupSource) recipient() (ed25519.PublicKey, error) {
 // backupCreator stores and verifies the requested backup, under a name of its choice.
 type backupCreator = func(backup.Request) (backup.Result, error)
 
-// BackUp waits for a manual backup to finish, calls create, and records the result as Admin.Backup does.
+// BackUp waits for a manual backup to finish, calls create, and records the result as Backup does.
 func (b BackupSource) BackUp(ctx context.Context, location string, create backupCreator) (site.Backup, error) {
-	b.admin.backupMu.Lock()
-	defer b.admin.backupMu.Unlock()
+	b.service.backupMu.Lock()
+	defer b.service.backupMu.Unlock()
 	return b.createAndRecord(ctx, location, create)
 }
 
 // createAndRecord calls create, saves the result as the newest backup and announces it. The caller holds backupMu.
 func (b BackupSource) createAndRecord(ctx context.Context, file string, create backupCreator) (site.Backup, error) {
-	a, replica := b.admin, b.admin.replica
+	a, replica := b.service, b.service.replica
 	recipient, err := b.recipient()
 	if err != nil {
 		return site.Backup{}, err
@@ -135,8 +135,8 @@ func (b BackupSource) createAndRecord(ctx context.Context, file string, create b
 const BackupTrialFolder = "backup-trial"
 
 // lastBackup returns this device's newest verified backup, or nil.
-func (a Admin) lastBackup() *site.Backup {
-	raw, err := a.replica.Store.Meta(lastBackupKey)
+func (s *Service) lastBackup() *site.Backup {
+	raw, err := s.replica.Store.Meta(lastBackupKey)
 	if err != nil || raw == nil {
 		return nil
 	}

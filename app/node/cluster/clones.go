@@ -53,8 +53,8 @@ func (r *Replica) reportClones(ctx context.Context) error {
 
 // cloneChecks returns a warning for each cloned device that is not revoked. People who may not revoke devices are warned only about
 // this one.
-func (a Admin) cloneChecks() ([]site.Check, error) {
-	replica, seesAll := a.replica, true
+func (s *Service) cloneChecks() ([]site.Check, error) {
+	replica, seesAll := s.replica, true
 	if person := replica.Actor().Person; person != (record.ID{}) {
 		may, err := replica.Desk.May(person, []string{policy.DeviceRevoke})
 		if err != nil {

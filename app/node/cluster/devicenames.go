@@ -15,9 +15,9 @@ import (
 
 // Rename changes the name in a device's record, which is the name that is shown. Its certificate keeps the name that it was enrolled
 // with.
-func (a Admin) Rename(ctx context.Context, id, name string) error {
+func (s *Service) Rename(ctx context.Context, id, name string) error {
 	const op = "program.Rename"
-	state, err := a.deviceToManage(ctx, op, id)
+	state, err := s.deviceToManage(ctx, op, id)
 	if err != nil {
 		return err
 	}
@@ -30,7 +30,7 @@ func (a Admin) Rename(ctx context.Context, id, name string) error {
 	if state.Shown(identity.FieldTitle).AsText() == name {
 		return nil
 	}
-	_, err = a.replica.Desk.Edit(ctx, a.replica.operator(ctx), desk.Intent{
+	_, err = s.replica.Desk.Edit(ctx, s.replica.operator(ctx), desk.Intent{
 		Record: state.ID, Action: "rename", Mutations: []record.Mutation{state.SetMutation(identity.FieldTitle, record.Text(name))},
 	})
 	return err

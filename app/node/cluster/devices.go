@@ -18,14 +18,14 @@ import (
 )
 
 // Devices returns all devices of the cluster, sorted by name.
-func (a Admin) Devices(context.Context) ([]site.Device, error) {
-	rows, err := a.replica.deviceRows()
+func (s *Service) Devices(context.Context) ([]site.Device, error) {
+	rows, err := s.replica.deviceRows()
 	if err != nil {
 		return nil, err
 	}
-	devices, lastSeen := make([]site.Device, 0, len(rows)), a.lastExchanges()
+	devices, lastSeen := make([]site.Device, 0, len(rows)), s.lastExchanges()
 	for _, row := range rows {
-		state, err := a.replica.Store.View(row.ID)
+		state, err := s.replica.Store.View(row.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -37,14 +37,14 @@ func (a Admin) Devices(context.Context) ([]site.Device, error) {
 			Site: state.Shown(identity.FieldSite).AsText(), Enrolled: row.Created.Time(),
 			Revoked:   revocationText(state.Shown(identity.FieldRevoked).AsText()),
 			RevokedAs: state.Shown(identity.FieldRevokedAs).AsText(), Wipe: state.Shown(identity.FieldWipe).AsFlag(),
-			Cloned: state.Shown(identity.FieldCopied).AsFlag(), Person: a.replica.PersonRef(state.Shown(identity.FieldPerson).AsRef()),
-			LastSeen: lastSeen[record.DeviceID(row.ID)], LeftBehind: a.replica.leftBehindIn(record.DeviceID(row.ID)),
+			Cloned: state.Shown(identity.FieldCopied).AsFlag(), Person: s.replica.PersonRef(state.Shown(identity.FieldPerson).AsRef()),
+			LastSeen: lastSeen[record.DeviceID(row.ID)], LeftBehind: s.replica.leftBehindIn(record.DeviceID(row.ID)),
 			ClockOffset: int(state.Shown(identity.FieldClockSkew).AsInteger()),
-			Version:     a.versionOf(state),
+			Version:     s.versionOf(state),
 		}
-		a.replica.describeAdmission(&device, state)
+		s.replica.describeAdmission(&device, state)
 		for _, person := range state.Refs(identity.FieldPeople) {
-			if ref := a.replica.PersonRef(person); ref != nil {
+			if ref := s.replica.PersonRef(person); ref != nil {
 				device.SharedWith = append(device.SharedWith, *ref)
 			}
 		}
@@ -101,9 +101,9 @@ func (r *Replica) PersonRef(id record.ID) *site.Ref {
 }
 
 // lastExchanges returns when each device last synced with this one, including those that have left the cluster.
-func (a Admin) lastExchanges() map[record.DeviceID]*time.Time {
+func (s *Service) lastExchanges() map[record.DeviceID]*time.Time {
 	times := map[record.DeviceID]*time.Time{}
-	for _, peer := range a.syncer.Status().Peers {
+	for _, peer := range s.syncer.Status().Peers {
 		if !peer.LastExchange.IsZero() {
 			times[peer.Device] = &peer.LastExchange
 		}
@@ -113,46 +113,46 @@ func (a Admin) lastExchanges() map[record.DeviceID]*time.Time {
 
 // Revoke saves the edit that revokes a device; it takes effect when committed, and for a provisional device at once. It fails for this
 // device itself, or if the operator may not revoke devices.
-func (a Admin) Revoke(ctx context.Context, id string, request site.RevokeDeviceRequest) error {
+func (s *Service) Revoke(ctx context.Context, id string, request site.RevokeDeviceRequest) error {
 	const op = "program.ShutOut"
 	device, err := record.ParseDevice(id)
 	if err != nil {
 		return err
 	}
-	if device == a.replica.Trust.Identity().Device {
+	if device == s.replica.Trust.Identity().Device {
 		return fault.New(
 			fault.Invalid, op,
 			i18n.T("cluster.revokeSelf", "You cannot revoke the device that you are using. Revoke it from another device."),
 		)
 	}
-	if err := a.checkMayRevoke(ctx, op); err != nil {
+	if err := s.checkMayRevoke(ctx, op); err != nil {
 		return err
 	}
-	return a.replica.Desk.Cluster().Revoke(ctx, a.replica.operator(ctx), device, desk.Revocation{
+	return s.replica.Desk.Cluster().Revoke(ctx, s.replica.operator(ctx), device, desk.Revocation{
 		Why: request.Why, As: request.As, Wipe: request.Wipe,
 	})
 }
 
 // Reinstate reinstates a revoked device. It takes effect when the edit is committed.
-func (a Admin) Reinstate(ctx context.Context, id string) error {
+func (s *Service) Reinstate(ctx context.Context, id string) error {
 	const op = "program.LetIn"
 	device, err := record.ParseDevice(id)
 	if err != nil {
 		return err
 	}
-	if err := a.checkMayRevoke(ctx, op); err != nil {
+	if err := s.checkMayRevoke(ctx, op); err != nil {
 		return err
 	}
-	return a.replica.Desk.Cluster().Readmit(ctx, a.replica.operator(ctx), device)
+	return s.replica.Desk.Cluster().Readmit(ctx, s.replica.operator(ctx), device)
 }
 
 // checkMayRevoke fails with fault.Forbidden unless the operator may revoke devices. A node that belongs to no person always may.
-func (a Admin) checkMayRevoke(ctx context.Context, op string) error {
-	person := a.replica.operator(ctx).Person
+func (s *Service) checkMayRevoke(ctx context.Context, op string) error {
+	person := s.replica.operator(ctx).Person
 	if person == (record.ID{}) {
 		return nil
 	}
-	may, err := a.replica.Desk.May(person, []string{policy.DeviceRevoke})
+	may, err := s.replica.Desk.May(person, []string{policy.DeviceRevoke})
 	if err == nil && !may[policy.DeviceRevoke] {
 		err = fault.New(
 			fault.Forbidden, op,

@@ -21,9 +21,9 @@ const maxSitesPerDevice = 8
 // SetSites assigns a device to its home site and further sites, and saves nothing if they are unchanged. It fails without the permission to
 // manage the cluster, and for an unknown device, an invalid site code or more than maxSitesPerDevice sites. When the edit reaches the
 // device, it renews its certificate and joins or leaves spaces without a restart.
-func (a Admin) SetSites(ctx context.Context, id string, request site.DeviceSitesRequest) error {
+func (s *Service) SetSites(ctx context.Context, id string, request site.DeviceSitesRequest) error {
 	const op = "program.SetSites"
-	state, err := a.deviceToManage(ctx, op, id)
+	state, err := s.deviceToManage(ctx, op, id)
 	if err != nil {
 		return err
 	}
@@ -52,7 +52,7 @@ func (a Admin) SetSites(ctx context.Context, id string, request site.DeviceSites
 	if len(mutations) == 0 {
 		return nil
 	}
-	_, err = a.replica.Desk.Edit(ctx, a.replica.operator(ctx), desk.Intent{Record: state.ID, Action: "set_sites", Mutations: mutations})
+	_, err = s.replica.Desk.Edit(ctx, s.replica.operator(ctx), desk.Intent{Record: state.ID, Action: "set_sites", Mutations: mutations})
 	return err
 }
 
@@ -90,9 +90,9 @@ func siteMutations(state *record.State, site string, further []string) []record.
 
 // SetAddress changes the address of another Raft member, in the Raft configuration and in its device record, from which everybody else
 // learns it. It must be called on the leader.
-func (a Admin) SetAddress(ctx context.Context, id, address string) error {
+func (s *Service) SetAddress(ctx context.Context, id, address string) error {
 	const op = "program.SetAddress"
-	device, err := a.authorizeMemberChange(ctx, op, id)
+	device, err := s.authorizeMemberChange(ctx, op, id)
 	if err != nil {
 		return err
 	}
@@ -106,7 +106,7 @@ func (a Admin) SetAddress(ctx context.Context, id, address string) error {
 			),
 		)
 	}
-	members, err := a.node.Members()
+	members, err := s.node.Members()
 	if err != nil {
 		return err
 	}
@@ -123,16 +123,16 @@ func (a Admin) SetAddress(ctx context.Context, id, address string) error {
 			),
 		)
 	}
-	a.membershipMu.Lock() // so that a node that is briefly removed is not added again at its old address
-	defer a.membershipMu.Unlock()
-	if err := a.node.Join(ctx, device, address); err != nil {
+	s.membershipMu.Lock() // so that a node that is briefly removed is not added again at its old address
+	defer s.membershipMu.Unlock()
+	if err := s.node.Join(ctx, device, address); err != nil {
 		return err
 	}
-	state, err := a.replica.Store.View(identity.DeviceRecord(device))
+	state, err := s.replica.Store.View(identity.DeviceRecord(device))
 	if err != nil || state == nil || state.Shown(identity.FieldAddress).AsText() == address {
 		return err
 	}
-	_, err = a.replica.Desk.Edit(ctx, a.replica.operator(ctx), desk.Intent{
+	_, err = s.replica.Desk.Edit(ctx, s.replica.operator(ctx), desk.Intent{
 		Record: state.ID, Action: "set_address",
 		Mutations: []record.Mutation{{
 			Op: record.OpSet, Field: identity.FieldAddress, Value: record.Text(address), Seen: state.SeenIn(identity.FieldAddress),

@@ -152,17 +152,17 @@ func (r *Replica) claimWithdrawnNumbers(ctx context.Context) (again bool) {
 
 // RecoveryKey creates a recovery key that replaces the cluster's previous one, waits for the commit and returns the key's text. Only a
 // sync node can. The key is not stored, except that with keep it is held until somebody confirms having written it down.
-func (a Admin) RecoveryKey(ctx context.Context, keep bool) (string, error) {
+func (s *Service) RecoveryKey(ctx context.Context, keep bool) (string, error) {
 	const op = "program.RecoveryKey"
-	if a.issuer == nil {
+	if s.issuer == nil {
 		return "", fault.New(
 			fault.Forbidden, op, i18n.T("cluster.recoveryKeyNeedsNode", "Only a sync node can create a recovery key. Create it on a node."),
 		)
 	}
-	if err := a.checkMayManage(ctx, op); err != nil {
+	if err := s.checkMayManage(ctx, op); err != nil {
 		return "", err
 	}
-	key, err := enrol.NewRecoveryKey(a.random)
+	key, err := enrol.NewRecoveryKey(s.random)
 	if err != nil {
 		return "", err
 	}
@@ -174,18 +174,18 @@ func (a Admin) RecoveryKey(ctx context.Context, keep bool) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	sealed, err := a.issuer.Authority.Seal(box)
+	sealed, err := s.issuer.Authority.Seal(box)
 	if err != nil {
 		return "", err
 	}
 	if keep { // first, because the edit invalidates the previous key
-		if err := a.config.Drafts.SaveUnconfirmedSecrets(drafts.Secrets{RecoveryKey: key.Text()}, a.wall()); err != nil {
+		if err := s.config.Drafts.SaveUnconfirmedSecrets(drafts.Secrets{RecoveryKey: key.Text()}, s.wall()); err != nil {
 			return "", err
 		}
 	}
-	edit, err := a.replica.Desk.Cluster().StoreAuthority(ctx, desk.Actor{}, sealed, recipient)
+	edit, err := s.replica.Desk.Cluster().StoreAuthority(ctx, desk.Actor{}, sealed, recipient)
 	if err != nil {
 		return "", err
 	}
-	return key.Text(), a.replica.AwaitCommit(ctx, edit)
+	return key.Text(), s.replica.AwaitCommit(ctx, edit)
 }

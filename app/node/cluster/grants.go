@@ -17,13 +17,13 @@ import (
 // SetMayAdmit authorises a laptop to admit spare laptops without a node, or withdraws that. An authorisation takes effect when the leader
 // has signed the laptop's grant. It fails without the permission to manage the cluster, for an unknown device, and for authorising anything
 // but an enrolled desktop whose person may invite devices and manage the cluster.
-func (a Admin) SetMayAdmit(ctx context.Context, id string, allowed bool) error {
+func (s *Service) SetMayAdmit(ctx context.Context, id string, allowed bool) error {
 	const op = "program.SetMayAdmit"
-	state, err := a.deviceToManage(ctx, op, id)
+	state, err := s.deviceToManage(ctx, op, id)
 	if err != nil {
 		return err
 	}
-	r := a.replica
+	r := s.replica
 	switch {
 	case state.Shown(identity.FieldMayAdmit).AsFlag() == allowed:
 		return nil
@@ -53,7 +53,7 @@ const grantCheckInterval = time.Hour
 
 // watchGrants runs until ctx ends. While this node is the leader, it signs and renews the grants with which authorised laptops admit spare
 // ones, hourly and whenever a device or the leadership changes. Failures are only logged.
-func (s spareLaptops) watchGrants(ctx context.Context) {
+func (s *Service) watchGrants(ctx context.Context) {
 	changes := s.config.Changes.Subscribe(ctx)
 	leadership, done := s.node.LeadershipChanges()
 	defer done()
@@ -71,7 +71,7 @@ func (s spareLaptops) watchGrants(ctx context.Context) {
 
 // renewGrants signs a new grant (the permission to admit spare laptops) and saves it in the device record of each authorised laptop that
 // has none for its current person and sites, or whose grant has used up a third of its lifetime.
-func (s spareLaptops) renewGrants(ctx context.Context) error {
+func (s *Service) renewGrants(ctx context.Context) error {
 	r := s.replica
 	devices, err := r.deviceStates()
 	if err != nil {

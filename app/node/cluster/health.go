@@ -18,15 +18,15 @@ import (
 
 // ClusterHealth returns the past recoveries, the state of the recovery key and backup, and this service's warnings, such as a halted
 // node, diverged histories or cloned devices. The API adds the membership, backup-age and device checks.
-func (a Admin) ClusterHealth(ctx context.Context) (site.ClusterHealth, error) {
-	replica := a.replica
+func (s *Service) ClusterHealth(ctx context.Context) (site.ClusterHealth, error) {
+	replica := s.replica
 	health := site.ClusterHealth{
 		Recoveries: []site.Recovery{},
-		MakesKeys:  a.issuer != nil,
-		Backup:     a.lastBackup(),
-		BackupFile: a.suggestBackupFile(),
-		Node:       a.node != nil,
-		Checks:     a.haltChecks(),
+		MakesKeys:  s.issuer != nil,
+		Backup:     s.lastBackup(),
+		BackupFile: s.suggestBackupFile(),
+		Node:       s.node != nil,
+		Checks:     s.haltChecks(),
 	}
 	for _, statement := range replica.Generations.Lineage() {
 		founder, _ := replica.Tables.Row(record.ID(statement.Founder))
@@ -45,23 +45,23 @@ func (a Admin) ClusterHealth(ctx context.Context) (site.ClusterHealth, error) {
 		createdAt := cluster.Fields[clusterrecovery.FieldAuthority].Values[0].When().Time()
 		health.RecoveryKey = &createdAt
 	}
-	clones, err := a.cloneChecks()
+	clones, err := s.cloneChecks()
 	if err != nil {
 		return health, err
 	}
-	configuration, err := a.config.Configuration.Checks()
+	configuration, err := s.config.Configuration.Checks()
 	if err != nil {
 		return health, err
 	}
-	status := a.syncer.Status()
+	status := s.syncer.Status()
 	health.Checks = slices.Concat(
-		health.Checks, a.incompleteDataChecks(), a.replica.rollbackChecks(), a.olderNodeChecks(status.Peers), clones, a.config.CrashChecks,
+		health.Checks, s.incompleteDataChecks(), s.replica.rollbackChecks(), s.olderNodeChecks(status.Peers), clones, s.config.CrashChecks,
 		configuration,
 	)
 	health.Checks = slices.Concat(
-		a.historyChecks(&status), health.Checks, a.replica.renumberedChecks(ctx), replica.damagedAttachmentChecks(),
+		s.historyChecks(&status), health.Checks, s.replica.renumberedChecks(ctx), replica.damagedAttachmentChecks(),
 	)
-	health.MayManage, err = a.canManage(ctx)
+	health.MayManage, err = s.canManage(ctx)
 	return health, err
 }
 
@@ -77,33 +77,33 @@ func (s *Service) haltChecks() []site.Check {
 }
 
 // suggestBackupFile returns a new file name beside the newest backup, or else in the user's home folder.
-func (a Admin) suggestBackupFile() string {
+func (s *Service) suggestBackupFile() string {
 	folder, err := os.UserHomeDir()
 	if err != nil {
 		folder = os.TempDir()
 	}
-	if last := a.lastBackup(); last != nil && filepath.IsAbs(last.File) { // a scheduled backup may be in a bucket
+	if last := s.lastBackup(); last != nil && filepath.IsAbs(last.File) { // a scheduled backup may be in a bucket
 		folder = filepath.Dir(last.File)
 	}
-	return filepath.Join(folder, "holdfast-"+a.replica.Actor().Site+"-"+a.wall().Format("2006-01-02-150405")+".age")
+	return filepath.Join(folder, "holdfast-"+s.replica.Actor().Site+"-"+s.wall().Format("2006-01-02-150405")+".age")
 }
 
 // nodesSeenFromOutside lists the nodes as a device without a Raft member sees them. Such a device stays connected to one node and tries
 // others only when it loses that one, so the others' health is marked as unknown. If it reaches no node, all are shown as unhealthy.
-func (a Admin) nodesSeenFromOutside() (site.Members, error) {
+func (s *Service) nodesSeenFromOutside() (site.Members, error) {
 	view := site.Members{Members: []site.Member{}, ObservedOnly: true}
 	connected, reached := map[string]bool{}, false
-	for _, peer := range a.Status().Peers {
+	for _, peer := range s.Status().Peers {
 		connected[peer.Device] = peer.Connected
 		reached = reached || peer.Connected && peer.Role == string(enrol.Node)
 	}
-	nodes, err := a.replica.admittedNodes()
+	nodes, err := s.replica.admittedNodes()
 	if err != nil {
 		return view, err
 	}
 	for _, state := range nodes {
 		id, address := record.DeviceID(state.ID).String(), state.Shown(identity.FieldAddress).AsText()
-		row, _ := a.replica.Tables.Row(state.ID)
+		row, _ := s.replica.Tables.Row(state.ID)
 		view.Members = append(
 			view.Members,
 			site.Member{ID: id, Name: row.Title, Address: address, Voter: true, Healthy: connected[id], Unknown: reached && !connected[id]},

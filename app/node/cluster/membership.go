@@ -103,7 +103,7 @@ func (s *Service) reconcileMembers(ctx context.Context) bool {
 	return again
 }
 
-// isBeingRevoked reports whether a device is revoked at least tentatively. Admin.Remove can take a node out of the Raft cluster before its
+// isBeingRevoked reports whether a device is revoked at least tentatively. Remove can take a node out of the Raft cluster before its
 // revocation is committed, and it must not be added again meanwhile.
 func (r *Replica) isBeingRevoked(device record.ID) bool {
 	state, err := r.Store.View(device)
@@ -201,27 +201,27 @@ func (r *Replica) admittedNodes() ([]*record.State, error) {
 const electionGracePeriod = 15 * time.Second
 
 // Members returns the Raft cluster as this device knows it.
-func (a Admin) Members(context.Context) (site.Members, error) {
-	if a.node == nil {
-		view, err := a.nodesSeenFromOutside()
-		view.Outside = a.exclusionMessage(nil)
+func (s *Service) Members(context.Context) (site.Members, error) {
+	if s.node == nil {
+		view, err := s.nodesSeenFromOutside()
+		view.Outside = s.exclusionMessage(nil)
 		return view, err
 	}
-	members, err := a.node.Members()
+	members, err := s.node.Members()
 	if err != nil {
 		return site.Members{}, err
 	}
 	view := site.Members{Members: make([]site.Member, 0, len(members))}
-	leader := a.node.Leader()
-	view.Starting = leader.Leader.IsZero() && a.wall().Sub(a.startedAt) < electionGracePeriod
+	leader := s.node.Leader()
+	view.Starting = leader.Leader.IsZero() && s.wall().Sub(s.startedAt) < electionGracePeriod
 	for _, m := range members {
-		row, _ := a.replica.Tables.Row(record.ID(m.Device))
+		row, _ := s.replica.Tables.Row(record.ID(m.Device))
 		view.Members = append(view.Members, site.Member{
 			ID: m.Device.String(), Name: row.Title, Address: m.Address, Voter: m.Voter, Leader: m.Leader, Healthy: m.Healthy,
 			Unknown: isHealthUnknown(&m, leader),
 		})
 	}
-	if view.Outside = a.exclusionMessage(members); view.Outside.IsZero() {
+	if view.Outside = s.exclusionMessage(members); view.Outside.IsZero() {
 		view.Warning = quorumWarning(view.Members)
 	}
 	return view, nil
@@ -229,19 +229,19 @@ func (a Admin) Members(context.Context) (site.Members, error) {
 
 // exclusionMessage explains why this node takes no part in the Raft cluster although the others may be healthy, and what to do. It
 // returns the empty text if the node takes part.
-func (a Admin) exclusionMessage(members []node.Member) i18n.Text {
-	status := a.syncer.Status()
+func (s *Service) exclusionMessage(members []node.Member) i18n.Text {
+	status := s.syncer.Status()
 	switch {
-	case !a.replica.IsNode():
+	case !s.replica.IsNode():
 		return i18n.Text{}
-	case a.IsFenced():
-		return a.fencedMessage(status.Waiting)
+	case s.IsFenced():
+		return s.fencedMessage(status.Waiting)
 	case isRefusedAsRevoked(&status):
-		return a.revokedMessage()
+		return s.revokedMessage()
 	}
-	own, isMember := findMember(members, a.device.ID())
-	here := a.Addresses()
-	if !isMember || len(members) < 2 || !a.node.Leader().Leader.IsZero() || own.Address == "" || len(here) == 0 ||
+	own, isMember := findMember(members, s.device.ID())
+	here := s.Addresses()
+	if !isMember || len(members) < 2 || !s.node.Leader().Leader.IsZero() || own.Address == "" || len(here) == 0 ||
 		slices.Contains(here, own.Address) {
 		return i18n.Text{}
 	}
@@ -291,12 +291,12 @@ func quorumWarning(members []site.Member) i18n.Text {
 }
 
 // Promote makes a node a voter. It fails with fault.Unavailable while the node has not caught up.
-func (a Admin) Promote(ctx context.Context, id string) error {
-	device, err := a.authorizeMemberChange(ctx, "program.Promote", id)
+func (s *Service) Promote(ctx context.Context, id string) error {
+	device, err := s.authorizeMemberChange(ctx, "program.Promote", id)
 	if err != nil {
 		return err
 	}
-	return a.node.Promote(ctx, device, func(space record.Space) uint64 { return a.commitHeldBy(device, space) })
+	return s.node.Promote(ctx, device, func(space record.Space) uint64 { return s.commitHeldBy(device, space) })
 }
 
 var noLeaderMessage = i18n.T(
@@ -306,26 +306,26 @@ var noLeaderMessage = i18n.T(
 
 // Remove revokes a node and removes it from the Raft cluster. It changes nothing without a quorum, and succeeds if the node was removed
 // before.
-func (a Admin) Remove(ctx context.Context, id string) error {
-	device, err := a.authorizeMemberChange(ctx, "program.Remove", id)
+func (s *Service) Remove(ctx context.Context, id string) error {
+	device, err := s.authorizeMemberChange(ctx, "program.Remove", id)
 	if err != nil {
 		return err
 	}
-	if err := a.checkIsNode(device); err != nil {
+	if err := s.checkIsNode(device); err != nil {
 		return err
 	}
 	// Without a quorum the node cannot be removed, and then it must not be revoked either.
-	if err := a.node.Barrier(ctx); err != nil {
-		if a.node.Leader().Address == "" {
+	if err := s.node.Barrier(ctx); err != nil {
+		if s.node.Leader().Address == "" {
 			err = fault.Wrap(err, node.NotLeader, "program.Remove", noLeaderMessage)
 		}
 		return err
 	}
 	revokedVoters := desk.Revocation{Why: reasonRemoved, As: identity.Left}
-	if err := a.replica.Desk.Cluster().Revoke(ctx, a.replica.operator(ctx), device, revokedVoters); err != nil {
+	if err := s.replica.Desk.Cluster().Revoke(ctx, s.replica.operator(ctx), device, revokedVoters); err != nil {
 		return err
 	}
-	err = a.node.Remove(ctx, device)
+	err = s.node.Remove(ctx, device)
 	if fault.Is(err, fault.NotFound) {
 		return nil // it was removed before, perhaps by a caller who never got the answer
 	}
@@ -333,15 +333,15 @@ func (a Admin) Remove(ctx context.Context, id string) error {
 }
 
 // checkIsNode fails for a device that is neither a Raft member nor enrolled as a node. Desktops are revoked as devices instead.
-func (a Admin) checkIsNode(device record.DeviceID) error {
-	members, err := a.node.Members()
+func (s *Service) checkIsNode(device record.DeviceID) error {
+	members, err := s.node.Members()
 	if err != nil {
 		return err
 	}
 	if _, isMember := findMember(members, device); isMember {
 		return nil
 	}
-	state, err := a.replica.Store.View(identity.DeviceRecord(device))
+	state, err := s.replica.Store.View(identity.DeviceRecord(device))
 	if err == nil && (state == nil || state.Shown(identity.FieldRole).AsText() != identity.RoleNode) {
 		err = fault.New(
 			fault.NotFound, "program.Remove",
@@ -352,17 +352,17 @@ func (a Admin) checkIsNode(device record.DeviceID) error {
 }
 
 // authorizeMemberChange parses a device id and checks that this device is a node and that its operator may change the Raft membership.
-func (a Admin) authorizeMemberChange(ctx context.Context, op, id string) (record.DeviceID, error) {
+func (s *Service) authorizeMemberChange(ctx context.Context, op, id string) (record.DeviceID, error) {
 	device, err := record.ParseDevice(id)
 	if err != nil {
 		return device, err
 	}
-	if a.node == nil {
+	if s.node == nil {
 		return device, fault.New(
 			fault.Forbidden, op, i18n.T("cluster.membersNeedNode", "Nodes can only be managed on a node of the cluster."),
 		)
 	}
-	return device, a.checkMayManage(ctx, op)
+	return device, s.checkMayManage(ctx, op)
 }
 
 // parseID parses a record id, ignoring surrounding white space. It fails with fault.Invalid.

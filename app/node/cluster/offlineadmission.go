@@ -12,12 +12,9 @@ import (
 	"holdfast/sync/enrol"
 )
 
-// spareLaptops is the part of the service that admits devices without a node, and later makes them ordinary ones.
-type spareLaptops struct{ *Service }
-
 // startOfflineIssuer opens a laptop's list of invites and starts answering, in the background, the spare laptops that join with them. An
 // unreadable list must not keep the laptop from starting, so that error is kept for whoever creates the next invite.
-func (s spareLaptops) startOfflineIssuer(serviceCtx context.Context) {
+func (s *Service) startOfflineIssuer(serviceCtx context.Context) {
 	if s.ledger, s.ledgerErr = enrol.OpenFileLedger(s.folder.Path("device", "invites")); s.ledgerErr != nil {
 		return
 	}
@@ -31,11 +28,11 @@ func (s spareLaptops) startOfflineIssuer(serviceCtx context.Context) {
 
 // InviteMethod returns how this device can invite others: as a node, as an authorised laptop, only with the recovery key, or not at all
 // while it is provisional itself.
-func (a Admin) InviteMethod() string {
-	switch grant, _ := a.replica.usableGrant(a.device.ID()); {
-	case a.issuer != nil:
+func (s *Service) InviteMethod() string {
+	switch grant, _ := s.replica.usableGrant(s.device.ID()); {
+	case s.issuer != nil:
 		return api.InviteAsNode
-	case a.replica.Trust.Identity().IsProvisional():
+	case s.replica.Trust.Identity().IsProvisional():
 		return api.InviteUnavailable
 	case grant != nil:
 		return string(enrol.AuthorisedDevice)
@@ -46,19 +43,19 @@ func (a Admin) InviteMethod() string {
 // inviteOffline creates an invite with which a spare laptop joins through this laptop instead of a node. It is authorised by recoveryKey
 // or, if that is "", by this laptop's own grant. It fails if this device is provisional or has neither, or if the cluster would refuse the
 // admission.
-func (a Admin) inviteOffline(ctx context.Context, request enrol.InviteRequest, recoveryKey string) (enrol.Invite, error) {
+func (s *Service) inviteOffline(ctx context.Context, request enrol.InviteRequest, recoveryKey string) (enrol.Invite, error) {
 	const op = "program.Invite"
-	r := a.replica
+	r := s.replica
 	if r.Trust.Identity().IsProvisional() {
 		return enrol.Invite{}, fault.New(fault.Forbidden, op, i18n.T(
 			"cluster.provisionalCannotInvite",
 			"This device is provisional and cannot invite others. Create the invitation on another laptop.",
 		))
 	}
-	if a.ledgerErr != nil {
-		return enrol.Invite{}, a.ledgerErr
+	if s.ledgerErr != nil {
+		return enrol.Invite{}, s.ledgerErr
 	}
-	_, signed := r.usableGrant(a.device.ID())
+	_, signed := r.usableGrant(s.device.ID())
 	if recoveryKey != "" {
 		var err error
 		if signed, err = r.grantFromRecoveryKey(recoveryKey, request.Person); err != nil {
@@ -75,13 +72,13 @@ func (a Admin) inviteOffline(ctx context.Context, request enrol.InviteRequest, r
 	if err != nil {
 		return enrol.Invite{}, err
 	}
-	invite, err := a.offlineIssuer.InviteOffline(ctx, request, signed)
+	invite, err := s.offlineIssuer.InviteOffline(ctx, request, signed)
 	if err != nil {
 		return enrol.Invite{}, err
 	}
 	spare := enrol.Identity{Person: request.Person, Sites: []string{request.Site}, Expires: invite.Expires, Grant: &grant}
 	if refusal := r.checkAdmission(spare); refusal != nil {
-		a.warnOnError(ctx, "an invitation that was never issued could not be withdrawn", a.ledger.Withdraw(ctx, invite.ID()))
+		s.warnOnError(ctx, "an invitation that was never issued could not be withdrawn", s.ledger.Withdraw(ctx, invite.ID()))
 		return enrol.Invite{}, refusal
 	}
 	return invite, nil
@@ -90,7 +87,7 @@ func (a Admin) inviteOffline(ctx context.Context, request enrol.InviteRequest, r
 // admitOffline saves, in the name of this laptop's user, the edit that creates the record of a spare laptop that is joining through it. A
 // repeated attempt of the same device saves nothing. It fails if the cluster would refuse the admission by now, or if the device is
 // enrolled in another way.
-func (s spareLaptops) admitOffline(ctx context.Context, a enrol.Admission) error {
+func (s *Service) admitOffline(ctx context.Context, a enrol.Admission) error {
 	r := s.replica
 	s.admissionMu.Lock()
 	defer s.admissionMu.Unlock()

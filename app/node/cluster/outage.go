@@ -35,4 +35,6 @@ func outageView(outage syncer.Outage, now time.Time, zone *time.Location) *site.
 }
 
 // ProvisionalDevices returns the devices that joined without a node and whose admission is not committed yet.
-func (a Admin) ProvisionalDevices() ([]record.DeviceID, error) { return a.replica.ProvisionalDevices() }
+func (s *Service) ProvisionalDevices() ([]record.DeviceID, error) {
+	return s.replica.ProvisionalDevices()
+}

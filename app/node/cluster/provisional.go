@@ -135,7 +135,7 @@ const refusedPerAdmitterMax = 32
 // admitted it was lost or parked, this node records the admission itself. It waits up to admissionTimeout for the commit, and fails with
 // fault.Unavailable after that or without a leader. It fails with enrol.DeviceRevoked if the certificate is not genuine or the device's
 // record stems from another admission.
-func (s spareLaptops) registerAdmission(ctx context.Context, certificate []byte) (enrol.Identity, error) {
+func (s *Service) registerAdmission(ctx context.Context, certificate []byte) (enrol.Identity, error) {
 	const op = "program.registerAdmission"
 	r := s.replica
 	undecided := fault.New(
@@ -171,7 +171,7 @@ func (s spareLaptops) registerAdmission(ctx context.Context, certificate []byte)
 // recordMissingAdmission saves a system edit that creates the record id of a spare laptop, unless it exists, even tentatively. It reports
 // true in both cases. It reports false, and saves nothing, if the admission is refused and the admitting laptop already has
 // refusedPerAdmitterMax revoked devices.
-func (s spareLaptops) recordMissingAdmission(ctx context.Context, id record.ID, admission desk.OfflineAdmission) (bool, error) {
+func (s *Service) recordMissingAdmission(ctx context.Context, id record.ID, admission desk.OfflineAdmission) (bool, error) {
 	s.admissionMu.Lock()
 	defer s.admissionMu.Unlock()
 	if state, err := s.replica.Store.View(id); err != nil || state != nil {
@@ -196,7 +196,7 @@ const exchangeRetryInterval = 15 * time.Second
 
 // exchangeProvisionalCertificate returns when this device has an ordinary certificate or ctx has ended. It asks the nodes as soon as its
 // admission is committed, and otherwise every exchangeRetryInterval, because the edit that admitted it may be lost or refused.
-func (s spareLaptops) exchangeProvisionalCertificate(ctx context.Context) {
+func (s *Service) exchangeProvisionalCertificate(ctx context.Context) {
 	sawCommit := false
 	for s.replica.Trust.Identity().IsProvisional() && ctx.Err() == nil {
 		wait, cancel := context.WithTimeout(ctx, exchangeRetryInterval)
@@ -220,7 +220,7 @@ func (s spareLaptops) exchangeProvisionalCertificate(ctx context.Context) {
 // awaitsFirstNodeContact reports whether this spare laptop's admission is still tentative and no node has accepted or refused a session
 // with it yet. It should not ask for a certificate until then, so that the admitting person's edit reaches the leader first and the history
 // names them instead of a node.
-func (s spareLaptops) awaitsFirstNodeContact() bool {
+func (s *Service) awaitsFirstNodeContact() bool {
 	own, err := s.replica.Store.View(identity.DeviceRecord(s.device.ID()))
 	return err == nil && s.replica.isProvisional(own) && !slices.ContainsFunc(s.syncer.Status().Peers, func(p syncer.PeerStatus) bool {
 		return p.Role == enrol.Node && (p.Connected || p.LastError != nil && p.LastError.Code != fault.Unavailable)
@@ -230,7 +230,7 @@ func (s spareLaptops) awaitsFirstNodeContact() bool {
 // askNodesForCertificate asks each known node in turn, connected ones first, until one replaces this device's provisional certificate, and
 // then restarts the sync sessions. A refusal is only logged and is not final, because a node of an earlier release refuses every
 // provisional certificate.
-func (s spareLaptops) askNodesForCertificate(ctx context.Context) {
+func (s *Service) askNodesForCertificate(ctx context.Context) {
 	connected := s.ConnectedNodes()
 	var near, far []enrol.Peer
 	for _, peer := range s.syncer.KnownPeers() {
@@ -252,7 +252,7 @@ func (s spareLaptops) askNodesForCertificate(ctx context.Context) {
 
 // explainPeerError returns the message for a failure to sync with a peer. If this device is provisional and was rejected as not enrolled,
 // the message says instead that the peer probably runs an earlier release.
-func (s spareLaptops) explainPeerError(failure *syncer.PeerError) i18n.Text {
+func (s *Service) explainPeerError(failure *syncer.PeerError) i18n.Text {
 	if failure.Code != enrol.NotEnrolled || !s.replica.Trust.Identity().IsProvisional() {
 		return failure.Sentence
 	}

@@ -19,7 +19,7 @@ const (
 // watchCertificate first replaces a provisional certificate, and then renews this device's certificate whenever it is due, until ctx ends.
 // New connections use a renewed certificate; nothing restarts.
 func (s *Service) watchCertificate(ctx context.Context) {
-	spareLaptops{s}.exchangeProvisionalCertificate(ctx)
+	s.exchangeProvisionalCertificate(ctx)
 	for ctx.Err() == nil {
 		wait := renewalCheckInterval
 		if s.replica.Trust.IsRenewalDue(s.wall()) {

@@ -1,7 +1,7 @@
 // Package cluster connects this device with the others of its cluster. It runs the Raft member and the sync sessions, admits and revokes
 // devices, follows recoveries, rebuilds a damaged node, and reports the sync status and the cluster's health.
 //
-// Replica holds what is known without a network, Service is what runs on top of it, and Admin offers the administrator's operations.
+// Replica holds what is known without a network, and Service runs on top of it and offers the administrator's operations.
 package cluster
 
 import (
@@ -95,7 +95,7 @@ type Service struct {
 	node                 *node.Node          // nil on a desktop that joined a cluster
 	lostCommits          *lostcommit.Tracker // set with node
 	syncer               *syncer.Syncer
-	onHealthSample       atomic.Pointer[func(record.DeviceID, string)] // see Vitals.Subscribe
+	onHealthSample       atomic.Pointer[func(record.DeviceID, string)] // see SubscribeToSamples
 	presence             *presenceService
 	backupMu             sync.Mutex  // one backup at a time, because all are verified in the same folder
 	membershipMu         sync.Mutex  // one change of Raft members or their addresses at a time
@@ -350,7 +350,7 @@ func (s *Service) awaitLeadership(ctx context.Context) {
 func (s *Service) startIssuer(_, serviceCtx context.Context) error {
 	authority, err := enrol.LoadAuthority(s.folder.Path("device", "authority"), s.device, s.random)
 	if fault.Is(err, fault.NotFound) {
-		spareLaptops{s}.startOfflineIssuer(serviceCtx)
+		s.startOfflineIssuer(serviceCtx)
 		return nil
 	}
 	if err != nil {
@@ -364,11 +364,11 @@ func (s *Service) startIssuer(_, serviceCtx context.Context) error {
 		Revoked: s.replica.Roster.isRevoked, Sites: s.replica.SitesOf,
 		ClaimPerson: s.replica.mayClaimPerson, SimilarNames: s.replica.similarNames, Wall: s.wall,
 		OnAdmit:  func(ctx context.Context, a enrol.Admission) error { return s.replica.admitDevice(ctx, s.ledger, a) },
-		Register: spareLaptops{s}.registerAdmission, Random: s.random, Log: s.log,
+		Register: s.registerAdmission, Random: s.random, Log: s.log,
 	})
 	s.serveEnrolment(serviceCtx, s.issuer)
 	if s.node != nil {
-		s.running.Go(func() { spareLaptops{s}.watchGrants(serviceCtx) })
+		s.running.Go(func() { s.watchGrants(serviceCtx) })
 	}
 	return nil
 }

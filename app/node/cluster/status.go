@@ -33,7 +33,7 @@ func (s *Service) startSyncer(ctx, serviceCtx context.Context) error {
 		config.Raft, config.Generation, config.Witness = s.node, s.place.Generation, s.lostCommits.Witness
 	}
 	s.presence = newPresenceService(s)
-	config.SyncFirst, config.OnEphemeral = s.config.SyncFirst, Vitals{s}.receive
+	config.SyncFirst, config.OnEphemeral = s.config.SyncFirst, s.receiveEphemeral
 	config.OnSessionStart = func(peer transport.Peer) {
 		s.presence.tracker.PeerConnected()
 		s.running.Go(func() { s.handleClockSkew(serviceCtx, peer) })
@@ -229,7 +229,7 @@ func (s *Service) peerView(p *syncer.PeerStatus) site.Peer {
 		view.LastExchange = &p.LastExchange
 	}
 	if p.LastError != nil {
-		view.Error = &site.SyncError{Code: string(p.LastError.Code), Sentence: spareLaptops{s}.explainPeerError(p.LastError)}
+		view.Error = &site.SyncError{Code: string(p.LastError.Code), Sentence: s.explainPeerError(p.LastError)}
 	}
 	return view
 }

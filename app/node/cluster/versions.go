@@ -97,11 +97,11 @@ func (s *Service) recordVersion(ctx context.Context, device record.DeviceID, ver
 }
 
 // versionOf returns the program version that a device runs, or "" if it is unknown.
-func (a Admin) versionOf(device *record.State) string {
-	if record.DeviceID(device.ID) == a.device.ID() {
-		return a.config.Version
+func (s *Service) versionOf(device *record.State) string {
+	if record.DeviceID(device.ID) == s.device.ID() {
+		return s.config.Version
 	}
-	return cmp.Or(device.Text(identity.FieldVersion), a.syncer.VersionOf(record.DeviceID(device.ID)))
+	return cmp.Or(device.Text(identity.FieldVersion), s.syncer.VersionOf(record.DeviceID(device.ID)))
 }
 
 // olderNodeChecks warns about a connected node with an older version. Edits that it does not understand stay pending, and nothing else

@@ -27,7 +27,7 @@ const (
 
 // Config is what New needs.
 type Config struct {
-	Cluster  cluster.Vitals
+	Cluster  *cluster.Service
 	Env      *scheduler.Env
 	Services *site.Services
 	Folder   string // the data folder
@@ -57,7 +57,7 @@ func New(c Config) *Monitor {
 	if raw, err := c.Env.Store.Meta(observationsKey); err != nil || json.Unmarshal(raw, &m.observations) != nil || m.observations == nil {
 		m.observations = map[string]health.Observation{} // the next samples replace whatever was lost
 	}
-	c.Cluster.Subscribe(m.receive)
+	c.Cluster.SubscribeToSamples(m.receive)
 	monitorOf(c.Services).Store(m)
 	return m
 }
@@ -112,7 +112,7 @@ func (m *Monitor) RunRound(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	m.Cluster.Publish(string(encoded))
+	m.Cluster.PublishSample(string(encoded))
 	m.logChanges(report)
 	m.streaks.NextRound(m.now())
 	if !m.Cluster.IsMember() || own.Disk.IsFull {

@@ -139,9 +139,9 @@ func (r *rejoiner) awaitHandover(ctx context.Context, p Program, invite enrol.In
 	defer redialTicker.Stop()
 	lastMessage, redial, belonged, damaged := "", true, false, false
 	for {
-		s := cluster.Handover{Service: p.Cluster()}
+		s := p.Cluster()
 		switch {
-		case s.Service == nil:
+		case s == nil:
 			return fault.New(
 				fault.Conflict, op, i18n.T("recovery.noSite", "This device does not belong to a site. Join one with holdfast node --join."),
 			)
@@ -161,7 +161,7 @@ func (r *rejoiner) awaitHandover(ctx context.Context, p Program, invite enrol.In
 					"This device is a desktop, and desktops do not need to rejoin after a recovery. Start Holdfast, and it will catch up automatically.",
 				),
 			)
-		case s.IsComplete():
+		case s.IsHandoverComplete():
 			return nil
 		case s.Status().Revoked: // no peer accepts its data any more
 			r.report(i18n.T("recovery.nodeRemoved", "This node was removed from the cluster. Its data stays in its folder."))
@@ -188,7 +188,7 @@ func (r *rejoiner) awaitHandover(ctx context.Context, p Program, invite enrol.In
 				r.folder.Log.Info("no device answered at the invitation's addresses", "error", err)
 			}
 		}
-		if now := s.Progress(); now.String() != lastMessage {
+		if now := s.HandoverProgress(); now.String() != lastMessage {
 			lastMessage = now.String()
 			r.report(now)
 		}

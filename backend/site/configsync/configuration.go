@@ -358,11 +358,11 @@ func (se *Service) importPublications(ctx context.Context) (config.Hash, error) 
 	if err != nil || table == nil {
 		return "", err
 	}
-	return config.Hash(table.Shown(desk.FieldMain).AsText()), publicationReader{se}.unpackMissing(ctx, se.env.Store)
+	return config.Hash(table.Shown(desk.FieldMain).AsText()), se.unpackMissing(ctx, se.env.Store)
 }
 
 // unpackMissing imports the publications in r whose commits are not here yet.
-func (se publicationReader) unpackMissing(ctx context.Context, r record.Reader) error {
+func (se *Service) unpackMissing(ctx context.Context, r record.Reader) error {
 	return desk.EachVolume(r, func(volume *record.State) error {
 		for _, item := range volume.Fields[desk.FieldPacks].Items {
 			if err := se.unpack(ctx, item.Value); err != nil {

@@ -8,11 +8,8 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// publicationReader reads publications without putting them in force.
-type publicationReader struct{ *Service }
-
 // readPublication implements desk.Rulebook.ReadPublication. It moves no branch, and must not take mu, which a publishing device holds.
-func (se publicationReader) readPublication(r record.Reader, from, to string, pack []byte) (change desk.PublishedChange, err error) {
+func (se *Service) readPublication(r record.Reader, from, to string, pack []byte) (change desk.PublishedChange, err error) {
 	ctx, commit := context.Background(), config.Hash(to)
 	base, err := se.replacedCommit(ctx, r, config.Hash(from))
 	if err != nil {
@@ -40,7 +37,7 @@ func (se publicationReader) readPublication(r record.Reader, from, to string, pa
 }
 
 // replacedCommit returns from, or the starter's commit for "". It imports the publications in r if this device has not followed them yet.
-func (se publicationReader) replacedCommit(ctx context.Context, r record.Reader, from config.Hash) (config.Hash, error) {
+func (se *Service) replacedCommit(ctx context.Context, r record.Reader, from config.Hash) (config.Hash, error) {
 	if from == "" {
 		return se.commitStarter(ctx)
 	}

@@ -13,7 +13,7 @@ func (se *Service) rulebookOf(c *config.Configuration, version string) *desk.Rul
 	rules := &desk.Rulebook{
 		Fields: c.Fields, Workflows: c.Workflows, Priorities: c.Priorities, Policy: c.Policy, HasReminders: c.SLA.HasReminders(),
 		Automation: c.Automation, Recurring: c.Recurring, Approvals: c.Approvals, Duties: c.Duties, Configuration: c,
-		ReadPublication: publicationReader{se}.readPublication,
+		ReadPublication: se.readPublication,
 		Choices: func(kind, field string) []record.Choice {
 			var choices []record.Choice
 			for _, choice := range c.Choices(kind, field) {

@@ -53,7 +53,7 @@ func listFields(
 	if err := b.ApplySubject(in.Name); err != nil {
 		return reportingservice.ReportFields{}, err
 	}
-	return b.Fields().Describe(), nil
+	return b.DescribeFields(), nil
 }
 
 // Resolve implements huma.Resolver.

@@ -25,60 +25,60 @@ var kindByDimension = map[metrics.Dimension]string{
 }
 
 // dimensionField returns the report field for a dimension of a metric.
-func (c fieldCatalogue) dimensionField(d metrics.Dimension) *field {
-	f := c.newField(d.Name(), d.Label(), typeChoice)
-	f.dimension, f.attribute = &d, func() *metrics.Attribute { return c.q.Attribute(d, c.localizer.Location) }
+func (b *reportBuilder) dimensionField(d metrics.Dimension) *field {
+	f := b.newField(d.Name(), d.Label(), typeChoice)
+	f.dimension, f.attribute = &d, func() *metrics.Attribute { return b.q.Attribute(d, b.localizer.Location) }
 	switch d {
 	case metrics.Customer:
-		f.attribute = c.customerAttribute
+		f.attribute = b.customerAttribute
 	case metrics.Policy:
-		f.aliases, f.keyLabel = append(f.aliases, metrics.FormerPolicyLabel), c.localizer.Term
+		f.aliases, f.keyLabel = append(f.aliases, metrics.FormerPolicyLabel), b.localizer.Term
 		return f
 	case metrics.Site:
-		f.choices = sync.OnceValue(c.siteChoices) // scripts read the code as a site's label
+		f.choices = sync.OnceValue(b.siteChoices) // scripts read the code as a site's label
 		return f
 	}
 	if f.Target = kindByDimension[d]; f.Target != "" {
-		f.Type, f.keyLabel = typeRef, c.recordLabel
+		f.Type, f.keyLabel = typeRef, b.recordLabel
 		return f
 	}
-	return c.withChoices(f, func() []site.Choice { return c.dimensionChoices(f) })
+	return b.withChoices(f, func() []site.Choice { return b.dimensionChoices(f) })
 }
 
 // dimensionChoices returns the defined values of a dimension. What a category is depends on the metric.
-func (c fieldCatalogue) dimensionChoices(f *field) (choices []site.Choice) {
+func (b *reportBuilder) dimensionChoices(f *field) (choices []site.Choice) {
 	var labels map[string]i18n.Text
 	switch {
 	case f.is(metrics.Clock):
 		labels = ticketservice.ClockLabels
-	case f.is(metrics.Category) && c.q.Event == metrics.Spent:
+	case f.is(metrics.Category) && b.q.Event == metrics.Spent:
 		labels = costSourceLabels
-	case f.is(metrics.Category) && c.q.Event == metrics.ChangeClosed:
-		return c.Choices(change.Change, change.FieldType)
-	case f.is(metrics.Category) && c.q.Event == metrics.Measured:
+	case f.is(metrics.Category) && b.q.Event == metrics.ChangeClosed:
+		return b.Choices(change.Change, change.FieldType)
+	case f.is(metrics.Category) && b.q.Event == metrics.Measured:
 	case f.is(metrics.Kind):
 		for _, name := range ticketKinds {
-			kind, _ := c.Kinds.Kind(name)
+			kind, _ := b.Kinds.Kind(name)
 			choices = append(choices, site.Choice{Key: name, Label: kind.Label})
 		}
 	case f.is(metrics.Age), f.is(metrics.Rating):
 		for _, key := range f.attribute().Fixed {
 			if choices = append(choices, site.Choice{Key: key, Label: key}); key == metrics.OldestAgeBand {
-				choices[len(choices)-1] = c.choice(key, i18n.T("reporting.overNinety", "over 90"))
+				choices[len(choices)-1] = b.choice(key, i18n.T("reporting.overNinety", "over 90"))
 			}
 		}
 	default:
-		return c.choicesOf(ticketKinds, f.Name)
+		return b.choicesOf(ticketKinds, f.Name)
 	}
 	for _, key := range slices.Sorted(maps.Keys(labels)) {
-		choices = append(choices, c.choice(key, labels[key]))
+		choices = append(choices, b.choice(key, labels[key]))
 	}
 	return choices
 }
 
 // customerAttribute reads the customer of a fact's requester.
-func (c fieldCatalogue) customerAttribute() *metrics.Attribute {
-	customers := c.customerKeys()
+func (b *reportBuilder) customerAttribute() *metrics.Attribute {
+	customers := b.customerKeys()
 	return metrics.SingleKey(func(facts *metrics.Facts, f *metrics.Packed) string {
 		return customers[facts.Key(f, metrics.Requester)]
 	})

@@ -89,6 +89,6 @@ func (b *reportBuilder) isGroup(dimension int, key string) bool {
 	if g.field == nil || g.field.number != nil {
 		return false
 	}
-	keys, _ := filterResolver{b}.resolveKeys(g.field, key) // an unknown key resolves to none
+	keys, _ := b.resolveKeys(g.field, key) // an unknown key resolves to none
 	return slices.Contains(keys, key)
 }

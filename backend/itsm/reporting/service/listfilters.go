@@ -34,23 +34,23 @@ var viewLabels = map[string]i18n.Text{
 
 // isListFilter reports whether only the records' list can apply a filter. f is the report's field of that name, or nil. A person's team is
 // such a filter, because the list also finds the teams that name them as a member.
-func (r filterResolver) isListFilter(name string, f *field) bool {
-	if len(r.kinds) == 0 || f != nil {
-		return slices.Contains(r.kinds, identity.Person) && name == trait.FieldTeam
+func (b *reportBuilder) isListFilter(name string, f *field) bool {
+	if len(b.kinds) == 0 || f != nil {
+		return slices.Contains(b.kinds, identity.Person) && name == trait.FieldTeam
 	}
-	table := r.Tables.For(r.kinds[0])
+	table := b.Tables.For(b.kinds[0])
 	return name == viewFilter || name == importFilter || slices.Contains(table.Facets(), name) || slices.Contains(table.Dates(), name)
 }
 
 // resolveByList resolves a condition by asking the list for its records.
-func (r filterResolver) resolveByList(ctx context.Context, c condition) (s selection, err error) {
+func (b *reportBuilder) resolveByList(ctx context.Context, c condition) (s selection, err error) {
 	s.name, s.label, s.value = c.name, c.name, c.value
-	kind, _ := r.Kinds.Kind(r.kinds[0])
+	kind, _ := b.Kinds.Kind(b.kinds[0])
 	if definition, isField := kind.Field(c.name); isField {
-		s.label = r.localizer.Term(definition.Label)
+		s.label = b.localizer.Term(definition.Label)
 	}
-	if r.HasRecord(c.value) {
-		s.value = r.Fields().recordLabel(c.value)
+	if b.HasRecord(c.value) {
+		s.value = b.recordLabel(c.value)
 	}
 	list := site.RecordSelection{Filter: []string{c.name + ":" + c.value}}
 	if c.name == viewFilter {
@@ -61,37 +61,37 @@ func (r filterResolver) resolveByList(ctx context.Context, c condition) (s selec
 				c.name, "value", c.value, "known", site.Enumerate(slices.Sorted(maps.Keys(viewLabels))),
 			))
 		}
-		list, s.label = site.RecordSelection{View: c.value}, r.localizer.Text(i18n.T("reporting.view", "View"))
-		s.value = r.localizer.Text(label)
+		list, s.label = site.RecordSelection{View: c.value}, b.localizer.Text(i18n.T("reporting.view", "View"))
+		s.value = b.localizer.Text(label)
 	}
-	s.Filter, err = r.listedBy(ctx, list)
+	s.Filter, err = b.listedBy(ctx, list)
 	return s, err
 }
 
 // applySearch restricts the query to the records that the request's search finds. It fails with fault.Invalid for a metric that does not
 // count records of one list.
-func (r filterResolver) applySearch(ctx context.Context) error {
-	text := strings.TrimSpace(r.params.Search)
+func (b *reportBuilder) applySearch(ctx context.Context) error {
+	text := strings.TrimSpace(b.params.Search)
 	if text == "" {
 		return nil
 	}
-	if len(r.kinds) == 0 {
+	if len(b.kinds) == 0 {
 		return InvalidReport(i18n.T("reporting.searchNotApplicable", "This metric cannot be narrowed by a search. Use a filter instead."))
 	}
-	found, err := r.listedBy(ctx, site.RecordSelection{Q: text})
-	r.q.Where = append(r.q.Where, found)
-	r.report.Where = append(r.report.Where, r.localizer.Labelled(i18n.T("reporting.search", "Search"), text))
+	found, err := b.listedBy(ctx, site.RecordSelection{Q: text})
+	b.q.Where = append(b.q.Where, found)
+	b.report.Where = append(b.report.Where, b.localizer.Labelled(i18n.T("reporting.search", "Search"), text))
 	return err
 }
 
 // listedBy returns the filter that accepts the records of a list.
-func (r filterResolver) listedBy(ctx context.Context, list site.RecordSelection) (metrics.Filter, error) {
-	list.Kind, list.Zone = r.kinds, r.report.Zone
-	_, request, _, err := r.BuildQuery(ctx, opReport, &list)
+func (b *reportBuilder) listedBy(ctx context.Context, list site.RecordSelection) (metrics.Filter, error) {
+	list.Kind, list.Zone = b.kinds, b.report.Zone
+	_, request, _, err := b.BuildQuery(ctx, opReport, &list)
 	if err != nil {
 		return metrics.Filter{}, err
 	}
-	ids, err := r.Tables.For(r.kinds[0]).Select(request)
+	ids, err := b.Tables.For(b.kinds[0]).Select(request)
 	listed := make(map[record.ID]bool, len(ids))
 	for _, id := range ids {
 		listed[id] = true

@@ -21,7 +21,7 @@ type reportBuilder struct {
 	cached    *metrics.Facts
 
 	kinds          []string // of the records that the report counts; empty for a metric that combines many records
-	ownFields      []*field // see fieldCatalogue.own
+	ownFields      []*field // see fieldsOfKind
 	date, measured *field   // for an aggregate; a count measures no field
 	rangeFields    []*field // the dates and numbers by which the report is filtered
 	groupings      []*grouping
@@ -62,8 +62,6 @@ func NewReportBuilder(r *site.ReadContext, cached *metrics.Facts, params ReportP
 	return b
 }
 
-func (b *reportBuilder) Fields() fieldCatalogue { return fieldCatalogue{b} }
-
 func (b *reportBuilder) addNote(note i18n.Text) {
 	b.report.Notes = append(slices.Clip(b.report.Notes), b.localizer.Text(note))
 }
@@ -80,15 +78,14 @@ func (b *reportBuilder) compute(ctx context.Context, name string, drillDown Dril
 	if err != nil {
 		return err
 	}
-	rows := rowWriter{b}
 	for i := range b.groupings {
-		keys := rows.occurringKeys(i)
+		keys := b.occurringKeys(i)
 		if second != nil {
-			keys = append(keys, rowWriter{second}.occurringKeys(i)...)
+			keys = append(keys, second.occurringKeys(i)...)
 		}
-		rows.arrange(i, keys)
+		b.arrangeGroups(i, keys)
 	}
-	if err := cmp.Or(rows.finish(), b.attachSecondMetric(second)); err != nil {
+	if err := cmp.Or(b.finishRows(), b.attachSecondMetric(second)); err != nil {
 		return err
 	}
 	b.describeTarget()
@@ -106,7 +103,7 @@ func (b *reportBuilder) run(ctx context.Context) (err error) {
 		}
 	}
 	b.facts = b.factsFor(&b.q)
-	if err := (filterResolver{b}).apply(ctx); err != nil {
+	if err := b.applyFilters(ctx); err != nil {
 		return err
 	}
 	if b.current, err = b.resultsOf(&b.q, b.facts); err != nil {
@@ -165,13 +162,13 @@ func (b *reportBuilder) describeSubject() {
 
 // describeTotal fills in the total, and how it compares with the previous period.
 func (b *reportBuilder) describeTotal() {
-	r, rows := &b.report, rowWriter{b}
-	total, row := b.current.result(metrics.Cell{}, b.q.Unit), rows.values(metrics.Cell{})
+	r := &b.report
+	total, row := b.current.result(metrics.Cell{}, b.q.Unit), b.cellValues(metrics.Cell{})
 	total.Statistics = b.current.table.Statistics()
 	r.Total, r.Text, r.Count, r.Basis, r.Missing, r.Previous = row.Value, row.Text, row.Count, row.Basis, row.Missing, row.Previous
 	r.Statistics, r.Spread, r.Detail = total.Statistics, total.Distribution, b.describeDetail(total)
 	if b.previous != nil {
-		r.Before = new(rows.rowOf(b.previous.result(metrics.Cell{}, b.q.Unit), b.q.Unit))
+		r.Before = new(b.rowOf(b.previous.result(metrics.Cell{}, b.q.Unit), b.q.Unit))
 		r.Before.Key, r.Before.Label = "before", b.localizer.Period(b.previous.query.Period)
 	}
 }

@@ -55,18 +55,15 @@ func (f *field) definedChoices() []site.Choice {
 	return f.choices()
 }
 
-// fieldCatalogue finds the fields of one report.
-type fieldCatalogue struct{ *reportBuilder }
-
-// own returns the metric's dimensions, followed by the other fields of the records that it counts.
-func (c fieldCatalogue) own() []*field {
-	if c.ownFields == nil {
-		for _, d := range c.q.Dimensions {
-			c.ownFields = append(c.ownFields, c.dimensionField(d))
+// fieldsOfKind returns the metric's dimensions, followed by the other fields of the records that it counts.
+func (b *reportBuilder) fieldsOfKind() []*field {
+	if b.ownFields == nil {
+		for _, d := range b.q.Dimensions {
+			b.ownFields = append(b.ownFields, b.dimensionField(d))
 		}
-		c.ownFields = withoutRepeatedNames(slices.Concat(c.ownFields, c.recordFields(c.kinds), c.timeOfEventFields()))
+		b.ownFields = withoutRepeatedNames(slices.Concat(b.ownFields, b.recordFields(b.kinds), b.timeOfEventFields()))
 	}
-	return c.ownFields
+	return b.ownFields
 }
 
 // withoutRepeatedNames keeps the first field of each name.
@@ -79,13 +76,13 @@ func withoutRepeatedNames(fields []*field) []*field {
 	})
 }
 
-// find returns the field with a name or label, such as team or caller.department. It fails with fault.Invalid and the valid names.
-func (c fieldCatalogue) find(name string) (*field, error) {
-	fields := c.own()
+// findField returns the field with a name or label, such as team or caller.department. It fails with fault.Invalid and the valid names.
+func (b *reportBuilder) findField(name string) (*field, error) {
+	fields := b.fieldsOfKind()
 	found := fieldNamed(fields, name)
 	if first, second, isPath := strings.Cut(name, "."); found == nil && isPath {
 		if via := fieldNamed(fields, first); via != nil && via.Type == typeRef {
-			fields = c.relatedFields(via)
+			fields = b.relatedFields(via)
 			found = fieldNamed(fields, second)
 		}
 	}
@@ -95,7 +92,7 @@ func (c fieldCatalogue) find(name string) (*field, error) {
 	return nil, fault.New(fault.Invalid, opReport, i18n.T(
 		"reporting.unknownField",
 		"The report {{.report}} has no field “{{.name}}”. Its fields are {{.fields}}. It can also be grouped by day, week, month, quarter, year or fiscal_year.",
-		"report", c.q.Name, "name", name, "fields", fieldNames(fields, func(*field) bool { return true }),
+		"report", b.q.Name, "name", name, "fields", fieldNames(fields, func(*field) bool { return true }),
 	))
 }
 
@@ -134,27 +131,27 @@ func fieldNamed(fields []*field, name string) *field {
 }
 
 // relatedFields returns the fields of the records to which via refers. A reference without a target kind leads to tickets.
-func (c fieldCatalogue) relatedFields(via *field) (fields []*field) {
+func (b *reportBuilder) relatedFields(via *field) (fields []*field) {
 	kinds := []string{via.Target}
 	if via.Target == "" || ticket.IsTicket(via.Target) {
 		kinds = ticketKinds
 	}
-	for _, f := range c.recordFields(kinds) {
+	for _, f := range b.recordFields(kinds) {
 		if f.number == nil || !via.isSet { // a number or date must be a single value
-			fields = append(fields, c.through(via, kinds, *f))
+			fields = append(fields, b.fieldThrough(via, kinds, *f))
 		}
 	}
 	return fields
 }
 
-// through turns a field of the records of kinds into a field of the records that refer to them by via.
-func (c fieldCatalogue) through(via *field, kinds []string, f field) *field {
+// fieldThrough turns a field of the records of kinds into a field of the records that refer to them by via.
+func (b *reportBuilder) fieldThrough(via *field, kinds []string, f field) *field {
 	var targets map[string]*metrics.Packed
 	var reference *metrics.Attribute
 	var ids []string
 	referenced := func(facts *metrics.Facts, from *metrics.Packed) []string {
 		if targets == nil {
-			targets, reference = c.factsByID(kinds), via.attribute()
+			targets, reference = b.factsByID(kinds), via.attribute()
 		}
 		ids = reference.Keys(ids[:0], facts, from, nil)
 		return ids
@@ -164,7 +161,7 @@ func (c fieldCatalogue) through(via *field, kinds []string, f field) *field {
 	if f.number != nil {
 		related.number = func(facts *metrics.Facts, from *metrics.Packed) (int64, bool) {
 			if ids := referenced(facts, from); len(ids) > 0 && targets[ids[0]] != nil {
-				return f.number(c.cached, targets[ids[0]])
+				return f.number(b.cached, targets[ids[0]])
 			}
 			return 0, false
 		}
@@ -176,7 +173,7 @@ func (c fieldCatalogue) through(via *field, kinds []string, f field) *field {
 			for _, id := range referenced(facts, from) {
 				keys, known := keysByID[id]
 				if !known && targets[id] != nil {
-					keys = own.Keys(nil, c.cached, targets[id], nil)
+					keys = own.Keys(nil, b.cached, targets[id], nil)
 					keysByID[id] = keys
 				}
 				into = append(into, keys...)
@@ -188,28 +185,28 @@ func (c fieldCatalogue) through(via *field, kinds []string, f field) *field {
 }
 
 // factsByID returns the facts of the records of some kinds that the reader may see, including archived ones.
-func (c fieldCatalogue) factsByID(kinds []string) map[string]*metrics.Packed {
+func (b *reportBuilder) factsByID(kinds []string) map[string]*metrics.Packed {
 	facts := map[string]*metrics.Packed{}
-	for f := range c.cached.OfKinds(kinds) {
-		if c.isInSites(c.cached, f, nil) {
+	for f := range b.cached.OfKinds(kinds) {
+		if b.isInSites(b.cached, f, nil) {
 			facts[f.ID.String()] = f
 		}
 	}
 	return facts
 }
 
-// Describe lists the report's own fields, and then those of related records.
-func (c fieldCatalogue) Describe() ReportFields {
-	fields := slices.Clone(c.own())
-	for _, via := range c.own() {
-		if via.Type == typeRef && !slices.Contains(minorReferences, via.Name) && !(via.is(metrics.Customer) && c.isPerService()) {
-			fields = append(fields, c.relatedFields(via)...)
+// DescribeFields lists the report's own fields, and then those of related records.
+func (b *reportBuilder) DescribeFields() ReportFields {
+	fields := slices.Clone(b.fieldsOfKind())
+	for _, via := range b.fieldsOfKind() {
+		if via.Type == typeRef && !slices.Contains(minorReferences, via.Name) && !(via.is(metrics.Customer) && b.isPerService()) {
+			fields = append(fields, b.relatedFields(via)...)
 		}
 	}
 	list := ReportFields{Fields: []ReportField{}}
 	for _, f := range fields {
 		for _, choice := range f.definedChoices() {
-			f.Choices = append(f.Choices, site.Choice{Key: choice.Key, Label: c.groupLabel(f, choice.Key), Phase: choice.Phase})
+			f.Choices = append(f.Choices, site.Choice{Key: choice.Key, Label: b.groupLabel(f, choice.Key), Phase: choice.Phase})
 		}
 		if f.Type == typeChoice && len(f.Choices) == 0 {
 			f.Type = typeText

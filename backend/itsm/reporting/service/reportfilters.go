@@ -47,41 +47,38 @@ type selection struct {
 	label, value string   // for display
 }
 
-// filterResolver turns the conditions of one report into filters.
-type filterResolver struct{ *reportBuilder }
-
-// apply adds the request's conditions and search to the query, and restricts it to b.Sites if that is set. Several values of one field
-// match any of them; everything else must hold together.
-func (r filterResolver) apply(ctx context.Context) error {
+// applyFilters adds the request's conditions and search to the query, and restricts it to b.Sites if that is set. Several values of one
+// field match any of them; everything else must hold together.
+func (b *reportBuilder) applyFilters(ctx context.Context) error {
 	alternatives := map[string][]metrics.Filter{}
-	for _, text := range r.params.Where {
+	for _, text := range b.params.Where {
 		c, err := parseCondition(text)
 		if err != nil {
 			return err
 		}
-		s, err := r.resolve(ctx, c)
+		s, err := b.resolveFilter(ctx, c)
 		if err != nil {
 			return err
 		}
 		if c.negated {
-			r.q.Where = append(r.q.Where, s.Not())
+			b.q.Where = append(b.q.Where, s.Not())
 		} else {
-			alternatives[s.name], r.report.scope[s.name] = append(alternatives[s.name], s.Filter), append(r.report.scope[s.name], s.keys...)
+			alternatives[s.name], b.report.scope[s.name] = append(alternatives[s.name], s.Filter), append(b.report.scope[s.name], s.keys...)
 		}
-		r.report.Where = append(r.report.Where, r.describe(s, c.negated))
+		b.report.Where = append(b.report.Where, b.describeFilter(s, c.negated))
 	}
 	for _, filters := range alternatives {
-		r.q.Where = append(r.q.Where, metrics.AnyOf(filters))
+		b.q.Where = append(b.q.Where, metrics.AnyOf(filters))
 	}
 	// A moved ticket counts at its new site, as in every metric, unless the report asks for those that were left behind.
-	asked := slices.Concat(r.report.scope[metrics.FieldPhase], r.report.scope[trait.FieldStatus])
-	if r.q.Event == metrics.Listed && slices.ContainsFunc(r.kinds, r.Fields().isMovable) && !slices.Contains(asked, query.PhaseMoved) {
-		r.q.Where = append(r.q.Where, r.Fields().storedKeys(metrics.FieldPhase)().In(query.PhaseMoved).Not())
+	asked := slices.Concat(b.report.scope[metrics.FieldPhase], b.report.scope[trait.FieldStatus])
+	if b.q.Event == metrics.Listed && slices.ContainsFunc(b.kinds, b.isMovable) && !slices.Contains(asked, query.PhaseMoved) {
+		b.q.Where = append(b.q.Where, b.storedKeys(metrics.FieldPhase)().In(query.PhaseMoved).Not())
 	}
-	if len(r.Sites) > 0 {
-		r.q.Where = append(r.q.Where, metrics.Filter{Accepts: r.isInSites})
+	if len(b.Sites) > 0 {
+		b.q.Where = append(b.q.Where, metrics.Filter{Accepts: b.isInSites})
 	}
-	return r.applySearch(ctx)
+	return b.applySearch(ctx)
 }
 
 // isInSites reports whether a fact belongs to the organisation or to one of b.Sites. If b.Sites is empty, every fact does.
@@ -89,74 +86,74 @@ func (b *reportBuilder) isInSites(facts *metrics.Facts, f *metrics.Packed, _ *me
 	return len(b.Sites) == 0 || facts.Key(f, metrics.Site) == "" || slices.Contains(b.Sites, facts.Key(f, metrics.Site))
 }
 
-// describe returns the display text of a filter.
-func (r filterResolver) describe(s selection, negated bool) string {
+// describeFilter returns the display text of a filter.
+func (b *reportBuilder) describeFilter(s selection, negated bool) string {
 	if negated {
 		return s.label + " ≠ " + s.value
 	}
 	// Scripts name no language, and get the form "Field: None".
-	if label, found := missingValueLabels[s.name]; found && slices.Equal(s.keys, []string{metrics.None}) && !r.localizer.Locale.IsZero() {
-		return r.localizer.Text(label)
+	if label, found := missingValueLabels[s.name]; found && slices.Equal(s.keys, []string{metrics.None}) && !b.localizer.Locale.IsZero() {
+		return b.localizer.Text(label)
 	}
 	return s.label + ": " + s.value
 }
 
-// resolve finds a condition's field and what its value stands for. For a per-service metric, a customer stands for its services.
-func (r filterResolver) resolve(ctx context.Context, c condition) (selection, error) {
-	f, err := r.Fields().find(c.name)
+// resolveFilter finds a condition's field and what its value stands for. For a per-service metric, a customer stands for its services.
+func (b *reportBuilder) resolveFilter(ctx context.Context, c condition) (selection, error) {
+	f, err := b.findField(c.name)
 	switch {
-	case r.isListFilter(c.name, f):
-		return r.resolveByList(ctx, c)
+	case b.isListFilter(c.name, f):
+		return b.resolveByList(ctx, c)
 	case err != nil:
 		return selection{}, err
 	case f.number != nil:
-		return r.resolveRange(f, c.value)
+		return b.resolveRange(f, c.value)
 	}
-	keys, err := r.resolveKeys(f, c.value)
+	keys, err := b.resolveKeys(f, c.value)
 	if err != nil {
 		return selection{}, err
 	}
 	var labels []string
 	for _, key := range keys {
-		if label := r.keyLabel(f, key); !slices.Contains(labels, label) {
+		if label := b.keyLabel(f, key); !slices.Contains(labels, label) {
 			labels = append(labels, label)
 		}
 	}
 	s := selection{name: f.Name, keys: keys, label: f.fullLabel(), value: strings.Join(labels, ", ")}
-	if f.is(metrics.Customer) && r.isPerService() {
-		f, keys = r.Fields().dimensionField(metrics.Service), servicesOfCustomers(r.ReadContext, keys)
+	if f.is(metrics.Customer) && b.isPerService() {
+		f, keys = b.dimensionField(metrics.Service), servicesOfCustomers(b.ReadContext, keys)
 	}
 	s.Filter = f.attribute().In(keys...)
 	return s, nil
 }
 
 // resolveRange resolves a range of dates or numbers in the syntax of lists. Durations are in minutes.
-func (r filterResolver) resolveRange(f *field, word string) (s selection, err error) {
+func (b *reportBuilder) resolveRange(f *field, word string) (s selection, err error) {
 	var span query.Range
-	stamp, zone := query.NumericStamp, r.localizer.Location
+	stamp, zone := query.NumericStamp, b.localizer.Location
 	first, last, isRange := strings.Cut(word, "..")
 	if f.Type == typeDate {
-		span, err = site.ParseDateRange(word, r.AsOf.In(zone), func(day sla.Date) time.Time { return day.Midnight(zone) })
+		span, err = site.ParseDateRange(word, b.AsOf.In(zone), func(day sla.Date) time.Time { return day.Midnight(zone) })
 		stamp = func(milliseconds int64) clock.Stamp { return clock.At(time.UnixMilli(milliseconds)) }
 		if first != "" {
-			first = r.localizer.Date(span.From.Time())
+			first = b.localizer.Date(span.From.Time())
 		}
 		if last != "" {
-			last = r.localizer.Date(span.To.Time().Add(-time.Millisecond))
+			last = b.localizer.Date(span.To.Time().Add(-time.Millisecond))
 		}
 	} else {
 		span, err = site.ParseNumberRange(word, f.Type == metrics.Money)
 	}
-	s.name, s.label, r.rangeFields = f.Name, f.fullLabel(), append(r.rangeFields, f)
+	s.name, s.label, b.rangeFields = f.Name, f.fullLabel(), append(b.rangeFields, f)
 	switch {
 	case word == metrics.None:
-		s.value = r.keyLabel(f, word)
+		s.value = b.keyLabel(f, word)
 	case !isRange:
 		s.value = first
 	case first == "":
-		s.value = r.localizer.Text(i18n.T("reporting.upTo", "up to {{.value}}", "value", last))
+		s.value = b.localizer.Text(i18n.T("reporting.upTo", "up to {{.value}}", "value", last))
 	case last == "":
-		s.value = r.localizer.Text(i18n.T("reporting.startingFrom", "from {{.value}}", "value", first))
+		s.value = b.localizer.Text(i18n.T("reporting.startingFrom", "from {{.value}}", "value", first))
 	default:
 		s.value = first + " – " + last
 	}
@@ -173,23 +170,23 @@ func (r filterResolver) resolveRange(f *field, word string) (s selection, err er
 // resolveKeys returns the keys that a filter value matches by id, record title (also of archived records), key, label or workflow phase.
 // The value "me" means the current user or their teams. An unknown value fails with fault.Invalid and a list of the valid ones, so that a
 // typo does not look like a result of 0.
-func (r filterResolver) resolveKeys(f *field, word string) (keys []string, err error) {
-	if keys = r.recordKeys(f, word); len(keys) > 0 {
+func (b *reportBuilder) resolveKeys(f *field, word string) (keys []string, err error) {
+	if keys = b.recordKeys(f, word); len(keys) > 0 {
 		return keys, nil
 	}
 	known := slices.Clone(f.definedChoices())
 	if word == metrics.None || indexOfChoice(known, word) >= 0 {
 		return []string{word}, nil
 	}
-	for _, key := range r.keysInUse(f) {
+	for _, key := range b.keysInUse(f) {
 		if key == word && f.dimension == nil { // other spellings are groups of their own
 			return []string{word}, nil
 		}
-		known = append(known, site.Choice{Key: key, Label: r.keyLabel(f, key)})
+		known = append(known, site.Choice{Key: key, Label: b.keyLabel(f, key)})
 	}
 	var labels []string
 	for _, choice := range known {
-		label := r.localizer.Term(choice.Label)
+		label := b.localizer.Term(choice.Label)
 		labels = append(labels, label)
 		if strings.EqualFold(choice.Key, word) || strings.EqualFold(choice.Label, word) || strings.EqualFold(label, word) ||
 			strings.EqualFold(choice.Phase, word) {
@@ -210,18 +207,18 @@ func (r filterResolver) resolveKeys(f *field, word string) (keys []string, err e
 }
 
 // recordKeys returns the ids of the records that a value of a reference field names.
-func (r filterResolver) recordKeys(f *field, word string) []string {
+func (b *reportBuilder) recordKeys(f *field, word string) []string {
 	switch {
 	case f.Type != typeRef || word == metrics.None:
 		return nil
-	case r.HasRecord(word):
+	case b.HasRecord(word):
 		return []string{word}
 	case word == "me" && f.Target == identity.Person:
-		return []string{r.Actor.Person.String()}
+		return []string{b.Actor.Person.String()}
 	case word == "me" && f.Target == identity.Team:
-		return r.MyTeams()
+		return b.MyTeams()
 	}
-	if table := r.Tables.For(f.Target); table != nil {
+	if table := b.Tables.For(f.Target); table != nil {
 		if ids := table.FindByTitle(word); len(ids) > 0 {
 			return uuid.UUIDs(ids).Strings()
 		}
@@ -231,7 +228,7 @@ func (r filterResolver) recordKeys(f *field, word string) []string {
 			}
 		}
 	}
-	for _, former := range r.Archived {
+	for _, former := range b.Archived {
 		if former.Kind == f.Target && (former.ID.String() == word || strings.EqualFold(former.Text(trait.FieldTitle), word)) {
 			return []string{former.ID.String()}
 		}
@@ -240,22 +237,22 @@ func (r filterResolver) recordKeys(f *field, word string) []string {
 }
 
 // keysInUse returns the keys that occur in a field, in any period and regardless of the report's filters.
-func (r filterResolver) keysInUse(f *field) []string {
+func (b *reportBuilder) keysInUse(f *field) []string {
 	attribute, seen := f.attribute(), map[string]bool{}
 	if attribute.Fixed != nil {
 		return attribute.Fixed
 	}
 	var keys []string
-	for i := range r.facts.Packed {
-		fact := &r.facts.Packed[i]
+	for i := range b.facts.Packed {
+		fact := &b.facts.Packed[i]
 		switch keys = keys[:0]; {
-		case !r.isInSites(r.facts, fact, nil):
+		case !b.isInSites(b.facts, fact, nil):
 		case attribute.OfPoint:
-			for p := range r.facts.Points(fact, r.q.Event) {
-				keys = attribute.Keys(keys, r.facts, fact, &p)
+			for p := range b.facts.Points(fact, b.q.Event) {
+				keys = attribute.Keys(keys, b.facts, fact, &p)
 			}
-		case r.q.Event != metrics.Listed && fact.HasPoints(), slices.Contains(r.kinds, r.facts.Key(fact, metrics.Kind)):
-			keys = attribute.Keys(keys, r.facts, fact, nil)
+		case b.q.Event != metrics.Listed && fact.HasPoints(), slices.Contains(b.kinds, b.facts.Key(fact, metrics.Kind)):
+			keys = attribute.Keys(keys, b.facts, fact, nil)
 		}
 		for _, key := range keys {
 			seen[key] = true

@@ -83,7 +83,7 @@ func (b *reportBuilder) newGrouping(name string) (*grouping, error) {
 		return b.periodGrouping(interval)
 	}
 	name, step, hasStep := strings.Cut(name, ":")
-	f, err := b.Fields().find(name)
+	f, err := b.findField(name)
 	if err != nil {
 		return nil, err
 	}

@@ -120,23 +120,23 @@ func (b *reportBuilder) applyMeasure() (err error) {
 // dateField returns the field to which an aggregate's period applies. It fails with fault.Invalid if that is not a date.
 func (b *reportBuilder) dateField() (*field, error) {
 	isDate := func(f *field) bool { return f.Type == typeDate }
-	if f, err := b.Fields().find(cmp.Or(b.params.Date, metrics.FieldCreated)); err == nil && isDate(f) {
+	if f, err := b.findField(cmp.Or(b.params.Date, metrics.FieldCreated)); err == nil && isDate(f) {
 		return f, nil
 	}
 	return nil, InvalidReport(i18n.T(
 		"reporting.notADateField", "“{{.name}}” is not a date field of these records. Their date fields are {{.fields}}.",
-		"name", b.params.Date, "fields", fieldNames(b.Fields().own(), isDate),
+		"name", b.params.Date, "fields", fieldNames(b.fieldsOfKind(), isDate),
 	))
 }
 
 // applyMeasuredField turns the count of records into a statistic of a field. It fails with fault.Invalid unless the field is numeric.
 func (b *reportBuilder) applyMeasuredField() error {
 	isNumeric := func(f *field) bool { return f.number != nil && f.Type != typeDate }
-	f, err := b.Fields().find(b.params.Field)
+	f, err := b.findField(b.params.Field)
 	if err != nil || !isNumeric(f) {
 		return InvalidReport(i18n.T(
 			"reporting.notANumericField", "The report {{.report}} needs a numeric field. These records have: {{.fields}}.",
-			"report", b.q.Name, "fields", fieldNames(b.Fields().own(), isNumeric),
+			"report", b.q.Name, "fields", fieldNames(b.fieldsOfKind(), isNumeric),
 		))
 	}
 	b.measured, b.q.Unit = f, f.Type

@@ -47,7 +47,7 @@ func (b *reportBuilder) describeTarget() {
 	r := &b.report
 	r.Target = &ReportTarget{Value: b.target.Value, Text: b.target.Operator + " " + b.formatValue(&b.target.Value, r.Unit)}
 	if b.hasTargetFor(metrics.Cell{}) {
-		r.Target.Met = rowWriter{b}.values(metrics.Cell{}).Met
+		r.Target.Met = b.cellValues(metrics.Cell{}).Met
 		return
 	}
 	r.Target.Text = b.localizer.Text(i18n.T("reporting.targetForEach", "{{.target}} each", "target", r.Target.Text))

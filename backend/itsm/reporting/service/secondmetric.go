@@ -46,9 +46,9 @@ func (b *reportBuilder) shareFilters(second *reportBuilder) {
 	var ignored []string
 	for i, text := range b.params.Where {
 		c, _ := parseCondition(text) // the first metric has accepted it
-		f, _ := second.Fields().find(c.name)
+		f, _ := second.findField(c.name)
 		if f != nil && (sameRecords || f.Type == typeRef || f.Via != "" || f.is(metrics.Site) || f.is(metrics.Priority)) ||
-			sameRecords && c.name != metrics.Rating.Name() && (filterResolver{second}).isListFilter(c.name, f) {
+			sameRecords && c.name != metrics.Rating.Name() && second.isListFilter(c.name, f) {
 			second.params.Where = append(second.params.Where, text)
 		} else {
 			ignored = append(ignored, b.report.Where[i])
@@ -77,10 +77,10 @@ func (b *reportBuilder) attachSecondMetric(second *reportBuilder) error {
 		for _, group := range g.Groups {
 			keys = append(keys, group.Key)
 		}
-		rowWriter{second}.setGroups(i, keys)
+		second.setGroups(i, keys)
 	}
 	r := &b.report
 	r.With, second.report.Filters, second.report.Search = &second.report, second.params.Where, second.params.Search
 	r.Title = site.JoinNonEmpty(" ", r.subject(b.localizer)+" / "+r.With.subject(b.localizer), r.Grouping)
-	return rowWriter{second}.finish()
+	return second.finishRows()
 }

@@ -15,20 +15,20 @@ const entryTypeField = "entry_type"
 var entryTypeLabel = i18n.T("reporting.entryType", "Entry type")
 
 // entryType returns the field entryTypeField.
-func (c fieldCatalogue) entryType() *field {
+func (b *reportBuilder) entryType() *field {
 	choices := []site.Choice{
-		c.choice("visit", i18n.Term("Field visit")), c.choice("time_entry", i18n.T("reporting.timeEntry", "Time entry")),
-		c.choice("stock_issue", i18n.T("reporting.stockIssue", "Stock issue")),
+		b.choice("visit", i18n.Term("Field visit")), b.choice("time_entry", i18n.T("reporting.timeEntry", "Time entry")),
+		b.choice("stock_issue", i18n.T("reporting.stockIssue", "Stock issue")),
 	}
-	f := c.withChoices(c.newField(entryTypeField, entryTypeLabel, typeChoice), func() []site.Choice { return choices })
+	f := b.withChoices(b.newField(entryTypeField, entryTypeLabel, typeChoice), func() []site.Choice { return choices })
 	f.attribute = func() *metrics.Attribute {
-		logged, technician := c.storedNumber(visit.FieldLogged), c.storedKeys(visit.FieldTechnician)()
+		logged, technician := b.storedNumber(visit.FieldLogged), b.storedKeys(visit.FieldTechnician)()
 		unassigned := technician.In(metrics.None)
 		return metrics.SingleKey(func(facts *metrics.Facts, fact *metrics.Packed) string {
 			if minutes, _ := logged(facts, fact); minutes > 0 {
 				return "time_entry"
 			}
-			if unassigned.Accepts(facts, fact, nil) && c.Cache.Get(fact.ID) != nil && visit.IsStockIssue(c.Cache.Get(fact.ID)) {
+			if unassigned.Accepts(facts, fact, nil) && b.Cache.Get(fact.ID) != nil && visit.IsStockIssue(b.Cache.Get(fact.ID)) {
 				return "stock_issue"
 			}
 			return "visit"
