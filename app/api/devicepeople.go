@@ -74,7 +74,7 @@ func (s *routes) devicePeople(ctx context.Context, in *devicePeopleInput) (*web.
 	if err != nil {
 		return nil, err
 	}
-	sharing, people := v.Desk.Cluster().Sharing(), identity.PeopleOf(device)
+	sharing, people := v.Desk.Sharing(), identity.PeopleOf(device)
 	view := DevicePeople{
 		People: v.Refs(people), Unavailable: sharing.Unavailable(device), Excluding: []site.Ref{},
 		MayJoin: !slices.Contains(people, v.Actor.Person) && sharing.MayJoin(v.Desk.Views(), device, v.Actor.Person),
@@ -114,7 +114,7 @@ func (s *routes) issueSignInCode(ctx context.Context, in *devicePersonInput) (*w
 		return nil, err
 	}
 	return web.Respond(
-		IssuedSignInCode{Code: text, Expires: code.Expires}, v.Desk.Cluster().Sharing().IssueCode(ctx, v.Actor, device, code),
+		IssuedSignInCode{Code: text, Expires: code.Expires}, v.Desk.Sharing().IssueCode(ctx, v.Actor, device, code),
 	)
 }
 
@@ -128,5 +128,5 @@ func (s *routes) removeDevicePerson(ctx context.Context, in *devicePersonInput) 
 	if err != nil {
 		return nil, err
 	}
-	return web.Respond(emptyResponse{}, v.Desk.Cluster().Sharing().Remove(ctx, v.Actor, device, person))
+	return web.Respond(emptyResponse{}, v.Desk.Sharing().Remove(ctx, v.Actor, device, person))
 }

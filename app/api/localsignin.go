@@ -157,7 +157,7 @@ func (s *routes) choosePIN(ctx context.Context, in *web.Body[ChoosePINRequest]) 
 		if err != nil {
 			return nil, err
 		}
-		proof.Codes = slices.DeleteFunc(v.Desk.Cluster().Sharing().Codes(device, person), func(code identity.SignInCode) bool {
+		proof.Codes = slices.DeleteFunc(v.Desk.Sharing().Codes(device, person), func(code identity.SignInCode) bool {
 			issued := identity.CodeOrigin(history, code)
 			return identity.HasLeftSince(v.Desk.CommittedRecords().Get(issued.Author), issued.At)
 		})

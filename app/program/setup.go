@@ -162,7 +162,7 @@ func (p *Program) openNewSite(ctx context.Context, membership *enrol.Membership,
 func (p *Program) writeFirstRecords(ctx context.Context, founding desk.Founding, options site.SiteOptions) error {
 	s := p.site
 	founding.Address = s.cluster.Address()
-	first, err := s.desk.Cluster().Found(ctx, founding)
+	first, err := s.desk.Membership().Found(ctx, founding)
 	if err != nil {
 		return err
 	}

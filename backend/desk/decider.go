@@ -135,7 +135,7 @@ func (d *Decider) Ready(committed record.Reader, e *record.Edit) bool {
 	}
 	device, err := committed.Committed(identity.DeviceRecord(e.ID.Device))
 	if err == nil && device != nil {
-		return !d.desk.Cluster().Sharing().awaitsAuthor(device, e)
+		return !d.desk.Sharing().awaitsAuthor(device, e)
 	}
 	return err == nil && (isFoundingEdit(committed, e) || d.desk.isSystemDevice(e.ID.Device))
 }

@@ -163,14 +163,14 @@ func TestClustersAreFoundedOnce(t *testing.T) {
 func TestEditsOfRevokedDevicesAreParked(t *testing.T) {
 	h := desktest.New(t)
 	id := h.NewIncident().ID
-	if err := h.Cluster().Revoke(t.Context(), desktest.Admin, h.DeviceID("b"), desk.Revocation{
+	if err := h.Membership().Revoke(t.Context(), desktest.Admin, h.DeviceID("b"), desk.Revocation{
 		Why: "Ben went to a competitor", As: identity.Left,
 	}); err != nil {
 		t.Fatal(err)
 	}
 	h.Force("b", desktest.Ben, id, "edit", record.Mutation{Op: record.OpSet, Field: "title", Value: record.Text("Still here")})
 	h.Expect(record.Parked, desk.DeviceRevoked)
-	if err := h.Cluster().Revoke(t.Context(), desktest.Admin, h.DeviceID("b"), desk.Revocation{
+	if err := h.Membership().Revoke(t.Context(), desktest.Admin, h.DeviceID("b"), desk.Revocation{
 		Why: "It was stolen", As: identity.Compromised,
 	}); err != nil {
 		t.Fatal(err)
@@ -182,7 +182,7 @@ func TestEditsOfRevokedDevicesAreParked(t *testing.T) {
 func TestRevocationNeedsAReason(t *testing.T) {
 	h := desktest.New(t)
 	for _, r := range []desk.Revocation{{As: identity.Left}, {Why: " ", As: identity.Left}, {Why: "Stolen"}, {Why: "Stolen", As: "lost"}} {
-		if err := h.Cluster().Revoke(t.Context(), desktest.Admin, h.DeviceID("b"), r); !fault.Is(err, fault.Invalid) {
+		if err := h.Membership().Revoke(t.Context(), desktest.Admin, h.DeviceID("b"), r); !fault.Is(err, fault.Invalid) {
 			t.Errorf("%+v: %v", r, err)
 		}
 	}
@@ -192,7 +192,7 @@ func TestTheDeskRefusesAtOnceWhatTheLeaderWould(t *testing.T) {
 	h := desktest.New(t)
 	h.Device = "b"
 	before := len(h.Outcomes)
-	if _, err := h.Cluster().Publish(t.Context(), desktest.Technician, "", "deadbeef", []byte("pack")); !fault.Is(err, fault.Forbidden) {
+	if _, err := h.Publish(t.Context(), desktest.Technician, "", "deadbeef", []byte("pack")); !fault.Is(err, fault.Forbidden) {
 		t.Errorf("got %v, want %s", err, fault.Forbidden)
 	}
 	if len(h.Outcomes) != before {

@@ -127,8 +127,7 @@ type Config struct {
 	Log *slog.Logger
 }
 
-// Desk is the service desk of one replica. It is safe for concurrent use. Restrictions.ForReader copies it, so mutable state is held by
-// pointer.
+// Desk is the service desk of one replica. It is safe for concurrent use. ForReader copies it, so mutable state is held by pointer.
 type Desk struct {
 	store            Store
 	kinds            record.Catalogue // without the organisation's own fields
@@ -217,6 +216,9 @@ func (d *Desk) Views() record.Reader { return views{d.store} }
 func (d *Desk) IsTentative(id record.ID, edit record.EditID) bool {
 	return slices.ContainsFunc(d.tentative(id), func(e *record.Edit) bool { return e.ID == edit })
 }
+
+// IsLeaderless reports whether this device has no working leader.
+func (d *Desk) IsLeaderless() bool { return d.isLeaderless() }
 
 // Features returns the gate that says which features all sync nodes support.
 func (d *Desk) Features() feature.Gate { return d.features() }

@@ -60,11 +60,11 @@ func (f *Founding) Check() error {
 
 // Found saves the first edit of a new cluster, which creates its site, its first person, the device and the record of the configuration
 // repository, and returns the edit's id.
-func (d Cluster) Found(ctx context.Context, f Founding) (record.EditID, error) {
+func (d Membership) Found(ctx context.Context, f Founding) (record.EditID, error) {
 	if err := f.Check(); err != nil {
 		return record.EditID{}, err
 	}
-	site, err := d.NewID()
+	site, err := d.editor.NewID()
 	if err != nil {
 		return record.EditID{}, err
 	}
@@ -85,20 +85,16 @@ func (d Cluster) Found(ctx context.Context, f Founding) (record.EditID, error) {
 }
 
 // appendCreations saves one system edit that performs all creations.
-func (d Cluster) appendCreations(ctx context.Context, action string, creations []Creation) (record.EditID, error) {
+func (d Membership) appendCreations(ctx context.Context, action string, creations []Creation) (record.EditID, error) {
 	draft := record.Draft{Space: record.Organisation, Action: action}
 	for _, creation := range creations {
-		part, _, err := d.CreationDraft(Actor{}, creation)
+		part, _, err := d.editor.CreationDraft(Actor{}, creation)
 		if err != nil {
 			return record.EditID{}, err
 		}
 		draft.Mutations = append(draft.Mutations, part.Mutations...)
 	}
-	ids, err := d.store.Append(ctx, draft)
-	if err != nil {
-		return record.EditID{}, err
-	}
-	return ids[0], nil
+	return appendOne(ctx, d.store, draft)
 }
 
 // personCreation returns the creation of an active person with one role.
@@ -143,7 +139,7 @@ const ActionAdmit = "admit"
 // administrator. A known person without a role, such as an imported one, becomes a technician. The enrolling edit uses up the invite, and
 // has no effect if another device has used it by the time it is decided. Admit returns that edit's id, or zero if all records exist; the
 // device may work once it is committed and the invite's record names it. It fails with fault.Conflict if the invite has admitted another.
-func (d Cluster) Admit(ctx context.Context, f DeviceInfo, personName string, first bool) (record.EditID, error) {
+func (d Membership) Admit(ctx context.Context, f DeviceInfo, personName string, first bool) (record.EditID, error) {
 	var creations []Creation
 	person, err := d.store.View(f.Person)
 	if err != nil {
@@ -196,12 +192,12 @@ func (d Cluster) Admit(ctx context.Context, f DeviceInfo, personName string, fir
 }
 
 // grantDefaultRole makes an active person without any role a technician.
-func (d Cluster) grantDefaultRole(ctx context.Context, person *record.State) error {
+func (d Membership) grantDefaultRole(ctx context.Context, person *record.State) error {
 	if person == nil || person.Kind != identity.Person || !identity.IsActive(person) ||
 		len(person.Fields[identity.FieldRoles].Elements) > 0 {
 		return nil
 	}
-	_, err := d.appendOne(ctx, record.Draft{Space: person.Space, Action: ActionAdmit, Mutations: []record.Mutation{
+	_, err := appendOne(ctx, d.store, record.Draft{Space: person.Space, Action: ActionAdmit, Mutations: []record.Mutation{
 		{Op: record.OpAdd, Record: person.ID, Field: identity.FieldRoles, Value: record.Text(RoleTechnician)},
 	}})
 	return err
@@ -222,7 +218,7 @@ type Revocation struct {
 }
 
 // Revoke revokes a device's access to the cluster. It takes effect when the edit is committed.
-func (d Cluster) Revoke(ctx context.Context, actor Actor, device record.DeviceID, r Revocation) error {
+func (d Membership) Revoke(ctx context.Context, actor Actor, device record.DeviceID, r Revocation) error {
 	const op = "desk.Revoke"
 	switch {
 	case strings.TrimSpace(r.Why) == "":
@@ -241,9 +237,9 @@ func (d Cluster) Revoke(ctx context.Context, actor Actor, device record.DeviceID
 
 // Readmit undoes the revocation of a desktop, for example when a lost one is found. Once that is committed, the edits that wait on the
 // device are decided as usual. It fails with fault.Conflict for a device that is not revoked, and for a node, which has to rejoin.
-func (d Cluster) Readmit(ctx context.Context, actor Actor, device record.DeviceID) error {
+func (d Membership) Readmit(ctx context.Context, actor Actor, device record.DeviceID) error {
 	const op = "desk.LetIn"
-	state, err := d.Find(op, identity.DeviceRecord(device))
+	state, err := d.editor.Find(op, identity.DeviceRecord(device))
 	switch {
 	case err != nil:
 		return err
@@ -263,9 +259,9 @@ func (d Cluster) Readmit(ctx context.Context, actor Actor, device record.DeviceI
 }
 
 // setRevocation stores a revocation on a device's record. The zero Revocation clears it.
-func (d Cluster) setRevocation(ctx context.Context, actor Actor, device record.DeviceID, action string, r Revocation) error {
+func (d Membership) setRevocation(ctx context.Context, actor Actor, device record.DeviceID, action string, r Revocation) error {
 	id := identity.DeviceRecord(device)
-	state, err := d.Find("desk."+action, id)
+	state, err := d.editor.Find("desk."+action, id)
 	if err != nil {
 		return err
 	}
@@ -273,13 +269,10 @@ func (d Cluster) setRevocation(ctx context.Context, actor Actor, device record.D
 		current := state.Fields[field]
 		return record.Mutation{Op: record.OpSet, Field: field, Value: value, Seen: current.Seen()}
 	}
-	_, err = d.Edit(ctx, actor, Intent{Record: id, Action: action, Mutations: []record.Mutation{
+	_, err = d.editor.Edit(ctx, actor, Intent{Record: id, Action: action, Mutations: []record.Mutation{
 		set(identity.FieldRevoked, record.Text(strings.TrimSpace(r.Why))),
 		set(identity.FieldRevokedAs, record.Text(r.As)),
 		set(identity.FieldWipe, record.Flag(r.Wipe)),
 	}})
 	return err
 }
-
-// IsLeaderless reports whether this device has no working leader.
-func (d Cluster) IsLeaderless() bool { return d.isLeaderless() }

@@ -34,7 +34,7 @@ func TestAnInvitedPersonGetsTheDefaultRole(t *testing.T) {
 			}
 			facts := desk.DeviceInfo{Key: h.DeviceKey("c"), Name: "Mei's laptop", Role: identity.RoleDesktop, Site: "LYO", Person: mei}
 			for range 2 { // as when the answer to the first was lost
-				if _, err := h.Cluster().Admit(t.Context(), facts, "", false); err != nil {
+				if _, err := h.Membership().Admit(t.Context(), facts, "", false); err != nil {
 					t.Fatal(err)
 				}
 			}

@@ -22,7 +22,7 @@ const actionReportLifted = "report_lifted"
 func (d Restrictions) reportLifted(r record.Reader, state *record.State, history []record.Change) ([]record.Draft, error) {
 	cause := state.Origin(record.FieldRestrictedTo)
 	isInherited := func(row record.Change) bool { return row.Edit == cause.Edit && row.Action == ActionInheritRestriction }
-	kind, known := d.Kinds().Kind(state.Kind)
+	kind, known := d.rules.Kinds().Kind(state.Kind)
 	if !known || !state.Space.IsRestricted() || slices.ContainsFunc(history, isInherited) {
 		return nil, nil
 	}
@@ -30,7 +30,7 @@ func (d Restrictions) reportLifted(r record.Reader, state *record.State, history
 	if team == nil || team.Archived {
 		return nil, err
 	}
-	name, by := cmp.Or(state.Text(trait.FieldNumber), d.Locale().Term(kind.Label)), d.authorOrRule(state, cause)
+	name, by := cmp.Or(state.Text(trait.FieldNumber), d.rules.Locale().Term(kind.Label)), d.authorOrRule(state, cause)
 	text := i18n.T("desk.restrictionLifted", "{{.record}}: {{.by}} lifted the restriction to your team.", "record", name, "by", by)
 	if state.Destination().IsRestricted() {
 		text = i18n.T("desk.restrictionMoved", "{{.record}}: {{.by}} moved the restriction to another team.", "record", name, "by", by)
@@ -38,7 +38,7 @@ func (d Restrictions) reportLifted(r record.Reader, state *record.State, history
 	entry := []record.Mutation{{
 		Op: record.OpAppend, Record: team.ID, Field: identity.FieldLiftedRestrictions,
 		Item:  uuid.NewSHA1(state.ID, []byte(actionReportLifted+cause.Edit.String())),
-		Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(d.Locale().Text(text))}),
+		Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(d.rules.Locale().Text(text))}),
 	}}
 	if HasAllEntries(team, entry) {
 		return nil, nil
@@ -53,5 +53,5 @@ func (d Restrictions) authorOrRule(state *record.State, edit record.Origin) i18n
 			return i18n.T("desk.namedRule", "The rule “{{.rule}}”", "rule", cmp.Or(run.Label, run.Rule))
 		}
 	}
-	return i18n.Verbatim(cmp.Or(d.NameOf(edit.Author), "Holdfast"))
+	return i18n.Verbatim(cmp.Or(d.records.NameOf(edit.Author), "Holdfast"))
 }

@@ -12,11 +12,11 @@ import (
 func (d *Decider) NumberGaps() []record.NumberGap { return d.desk.numberGaps() }
 
 // HasNumberGaps reports whether a recovery makes the sequences skip numbers.
-func (d Cluster) HasNumberGaps() bool { return len(d.numberGaps()) > 0 }
+func (d *Desk) HasNumberGaps() bool { return len(d.numberGaps()) > 0 }
 
 // ClaimNumber reports a number that a record had before a recovery. The leader gives it back to the record if it can, and otherwise keeps
 // it as a former number. device is this one. It returns false if the record has not been numbered again yet, or on an error.
-func (d Cluster) ClaimNumber(ctx context.Context, actor Actor, device record.DeviceID, id record.ID, number string) (bool, error) {
+func (d *Desk) ClaimNumber(ctx context.Context, actor Actor, device record.DeviceID, id record.ID, number string) (bool, error) {
 	numbered, err := d.numberedCopy(id)
 	if err != nil || numbered == nil {
 		return false, err
@@ -30,16 +30,16 @@ func (d Cluster) ClaimNumber(ctx context.Context, actor Actor, device record.Dev
 	switch {
 	case err != nil:
 	case mayReclaim && view.MayHaveCopies():
-		_, err = d.appendOne(ctx, record.NumberClaimDraft(numbered, actor.Person, record.ActionReclaim, number))
+		_, err = appendOne(ctx, d.store, record.NumberClaimDraft(numbered, actor.Person, record.ActionReclaim, number))
 	case mayReclaim, !isKnown && !view.IsPlaceholder(): // only the devices that hold a restricted record can edit it
-		_, err = d.appendOne(ctx, record.NumberClaimDraft(view, actor.Person, ActionRecover, number))
+		_, err = appendOne(ctx, d.store, record.NumberClaimDraft(view, actor.Person, ActionRecover, number))
 	}
 	return err == nil, err
 }
 
 // numberedCopy returns the committed copy of a record that has its number from the sequence, or nil. For a restricted record that is its
 // placeholder.
-func (d Cluster) numberedCopy(id record.ID) (*record.State, error) {
+func (d *Desk) numberedCopy(id record.ID) (*record.State, error) {
 	if d.spaces == nil {
 		return d.store.Committed(id)
 	}
@@ -95,7 +95,7 @@ func (d *Decider) acceptsNumberClaim(r record.Reader, state *record.State, e *re
 	if !e.Space.IsRestricted() {
 		return record.MayReclaimNumber(r, d.desk.Kinds(), state, number, e.ID.Device)
 	}
-	placeholder, err := d.desk.Cluster().numberedCopy(state.ID)
+	placeholder, err := d.desk.numberedCopy(state.ID)
 	return placeholder != nil && placeholder.Text(record.FieldNumber) == number && state.IsSettledIn(e.Space), err
 }
 

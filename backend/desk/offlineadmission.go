@@ -47,16 +47,16 @@ func (a *OfflineAdmission) creation() Creation {
 
 // AdmitOffline saves the edit that creates the record of a device admitted without a node. The actor is the person who admitted it, or
 // zero on a node that records an admission whose own edit is missing. The leader checks the certificate instead of the actor's roles.
-func (d Cluster) AdmitOffline(ctx context.Context, actor Actor, a OfflineAdmission) (record.EditID, error) {
+func (d Membership) AdmitOffline(ctx context.Context, actor Actor, a OfflineAdmission) (record.EditID, error) {
 	c := a.creation()
 	if a.Refusal.Why != "" { // a leader of an earlier release would not add this
 		c.Fields[identity.FieldRevoked], c.Fields[identity.FieldRevokedAs] = record.Text(a.Refusal.Why), record.Text(a.Refusal.As)
 	}
-	draft, _, err := d.CreationDraft(actor, c)
+	draft, _, err := d.editor.CreationDraft(actor, c)
 	if err != nil {
 		return record.EditID{}, err
 	}
-	return d.appendOne(ctx, draft)
+	return appendOne(ctx, d.store, draft)
 }
 
 // decideOfflineAdmission is the leader's decision on an edit that enrols a spare laptop which joined without a node. The edit is parked
@@ -147,7 +147,7 @@ func writesAdmissionEvidence(m record.Mutation) bool {
 
 // KnownRevocation returns how a device is revoked (identity.Left or identity.Compromised), or "" if it is not. r holds the committed
 // records. A tentative revocation by somebody who may revoke counts too, because none can be committed while the nodes are down.
-func (d Cluster) KnownRevocation(r record.Reader, device record.DeviceID) (string, error) {
+func (d Membership) KnownRevocation(r record.Reader, device record.DeviceID) (string, error) {
 	revocations, state, err := d.tentativeAndCommitted(r, identity.DeviceRecord(device), policy.DeviceRevoke)
 	if err != nil {
 		return "", err
@@ -172,7 +172,7 @@ func (d Cluster) KnownRevocation(r record.Reader, device record.DeviceID) (strin
 
 // IsAuthorisedToAdmit reports whether the device with a record id is authorised to admit spare laptops, and its person has the permissions
 // for that. A tentative withdrawal by somebody who may manage the cluster counts too. An unreadable device is not authorised.
-func (d Cluster) IsAuthorisedToAdmit(r record.Reader, id record.ID) bool {
+func (d Membership) IsAuthorisedToAdmit(r record.Reader, id record.ID) bool {
 	tentative, device, err := d.tentativeAndCommitted(r, id, policy.ClusterManage)
 	if err != nil || device == nil {
 		return false
@@ -187,25 +187,25 @@ func (d Cluster) IsAuthorisedToAdmit(r record.Reader, id record.ID) bool {
 
 // MayAdmit reports whether a person may both invite devices and manage the cluster, which their laptop needs in order to admit spare
 // laptops.
-func (d Cluster) MayAdmit(r record.Reader, person record.ID) bool {
+func (d Membership) MayAdmit(r record.Reader, person record.ID) bool {
 	return d.hasPermission(r, person, policy.DeviceInvite) && d.hasPermission(r, person, policy.ClusterManage)
 }
 
 // hasPermission reports whether a person's roles in r allow something. An unreadable person has no permission.
-func (d Cluster) hasPermission(r record.Reader, person record.ID, permission string) bool {
+func (d Membership) hasPermission(r record.Reader, person record.ID, permission string) bool {
 	roles, err := RolesOf(r, person)
-	return err == nil && d.Rulebook().Policy.May(roles, permission).Allowed
+	return err == nil && d.rulebook().Policy.May(roles, permission).Allowed
 }
 
 // tentativeAndCommitted returns the values that each tentative edit sets on a record, and the committed record in r. It omits edits whose
 // device is not their author's, or whose author lacks the permission. The edits are read first: in the other order, one that is committed
 // between the two reads would be in neither result.
-func (d Cluster) tentativeAndCommitted(
+func (d Membership) tentativeAndCommitted(
 	r record.Reader, id record.ID, permission string,
 ) ([]map[string]record.Value, *record.State, error) {
 	var all []map[string]record.Value
 	for _, e := range d.tentative(id) {
-		if d.Decider().permitDevice(r, e) == nil && (e.Author == (record.ID{}) || d.hasPermission(r, e.Author, permission)) {
+		if d.decider.permitDevice(r, e) == nil && (e.Author == (record.ID{}) || d.hasPermission(r, e.Author, permission)) {
 			all = append(all, ValuesSetBy(e.Mutations)[id])
 		}
 	}

@@ -14,7 +14,7 @@ import (
 )
 
 // committingWhileRead returns cluster rules for which an edit of a device is committed just before they read the tentative edits.
-func committingWhileRead(h *desktest.Harness, device record.ID, field string, value record.Value) desk.Cluster {
+func committingWhileRead(h *desktest.Harness, device record.ID, field string, value record.Value) desk.Membership {
 	d, err := desk.New(desk.Config{
 		Store: h, Kinds: itsm.Kinds(), Rulebook: h.Rulebook, NewID: uuid.NewV7, Log: slog.New(slog.DiscardHandler),
 		Tentative: func(record.ID) []*record.Edit {
@@ -24,14 +24,14 @@ func committingWhileRead(h *desktest.Harness, device record.ID, field string, va
 		},
 	})
 	desktest.Must(h.T, err)
-	return d.Cluster()
+	return d.Membership()
 }
 
 func TestAnAdmissionCheckSeesWhatIsCommittedMeanwhile(t *testing.T) {
 	h := desktest.New(t)
 	anas, bens := identity.DeviceRecord(h.DeviceID("a")), identity.DeviceRecord(h.DeviceID("b"))
 	h.Force("a", desktest.Ana, anas, "edit", h.States[anas].SetMutation(identity.FieldMayAdmit, record.Flag(true)))
-	if !h.Cluster().IsAuthorisedToAdmit(h, anas) {
+	if !h.Membership().IsAuthorisedToAdmit(h, anas) {
 		t.Fatal("the laptop is not authorised")
 	}
 	if committingWhileRead(h, anas, identity.FieldMayAdmit, record.Flag(false)).IsAuthorisedToAdmit(h, anas) {

@@ -287,7 +287,7 @@ func (d *Desk) authorize(r record.Reader, author record.ID, action string, mutat
 	if own, err := savedview.TouchesOnlyPersonalViews(r, author, mutations); own || err != nil {
 		return nil, err
 	}
-	if own, err := d.Cluster().Sharing().touchesOnlyOwnSignIn(r, author, mutations); own || err != nil {
+	if own, err := d.Sharing().touchesOnlyOwnSignIn(r, author, mutations); own || err != nil {
 		return nil, err
 	}
 	roles, err := RolesOf(r, author)

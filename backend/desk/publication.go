@@ -75,7 +75,7 @@ func EachVolume(r record.Reader, do func(*record.State) error) error {
 
 // nextVolume returns the id of the record that takes the next publication of the configuration, as this device sees it, and whether
 // that record must be created because the earlier ones are full.
-func (d Cluster) nextVolume() (id record.ID, isNew bool, err error) {
+func (d *Desk) nextVolume() (id record.ID, isNew bool, err error) {
 	for number := 0; ; number++ {
 		id = volumeID(number)
 		state, err := d.store.View(id)
@@ -90,7 +90,7 @@ func (d Cluster) nextVolume() (id record.ID, isNew bool, err error) {
 
 // Publish saves the edit that moves the published branch from one commit ("" before the first publication) to another. It takes effect
 // only if the leader accepts it. pack holds the git objects that other replicas lack.
-func (d Cluster) Publish(ctx context.Context, actor Actor, from, to string, pack []byte) (record.EditID, error) {
+func (d *Desk) Publish(ctx context.Context, actor Actor, from, to string, pack []byte) (record.EditID, error) {
 	const op = "desk.Publish"
 	if len(pack) > limit.EditBytesMax/2 {
 		return record.EditID{}, fault.New(

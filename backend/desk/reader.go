@@ -22,8 +22,8 @@ type Reader struct {
 
 // ForReader returns a copy of the desk that knows only what a reader may see, as on a device that does not hold the other records. It
 // reads placeholders in their place and refuses to edit them, so no check or message can depend on their content.
-func (d Restrictions) ForReader(r Reader) *Desk {
-	own := *d.Desk
+func (d *Desk) ForReader(r Reader) *Desk {
+	own := *d
 	own.store = readersStore{Store: d.store, Reader: r, tentative: d.tentative}
 	own.tables = func() *query.Tables { return r.Tables }
 	own.tentative = func(id record.ID) []*record.Edit { return r.Filter.Edits(d.tentative(id)) }

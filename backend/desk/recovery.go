@@ -17,7 +17,7 @@ const ActionRecover = record.ActionRecover
 
 // StoreAuthority saves the cluster's certificate authority, encrypted to a recovery key, in the cluster record that every device syncs.
 // It replaces the previous one. recipient is the key that backups are encrypted to. It returns the edit's id.
-func (d Cluster) StoreAuthority(ctx context.Context, actor Actor, sealed, recipient []byte) (record.EditID, error) {
+func (d Membership) StoreAuthority(ctx context.Context, actor Actor, sealed, recipient []byte) (record.EditID, error) {
 	const op = "desk.KeepAuthority"
 	state, err := d.store.View(clusterrecovery.ClusterID)
 	if err != nil {
@@ -44,10 +44,10 @@ func (d Cluster) StoreAuthority(ctx context.Context, actor Actor, sealed, recipi
 		}
 		draft.Mutations = append(draft.Mutations, m)
 	}
-	if err := d.CheckLocally(op, draft); err != nil {
+	if err := d.editor.CheckLocally(op, draft); err != nil {
 		return record.EditID{}, err
 	}
-	return d.appendOne(ctx, draft)
+	return appendOne(ctx, d.store, draft)
 }
 
 // actionBackup is the action of the edits that announce a verified backup.
@@ -55,7 +55,7 @@ const actionBackup = "back_up"
 
 // AnnounceBackup records how far a verified backup reaches, so that replicas no longer have to retain their own committed edits up to
 // there. It does nothing if earlier backups reach as far.
-func (d Cluster) AnnounceBackup(ctx context.Context, actor Actor, frontiers []record.Frontier) error {
+func (d Membership) AnnounceBackup(ctx context.Context, actor Actor, frontiers []record.Frontier) error {
 	state, err := d.store.View(clusterrecovery.ClusterID)
 	if err != nil || state == nil {
 		return err
@@ -85,19 +85,19 @@ func (d Cluster) AnnounceBackup(ctx context.Context, actor Actor, frontiers []re
 			})
 		}
 	}
-	_, err = d.Edit(ctx, actor, Intent{Record: clusterrecovery.ClusterID, Action: actionBackup, Mutations: mutations})
+	_, err = d.editor.Edit(ctx, actor, Intent{Record: clusterrecovery.ClusterID, Action: actionBackup, Mutations: mutations})
 	return err
 }
 
 // BackupCoverage returns how far verified backups reach in a space.
-func (d Cluster) BackupCoverage(space record.Space) (clusterrecovery.Coverage, error) {
+func (d Membership) BackupCoverage(space record.Space) (clusterrecovery.Coverage, error) {
 	state, err := d.store.Committed(clusterrecovery.ClusterID)
 	return clusterrecovery.Covered(state)[space], err
 }
 
 // appendOne saves one draft without validating it, and returns the edit's id.
-func (d Cluster) appendOne(ctx context.Context, draft record.Draft) (record.EditID, error) {
-	ids, err := d.store.Append(ctx, draft)
+func appendOne(ctx context.Context, store Store, draft record.Draft) (record.EditID, error) {
+	ids, err := store.Append(ctx, draft)
 	if err != nil {
 		return record.EditID{}, err
 	}
@@ -132,7 +132,7 @@ func clusterBytes(r record.Reader, field string) ([]byte, error) {
 // Reinstate makes the device that recovered the cluster a node and, if it was a desktop, makes its person an administrator. That lets
 // the holder of the recovery key rebuild the cluster even if no administrator's device is left. A device restored from a backup gets a
 // new record. It returns the edit's id, or zero if the device's record needs no update.
-func (d Cluster) Reinstate(ctx context.Context, f DeviceInfo) (record.EditID, error) {
+func (d Membership) Reinstate(ctx context.Context, f DeviceInfo) (record.EditID, error) {
 	id := identity.DeviceRecord(record.DeviceOf(f.Key))
 	state, err := d.store.View(id)
 	if err != nil {
@@ -158,11 +158,11 @@ func (d Cluster) Reinstate(ctx context.Context, f DeviceInfo) (record.EditID, er
 	if len(draft.Mutations) == 0 {
 		return record.EditID{}, nil
 	}
-	return d.appendOne(ctx, draft)
+	return appendOne(ctx, d.store, draft)
 }
 
 // makeAdministrator makes a person an active administrator.
-func (d Cluster) makeAdministrator(ctx context.Context, id record.ID) error {
+func (d Membership) makeAdministrator(ctx context.Context, id record.ID) error {
 	state, err := d.store.View(id)
 	if err != nil || state == nil {
 		return err
@@ -181,6 +181,6 @@ func (d Cluster) makeAdministrator(ctx context.Context, id record.ID) error {
 	if len(mutations) == 0 {
 		return nil
 	}
-	_, err = d.appendOne(ctx, record.Draft{Space: state.Space, Action: ActionRecover, Mutations: mutations})
+	_, err = appendOne(ctx, d.store, record.Draft{Space: state.Space, Action: ActionRecover, Mutations: mutations})
 	return err
 }

@@ -41,7 +41,7 @@ func (d *Desk) checkAssigneeIsMember(state *record.State, mutations []record.Mut
 // inactive people stay, as they do on any other record.
 func (d Restrictions) hasOutsideAssignee(r record.Reader, state *record.State) bool {
 	assignee := state.Ref(trait.FieldAssignee)
-	return assignee != record.ID{} && !state.Archived && d.IsActive(state) && !identity.MayRead(r, assignee, state) &&
+	return assignee != record.ID{} && !state.Archived && d.rules.IsActive(state) && !identity.MayRead(r, assignee, state) &&
 		!isInactive(r, assignee)
 }
 
@@ -49,14 +49,15 @@ func (d Restrictions) hasOutsideAssignee(r record.Reader, state *record.State) b
 // unassign it.
 func (d Restrictions) locksOutAssignee(state *record.State, drafts []record.Draft) bool {
 	assignee := state.Ref(trait.FieldAssignee)
-	if assignee == (record.ID{}) || state.Archived || !d.IsActive(state) {
+	if assignee == (record.ID{}) || state.Archived || !d.rules.IsActive(state) {
 		return false
 	}
 	return slices.ContainsFunc(drafts, func(draft record.Draft) bool {
 		edited := ValuesSetBy(draft.Mutations)[state.ID]
 		_, reassigns := edited[trait.FieldAssignee]
 		team := edited[record.FieldRestrictedTo].AsRef()
-		return team != record.ID{} && !reassigns && !identity.IsMember(d.Views(), assignee, team) && !isInactive(d.Views(), assignee)
+		people := d.records.Views()
+		return team != record.ID{} && !reassigns && !identity.IsMember(people, assignee, team) && !isInactive(people, assignee)
 	})
 }
 
@@ -85,17 +86,17 @@ func (d Restrictions) unassignOutsider(r record.Reader, state *record.State) []r
 
 // OutsiderEdits returns the system edits that unassign restricted records from people who have left the team.
 func (d Restrictions) OutsiderEdits() (drafts []record.Draft, err error) {
-	records := d.CommittedRecords()
+	records := d.records.RecordsFrom(d.store)
 	var teams []string
-	for _, id := range d.Having(identity.Team, nil) {
+	for _, id := range d.records.Having(identity.Team, nil) {
 		teams = append(teams, id.String())
 	}
 	if len(teams) == 0 {
 		return nil, nil
 	}
 	wanted := map[string][]string{record.FieldRestrictedTo: teams, query.FacetPhase: {string(workflow.Open), string(workflow.Paused)}}
-	for _, kind := range d.Kinds().Having(trait.Assignable) {
-		if !d.isRestrictable(kind) || !d.Kinds().Has(kind, trait.HasWorkflow) {
+	for _, kind := range d.rules.Kinds().Having(trait.Assignable) {
+		if !d.isRestrictable(kind) || !d.rules.Kinds().Has(kind, trait.HasWorkflow) {
 			continue // its list lacks the filters
 		}
 		for _, state := range records.Find(kind, wanted) {

@@ -17,6 +17,6 @@ func KeepsRestriction(from, to *record.State) bool {
 // they keep its restriction.
 func (d Restrictions) CascadeTargets(person record.ID, from *record.State, targets []*record.State) []*record.State {
 	return slices.DeleteFunc(slices.Clone(targets), func(to *record.State) bool {
-		return !KeepsRestriction(from, to) || !identity.MayRead(d.Views(), person, to)
+		return !KeepsRestriction(from, to) || !identity.MayRead(d.records.Views(), person, to)
 	})
 }

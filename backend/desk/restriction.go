@@ -37,12 +37,6 @@ type Spaces interface {
 	Frontier(space record.Space) record.Frontier
 }
 
-// Restrictions puts edits into the spaces of their records, and moves a record when its restriction changes.
-type Restrictions struct{ *Desk }
-
-// Restrictions returns the desk's operations on restricted records.
-func (d *Desk) Restrictions() Restrictions { return Restrictions{d} }
-
 // isRestrictable reports whether records of a kind can be restricted to a team.
 func (d Restrictions) isRestrictable(kindName string) bool {
 	kind, known := d.kinds.Kind(kindName)
@@ -156,7 +150,7 @@ func (d Restrictions) validateTeam(r record.Reader, kind string, value record.Va
 // checkLocally returns the error for a person's draft that validate refuses, or that restricts a record to a team without active members,
 // because nobody could read it any more.
 func (d Restrictions) checkLocally(op string, draft record.Draft) error {
-	reason, err := d.validate(d.Views(), draft.Author, draft.Mutations)
+	reason, err := d.validate(d.records.Views(), draft.Author, draft.Mutations)
 	if err != nil {
 		return err
 	}
@@ -169,7 +163,7 @@ func (d Restrictions) checkLocally(op string, draft record.Draft) error {
 			return fault.New(fault.Invalid, op, i18n.T(
 				"desk.restrictionTeamEmpty",
 				"The team “{{.team}}” has no active members, so nobody could read the record. Add a member to the team first.",
-				"team", d.NameOf(team),
+				"team", d.records.NameOf(team),
 			))
 		}
 	}
@@ -182,9 +176,9 @@ func (d Restrictions) hasMembers(team record.ID) bool {
 	if err != nil || state == nil {
 		return false
 	}
-	primary := d.Having(identity.Person, map[string][]string{identity.FieldTeam: {team.String()}})
+	primary := d.records.Having(identity.Person, map[string][]string{identity.FieldTeam: {team.String()}})
 	people := append(state.Refs(identity.FieldMembers), primary...)
-	return slices.ContainsFunc(people, func(person record.ID) bool { return identity.IsMember(d.Views(), person, team) })
+	return slices.ContainsFunc(people, func(person record.ID) bool { return identity.IsMember(d.records.Views(), person, team) })
 }
 
 // errRestricted returns the error for an edit of a record that the person or this device may not read.

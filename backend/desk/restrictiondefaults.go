@@ -20,7 +20,7 @@ const RestrictionTeamUnknown fault.Code = "restriction_team_unknown"
 func (d Restrictions) DefaultRestriction(r record.Reader, kind string, fields map[string]record.Value) (team record.ID, err error) {
 	restrictions := d.defaults()
 	name := restrictions.Kinds[kind]
-	if ofFields := d.RulesOf(kind).DefaultRestriction; name == "" && ofFields != nil {
+	if ofFields := d.rules.RulesOf(kind).DefaultRestriction; name == "" && ofFields != nil {
 		name = ofFields(restrictions, func(field string) record.Value { return fields[field] })
 	}
 	return d.restrictionTeam(r, name)
@@ -30,7 +30,7 @@ var noRestrictions config.Restrictions
 
 // defaults returns the default restrictions of the configuration in force. The result is never nil.
 func (d Restrictions) defaults() *config.Restrictions {
-	if configuration := d.Rulebook().Configuration; configuration != nil {
+	if configuration := d.rules.Rulebook().Configuration; configuration != nil {
 		return &configuration.Restrictions
 	}
 	return &noRestrictions
@@ -42,12 +42,13 @@ func (d Restrictions) restrictionTeam(r record.Reader, name string) (record.ID, 
 		return record.ID{}, nil
 	}
 	var teams []record.ID
-	for _, id := range slices.Concat(d.Referenced(identity.Team, config.FileRestrictions, name), d.Having(identity.Team, nil)) {
+	named := d.records.Referenced(identity.Team, config.FileRestrictions, name)
+	for _, id := range slices.Concat(named, d.records.Having(identity.Team, nil)) {
 		team, err := r.Committed(id)
 		if err != nil {
 			return record.ID{}, err
 		}
-		if team != nil && !team.Archived && !slices.Contains(teams, id) && d.Refers(team, config.FileRestrictions, name) {
+		if team != nil && !team.Archived && !slices.Contains(teams, id) && d.records.Refers(team, config.FileRestrictions, name) {
 			teams = append(teams, id)
 		}
 	}
@@ -110,7 +111,7 @@ func (d Restrictions) PredictDefault(id record.ID, kind string, mutations []reco
 	if err != nil {
 		return "", err
 	}
-	teamID, err := d.defaultAfterEdit(d.Views(), kind, before, valuesOf(id, mutations))
+	teamID, err := d.defaultAfterEdit(d.records.Views(), kind, before, valuesOf(id, mutations))
 	if teamID == (record.ID{}) {
 		return "", err
 	}
@@ -123,10 +124,10 @@ func (d Restrictions) PredictDefault(id record.ID, kind string, mutations []reco
 
 // withDefaultRestriction adds to an edit of a record the restriction that its new values call for, so that it applies offline too.
 func (d Restrictions) withDefaultRestriction(state *record.State, mutations []record.Mutation) ([]record.Mutation, error) {
-	if d.RulesOf(state.Kind).DefaultRestriction == nil {
+	if d.rules.RulesOf(state.Kind).DefaultRestriction == nil {
 		return mutations, nil
 	}
-	team, err := d.defaultAfterEdit(d.Views(), state.Kind, state, ValuesSetBy(mutations)[state.ID])
+	team, err := d.defaultAfterEdit(d.records.Views(), state.Kind, state, ValuesSetBy(mutations)[state.ID])
 	if team == (record.ID{}) {
 		return mutations, err
 	}

@@ -25,7 +25,7 @@ func (d Restrictions) resubmittedTransfer(r record.Reader, e *record.Edit) *reco
 		return nil
 	}
 	transfer := record.ResubmittedTransferIn(e, d.generation())
-	if transfer == nil || d.Decider().permitDevice(r, e) != nil {
+	if transfer == nil || d.decider.permitDevice(r, e) != nil {
 		return nil
 	}
 	return transfer
@@ -121,7 +121,7 @@ func (d Restrictions) decideResubmitted(r record.Reader, t *record.ResubmittedTr
 	case step != stepRestore: // another space has changed since Ready; without an outcome the edit is tried again
 		return &decision{}, nil
 	}
-	return decided(t.Restore(r, d.Kinds(), current, received))
+	return decided(t.Restore(r, d.rules.Kinds(), current, received))
 }
 
 // RecoveryEdits returns the system edits that the resubmitted transfers among the tentative edits are waiting for. With keepOrder, a lost
@@ -154,7 +154,7 @@ func (d Restrictions) preparingDrafts(t *record.ResubmittedTransfer, keepOrder b
 	case step != stepReserve || !d.isRestrictable(t.Copy.Kind):
 		return nil, nil
 	}
-	if kind, _ := d.kinds.Kind(t.Copy.Kind); keepOrder && kind.Prefix != "" && !d.Cluster().HasNumberGaps() {
+	if kind, _ := d.kinds.Kind(t.Copy.Kind); keepOrder && kind.Prefix != "" && len(d.numberGaps()) == 0 {
 		reached, err := record.IsNumberReached(d.store, kind, t.Edit.Space.Unrestricted(), t.Copy.Text(record.FieldNumber))
 		if err != nil || !reached {
 			return nil, err

@@ -118,7 +118,7 @@ func (r *router) isRestrictionByMember(draft *record.Draft, m *record.Mutation) 
 		return false
 	}
 	team := m.Value.AsRef()
-	return identity.IsMember(r.Views(), draft.Author, team) && r.mayHold(record.RestrictedSpace(draft.Space.Site(), team))
+	return identity.IsMember(r.records.Views(), draft.Author, team) && r.mayHold(record.RestrictedSpace(draft.Space.Site(), team))
 }
 
 // routeParts adds one draft for each space that a draft writes to, and returns the index of the first that is not a reservation.
@@ -173,7 +173,7 @@ func (r *router) split(draft *record.Draft) ([]*part, error) {
 			}
 		}
 		if value, _ := restrictionSetBy(m); len(value) > 0 {
-			if err := r.Features().Require("desk.Route", RestrictedRecords); err != nil {
+			if err := r.features().Require("desk.Route", RestrictedRecords); err != nil {
 				return nil, err
 			}
 		}
@@ -256,7 +256,7 @@ func (r *router) spaceOfNew(id record.ID, created *newRecord) (record.Space, err
 		}
 	}
 	if team == (record.ID{}) && err == nil {
-		team, err = r.DefaultRestriction(r.Views(), created.kind, values)
+		team, err = r.DefaultRestriction(r.records.Views(), created.kind, values)
 	}
 	if team != (record.ID{}) {
 		created.space = record.RestrictedSpace(created.draft.Space.Site(), team)
@@ -304,7 +304,7 @@ func (r *router) add(p *part) error {
 		if m.Op != record.OpCreate {
 			continue
 		}
-		if err := r.Features().Require("desk.Route", RestrictedRecords); err != nil {
+		if err := r.features().Require("desk.Route", RestrictedRecords); err != nil {
 			return err
 		}
 		if !r.created[m.Record].namesTeam {

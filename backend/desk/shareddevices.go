@@ -24,12 +24,6 @@ const (
 	actionSignInCode = "sign_in_code"
 )
 
-// Sharing decides and records who may work on a device besides its owner.
-type Sharing struct{ desk *Desk }
-
-// Sharing returns the operations on the people of a device.
-func (d Cluster) Sharing() Sharing { return Sharing{d.Desk} }
-
 // Unavailable returns why nobody can be added to a device or get a sign-in code for it, or the empty text.
 func (s Sharing) Unavailable(device *record.State) i18n.Text {
 	switch {
@@ -38,7 +32,7 @@ func (s Sharing) Unavailable(device *record.State) i18n.Text {
 	case device.Ref(identity.FieldPerson) == (record.ID{}):
 		return i18n.T("desk.shareServer", "This sync node belongs to nobody, so people cannot work on it. Share a desktop instead.")
 	}
-	return s.desk.Features().WhyOff(sharedComputers)
+	return s.features().WhyOff(sharedComputers)
 }
 
 // IssueCode stores a sign-in code on a device in place of the person's earlier ones, and adds the person to the device if necessary.
@@ -47,7 +41,7 @@ func (s Sharing) IssueCode(ctx context.Context, actor Actor, device *record.Stat
 	if why := s.Unavailable(device); !why.IsZero() {
 		return fault.New(fault.Conflict, op, why)
 	}
-	person, err := s.desk.Find(op, code.Person)
+	person, err := s.editor.Find(op, code.Person)
 	if err != nil {
 		return err
 	}
@@ -90,10 +84,10 @@ func (s Sharing) save(ctx context.Context, actor Actor, device *record.State, ac
 		device.FillSeen(&mutations[i])
 	}
 	draft := record.Draft{Space: device.Space, Author: actor.Person, Action: action, Mutations: mutations}
-	if err := s.desk.CheckLocally("desk.Share", draft); err != nil {
+	if err := s.editor.CheckLocally("desk.Share", draft); err != nil {
 		return err
 	}
-	_, err := s.desk.store.Append(ctx, draft)
+	_, err := s.store.Append(ctx, draft)
 	return err
 }
 
@@ -121,10 +115,10 @@ func codeRemovals(device *record.State, person record.ID) (mutations []record.Mu
 // Codes returns a person's sign-in codes for a device, including expired ones. Peers pass on tentative edits without checking their
 // authors' rights, so a tentative code from another device counts only if the leader would accept its edit.
 func (s Sharing) Codes(device *record.State, person record.ID) (codes []identity.SignInCode) {
-	tentative := s.desk.tentative(device.ID)
+	tentative := s.tentative(device.ID)
 	isTrusted := func(id record.EditID) bool {
 		at := slices.IndexFunc(tentative, func(e *record.Edit) bool { return e.ID == id })
-		return at < 0 || identity.DeviceRecord(id.Device) == device.ID || s.desk.Decider().Permit(s.desk.store, tentative[at]) == nil
+		return at < 0 || identity.DeviceRecord(id.Device) == device.ID || s.decider.Permit(s.store, tentative[at]) == nil
 	}
 	for _, element := range device.Fields[identity.FieldSignInCodes].Elements {
 		if code := identity.SignInCodeFrom(element.Value); code.Person == person && slices.ContainsFunc(element.Adds, isTrusted) {
@@ -137,7 +131,7 @@ func (s Sharing) Codes(device *record.State, person record.ID) (codes []identity
 // ExcludingTeams returns the teams with restricted records to which all of a device's people belong, but not the newcomer. A desktop
 // stops holding those records when the newcomer is added.
 func (s Sharing) ExcludingTeams(r record.Reader, device *record.State, newcomer record.ID) (teams []record.ID) {
-	for _, id := range s.desk.Having(identity.Team, nil) {
+	for _, id := range s.having(identity.Team, nil) {
 		team, err := r.Committed(id)
 		isOutsider := func(person record.ID) bool { return !identity.IsMember(r, person, id) }
 		if err == nil && team != nil && team.Shown(identity.FieldHoldsRestricted).AsFlag() && isOutsider(newcomer) &&
@@ -156,7 +150,7 @@ func (s Sharing) MayJoin(r record.Reader, device *record.State, person record.ID
 		return false
 	}
 	return slices.Contains(identity.SitesOf(device), state.Text(identity.FieldSite)) &&
-		s.desk.Rulebook().Policy.May(state.Texts(identity.FieldRoles), policy.TicketEdit).Allowed &&
+		s.rulebook().Policy.May(state.Texts(identity.FieldRoles), policy.TicketEdit).Allowed &&
 		len(s.ExcludingTeams(r, device, person)) == 0
 }
 
@@ -187,13 +181,13 @@ func (s Sharing) awaitsAuthor(device *record.State, e *record.Edit) bool {
 	addsAuthor := func(m record.Mutation) bool {
 		return m.Record == device.ID && m.Op == record.OpAdd && m.Field == identity.FieldPeople && m.Value.AsRef() == e.Author
 	}
-	isUndecided := slices.ContainsFunc(s.desk.tentative(device.ID), func(other *record.Edit) bool {
+	isUndecided := slices.ContainsFunc(s.tentative(device.ID), func(other *record.Edit) bool {
 		return other.Time < e.Time && slices.ContainsFunc(other.Mutations, addsAuthor)
 	})
 	if isUndecided {
 		return true
 	}
 	// That edit may have been committed since the leader read the device. Its next attempt then reads the current record.
-	current, err := s.desk.store.Committed(device.ID)
+	current, err := s.store.Committed(device.ID)
 	return err == nil && current != nil && slices.Contains(identity.PeopleOf(current), e.Author)
 }

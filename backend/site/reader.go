@@ -102,7 +102,7 @@ func (se *Services) filtered(person record.ID, filter *visibility.Filter, scope 
 	reader.AfterSave = func(ctx context.Context, saved []record.Draft, ids []record.EditID) {
 		acceptVisibleWork(ctx, &own, saved, ids)
 	}
-	own.Desk = all.Desk.Restrictions().ForReader(reader)
+	own.Desk = all.Desk.ForReader(reader)
 	own.Config = readersConfiguration{all.Config, reader}
 	return &own
 }
@@ -168,7 +168,7 @@ func (c readersConfiguration) DraftDesks(ctx context.Context, path, text string)
 		return nil, nil, err
 	}
 	if retroactive != nil {
-		retroactive = retroactive.Restrictions().ForReader(c.reader)
+		retroactive = retroactive.ForReader(c.reader)
 	}
-	return draft.Restrictions().ForReader(c.reader), retroactive, nil
+	return draft.ForReader(c.reader), retroactive, nil
 }

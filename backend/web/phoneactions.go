@@ -74,7 +74,7 @@ func (s *Server) perform(
 		return site.PhoneActionResult{}, err
 	}
 	for timeout := time.After(phoneCommitWait); site.IsActionTentative(v, action); {
-		if !isNew || v.Desk.Cluster().IsLeaderless() {
+		if !isNew || v.Desk.IsLeaderless() {
 			return site.PhoneActionResult{State: site.PhoneTentative}, nil
 		}
 		select {

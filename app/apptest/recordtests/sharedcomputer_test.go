@@ -233,7 +233,7 @@ func TestOnlyAnAdministratorOrThePersonAddsThemToAComputer(t *testing.T) {
 	}); err != nil {
 		t.Fatal(err)
 	}
-	sharing, tentative := bens.Desk().Cluster().Sharing(), bens.Record(t, computer.String())
+	sharing, tentative := bens.Desk().Sharing(), bens.Record(t, computer.String())
 	if len(sharing.Codes(tentative, bens.Actor().Person)) != 1 || len(sharing.Codes(tentative, cems.Actor().Person)) != 0 {
 		t.Error("tentative codes are not told apart by their authors' rights")
 	}

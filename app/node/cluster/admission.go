@@ -53,7 +53,7 @@ func (r *Replica) admitDevice(ctx context.Context, ledger enrol.Ledger, a enrol.
 	if err := ctx.Err(); err != nil {
 		return err
 	}
-	edit, err := r.Desk.Cluster().Admit(ctx, device, a.PersonName, r.Tables.For(identity.Person).Len() == 0)
+	edit, err := r.Desk.Membership().Admit(ctx, device, a.PersonName, r.Tables.For(identity.Person).Len() == 0)
 	if fault.Is(err, fault.Conflict) {
 		return fault.Wrap(err, enrol.InviteUsed, "program.admitted", fault.MessageOf(err))
 	}

@@ -126,7 +126,7 @@ func (b BackupSource) createAndRecord(ctx context.Context, file string, create b
 	}
 	a.warnOnError(
 		ctx, "the backup's position could not be recorded; the next backup will record it",
-		replica.Desk.Cluster().AnnounceBackup(ctx, replica.Maintainer(), result.Head.Frontiers),
+		replica.Desk.Membership().AnnounceBackup(ctx, replica.Maintainer(), result.Head.Frontiers),
 	)
 	return view, nil
 }

@@ -128,7 +128,7 @@ func (s *Service) Revoke(ctx context.Context, id string, request site.RevokeDevi
 	if err := s.checkMayRevoke(ctx, op); err != nil {
 		return err
 	}
-	return s.replica.Desk.Cluster().Revoke(ctx, s.replica.operator(ctx), device, desk.Revocation{
+	return s.replica.Desk.Membership().Revoke(ctx, s.replica.operator(ctx), device, desk.Revocation{
 		Why: request.Why, As: request.As, Wipe: request.Wipe,
 	})
 }
@@ -143,7 +143,7 @@ func (s *Service) Reinstate(ctx context.Context, id string) error {
 	if err := s.checkMayRevoke(ctx, op); err != nil {
 		return err
 	}
-	return s.replica.Desk.Cluster().Readmit(ctx, s.replica.operator(ctx), device)
+	return s.replica.Desk.Membership().Readmit(ctx, s.replica.operator(ctx), device)
 }
 
 // checkMayRevoke fails with fault.Forbidden unless the operator may revoke devices. A node that belongs to no person always may.

@@ -106,7 +106,7 @@ func (s *Service) registerFounder(ctx context.Context) (again bool) {
 		return false
 	}
 	identity := s.replica.Trust.Identity()
-	_, err := s.replica.Desk.Cluster().Reinstate(ctx, desk.DeviceInfo{
+	_, err := s.replica.Desk.Membership().Reinstate(ctx, desk.DeviceInfo{
 		Key: s.device.PublicKey(), Name: identity.Name, Role: string(enrol.Node), Site: identity.Site(), Person: identity.Person,
 		Address: s.Address(),
 	})
@@ -140,7 +140,7 @@ func (r *Replica) claimWithdrawnNumbers(ctx context.Context) (again bool) {
 	numbers, err := r.Store.WithdrawnNumbers()
 	r.warnOnError(ctx, "the record numbers from before the recovery cannot be read", err)
 	for _, withdrawn := range numbers {
-		claimed, err := r.Desk.Cluster().ClaimNumber(ctx, r.Maintainer(), r.device.ID(), withdrawn.Record, withdrawn.Number)
+		claimed, err := r.Desk.ClaimNumber(ctx, r.Maintainer(), r.device.ID(), withdrawn.Record, withdrawn.Number)
 		if claimed {
 			err = r.Store.ForgetWithdrawn(ctx, withdrawn)
 		}
@@ -183,7 +183,7 @@ func (s *Service) RecoveryKey(ctx context.Context, keep bool) (string, error) {
 			return "", err
 		}
 	}
-	edit, err := s.replica.Desk.Cluster().StoreAuthority(ctx, desk.Actor{}, sealed, recipient)
+	edit, err := s.replica.Desk.Membership().StoreAuthority(ctx, desk.Actor{}, sealed, recipient)
 	if err != nil {
 		return "", err
 	}

@@ -32,7 +32,7 @@ func (s *Service) SetMayAdmit(ctx context.Context, id string, allowed bool) erro
 			"cluster.admitterNotDesktop",
 			"Only a desktop that is neither revoked nor provisional can be authorised to admit spare laptops.",
 		))
-	case allowed && !r.Desk.Cluster().MayAdmit(r.Desk.Views(), state.Ref(identity.FieldPerson)):
+	case allowed && !r.Desk.Membership().MayAdmit(r.Desk.Views(), state.Ref(identity.FieldPerson)):
 		return fault.New(fault.Invalid, op, i18n.T(
 			"cluster.admitterLacksRole",
 			"The user of this device may not invite devices and manage the cluster. Choose an administrator's laptop.",
@@ -85,7 +85,7 @@ func (s *Service) renewGrants(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		if device == nil || !isActiveDesktop(device) || !r.Desk.Cluster().IsAuthorisedToAdmit(r.Store, device.ID) {
+		if device == nil || !isActiveDesktop(device) || !r.Desk.Membership().IsAuthorisedToAdmit(r.Store, device.ID) {
 			continue
 		}
 		wanted := enrol.Grant{
@@ -127,7 +127,7 @@ func (r *Replica) grantOf(device *record.State) (*enrol.Grant, []byte) {
 // authorised, or its grant is missing or has expired.
 func (r *Replica) usableGrant(device record.DeviceID) (*enrol.Grant, []byte) {
 	state, err := r.Store.Committed(identity.DeviceRecord(device))
-	if err != nil || state == nil || !isActiveDesktop(state) || !r.Desk.Cluster().IsAuthorisedToAdmit(r.Store, state.ID) {
+	if err != nil || state == nil || !isActiveDesktop(state) || !r.Desk.Membership().IsAuthorisedToAdmit(r.Store, state.ID) {
 		return nil, nil
 	}
 	grant, signed := r.grantOf(state)

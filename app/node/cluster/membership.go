@@ -322,7 +322,7 @@ func (s *Service) Remove(ctx context.Context, id string) error {
 		return err
 	}
 	revokedVoters := desk.Revocation{Why: reasonRemoved, As: identity.Left}
-	if err := s.replica.Desk.Cluster().Revoke(ctx, s.replica.operator(ctx), device, revokedVoters); err != nil {
+	if err := s.replica.Desk.Membership().Revoke(ctx, s.replica.operator(ctx), device, revokedVoters); err != nil {
 		return err
 	}
 	err = s.node.Remove(ctx, device)

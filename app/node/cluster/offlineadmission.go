@@ -110,7 +110,7 @@ func (s *Service) admitOffline(ctx context.Context, a enrol.Admission) error {
 	if err != nil {
 		return err
 	}
-	_, err = r.Desk.Cluster().AdmitOffline(ctx, r.Actor(), admission)
+	_, err = r.Desk.Membership().AdmitOffline(ctx, r.Actor(), admission)
 	return err
 }
 

@@ -82,12 +82,12 @@ func (r *Replica) admissionFacts(reader record.Reader, spare enrol.Identity) (fa
 	if err != nil || admitter == nil {
 		return facts, "", err
 	}
-	revokedAs, revocationErr := r.Desk.Cluster().KnownRevocation(reader, spare.Grant.Device())
+	revokedAs, revocationErr := r.Desk.Membership().KnownRevocation(reader, spare.Grant.Device())
 	user, userErr := reader.Committed(spare.Grant.Person)
 	roles, rolesErr := desk.RolesOf(reader, spare.Person)
 	return enrol.AdmissionFacts{
 		AdmitterActive:     revokedAs == "" && user != nil && identity.IsActive(user) && admitter.Ref(identity.FieldPerson) == user.ID,
-		AdmitterAuthorised: r.Desk.Cluster().IsAuthorisedToAdmit(reader, admitter.ID),
+		AdmitterAuthorised: r.Desk.Membership().IsAuthorisedToAdmit(reader, admitter.ID),
 		AdmitterSites:      identity.SitesOf(admitter),
 		PersonActive:       len(roles) > 0,
 	}, revokedAs, errors.Join(revocationErr, userErr, rolesErr)
@@ -109,7 +109,7 @@ func (r *Replica) acceptsProvisional(spare enrol.Identity) bool {
 	if r.Desk == nil {
 		return false
 	}
-	if revokedAs, err := r.Desk.Cluster().KnownRevocation(r.Store, spare.Device); err != nil || revokedAs != "" {
+	if revokedAs, err := r.Desk.Membership().KnownRevocation(r.Store, spare.Device); err != nil || revokedAs != "" {
 		return false
 	}
 	state, err := r.Store.Committed(identity.DeviceRecord(spare.Device))
@@ -187,7 +187,7 @@ func (s *Service) recordMissingAdmission(ctx context.Context, id record.ID, admi
 			return false, err
 		}
 	}
-	_, err := s.replica.Desk.Cluster().AdmitOffline(ctx, desk.Actor{}, admission)
+	_, err := s.replica.Desk.Membership().AdmitOffline(ctx, desk.Actor{}, admission)
 	return true, err
 }
 

@@ -55,7 +55,7 @@ func (r *Replica) MaintainStore(ctx context.Context, days int) error {
 		}
 	}
 	for _, f := range r.Store.Frontiers() {
-		covered, err := r.Desk.Cluster().BackupCoverage(f.Space)
+		covered, err := r.Desk.Membership().BackupCoverage(f.Space)
 		if err != nil {
 			return err
 		}

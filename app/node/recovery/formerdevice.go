@@ -29,7 +29,7 @@ func (r *rejoiner) revokeFormerDevice(ctx context.Context, s *cluster.Replica, f
 	err := awaitRecord(func(*record.State) bool { return !s.HasPendingEditsOf(former) })
 	if err == nil {
 		revocation := desk.Revocation{Why: "Rejoined as " + s.Trust.Device().ID().String(), As: identity.Left}
-		err = s.Desk.Cluster().Revoke(timeoutCtx, s.Maintainer(), former, revocation)
+		err = s.Desk.Membership().Revoke(timeoutCtx, s.Maintainer(), former, revocation)
 	}
 	if err == nil {
 		err = awaitRecord(func(state *record.State) bool { return len(state.Shown(identity.FieldRevoked)) > 0 })

@@ -71,7 +71,7 @@ func newOffice(t *testing.T) *office {
 		person := o.plant(identity.Person, add("roles", record.Text(role.Key))).ID
 		o.roles, o.people[role.Key] = append(o.roles, role.Key), person
 		device := desk.DeviceInfo{Key: o.DeviceKey(fmt.Sprint(i)), Name: role.Key, Role: identity.RoleDesktop, Site: "LYO", Person: person}
-		_, err := o.Cluster().Admit(t.Context(), device, role.Key, false)
+		_, err := o.Membership().Admit(t.Context(), device, role.Key, false)
 		desktest.Must(t, err)
 	}
 	o.hr = o.plant(identity.Team, add("members", record.Ref(desktest.Ben)), set(identity.FieldHoldsRestricted, record.Flag(true))).ID

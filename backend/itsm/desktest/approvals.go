@@ -17,7 +17,7 @@ func WithApprovers(t *testing.T, quorum approval.Quorum) *Harness {
 	h := New(t)
 	for device, person := range map[string]record.ID{"c": Cleo, "d": Dora} {
 		facts := desk.DeviceInfo{Key: h.DeviceKey(device), Name: device, Role: identity.RoleDesktop, Site: "LYO", Person: person}
-		if _, err := h.Cluster().Admit(t.Context(), facts, device, false); err != nil {
+		if _, err := h.Membership().Admit(t.Context(), facts, device, false); err != nil {
 			t.Fatal(err)
 		}
 	}

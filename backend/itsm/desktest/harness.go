@@ -243,13 +243,13 @@ func New(t *testing.T) *Harness {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, err = h.Cluster().Found(t.Context(), desk.Founding{
+	_, err = h.Membership().Found(t.Context(), desk.Founding{
 		SiteName: "Lyon", SiteCode: "LYO", Person: Ana, PersonName: "Ana", DeviceName: "laptop", Device: h.DeviceKey("a"),
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, err = h.Cluster().Admit(
+	_, err = h.Membership().Admit(
 		t.Context(), desk.DeviceInfo{Key: h.DeviceKey("b"), Name: "other laptop", Role: identity.RoleDesktop, Site: "LYO", Person: Ben},
 		"Ben", false,
 	)

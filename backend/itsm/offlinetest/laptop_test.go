@@ -32,7 +32,7 @@ type laptop struct {
 func admit(leader *desktest.Harness, name string) *laptop {
 	l := &laptop{leader: leader, name: name, actor: desk.Actor{Person: desktest.NewID(leader.T), Site: "LYO"}, rules: leader.Rules}
 	device := desk.DeviceInfo{Key: leader.DeviceKey(name), Name: name, Role: identity.RoleDesktop, Site: "LYO", Person: l.actor.Person}
-	_, err := leader.Cluster().Admit(leader.T.Context(), device, name, true)
+	_, err := leader.Membership().Admit(leader.T.Context(), device, name, true)
 	desktest.Must(leader.T, err)
 	l.Desk, err = desk.New(desk.Config{
 		Store: l, Kinds: itsm.Kinds(), Modules: itsm.DeskModules(), Rulebook: func() *desk.Rulebook { return l.rules }, NewID: uuid.NewV7,

@@ -126,7 +126,7 @@ func (se *Service) submit(ctx context.Context, message string) (site.Publication
 	if err != nil {
 		return site.Publication{}, none, err
 	}
-	edit, err := se.env.Desk().Cluster().Publish(ctx, se.actor(ctx), string(from), string(draft), pack)
+	edit, err := se.env.Desk().Publish(ctx, se.actor(ctx), string(from), string(draft), pack)
 	return site.Publication{Commit: string(draft)}, edit, err
 }
 
@@ -270,7 +270,7 @@ func (se *Service) awaitOutcome(ctx context.Context, edit record.EditID) (outcom
 		if err == nil {
 			return outcome
 		}
-		if se.env.Desk().Cluster().IsLeaderless() {
+		if se.env.Desk().IsLeaderless() {
 			break
 		}
 	}

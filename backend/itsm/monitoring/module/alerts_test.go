@@ -292,7 +292,7 @@ func TestAnIncidentIsResolvedAfterANumberRepair(t *testing.T) {
 	incident := processAlerts(t, p, source, sampleAlert(t, "alertmanager-firing"))[0]
 	user := p.Desk().Records().Find(alert.KindSource, nil)[0].Created
 	former := incident.Text(record.FieldNumber) + "0"
-	_, err := p.Desk().Cluster().ClaimNumber(t.Context(), desk.Actor{Person: user.Author}, user.Edit.Device, incident.ID, former)
+	_, err := p.Desk().ClaimNumber(t.Context(), desk.Actor{Person: user.Author}, user.Edit.Device, incident.ID, former)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -37,7 +37,7 @@ func withTwoSites(t *testing.T) *desktest.Harness {
 	}}); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := h.Cluster().Admit(
+	if _, err := h.Membership().Admit(
 		t.Context(), desk.DeviceInfo{Key: h.DeviceKey("c"), Name: "third laptop", Role: identity.RoleDesktop, Site: "LYO", Person: cem},
 		"Cem", false,
 	); err != nil {
