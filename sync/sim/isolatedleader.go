@@ -37,7 +37,7 @@ func (w *world) recoverOnIsolatedLeader() error {
 		return n == founder || n.activeIn != original || n.disk.limitedSpace > 0
 	})
 	if len(others) > 0 {
-		if err := w.writeAndCommit(pick(w, others)); err != nil {
+		if err := w.writeAndCommit(pick(w, others), isolatedEdits); err != nil {
 			return err
 		}
 		w.tally["agreed otherwise"] += btoi(len(w.recovery.tail) > 0)
@@ -46,11 +46,11 @@ func (w *world) recoverOnIsolatedLeader() error {
 }
 
 // writeAndCommit makes random edits on a node, proposes them and applies the resulting entries.
-func (w *world) writeAndCommit(n *device) error {
+func (w *world) writeAndCommit(n *device, edits int) error {
 	if err := w.catchUp(n); err != nil {
 		return err
 	}
-	for range isolatedEdits {
+	for range edits {
 		if err := w.editOn(n); err != nil {
 			return err
 		}

@@ -19,7 +19,7 @@ func (w *world) damageCommitLog() error {
 	}
 	n := pick(w, eligible)
 	for range logDamageTables {
-		if err := w.commitManyEdits(n); err != nil {
+		if err := w.writeAndCommit(n, 12); err != nil {
 			return err
 		}
 		w.disconnect(n)
@@ -51,22 +51,6 @@ func (w *world) damageCommitLog() error {
 		}
 		return nil
 	})
-}
-
-// commitManyEdits lets a node save a dozen edits and commit them in entries of several edits.
-func (w *world) commitManyEdits(n *device) error {
-	if err := w.catchUp(n); err != nil {
-		return err
-	}
-	for range 12 {
-		if err := w.editOn(n); err != nil {
-			return err
-		}
-	}
-	if err := w.proposeEntries(n); err != nil {
-		return err
-	}
-	return w.catchUp(n)
 }
 
 // corruptOldestTable flips bytes near the start of the database's oldest table, where the commit log's rows are. It returns a description

@@ -1,23 +1,16 @@
 /** Names for parts of the generated API types. Times are RFC 3339 text; ids, edit ids and 64-bit numbers are text. */
 import type {
-  ApprovalView,
-  Attachment,
   WriteBundleRequest,
   MutationRequest,
   Choice,
-  Expiry,
   FieldValue,
   FieldView,
   FilePolicy,
   FormState,
-  ImpactView,
-  Import,
-  ImportQuestion,
   ImportRequest,
   LinkType,
   RecordList,
   EntryInputBody,
-  SyncStatus,
 } from './api.gen';
 import type { BodyOf, QueryOf } from './http';
 
@@ -54,17 +47,10 @@ export type FieldType = FieldView['type'];
 export type FieldRule = FieldView['rule'];
 export type Phase = NonNullable<Choice['phase']>;
 export type Meaning = Pick<LinkType, 'as' | 'label'>;
-export type SyncState = SyncStatus['state'];
-export type ApprovalOutcome = ApprovalView['outcome'];
 export type AnswerError = FormState['wrong'][string];
-export type EndingType = Expiry['what'];
-export type ImpactDirection = ImpactView['direction'];
-export type FileState = Attachment['state'];
 export type FileRetention = FilePolicy['keep'];
 export type BundleCommits = NonNullable<WriteBundleRequest['commits']>;
 export type ImportFormat = ImportRequest['as'];
-export type ImportState = Import['state'];
-export type ImportTopic = ImportQuestion['about'];
 
 /** Selects and orders records; the kinds are given separately. */
 export type RecordFilter = Omit<QueryOf<'/records'>, 'kind'>;

@@ -1,5 +1,6 @@
 import { fromBase64, toBase64 } from '@/lib/base64';
 import { newId } from '@/lib/ids';
+import { hasKeys } from '@/lib/hasKeys';
 import { draftsOf, dropDraft, readDraft, writeDraft } from './drafts';
 import { flushDrafts } from './draftSync';
 
@@ -33,7 +34,7 @@ export interface DraftFile {
 const inMemory = new Map<string, DraftFile & { url?: string }>();
 
 function isFileDraft(value: unknown): value is FileDraft {
-  return typeof value === 'object' && value !== null && 'name' in value && 'size' in value && 'chunks' in value;
+  return hasKeys(value, 'name', 'size', 'chunks');
 }
 
 /** Returns the total size of the files that are saved as drafts. */

@@ -4,6 +4,7 @@ import { beforeWindowCloses } from '@/bridge/window';
 import { newId } from '@/lib/ids';
 import { readStoredJson, storedKeys, writeStored } from '@/lib/storage';
 import { createStore } from '@/lib/store';
+import { hasKeys } from '@/lib/hasKeys';
 import { type DraftInFlight, loadSettledDrafts, noteDraftsInFlight } from './draftsInFlight';
 import { describeError, toastError } from './toasts';
 
@@ -196,9 +197,7 @@ const legacyPrefix = 'draft:';
 
 /** Reports whether a value is a timestamped draft in the form that earlier versions kept in the browser's storage. */
 function isLegacyDraft(value: unknown): value is { at: number; value: unknown } {
-  return (
-    typeof value === 'object' && value !== null && 'at' in value && typeof value.at === 'number' && 'value' in value
-  );
+  return hasKeys(value, 'at') && typeof value.at === 'number' && 'value' in value;
 }
 
 /**

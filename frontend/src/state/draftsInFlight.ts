@@ -1,6 +1,7 @@
 import { api } from '@/bridge/api';
 import type { Drafts } from '@/bridge/api.gen';
 import { readStoredJson, writeStored, writeStoredJson } from '@/lib/storage';
+import { hasKeys } from '@/lib/hasKeys';
 
 /*
  * A page sends its unsaved drafts as it unloads, and a reloaded page can ask for the drafts before those requests are handled. The first
@@ -52,7 +53,5 @@ function haveArrived(sent: DraftInFlight[], stored: Drafts): boolean {
 
 /** Reports whether a stored value has the shape of a note. */
 function isNote(value: unknown): value is Note {
-  return (
-    typeof value === 'object' && value !== null && 'sentAt' in value && 'drafts' in value && Array.isArray(value.drafts)
-  );
+  return hasKeys(value, 'sentAt', 'drafts') && Array.isArray(value.drafts);
 }

@@ -5,6 +5,7 @@ import type { FieldValue, FieldView, RecordView } from '@/bridge/api.gen';
 import type { Mutation } from '@/bridge/types';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
+import { hasKeys } from '@/lib/hasKeys';
 import { type Baseline, mutationsFor, seenOfAll, resolveConflict, withMutations } from './mutations';
 import { describeError, toastError } from './toasts';
 import { describeEdit, trackEdit, noteSavedWithMessage, pushIrreversible, pushUndo } from './undo';
@@ -36,7 +37,7 @@ export interface RecordEdits {
 
 /** Reports whether a value has the shape of a full record, such as a ticket, as the API returns it. */
 function isRecord(value: unknown): value is RecordView {
-  return typeof value === 'object' && value !== null && 'fields' in value && 'provisional' in value;
+  return hasKeys(value, 'fields', 'provisional');
 }
 
 /** Writes a record from a response into the cache, and invalidates what depends on it. */

@@ -1,5 +1,6 @@
 import { readStoredJson, writeStoredJson } from '@/lib/storage';
 import { createStore, useStore } from '@/lib/store';
+import { hasKeys } from '@/lib/hasKeys';
 
 /** A saved view in the sidebar, with the path of the list that it belongs to. */
 export interface PinnedView {
@@ -12,8 +13,7 @@ const storageKey = 'pinned-views';
 const changedPins = createStore<readonly PinnedView[] | null>(null);
 
 const isPinList = (value: unknown): value is PinnedView[] =>
-  Array.isArray(value) &&
-  value.every((pin: unknown) => typeof pin === 'object' && pin !== null && 'id' in pin && 'path' in pin);
+  Array.isArray(value) && value.every((pin: unknown) => hasKeys(pin, 'id', 'path'));
 
 /** Returns the views that the user has pinned on this device, and a function that pins a view or, if it is pinned, unpins it. */
 export function usePinnedViews(): [pins: readonly PinnedView[], toggle: (view: PinnedView) => void] {

@@ -6,19 +6,13 @@ import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { type Language, matchLanguage } from '@/lib/i18n';
 import { readStoredJson, writeStoredJson } from '@/lib/storage';
+import { hasKeys } from '@/lib/hasKeys';
 import { toastError } from './toasts';
 
 const key = 'prefs';
 
 function isPrefs(value: unknown): value is Settings {
-  return (
-    typeof value === 'object' &&
-    value !== null &&
-    'theme' in value &&
-    'density' in value &&
-    'language' in value &&
-    'nearby' in value
-  );
+  return hasKeys(value, 'theme', 'density', 'language', 'nearby');
 }
 
 /** The settings of the last visit, so that the first paint has the right theme before the program responds. */

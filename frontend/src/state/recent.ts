@@ -1,6 +1,7 @@
 import { api } from '@/bridge/api';
 import { readStoredJson, writeStored } from '@/lib/storage';
 import { createStore } from '@/lib/store';
+import { hasKeys } from '@/lib/hasKeys';
 
 export interface OpenedRecord {
   id: string;
@@ -42,12 +43,7 @@ const legacyKey = 'recent';
 
 /** Reports whether a stored value is a list of recently opened records, each with an id. */
 function isOpenedList(value: unknown): value is { id: string }[] {
-  return (
-    Array.isArray(value) &&
-    value.every(
-      (item: unknown) => typeof item === 'object' && item !== null && 'id' in item && typeof item.id === 'string',
-    )
-  );
+  return Array.isArray(value) && value.every((item: unknown) => hasKeys(item, 'id') && typeof item.id === 'string');
 }
 
 /** Sends the recently opened records from the browser's storage to the program, oldest first, then deletes that list even on failure. */

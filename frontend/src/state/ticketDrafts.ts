@@ -1,5 +1,6 @@
 import type { TicketKind } from '@/bridge/ticketKinds';
 import type { Values } from '@/bridge/types';
+import { hasKeys } from '@/lib/hasKeys';
 import { dropUnusedDraftFiles } from './draftFiles';
 import { draftsOf, dropDraft, readDraft, useDraft, writeDraft } from './drafts';
 import type { NewPerson } from './newPerson';
@@ -21,14 +22,7 @@ export interface TicketDraft {
 
 /** Reports whether a stored value has the shape of an unsubmitted new-ticket form. */
 export function isTicketDraft(value: unknown): value is TicketDraft {
-  return (
-    typeof value === 'object' &&
-    value !== null &&
-    'id' in value &&
-    'values' in value &&
-    'names' in value &&
-    'template' in value
-  );
+  return hasKeys(value, 'id', 'values', 'names', 'template');
 }
 
 export const emptyTicketDraft: TicketDraft = { id: '', values: {}, names: {}, template: '' };

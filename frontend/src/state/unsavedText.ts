@@ -1,3 +1,4 @@
+import { hasKeys } from '@/lib/hasKeys';
 import { allDrafts, setDraft } from './draftSync';
 
 /*
@@ -16,7 +17,7 @@ export interface UnsavedText {
 
 /** Reports whether a draft's value is a list of rescued texts. */
 export const isUnsavedTextList = (value: unknown): value is UnsavedText[] =>
-  Array.isArray(value) && value.every((item: unknown) => typeof item === 'object' && item !== null && 'text' in item);
+  Array.isArray(value) && value.every((item: unknown) => hasKeys(item, 'text'));
 
 type TextField = HTMLInputElement | HTMLTextAreaElement;
 

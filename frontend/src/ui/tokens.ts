@@ -119,7 +119,5 @@ export const shadows = {
 
 export const rowHeight = { comfortable: 36, compact: 28 } as const;
 
-export type ColorName = keyof typeof colors;
-
 /** A semantic colour. It is always accompanied by an icon and a label. */
 export type Tone = 'bad' | 'risk' | 'good' | 'busy' | 'idle' | 'accent';

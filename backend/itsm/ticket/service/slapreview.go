@@ -110,7 +110,7 @@ func compareDueTimes(ctx context.Context, v *site.Services, draft *desk.Desk, al
 	}
 	effects.Left = len(rows) - effects.Tickets
 	slices.SortStableFunc(effects.Examples, func(a, b DueDateShift) int {
-		return cmp.Or(compareOptionalTimes(a.After, b.After), cmp.Compare(a.Number, b.Number))
+		return cmp.Or(site.CompareDeadlines(a.After, b.After), cmp.Compare(a.Number, b.Number))
 	})
 	effects.Examples = effects.Examples[:min(len(effects.Examples), maxPreviewExamples)]
 	return effects, nil
@@ -158,17 +158,4 @@ func optionalTime(stamp clock.Stamp) *time.Time {
 	}
 	at := stamp.Time()
 	return &at
-}
-
-// compareOptionalTimes sorts nil last.
-func compareOptionalTimes(a, b *time.Time) int {
-	switch {
-	case a == nil && b == nil:
-		return 0
-	case a == nil:
-		return 1
-	case b == nil:
-		return -1
-	}
-	return a.Compare(*b)
 }

@@ -1,4 +1,5 @@
 import { useCallback } from 'react';
+import { hasKeys } from '@/lib/hasKeys';
 import { useDraft } from '@/state/drafts';
 
 /** What the user has decided about the setup checklist. */
@@ -13,7 +14,7 @@ export interface Choices {
 const initial: Choices = { reminder: 'unknown', skipped: [], hoursConfirmed: false };
 
 function isChoices(value: unknown): value is Choices {
-  return typeof value === 'object' && value !== null && 'reminder' in value && 'skipped' in value;
+  return hasKeys(value, 'reminder', 'skipped');
 }
 
 /** Returns the user's choices and a function that updates them. They are stored with the drafts, which are loaded at every start anyway. */

@@ -1,6 +1,7 @@
 import type { RequestForm } from '@/bridge/api.gen';
 import type { Values } from '@/bridge/types';
 import { withAttachedPictures } from '@/lib/pictures';
+import { hasKeys } from '@/lib/hasKeys';
 import { rawText } from '@/state/mutations';
 import type { TicketDraft } from '@/state/ticketDrafts';
 import { restrictionField } from '@/records/restriction/restriction';
@@ -18,7 +19,7 @@ export interface FormDraft {
 
 /** Reports whether a stored value has the shape of an unsubmitted request form: its id, answers and requester. */
 export function isFormDraft(value: unknown): value is FormDraft {
-  return typeof value === 'object' && value !== null && 'id' in value && 'answers' in value && 'caller' in value;
+  return hasKeys(value, 'id', 'answers', 'caller');
 }
 
 /** Returns a form's draft with the id, requester, restriction and title of the New request draft that it continues. */

@@ -5,6 +5,7 @@ import type { GroupMapping } from '@/bridge/api.gen';
 import { put } from '@/bridge/http';
 import { liveQuery } from '@/bridge/liveQuery';
 import { queries } from '@/bridge/queries';
+import { hasKeys } from '@/lib/hasKeys';
 import type { SectionProps } from '@/records/feature';
 import { useDraft } from '@/state/drafts';
 import { useText } from '@/state/language';
@@ -16,12 +17,7 @@ import { MultiSelect } from '@/ui/inputs/Select';
 
 /** Reports whether a stored draft is a list of mappings, or null for none. */
 const isMappings = (value: unknown): value is readonly GroupMapping[] | null =>
-  value === null ||
-  (Array.isArray(value) &&
-    value.every(
-      (line: unknown) =>
-        typeof line === 'object' && line !== null && 'group' in line && 'roles' in line && 'teams' in line,
-    ));
+  value === null || (Array.isArray(value) && value.every((line: unknown) => hasKeys(line, 'group', 'roles', 'teams')));
 
 /** Edits the roles and teams that the members of a directory's groups get. Unsaved lines are kept as a draft on this device. */
 export function GroupMappings({ record }: SectionProps) {

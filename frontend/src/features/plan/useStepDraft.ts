@@ -2,6 +2,7 @@ import { api } from '@/bridge/api';
 import type { FieldValue, FieldView, RecordView } from '@/bridge/api.gen';
 import type { Values } from '@/bridge/types';
 import { newId } from '@/lib/ids';
+import { hasKeys } from '@/lib/hasKeys';
 import type { Baseline } from '@/state/mutations';
 import { mutationsFor } from '@/state/mutations';
 import { useDraft } from '@/state/drafts';
@@ -17,8 +18,7 @@ interface Draft {
 }
 
 const emptyDraft: Draft = { id: '', values: {}, names: {}, before: {} };
-const isDraft = (value: unknown): value is Draft =>
-  typeof value === 'object' && value !== null && 'before' in value && 'values' in value;
+const isDraft = (value: unknown): value is Draft => hasKeys(value, 'before', 'values');
 
 /**
  * Holds the unsaved values of a plan step as a stored draft, and returns them with `set`, `drop` and `save`. `save` edits `step` through

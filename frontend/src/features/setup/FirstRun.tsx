@@ -6,6 +6,7 @@ import type { Setup } from '@/bridge/api.gen';
 import { setWindowTitle } from '@/bridge/window';
 import { updateSuggestedCode, siteCodePattern } from '@/lib/siteCode';
 import { browserZone, zoneNames } from '@/lib/zone';
+import { hasKeys } from '@/lib/hasKeys';
 import { useDraft } from '@/state/drafts';
 import { useLanguage, useText } from '@/state/language';
 import { FieldInput } from '@/records/fields/FieldInput';
@@ -134,16 +135,7 @@ interface StartDraft {
 
 /** Reports whether a stored value has the shape of the unsubmitted form that creates a new site. */
 function isStartDraft(value: unknown): value is StartDraft {
-  return (
-    typeof value === 'object' &&
-    value !== null &&
-    'name' in value &&
-    'code' in value &&
-    'person' in value &&
-    'starter' in value &&
-    'sample' in value &&
-    'encrypt' in value
-  );
+  return hasKeys(value, 'name', 'code', 'person', 'starter', 'sample', 'encrypt');
 }
 
 interface FormProps {
@@ -297,14 +289,7 @@ interface JoinDraft {
 
 /** Reports whether a stored value has the shape of the unsubmitted form that joins a site with an invitation. */
 function isJoinDraft(value: unknown): value is JoinDraft {
-  return (
-    typeof value === 'object' &&
-    value !== null &&
-    'invite' in value &&
-    'person' in value &&
-    'device' in value &&
-    'encrypt' in value
-  );
+  return hasKeys(value, 'invite', 'person', 'device', 'encrypt');
 }
 
 /**

@@ -6,6 +6,7 @@ import { api } from '@/bridge/api';
 import type { ChildTicket, TicketView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { errorMessage } from '@/lib/i18n';
+import { hasKeys } from '@/lib/hasKeys';
 import { toastRefusals, trackBulkEdit } from '@/state/bulk';
 import { readDraft, unsentText, useDraft } from '@/state/drafts';
 import { useText } from '@/state/language';
@@ -83,7 +84,7 @@ interface Draft {
 
 /** Reports whether a stored value has the shape of an unsent reply to all open child tickets. */
 function isDraft(value: unknown): value is Draft {
-  return typeof value === 'object' && value !== null && 'text' in value && 'resolve' in value && 'itself' in value;
+  return hasKeys(value, 'text', 'resolve', 'itself');
 }
 
 const emptyDraft: Draft = { text: '', resolve: '', itself: false };

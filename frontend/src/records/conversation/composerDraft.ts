@@ -1,6 +1,7 @@
 import type { MutationRequest } from '@/bridge/api.gen';
 import { newId } from '@/lib/ids';
 import { withAttachedPictures } from '@/lib/pictures';
+import { hasKeys } from '@/lib/hasKeys';
 import { draftsOf, readDraft, unsentText, writeDraft } from '@/state/drafts';
 import type { Mention } from './mentions';
 import type { DraftFile } from './useDraftFiles';
@@ -36,9 +37,7 @@ export interface Draft {
 
 /** Reports whether a stored value has the shape of an unsent reply or note. */
 export function isDraft(value: unknown): value is Draft {
-  return (
-    typeof value === 'object' && value !== null && 'item' in value && 'text' in value && typeof value.text === 'string'
-  );
+  return hasKeys(value, 'item', 'text') && typeof value.text === 'string';
 }
 
 export const emptyDraft: Draft = { item: '', text: '' };

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import type { FieldValue, FieldView } from '@/bridge/api.gen';
 import type { Mutation, Seen } from '@/bridge/types';
 import { isErased } from '@/lib/erased';
+import { hasKeys } from '@/lib/hasKeys';
 import type { Baseline } from '@/state/mutations';
 import { dropDraft, readDraft, writeDraft } from '@/state/drafts';
 import type { RecordEdits } from '@/state/edits';
@@ -14,14 +15,7 @@ interface FieldDraft {
 
 /** Reports whether a stored value is an unsaved edit of one field, with the value and the edits on which it is based. */
 function isFieldDraft(value: unknown): value is FieldDraft {
-  return (
-    typeof value === 'object' &&
-    value !== null &&
-    'value' in value &&
-    'before' in value &&
-    'seen' in value &&
-    Array.isArray(value.seen)
-  );
+  return hasKeys(value, 'value', 'before', 'seen') && Array.isArray(value.seen);
 }
 
 interface Editing {

@@ -7,6 +7,7 @@ import type { Kind, Values } from '@/bridge/types';
 import { keys } from '@/bridge/keys';
 import { newId } from '@/lib/ids';
 import { withAttachedPictures } from '@/lib/pictures';
+import { hasKeys } from '@/lib/hasKeys';
 import { dropUnusedDraftFiles } from '@/state/draftFiles';
 import { useDraft } from '@/state/drafts';
 import { useText } from '@/state/language';
@@ -42,7 +43,7 @@ interface Draft {
 
 /** Reports whether a stored value has the shape of an unsubmitted form for a new record. */
 function isDraft(value: unknown): value is Draft {
-  return typeof value === 'object' && value !== null && 'id' in value && 'values' in value && 'names' in value;
+  return hasKeys(value, 'id', 'values', 'names');
 }
 
 const empty: Draft = { id: '', values: {}, names: {} };

@@ -11,6 +11,7 @@ import { formatAmount } from '@/lib/money';
 import { decimalFields, formatExchangeRate, formatTypedDecimal, rateField } from '@/lib/numbers';
 import { markdownToPlainText } from '@/lib/plainText';
 import { storedDateToInstant } from '@/lib/dateOnly';
+import { hasKeys } from '@/lib/hasKeys';
 import { useLanguage, useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
 import { RelativeTime } from '@/ui/RelativeTime';
@@ -114,8 +115,7 @@ function displayText(display: string | undefined, value: unknown): string {
   if (display !== undefined && display !== '') return display;
   if (typeof value === 'string') return value;
   if (typeof value === 'number' || typeof value === 'boolean') return String(value);
-  if (typeof value === 'object' && value !== null && 'text' in value && typeof value.text === 'string')
-    return value.text;
+  if (hasKeys(value, 'text') && typeof value.text === 'string') return value.text;
   return Array.isArray(value) ? value.join(', ') : '';
 }
 

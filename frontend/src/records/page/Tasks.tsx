@@ -8,6 +8,7 @@ import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { newId } from '@/lib/ids';
 import { formatDateOrTime, parseInstant } from '@/lib/time';
+import { hasKeys } from '@/lib/hasKeys';
 import { useNow } from '@/state/clock';
 import { readDraft, unsentText, useDraft } from '@/state/drafts';
 import { useRecordEdits } from '@/state/edits';
@@ -225,7 +226,7 @@ function FailTaskButton({ id }: { id: string }) {
 const emptyTaskDraft = { id: '', title: '' };
 
 const isTaskDraft = (value: unknown): value is { id: string; title: string } =>
-  typeof value === 'object' && value !== null && 'id' in value && 'title' in value && typeof value.title === 'string';
+  hasKeys(value, 'id', 'title') && typeof value.title === 'string';
 
 /**
  * An input (shortcut w) that creates a task for the record on Enter and keeps unsent text as a draft. The ID is generated on the first

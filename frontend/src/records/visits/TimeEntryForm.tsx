@@ -5,6 +5,7 @@ import { dayOf } from '@/lib/days';
 import { newId } from '@/lib/ids';
 import { parseMinutes } from '@/lib/minutes';
 import { formatDurationMinutes } from '@/lib/time';
+import { hasKeys } from '@/lib/hasKeys';
 import { useNow } from '@/state/clock';
 import { useDraft } from '@/state/drafts';
 import { useText } from '@/state/language';
@@ -20,8 +21,7 @@ interface Draft {
   text: string;
 }
 
-const isDraft = (value: unknown): value is Draft =>
-  typeof value === 'object' && value !== null && 'duration' in value && 'day' in value && 'text' in value;
+const isDraft = (value: unknown): value is Draft => hasKeys(value, 'duration', 'day', 'text');
 
 interface TimeEntryFormProps {
   draftKey: string;

@@ -1,4 +1,5 @@
 import type { Values } from '@/bridge/types';
+import { hasKeys } from '@/lib/hasKeys';
 import { rawText } from '@/state/mutations';
 
 /** The ways of connecting a mailbox, as values of its field `sign_in`, in the order in which they are offered. */
@@ -55,8 +56,7 @@ export const emptyDraft: MailboxDraft = {
   names: {},
 };
 
-export const isMailboxDraft = (value: unknown): value is MailboxDraft =>
-  typeof value === 'object' && value !== null && 'provider' in value && 'values' in value && 'step' in value;
+export const isMailboxDraft = (value: unknown): value is MailboxDraft => hasKeys(value, 'provider', 'values', 'step');
 
 /** Returns the provider's own fields. A relay takes the place of its SMTP server. */
 export const serverFields = ({ provider, usesRelay }: MailboxDraft): string[] =>
