@@ -25,14 +25,14 @@ const (
 // approvals without an approver once somebody is eligible. They also report those that wait for people outside a restricted record's team.
 func (d Approvals) RerouteEdits() ([]record.Draft, error) {
 	var drafts []record.Draft
-	records := d.CommittedRecords()
-	for _, kind := range d.Kinds().Having(trait.HasApprovals) {
+	records := d.records.RecordsFrom(d.store)
+	for _, kind := range d.rules.Kinds().Having(trait.HasApprovals) {
 		states := d.decisionStates(kind)
 		if len(states) == 0 {
 			continue
 		}
 		for _, state := range records.Find(kind, map[string][]string{trait.FieldStatus: states}) {
-			if m, needed := d.Decider().reroute(d.store, state); needed {
+			if m, needed := d.reroute(d.store, state); needed {
 				drafts = append(drafts, SystemDraft(state.Space, ActionReroute, []record.Mutation{m}))
 			} else {
 				drafts = append(drafts, d.reportOutsiders(d.store, state)...)
@@ -44,7 +44,7 @@ func (d Approvals) RerouteEdits() ([]record.Draft, error) {
 
 // decisionStates returns the states in which records of a kind may wait for approval.
 func (d Approvals) decisionStates(kind string) (keys []string) {
-	machine, hasWorkflow := d.Workflow(kind)
+	machine, hasWorkflow := d.rules.Workflow(kind)
 	if !hasWorkflow {
 		return nil
 	}
@@ -58,7 +58,7 @@ func (d Approvals) decisionStates(kind string) (keys []string) {
 
 // pendingRound returns the approval round that a record is waiting for, or nil. An archived, moved or merged record waits for none.
 func (d Approvals) pendingRound(r record.Reader, state *record.State) *approval.Round {
-	if state == nil || state.Archived || !d.awaitsApproval(state) || d.IsWorkedOnElsewhere(r, state) {
+	if state == nil || state.Archived || !d.awaitsApproval(state) || d.lifecycle.IsWorkedOnElsewhere(r, state) {
 		return nil
 	}
 	return d.currentRound(state)
@@ -80,12 +80,12 @@ func (d Approvals) unfilledGroup(state *record.State, round *approval.Round) *ap
 
 // reroute returns the mutation that amends a record's pending approval round by replacing inactive approvers, or by filling a round
 // that has none. It reports false if no round is pending or the approvers stay the same; the mutation is then not to be used.
-func (d *Decider) reroute(r record.Reader, state *record.State) (record.Mutation, bool) {
-	round := d.desk.Approvals().pendingRound(r, state)
+func (d Approvals) reroute(r record.Reader, state *record.State) (record.Mutation, bool) {
+	round := d.pendingRound(r, state)
 	if round == nil {
 		return record.Mutation{}, false
 	}
-	machine, _ := d.desk.WorkflowOf(state)
+	machine, _ := d.rules.WorkflowOf(state)
 	approve, _, _ := machine.Decision(state.Text(trait.FieldStatus))
 	hasReturned := d.reseatReactivated(r, state, round)
 	result := approval.Tally(round, approval.VotesOn(state))
@@ -97,8 +97,8 @@ func (d *Decider) reroute(r record.Reader, state *record.State) (record.Mutation
 	if round.AsksOnlyImplementer(groups) {
 		groups, changed = round.WithIndependentApprovers(groups, substitutes.Fallback), true
 	}
-	if d.desk.Approvals().unfilledGroup(state, round) != nil {
-		if eligible := d.eligibleGroups(r, state, *round, d.desk.Approvals().approvalPolicy(state), approve); approval.CanDecide(eligible) {
+	if d.unfilledGroup(state, round) != nil {
+		if eligible := d.eligibleGroups(r, state, *round, d.approvalPolicy(state), approve); approval.CanDecide(eligible) {
 			groups, changed = eligible, true
 		}
 	}
@@ -112,18 +112,18 @@ func roundEntry(state *record.State, round *approval.Round) record.Mutation {
 }
 
 // isRerouteObsolete reports whether a proposed reroute is no longer the one that the record needs.
-func (d *Decider) isRerouteObsolete(r record.Reader, state *record.State, e *record.Edit) bool {
+func (d Approvals) isRerouteObsolete(r record.Reader, state *record.State, e *record.Edit) bool {
 	m, needed := d.reroute(r, state)
 	return !needed || !m.Value.Equal(e.Mutations[0].Value)
 }
 
 // substitutes returns the lookups that find who replaces an inactive approver: their deputy, then whoever the group names today, such
 // as a service's new owner, and finally the fallback approvers.
-func (d *Decider) substitutes(
+func (d Approvals) substitutes(
 	r record.Reader, state *record.State, round *approval.Round, approve workflow.Transition,
 ) approval.Substitutes {
 	members := func(group *approval.Group) (people []record.ID) {
-		if policy := d.desk.Approvals().approvalPolicy(state); policy != nil {
+		if policy := d.approvalPolicy(state); policy != nil {
 			for i := range policy.Groups {
 				if rule := &policy.Groups[i]; rule.Label != "" && i18n.IsLabelOf(group.Label, rule.Label) {
 					people = append(people, d.resolveApprovers(r, state, rule)...)
@@ -154,19 +154,19 @@ func WithoutInactive(r record.Reader, ids []record.ID) []record.ID {
 // With a zero from, it assigns an approver to an approval that has none, or too few.
 func (d Approvals) Reassign(ctx context.Context, actor Actor, id, from, to record.ID) (*record.State, error) {
 	const op = "desk.Reassign"
-	state, err := d.Find(op, id)
+	state, err := d.editor.Find(op, id)
 	if err != nil {
 		return nil, err
 	}
-	item, err := d.NewID()
+	item, err := d.editor.NewID()
 	if err != nil {
 		return nil, err
 	}
-	m, reason := d.reassignment(d.Views(), state, item, from, to)
+	m, reason := d.reassignment(d.records.Views(), state, item, from, to)
 	if reason != nil {
 		return nil, fault.New(fault.Code(reason.Code), op, reason.Message())
 	}
-	return d.Edit(ctx, actor, Intent{Record: id, Action: ActionReassign, Mutations: []record.Mutation{m}})
+	return d.editor.Edit(ctx, actor, Intent{Record: id, Action: ActionReassign, Mutations: []record.Mutation{m}})
 }
 
 // reassignment returns the mutation that moves an approval from one person to another, or the reason why it cannot be reassigned. item

@@ -23,15 +23,15 @@ const ApprovalOpen fault.Code = "approval_open"
 // advanceApproval returns the mutations that an edit other than a migration causes in a record's approval. It submits a new form request
 // that needs approval, starts a round on entering an approval state or when a field under approval changes, and otherwise takes the voted
 // transition (not on hold) or updates the pending approvers. An earlier rejection that arrives after the approval still rejects the record.
-func (d *Decider) advanceApproval(r record.Reader, e *record.Edit, state *record.State, derived []record.Mutation) []record.Mutation {
-	kind, known := d.desk.Kinds().Kind(state.Kind)
-	machine, hasWorkflow := d.desk.WorkflowOf(state)
-	if !known || !hasWorkflow || !kind.Has(trait.HasApprovals) || d.desk.isMigration(r, e) {
+func (d Approvals) advanceApproval(r record.Reader, e *record.Edit, state *record.State, derived []record.Mutation) []record.Mutation {
+	kind, known := d.rules.Kinds().Kind(state.Kind)
+	machine, hasWorkflow := d.rules.WorkflowOf(state)
+	if !known || !hasWorkflow || !kind.Has(trait.HasApprovals) || d.authority.isMigration(r, e) {
 		return nil
 	}
-	round := d.desk.Approvals().currentRound(state)
+	round := d.currentRound(state)
 	formless := len(state.Shown(trait.FieldForm)) == 0
-	if round == nil && formless && d.desk.Rulebook().Approvals[state.Kind] == nil {
+	if round == nil && formless && d.rules.Rulebook().Approvals[state.Kind] == nil {
 		return nil
 	}
 	before, err := r.Committed(state.ID)
@@ -49,7 +49,7 @@ func (d *Decider) advanceApproval(r record.Reader, e *record.Edit, state *record
 		}
 	}
 	if was == "" && now == machine.Initial() {
-		if to := d.desk.Approvals().automaticSubmission(machine, state); to != "" {
+		if to := d.automaticSubmission(machine, state); to != "" {
 			return d.submitForApproval(r, e, machine, state, field, to)
 		}
 	}
@@ -69,7 +69,7 @@ func (d *Decider) advanceApproval(r record.Reader, e *record.Edit, state *record
 		return updateDeciders(state, nil)
 	}
 	result := approval.Tally(round, approval.VotesOn(state))
-	if result.Outcome != approval.Waiting && !d.desk.Approvals().isOnHold(state) {
+	if result.Outcome != approval.Waiting && !d.isOnHold(state) {
 		if step := d.concludeRound(r, e, machine, state, now, &result); step != nil {
 			return slices.Concat(recordRule(state, round), step, updateDeciders(state, nil))
 		}
@@ -103,7 +103,7 @@ func (d Approvals) automaticSubmission(machine *workflow.Machine, state *record.
 
 // submitForApproval returns the mutations that move a new record's status field to the state to, which awaits approval, and start its
 // round.
-func (d *Decider) submitForApproval(
+func (d Approvals) submitForApproval(
 	r record.Reader, e *record.Edit, machine *workflow.Machine, state *record.State, field, to string,
 ) []record.Mutation {
 	from := machine.Initial()
@@ -119,15 +119,15 @@ func (d *Decider) submitForApproval(
 // startRound returns the mutations that start an approval round in the workflow state status and list its pending approvers, or that
 // approve at once if the policy asks nobody. It returns nil if the record has neither a policy nor a previous round (former). If nobody is
 // eligible, the round has no approvers until it is rerouted or an administrator assigns one.
-func (d *Decider) startRound(
+func (d Approvals) startRound(
 	r record.Reader, e *record.Edit, machine *workflow.Machine, state *record.State, former *approval.Round, status string,
 ) []record.Mutation {
 	approve, _, _ := machine.Decision(status)
 	round := d.newRound(r, e, state, former, approve)
-	if d.desk.Approvals().needsNoApproval(state) {
+	if d.needsNoApproval(state) {
 		return append(approveAutomatically(state, &round, approve), updateDeciders(state, nil)...)
 	}
-	if former == nil && len(round.Groups) == 0 && d.desk.Approvals().unfilledGroup(state, &round) == nil {
+	if former == nil && len(round.Groups) == 0 && d.unfilledGroup(state, &round) == nil {
 		return nil
 	}
 	result := approval.Tally(&round, nil)
@@ -136,13 +136,13 @@ func (d *Decider) startRound(
 
 // newRound returns the approval round that an edit starts, with its requester, approver groups and escalation deadline. former is the
 // record's previous round, or nil. The id is derived from the edit, so that every device knows it in advance.
-func (d *Decider) newRound(
+func (d Approvals) newRound(
 	r record.Reader, e *record.Edit, state *record.State, former *approval.Round, approve workflow.Transition,
 ) approval.Round {
-	requester := cmp.Or(d.desk.RulesOf(state.Kind).Approval.RequesterField, trait.FieldCaller)
+	requester := cmp.Or(d.rules.RulesOf(state.Kind).Approval.RequesterField, trait.FieldCaller)
 	round := approval.Round{ID: roundID(state.ID, e.ID), Sequence: 1, Requester: state.Ref(requester)}
-	round.Distinct = !d.desk.Rulebook().Duties.SharedApprover
-	if d.desk.RulesOf(state.Kind).Approval.OwnerRequests {
+	round.Distinct = !d.rules.Rulebook().Duties.SharedApprover
+	if d.rules.RulesOf(state.Kind).Approval.OwnerRequests {
 		round.Requester = state.Shown(trait.FieldOwner).AsRef()
 	}
 	if round.Requester == (record.ID{}) {
@@ -154,10 +154,10 @@ func (d *Decider) newRound(
 	if filer := state.Created.Author; filer != round.Requester {
 		round.Filer = filer
 	}
-	if field := d.desk.Approvals().implementerField(state); field != "" {
+	if field := d.implementerField(state); field != "" {
 		round.ImplementerField, round.Implementer = field, state.Ref(field)
 	}
-	if policy := d.desk.Approvals().approvalPolicy(state); policy != nil {
+	if policy := d.approvalPolicy(state); policy != nil {
 		round.Groups = d.eligibleGroups(r, state, round, policy, approve)
 		if policy.EscalationDays > 0 {
 			round.Until = e.Time.Add(time.Duration(policy.EscalationDays) * 24 * time.Hour)
@@ -169,7 +169,7 @@ func (d *Decider) newRound(
 // eligibleGroups returns the groups of a policy with the people who can currently approve in a round. A group that has nobody gets
 // the fallback approvers, and so does one without a person of its own. If none of those is eligible either, it stays empty, or is left
 // out if it needs no person of its own. Inactive approvers are replaced, and so is an implementer who would be the only approver.
-func (d *Decider) eligibleGroups(
+func (d Approvals) eligibleGroups(
 	r record.Reader, state *record.State, round approval.Round, policy *approval.Policy, approve workflow.Transition,
 ) []approval.Group {
 	round.Groups = nil
@@ -211,7 +211,7 @@ func approveAutomatically(state *record.State, round *approval.Round, approve wo
 }
 
 // pendingVoters returns the approvers who have not voted yet, and their deputies.
-func (d *Decider) pendingVoters(r record.Reader, state *record.State, round *approval.Round, result *approval.Result) []record.ID {
+func (d Approvals) pendingVoters(r record.Reader, state *record.State, round *approval.Round, result *approval.Result) []record.ID {
 	var voters []record.ID
 	cannotDeputise := func(person record.ID) bool {
 		return round.IsImplementer(person) ||
@@ -247,7 +247,7 @@ func updateDeciders(state *record.State, wanted []record.ID) []record.Mutation {
 
 // concludeRound returns the transition that the votes result in, with the reasons of those who rejected. from is the state that awaited
 // approval. It returns nil if the workflow has no such transition, or if a field is missing that a person has to fill in.
-func (d *Decider) concludeRound(
+func (d Approvals) concludeRound(
 	r record.Reader, e *record.Edit, machine *workflow.Machine, state *record.State, from string, result *approval.Result,
 ) []record.Mutation {
 	approve, reject, _ := machine.Decision(from)
@@ -276,14 +276,14 @@ func (d *Decider) concludeRound(
 			Op: record.OpSet, Record: state.ID, Field: name, Value: record.Text(strings.Join(reasons, "; ")), Seen: state.SeenIn(name),
 		})
 	}
-	return append(derived, d.desk.PhaseMutations(r, e, state, &step)...)
+	return append(derived, d.lifecycle.PhaseMutations(r, e, state, &step)...)
 }
 
 // implicitVote returns the mutation that records a vote for an approver who decided by taking the transition directly, as releases from
 // before voting do. from and to are the record's states before and after the edit. It returns nil if that is no decision, or if the
 // author is not an approver of the round or made the request. Under separation of duties it records every approval, so that the
 // approver is still known when the implementer changes; the tally ignores such a vote.
-func (d *Decider) implicitVote(
+func (d Approvals) implicitVote(
 	machine *workflow.Machine, e *record.Edit, state *record.State, round *approval.Round, from, to string,
 ) []record.Mutation {
 	approve, reject, asked := machine.Decision(from)
@@ -310,15 +310,16 @@ func (d timedDecider) Transition(r record.Reader, s *record.State, e *record.Edi
 	if reason := d.Decider.Transition(r, s, e, m); reason != nil || e.Author == (record.ID{}) || e.Action == ActionImport {
 		return reason
 	}
-	return d.desk.Approvals().approvalRefusal(d.withRoundOfEdit(r, s, e, m), m, e.Mutations, e.Author, min(e.Time, d.at))
+	approvals := d.desk.Approvals()
+	return approvals.approvalRefusal(approvals.withRoundOfEdit(r, s, e, m), m, e.Mutations, e.Author, min(e.Time, d.at))
 }
 
 // withRoundOfEdit returns a copy of a record with the approval round that the edit e would start, if a transition before m in the same edit
 // has submitted the record for approval. Otherwise it returns state. Rounds start only after an edit, so one that submits and decides would
 // bypass the approvers without this.
-func (d *Decider) withRoundOfEdit(r record.Reader, state *record.State, e *record.Edit, m *record.Mutation) *record.State {
-	machine, hasWorkflow := d.desk.WorkflowOf(state)
-	if !hasWorkflow || state.Origin(m.Field).Edit != e.ID || !d.desk.Approvals().hasApprovals(state) {
+func (d Approvals) withRoundOfEdit(r record.Reader, state *record.State, e *record.Edit, m *record.Mutation) *record.State {
+	machine, hasWorkflow := d.rules.WorkflowOf(state)
+	if !hasWorkflow || state.Origin(m.Field).Edit != e.ID || !d.hasApprovals(state) {
 		return state
 	}
 	approve, _, asks := machine.Decision(state.Shown(m.Field).AsText())
@@ -335,7 +336,7 @@ func (d *Decider) withRoundOfEdit(r record.Reader, state *record.State, e *recor
 func (d Approvals) approvalRefusal(
 	state *record.State, m *record.Mutation, edit []record.Mutation, person record.ID, at clock.Stamp,
 ) *record.Reason {
-	machine, hasWorkflow := d.WorkflowOf(state)
+	machine, hasWorkflow := d.rules.WorkflowOf(state)
 	round := d.currentRound(state)
 	if hasWorkflow && d.isOnHold(state) && !isCancellation(machine, m.Value.AsText()) {
 		return record.NewReason(OnHold, i18n.T("desk.onHold", "The record is on hold. Release the hold first, or cancel the record."), nil)
@@ -381,7 +382,7 @@ const OnHold fault.Code = "on_hold"
 
 // isOnHold reports whether a record's approval is suspended. Nobody is asked about it then, and it can only be cancelled.
 func (d Approvals) isOnHold(state *record.State) bool {
-	return state.Shown(d.RulesOf(state.Kind).Approval.HoldField).AsFlag()
+	return state.Shown(d.rules.RulesOf(state.Kind).Approval.HoldField).AsFlag()
 }
 
 // isCancellation reports whether a state ends a record without its work being done.

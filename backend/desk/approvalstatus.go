@@ -145,7 +145,7 @@ func (p approvalPath) mayTake(step workflow.Transition) bool {
 		return true
 	}
 	request := &record.Edit{}
-	round := p.edit.Desk.Decider().newRound(p.edit.Reader, request, p.state, approval.CurrentRound(p.state), approve)
+	round := approvals.newRound(p.edit.Reader, request, p.state, approval.CurrentRound(p.state), approve)
 	awaiting := withRound(p.state, &round, request)
 	awaiting.Fields[trait.FieldStatus] = record.Field{Rule: record.RuleState, Values: []record.Held{{Value: record.Text(step.From)}}}
 	decision := TransitionTo(awaiting, step.To)

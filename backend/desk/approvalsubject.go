@@ -51,7 +51,7 @@ func contributingEdits(state *record.State, name string) []record.EditID {
 // SubjectVersion returns the version of a record's fields under approval, or nil if it has none. A page sends it back with a
 // transition, so that the decision applies to what was displayed and not to edits that arrived since.
 func (d Approvals) SubjectVersion(state *record.State) record.Value {
-	kind, known := d.Kinds().Kind(state.Kind)
+	kind, known := d.rules.Kinds().Kind(state.Kind)
 	if !known {
 		return nil
 	}
@@ -64,8 +64,8 @@ func (d Approvals) bindToSubjectVersion(state *record.State, m *record.Mutation)
 	if m.Op != record.OpTransition {
 		return nil
 	}
-	kind, known := d.Kinds().Kind(state.Kind)
-	machine, hasWorkflow := d.WorkflowOf(state)
+	kind, known := d.rules.Kinds().Kind(state.Kind)
+	machine, hasWorkflow := d.rules.WorkflowOf(state)
 	if !known || !hasWorkflow || !machine.IsDecision(state.Shown(m.Field).AsText(), m.Value.AsText()) {
 		m.Base = nil
 		return nil
@@ -102,10 +102,10 @@ func unseenFields(kind *record.Kind, state *record.State, own record.EditID, m *
 
 // checkSubjectUnchanged refuses an approval or rejection whose author has not seen the current values of the fields under approval. It
 // is refuseChangedSubject with the record's kind looked up.
-func (d *Decider) checkSubjectUnchanged(
+func (d Approvals) checkSubjectUnchanged(
 	machine *workflow.Machine, state *record.State, own record.EditID, m *record.Mutation,
 ) *record.Reason {
-	kind, known := d.desk.Kinds().Kind(state.Kind)
+	kind, known := d.rules.Kinds().Kind(state.Kind)
 	if !known {
 		return nil
 	}
@@ -135,20 +135,20 @@ func refuseChangedSubject(
 // revertApproval returns the transition back to the state that awaits approval, if an edit changes a field under approval after the
 // decision and before the work has begun. Exempt are the system's own edits, administrators' imports and rules, edits that change the
 // status, edits by somebody who decided alone without a round, and form requests that keep their form and answers and need no approval.
-func (d *Decider) revertApproval(r record.Reader, e *record.Edit, state *record.State) []record.Mutation {
-	kind, known := d.desk.Kinds().Kind(state.Kind)
+func (d Approvals) revertApproval(r record.Reader, e *record.Edit, state *record.State) []record.Mutation {
+	kind, known := d.rules.Kinds().Kind(state.Kind)
 	before, err := r.Committed(state.ID)
-	if !known || err != nil || before == nil || !isPersonsAction(e.Author, e.Action) && d.desk.hasFullAuthority(r, e) {
+	if !known || err != nil || before == nil || !isPersonsAction(e.Author, e.Action) && d.authority.hasFullAuthority(r, e) {
 		return nil
 	}
-	machine, hasWorkflow := d.desk.WorkflowOf(before) // the workflow under which it was approved
+	machine, hasWorkflow := d.rules.WorkflowOf(before) // the workflow under which it was approved
 	if !hasWorkflow {
 		return nil
 	}
 	status := workflowField(kind)
 	decided := before.Fields[status]
 	from, wasDecided := machine.ApprovalStateBefore(before.Shown(status).AsText())
-	if !wasDecided || len(decided.Values) == 0 || decided.Values[0].Author == e.Author && d.desk.Approvals().decidedWithoutRound(before) ||
+	if !wasDecided || len(decided.Values) == 0 || decided.Values[0].Author == e.Author && d.decidedWithoutRound(before) ||
 		!state.Shown(status).Equal(before.Shown(status)) {
 		return nil
 	}
@@ -157,7 +157,7 @@ func (d *Decider) revertApproval(r record.Reader, e *record.Edit, state *record.
 	}
 	sameOrder := len(state.Shown(trait.FieldForm)) > 0 && !fieldDiffers(before, state, trait.FieldForm) &&
 		!fieldDiffers(before, state, trait.FieldAnswers)
-	if sameOrder && d.desk.Approvals().needsNoApproval(before) && d.desk.Approvals().needsNoApproval(state) {
+	if sameOrder && d.needsNoApproval(before) && d.needsNoApproval(state) {
 		return nil // a new round would ask nobody and only repeat the tasks
 	}
 	return []record.Mutation{{
@@ -188,7 +188,7 @@ func fieldDiffers(before, after *record.State, field string) bool {
 
 // HasApprovalFields reports whether records of a kind have fields that approvals are bound to.
 func (d Approvals) HasApprovalFields(kindName string) bool {
-	kind, known := d.Kinds().Kind(kindName)
+	kind, known := d.rules.Kinds().Kind(kindName)
 	return known && slices.ContainsFunc(kind.Fields, func(f record.Definition) bool { return f.Judged })
 }
 
@@ -202,8 +202,8 @@ type Difference struct {
 // ChangesSinceDecision returns, from a record's history, how its fields under approval changed after the author of decision saw them.
 // If decision is nil, it compares with the last applied decision, and returns nothing if there is none.
 func (d Approvals) ChangesSinceDecision(kindName string, changes []record.Change, decision *record.Edit) []Difference {
-	kind, known := d.Kinds().Kind(kindName)
-	machine, hasWorkflow := d.Workflow(kindName)
+	kind, known := d.rules.Kinds().Kind(kindName)
+	machine, hasWorkflow := d.rules.Workflow(kindName)
 	if !known || !hasWorkflow {
 		return nil
 	}

@@ -21,11 +21,11 @@ func (d Approvals) approvalPolicy(state *record.State) *approval.Policy {
 		}
 		return policy
 	}
-	policy := d.Rulebook().Approvals[state.Kind]
+	policy := d.rules.Rulebook().Approvals[state.Kind]
 	if policy == nil {
 		return nil
 	}
-	cost := state.Shown(d.RulesOf(state.Kind).Approval.CostField).AsInteger()
+	cost := state.Shown(d.rules.RulesOf(state.Kind).Approval.CostField).AsInteger()
 	applicable := *policy
 	applicable.Groups = slices.DeleteFunc(slices.Clone(policy.Groups), func(group approval.GroupRule) bool {
 		return group.CostAbove > 0 && cost <= group.CostAbove ||
@@ -51,11 +51,11 @@ func (d Approvals) needsNoApproval(state *record.State) bool {
 // resolveApprovers returns the people whom an approver group of the configuration currently stands for: the owners of the record's services
 // or assets, the members of its team or of a named team, the holders of a role, and named people. The result may contain duplicates, and
 // zero ids for missing owners.
-func (d *Decider) resolveApprovers(r record.Reader, state *record.State, rule *approval.GroupRule) []record.ID {
+func (d Approvals) resolveApprovers(r record.Reader, state *record.State, rule *approval.GroupRule) []record.ID {
 	var found []record.ID
 	if rule.Owner {
 		for _, service := range referencedRecords(
-			r, state, trait.FieldService, trait.FieldServices, d.desk.RulesOf(state.Kind).Approval.SubjectField,
+			r, state, trait.FieldService, trait.FieldServices, d.rules.RulesOf(state.Kind).Approval.SubjectField,
 		) {
 			found = append(found, service.Shown(trait.FieldOwner).AsRef())
 		}
@@ -79,7 +79,7 @@ func (d *Decider) resolveApprovers(r record.Reader, state *record.State, rule *a
 	}
 	if len(rule.People) > 0 {
 		found = append(found, d.activePeople(r, nil, func(person *record.State) bool {
-			return d.desk.Refers(person, rule.File, rule.People...)
+			return d.records.Refers(person, rule.File, rule.People...)
 		})...)
 	}
 	return found
@@ -103,7 +103,7 @@ func referencedRecords(r record.Reader, state *record.State, fields ...string) [
 }
 
 // peopleWithRole returns the active people who have a role.
-func (d *Decider) peopleWithRole(r record.Reader, role string) []record.ID {
+func (d Approvals) peopleWithRole(r record.Reader, role string) []record.ID {
 	return d.activePeople(r, map[string][]string{identity.FieldRoles: {role}}, func(person *record.State) bool {
 		roles, err := RolesOf(r, person.ID)
 		return err == nil && slices.Contains(roles, role)
@@ -112,11 +112,11 @@ func (d *Decider) peopleWithRole(r record.Reader, role string) []record.ID {
 
 // membersOfNamedTeam returns the active members of the teams that a name in the configuration file named file refers to. The file decides
 // which team is meant if the name has passed from one team to another.
-func (d *Decider) membersOfNamedTeam(r record.Reader, file, name string) []record.ID {
+func (d Approvals) membersOfNamedTeam(r record.Reader, file, name string) []record.ID {
 	var found []record.ID
-	for _, id := range d.desk.Having(identity.Team, nil) {
+	for _, id := range d.records.Having(identity.Team, nil) {
 		team, err := r.Committed(id)
-		if err != nil || team == nil || team.Archived || !d.desk.Refers(team, file, name) {
+		if err != nil || team == nil || team.Archived || !d.records.Refers(team, file, name) {
 			continue
 		}
 		found = append(found, d.teamMembers(r, id)...)
@@ -125,15 +125,15 @@ func (d *Decider) membersOfNamedTeam(r record.Reader, file, name string) []recor
 }
 
 // teamMembers returns the active members of a team.
-func (d *Decider) teamMembers(r record.Reader, id record.ID) []record.ID {
-	return WithoutInactive(r, d.desk.RecordsFrom(r).MembersOf(id))
+func (d Approvals) teamMembers(r record.Reader, id record.ID) []record.ID {
+	return WithoutInactive(r, d.records.RecordsFrom(r).MembersOf(id))
 }
 
 // activePeople returns the active people for whom matches is true, sorted by id. Only those that Desk.Having finds for wanted are
 // considered.
-func (d *Decider) activePeople(r record.Reader, wanted map[string][]string, matches func(*record.State) bool) []record.ID {
+func (d Approvals) activePeople(r record.Reader, wanted map[string][]string, matches func(*record.State) bool) []record.ID {
 	var found []record.ID
-	for _, id := range d.desk.Having(identity.Person, wanted) {
+	for _, id := range d.records.Having(identity.Person, wanted) {
 		person, err := r.Committed(id)
 		active := err == nil && person != nil && identity.IsActive(person)
 		if active && matches(person) {
@@ -148,7 +148,7 @@ func (d *Decider) activePeople(r record.Reader, wanted map[string][]string, matc
 // longer exists.
 func (d Approvals) FormOf(state *record.State) *form.Submission {
 	key := state.Shown(trait.FieldForm).AsText()
-	rules := d.Rulebook()
+	rules := d.rules.Rulebook()
 	if key == "" || rules.Form == nil {
 		return nil
 	}

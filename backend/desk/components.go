@@ -50,11 +50,42 @@ type leaderChecks interface {
 	Transition(r record.Reader, state *record.State, e *record.Edit, m *record.Mutation) *record.Reason
 }
 
+// lifecycle tells what has happened to a record, and what a transition adds to that.
+type lifecycle interface {
+	History(id record.ID) ([]record.Change, bool)
+	IsWorkedOnElsewhere(r record.Reader, state *record.State) bool
+	PhaseMutations(r record.Reader, e *record.Edit, state *record.State, m *record.Mutation) []record.Mutation
+}
+
+// authority recognises administrators and their imports.
+type authority interface {
+	IsAdministrator(r record.Reader, person record.ID) bool
+	hasFullAuthority(r record.Reader, e *record.Edit) bool
+	isMigration(r record.Reader, e *record.Edit) bool
+}
+
 // Approvals asks approvers, takes their votes, and binds a decision to what its author saw.
-type Approvals struct{ *Desk }
+type Approvals struct {
+	store        Store
+	rules        ruleSource
+	records      recordFinder
+	lifecycle    lifecycle
+	authority    authority
+	editor       editor
+	decider      leaderChecks
+	fields       *FieldRules
+	tentative    func(record.ID) []*record.Edit
+	isLeaderless func() bool
+	features     func() feature.Gate
+}
 
 // Approvals returns the desk's approval operations.
-func (d *Desk) Approvals() Approvals { return Approvals{d} }
+func (d *Desk) Approvals() Approvals {
+	return Approvals{
+		store: d.store, rules: d, records: d, lifecycle: d, authority: d, editor: d, decider: d.Decider(), fields: &d.hooks.fields,
+		tentative: d.tentative, isLeaderless: d.isLeaderless, features: d.features,
+	}
+}
 
 // Restrictions puts edits into the spaces of their records, and moves a record when its restriction changes.
 type Restrictions struct {

@@ -19,10 +19,10 @@ type DirectApproval struct {
 
 // DirectApprovalOf returns the direct approval that a ticket awaits, or that is the only way forward from its initial status, or else nil.
 func (d Approvals) DirectApprovalOf(state *record.State) *DirectApproval {
-	machine, hasWorkflow := d.WorkflowOf(state)
-	kind, known := d.Kinds().Kind(state.Kind)
+	machine, hasWorkflow := d.rules.WorkflowOf(state)
+	kind, known := d.rules.Kinds().Kind(state.Kind)
 	if !hasWorkflow || !known || !kind.Has(trait.HasApprovals) || state.Archived || d.approvalPolicy(state) != nil ||
-		d.IsWorkedOnElsewhere(d.Views(), state) {
+		d.lifecycle.IsWorkedOnElsewhere(d.records.Views(), state) {
 		return nil
 	}
 	var direct DirectApproval
@@ -41,7 +41,7 @@ func (d Approvals) DirectApprovalOf(state *record.State) *DirectApproval {
 // DirectApprovers returns the active people who have one of the roles of an approving transition.
 func (d Approvals) DirectApprovers(approve workflow.Transition) (people []record.ID) {
 	for _, role := range approve.Roles {
-		for _, person := range d.Decider().peopleWithRole(d.Views(), role) {
+		for _, person := range d.peopleWithRole(d.records.Views(), role) {
 			if !slices.Contains(people, person) {
 				people = append(people, person)
 			}

@@ -23,7 +23,7 @@ var sharedApproverMessage = i18n.T(
 func (d Approvals) currentRound(state *record.State) *approval.Round {
 	round := approval.CurrentRound(state)
 	if round != nil && d.awaitsApproval(state) {
-		round.Distinct = !d.Rulebook().Duties.SharedApprover
+		round.Distinct = !d.rules.Rulebook().Duties.SharedApprover
 	}
 	return round
 }
@@ -55,8 +55,8 @@ func (d Approvals) mayStandIn(state *record.State, round *approval.Round, person
 	if approval.CanDecide(round.Groups) {
 		return round.MayApproveOverdue(person, approval.VotesOn(state))
 	}
-	return len(d.furtherGroups(state, round)) == 0 && !d.Decider().policyHasLostApprovers(d.store, state) ||
-		d.IsAdministrator(d.store, person)
+	return len(d.furtherGroups(state, round)) == 0 && !d.policyHasLostApprovers(d.store, state) ||
+		d.authority.IsAdministrator(d.store, person)
 }
 
 // distinctApproversJob returns the job that finds further approvers for groups that rest on one person, or reports that there are none.
@@ -69,7 +69,7 @@ func distinctApproversJob() Job {
 		if !applies(c.Desk, c.State) || c.State.IsInTransit() {
 			return nil, nil
 		}
-		if m, needed := c.Desk.Decider().reroute(c.Reader, c.State); needed {
+		if m, needed := c.Desk.Approvals().reroute(c.Reader, c.State); needed {
 			return []record.Draft{SystemDraft(c.State.Space, ActionReroute, []record.Mutation{m})}, nil
 		}
 		return c.Desk.Approvals().reportTooFew(c.Reader, c.State), nil
@@ -80,7 +80,7 @@ func distinctApproversJob() Job {
 // of a restricted record is told too, because the administrators may not be able to read it.
 func (d Approvals) reportTooFew(r record.Reader, state *record.State) []record.Draft {
 	round := d.pendingRound(r, state)
-	if round == nil || !d.Kinds().Has(state.Kind, trait.HasComments) {
+	if round == nil || !d.rules.Kinds().Has(state.Kind, trait.HasComments) {
 		return nil
 	}
 	if len(round.Understaffed(round.Groups)) == 0 && (approval.CanDecide(round.Groups) || len(d.furtherGroups(state, round)) == 0) {
@@ -88,14 +88,14 @@ func (d Approvals) reportTooFew(r record.Reader, state *record.State) []record.D
 	}
 	var told []record.ID
 	if team := state.RestrictedTo(); team != (record.ID{}) {
-		told = d.Decider().teamMembers(r, team)
+		told = d.teamMembers(r, team)
 	}
-	for _, role := range rolesWith(d.Rulebook().Policy, policy.RoleGrant) {
-		told = append(told, slices.DeleteFunc(d.Decider().peopleWithRole(r, role), func(id record.ID) bool {
+	for _, role := range rolesWith(d.rules.Rulebook().Policy, policy.RoleGrant) {
+		told = append(told, slices.DeleteFunc(d.peopleWithRole(r, role), func(id record.ID) bool {
 			return slices.Contains(told, id)
 		})...)
 	}
-	text := d.Locale().Text(i18n.T(
+	text := d.rules.Locale().Text(i18n.T(
 		"desk.tooFewApprovers",
 		"Each approver group needs a different person, and too few people are eligible. "+
 			"An administrator can assign another approver, or let one person approve for several groups under Configuration → Roles.",

@@ -19,10 +19,10 @@ var implementerAsProxyMessage = i18n.T(
 
 // implementerField returns the field for a record's implementer, or "" if separation of duties is off or does not apply to its kind.
 func (d Approvals) implementerField(state *record.State) string {
-	if !d.Rulebook().Duties.ChangeApproval {
+	if !d.rules.Rulebook().Duties.ChangeApproval {
 		return ""
 	}
-	return d.RulesOf(state.Kind).Approval.ImplementerField
+	return d.rules.RulesOf(state.Kind).Approval.ImplementerField
 }
 
 // wouldApproveAlone reports whether a person is a record's implementer, before or after an edit, and nobody else has approved it.
@@ -40,7 +40,7 @@ func (d Approvals) wouldApproveAlone(state *record.State, edit []record.Mutation
 
 // selfApprovalRefusal returns the reason why the implementer of a record may not take its approving transition m, or nil.
 func (d Approvals) selfApprovalRefusal(state *record.State, m *record.Mutation, edit []record.Mutation, person record.ID) *record.Reason {
-	machine, hasWorkflow := d.WorkflowOf(state)
+	machine, hasWorkflow := d.rules.WorkflowOf(state)
 	if !hasWorkflow || !d.wouldApproveAlone(state, edit, person) {
 		return nil
 	}
@@ -94,14 +94,14 @@ func guardImplementer(c *GuardContext) (*record.Reason, error) {
 
 // hasPassedApproval reports whether a record needs approval and has a status that follows it.
 func (d Approvals) hasPassedApproval(state *record.State) bool {
-	machine, hasWorkflow := d.WorkflowOf(state)
+	machine, hasWorkflow := d.rules.WorkflowOf(state)
 	return hasWorkflow && machine.IsPastApproval(state.Text(trait.FieldStatus)) && !d.needsNoApproval(state)
 }
 
 // isOnlyApprover reports whether a record is approved, and nobody but a person or their deputy approved it. An approval that was given by
 // a transition has no vote until the leader has committed it, so the author of the status counts too.
 func (d Approvals) isOnlyApprover(state *record.State, person record.ID) bool {
-	machine, hasWorkflow := d.WorkflowOf(state)
+	machine, hasWorkflow := d.rules.WorkflowOf(state)
 	round, votes, status := approval.CurrentRound(d.withPredictedRound(state)), approval.VotesOn(state), state.Text(trait.FieldStatus)
 	if !hasWorkflow || round == nil || !d.hasPassedApproval(state) || round.HasApprovalBesides(person, votes) {
 		return false

@@ -115,22 +115,25 @@ func (d *Desk) outlastsRemoval(state *record.State, from, to string) (wasFree bo
 }
 
 // earlierSubmission reads a request's answers by the version of its form that gave its description. It returns nil if there is none.
-func (d Approvals) earlierSubmission(state *record.State, current *form.Form, answers map[string]string) (found *form.Submission) {
-	heldEarlier(d.Desk, func(earlier *Desk) bool {
-		if forms := earlier.Rulebook().Form; forms != nil && forms(current.Key) != nil {
+func (d Approvals) earlierSubmission(state *record.State, current *form.Form, answers map[string]string) *form.Submission {
+	versions := d.rules.Rulebook().Earlier
+	if versions == nil {
+		return nil
+	}
+	for earlier := range versions {
+		if forms := earlier.Form; forms != nil && forms(current.Key) != nil {
 			submission, isValid := current.FillAsAsked(forms(current.Key), answers)
 			if isValid && submission.IsDescribedBy(state.Text(trait.FieldDescription)) {
-				found = &submission
+				return &submission
 			}
 		}
-		return found != nil
-	})
-	return found
+	}
+	return nil
 }
 
 // OpenQuestions returns the labels of the questions to which an unfinished request has no valid answer, because its form has changed.
 func (d Approvals) OpenQuestions(state *record.State) (labels []string) {
-	if submission := d.FormOf(state); submission != nil && d.IsActive(state) {
+	if submission := d.FormOf(state); submission != nil && d.rules.IsActive(state) {
 		for _, question := range submission.Open {
 			labels = append(labels, question.Label)
 		}

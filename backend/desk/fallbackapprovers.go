@@ -14,7 +14,7 @@ import (
 
 // fallbackApprovers returns who is asked if a group has too few approvers: everybody whose role may approve. Only administrators replace
 // lost approvers, because the others could otherwise gain a vote by removing one.
-func (d *Decider) fallbackApprovers(r record.Reader, round *approval.Round, approve workflow.Transition, replacesLost bool) []record.ID {
+func (d Approvals) fallbackApprovers(r record.Reader, round *approval.Round, approve workflow.Transition, replacesLost bool) []record.ID {
 	holders := func(roles []string) (people []record.ID) {
 		for _, role := range roles {
 			people = append(people, d.peopleWithRole(r, role)...)
@@ -23,7 +23,7 @@ func (d *Decider) fallbackApprovers(r record.Reader, round *approval.Round, appr
 	}
 	if replacesLost {
 		// Where one person may approve for several groups, an empty group is left out, which would be worse than asking the others.
-		if administrators := holders(rolesWith(d.desk.Rulebook().Policy, policy.RoleGrant)); len(administrators) > 0 || round.Distinct {
+		if administrators := holders(rolesWith(d.rules.Rulebook().Policy, policy.RoleGrant)); len(administrators) > 0 || round.Distinct {
 			return administrators
 		}
 	}
@@ -31,8 +31,8 @@ func (d *Decider) fallbackApprovers(r record.Reader, round *approval.Round, appr
 }
 
 // policyHasLostApprovers reports whether any binding group of a record's approval policy has lost approvers.
-func (d *Decider) policyHasLostApprovers(r record.Reader, state *record.State) bool {
-	rules := d.desk.Approvals().approvalPolicy(state)
+func (d Approvals) policyHasLostApprovers(r record.Reader, state *record.State) bool {
+	rules := d.approvalPolicy(state)
 	return rules != nil && slices.ContainsFunc(rules.Groups, func(rule approval.GroupRule) bool {
 		return !rule.Advisory && d.hasLostApprovers(r, state, &rule)
 	})
@@ -40,14 +40,14 @@ func (d *Decider) policyHasLostApprovers(r record.Reader, state *record.State) b
 
 // hasLostApprovers reports whether an approver group names an inactive person, or a team that is archived or empty. It does not ask who
 // caused that, so it holds for directories and imports too.
-func (d *Decider) hasLostApprovers(r record.Reader, state *record.State, rule *approval.GroupRule) bool {
-	records := d.desk.RecordsFrom(r)
+func (d Approvals) hasLostApprovers(r record.Reader, state *record.State, rule *approval.GroupRule) bool {
+	records := d.records.RecordsFrom(r)
 	named := d.resolveApprovers(r, state, rule) // for its owners, who may be inactive
 	if rule.Colleagues {
 		named = append(named, records.MembersOf(state.Ref(trait.FieldTeam))...)
 	}
-	for _, id := range d.desk.Having(identity.Team, nil) {
-		if team := records.Get(id); team != nil && rule.Team != "" && d.desk.Refers(team, rule.File, rule.Team) {
+	for _, id := range d.records.Having(identity.Team, nil) {
+		if team := records.Get(id); team != nil && rule.Team != "" && d.records.Refers(team, rule.File, rule.Team) {
 			members := records.MembersOf(id)
 			if team.Archived || len(members) == 0 {
 				return true
@@ -75,8 +75,8 @@ func anyInactive(r record.Reader, people []record.ID) bool {
 
 // reseatReactivated gives approvers who were reactivated since approval was requested their seats back, in place, and reports whether there
 // were any. A substitute's vote stands, and so does an administrator's reassignment.
-func (d *Decider) reseatReactivated(r record.Reader, state *record.State, round *approval.Round) (changed bool) {
-	rules := d.desk.Approvals().approvalPolicy(state)
+func (d Approvals) reseatReactivated(r record.Reader, state *record.State, round *approval.Round) (changed bool) {
+	rules := d.approvalPolicy(state)
 	var first *record.Item
 	for _, item := range state.Fields[trait.FieldApprovals].Items {
 		switch {

@@ -17,7 +17,7 @@ func (d Approvals) VotesOn(state *record.State) []approval.Vote {
 	}
 	if len(imported) > 0 || len(votes) > 0 && wasImported(state) {
 		// A move to another site backdates votes too. Without a history, they count as imported.
-		rows, _ := d.History(state.ID)
+		rows, _ := d.lifecycle.History(state.ID)
 		for _, row := range rows {
 			imported[row.Edit.String()] = row.Action == ActionImport
 		}

@@ -31,8 +31,8 @@ func (d timedDecider) reapproveImported(r record.Reader, e *record.Edit, touched
 		if err != nil || before == nil || state == nil || !d.revisesDecision(before, state) {
 			continue
 		}
-		back := d.revertApproval(r, &ordinary, state)
-		derived = slices.Concat(derived, back, d.advanceApproval(r, &ordinary, state, back))
+		back := d.desk.Approvals().revertApproval(r, &ordinary, state)
+		derived = slices.Concat(derived, back, d.desk.Approvals().advanceApproval(r, &ordinary, state, back))
 	}
 	return derived
 }

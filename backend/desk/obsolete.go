@@ -35,7 +35,7 @@ func (d *Decider) isObsolete(r record.Reader, e *record.Edit, received clock.Sta
 	case actionDateTransition:
 		return state == nil || d.isDateTransitionObsolete(state, e, received), nil
 	case ActionReroute:
-		return d.isRerouteObsolete(r, state, e), nil
+		return d.desk.Approvals().isRerouteObsolete(r, state, e), nil
 	case actionAutomate:
 		return state == nil || isRunFinished(state, e) || isRunOutdated(state, e), nil
 	case actionInactivity:

@@ -23,7 +23,7 @@ func (d Approvals) withPredictedRound(state *record.State) *record.State {
 	if request == nil || request.Action == ActionImport {
 		return state
 	}
-	round := d.Decider().newRound(d.Views(), request, state, approval.CurrentRound(state), approve)
+	round := d.newRound(d.records.Views(), request, state, approval.CurrentRound(state), approve)
 	if len(round.Groups) == 0 || approval.RoundByID(state, round.ID) != nil {
 		return state
 	}
@@ -63,13 +63,13 @@ func (d Approvals) predictedSubjectVersion(state *record.State) record.Value {
 // missedSubjectEdit reports whether a vote was cast without knowledge of an edit to a field under approval. Only votes cast before the
 // leader started their round record what the voter saw, so it is false for all others.
 func (d Approvals) missedSubjectEdit(state *record.State, vote *record.Mutation) bool {
-	kind, known := d.Kinds().Kind(state.Kind)
+	kind, known := d.rules.Kinds().Kind(state.Kind)
 	return known && len(unseenFields(kind, state, record.EditID{}, vote)) > 0
 }
 
 // hasApprovals reports whether the kind of a record is one whose records can need approval.
 func (d Approvals) hasApprovals(state *record.State) bool {
-	kind, known := d.Kinds().Kind(state.Kind)
+	kind, known := d.rules.Kinds().Kind(state.Kind)
 	return known && kind.Has(trait.HasApprovals)
 }
 
@@ -87,7 +87,7 @@ func (d Approvals) Predicted(state *record.State) *record.State {
 	deciders := state.Fields[trait.FieldDeciders]
 	deciders.Elements = nil
 	if result := approval.Tally(round, approval.VotesOn(state)); result.Outcome == approval.Waiting && d.awaitsApproval(state) {
-		for _, person := range d.Decider().pendingVoters(d.Views(), state, round, &result) {
+		for _, person := range d.pendingVoters(d.records.Views(), state, round, &result) {
 			deciders.Elements = append(deciders.Elements, record.Element{Value: record.Ref(person)})
 		}
 	}
@@ -100,7 +100,7 @@ func (d Approvals) Predicted(state *record.State) *record.State {
 // Its cost grows with the number of records that have tentative edits and await approval, not with the number of all records.
 func (d Approvals) Unrouted() []record.ID {
 	var unrouted []record.ID
-	for _, kind := range d.Kinds() {
+	for _, kind := range d.rules.Kinds() {
 		if !kind.Has(trait.HasApprovals) {
 			continue
 		}
@@ -109,7 +109,7 @@ func (d Approvals) Unrouted() []record.ID {
 			continue
 		}
 		wanted := map[string][]string{query.FacetKind: {kind.Name}, query.FacetMark: {query.MarkPending}, trait.FieldStatus: statuses}
-		for _, id := range d.Having(kind.Name, wanted) {
+		for _, id := range d.records.Having(kind.Name, wanted) {
 			if state, err := d.store.View(id); err == nil && state != nil && d.withPredictedRound(state) != state {
 				unrouted = append(unrouted, id)
 			}
@@ -122,8 +122,8 @@ func (d Approvals) Unrouted() []record.ID {
 // into a state that awaits approval, changes a field under approval in such a state, or creates a form request. approve is the transition
 // that an approval would take. request is nil if there is no such edit, or if the record is shown as not submitted.
 func (d Approvals) editRequestingApproval(state *record.State) (request *record.Edit, approve workflow.Transition) {
-	kind, known := d.Kinds().Kind(state.Kind)
-	machine, hasWorkflow := d.WorkflowOf(state)
+	kind, known := d.rules.Kinds().Kind(state.Kind)
+	machine, hasWorkflow := d.rules.WorkflowOf(state)
 	if !known || !hasWorkflow {
 		return nil, approve
 	}

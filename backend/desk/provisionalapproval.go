@@ -37,7 +37,7 @@ func (d Approvals) withSubmission(draft record.Draft, id record.ID) record.Draft
 		Payload: record.Payload{Mutations: draft.Mutations},
 	}
 	state := record.Fold(id, nil, []*record.Edit{creation})
-	machine, hasWorkflow := d.WorkflowOf(state)
+	machine, hasWorkflow := d.rules.WorkflowOf(state)
 	if !hasWorkflow || !d.hasApprovals(state) {
 		return draft
 	}
@@ -51,8 +51,9 @@ func (d Approvals) withSubmission(draft record.Draft, id record.ID) record.Draft
 	}
 	submitted := draft
 	submitted.Mutations = append(slices.Clip(draft.Mutations), submission)
-	if len(d.Decider().newRound(d.Views(), creation, state, nil, approve).Groups) == 0 ||
-		d.Decider().Transition(d.Views(), state, creation, &submission) != nil || d.CheckLocally("desk.Create", submitted) != nil {
+	if len(d.newRound(d.records.Views(), creation, state, nil, approve).Groups) == 0 ||
+		d.decider.Transition(d.records.Views(), state, creation, &submission) != nil ||
+		d.editor.CheckLocally("desk.Create", submitted) != nil {
 		return draft
 	}
 	return submitted
@@ -61,27 +62,27 @@ func (d Approvals) withSubmission(draft record.Draft, id record.ID) record.Draft
 // isUrgent reports whether a record's area marks its approval as urgent, as for an emergency change. It then advances without waiting
 // for the leader, even before this device has noticed an outage.
 func (d Approvals) isUrgent(state *record.State) bool {
-	is := d.RulesOf(state.Kind).Approval.IsUrgent
+	is := d.rules.RulesOf(state.Kind).Approval.IsUrgent
 	return is != nil && is(state.Shown)
 }
 
 // advanceIfApproved saves the approving transition of a record that has enough votes, if it is urgent or there is no leader to count them.
 // It returns the updated record, or state if the transition is not due, lacks required fields, or the actor may not edit the record.
 func (d Approvals) advanceIfApproved(ctx context.Context, actor Actor, state *record.State) (*record.State, error) {
-	if !d.isUrgent(state) && (!d.isLeaderless() || !d.Features().IsOn(provisionalAdvance)) {
+	if !d.isUrgent(state) && (!d.isLeaderless() || !d.features().IsOn(provisionalAdvance)) {
 		return state, nil
 	}
 	status := d.ApprovalOf(state, actor.Person)
 	if status == nil || !status.Open || status.Result.Outcome != approval.Approved {
 		return state, nil
 	}
-	machine, _ := d.WorkflowOf(state)
+	machine, _ := d.rules.WorkflowOf(state)
 	approve, _, _ := machine.Decision(state.Shown(trait.FieldStatus).AsText())
 	step := TransitionTo(state, approve.To)
 	step.Base = d.SubjectVersion(state) // an older leader applies the transition, which must not approve a record that has changed
 	draft := record.Draft{Space: state.Space, Author: actor.Person, Action: ActionAdvance, Mutations: []record.Mutation{step}}
 	missing := machine.Missing(approve.From, approve.To, func(name string) bool { return isFilled(state, name) })
-	if len(missing) > 0 || d.CheckLocally("desk.Vote", draft) != nil {
+	if len(missing) > 0 || d.editor.CheckLocally("desk.Vote", draft) != nil {
 		return state, nil // the vote is saved, and the leader or somebody else takes the transition
 	}
 	if _, err := d.store.Append(ctx, draft); err != nil {
@@ -125,7 +126,7 @@ func (d Approvals) repeatsLeader(r record.Reader, state *record.State, e *record
 		return false
 	}
 	round := approval.CurrentRound(state)
-	machine, hasWorkflow := d.WorkflowOf(state)
+	machine, hasWorkflow := d.rules.WorkflowOf(state)
 	if round == nil || !hasWorkflow || state.Shown(m.Field).AsText() == m.From {
 		return false
 	}

@@ -54,7 +54,7 @@ func blockingOutsiders(r record.Reader, state *record.State, round *approval.Rou
 // The note mentions the assignee or owner and the team's lead, or the whole team if none of those is a member.
 func (d Approvals) reportOutsiders(r record.Reader, state *record.State) []record.Draft {
 	team := state.RestrictedTo()
-	if team == (record.ID{}) || state.IsInTransit() || !d.Kinds().Has(state.Kind, trait.HasComments) {
+	if team == (record.ID{}) || state.IsInTransit() || !d.rules.Kinds().Has(state.Kind, trait.HasComments) {
 		return nil
 	}
 	round := d.pendingRound(r, state)
@@ -63,7 +63,7 @@ func (d Approvals) reportOutsiders(r record.Reader, state *record.State) []recor
 	}
 	var names []string
 	for _, person := range blockingOutsiders(r, state, round) {
-		names = append(names, d.NameOf(person))
+		names = append(names, d.records.NameOf(person))
 	}
 	teamRecord, err := r.Committed(team)
 	if len(names) == 0 || err != nil || teamRecord == nil {
@@ -74,9 +74,9 @@ func (d Approvals) reportOutsiders(r record.Reader, state *record.State) []recor
 		func(person record.ID) bool { return !identity.IsMember(r, person, team) },
 	)
 	if len(responsible) == 0 {
-		responsible = d.Decider().teamMembers(r, team)
+		responsible = d.teamMembers(r, team)
 	}
-	text := d.Locale().Text(i18n.T(
+	text := d.rules.Locale().Text(i18n.T(
 		"desk.approversOutsideTeam",
 		"The approval is waiting for people who cannot read this restricted record: {{.names}}. "+
 			"Add them to the team, reassign the approval to a member, or lift the restriction.",

@@ -64,7 +64,7 @@ func (d *Decider) Transition(r record.Reader, s *record.State, e *record.Edit, m
 	if reason := d.checkTransitionRoles(r, machine, e, current, to); reason != nil {
 		return reason
 	}
-	return d.checkSubjectUnchanged(machine, s, e.ID, m)
+	return d.desk.Approvals().checkSubjectUnchanged(machine, s, e.ID, m)
 }
 
 // undoesOwnTransition reports whether a person undoes their own transition, and nobody has taken another one since. Closed records stay

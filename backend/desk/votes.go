@@ -42,7 +42,7 @@ type Ballot struct {
 // rejection has no reason.
 func (d Approvals) Vote(ctx context.Context, actor Actor, id record.ID, b Ballot) (*record.State, error) {
 	const op = "desk.Vote"
-	state, err := d.Find(op, id)
+	state, err := d.editor.Find(op, id)
 	if err != nil {
 		return nil, err
 	}
@@ -73,7 +73,7 @@ func (d Approvals) Vote(ctx context.Context, actor Actor, id record.ID, b Ballot
 		return d.decideAlone(ctx, actor, state, b)
 	}
 	if b.Seat == (record.ID{}) {
-		b.Seat = d.seatOf(d.Views(), state, round, actor.Person)
+		b.Seat = d.seatOf(d.records.Views(), state, round, actor.Person)
 	}
 	seats := d.RepresentedApprovers(state, b.Meeting, actor.Person)
 	if b.Seat != (record.ID{}) || len(seats) == 0 {
@@ -96,7 +96,7 @@ func (d Approvals) Vote(ctx context.Context, actor Actor, id record.ID, b Ballot
 	if b.Yes {
 		action = ActionApprove
 	}
-	if state, err = d.Edit(ctx, actor, Intent{Record: id, Action: action, Mutations: mutations}); err != nil {
+	if state, err = d.editor.Edit(ctx, actor, Intent{Record: id, Action: action, Mutations: mutations}); err != nil {
 		return nil, err
 	}
 	return d.advanceIfApproved(ctx, actor, state)
@@ -122,10 +122,10 @@ func (d Approvals) lastTentative(space record.Space, records ...record.ID) []rec
 // decideAlone takes the approving or rejecting transition directly. The reason for a rejection goes into the fields that the transition
 // requires, or else into a note.
 func (d Approvals) decideAlone(ctx context.Context, actor Actor, state *record.State, b Ballot) (*record.State, error) {
-	machine, _ := d.WorkflowOf(state)
+	machine, _ := d.rules.WorkflowOf(state)
 	step, reject, _ := machine.Decision(state.Shown(trait.FieldStatus).AsText())
 	if b.Yes {
-		return d.Edit(ctx, actor, Intent{
+		return d.editor.Edit(ctx, actor, Intent{
 			Record: state.ID, Action: ActionApprove, Mutations: []record.Mutation{TransitionTo(state, step.To)},
 		})
 	}
@@ -135,11 +135,11 @@ func (d Approvals) decideAlone(ctx context.Context, actor Actor, state *record.S
 	}
 	mutations := []record.Mutation{refusal}
 	if len(refusal.With) == 0 {
-		list := cmp.Or(d.RulesOf(state.Kind).Approval.RefusalList, trait.FieldNotes)
+		list := cmp.Or(d.rules.RulesOf(state.Kind).Approval.RefusalList, trait.FieldNotes)
 		why := record.Named(map[string]record.Value{trait.ItemText: record.Text(markdown.Escape(b.Reason))})
 		mutations = append(mutations, record.Mutation{Op: record.OpAppend, Field: list, Value: why})
 	}
-	return d.Edit(ctx, actor, Intent{Record: state.ID, Action: ActionRefuse, Mutations: mutations})
+	return d.editor.Edit(ctx, actor, Intent{Record: state.ID, Action: ActionRefuse, Mutations: mutations})
 }
 
 // RepresentedApprovers returns the approvers of a record for whom a person may record votes in a meeting.
@@ -148,7 +148,7 @@ func (d Approvals) RepresentedApprovers(state *record.State, meeting, person rec
 	if round == nil || round.IsOwnRequest(person) || round.IsImplementer(person) {
 		return nil
 	}
-	return slices.DeleteFunc(d.representedInMeeting(d.Views(), state, meeting, person), func(seat record.ID) bool {
+	return slices.DeleteFunc(d.representedInMeeting(d.records.Views(), state, meeting, person), func(seat record.ID) bool {
 		return seat == person || !round.HasSeat(seat)
 	})
 }
@@ -156,7 +156,7 @@ func (d Approvals) RepresentedApprovers(state *record.State, meeting, person rec
 // representedInMeeting returns the people whom a person represents in a meeting. Only kinds with ApprovalRules.Represented have any, so
 // a CAB decides on changes and on nothing else that its members approve.
 func (d Approvals) representedInMeeting(r record.Reader, subject *record.State, meeting, person record.ID) []record.ID {
-	represented := d.RulesOf(subject.Kind).Approval.Represented
+	represented := d.rules.RulesOf(subject.Kind).Approval.Represented
 	meetingState, err := r.Committed(meeting)
 	if err != nil || meetingState == nil || represented == nil {
 		return nil
@@ -171,16 +171,16 @@ func (d Approvals) IsEscalated(state *record.State, person record.ID, now time.T
 		d.isOnHold(state) || d.wouldApproveAlone(state, nil, person) || !d.mayStandIn(state, round, person) {
 		return false
 	}
-	machine, _ := d.WorkflowOf(state)
+	machine, _ := d.rules.WorkflowOf(state)
 	approve, _, _ := machine.Decision(state.Shown(trait.FieldStatus).AsText())
-	roles, err := RolesOf(d.Views(), person)
+	roles, err := RolesOf(d.records.Views(), person)
 	return err == nil && machine.MayTake(approve.From, approve.To, roles)
 }
 
 // awaitsApproval reports whether a record is in a state that waits for approval.
 func (d Approvals) awaitsApproval(state *record.State) bool {
-	kind, known := d.Kinds().Kind(state.Kind)
-	machine, hasWorkflow := d.WorkflowOf(state)
+	kind, known := d.rules.Kinds().Kind(state.Kind)
+	machine, hasWorkflow := d.rules.WorkflowOf(state)
 	if !known || !hasWorkflow || !kind.Has(trait.HasApprovals) {
 		return false
 	}
@@ -213,14 +213,14 @@ func (d Approvals) ApprovalOf(state *record.State, person record.ID) *Approval {
 	a := &Approval{Round: *round, Result: approval.Tally(round, d.VotesOn(state))}
 	a.Predicted = approval.RoundByID(state, round.ID) == nil
 	a.Provisional = d.isProvisional(state, a)
-	a.Open = d.awaitsApproval(state) && !state.Archived && !d.IsWorkedOnElsewhere(d.Views(), state)
+	a.Open = d.awaitsApproval(state) && !state.Archived && !d.lifecycle.IsWorkedOnElsewhere(d.records.Views(), state)
 	a.NoApprover = a.Open && d.unfilledGroup(state, round) != nil
 	a.TooFew = a.Open && len(round.Understaffed(round.Groups)) > 0
 	if len(round.Groups) == 0 && !a.NoApprover {
 		return nil
 	}
 	if a.Open && !d.isOnHold(state) && a.Result.Outcome == approval.Waiting {
-		a.Seat = d.seatOf(d.Views(), state, round, person)
+		a.Seat = d.seatOf(d.records.Views(), state, round, person)
 	}
 	return a
 }
@@ -229,7 +229,7 @@ func (d Approvals) ApprovalOf(state *record.State, person record.ID) *Approval {
 // is notified then, and anybody whose role allows the transition decides.
 func (d Approvals) IsUnasked(state *record.State) bool {
 	return !state.Archived && d.awaitsApproval(state) && approval.CurrentRound(state) == nil && d.approvalPolicy(state) == nil &&
-		!d.IsWorkedOnElsewhere(d.Views(), state)
+		!d.lifecycle.IsWorkedOnElsewhere(d.records.Views(), state)
 }
 
 // HasProvisionalDirectDecision reports whether a record without configured approvers was approved or rejected in the status menu, and that
@@ -238,8 +238,8 @@ func (d Approvals) HasProvisionalDirectDecision(state *record.State) (decided bo
 	if d.tentative == nil || !state.Fields[trait.FieldStatus].Pending {
 		return false
 	}
-	kind, known := d.Kinds().Kind(state.Kind)
-	machine, hasWorkflow := d.WorkflowOf(state)
+	kind, known := d.rules.Kinds().Kind(state.Kind)
+	machine, hasWorkflow := d.rules.WorkflowOf(state)
 	if !known || !hasWorkflow || !kind.Has(trait.HasApprovals) || approval.CurrentRound(state) != nil || d.approvalPolicy(state) != nil {
 		return false
 	}
@@ -394,7 +394,7 @@ func (d Approvals) refuseLateVote(r record.Reader, e *record.Edit) (*record.Reas
 			RoundClosed, i18n.T("desk.voteAfterReassignment", "The approval was reassigned before this answer arrived."), nil,
 		), nil
 	}
-	machine, hasWorkflow := d.WorkflowOf(state)
+	machine, hasWorkflow := d.rules.WorkflowOf(state)
 	if !hasWorkflow || d.awaitsApproval(state) {
 		return nil, nil
 	}
@@ -420,5 +420,5 @@ func (d Approvals) selfReportRefusal(m *record.Mutation) i18n.Text {
 	if m.Op != record.OpAppend {
 		return i18n.Text{}
 	}
-	return d.hooks.fields.SelfReported[m.Field]
+	return d.fields.SelfReported[m.Field]
 }
