@@ -164,6 +164,20 @@ func editsBetween(from, to Tree) []FileEdit {
 	return edits
 }
 
+// ForkPoint returns the version from which a draft's own changes count: its merge base with the published one, or else that one itself.
+func (r *Repository) ForkPoint(published, draft Hash) (Hash, error) {
+	if published == draft {
+		return published, nil
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	base, err := mergeBase(r.storage(), published, draft)
+	if base == "" {
+		base = published
+	}
+	return base, err
+}
+
 // mergeBase returns the best common ancestor, or "" if the histories are unrelated. Of several, as after criss-cross merges, it picks
 // the newest and then the smallest hash, so that every device picks the same.
 func mergeBase(s *objectStore, ours, theirs Hash) (Hash, error) {

@@ -57,10 +57,18 @@ func (se *Service) Status(ctx context.Context) (site.ConfigStatus, error) {
 	if err != nil {
 		return site.ConfigStatus{}, err
 	}
+	baseTree := current.Tree
+	base, err := se.repository.ForkPoint(current.Commit, draft)
+	if err == nil && base != current.Commit {
+		baseTree, err = se.repository.ReadTree(ctx, base)
+	}
+	if err != nil {
+		return site.ConfigStatus{}, err
+	}
 	_, problems, notices := se.env.Schema.Check(tree)
 	status := site.ConfigStatus{
 		Branch: branchMain, Commit: string(current.Commit), PublishedAt: &published, By: version.Author,
-		Problems: problemViews(problems), Notices: problemViews(notices), Files: fileInfos(tree, current.Tree),
+		Problems: problemViews(problems), Notices: problemViews(notices), Files: fileInfos(tree, baseTree),
 		Unused: []site.ConfigLocation{},
 	}
 	for _, place := range se.env.Schema.UnusedFiles(tree) {
@@ -71,7 +79,7 @@ func (se *Service) Status(ctx context.Context) (site.ConfigStatus, error) {
 			status.Draft.Changed++
 		}
 	}
-	for file := range current.Tree {
+	for file := range baseTree {
 		if _, kept := tree[file]; !kept {
 			status.Draft.Changed++
 		}
@@ -258,6 +266,9 @@ func (se *Service) Diff(ctx context.Context, from, to string) ([]site.ConfigFile
 		return nil, err
 	}
 	newer, err := se.resolveCommit(to)
+	if err == nil && to == "" && old == se.current.Load().Commit {
+		old, err = se.repository.ForkPoint(old, newer) // publishing keeps what others have published since
+	}
 	if err != nil {
 		return nil, err
 	}
