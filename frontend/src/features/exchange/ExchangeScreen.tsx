@@ -186,7 +186,7 @@ function ExportSection() {
       if (!includeFiles && !inBrowserSession()) toast({ tone: 'idle', message: t.importExport.filesTooLarge });
       const text = await api.exportAll(includeFiles);
       const count = text.match(/"at":0,"absent":true/g)?.length ?? 0;
-      if (count > 0) toast({ tone: 'risk', message: t.importExport.filesAbsent({ count }) });
+      if (count > 0) toast({ tone: 'bad', message: t.importExport.filesAbsent({ count }) });
       return saveText(
         { title: t.importExport.exportTitle, name, kind: t.importExport.exportKind, extensions: ['jsonl'] },
         text,
