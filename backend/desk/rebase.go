@@ -95,6 +95,11 @@ func rebaseMutation(d *Desk, actor Actor, parked *record.Edit, state *record.Sta
 			m.Seen = nil // saving binds it to the retry of its decision
 		}
 	case record.OpClaim:
+		if m.Record == RepositoryID && !state.Shown(m.Field).Equal(m.Base) {
+			return fault.New(record.ReasonClaimed, opRetry, i18n.T(
+				"desk.retryPublication", "Another version was published first. The draft is kept; publish it again under Configuration.",
+			))
+		}
 		if now := state.Shown(m.Field); len(now) > 0 && !now.Equal(m.Value) {
 			return fault.New(
 				record.ReasonClaimed, opRetry,

@@ -164,6 +164,19 @@ func TestAPublisherIsToldOfOtherPeoplesEditsInASharedDraft(t *testing.T) {
 	ana.PublishFile(t, "runbooks/unrelated.md", "---\ntitle: Unrelated\n---\n\nText\n")
 }
 
+func TestADraftDoesNotSeemToRemoveWhatOthersPublished(t *testing.T) {
+	ana, manager, _ := managedOffice(t)
+	if _, err := manager.Services().Config.Edit(t.Context(), "runbooks/own.md", "---\ntitle: Own\n---\n\nText\n", ""); err != nil {
+		t.Fatal(err)
+	}
+	ana.PublishFile(t, "runbooks/other.md", "---\ntitle: Other\n---\n\nText\n")
+	awaitConfigurationOf(t, manager, ana)
+	diff, err := manager.Services().Config.Diff(t.Context(), "", "")
+	if changed := apptest.Get[site.ConfigStatus](t, manager, "/config").Draft.Changed; err != nil || len(diff) != 1 || changed != 1 {
+		t.Errorf("the draft has %d changes: %+v, %v", changed, diff, err)
+	}
+}
+
 func TestAnExpensiveOrderPassesNoApprovalByImportUndoOrRule(t *testing.T) {
 	ana, manager, technician := managedOffice(t)
 	service := ana.CreateLiveService(t, "Computers")
