@@ -3,6 +3,8 @@ package desk
 import (
 	"slices"
 
+	"github.com/google/uuid"
+
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -20,7 +22,7 @@ func settlementIn(e *record.Edit) (parked record.EditID, isApplied bool) {
 	if at < 0 || e.Author == (record.ID{}) {
 		return parked, false
 	}
-	return e.Mutations[at].Seen[0], at > 0 // a retry ends with its settlement
+	return e.Mutations[at].Seen[0], at > 0 || SettlesFollowedEdit(e) // a retry ends with its settlement
 }
 
 // refuseOppositeSettlement returns the reason to park a settlement if another device has settled the same edit the other way.
@@ -72,4 +74,18 @@ func markSettlement(
 		return states, err
 	}
 	return record.AddSettlement(id, e, o, states), nil
+}
+
+// distinguishReply gives a retried reply an id of its own if somebody else has applied it in other words. A list keeps only one entry for
+// each id. A reply that was erased stays erased.
+func distinguishReply(state *record.State, m *record.Mutation) {
+	if m.Record != state.ID || !isAgentsReply(m) {
+		return
+	}
+	text := m.Value.AsNamed()[trait.ItemText].AsText()
+	if slices.ContainsFunc(state.Fields[m.Field].Items, func(item record.Item) bool {
+		return item.ID == m.Item && !slices.Contains([]string{text, record.Removed, ""}, item.Value.AsNamed()[trait.ItemText].AsText())
+	}) {
+		m.Item = uuid.NewSHA1(m.Item, []byte(text))
+	}
 }

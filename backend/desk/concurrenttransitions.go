@@ -26,7 +26,8 @@ var concurrentDecision = i18n.T("desk.concurrentDecision", "Somebody else change
 
 // IsConcurrentDecision reports whether an edit was parked because it met a decision that its author had not seen.
 func IsConcurrentDecision(reason *record.Reason) bool {
-	return reason != nil && slices.Contains([]string{concurrentDecision.ID(), concurrentValues.ID()}, reason.Message().ID())
+	ids := []string{concurrentDecision.ID(), concurrentValues.ID(), mergedMeanwhile.ID(), decidedMeanwhile.ID()}
+	return reason != nil && slices.Contains(ids, reason.Message().ID())
 }
 
 // statusChange is an edit's change of a committed record's status, through any intermediate statuses.

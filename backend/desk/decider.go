@@ -163,6 +163,9 @@ func (d *Decider) Permit(r record.Reader, e *record.Edit) *record.Reason {
 		reason, err = d.desk.Approvals().refuseLateVote(r, e)
 	}
 	if err == nil && reason == nil {
+		reason, err = d.desk.refuseVoteOnMerged(r, e)
+	}
+	if err == nil && reason == nil {
 		reason, err = refuseArrivalWithoutMove(r, e)
 	}
 	if err == nil && reason == nil {

@@ -407,7 +407,7 @@ func (d *Desk) EditDrafts(actor Actor, intent Intent) ([]record.Draft, error) {
 	}
 	drafts, err := withCascade(d, actor, state, draft)
 	if err == nil && intent.AssignsOnStart {
-		drafts = d.withClaimOnStart(state, drafts)
+		drafts = d.withClaimOnStart(state, drafts, actor.Person)
 	}
 	if err != nil || !intent.StartsWork {
 		return drafts, err
@@ -455,9 +455,12 @@ func (d *Desk) PrepareMutations(
 	}
 	for i := range mutations {
 		mutations[i].Record = state.ID
-		state.FillSeen(&mutations[i])
+		if d.clientActedAt.IsZero() || len(mutations[i].Seen) == 0 { // a phone has not seen an archiving that only its node knows
+			state.FillSeen(&mutations[i])
+		}
 		bindReplyToDecision(d, author, &mutations[i])
 		noteShownValue(d, state, &mutations[i])
+		noteSeenForMerge(d, state, &mutations[i])
 		if err := d.Approvals().bindToSubjectVersion(state, &mutations[i]); err != nil {
 			return nil, err
 		}

@@ -116,6 +116,8 @@ type KindRules struct {
 	// IsUnrestricted reports whether every active person may make a mutation.
 	IsUnrestricted func(m *record.Mutation) bool
 
+	// MergeField is the field that a person sets to merge a record into another.
+	MergeField string
 	// MergedInto returns the record that one was merged into, or the zero id.
 	MergedInto func(r record.Reader, state *record.State) record.ID
 	// MergedFrom returns the records that were merged into one, directly or through others, oldest first.

@@ -239,7 +239,7 @@ func (d *Desk) CheckLocally(op string, draft record.Draft) error {
 	if reason, err = d.refuseEditOfMoved(d.Views(), draft.Author, draft.Mutations); err != nil {
 		return err
 	}
-	if reason != nil {
+	if reason != nil && d.clientActedAt.IsZero() { // a phone's action has happened already, so the leader parks it
 		site, number := reason.Args["site"], reason.Args["number"]
 		if number == "" {
 			return fault.New(

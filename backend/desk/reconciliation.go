@@ -31,6 +31,14 @@ func (d *Decider) Reconcile(r record.Reader, e *record.Edit) (record.Reconciliat
 		if reason := d.keepErased(state, e, result.Mutations); reason != nil {
 			return result, reason, nil
 		}
+		if _, isRetry := settlementIn(e); isRetry {
+			for k := range result.Mutations {
+				distinguishReply(state, &result.Mutations[k])
+			}
+		}
+		if e.Action == ActionImport {
+			result.Mutations = withoutRepeatedCount(state, result.Mutations)
+		}
 		if e.IsEffect() {
 			result.Mutations = withoutRepeatedComments(state, e, result.Mutations, func(by record.Origin) bool {
 				return by.Author != e.Author
@@ -55,6 +63,9 @@ func (d *Decider) Reconcile(r record.Reader, e *record.Edit) (record.Reconciliat
 				return result, reason, nil
 			}
 			result.Mutations = withoutValues(state, result.Mutations)
+		}
+		if reason := d.desk.refuseHiddenDecision(state, e, result.Mutations); reason != nil && isAction {
+			return result, reason, nil
 		}
 	}
 	return result, nil, nil

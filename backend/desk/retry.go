@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 )
 
@@ -121,6 +122,9 @@ func (r retry) actionDrafts(first *record.Edit, corrections []record.Pair) (draf
 	if err != nil {
 		return nil, err
 	}
+	if state != nil && sitemove.MovedTo(state) != "" && len(drafts) > 0 {
+		settling[0].Action = first.Action // it cannot join the retry at the new site, but is no dismissal
+	}
 	drafts = AsOneAction(append(drafts, settling...))
 	drafts[0].Blobs = whole.Blobs
 	for _, draft := range drafts {
@@ -176,30 +180,66 @@ func (r retry) creationDrafts(parked *record.Edit, corrections []record.Pair) ([
 	return []record.Draft{{Space: creating.Space, Author: r.actor.Person, Action: parked.Action, Mutations: mutations}}, nil
 }
 
-// updateDrafts repeats the mutations of one existing record. Entries that it already has are skipped.
+// updateDrafts repeats the mutations of one existing record, at its new site if it was moved.
 func (r retry) updateDrafts(parked *record.Edit, corrections []record.Pair) ([]record.Draft, error) {
-	state, err := r.Find(opRetry, parked.Mutations[0].Record)
+	old, err := r.Find(opRetry, parked.Mutations[0].Record)
 	if err != nil {
 		return nil, err
 	}
 	parked.Mutations = withoutIntermediateTransitions(parked) // the path led from a state that the record may have left
-	isDecision := r.hooks.isJointDecision(state, parked.Mutations) ||
+	isDecision := r.hooks.isJointDecision(old, parked.Mutations) ||
 		slices.ContainsFunc(parked.Mutations, func(m record.Mutation) bool { return m.Op == record.OpTransition })
 	parked.Mutations = withoutErased(withValues(parked.Mutations, corrections))
-	_, overridesPriority := ValuesSetBy(parked.Mutations)[state.ID][trait.FieldPriorityReason]
-	derivesPriority := !overridesPriority && parked.Action != ActionImport && r.Kinds().Has(state.Kind, trait.Prioritised)
+	state, followed, err := r.FollowMove(old, parked)
+	if err != nil {
+		return nil, err
+	}
 	isCorrected := func(field string) bool {
 		return slices.ContainsFunc(corrections, func(c record.Pair) bool { return c.Field == field })
 	}
-	var retried []record.Mutation
+	replaces := map[string]bool{}
 	for _, m := range parked.Mutations {
-		if HasAllEntries(state, []record.Mutation{m}) || m.Field == trait.FieldPriority && derivesPriority {
-			continue
-		}
-		if len(slices.DeleteFunc(r.Decider().erasedFields(state, &m), isCorrected)) > 0 {
+		erased := append(r.Decider().erasedFields(old, &m), r.Decider().erasedFields(state, &m)...)
+		if len(slices.DeleteFunc(erased, isCorrected)) > 0 {
 			return nil, fault.New(ReasonErased, opRetry, erasedMeanwhile)
 		}
-		if r.buildsOnParked(&m) || isCorrected(m.Field) {
+		// Nobody has a conflict with themselves: whoever applies a colleague's value gives up their own.
+		givesUpOwn := m.Op == record.OpSet && parked.Author != r.actor.Person && state.Origin(m.Field).Author == r.actor.Person
+		replaces[m.Field] = replaces[m.Field] || givesUpOwn || r.buildsOnParked(&m) || isCorrected(m.Field)
+	}
+	retried, err := r.rebased(state, followed, replaces)
+	if err != nil {
+		return nil, err
+	}
+	if isDecision {
+		retried = append(r.asWholeDecision(state, retried), r.Reinstatement(state, followed)...)
+	}
+	if len(retried) == 0 {
+		return nil, nil
+	}
+	drafts, err := r.EditDrafts(r.actor, Intent{Record: state.ID, Action: parked.Action, Mutations: retried})
+	if err != nil {
+		return nil, err
+	}
+	drafts = r.withClaimOnStart(state, drafts, parked.Author, r.actor.Person)
+	for i := 1; i < len(drafts); i++ {
+		drafts[i].IsEffect = true // a lost claim must not hold up the decision
+	}
+	return drafts, nil
+}
+
+// rebased returns a parked edit's mutations for a record as it is now, without the entries that it already has. replaces holds the fields
+// whose current values give way.
+func (r retry) rebased(state *record.State, parked *record.Edit, replaces map[string]bool) (retried []record.Mutation, err error) {
+	_, overridesPriority := ValuesSetBy(parked.Mutations)[state.ID][trait.FieldPriorityReason]
+	derivesPriority := !overridesPriority && parked.Action != ActionImport && r.Kinds().Has(state.Kind, trait.Prioritised)
+	for _, m := range parked.Mutations {
+		distinguishReply(state, &m)
+		if HasAllEntries(state, []record.Mutation{m}) || m.Field == trait.FieldPriority && derivesPriority ||
+			isClaimOnStart(parked.Action, parked.Mutations) && hasAssignee(state) {
+			continue
+		}
+		if replaces[m.Field] {
 			r.replaceShown(state, &m)
 		}
 		if err := rebaseMutation(r.Desk, r.actor, parked, state, &m); err != nil {
@@ -207,19 +247,7 @@ func (r retry) updateDrafts(parked *record.Edit, corrections []record.Pair) ([]r
 		}
 		retried = append(retried, m)
 	}
-	if isDecision {
-		retried = r.asWholeDecision(state, retried)
-	}
-	if len(retried) == 0 {
-		return nil, nil
-	}
-	drafts, err := r.EditDrafts(r.actor, Intent{
-		Record: state.ID, Action: parked.Action, Mutations: retried, AssignsOnStart: parked.Author == r.actor.Person,
-	})
-	for i := 1; i < len(drafts); i++ {
-		drafts[i].IsEffect = true // a lost claim must not hold up the decision
-	}
-	return drafts, err
+	return retried, nil
 }
 
 // buildsOnParked reports whether a mutation replaces a value of another edit that is being retried, which gets a new id.

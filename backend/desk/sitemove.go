@@ -66,14 +66,14 @@ func movedRefusal(site, number string) *record.Reason {
 	args := map[string]string{"site": site}
 	message := i18n.T(
 		"desk.movedBeforeCommit",
-		"The ticket was moved to {{.site}} before this edit was committed. Replies and notes were carried over; repeat the rest of the edit there if it still applies.",
+		"The ticket was moved to {{.site}} before this edit was committed. Replies and notes were carried over. The rest can be applied on a device that syncs both sites.",
 		"site", site,
 	)
 	if number != "" {
 		args["number"] = number
 		message = i18n.T(
 			"desk.movedAsBeforeCommit",
-			"The ticket was moved to {{.site}} as {{.number}} before this edit was committed. Replies and notes were carried over; repeat the rest of the edit there if it still applies.",
+			"The ticket was moved to {{.site}} as {{.number}} before this edit was committed. Replies and notes were carried over. The rest can be applied on a device that syncs both sites.",
 			"site", site, "number", number,
 		)
 	}

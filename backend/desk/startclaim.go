@@ -8,25 +8,27 @@ import (
 	"holdfast/backend/engine/workflow"
 )
 
-// withClaimOnStart adds the edit that assigns an unassigned ticket to the author of the first draft, if that draft starts work on it or
-// resolves it. The claim is a separate edit, so that losing it to a colleague cannot cause the transition to be parked.
-func (d *Desk) withClaimOnStart(state *record.State, drafts []record.Draft) []record.Draft {
+// withClaimOnStart adds the edit that assigns an unassigned ticket to the first candidate who can have it, if the first draft starts work
+// on it or resolves it. The claim is a separate edit, so that losing it to a colleague cannot cause the transition to be parked.
+func (d *Desk) withClaimOnStart(state *record.State, drafts []record.Draft, candidates ...record.ID) []record.Draft {
 	cause := &drafts[0]
 	edited := ValuesSetBy(cause.Mutations)[state.ID]
 	_, assigns := edited[trait.FieldAssignee]
 	_, restricts := edited[record.FieldRestrictedTo] // its author may lose access
-	if assigns || restricts || hasAssignee(state) || !d.startsOrResolves(state, cause) || !d.IsAgent(cause.Author) {
+	if assigns || restricts || hasAssignee(state) || !d.startsOrResolves(state, cause) {
 		return drafts
 	}
-	claim := record.Draft{Space: state.Space, Author: cause.Author, Action: ActionStartWork, Mutations: []record.Mutation{{
-		Op: record.OpClaim, Record: state.ID, Field: trait.FieldAssignee, Value: record.Ref(cause.Author),
-		Seen: state.SeenIn(trait.FieldAssignee),
-	}}}
-	if d.checkAssignee(state, claim.Mutations) != nil || d.CheckLocally("desk.StartWork", claim) != nil {
-		return drafts // the transition is saved all the same
+	for _, person := range candidates {
+		claim := record.Draft{Space: state.Space, Author: cause.Author, Action: ActionStartWork, Mutations: []record.Mutation{{
+			Op: record.OpClaim, Record: state.ID, Field: trait.FieldAssignee, Value: record.Ref(person),
+			Seen: state.SeenIn(trait.FieldAssignee),
+		}}}
+		if d.IsAgent(person) && d.checkAssignee(state, claim.Mutations) == nil && d.CheckLocally("desk.StartWork", claim) == nil {
+			claim.IsEffect = len(drafts) > 1       // the cascade behind it must still belong to the first draft
+			return slices.Insert(drafts, 1, claim) // undo looks for it directly after its cause
+		}
 	}
-	claim.IsEffect = len(drafts) > 1       // the cascade behind it must still belong to the first draft
-	return slices.Insert(drafts, 1, claim) // undo looks for it directly after its cause
+	return drafts // the transition is saved all the same
 }
 
 // startsOrResolves reports whether a draft starts work on a ticket, or moves it to a working or resolved status. Reopening, approving and

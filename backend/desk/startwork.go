@@ -38,7 +38,7 @@ func (d *Desk) StartWork(ctx context.Context, actor Actor, id record.ID, options
 	}
 	drafts := []record.Draft{*start}
 	if options.Claims {
-		drafts = d.withClaimOnStart(state, drafts)
+		drafts = d.withClaimOnStart(state, drafts, actor.Person)
 	}
 	if _, err := d.store.Append(ctx, drafts...); err != nil {
 		return nil, err

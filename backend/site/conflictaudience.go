@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 )
 
@@ -43,6 +44,9 @@ func PartiesToAction(v *Services, records *desk.RecordCache, action ParkedAction
 	met, err := decisionMetBy(v, action)
 	if records.Fail(err); met != nil {
 		parties.people = append(parties.people, met.Author)
+	}
+	if state != nil && sitemove.MovedTo(state) != "" { // often only the person who moved it has both sites, and can apply the action
+		parties.people = append(parties.people, state.Origin(sitemove.FieldMovedTo).Author)
 	}
 	return parties
 }

@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 	"holdfast/backend/engine/workflow"
 )
 
@@ -25,6 +26,7 @@ type metDecision struct {
 	kind   *record.Kind
 	wanted map[string]record.Value
 	fields []record.Definition // the status alone, or else the fields whose values differ
+	own    []record.Definition // the action's fields, which are other ones if either side is a merge
 }
 
 // decisionMetBy returns the decision that an action met, or nil if it was parked for another reason or no difference remains. Of
@@ -51,14 +53,42 @@ func decisionMetBy(v *Services, action ParkedAction) (newest *metDecision, err e
 		for name := range met.wanted {
 			met.wanted[name] = final[name]
 		}
+		if met.findMerge(v, cause) {
+			return met, nil
+		}
 		if reasonCode(cause) != string(workflow.NotAllowed) { // the status is not what it lost over
 			delete(met.wanted, StateField(kind))
 		}
 		if met.findFields(v); len(met.fields) > 0 && (newest == nil || met.At > newest.At) {
-			newest = met
+			newest, met.own = met, met.fields
 		}
 	}
 	return newest, nil
+}
+
+// findMerge finds the fields of both sides and reports true if one of them is a merge.
+func (d *metDecision) findMerge(v *Services, cause store.ParkedEdit) bool {
+	rules := v.Desk.RulesOf(d.kind.Name)
+	own, other := []string{rules.MergeField}, v.Desk.DecisionMissedByMerge(d.state, cause.Edit)
+	if desk.MetMerge(cause.Outcome.Reason) && len(d.state.Shown(rules.MergeField)) > 0 {
+		own, other = rules.Together, own
+		if status := StateField(d.kind); len(d.wanted[status]) > 0 {
+			own = []string{status}
+		}
+	}
+	for _, field := range d.kind.Fields {
+		if _, isSet := d.wanted[field.Name]; isSet && slices.Contains(own, field.Name) {
+			d.own = append(d.own, field)
+		}
+	}
+	if len(d.own) == 0 {
+		return false
+	}
+	for _, name := range other {
+		field, _ := d.kind.Field(name)
+		d.Origin, d.fields = d.state.Origin(name), append(d.fields, field)
+	}
+	return len(other) > 0
 }
 
 // findFields finds the disputed fields, and the newest edit that set one of them. If both people chose the same status, the dispute is
@@ -90,14 +120,17 @@ func (d *metDecision) findFields(v *Services) {
 // describe says in an action's view who decided what and when.
 func (d *metDecision) describe(v *Services, view *ParkedEdit) {
 	view.Decision = &DecisionConflict{By: v.Ref(d.Author), CanApply: view.Options.Apply}
-	own := d.deed(v, view.By, view.At, func(field string) record.Value { return d.wanted[field] })
-	other := d.deed(v, view.Decision.By, d.When().Time(), d.state.Shown)
+	own := d.deed(v, d.own, view.By, view.At, func(field string) record.Value { return d.wanted[field] })
+	other := d.deed(v, d.fields, view.Decision.By, d.When().Time(), d.state.Shown)
 	sentence := i18n.T("api.twoDecisions", "{{.parked}}. {{.current}}.", "parked", own, "current", other)
 	if reasons := d.reasons(v); len(reasons) > 0 {
 		sentence = i18n.T(
 			"api.twoDecisionsWithReason", "{{.parked}}. {{.current}}: “{{.reason}}”", "parked", own, "current", other,
 			"reason", i18n.Join("; ", reasons...),
 		)
+	}
+	if d.fields[0].Name == v.Desk.RulesOf(d.kind.Name).MergeField {
+		sentence = i18n.Join(" ", sentence, i18n.T("api.applyingUnmerges", "Applying the decision undoes the merge."))
 	}
 	view.Reason.Sentence = sentence
 }
@@ -119,7 +152,7 @@ func (d *metDecision) reasons(v *Services) (texts []i18n.Text) {
 }
 
 // deed says what one of the two people did, without a full stop. A status that the site has renamed is quoted.
-func (d *metDecision) deed(v *Services, by *Ref, at time.Time, chosen func(field string) record.Value) i18n.Text {
+func (d *metDecision) deed(v *Services, decided []record.Definition, by *Ref, at time.Time, chosen func(string) record.Value) i18n.Text {
 	name, when := cmp.Or(by.TitleOrEmpty(), "Holdfast"), momentInWords(v, at)
 	byReader := func(you, other i18n.Text) i18n.Text {
 		if by != nil && by.ID == v.Actor.Person.String() {
@@ -127,8 +160,16 @@ func (d *metDecision) deed(v *Services, by *Ref, at time.Time, chosen func(field
 		}
 		return other
 	}
+	if field := decided[0].Name; field == v.Desk.RulesOf(d.kind.Name).MergeField && len(chosen(field)) > 0 {
+		into := cmp.Or(v.Ref(chosen(field).AsRef()), &Ref{})
+		other := cmp.Or(into.Number, into.Title)
+		return byReader(
+			i18n.T("api.youMerged", "You merged it into {{.other}} {{.when}}", "other", other, "when", when),
+			i18n.T("api.personMerged", "{{.person}} merged it into {{.other}} {{.when}}", "person", name, "other", other, "when", when),
+		)
+	}
 	userField := v.Presenter(d.kind.Name).UserField
-	if slices.ContainsFunc(d.fields, func(field record.Definition) bool { return field.Name == userField }) {
+	if slices.ContainsFunc(decided, func(field record.Definition) bool { return field.Name == userField }) {
 		if len(chosen(userField)) == 0 {
 			return byReader(
 				i18n.T("api.youCheckedIn", "You checked it in {{.when}}", "when", when),
@@ -141,9 +182,9 @@ func (d *metDecision) deed(v *Services, by *Ref, at time.Time, chosen func(field
 			i18n.T("api.personCheckedOut", "{{.person}} checked it out to {{.user}} {{.when}}", "person", name, "user", user, "when", when),
 		)
 	}
-	if d.fields[0].Rule != record.RuleState {
+	if decided[0].Rule != record.RuleState {
 		var labels []i18n.Text
-		for _, field := range d.fields {
+		for _, field := range decided {
 			labels = append(labels, i18n.Term(field.Label))
 		}
 		fields := i18n.And(labels...)
@@ -152,7 +193,7 @@ func (d *metDecision) deed(v *Services, by *Ref, at time.Time, chosen func(field
 			i18n.T("api.personSetFields", "{{.person}} changed {{.fields}} {{.when}}", "person", name, "when", when, "fields", fields),
 		)
 	}
-	label := v.Label(d.kind.Name, d.fields[0].Name, chosen(d.fields[0].Name).AsText())
+	label := v.Label(d.kind.Name, decided[0].Name, chosen(decided[0].Name).AsText())
 	switch {
 	case i18n.IsLabelOf(label, "Resolved"):
 		return byReader(

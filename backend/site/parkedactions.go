@@ -21,7 +21,8 @@ type ParkedAction struct {
 }
 
 // GroupParked returns the actions of parked edits, oldest first. An edit belongs to the one that it waits with or retries, a file to its
-// comment, and the edits of a record that was never created belong together. Edits of compromised devices never join others.
+// comment, and the edits of a record that was never created belong together, as do one person's edits of a moved ticket. Edits of
+// compromised devices never join others.
 func GroupParked(edits []store.ParkedEdit) []ParkedAction {
 	edits = slices.DeleteFunc(slices.Clone(edits), func(p store.ParkedEdit) bool { return len(p.Edit.Mutations) == 0 })
 	slices.SortStableFunc(edits, func(a, b store.ParkedEdit) int {
@@ -54,13 +55,15 @@ type parkedLinks struct {
 	creations map[record.ID]int
 	earlier   map[int]int
 	retried   map[int]bool
-	files     map[record.ID][]int // by record, the edits that may attach a file
-	listed    map[int]bool        // those of them whose file a parked comment lists
+	files     map[record.ID][]int  // by record, the edits that may attach a file
+	listed    map[int]bool         // those of them whose file a parked comment lists
+	moved     map[[2]record.ID]int // by author and ticket, the latest edit that met a move
 }
 
 func newParkedLinks(edits []store.ParkedEdit) *parkedLinks {
 	links := &parkedLinks{
 		edits, map[record.EditID]int{}, map[record.ID]int{}, map[int]int{}, map[int]bool{}, map[record.ID][]int{}, map[int]bool{},
+		map[[2]record.ID]int{},
 	}
 	for i, p := range edits {
 		links.byID[p.Edit.ID] = i
@@ -78,6 +81,12 @@ func (l *parkedLinks) connect(i int) {
 		if other, isParked := l.byID[id]; isParked {
 			l.join(i, other)
 		}
+	}
+	if key := [2]record.ID{p.Edit.Author, p.Edit.Mutations[0].Record}; reasonCode(p) == string(desk.ReasonMoved) {
+		if other, has := l.moved[key]; has {
+			l.join(i, other)
+		}
+		l.moved[key] = i
 	}
 	for _, file := range l.files[p.Edit.Mutations[0].Record] {
 		if desk.AttachesFileOf(l.edits[file].Edit, p.Edit) && l.join(i, file) {

@@ -112,7 +112,7 @@ func correctionForm(v *Services, action ParkedAction, state *record.State, kind 
 		}
 		return state.Shown(name)
 	}
-	required := requiredByTransitions(v, state, first, valueOf)
+	required := append(requiredByTransitions(v, state, first, valueOf), desk.MissingFieldsOf(refusal)...)
 	lasting := values
 	if !fault.Is(refusal, desk.NotAChoice) { // an invalid value has to be corrected even if the action clears it again
 		lasting = desk.ValuesSetBy(v.Desk.WithoutExpiredReasons(action.asOneEdit().Mutations))[state.ID]

@@ -49,11 +49,29 @@ func OpenActionView(ctx context.Context, v *Services, action ParkedAction) (Park
 		view.Changed, err = v.EditsSinceDecision(ctx, action.subject(), view.Record.Kind, action.cause().Edit)
 		return view, err
 	}
+	if err := previewWhereItApplies(v, action, &view); err != nil {
+		return view, err
+	}
 	met, err := decisionMetBy(v, action)
 	if met != nil {
 		met.describe(v, &view)
 	}
 	return view, err
+}
+
+// previewWhereItApplies compares the proposed values with a moved ticket at its new site, and adds the merge or archiving that applying
+// the action would undo.
+func previewWhereItApplies(v *Services, action ParkedAction, view *ParkedEdit) error {
+	old, err := v.Store.View(action.subject())
+	if old == nil {
+		return err
+	}
+	state, whole, err := v.Desk.FollowMove(old, action.asOneEdit())
+	if undone := v.Desk.Reinstatement(state, whole); err == nil && (state != old || len(undone) > 0) {
+		whole.Mutations = slices.Concat(undone, v.Desk.WithoutExpiredReasons(v.Desk.WithoutDocuments(whole.Mutations)))
+		view.Proposed, err = ProposedValues(v, whole, false)
+	}
+	return err
 }
 
 // ActionView returns the JSON form of a parked action with its reason, values, texts and files.

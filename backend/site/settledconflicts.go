@@ -26,6 +26,11 @@ func AppliedEdit(v *Services, action ParkedAction, settledBy map[record.EditID]r
 		if settling == nil {
 			settling, _ = v.Store.Edit(by.ID)
 		}
+		if settling != nil && desk.SettlesFollowedEdit(settling) {
+			if settling, _ = v.Store.Edit(settling.First); settling != nil {
+				records = append(records, editedRecords(settling)...)
+			}
+		}
 		if settling == nil && by.Action != "settle" { // only its header is left, and a retry has the action of what it repeats
 			settling = parked
 		}

@@ -56,3 +56,25 @@ func TestAnAssignmentMeetsADecisionWithoutAConflict(t *testing.T) {
 		}
 	}
 }
+
+func TestAResolutionThatAColleagueAppliesAssignsTheTicket(t *testing.T) {
+	s := newSite(t)
+	for _, assignee := range []int{ben, ana} {
+		x := &trial{site: s, t: t}
+		x.prepare()
+		s.devices[ben].GoOffline(t)
+		x.resolve(step{by: ben})
+		x.hold(step{by: ana})
+		s.leader.WaitCommitted(t)
+		x.reconnect(ben)
+		c := x.onlyCardOf(ana, ben)
+		if assignee == ana { // she takes it only if its author has left
+			s.leader.Set(t, s.people[ben], "active", false)
+		}
+		refusal := x.press(s.leader, c, "apply")
+		s.leader.WaitCommitted(t)
+		if shown := show(t, s.leader, x.ticket); !shown.has(object{"status": "resolved", "assignee": s.people[assignee]}) {
+			t.Errorf("it is %s and not assigned to %s %s", shown.text("status"), names[assignee], refusal)
+		}
+	}
+}

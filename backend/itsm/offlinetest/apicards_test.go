@@ -27,6 +27,7 @@ type card struct {
 	Reason      struct{ Sentence string }
 	Options     struct {
 		Keep, Apply bool
+		Replies     []struct{ Item string }
 		Form        []struct {
 			Name, Type string
 			Required   bool

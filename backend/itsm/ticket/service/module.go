@@ -59,7 +59,7 @@ func Module() desk.Module {
 func ticketRules() desk.KindRules {
 	return desk.KindRules{
 		IsTicket: true, ImportedWithTickets: true, KeepOpenField: ticket.FieldMajor, MergedInto: mergeTarget,
-		MergedFrom: MergedFrom, Due: NextDue, DefaultRestriction: defaultRestriction,
+		MergeField: ticket.FieldMergedInto, MergedFrom: MergedFrom, Due: NextDue, DefaultRestriction: defaultRestriction,
 		Together: []string{trait.FieldAssignee, ticket.FieldVisitStart, ticket.FieldVisitEnd},
 	}
 }

@@ -74,7 +74,8 @@ function SettleButtons({ parked, useText: takeText }: ParkedCardProps) {
     </Button>
   );
   const keepLabel = parked.decision === undefined ? t.ticket.dismiss : t.pendingEdits.keepDecision;
-  const offersNote = options.keep && options.untrusted !== true && isTicketKind(record.kind);
+  const takesNotes = isTicketKind(record.kind) && record.placeholder !== true;
+  const offersNote = options.keep && options.untrusted !== true && takesNotes;
   return (
     <>
       {refusal !== undefined && <div role="alert">{refusal}</div>}

@@ -1,0 +1,73 @@
+package offlinetest
+
+import (
+	"fmt"
+	"testing"
+
+	"holdfast/app/apptest"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/desktest"
+)
+
+// parkResolution lets Ben's resolution and reply meet Ana's hold.
+func parkResolution(t *testing.T) *trial {
+	x := &trial{site: newSite(t), t: t}
+	x.prepare()
+	x.devices[ben].GoOffline(t)
+	x.resolve(step{by: ben})
+	x.devices[ben].Comment(t, x.ticket, "replies", "It works again.")
+	x.hold(step{by: ana})
+	x.leader.WaitCommitted(t)
+	x.reconnect(ben)
+	return x
+}
+
+func TestACardAsksForANewlyRequiredField(t *testing.T) {
+	x := parkResolution(t)
+	x.draft(t, "fields/cost.yaml", fmt.Sprintf(costCentreFile, true))
+	x.publish(t)
+	if refusal := x.press(x.leader, x.onlyCardOf(ana, ben), "edit"); refusal != "" {
+		t.Error(refusal)
+	}
+}
+
+func TestBothWordingsOfAReplyThatTwoPeopleApplyAreKept(t *testing.T) {
+	x := parkResolution(t)
+	c := x.onlyCardOf(ana, ben)
+	x.devices[ben].GoOffline(t)
+	for _, person := range []int{ana, ben} {
+		item := object{"choice": "apply", "edit": c.Edit, "replies": object{c.Options.Replies[0].Item: "From " + names[person]}}
+		apptest.Post[any](t, x.devices[person], "/conflicts/settle", object{"items": []object{item}})
+		x.leader.WaitCommitted(t)
+	}
+	x.reconnect(ben)
+	for _, text := range []string{"From Ana", "From Ben"} {
+		x.leader.WaitForText(t, "/tickets/"+x.ticket, text)
+	}
+}
+
+func TestApplyingAColleaguesValueReplacesOnesOwn(t *testing.T) {
+	h := desktest.New(t)
+	seen := h.NewIncident()
+	parked := h.Seal(record.Draft{
+		Space: seen.Space, Author: desktest.Ben, Action: "edit", Mutations: []record.Mutation{seen.SetMutation("title", record.Text("B"))},
+	})
+	h.MustEdit(desktest.Admin, seen.ID, seen.SetMutation("title", record.Text("A")))
+	_, err := h.Retry(t.Context(), desktest.Admin, []*record.Edit{parked})
+	if values := h.States[seen.ID].Fields["title"].Values; err != nil || len(values) != 1 || values[0].Value.AsText() != "B" {
+		t.Errorf("the titles are %v: %v", values, err)
+	}
+}
+
+func TestTheSameImportedCorrectionChangesTheStockOnce(t *testing.T) {
+	h := desktest.New(t)
+	id := h.MustCreate(desktest.Admin, "supply", map[string]record.Value{"title": record.Text("Toner")})
+	for _, sums := range [][2]int64{{0, 6}, {0, 6}, {6, 0}, {0, 6}} {
+		note := desktest.CommentMutation("notes", fmt.Sprint(sums), desktest.NewID(t))
+		note.On = h.States[id].Created.At
+		h.Force("a", desktest.Ana, id, "import", record.Mutation{Op: record.OpCount, Field: "quantity", Delta: sums[1] - sums[0]}, note)
+		if got := h.States[id].Fields["quantity"].Sum; got != sums[1] {
+			t.Errorf("the stock is %d after the correction %v", got, sums)
+		}
+	}
+}
