@@ -6,18 +6,19 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/service/automation"
+	"holdfast/backend/service/recurrence"
 )
 
 // recurringShape describes the file of a recurring record: its schedule and the fields that it is created with.
 func (s *Schema) recurringShape() Shape {
 	return Object("",
 		Required("label", Text("the display name")),
-		Required("every", OneOf("the frequency", automation.Periods()...)),
+		Required("every", OneOf("the frequency", recurrence.Periods()...)),
 		Optional("interval", Integer("the interval: 2 with week means every other week")),
 		Optional("days", List("of a week: monday; of a month: 15, last, first monday, last friday; of a year: 12-24", Text("a day"))),
 		Required("at", Text("the time of day, such as 08:00")),
 		Required("calendar", Text("the key of the calendar that supplies the closed days and the time zone")),
-		Optional("closed", OneOf("what happens on a closed day; default: "+string(automation.ShiftAfter), automation.Shifts()...)),
+		Optional("closed", OneOf("what happens on a closed day; default: "+string(recurrence.ShiftAfter), recurrence.Shifts()...)),
 		Optional("from", Text("the start date, such as 2026-12-24")),
 		Optional("kind", Text("the record type to create; default: "+s.DefaultRecurringKind)),
 		Optional("sites", List("default: each site", Text("a site's code"))),
@@ -45,7 +46,7 @@ type recurringFile struct {
 // loadRecurring builds the schedule and the field values of one recurring record, reports their problems, and adds it to the
 // configuration.
 func (l *Loader) loadRecurring(file string) {
-	content := recurringFile{Kind: l.schema.DefaultRecurringKind, Closed: string(automation.ShiftAfter)}
+	content := recurringFile{Kind: l.schema.DefaultRecurringKind, Closed: string(recurrence.ShiftAfter)}
 	d := l.Read(file, &content)
 	if d == nil {
 		return
@@ -58,8 +59,8 @@ func (l *Loader) loadRecurring(file string) {
 	if !isTime || seconds == SecondsPerDay {
 		d.AddProblem("at", i18n.T("config.invalidTimeOfDay", "Enter a time of day such as 08:00."), nil)
 	}
-	when := automation.Recurrence{
-		Every: content.Every, Interval: content.Interval, Days: content.Days, Seconds: seconds, Closed: automation.Shift(content.Closed),
+	when := recurrence.Recurrence{
+		Every: content.Every, Interval: content.Interval, Days: content.Days, Seconds: seconds, Closed: recurrence.Shift(content.Closed),
 	}
 	if content.From != "" {
 		when.From = d.parseDate("from", content.From)
@@ -71,7 +72,7 @@ func (l *Loader) loadRecurring(file string) {
 			l.CalendarKeys(),
 		)
 	}
-	schedule, err := automation.NewSchedule(when, calendar)
+	schedule, err := recurrence.NewSchedule(when, calendar)
 	if content.Every != "" || !d.HasProblems() { // a missing one has been reported already
 		d.AddError("days", err)
 	}

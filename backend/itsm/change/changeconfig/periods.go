@@ -11,7 +11,7 @@ import (
 	"holdfast/backend/engine/config"
 	"holdfast/backend/itsm/asset/assetconfig"
 	"holdfast/backend/itsm/change"
-	"holdfast/backend/service/automation"
+	"holdfast/backend/service/recurrence"
 	"holdfast/backend/service/sla"
 )
 
@@ -28,7 +28,7 @@ func periodShape() config.Shape {
 			config.Required("from", config.Text("such as 2026-12-18 or 2026-12-18 22:00")),
 			config.Required("to", config.Text("the last day, or the instant at which it ends")),
 		))),
-		config.Optional("every", config.OneOf("a recurring period, instead of a calendar", automation.Periods()...)),
+		config.Optional("every", config.OneOf("a recurring period, instead of a calendar", recurrence.Periods()...)),
 		config.Optional(
 			"days",
 			config.List("with every. Of a week: sunday; of a month: 15, last, second tuesday; of a year: 12-24", config.Text("a day")),
@@ -83,7 +83,7 @@ func loadPeriod(l *config.Loader, file string) (change.Period, bool) {
 		return change.Period{}, false
 	case content.Every != "":
 		period.Times = parseRecurrence(
-			d, automation.Recurrence{Every: content.Every, Days: content.Days}, content.Hours, resolveZone(l, d, content.Zone),
+			d, recurrence.Recurrence{Every: content.Every, Days: content.Days}, content.Hours, resolveZone(l, d, content.Zone),
 		)
 	case content.Calendar != "":
 		calendar := l.ResolveCalendar(d, "calendar", content.Calendar)
@@ -123,7 +123,7 @@ func loadPeriod(l *config.Loader, file string) (change.Period, bool) {
 
 // parseRecurrence returns the times of a recurring maintenance window or blackout, which include public holidays. when gives its days,
 // and hours a range such as "22:00-02:00", or "" for the whole day. Invalid values are reported as problems of the file d.
-func parseRecurrence(d *config.Document, when automation.Recurrence, hours string, zone *time.Location) change.Times {
+func parseRecurrence(d *config.Document, when recurrence.Recurrence, hours string, zone *time.Location) change.Times {
 	opens, closes, _ := strings.Cut(cmp.Or(hours, "00:00-24:00"), "-")
 	from, begins := config.ParseTimeOfDay(strings.TrimSpace(opens))
 	until, ends := config.ParseTimeOfDay(strings.TrimSpace(closes))
@@ -137,7 +137,7 @@ func parseRecurrence(d *config.Document, when automation.Recurrence, hours strin
 		until += config.SecondsPerDay
 	}
 	when.Seconds = from
-	plan, err := automation.NewSchedule(when, sla.AlwaysOpen(zone))
+	plan, err := recurrence.NewSchedule(when, sla.AlwaysOpen(zone))
 	d.AddError("days", err)
 	return change.Recurring{Starts: plan.Between, Until: until}
 }

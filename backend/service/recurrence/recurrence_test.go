@@ -1,11 +1,11 @@
-package automation_test
+package recurrence_test
 
 import (
 	"slices"
 	"testing"
 	"time"
 
-	"holdfast/backend/service/automation"
+	"holdfast/backend/service/recurrence"
 	"holdfast/backend/service/sla"
 )
 
@@ -34,28 +34,28 @@ func TestScheduleRespectsClosedDaysAndDaylightSaving(t *testing.T) {
 	const layout = "2006-01-02 15:04 MST"
 	for _, c := range []struct {
 		name   string
-		when   automation.Recurrence
+		when   recurrence.Recurrence
 		now    string
 		last   string
 		follow []string
 	}{
-		{"a daily one comes once after a weekend", automation.Recurrence{Every: "day", Seconds: 8 * 3600, Closed: automation.ShiftAfter},
+		{"a daily one comes once after a weekend", recurrence.Recurrence{Every: "day", Seconds: 8 * 3600, Closed: recurrence.ShiftAfter},
 			"2026-12-28 09:00 CET", "2026-12-28 08:00 CET", []string{"2026-12-29 08:00 CET", "2026-12-30 08:00 CET"}},
 		{"a holiday's comes the day before",
-			automation.Recurrence{Every: "month", Days: []string{"25"}, Seconds: 8 * 3600, Closed: automation.ShiftBefore},
+			recurrence.Recurrence{Every: "month", Days: []string{"25"}, Seconds: 8 * 3600, Closed: recurrence.ShiftBefore},
 			"2026-12-24 09:00 CET", "2026-12-24 08:00 CET", []string{"2027-01-25 08:00 CET", "2027-02-25 08:00 CET"}},
 		{"a closed day's is left out",
-			automation.Recurrence{Every: "week", Days: []string{"friday"}, Seconds: 8 * 3600, Closed: automation.ShiftSkip},
+			recurrence.Recurrence{Every: "week", Days: []string{"friday"}, Seconds: 8 * 3600, Closed: recurrence.ShiftSkip},
 			"2026-12-26 09:00 CET", "2026-12-18 08:00 CET", []string{"2027-01-01 08:00 CET", "2027-01-08 08:00 CET"}},
 		{"the last day and the first Monday of a month",
-			automation.Recurrence{Every: "month", Days: []string{"first monday"}, Seconds: 9 * 3600, Closed: automation.ShiftAfter},
+			recurrence.Recurrence{Every: "month", Days: []string{"first monday"}, Seconds: 9 * 3600, Closed: recurrence.ShiftAfter},
 			"2026-03-10 00:00 CET", "2026-03-02 09:00 CET", []string{"2026-04-06 09:00 CEST", "2026-05-04 09:00 CEST"}},
-		{"every other week is counted from the first day", automation.Recurrence{
-			Every: "week", Interval: 2, Days: []string{"monday"}, Seconds: 0, Closed: automation.ShiftAfter,
+		{"every other week is counted from the first day", recurrence.Recurrence{
+			Every: "week", Interval: 2, Days: []string{"monday"}, Seconds: 0, Closed: recurrence.ShiftAfter,
 			From: sla.Date{Year: 2026, Month: time.March, Day: 2},
 		}, "2026-03-17 00:00 CET", "2026-03-16 00:00 CET", []string{"2026-03-30 00:00 CEST", "2026-04-13 00:00 CEST"}},
 	} {
-		plan, err := automation.NewSchedule(c.when, berlin(t))
+		plan, err := recurrence.NewSchedule(c.when, berlin(t))
 		if err != nil {
 			t.Fatalf("%s: %v", c.name, err)
 		}
@@ -77,7 +77,7 @@ func TestScheduleRespectsClosedDaysAndDaylightSaving(t *testing.T) {
 
 func TestDaysThatDoNotFitThePeriodAreRefused(t *testing.T) {
 	for every, day := range map[string]string{"day": "monday", "week": "15", "month": "32", "year": "13-01", "fortnight": "monday"} {
-		if _, err := automation.NewSchedule(automation.Recurrence{Every: every, Days: []string{day}}, berlin(t)); err == nil {
+		if _, err := recurrence.NewSchedule(recurrence.Recurrence{Every: every, Days: []string{day}}, berlin(t)); err == nil {
 			t.Errorf("%s is taken as a day of a %s", day, every)
 		}
 	}
@@ -85,7 +85,7 @@ func TestDaysThatDoNotFitThePeriodAreRefused(t *testing.T) {
 
 func TestAMonthlyScheduleOccursOnEachOfItsDays(t *testing.T) {
 	days := []string{"15", "last", "last friday"}
-	schedule, err := automation.NewSchedule(automation.Recurrence{Every: "month", Days: days, Closed: automation.ShiftSkip}, berlin(t))
+	schedule, err := recurrence.NewSchedule(recurrence.Recurrence{Every: "month", Days: days, Closed: recurrence.ShiftSkip}, berlin(t))
 	if err != nil {
 		t.Fatal(err)
 	}
