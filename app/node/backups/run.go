@@ -82,7 +82,7 @@ func (s *Service) begin(cancel context.CancelFunc) (current state, revision int,
 	s.cancelRun = cancel
 	current = s.state
 	// Round drops the monotonic clock, which stands still while a computer sleeps.
-	current.Progress = plan.Progress{LastAttempt: now.Round(0), Failures: current.Progress.Failures + 1}
+	current.Progress = progress{LastAttempt: now.Round(0), Failures: current.Progress.Failures + 1}
 	_ = current.save(s.config.Folder) // no reason to skip the backup; finish saves again and reports an error
 	return current, s.revision, nil
 }

@@ -109,7 +109,7 @@ func (s *Service) Configure(ctx context.Context, request site.BackupScheduleRequ
 	if err := s.config.Source.Authorise(ctx); err != nil {
 		return site.BackupStatus{}, err
 	}
-	_, err := plan.ParseSchedule(request.Schedule.At, request.Schedule.EveryHours)
+	_, err := parseSchedule(request.Schedule.At, request.Schedule.EveryHours)
 	if err := cmp.Or(err, plan.Retention(request.Schedule.Keep).Validate(), s.config.Source.CheckReady()); err != nil {
 		return site.BackupStatus{}, err
 	}

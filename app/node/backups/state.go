@@ -12,7 +12,6 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/site"
-	"holdfast/sync/backup/plan"
 	"holdfast/sync/enrol"
 )
 
@@ -21,7 +20,7 @@ import (
 type state struct {
 	Schedule  site.BackupSchedule `json:"schedule"`
 	SecretKey string              `json:"secretKey"`
-	Progress  plan.Progress       `json:"progress"`
+	Progress  progress            `json:"progress"`
 	Last      *site.Backup        `json:"last"`
 	Problem   storedText          `json:"problem"`
 }
@@ -45,11 +44,11 @@ func (s state) isEnabled() bool { return s.Schedule.Target.Location != "" }
 
 // due returns when the next run should start, or false if there is no schedule.
 func (s state) due(now time.Time) (time.Time, bool) {
-	schedule, err := plan.ParseSchedule(s.Schedule.At, s.Schedule.EveryHours)
+	schedule, err := parseSchedule(s.Schedule.At, s.Schedule.EveryHours)
 	if err != nil {
 		return time.Time{}, false
 	}
-	return schedule.Due(s.Progress, now), true
+	return s.Progress.due(schedule, now), true
 }
 
 // target returns the schedule's target, and fails if there is no schedule.

@@ -2,8 +2,10 @@ package reporting
 
 import (
 	"slices"
+	"time"
 
 	"holdfast/backend/engine/record"
+	"holdfast/backend/service/recurrence"
 )
 
 // schedules returns the choices of FieldSchedule. Two of them exist under two keys; DeriveSchedule says why.
@@ -25,6 +27,24 @@ var periodBySchedule = map[string]string{
 
 // SchedulePeriod returns the named period for which a saved report is generated once, or "" if the report is not scheduled.
 func SchedulePeriod(report *record.State) string { return periodBySchedule[report.Text(FieldSchedule)] }
+
+var recurrenceByPeriod = map[string]recurrence.Recurrence{
+	"today": {Every: "day"}, "last_week": {Every: "week", Days: []string{"monday"}},
+	"last_month": {Every: "month"}, "last_quarter": {Every: "month", Interval: 3},
+}
+
+// IssueDay returns the date that identifies the latest issue of a report with a SchedulePeriod, or "" if it is not scheduled. That is the
+// day after its period, so tomorrow for a daily report.
+func IssueDay(period string, now time.Time) string {
+	if period == "today" {
+		now = now.AddDate(0, 0, 1)
+	}
+	issues := recurrenceByPeriod[period].Between(now.AddDate(0, -4, 0), now.Add(time.Nanosecond))
+	if len(issues) == 0 {
+		return ""
+	}
+	return issues[len(issues)-1].Format(time.DateOnly)
+}
 
 // legacyMetrics are the values of FieldMetric that release 0.2 can compute. The empty one is the service report.
 var legacyMetrics = []string{

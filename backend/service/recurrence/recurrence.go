@@ -37,19 +37,20 @@ func Periods() []string { return []string{"day", "week", "month", "year"} }
 // Schedule computes the occurrences of a recurrence on a business calendar.
 type Schedule struct {
 	rules    []*rrule.RRule // each contributes its days; in UTC, standing for dates without a zone
-	seconds  int            // the local time of day
+	times    []int          // the local times of day, in seconds
 	calendar *sla.Calendar
 	shift    Shift
 }
 
-// Recurrence is a schedule as written in the configuration.
+// Recurrence is a schedule as written in the configuration. Other stored schedules convert to it.
 type Recurrence struct {
-	Every    string   // one of Periods
-	Interval int      // every n-th period; 0 means 1
-	Days     []string // weekly: monday; monthly: 15, last, first monday, last friday; yearly: 12-24
-	From     sla.Date // the first day, from which intervals are counted
-	Seconds  int      // the local time of day
-	Closed   Shift
+	Every      string   // one of Periods
+	Interval   int      // every n-th period; 0 means 1
+	Days       []string // weekly: monday; monthly: 15, last, first monday, last friday; yearly: 12-24
+	From       sla.Date // the first day, from which intervals are counted
+	Seconds    int      // the local time of day
+	EveryHours int      // repeats it around the clock from that time; 0 means once a day
+	Closed     Shift
 }
 
 // defaultStart is the first day of a recurrence that names none. It is a Monday, so that "every other week" means the same everywhere.
@@ -82,7 +83,10 @@ func NewSchedule(r Recurrence, calendar *sla.Calendar) (Schedule, error) {
 			return Schedule{}, err
 		}
 	}
-	schedule := Schedule{seconds: r.Seconds, calendar: calendar, shift: r.Closed}
+	schedule := Schedule{times: []int{r.Seconds}, calendar: calendar, shift: r.Closed}
+	for hours := r.EveryHours; hours > 0 && hours < 24; hours += r.EveryHours {
+		schedule.times = append(schedule.times, (r.Seconds+hours*3600)%(24*3600))
+	}
 	for _, part := range splitDays(options) {
 		rule, err := rrule.NewRRule(part)
 		if err != nil {
@@ -93,6 +97,17 @@ func NewSchedule(r Recurrence, calendar *sla.Calendar) (Schedule, error) {
 		schedule.rules = append(schedule.rules, rule)
 	}
 	return schedule, nil
+}
+
+// Between returns the occurrences strictly between from and to, counting from the year of from, in the zone of to and without closed days.
+// An invalid recurrence has none.
+func (r Recurrence) Between(from, to time.Time) []time.Time {
+	r.From = sla.Date{Year: from.In(to.Location()).Year(), Month: time.January, Day: 1}
+	schedule, err := NewSchedule(r, sla.AlwaysOpen(to.Location()))
+	if err != nil {
+		return nil
+	}
+	return schedule.Between(from, to)
 }
 
 // splitDays puts day numbers and weekdays into separate rules, because a rule that has both yields only the days that match both.
@@ -167,26 +182,28 @@ func invalidDayMessage(every, day string) i18n.Text {
 // maxShiftDays is how far an occurrence on a closed day can move before it is dropped.
 const maxShiftDays = 60
 
-// daysAround returns the scheduled days that can be shifted into the period from first to last. They are unordered and may repeat.
-func (s *Schedule) daysAround(first, last sla.Date) []time.Time {
-	var days []time.Time
+// around returns, in order, the occurrences of all scheduled days that can be shifted into the period between from and to.
+func (s *Schedule) around(from, to time.Time) (all []time.Time) {
+	first, last := sla.DateOf(from.In(s.Zone())).Add(-maxShiftDays), sla.DateOf(to.In(s.Zone())).Add(maxShiftDays)
 	for _, rule := range s.rules {
-		days = append(days, rule.Between(utcMidnight(first.Add(-maxShiftDays)), utcMidnight(last.Add(maxShiftDays)), true)...)
+		for _, day := range rule.Between(utcMidnight(first), utcMidnight(last), true) {
+			if date, occurs := s.shiftToOpenDay(sla.DateOf(day)); occurs {
+				for _, seconds := range s.times {
+					all = append(all, s.calendar.At(date, seconds).In(s.Zone()))
+				}
+			}
+		}
 	}
-	return days
+	slices.SortFunc(all, time.Time.Compare)
+	return slices.CompactFunc(all, time.Time.Equal)
 }
 
 // Last returns the latest occurrence up to now, or zero if there was none in the last 60 days. Occurrences on closed days are shifted,
 // and several on one day count as one.
 func (s *Schedule) Last(now time.Time) time.Time {
-	today := sla.DateOf(now.In(s.calendar.Zone()))
 	var last time.Time
-	for _, day := range s.daysAround(today, today) {
-		date, occurs := s.shiftToOpenDay(sla.DateOf(day))
-		if !occurs {
-			continue
-		}
-		if at := s.calendar.At(date, s.seconds); !at.After(now) && at.After(last) {
+	for _, at := range s.around(now, now) {
+		if !at.After(now) {
 			last = at
 		}
 	}
@@ -204,19 +221,7 @@ func (s *Schedule) Next(now time.Time, count int) []time.Time {
 
 // Between returns the occurrences strictly between from and to, in order and in the calendar's zone.
 func (s *Schedule) Between(from, to time.Time) []time.Time {
-	first, last := sla.DateOf(from.In(s.calendar.Zone())), sla.DateOf(to.In(s.calendar.Zone()))
-	var next []time.Time
-	for _, day := range s.daysAround(first, last) {
-		date, occurs := s.shiftToOpenDay(sla.DateOf(day))
-		if !occurs {
-			continue
-		}
-		if at := s.calendar.At(date, s.seconds); at.After(from) && at.Before(to) {
-			next = append(next, at.In(s.calendar.Zone()))
-		}
-	}
-	slices.SortFunc(next, time.Time.Compare)
-	return slices.CompactFunc(next, time.Time.Equal)
+	return slices.DeleteFunc(s.around(from, to), func(at time.Time) bool { return !at.After(from) || !at.Before(to) })
 }
 
 // shiftToOpenDay returns d if the calendar is open on it, and otherwise the next or previous open day, as the schedule says. It returns

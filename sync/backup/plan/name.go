@@ -1,3 +1,4 @@
+// Package plan holds the rules of scheduled backups: what one is called, and which ones are kept.
 package plan
 
 import (

@@ -5,43 +5,7 @@ import (
 	"strings"
 	"testing"
 	"time"
-	_ "time/tzdata"
 )
-
-func TestDue(t *testing.T) {
-	now := time.Date(2026, 6, 10, 12, 0, 0, 0, time.UTC)
-	for name, c := range map[string]struct {
-		every, failures int
-		ago, want       time.Duration
-	}{
-		"daily":               {24, 0, 10 * time.Hour, 14 * time.Hour},
-		"every six hours":     {6, 0, time.Hour, 2 * time.Hour},
-		"missed while asleep": {24, 0, 72 * time.Hour, -58 * time.Hour},
-		"first retry":         {24, 1, 0, 5 * time.Minute},
-		"third retry":         {24, 3, 0, 20 * time.Minute},
-		"many retries":        {24, 500, 0, time.Hour},
-		"clock was ahead":     {24, 0, -1000 * time.Hour, 0},
-	} {
-		if got := (Schedule{2, 0, c.every}).Due(Progress{now.Add(-c.ago), c.failures}, now).Sub(now); got != c.want {
-			t.Errorf("%s: due in %s, want %s", name, got, c.want)
-		}
-	}
-}
-
-func TestADailyBackupRunsOnceADayAcrossClockChanges(t *testing.T) {
-	for _, name := range []string{"Europe/Berlin", "America/New_York"} {
-		zone, err := time.LoadLocation(name)
-		if err != nil {
-			t.Fatal(err)
-		}
-		at := time.Date(2026, 1, 1, 0, 0, 0, 0, zone)
-		for day := 1; day <= 365; day++ {
-			if at = (Schedule{2, 30, 24}).Due(Progress{LastAttempt: at}, at); at.YearDay() != day {
-				t.Fatalf("run %d is at %s", day, at)
-			}
-		}
-	}
-}
 
 func onDay(day int) Name {
 	return Name{Device: "own", At: time.Date(2026, 1, day, 2, 0, 0, 0, time.UTC)}

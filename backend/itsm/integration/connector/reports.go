@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"slices"
-	"time"
 
 	"github.com/google/uuid"
 
@@ -18,7 +17,6 @@ import (
 	"holdfast/backend/itsm/reporting"
 	reportingservice "holdfast/backend/itsm/reporting/service"
 	ticketservice "holdfast/backend/itsm/ticket/service"
-	"holdfast/backend/service/metrics"
 )
 
 // issueReports generates each scheduled report once for each period of its schedule, and posts it as a reply on the report's
@@ -26,15 +24,13 @@ import (
 func (c *Connector) issueReports(ctx context.Context) error {
 	records := c.desk.CommittedRecords()
 	for _, report := range records.Find(reporting.KindReport, nil) {
-		ended, unscheduled := metrics.NamedPeriod(
-			reporting.SchedulePeriod(report), c.Services.Now().In(c.Services.ZoneOfSite(report.Space.Site())),
-		)
-		m := &ticketservice.Message{ID: uuid.NewSHA1(report.ID, []byte(ended.To.Format(time.DateOnly))), Action: desk.ActionIssue}
+		day := reporting.IssueDay(reporting.SchedulePeriod(report), c.Services.Now().In(c.Services.ZoneOfSite(report.Space.Site())))
+		m := &ticketservice.Message{ID: uuid.NewSHA1(report.ID, []byte(day)), Action: desk.ActionIssue}
 		issued := slices.ContainsFunc(report.Fields[trait.FieldReplies].Items, func(item record.Item) bool { return item.ID == m.ID })
 		refused := slices.ContainsFunc(report.Fields[trait.FieldNotes].Items, func(item record.Item) bool {
 			return item.Edit == report.Changed.Edit
 		})
-		if unscheduled != nil || issued || refused && report.Changed.Author == (record.ID{}) {
+		if day == "" || issued || refused && report.Changed.Author == (record.ID{}) {
 			continue
 		}
 		switch file, err := reportingservice.RenderScheduledReport(ctx, c.Services, report); {
