@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/limit"
@@ -15,6 +16,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/search"
 	"holdfast/backend/engine/trait"
+	"holdfast/backend/service/sla"
 )
 
 // ListInput holds the query parameters of every list. Repeat a filter parameter to match several values.
@@ -83,7 +85,7 @@ func (se *Services) ListPage(ctx context.Context, in *ListInput, kind string, ot
 			return Page{}, err
 		}
 	}
-	applyView(se, table, in.View, &q)
+	applyView(se, kind, in.View, &q)
 	if strings.TrimSpace(in.Q) != "" {
 		kinds := append([]string{kind}, others...)
 		if q.Only, err = searchIDs(ctx, se, in.Q, kinds...); err != nil {
@@ -189,8 +191,8 @@ func intersectIDs(records, others []record.ID) []record.ID {
 
 // applyView sets the filters of a named view, such as "mine" or "overdue", in q, replacing any that q has for the same facets. An unknown
 // view sets none. Records without a workflow count as open. A record belongs to its assignee, or to its owner if the kind has no assignee.
-func applyView(v *Services, table *query.Table, view string, q *query.Request) {
-	facets, filters := table.Facets(), q.Filters
+func applyView(v *Services, kind, view string, q *query.Request) {
+	facets, filters := v.Tables.For(kind).Facets(), q.Filters
 	personField := trait.FieldAssignee
 	if !slices.Contains(facets, personField) {
 		personField = trait.FieldOwner
@@ -211,12 +213,11 @@ func applyView(v *Services, table *query.Table, view string, q *query.Request) {
 		filters[trait.FieldTeam] = v.MyTeams()
 	case "overdue":
 		open()
-		if slices.Contains(table.Dates(), query.OrderDue) {
-			if q.Ranges == nil {
-				q.Ranges = map[string][]query.Range{}
-			}
-			q.Ranges[query.OrderDue] = append(q.Ranges[query.OrderDue], query.Range{From: 1, To: clock.At(v.Now())})
+		if q.Ranges == nil {
+			q.Ranges = map[string][]query.Range{}
 		}
+		date, before := deadlineOf(v, kind)
+		q.Ranges[date] = append(q.Ranges[date], query.Range{From: 1, To: clock.At(before)})
 	case "unassigned":
 		open()
 		filters[personField] = []string{query.None}
@@ -225,6 +226,20 @@ func applyView(v *Services, table *query.Table, view string, q *query.Request) {
 	case "conflicts":
 		filters[query.FacetMark] = []string{query.MarkConflict, query.MarkParked}
 	}
+}
+
+// deadlineOf returns the date by which the records of a kind are due, and the time before which it has passed. That is their own due date
+// if they have one, and otherwise the next SLA target. A date without a time lasts until the site's day ends.
+func deadlineOf(v *Services, name string) (date string, before time.Time) {
+	kind, known := v.Kinds.Kind(name)
+	if !known || !slices.Contains(v.Tables.For(name).Dates(), trait.FieldDueOn) {
+		return query.OrderDue, v.Now()
+	}
+	if field, _ := kind.Field(trait.FieldDueOn); field.Day {
+		zone := v.ZoneOfSite(v.Actor.Site)
+		return trait.FieldDueOn, sla.DateOf(v.Now().In(zone)).WindowStart(zone)
+	}
+	return trait.FieldDueOn, v.Now()
 }
 
 // MyTeams returns the ids of the actor's teams. If there are none, it returns the zero id, so that a filter matches nothing.

@@ -86,7 +86,7 @@ func (se *Services) BuildQuery(
 		q.Filters[query.FacetKind] = in.Kind // some kinds share a table
 	}
 	q.Further = se.listedMembers(first.Name)
-	applyView(se, se.Tables.For(first.Name), in.View, &q)
+	applyView(se, first.Name, in.View, &q)
 	if strings.TrimSpace(in.Q) != "" {
 		found, err := searchIDs(ctx, se, in.Q, in.Kind...)
 		if err != nil {

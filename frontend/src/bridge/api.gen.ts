@@ -17809,7 +17809,7 @@ export interface operations {
     "change-success": {
         parameters: {
             query?: {
-                /** @description how far back their planned end may be */
+                /** @description the number of days, including today, in which they were closed */
                 days?: number;
             };
             header?: never;

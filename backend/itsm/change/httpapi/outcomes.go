@@ -43,7 +43,7 @@ type DueReviews struct {
 }
 
 type successInput struct {
-	Days int `query:"days" minimum:"1" maximum:"3660" default:"90" doc:"how far back their planned end may be"`
+	Days int `query:"days" minimum:"1" maximum:"3660" default:"90" doc:"the number of days, including today, in which they were closed"`
 }
 
 // registerOutcomes adds the routes that relate changes to the incidents that they may have caused, and return due reviews and the success
@@ -176,19 +176,11 @@ func (s routes) listDueReviews(ctx context.Context, _ *web.None) (*web.Body[DueR
 	return web.Respond(due, nil)
 }
 
-// getSuccessRate counts the completed and the successful changes whose planned end is at most in.Days ago.
+// getSuccessRate counts the changes that were closed in the last in.Days days, and the successful ones.
 func (s routes) getSuccessRate(ctx context.Context, in *successInput) (*web.Body[changeservice.TrackRecordView], error) {
 	v, err := s.Services(ctx, "api.changeSuccess")
 	if err != nil {
 		return nil, err
 	}
-	table, since := v.Tables.For(change.Change), v.Now().AddDate(0, 0, -in.Days)
-	ended := slices.DeleteFunc(
-		table.Matching(map[string][]string{trait.FieldStatus: {change.Review, change.Closed}}),
-		func(id record.ID) bool {
-			row, listed := table.Row(id)
-			return !listed || clock.TimeOrZero(table.Date(&row, trait.FieldEnd)).Before(since)
-		},
-	)
-	return web.Respond(changeservice.TrackRecordView(changeservice.TrackRecord(v, ended)), nil)
+	return web.Respond(changeservice.SuccessRate(ctx, v, in.Days))
 }

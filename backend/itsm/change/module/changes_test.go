@@ -171,11 +171,6 @@ func TestIncidentCausedByChangeRaisesRiskOfTheNext(t *testing.T) {
 		p.Transition(t, disk(), "scheduled", "implement", "review")
 	}
 	link(soon, "caused_by", id)
-	if got := apptest.Get[changeservice.TrackRecordView](
-		t, p, "/changes/success",
-	); got != (changeservice.TrackRecordView{Done: 3, Successful: 2}) {
-		t.Errorf("the success rate is %+v", got)
-	}
 	risk := apptest.Post[changeservice.RiskView](t, p, "/changes/"+disk()+"/risk", map[string]any{"answers": map[string]int{"history": 0}})
 	if history := risk.Questions[4]; *history.Answer != 2 || history.Past.By != "procedure" {
 		t.Errorf("two of three count as %d: %+v", *history.Answer, history.Past)
@@ -187,6 +182,9 @@ func TestIncidentCausedByChangeRaisesRiskOfTheNext(t *testing.T) {
 	p.Settle(t)
 	if got := apptest.Get[struct{ Text string }](t, p, "/reports/change_success").Text; !strings.HasPrefix(got, "0") {
 		t.Errorf("the only closed change caused an incident, and the report says %s", got)
+	}
+	if got := apptest.Get[changeservice.TrackRecordView](t, p, "/changes/success"); got != (changeservice.TrackRecordView{Done: 1}) {
+		t.Errorf("the list's success rate is %+v", got)
 	}
 }
 

@@ -15,6 +15,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/change"
 	"holdfast/backend/itsm/change/changeconfig"
+	"holdfast/backend/service/metrics"
 	"holdfast/backend/site"
 )
 
@@ -106,6 +107,25 @@ func TrackRecord(v *site.Services, ids []record.ID) (past change.TrackRecord) {
 		}
 	}
 	return past
+}
+
+// SuccessRate counts the changes that the metric change_success covers in the last days, including today.
+func SuccessRate(ctx context.Context, v *site.Services, days int) (TrackRecordView, error) {
+	today := metrics.Calendar{}.Interval(v.Now().In(v.ZoneOfSite(v.Actor.Site)), "day")
+	from, to := today.To.AddDate(0, 0, -days).UnixMilli(), today.To.UnixMilli()
+	var closed []record.ID
+	err := v.MetricCache.WithFacts(ctx, func(facts *metrics.Facts) {
+		for i := range facts.Packed {
+			if f := &facts.Packed[i]; f.Tells&(1<<metrics.ChangeClosed) != 0 {
+				for p := range facts.Points(f, metrics.ChangeClosed) {
+					if from <= p.At && p.At < to {
+						closed = append(closed, f.ID)
+					}
+				}
+			}
+		}
+	})
+	return TrackRecordView(TrackRecord(v, closed)), err
 }
 
 // WorstTrackRecord compares the success of the recent changes that share this change's procedure with that of those by its team. It returns

@@ -57,33 +57,34 @@ func slaEvents(d *desk.Desk, r record.Reader, state *record.State) []sla.Event {
 		return nil
 	}
 	events = append(events, importedCompletionEvents(d, state)...)
-	before := workflow.Open
-	for _, item := range state.Fields[trait.FieldPhases].Items {
-		phase := workflow.Phase(item.Value.AsNamed()[trait.ItemText].AsText())
-		for _, what := range phaseChangeEvents(before, phase) {
-			events = append(events, sla.Event{At: item.When().Time(), Tie: item.Edit.String(), Type: what})
-		}
-		before = phase
-	}
-	events = append(events, tentativePhaseEvents(d, state, before)...)
+	events = append(events, phaseEvents(d, state)...)
 	if isCancelled(d, state) {
 		markCancelled(events)
 	}
 	return append(events, replyEvents(state)...)
 }
 
-// tentativePhaseEvents returns the SLA events of a status change that is not committed yet. Only the leader logs phases, so logged is still
-// the phase before it. The status with which a ticket is created is never logged.
-func tentativePhaseEvents(d *desk.Desk, state *record.State, logged workflow.Phase) (events []sla.Event) {
-	if !state.Fields[trait.FieldStatus].Pending {
-		return nil
+// phaseEvents returns the SLA events of a ticket's logged phases, and of a status change that the leader has not logged yet. The status
+// with which a ticket is created is never logged.
+func phaseEvents(d *desk.Desk, state *record.State) (events []sla.Event) {
+	before, previous := workflow.Open, sla.Event{At: state.Created.When().Time(), Tie: state.Created.Edit.String()}
+	enter := func(phase workflow.Phase, origin record.Origin) {
+		event := sla.Event{At: origin.When().Time(), Tie: origin.Edit.String()}
+		if event.At.Equal(previous.At) && event.Tie <= previous.Tie {
+			event.Tie = previous.Tie + " +" // within one millisecond, edit ids say nothing about the order
+		}
+		for _, event.Type = range phaseChangeEvents(before, phase) {
+			events = append(events, event)
+		}
+		before, previous = phase, event
 	}
-	origin, phase := state.Origin(trait.FieldStatus), workflow.Phase(d.PhaseOf(state))
-	if phase == "" || origin.Edit == state.Created.Edit {
-		return nil
+	for _, item := range state.Fields[trait.FieldPhases].Items {
+		enter(workflow.Phase(item.Value.AsNamed()[trait.ItemText].AsText()), item.Origin)
 	}
-	for _, what := range phaseChangeEvents(logged, phase) {
-		events = append(events, sla.Event{At: origin.When().Time(), Tie: origin.Edit.String(), Type: what})
+	if origin := state.Origin(trait.FieldStatus); state.Fields[trait.FieldStatus].Pending && origin.Edit != state.Created.Edit {
+		if phase := d.PhaseOf(state); phase != "" {
+			enter(workflow.Phase(phase), origin)
+		}
 	}
 	return events
 }
