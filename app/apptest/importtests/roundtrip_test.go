@@ -201,7 +201,7 @@ func TestAFullExportKeepsDerivedDatesInAnotherTimeZone(t *testing.T) {
 
 func TestAnImportedChangeIsNotAssessedAgain(t *testing.T) {
 	from, into := emptySite(t, "LYO"), emptySite(t, "LYO")
-	service := from.CreateLiveService(t, "Payroll")
+	service := from.Create(t, "service", apptest.Fields{"title": "Payroll"})
 	id := from.Create(t, "change", apptest.Fields{"title": "Upgrade", "type": "normal", "services": []string{service}, "outage": true})
 	from.Settle(t)
 	from.Edit(t, service, apptest.Fields{"op": "set", "field": catalog.FieldContinuityClass, "value": "critical"})
