@@ -22,6 +22,7 @@ type deed struct {
 	creates      []string // names for records of that kind; one name stands for one record, whoever creates it
 	claim        string   // two people with the same claim did double work
 	triggersRule bool
+	isJob        bool // it has a file and used a part
 }
 
 func (d *deed) String() string {

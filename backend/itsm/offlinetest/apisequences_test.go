@@ -18,6 +18,7 @@ import (
 var (
 	sequenceCount = flag.Int("sequences", 10, "the number of sequences that run through the API, each in two orders of reconnection")
 	firstSequence = flag.Int("first-sequence", 116, "the seed of the first sequence that runs through the API")
+	chosenVerbs   = flag.String("verbs", "", "the only verbs that those sequences use, separated by commas")
 )
 
 // sequencesPerSite keeps the lists short in a long run.
@@ -47,9 +48,12 @@ var sequences = rapid.Custom(func(r *rapid.T) (s sequence) {
 		}
 		return number % n
 	}
+	allowed := slices.DeleteFunc(slices.Clone(vocabulary), func(v verb) bool {
+		return *chosenVerbs != "" && !slices.Contains(strings.Split(*chosenVerbs, ","), v.name)
+	})
 	var verbs []verb
 	for range 2 + pick(7) {
-		verbs = append(verbs, vocabulary[pick(len(vocabulary))])
+		verbs = append(verbs, allowed[pick(len(allowed))])
 	}
 	for range 4 * len(verbs) {
 		v := verbs[pick(len(verbs))]
@@ -86,13 +90,13 @@ type trial struct {
 	t    *testing.T
 	name string
 
-	ticket, asset, contract     string
-	outageTicket, outageService string
-	logged                      [dora + 1]string // each person's latest ticket
-	onPhone                     shownRecord      // the shared ticket
-	earlierCards                []card           // left by trials that failed
-	outbox                      []apptest.PhoneAction
-	requiresField, lacksChoice  bool
+	ticket, asset, contract, supply string
+	outageTicket, outageService     string
+	logged                          [dora + 1]string // each person's latest ticket
+	onPhone                         shownRecord      // the shared ticket
+	earlierCards                    []card           // left by trials that failed
+	outbox                          []apptest.PhoneAction
+	requiresField, lacksChoice      bool
 }
 
 func (x *trial) run() {
@@ -120,6 +124,7 @@ func (x *trial) run() {
 		x.awaitConfiguration(x.t)
 	}
 	x.require(x.typedTextIsReachable, x.erasedTextIsGone, x.decisionsStandOrWait, x.cardsAreNeeded, x.happensOnce, x.doubleWorkIsFlagged)
+	x.require(x.jobsStayWhole)
 	if x.settleCards() {
 		x.require(x.typedTextIsReachable, x.erasedTextIsGone)
 	}

@@ -30,7 +30,7 @@ var vocabulary = []verb{
 	{"starts", everybody, (*trial).start, nil},
 	{"holds", everybody, (*trial).hold, nil},
 	{"resolves", everybody, (*trial).resolve, nil},
-	{"logs", atDesks, (*trial).logTicket, nil},
+	{"logs", atDesks, (*trial).logTicket, (*trial).prepareSupply},
 	{"reroutes", atDesks, (*trial).reroute, nil},
 	{"renames", atDesks, (*trial).rename, nil},
 	{"notes", atDesks, (*trial).note, nil},
@@ -125,6 +125,9 @@ func (x *trial) logTicket(s step) *deed {
 	d := &deed{record: x.logged[s.by], typed: title, triggersRule: true}
 	if s.by == ana {
 		x.awaitRule(d)
+	}
+	if s.onOwn {
+		x.workJob(s, d)
 	}
 	return d
 }
