@@ -261,7 +261,8 @@ func TestPhoneWorkOnAJobThatChangedMeanwhile(t *testing.T) {
 	p.WaitForText(t, "/tickets/"+arrived.ID, "Fuse replaced")
 	p.WaitForText(t, "/tickets/"+arrived.ID, "work time: 60 min")
 	start := apptest.Fields{"from": "new", "to": "in_progress"}
-	c.assertRefused("transition", moved, start, "moved to BER")
+	parked := c.phone.Send(t, c.phone.NewAction("transition", moved, start))
+	apptest.AssertContains(t, fmt.Sprint(parked.State, parked.Detail), "parked", "moved to BER")
 	c.sendTwice("transition", merged, start)
 	p.RequireStatus(t, c.job, "new") // as from a laptop, the merge target keeps its status
 	decided := p.Record(t, closed).Text("status")
