@@ -2,6 +2,7 @@ package configsync
 
 import (
 	"context"
+	"errors"
 	"maps"
 	"slices"
 	"strings"
@@ -73,7 +74,8 @@ func (se *Service) submitAndAwait(ctx context.Context, message string) (site.Pub
 			if merged {
 				publication.State = "merged"
 			}
-			return publication, se.applyPublished(ctx)
+			_, err := se.dismissOvertaken(ctx) // the draft contained them
+			return publication, errors.Join(se.applyPublished(ctx), err)
 		case outcome.Reason.Code != record.ReasonClaimed:
 			return publication, fault.New(fault.Forbidden, op, outcome.Reason.Message())
 		}
