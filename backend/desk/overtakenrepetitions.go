@@ -50,22 +50,3 @@ func (d *Decider) isOutdatedRepetition(state *record.State, e *record.Edit) bool
 func withoutValues(state *record.State, mutations []record.Mutation) []record.Mutation {
 	return slices.DeleteFunc(mutations, func(m record.Mutation) bool { return m.Record == state.ID && m.Op == record.OpSet })
 }
-
-// withoutRepeatedCount omits an import's correction of a counter, and the note behind it that states the old and the new sum, if the
-// latest import has left the same note.
-func withoutRepeatedCount(state *record.State, mutations []record.Mutation) []record.Mutation {
-	at := slices.IndexFunc(mutations, func(m record.Mutation) bool { return m.Record == state.ID && m.Op == record.OpCount })
-	if at < 0 || at+1 == len(mutations) || mutations[at+1].Record != state.ID {
-		return mutations
-	}
-	var latest record.Item
-	for _, note := range state.Fields[record.FieldNotes].Items {
-		if note.On != 0 && note.At >= latest.At {
-			latest = note
-		}
-	}
-	if note := mutations[at+1]; note.Field == record.FieldNotes && note.Value.Equal(latest.Value) {
-		return slices.Delete(mutations, at, at+2)
-	}
-	return mutations
-}

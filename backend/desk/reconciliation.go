@@ -37,7 +37,7 @@ func (d *Decider) Reconcile(r record.Reader, e *record.Edit) (record.Reconciliat
 			}
 		}
 		if e.Action == ActionImport {
-			result.Mutations = withoutRepeatedCount(state, result.Mutations)
+			result.Mutations = reconcileImportedCount(state, e, result.Mutations)
 		}
 		if e.IsEffect() {
 			result.Mutations = withoutRepeatedComments(state, e, result.Mutations, func(by record.Origin) bool {

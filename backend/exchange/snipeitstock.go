@@ -27,7 +27,7 @@ func (s *snipeImport) withStock(cells []string) []string {
 // updateStock brings the stock to the quantity in count, unless somebody has issued or received the item in Holdfast.
 func (s *snipeImport) updateStock(item *Item, existing *record.State, count record.Mutation) {
 	stock := existing.Fields[count.Field]
-	if stock.Sum == count.Delta || !hasOnlyImportedStock(existing) {
+	if stock.Sum == count.Delta || !trait.IsCountedOnlyByImports(existing, count.Field) {
 		s.completeStock(item, existing, count)
 		return
 	}
@@ -35,20 +35,10 @@ func (s *snipeImport) updateStock(item *Item, existing *record.State, count reco
 		"exchange.snipeStockNote", "The import from Snipe-IT changed the stock from {{.before}} to {{.after}}.",
 		"before", stock.Sum, "after", count.Delta,
 	))
-	count.Delta -= stock.Sum
+	count.Base, count.Delta = record.Integer(stock.Sum), count.Delta-stock.Sum
 	item.Mutations = append(item.Mutations, count, record.Mutation{
 		Op: record.OpAppend, Record: existing.ID, Field: trait.FieldNotes, On: count.On,
 		Item:  s.deriveID("stock", fmt.Sprint(existing.ID, stock.Replaced, count.On)),
 		Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(text)}),
 	})
-}
-
-// hasOnlyImportedStock reports whether only imports have counted a supply. A counter keeps just the ids of its latest edits, so an import
-// is recognised by the creation or the note in the same edit.
-func hasOnlyImportedStock(state *record.State) bool {
-	imported := map[record.EditID]bool{state.Created.Edit: state.Created.On != 0}
-	for _, note := range state.Fields[trait.FieldNotes].Items {
-		imported[note.Edit] = imported[note.Edit] || note.On != 0
-	}
-	return !slices.ContainsFunc(state.Fields[supply.FieldQuantity].Replaced, func(edit record.EditID) bool { return !imported[edit] })
 }

@@ -71,3 +71,17 @@ func TestTheSameImportedCorrectionChangesTheStockOnce(t *testing.T) {
 		}
 	}
 }
+
+func TestDifferentImportedCorrectionsDoNotAddUp(t *testing.T) {
+	h := desktest.New(t)
+	id := h.MustCreate(desktest.Admin, "supply", map[string]record.Value{"title": record.Text("Toner")})
+	for i, sums := range [][2]int64{{0, 54}, {54, 60}, {54, 60}, {54, 58}} {
+		note := desktest.CommentMutation("notes", fmt.Sprint("In language ", i), desktest.NewID(t))
+		note.On = h.States[id].Created.At
+		count := record.Mutation{Op: record.OpCount, Field: "quantity", Base: record.Integer(sums[0]), Delta: sums[1] - sums[0]}
+		h.Force("a", desktest.Ana, id, "import", count, note)
+		if got := h.States[id].Fields["quantity"].Sum; got != sums[1] {
+			t.Errorf("the stock is %d after the correction %v", got, sums)
+		}
+	}
+}
