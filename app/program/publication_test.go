@@ -272,6 +272,9 @@ func TestOfTwoPublicationsFromOneBaseOneSucceeds(t *testing.T) {
 	if again.State != "conflict" || len(again.Conflicts) != 1 || again.Conflicts[0] != name {
 		t.Fatalf("the one that was overtaken is told %+v", again)
 	}
+	if left, err := other.site.config.OvertakenPublications(t.Context()); err != nil || len(left) > 0 {
+		t.Fatalf("the unreviewed merge would be resubmitted for %v: %v", left, err)
+	}
 	diff, err := other.Services().Config.Diff(t.Context(), first.Commit, "")
 	if err != nil || len(diff) != 1 || diff[0].Path != name {
 		t.Fatalf("what differs is %+v, %v", diff, err)

@@ -59,7 +59,10 @@ func (se *Service) submitAndAwait(ctx context.Context, message string) (site.Pub
 	for range maxPublishAttempts {
 		publication, edit, err := se.submit(ctx, message)
 		if err == nil && publication.State == "conflict" {
-			publication.Commit, err = se.mergePublishedIntoDraft(ctx, message)
+			// An overtaken attempt would otherwise be resubmitted with the merged draft, before anybody has reviewed it.
+			if _, err = se.dismissOvertaken(ctx); err == nil {
+				publication.Commit, err = se.mergePublishedIntoDraft(ctx, message)
+			}
 		}
 		if err != nil || edit.IsZero() {
 			return publication, err
