@@ -26,7 +26,8 @@ export class FirstRun {
     await form.getByLabel('Add sample data').setChecked(site.sample ?? false);
     await form.getByLabel('Encrypt the data on this computer').setChecked(site.encrypt ?? false);
     await form.getByRole('button', { name: 'Create site' }).click();
-    await form.waitFor({ state: 'hidden' });
+    // This imports the starter pack and the sample data, so it takes far longer than an ordinary action.
+    await form.waitFor({ state: 'hidden', timeout: 60_000 });
   }
 
   /** The recovery key and recovery code, which are shown once, and the controls to confirm that they are written down. */
