@@ -12,10 +12,10 @@ type jobInput struct {
 	Name string `path:"name"`
 }
 
-// registerJobs adds the routes that list this device's background jobs and run one of them.
+// registerJobs adds the routes that list the background jobs and run one of them.
 func (s *routes) registerJobs(router *web.Router) {
 	web.Handle(
-		router, http.MethodGet, "/background-jobs", "list-background-jobs", "List this device's background jobs with their last results",
+		router, http.MethodGet, "/background-jobs", "list-background-jobs", "List the background jobs with their last results",
 		web.WithoutInput(s.Server, site.ListJobs),
 	)
 	web.Handle(

@@ -41,7 +41,7 @@ func (c *Clock) Day(offset int) string {
 	return c.Now().UTC().AddDate(0, 0, offset).Format(time.DateOnly) + "T00:00:00Z"
 }
 
-// pollInterval shortens the wait for mail, webhooks and notifications, which the leader sends from loops of its own and not as jobs.
+// pollInterval shortens the wait for mail, webhooks and notifications, whose jobs poll in real time.
 const pollInterval = 100 * time.Millisecond
 
 // manualTimers never ticks, so however long a test takes, periodic jobs run only at the start and in [App.RunJobs].

@@ -1,10 +1,8 @@
 package command
 
 import (
-	"context"
 	"log/slog"
 	"net/http"
-	"sync"
 
 	"github.com/spf13/cobra"
 
@@ -98,17 +96,14 @@ func (g *gatewayFlags) serve(p *program.Program, log *slog.Logger) (*gateway.Gat
 }
 
 // watchInventories imports from the inventory folder until stop is called.
-func (g *gatewayFlags) watchInventories(ctx context.Context, p *program.Program, log *slog.Logger) (stop func() error, err error) {
-	folder, err := gateway.OpenFolder(g.inventories, p.ImportInventories)
+func (g *gatewayFlags) watchInventories(p *program.Program) (stop func() error, err error) {
+	folder, err := gateway.OpenFolder(g.inventories)
 	if err != nil {
 		return nil, err
 	}
-	ctx, cancel := context.WithCancel(ctx)
-	var watching sync.WaitGroup
-	watching.Go(func() { folder.Watch(ctx, log) })
+	p.WatchInventories(folder)
 	return func() error {
-		cancel()
-		watching.Wait()
+		p.WatchInventories(nil)
 		return folder.Close()
 	}, nil
 }

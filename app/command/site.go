@@ -352,7 +352,7 @@ func (e *environment) serveUntilDone(ctx context.Context, p *program.Program, o 
 	}
 	defer closeInto(stopAcks, &err)
 	if o.gateway.inventories != "" {
-		stop, failed := o.gateway.watchInventories(ctx, p, e.logger())
+		stop, failed := o.gateway.watchInventories(p)
 		if failed != nil {
 			return failed
 		}

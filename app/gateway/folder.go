@@ -5,12 +5,10 @@ import (
 	"context"
 	"errors"
 	"io/fs"
-	"log/slog"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
-	"time"
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
@@ -24,22 +22,17 @@ const (
 	folderRefused = "refused"
 )
 
-const (
-	scanInterval = 3 * time.Second
-	// filesPerBatch limits the inventories in memory.
-	filesPerBatch = 200
-)
+// filesPerBatch limits the inventories in memory.
+const filesPerBatch = 200
 
 // Folder imports the inventories that are dropped into a folder. It polls, because network shares send no change notifications.
 type Folder struct {
-	root      *os.Root // others write here, so symbolic links must not lead outside
-	importAll ImportInventories
-	seen      map[string]fs.FileInfo // the files at the previous scan
+	root *os.Root               // others write here, so symbolic links must not lead outside
+	seen map[string]fs.FileInfo // the files at the previous scan
 }
 
-// OpenFolder opens the drop folder for inventory files, creating it if necessary. Scan later passes the files found there to importAll.
-// The error explains why the folder cannot be written.
-func OpenFolder(path string, importAll ImportInventories) (*Folder, error) {
+// OpenFolder opens the drop folder for inventory files, creating it if necessary. The error explains why the folder cannot be written.
+func OpenFolder(path string) (*Folder, error) {
 	err := os.MkdirAll(filepath.Join(path, folderDone), 0o750)
 	var root *os.Root
 	if err == nil {
@@ -54,35 +47,15 @@ func OpenFolder(path string, importAll ImportInventories) (*Folder, error) {
 			),
 		)
 	}
-	return &Folder{root: root, importAll: importAll}, nil
+	return &Folder{root: root}, nil
 }
 
 // Close releases the folder.
 func (f *Folder) Close() error { return f.root.Close() }
 
-// Watch imports the inventory files that arrive in the folder, scanning it every few seconds until ctx ends. It logs when scans start
-// to fail.
-func (f *Folder) Watch(ctx context.Context, log *slog.Logger) {
-	ticker := time.NewTicker(scanInterval)
-	defer ticker.Stop()
-	failing := false
-	for {
-		err := f.Scan(ctx)
-		if err != nil && !failing && ctx.Err() == nil {
-			log.Warn("inventories in the import folder could not be processed; retrying", "error", err)
-		}
-		failing = err != nil
-		select {
-		case <-ctx.Done():
-			return
-		case <-ticker.C:
-		}
-	}
-}
-
 // Scan imports, oldest first, the non-empty inventory files that have not changed since the previous scan; others may still be
 // being written. It moves them to the done or refused folder, but leaves a file whose import may succeed on a retry.
-func (f *Folder) Scan(ctx context.Context) error {
+func (f *Folder) Scan(ctx context.Context, importAll ImportInventories) error {
 	entries, err := fs.ReadDir(f.root.FS(), ".")
 	if err != nil {
 		return err
@@ -103,7 +76,7 @@ func (f *Folder) Scan(ctx context.Context) error {
 	slices.SortStableFunc(stable, func(a, b fs.FileInfo) int { return a.ModTime().Compare(b.ModTime()) })
 	var errs []error
 	for files := range slices.Chunk(stable, filesPerBatch) {
-		errs = append(errs, f.importFiles(ctx, files))
+		errs = append(errs, f.importFiles(ctx, files, importAll))
 	}
 	return errors.Join(errs...)
 }
@@ -120,7 +93,7 @@ func isUnchanged(before, now fs.FileInfo) bool {
 
 // importFiles parses and imports a batch of inventory files, and moves each to the done or refused folder. Files with a temporary
 // failure stay, and their errors are returned.
-func (f *Folder) importFiles(ctx context.Context, files []fs.FileInfo) error {
+func (f *Folder) importFiles(ctx context.Context, files []fs.FileInfo, importAll ImportInventories) error {
 	var errs []error
 	var read []fs.FileInfo
 	var counts []int // of the inventories in each file that was read
@@ -133,7 +106,7 @@ func (f *Folder) importFiles(ctx context.Context, files []fs.FileInfo) error {
 		}
 		read, counts, all = append(read, file), append(counts, len(parsed)), append(all, parsed...)
 	}
-	failures := f.importAll(ctx, all...)
+	failures := importAll(ctx, all...)
 	for i, file := range read {
 		errs = append(errs, f.moveProcessed(file, cmp.Or(failures[:counts[i]]...)))
 		failures = failures[counts[i]:]

@@ -15,7 +15,7 @@ import (
 func (s *activeSite) alertRefreshJob() scheduler.Job {
 	return scheduler.Job{
 		Name: "alert-refresh", Label: i18n.T("jobs.alertRefresh", "Showing alerts when they are due"),
-		On: scheduler.OnEveryDevice, Interval: time.Second,
+		On: scheduler.OnEveryDevice, Pause: time.Second,
 		Run: func(_ context.Context, env *scheduler.Env) error {
 			if s.services.Refresh.TakeDue(env.Now()) {
 				s.program.changes.Send(site.ChangeEvent{IDs: []string{}, Kinds: []string{ticket.Incident}})

@@ -26,9 +26,8 @@ func (s *activeSite) loadBackupSchedule(context.Context) error {
 // backupJob returns the job that starts a scheduled backup when it is due.
 func (s *activeSite) backupJob() scheduler.Job {
 	return scheduler.Job{
-		Name: "scheduled-backup", Label: i18n.T("jobs.scheduledBackup", "Starting scheduled backups"),
-		On: scheduler.OnEveryDevice, Interval: time.Minute,
-		Run:     func(ctx context.Context, _ *scheduler.Env) error { return s.backups.RunIfDue(ctx) },
-		Failure: "the scheduled backup did not complete; holdfast backups status shows why",
+		Name: "scheduled-backup", Label: i18n.T("jobs.scheduledBackup", "Scheduled backups"),
+		On: scheduler.OnEveryDevice, Pause: time.Minute,
+		Run: func(ctx context.Context, _ *scheduler.Env) error { return s.backups.RunIfDue(ctx) },
 	}
 }

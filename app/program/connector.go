@@ -19,8 +19,7 @@ func (s *activeSite) createConnector() error {
 	identity, err := s.program.folder.Device.FileIdentity()
 	s.connector = connector.New(connector.Config{
 		Services: s.services, Store: s.store, CatchUp: s.feed.CatchUp, Identity: identity, RecipientOf: enrol.FileRecipient,
-		Log:      s.program.config.Log,
-		IsLeader: func() bool { return s.cluster.Node().IsDeciding() }, PollInterval: s.program.config.PollInterval,
+		Log: s.program.config.Log, PollInterval: s.program.config.PollInterval,
 	})
 	s.services.Seal, s.services.Unseal = s.connector.EncryptSecret, s.connector.Secret
 	return err

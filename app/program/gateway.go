@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"slices"
+	"time"
 
 	"holdfast/app/gateway"
 	"holdfast/backend/core/diskfile"
@@ -16,6 +17,7 @@ import (
 	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/itsm/monitoring/alert"
 	monitoringservice "holdfast/backend/itsm/monitoring/service"
+	"holdfast/backend/scheduler"
 )
 
 // ImportInventories imports the inventories that agents have sent. It returns an error or nil for each; all fail with fault.Unavailable
@@ -70,4 +72,21 @@ func (p *Program) AuthenticateAlertSource(source, token string) (gateway.RecordA
 	return func(ctx context.Context, signals []alert.Signal) error {
 		return monitoringservice.RecordSignals(ctx, s.jobEnv, state, state.Space.Site(), signals)
 	}, nil
+}
+
+// WatchInventories sets the folder from which inventory files are imported. With nil, none are.
+func (p *Program) WatchInventories(folder *gateway.Folder) { p.inventories.Store(folder) }
+
+func (s *activeSite) inventoryFolderJob() scheduler.Job {
+	p := s.program
+	return scheduler.Job{
+		Name: "inventory-folder", Label: i18n.T("jobs.inventoryFolder", "Importing from the inventory folder"),
+		On: scheduler.OnEveryDevice, Pause: 3 * time.Second, Applies: func() bool { return p.inventories.Load() != nil },
+		Run: func(ctx context.Context, _ *scheduler.Env) error {
+			if folder := p.inventories.Load(); folder != nil {
+				return folder.Scan(ctx, s.imports.ImportInventories)
+			}
+			return nil
+		},
+	}
 }

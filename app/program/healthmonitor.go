@@ -1,28 +1,17 @@
 package program
 
 import (
-	"context"
-	"sync"
 	"time"
 
-	"holdfast/app/node/health"
 	"holdfast/app/node/healthmonitor"
 )
 
-// startHealthMonitor starts watching the health of the cluster's nodes, until the site is closed.
-func (s *activeSite) startHealthMonitor() {
+// createHealthMonitor builds the monitor of the cluster's nodes.
+func (s *activeSite) createHealthMonitor() {
 	p := s.program
 	s.health = healthmonitor.New(healthmonitor.Config{
 		Cluster: s.cluster, Env: s.jobEnv, Services: s.services, Folder: p.config.Data,
-		GatewayExpiry: p.gatewayExpiry.Load, BackupSchedule: s.backups.Health,
-	})
-	ctx, cancel := context.WithCancel(context.Background())
-	var running sync.WaitGroup
-	running.Go(func() { s.health.Run(ctx, p.config.tick(health.Interval)) })
-	s.onClose(func() error {
-		cancel()
-		running.Wait()
-		return nil
+		GatewayExpiry: p.gatewayExpiry.Load, BackupSchedule: s.backups.Health, Scheduler: s.scheduler,
 	})
 }
 

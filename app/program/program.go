@@ -25,6 +25,7 @@ import (
 	"holdfast/app/device/pinlock"
 	"holdfast/app/device/prefs"
 	"holdfast/app/device/upgrade"
+	"holdfast/app/gateway"
 	"holdfast/app/node/cluster"
 	"holdfast/app/node/recovery"
 	"holdfast/backend/core/clock"
@@ -90,6 +91,7 @@ type Program struct {
 	ackURL  atomic.Pointer[string] // see ServeAcknowledgements
 	// gatewayExpiry is when the certificate of the gateway expires, if it has one.
 	gatewayExpiry atomic.Pointer[time.Time]
+	inventories   atomic.Pointer[gateway.Folder] // see WatchInventories
 	// spacesToErase is set while leaveTeams reopens the site.
 	spacesToErase atomic.Pointer[[]record.Space]
 	installer     *selfupdate.Installer
@@ -118,15 +120,8 @@ func withDefaults(c Config) Config {
 	if c.Random == nil {
 		c.Random = rand.Reader
 	}
+	c.PollInterval = cmp.Or(c.PollInterval, time.Second)
 	return c
-}
-
-// tick is time.Tick on the timers of the background jobs.
-func (c Config) tick(interval time.Duration) <-chan time.Time {
-	if c.Timers != nil {
-		return c.Timers.Tick(interval)
-	}
-	return time.Tick(interval)
 }
 
 // Open opens the data folder, creating it if necessary, and starts the site's services if the device has a site. With c.Ask, a folder

@@ -37,7 +37,6 @@ import (
 	"holdfast/backend/site/metriccache"
 	"holdfast/backend/site/projection"
 	"holdfast/sync/enrol"
-	"holdfast/sync/node"
 	"holdfast/sync/syncer"
 )
 
@@ -123,24 +122,21 @@ func (s *activeSite) startServices(ctx context.Context) error {
 		return err
 	}
 	s.pager = s.newPager()
+	s.createHealthMonitor()
 	s.startLocalJobs()
-	s.startHealthMonitor()
 	return nil
 }
 
-// startLocalJobs starts the background work that needs all other parts: the jobs that do not depend on leadership, the pager, the
-// report cache and, on a node, the connector and the imports by API.
+// startLocalJobs starts the background work that needs all other parts.
 func (s *activeSite) startLocalJobs() {
 	jobsCtx, cancel := context.WithCancel(context.Background())
 	var running sync.WaitGroup
 	scheduler.SetState(s.jobEnv, s.services)
 	s.scheduler.StartLocalJobs(jobsCtx, &running)
-	running.Go(func() { s.pager.Run(jobsCtx) })
-	running.Go(func() { s.metricCache.Run(jobsCtx) })
-	if s.cluster.Node() != nil {
-		running.Go(func() { s.connector.Run(jobsCtx) })
-		running.Go(func() { apiimport.Run(jobsCtx, s.connector) })
-	}
+	s.scheduler.Start(jobsCtx, &running, append(
+		s.connector.Jobs(), apiimport.Job(s.connector), s.pager.Job(), s.inventoryFolderJob(), s.metricCache.Job(),
+		s.files.EvictionJob(), s.health.Job(),
+	)...)
 	s.onClose(func() error {
 		cancel()
 		running.Wait()
@@ -324,24 +320,22 @@ func (s *activeSite) startFiles(context.Context) error {
 	return nil
 }
 
-// startCluster starts listening for and syncing with peers, and Raft on a node. It gives the cluster service the hooks that run the
-// leader's jobs and that restart or wipe this device.
+// startCluster starts listening for and syncing with peers, and Raft on a node. It gives the cluster service the scheduler, and the
+// hooks that restart or wipe this device.
 func (s *activeSite) startCluster(ctx context.Context) error {
 	p := s.program
 	var err error
 	s.cluster, err = cluster.Start(ctx, cluster.Config{
 		Replica: s.replica, Founding: s.founding, Version: p.config.Version,
 		Listen: p.config.Listen, Advertise: p.config.Advertise, NoMDNS: p.config.NoMDNS, TakeReserved: p.takeReserved,
-		Prefs: p.prefs, Drafts: p.drafts, Files: s.files, Changes: p.changes, Configuration: s.config, Zone: s.zone, Tick: p.config.tick,
+		Prefs: p.prefs, Drafts: p.drafts, Files: s.files, Changes: p.changes, Configuration: s.config, Zone: s.zone,
 		CrashChecks:  s.crashWarnings,
 		SyncFirst:    func(space record.Space) []record.ID { return s.lists.SyncFirst(s.tables, space) },
 		PurgeDerived: s.purgeDerived,
-		StartLeaderJobs: func(jobsCtx context.Context, raft *node.Node, running *sync.WaitGroup) {
-			s.scheduler.StartLeaderJobs(jobsCtx, raft, running)
-		},
-		Restart:   func() { p.closing.Go(p.restartSite) },
-		StandDown: func() { p.closing.Go(p.standDown) },
-		Wipe:      func() { p.closing.Go(p.wipe) },
+		Scheduler:    s.scheduler,
+		Restart:      func() { p.closing.Go(p.restartSite) },
+		StandDown:    func() { p.closing.Go(p.standDown) },
+		Wipe:         func() { p.closing.Go(p.wipe) },
 	})
 	if err != nil {
 		return err
@@ -415,8 +409,8 @@ func (s *activeSite) newServices() *site.Services {
 		Actor: s.actor(), Device: s.program.folder.Device.ID(), Provisional: s.provisionalNumber, Now: s.program.config.Wall,
 		Markdown: markdown.NewForRecords(), ComputerZone: s.program.ComputerZone(), Extensions: extensions(),
 		Refresh: &site.RefreshTimer{}, Caches: &sync.Map{}, WithCompleteIndex: s.feed.WithCompleteIndex,
-		Scheduler: s.scheduler,
-		Currency:  func(c *config.Configuration) string { return financeconfig.BooksOf(c).Currency },
+		Scheduler: s.scheduler, NodeJobs: func() []site.BackgroundJob { return s.health.NodeJobs() },
+		Currency: func(c *config.Configuration) string { return financeconfig.BooksOf(c).Currency },
 	}
 }
 

@@ -36,25 +36,51 @@ type Job struct {
 	Label i18n.Text
 	On    Placement
 
-	// Interval is the time between runs. A leader's job also runs at the start, unless it has OnChange; any other job first waits.
-	// A leader's job without an interval joins the leader's round: those jobs run one after the other, in the order of registration,
-	// at the start, once a minute and whenever the leadership changes.
-	Interval time.Duration
+	// Applies, if set, says whether this device has any use for the job at the moment.
+	Applies func() bool
 
-	// Run does the work that is due. It must be safe to call again after an error, and beside another call of itself.
+	// Interval runs the job at a fixed rate, and Pause with that much time between runs. A leader's job with a Pause is cancelled when the
+	// leadership is lost. One with neither joins the leader's round: those jobs run one after the other, in the order of registration, at
+	// the start, once a minute and whenever the leadership changes.
+	Interval, Pause time.Duration
+	// Retry, if set, is the pause after a failure. With further failures it grows to a minute.
+	Retry time.Duration
+	// AtStart runs the job before the first wait. It is implied for a leader's job without OnChange.
+	AtStart bool
+	// Wake starts a run at once.
+	Wake <-chan struct{}
+
+	// Run does the work that is due. It must be safe to call again after an error and, in a leader's job without a Pause, beside another
+	// call of itself.
 	Run func(ctx context.Context, env *Env) error
+	// Workers takes the place of Run for work that is done side by side, such as reading each mailbox. Its result counts even with an
+	// error. Each worker is repeated by Pause and Retry until its key is no longer returned.
+	Workers func(ctx context.Context) (Workers, error)
+	// Stopped, if set, is called after the job has been cancelled.
+	Stopped func()
 
-	// OnChange, if set, is called after the store has changed, unless Run is due. It is for a leader's job with an interval.
+	// OnChange, if set, is called after the store has changed, unless Run is due.
 	// Both wait for Debounce first, so that edits that arrive together are handled together.
 	OnChange func(ctx context.Context, env *Env) error
 	Debounce time.Duration
 
-	// Failure is the message under which errors are logged. The jobs of the leader's round share one.
-	Failure string
+	// SharesCause says that every device may learn why the job failed. Other causes can name folders or restricted records.
+	SharesCause bool
 }
 
-// isInRound reports whether the job is a leader's job without an interval of its own. runRounds runs those jobs one after the other.
-func (j *Job) isInRound() bool { return j.On == OnLeader && j.Interval == 0 }
+// Workers holds the workers of a job. A key includes the version of its worker's settings, so that a change restarts it.
+type Workers map[any]func(context.Context) error
+
+// WithoutEnv adapts a function for Job.Run.
+func WithoutEnv(run func(context.Context) error) func(context.Context, *Env) error {
+	return func(ctx context.Context, _ *Env) error { return run(ctx) }
+}
+
+// isClocked reports whether the job is a leader's job that follows the scheduler's ticks, instead of polling.
+func (j *Job) isClocked() bool { return j.On == OnLeader && j.Pause == 0 }
+
+// isInRound reports whether the job is a leader's job without a pace of its own. runRounds runs those jobs one after the other.
+func (j *Job) isInRound() bool { return j.isClocked() && j.Interval == 0 }
 
 // Env is what jobs work with. One Env lasts for as long as a site is open.
 type Env struct {

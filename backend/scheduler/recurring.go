@@ -2,7 +2,11 @@ package scheduler
 
 import (
 	"context"
+	"errors"
+	"maps"
+	"slices"
 
+	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 )
 
@@ -11,19 +15,20 @@ func RecurringRecords() Job {
 	return Job{Name: "recurring-records", Label: i18n.T("jobs.recurringRecords", "Creating recurring records"), Run: createRecurringRecords}
 }
 
-// createRecurringRecords proposes the edits that create the recurring records that are due. A definition that fails is logged and
-// skipped.
+// createRecurringRecords proposes the edits that create the recurring records that are due. A definition that fails does not hold up
+// the others.
 func createRecurringRecords(ctx context.Context, env *Env) error {
 	if len(env.Rulebook().Recurring) == 0 {
 		return nil
 	}
 	drafts, errs := env.Desk.RecurrenceEdits(env.Store, env.Now())
-	for label, err := range errs {
-		env.Log.Warn("a recurring record could not be created", "recurrence", label, "error", err)
-	}
 	due := env.Proposals()
 	if err := due.Add(ctx, drafts...); err != nil {
 		return err
 	}
-	return due.Send(ctx)
+	failures := []error{due.Send(ctx)}
+	for _, label := range slices.Sorted(maps.Keys(errs)) {
+		failures = append(failures, FailureOf(label, fault.CodeOf(errs[label]), fault.MessageOf(errs[label])))
+	}
+	return errors.Join(failures...)
 }

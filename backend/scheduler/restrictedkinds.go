@@ -19,7 +19,7 @@ const restrictedKindsInterval = 5 * time.Second
 func RestrictedKinds() Job {
 	return Job{
 		Name: "restricted-kinds", Label: i18n.T("jobs.restrictedKinds", "Applying default restrictions"),
-		Interval: restrictedKindsInterval, Failure: "the records of a restricted type could not be restricted",
+		Interval: restrictedKindsInterval,
 		Run: func(ctx context.Context, env *Env) error {
 			return errors.Join(markDefaultTeams(ctx, env), State[kindRestrictions](env).apply(ctx, env))
 		},

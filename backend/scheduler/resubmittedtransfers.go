@@ -21,6 +21,6 @@ func ResubmittedTransfers() Job {
 	return Job{
 		Name: "resubmitted-transfers", Label: i18n.T("jobs.resubmittedTransfers", "Restoring restricted records after a recovery"),
 		Interval: time.Minute, Run: propose(false), OnChange: propose(true),
-		Debounce: 100 * time.Millisecond, Failure: "a restricted record could not be restored after the recovery",
+		Debounce: 100 * time.Millisecond,
 	}
 }

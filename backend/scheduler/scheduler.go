@@ -39,14 +39,14 @@ type Raft interface {
 // Scheduler runs the jobs of one open site.
 type Scheduler struct {
 	env          *Env
-	jobs         []Job // the first one proposes the pending work
+	configured   []*runner // the jobs of the Config, after the one that proposes the pending work
 	pending      *Queue
 	lastRecovery func() time.Time
 	timers       Timers
 	raft         Raft // nil unless this device is a sync node
 
-	mu      sync.Mutex
-	results map[string]Result // by job name
+	mu   sync.Mutex
+	jobs []*runner // all that are registered
 }
 
 // New returns a scheduler that runs nothing yet.
@@ -54,51 +54,107 @@ func New(c Config) *Scheduler {
 	if c.Timers == nil {
 		c.Timers = systemTimers{}
 	}
-	s := &Scheduler{env: c.Env, pending: c.Pending, lastRecovery: c.LastRecovery, timers: c.Timers, results: map[string]Result{}}
+	s := &Scheduler{env: c.Env, pending: c.Pending, lastRecovery: c.LastRecovery, timers: c.Timers}
 	followUp := Job{
 		Name: "follow-up", Label: i18n.T("jobs.followUp", "Automation rules and follow-up edits"),
-		Run: func(ctx context.Context, _ *Env) error { return s.proposePendingWork(ctx) },
+		Run: WithoutEnv(s.proposePendingWork),
 	}
-	s.jobs = append([]Job{followUp}, c.Jobs...)
+	s.configured = s.register(append([]Job{followUp}, c.Jobs...))
 	return s
 }
 
-// StartLeaderJobs starts goroutines for the leader's jobs and adds them to the wait group. They idle while this node is not the active Raft
-// leader, and end with ctx. A sync node calls it once, before any other method.
+func (s *Scheduler) register(jobs []Job) (added []*runner) {
+	for _, job := range jobs {
+		added = append(added, &runner{
+			Job: job, scheduler: s, result: Result{Job: &job}, retried: make(chan struct{}, 1), workers: map[any]worker{},
+		})
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.jobs = append(s.jobs, added...)
+	return added
+}
+
+func (s *Scheduler) runners() []*runner {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.jobs
+}
+
+func (s *Scheduler) find(name string) *runner {
+	for _, r := range s.runners() {
+		if r.Name == name {
+			return r
+		}
+	}
+	return nil
+}
+
+// StartLeaderJobs starts goroutines for the leader's jobs without a Pause and adds them to the wait group. They idle while this node is not
+// the active Raft leader, and end with ctx. A sync node calls it once, before any other method.
 func (s *Scheduler) StartLeaderJobs(ctx context.Context, raft Raft, running *sync.WaitGroup) {
 	s.raft = raft
 	running.Go(func() { s.runRounds(ctx) })
-	for _, job := range s.jobs {
-		switch {
-		case job.On != OnLeader || job.isInRound():
-		case job.OnChange != nil:
-			running.Go(func() { s.runOnChanges(ctx, &job) })
-		default:
-			running.Go(func() { s.runOnTicks(ctx, &job) })
+	for _, r := range s.configured {
+		if r.isClocked() && !r.isInRound() {
+			r.start(ctx, running)
 		}
 	}
 }
 
-// StartLocalJobs starts a goroutine for each job that this device runs whether or not it is the Raft leader, and adds it to the wait group.
-// They end with ctx.
+// StartLocalJobs starts the jobs of the Config that StartLeaderJobs does not.
 func (s *Scheduler) StartLocalJobs(ctx context.Context, running *sync.WaitGroup) {
-	for _, job := range s.jobs {
-		if job.On != OnLeader && s.runsHere(&job) {
-			running.Go(func() { s.runWithPauses(ctx, &job) })
+	s.start(ctx, running, s.configured)
+}
+
+// Start registers the jobs of a part that is built after the scheduler, and runs them in the wait group until ctx ends. A leader's job
+// among them needs a Pause.
+func (s *Scheduler) Start(ctx context.Context, running *sync.WaitGroup, jobs ...Job) {
+	s.start(ctx, running, s.register(jobs))
+}
+
+func (s *Scheduler) start(ctx context.Context, running *sync.WaitGroup, jobs []*runner) {
+	var polling []*runner
+	for _, r := range jobs {
+		switch {
+		case r.isClocked() || r.On != OnEveryDevice && s.raft == nil:
+		case r.On == OnLeader:
+			polling = append(polling, r)
+		default:
+			r.start(ctx, running)
 		}
+	}
+	if len(polling) > 0 {
+		running.Go(func() { s.runWhileDeciding(ctx, polling) })
 	}
 }
 
-// RunLeaderJobs proposes the pending work and runs each of the leader's jobs now, in the order of registration, without waiting for
-// their timers. It does nothing unless this device decides edits.
-func (s *Scheduler) RunLeaderJobs(ctx context.Context) error {
-	if !s.isDeciding() {
-		return nil
+// runWhileDeciding starts jobs whenever this node begins to decide edits, and cancels them when it stops, so that two nodes do not keep
+// talking to the same server. It looks as often as the first of them runs.
+func (s *Scheduler) runWhileDeciding(ctx context.Context, jobs []*runner) {
+	for Sleep(ctx, jobs[0].Pause) {
+		if !s.isDeciding() {
+			continue
+		}
+		term, cancel := context.WithCancel(ctx)
+		var running sync.WaitGroup
+		for _, r := range jobs {
+			r.start(term, &running)
+		}
+		for s.isDeciding() && Sleep(ctx, jobs[0].Pause) {
+		}
+		cancel()
+		running.Wait()
 	}
+}
+
+// RunLeaderJobs proposes the pending work and runs each of the leader's jobs without a Pause now, in the order of registration. It does
+// nothing unless this device decides edits.
+func (s *Scheduler) RunLeaderJobs(ctx context.Context) error {
 	var errs []error
-	for _, job := range s.jobs {
-		if job.On == OnLeader {
-			errs = append(errs, s.run(ctx, &job))
+	for _, r := range s.configured {
+		if r.isClocked() {
+			errs = append(errs, r.runNow(ctx))
 		}
 	}
 	return errors.Join(errs...)
@@ -106,44 +162,14 @@ func (s *Scheduler) RunLeaderJobs(ctx context.Context) error {
 
 // RunJob runs one job now, unless it belongs on another device. It fails if no job has the name.
 func (s *Scheduler) RunJob(ctx context.Context, name string) error {
-	for _, job := range s.jobs {
-		if job.Name == name {
-			return s.run(ctx, &job)
-		}
+	if r := s.find(name); r != nil {
+		return r.runNow(ctx)
 	}
 	return fmt.Errorf("scheduler: there is no job %q", name)
 }
 
 // isDeciding reports whether this device is the Raft leader and is ready to commit or park edits.
 func (s *Scheduler) isDeciding() bool { return s.raft != nil && s.raft.IsDeciding() }
-
-// runsHere reports whether this device may run a job now. Job.On restricts it to the active Raft leader or to sync nodes, or allows any
-// device.
-func (s *Scheduler) runsHere(job *Job) bool {
-	switch job.On {
-	case OnLeader:
-		return s.isDeciding()
-	case OnNodes:
-		return s.raft != nil
-	default:
-		return true
-	}
-}
-
-// run runs a job once, unless it does not belong on this device at the moment.
-func (s *Scheduler) run(ctx context.Context, job *Job) error {
-	if !s.runsHere(job) {
-		return nil
-	}
-	return s.noteResult(ctx, job, job.Run(ctx, s.env))
-}
-
-// logFailure logs err, unless the scheduler is shutting down.
-func (s *Scheduler) logFailure(ctx context.Context, message string, err error) {
-	if err != nil && ctx.Err() == nil {
-		s.env.Log.Error(message, "error", err)
-	}
-}
 
 // runRounds proposes pending work as soon as it is queued, until ctx ends. At the start, every roundInterval and on each leadership
 // change it also runs the leader's jobs that have no interval of their own. A stopped leader catches up as soon as it decides again.
@@ -154,7 +180,11 @@ func (s *Scheduler) runRounds(ctx context.Context) {
 	for due := true; ; {
 		var retry <-chan time.Time
 		if s.isDeciding() {
-			s.runRound(ctx, due)
+			for i, r := range s.configured {
+				if i == 0 || due && r.isInRound() {
+					_ = r.runNow(ctx) // it is kept as the result
+				}
+			}
 			due = false
 		} else if s.raft.IsLeader() {
 			retry = s.timers.After(stoppedRetryInterval)
@@ -169,77 +199,5 @@ func (s *Scheduler) runRounds(ctx context.Context) {
 		case <-ticks:
 			due = true
 		}
-	}
-}
-
-// runRound proposes the pending work and, if withJobs is true, runs the leader's jobs that have no interval of their own. Errors are
-// logged.
-func (s *Scheduler) runRound(ctx context.Context, withJobs bool) {
-	var errs []error
-	for i, job := range s.jobs {
-		if i == 0 || withJobs && job.isInRound() {
-			errs = append(errs, s.run(ctx, &job))
-		}
-	}
-	s.logFailure(ctx, "some follow-up work of an edit failed; retrying", errors.Join(errs...))
-}
-
-// runOnTicks runs a job immediately and then once every job.Interval, until ctx ends. Errors are logged.
-func (s *Scheduler) runOnTicks(ctx context.Context, job *Job) {
-	ticks := s.timers.Tick(job.Interval)
-	for {
-		s.logFailure(ctx, job.Failure, s.run(ctx, job))
-		select {
-		case <-ctx.Done():
-			return
-		case <-ticks:
-		}
-	}
-}
-
-// runOnChanges calls a job's OnChange after each change of the store, and its Run at a fixed rate. A run that falls due while this
-// node does not decide is made up for when it does.
-func (s *Scheduler) runOnChanges(ctx context.Context, job *Job) {
-	changes := s.env.Store.Subscribe(1)
-	defer changes.Close()
-	ticks := s.timers.Tick(job.Interval)
-	for isDue := false; ; {
-		select {
-		case <-ctx.Done():
-			return
-		case <-changes.C():
-		case <-ticks:
-			isDue = true
-		}
-		if !s.sleep(ctx, job.Debounce) {
-			return
-		}
-		switch {
-		case !s.isDeciding():
-		case isDue:
-			s.logFailure(ctx, job.Failure, s.run(ctx, job))
-			isDue = false
-		default:
-			if err := job.OnChange(ctx, s.env); err != nil { // its success would not show that the whole job works
-				s.logFailure(ctx, job.Failure, s.noteResult(ctx, job, err))
-			}
-		}
-	}
-}
-
-// runWithPauses runs a job repeatedly until ctx ends, waiting for its interval before each run. Errors are logged.
-func (s *Scheduler) runWithPauses(ctx context.Context, job *Job) {
-	for s.sleep(ctx, job.Interval) {
-		s.logFailure(ctx, job.Failure, s.noteResult(ctx, job, job.Run(ctx, s.env)))
-	}
-}
-
-// sleep waits for d. It returns false if ctx ended first.
-func (s *Scheduler) sleep(ctx context.Context, d time.Duration) bool {
-	select {
-	case <-ctx.Done():
-		return false
-	case <-s.timers.After(d):
-		return true
 	}
 }

@@ -128,3 +128,55 @@ func TestJobsCanBeRunOnDemand(t *testing.T) {
 		}
 	})
 }
+
+func TestAFailedJobIsRetriedAfterGrowingPauses(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		began, runs := time.Now(), make(chan time.Duration, 10)
+		start(t, nil, Job{Name: "purge", On: OnEveryDevice, AtStart: true, Retry: time.Second, Run: func(context.Context, *Env) error {
+			if runs <- time.Since(began); len(runs) < 5 {
+				return errors.New("the file is in use")
+			}
+			return nil
+		}})
+		time.Sleep(time.Hour)
+		for _, seconds := range []time.Duration{0, 1, 5, 21, 81} {
+			if got := <-runs; got != seconds*time.Second {
+				t.Errorf("a run came after %s, want %d s", got, seconds)
+			}
+		}
+		if len(runs) > 0 {
+			t.Error("the job was repeated after its success")
+		}
+	})
+}
+
+func TestWorkersFollowTheirSettingsAndTheLeadership(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var log runLog
+		var version atomic.Int32
+		raft := &fakeRaft{leads: true}
+		s := start(t, raft, Job{Name: "mail", Pause: time.Second, Workers: func(context.Context) (Workers, error) {
+			return Workers{version.Load(): func(ctx context.Context) error {
+				_ = log.job("start", OnLeader, 0).Run(ctx, nil)
+				<-ctx.Done()
+				return log.job("stop", OnLeader, 0).Run(ctx, nil)
+			}}, nil
+		}})
+		expect := func(when string, want ...string) {
+			time.Sleep(5 * time.Second)
+			log.expect(t, when, want...)
+		}
+		expect("at the start", "start")
+		version.Add(1)
+		request, end := context.WithCancel(t.Context())
+		if err := s.RunJob(request, "mail"); err != nil {
+			t.Error(err)
+		}
+		end()
+		expect("after new settings", "stop", "start")
+		raft.stopped.Store(true)
+		expect("without the leadership", "stop")
+		raft.stopped.Store(false)
+		expect("as the leader again", "start")
+	})
+}

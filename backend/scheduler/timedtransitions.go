@@ -23,8 +23,8 @@ const transitionInterval = time.Minute
 func TimedTransitions() Job {
 	return Job{
 		Name: "timed-transitions", Label: i18n.T("jobs.timedTransitions", "Timed status changes"),
-		Interval: transitionInterval, Failure: "timed transitions could not be applied",
-		Run: func(ctx context.Context, env *Env) error { return State[transitionCache](env).proposeDue(ctx, env) },
+		Interval: transitionInterval,
+		Run:      func(ctx context.Context, env *Env) error { return State[transitionCache](env).proposeDue(ctx, env) },
 	}
 }
 

@@ -8,42 +8,40 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/policy"
-	"holdfast/backend/scheduler"
 )
 
-// Scheduler runs this device's background jobs.
-type Scheduler interface {
-	Results() []scheduler.Result
-	RunJob(ctx context.Context, name string) error
-}
-
-// BackgroundJobs lists the jobs that run on this device.
+// BackgroundJobs lists the jobs of this device, and then those that other nodes have reported.
 type BackgroundJobs struct {
 	Jobs []BackgroundJob `json:"jobs"`
 }
 
 // BackgroundJob is a job with the result of its last run.
 type BackgroundJob struct {
-	Name    string     `json:"name"`
-	Label   i18n.Text  `json:"label"`
-	LastRun time.Time  `json:"lastRun,omitzero" doc:"absent if it has not run since the start"`
-	Cause   *i18n.Text `json:"cause,omitempty" doc:"why the last run failed; absent if it succeeded"`
+	Name     string     `json:"name"`
+	Label    i18n.Text  `json:"label"`
+	LastRun  time.Time  `json:"lastRun,omitzero" doc:"absent if it has not run since the start"`
+	Cause    *i18n.Text `json:"cause,omitempty" doc:"why the last run failed; absent if it succeeded"`
+	Node     string     `json:"node,omitempty" doc:"the id of the node that runs it; absent for this device"`
+	Failures int        `json:"-"` // in a row
 }
 
-// ListJobs returns this device's jobs. It needs the permission to manage the cluster.
+// ListJobs returns the jobs with their last results. It needs the permission to manage the cluster.
 func ListJobs(_ context.Context, r *ReadContext) (BackgroundJobs, error) {
-	list := BackgroundJobs{Jobs: []BackgroundJob{}}
 	if err := CheckPermission(r.Services, policy.ClusterManage); err != nil {
-		return list, err
+		return BackgroundJobs{}, err
 	}
-	for _, result := range r.Scheduler.Results() {
-		job := BackgroundJob{Name: result.Name, Label: result.Label, LastRun: result.At}
+	return BackgroundJobs{Jobs: allJobs(r.Services)}, nil
+}
+
+func allJobs(v *Services) (jobs []BackgroundJob) {
+	for _, result := range v.Scheduler.Results() {
+		job := BackgroundJob{Name: result.Name, Label: result.Label, LastRun: result.At, Failures: result.Failures}
 		if result.Err != nil {
 			job.Cause = new(fault.MessageOf(result.Err))
 		}
-		list.Jobs = append(list.Jobs, job)
+		jobs = append(jobs, job)
 	}
-	return list, nil
+	return append(jobs, v.NodeJobs()...)
 }
 
 // RunJob runs one of this device's jobs now, and returns the list with its result. It fails with fault.NotFound for any other job.
@@ -52,7 +50,7 @@ func RunJob(ctx context.Context, r *ReadContext, name string) (BackgroundJobs, e
 	if err != nil {
 		return list, err
 	}
-	if !slices.ContainsFunc(list.Jobs, func(job BackgroundJob) bool { return job.Name == name }) {
+	if !slices.ContainsFunc(list.Jobs, func(job BackgroundJob) bool { return job.Name == name && job.Node == "" }) {
 		return list, fault.New(fault.NotFound, "site.RunJob", i18n.T(
 			"jobs.notHere", "This job does not run on this device. Reload the list of background jobs.",
 		))
@@ -66,7 +64,7 @@ const jobFailuresTolerated = 1
 
 // jobChecks returns a failed check for each job that keeps failing. Everybody sees those, so they leave out the cause.
 func jobChecks(v *Services) (checks []Check) {
-	for _, result := range v.Scheduler.Results() {
+	for _, result := range allJobs(v) {
 		if result.Failures > jobFailuresTolerated {
 			checks = append(checks, Check{Name: "background_job", About: result.Name, Count: result.Failures, Sentence: i18n.T(
 				"jobs.failing", "The background job “{{.job}}” keeps failing. An administrator finds the cause under Sync → Health.",

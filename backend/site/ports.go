@@ -16,6 +16,7 @@ import (
 	"holdfast/backend/engine/search"
 	"holdfast/backend/engine/store"
 	"holdfast/backend/format/markdown"
+	"holdfast/backend/scheduler"
 	"holdfast/backend/site/emergencypack"
 	"holdfast/backend/site/metriccache"
 	"holdfast/backend/site/presence"
@@ -67,7 +68,8 @@ type Services struct {
 	Backups   ScheduledBackups
 	Files     Files
 	Presence  Presence
-	Scheduler Scheduler
+	Scheduler *scheduler.Scheduler
+	NodeJobs  func() []BackgroundJob // the results that other nodes have shared
 	// WithCompleteIndex calls read, possibly more than once, when Search has every record. That takes a while after an erasure or a crash.
 	WithCompleteIndex func(ctx context.Context, read func() error) error
 	// Unseal decrypts a connection's committed secret. It fails on a device for which it was not encrypted.

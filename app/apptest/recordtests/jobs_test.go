@@ -1,17 +1,21 @@
 package recordtests_test
 
 import (
-	"context"
-	"log/slog"
+	"errors"
+	"fmt"
 	"net/http"
 	"slices"
-	"sync"
+	"strings"
 	"testing"
-	"time"
 
 	"holdfast/app/apptest"
+	"holdfast/app/gateway"
+	"holdfast/app/node/health"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/core/waittest"
+	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/remote/remotetest"
 	"holdfast/backend/scheduler"
 	"holdfast/backend/site"
 )
@@ -19,11 +23,10 @@ import (
 func TestAnAdministratorSeesAndRunsEveryJob(t *testing.T) {
 	a := apptest.New(t)
 	for _, job := range apptest.Get[site.BackgroundJobs](t, a, "/background-jobs").Jobs {
-		after := apptest.Post[site.BackgroundJobs](t, a, "/background-jobs/"+job.Name+"/run", nil).Jobs
-		ran := after[slices.IndexFunc(after, func(other site.BackgroundJob) bool { return other.Name == job.Name })]
-		if ran.Label.String() == "" || ran.LastRun.IsZero() || ran.Cause != nil {
-			t.Errorf("after a run, the job is %+v", ran)
-		}
+		waittest.For(t, "a successful run", func() (site.BackgroundJob, bool) {
+			ran := runJob(t, a, job.Name)
+			return ran, ran.Label.String() != "" && !ran.LastRun.IsZero() && ran.Cause == nil
+		})
 	}
 	a.AssertRefused(t, "/background-jobs/unknown/run", nil, "does not run on this device")
 	technician := a.As(a.Create(t, "person", apptest.Fields{"title": "Tom", "roles": []string{"technician"}}))
@@ -33,55 +36,99 @@ func TestAnAdministratorSeesAndRunsEveryJob(t *testing.T) {
 	}
 }
 
-type steadyLeader struct{}
+func runJob(t *testing.T, a *apptest.App, name string) site.BackgroundJob {
+	jobs := apptest.Post[site.BackgroundJobs](t, a, "/background-jobs/"+name+"/run", nil).Jobs
+	return jobs[slices.IndexFunc(jobs, func(job site.BackgroundJob) bool { return job.Name == name })]
+}
 
-func (steadyLeader) IsLeader() bool                               { return true }
-func (steadyLeader) IsDeciding() bool                             { return true }
-func (steadyLeader) LeadershipChanges() (<-chan struct{}, func()) { return nil, func() {} }
+// failingJobs returns the sentences of a device's health checks by the name of the job.
+func failingJobs(t *testing.T, a *apptest.App) map[string]string {
+	failing := map[string]string{}
+	for _, check := range apptest.Get[site.ClusterHealth](t, a, "/sync/care").Checks {
+		if check.Name == "background_job" {
+			failing[check.About] = check.Sentence.String()
+		}
+	}
+	return failing
+}
+
+// leaderAndLaptop returns a leader and the laptop of another administrator.
+func leaderAndLaptop(t *testing.T) (leader, laptop *apptest.App) {
+	leader = apptest.New(t, apptest.Joinable(), apptest.Frozen())
+	laptop = leader.AddDesktop(t, "Ben")
+	waittest.True(t, "Ben to reach the leader", func() bool { return leader.Has(laptop.Actor().Person) })
+	leader.CommitEdit(t, laptop.Actor().Person.String(), apptest.Fields{"op": "add", "field": "roles", "value": "administrator"})
+	laptop.CatchUpWith(t, leader)
+	return leader, laptop
+}
+
+// awaitFailingJobs lets the leader send samples until the laptop's health checks name a number of jobs.
+func awaitFailingJobs(t *testing.T, leader, laptop *apptest.App, count int) map[string]string {
+	t.Helper()
+	return waittest.For(t, fmt.Sprint(count, " failing jobs on the laptop"), func() (map[string]string, bool) {
+		runHealthRounds(t, leader, health.Interval)
+		failing := failingJobs(t, laptop)
+		return failing, len(failing) == count
+	})
+}
 
 func TestHealthNamesEveryJobThatKeepsFailing(t *testing.T) {
-	a := apptest.New(t)
-	stopped, stop := context.WithCancel(t.Context())
-	stop()
-	registered := a.Services().Scheduler.Results()
-	if len(registered) < 10 {
-		t.Fatalf("only %d jobs are registered", len(registered))
+	leader, laptop := leaderAndLaptop(t)
+	folder, err := gateway.OpenFolder(t.TempDir())
+	if err != nil {
+		t.Fatal(err)
 	}
+	defer folder.Close()
+	leader.WatchInventories(folder)
+	jobs := leader.Services().Scheduler
+	registered := waittest.For(t, "the leader's jobs", func() ([]scheduler.Result, bool) {
+		all := jobs.Results()
+		return all, len(all) >= 40
+	})
+	const cause = "The folder Payroll is full."
 	for _, job := range registered {
-		var failure error
-		services := *a.Services()
-		jobs := scheduler.New(scheduler.Config{
-			Env: &scheduler.Env{Now: time.Now, Log: slog.New(slog.DiscardHandler)}, Pending: scheduler.NewQueue(nil, time.Now()),
-			Jobs: []scheduler.Job{{Name: "tested", Label: job.Label, Run: func(context.Context, *scheduler.Env) error { return failure }}},
+		jobs.SetFault(job.Name, fault.New(fault.DiskFull, "test", i18n.Verbatim(cause)))
+		waittest.For(t, "Health to name "+job.Name, func() (site.BackgroundJob, bool) {
+			ran := runJob(t, leader, job.Name)
+			isNamed := strings.Contains(failingJobs(t, leader)[job.Name], job.Label.String())
+			return ran, isNamed && ran.Cause != nil && ran.Cause.String() == cause
 		})
-		var running sync.WaitGroup
-		jobs.StartLeaderJobs(stopped, steadyLeader{}, &running)
-		running.Wait()
-		services.Scheduler = jobs
-		run := func() (cause string, isInHealth bool) {
-			list, err := site.RunJob(t.Context(), services.NewReadContext(), "tested")
-			health, healthErr := site.BuildClusterHealth(t.Context(), &services)
-			if err != nil || healthErr != nil {
-				t.Fatal(err, healthErr)
-			}
-			if last := list.Jobs[len(list.Jobs)-1]; last.Cause != nil {
-				cause = last.Cause.String()
-			}
-			at := slices.IndexFunc(health.Checks, func(check site.Check) bool { return check.Name == "background_job" })
-			if at >= 0 {
-				apptest.AssertContains(t, health.Checks[at].Sentence.String(), job.Label.String())
-			}
-			return cause, at >= 0
+	}
+	onLaptop := awaitFailingJobs(t, leader, laptop, len(registered))
+	listed := apptest.Get[site.BackgroundJobs](t, laptop, "/background-jobs").Jobs
+	for _, job := range registered {
+		apptest.AssertContains(t, onLaptop[job.Name], job.Label.String())
+		shown := listed[slices.IndexFunc(listed, func(other site.BackgroundJob) bool { return other.Name == job.Name && other.Node != "" })]
+		if shown.Cause == nil || (shown.Cause.String() == cause) != job.SharesCause {
+			t.Errorf("the laptop gives %v as the cause for %s", shown.Cause, job.Name)
 		}
-		failure = fault.New(fault.DiskFull, "test", i18n.Verbatim("The disk is full."))
-		for _, wantInHealth := range []bool{false, true} {
-			if cause, isInHealth := run(); cause != "The disk is full." || isInHealth != wantInHealth {
-				t.Errorf("%s fails with %q; in Health: %t, want %t", job.Name, cause, isInHealth, wantInHealth)
-			}
-		}
-		failure = nil
-		if cause, isInHealth := run(); cause != "" || isInHealth {
-			t.Errorf("%s still fails with %q after a successful retry", job.Name, cause)
+		jobs.SetFault(job.Name, nil)
+		waittest.True(t, "a successful retry of "+job.Name, func() bool { return runJob(t, leader, job.Name).Cause == nil })
+	}
+	awaitFailingJobs(t, leader, laptop, 0)
+	laptop.AssertRefused(t, "/background-jobs/retention/run", nil, "does not run on this device")
+}
+
+func TestOneFailedRunIsListedButFailsNoHealthCheck(t *testing.T) {
+	a := apptest.New(t)
+	a.Services().Scheduler.SetFault("database-check", errors.New("interrupted"))
+	for _, want := range []bool{false, true} {
+		if ran := runJob(t, a, "database-check"); ran.Cause == nil || (failingJobs(t, a)["database-check"] != "") != want {
+			t.Errorf("the job is %+v, and Health names %v", ran, failingJobs(t, a))
 		}
 	}
+}
+
+func TestALaptopSeesThatTheLeaderCannotReadAMailbox(t *testing.T) {
+	apptest.Parallel(t)
+	server := remotetest.StartIMAP(t)
+	leader, laptop := leaderAndLaptop(t)
+	mailbox := integrationtest.Connect(t, leader, "mailbox", apptest.Fields{"email": "it@northlake.example", "imap_server": server.Address})
+	apptest.Post[any](t, leader, "/connections/"+mailbox+"/secret", apptest.Fields{"secret": "mistyped"})
+	waittest.Contains(t, "the laptop's list", `"cause":"Northlake IT: `, func() string {
+		awaitFailingJobs(t, leader, laptop, 1)
+		return laptop.Body(t, "/background-jobs")
+	})
+	apptest.Post[any](t, leader, "/connections/"+mailbox+"/secret", apptest.Fields{"secret": remotetest.Password})
+	awaitFailingJobs(t, leader, laptop, 0)
 }

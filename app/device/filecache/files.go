@@ -18,6 +18,7 @@ import (
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
+	"holdfast/backend/scheduler"
 	"holdfast/backend/site"
 )
 
@@ -59,9 +60,7 @@ type Sharing interface {
 type Files struct {
 	*store.Blobs
 	cfg           Config
-	stop          context.CancelFunc
 	policyChanged chan struct{}
-	done          sync.WaitGroup
 
 	mu             sync.Mutex
 	sharing        Sharing // nil until the sessions run
@@ -80,20 +79,16 @@ type fileInfo struct {
 	at   time.Time
 }
 
-// New returns this device's attachment cache, and starts removing local copies that it need not keep in the background, until Close.
+// New returns this device's attachment cache.
 func New(cfg Config) *Files {
-	ctx, stop := context.WithCancel(context.Background())
-	f := &Files{Blobs: cfg.Blobs, cfg: cfg, stop: stop, policyChanged: make(chan struct{}, 1), known: map[record.Hash]fileInfo{}}
+	f := &Files{Blobs: cfg.Blobs, cfg: cfg, policyChanged: make(chan struct{}, 1), known: map[record.Hash]fileInfo{}}
 	f.transient.discard = f.discardUpload
 	cfg.Blobs.OnDamage(f.notifySessions)
-	f.done.Go(func() { f.runEviction(ctx) })
 	return f
 }
 
-// Close stops the background work, waits for it, and discards the transient uploads.
+// Close discards the transient uploads.
 func (f *Files) Close() error {
-	f.stop()
-	f.done.Wait()
 	f.transient.discardAll()
 	return nil
 }
@@ -126,10 +121,7 @@ func (f *Files) SetPolicy(policy prefs.Files) error {
 		return err
 	}
 	f.notifySessions()
-	select {
-	case f.policyChanged <- struct{}{}:
-	default:
-	}
+	scheduler.Signal(f.policyChanged)
 	return nil
 }
 
@@ -298,23 +290,19 @@ func (f *Files) Fetch(h record.Hash) error {
 	return nil
 }
 
-// runEviction evicts files periodically, and after each policy change, until ctx ends.
-func (f *Files) runEviction(ctx context.Context) {
-	ticker := time.NewTicker(evictionInterval)
-	defer ticker.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-f.policyChanged:
-		case <-ticker.C:
+// EvictionJob returns the job that evicts files periodically, and after each policy change.
+func (f *Files) EvictionJob() scheduler.Job {
+	return scheduler.Job{
+		Name: "file-eviction", Label: i18n.T("jobs.fileEviction", "Removing cached attachments"),
+		On: scheduler.OnEveryDevice, Interval: evictionInterval, Wake: f.policyChanged,
+		Run: func(ctx context.Context, _ *scheduler.Env) error {
 			f.notifySessions() // which files are recent changes with time
-		}
-		if dropped, err := f.Evict(ctx); err != nil && ctx.Err() == nil {
-			f.cfg.Log.Warn("cached files could not be evicted", "error", err)
-		} else if dropped > 0 {
-			f.cfg.Log.Info("evicted cached files that a node holds", "files", dropped)
-		}
+			dropped, err := f.Evict(ctx)
+			if dropped > 0 {
+				f.cfg.Log.Info("evicted cached files that a node holds", "files", dropped)
+			}
+			return err
+		},
 	}
 }
 

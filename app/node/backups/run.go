@@ -10,6 +10,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/scheduler"
 	"holdfast/backend/site"
 	"holdfast/sync/backup"
 	"holdfast/sync/backup/plan"
@@ -19,16 +20,20 @@ import (
 const cleanupTimeout = 5 * time.Second
 
 // RunIfDue makes a backup if one is due. It compares wall-clock times, so one run makes up for all that a sleeping computer has missed.
+// Until the next one, it returns the problem that the last one left.
 func (s *Service) RunIfDue(ctx context.Context) error {
 	current, running := s.snapshot()
 	if running || !current.isEnabled() {
 		return nil
 	}
 	now := s.config.Now()
-	if due, _ := current.due(now); due.After(now) {
-		return nil
+	if due, _ := current.due(now); !due.After(now) || scheduler.IsRetry(ctx) {
+		return s.run(ctx)
 	}
-	return s.run(ctx)
+	if current.Problem != (storedText{}) {
+		return fault.New(fault.Unavailable, op, current.Problem.text())
+	}
+	return nil
 }
 
 // RunNow makes a backup whether or not one is due.

@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/scheduler"
 	"holdfast/sync/enrol"
 )
 
@@ -51,21 +52,24 @@ func isActiveDesktop(device *record.State) bool {
 // grantCheckInterval is how often the leader looks for grants to renew if no device changes.
 const grantCheckInterval = time.Hour
 
-// watchGrants runs until ctx ends. While this node is the leader, it signs and renews the grants with which authorised laptops admit spare
-// ones, hourly and whenever a device or the leadership changes. Failures are only logged.
-func (s *Service) watchGrants(ctx context.Context) {
-	changes := s.config.Changes.Subscribe(ctx)
-	leadership, done := s.node.LeadershipChanges()
-	defer done()
-	tick := time.NewTicker(grantCheckInterval)
-	defer tick.Stop()
-	for {
-		if s.node.Leader().Self {
-			s.warnOnError(ctx, "the grants of authorised laptops could not be renewed yet", s.renewGrants(ctx))
-		}
-		if !awaitDeviceCheck(ctx, changes, leadership, tick.C) {
-			return
-		}
+// grantJob returns the job by which the leader signs and renews the grants with which authorised laptops admit spare ones: hourly and,
+// until ctx ends, whenever a device or the leadership changes.
+func (s *Service) grantJob(ctx context.Context) scheduler.Job {
+	wake := make(chan struct{}, 1)
+	if s.node != nil {
+		changes := s.config.Changes.Subscribe(ctx)
+		leadership, done := s.node.LeadershipChanges()
+		s.running.Go(func() {
+			defer done()
+			for awaitDeviceCheck(ctx, changes, leadership, nil) {
+				scheduler.Signal(wake)
+			}
+		})
+	}
+	return scheduler.Job{
+		Name: "laptop-grants", Label: i18n.T("jobs.laptopGrants", "Renewing the permission to admit spare laptops"),
+		On: scheduler.OnNodes, Applies: func() bool { return s.issuer != nil && s.node.Leader().Self },
+		AtStart: true, Interval: grantCheckInterval, Wake: wake, Run: scheduler.WithoutEnv(s.renewGrants),
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"holdfast/backend/scheduler"
 	"holdfast/sync/enrol"
 )
 
@@ -16,26 +17,12 @@ const (
 	renewalTimeout       = time.Minute
 )
 
-// watchCertificate first replaces a provisional certificate, and then renews this device's certificate whenever it is due, until ctx ends.
-// New connections use a renewed certificate; nothing restarts.
-func (s *Service) watchCertificate(ctx context.Context) {
-	s.exchangeProvisionalCertificate(ctx)
-	for ctx.Err() == nil {
-		wait := renewalCheckInterval
-		if s.replica.Trust.IsRenewalDue(s.wall()) {
-			if err := s.RenewCertificate(ctx); err != nil && ctx.Err() == nil {
-				s.log.Warn("the certificate of this device could not be renewed yet", "error", err)
-				wait = renewalRetryInterval
-			}
-		}
-		timer := time.NewTimer(wait)
-		select {
-		case <-ctx.Done():
-			timer.Stop()
-			return
-		case <-timer.C:
-		}
+// renewIfDue renews this device's certificate when that is due, unless it is a provisional one, which is exchanged instead.
+func (s *Service) renewIfDue(ctx context.Context, _ *scheduler.Env) error {
+	if trust := s.replica.Trust; trust.Identity().IsProvisional() || !trust.IsRenewalDue(s.wall()) {
+		return nil
 	}
+	return s.RenewCertificate(ctx)
 }
 
 // RenewCertificate requests a new certificate, first at the given addresses and then from the known nodes, including this device. It

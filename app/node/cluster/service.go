@@ -22,9 +22,9 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/scheduler"
 	"holdfast/backend/site"
 	"holdfast/backend/site/broadcast"
-	"holdfast/backend/site/storewatch"
 	"holdfast/sync/enrol"
 	"holdfast/sync/lostcommit"
 	"holdfast/sync/node"
@@ -62,14 +62,12 @@ type Config struct {
 	SyncFirst func(record.Space) []record.ID
 	// PurgeDerived removes erased content from everything that is derived from the store, such as the search index.
 	PurgeDerived func(context.Context) error
-	// StartLeaderJobs is called once the Raft member runs. What it starts in running must end with serviceCtx.
-	StartLeaderJobs func(serviceCtx context.Context, raft *node.Node, running *sync.WaitGroup)
+	// Scheduler runs the service's upkeep and, once the Raft member runs, the leader's jobs.
+	Scheduler *scheduler.Scheduler
 
 	// These ask the program to close the site, and with it the Service, so they must return without waiting. Restart opens it again,
 	// which repairs what can be repaired. StandDown opens it again after a recovery has left this node behind. Wipe erases its data.
 	Restart, StandDown, Wipe func()
-	// Tick is like time.Tick, and times the daily maintenance.
-	Tick func(time.Duration) <-chan time.Time
 }
 
 // Configuration is the configuration repository, whose health is reported with the cluster's.
@@ -133,18 +131,7 @@ func Start(ctx context.Context, c Config) (*Service, error) {
 	if c.Replica.Store.ReadOnly() {
 		return s, nil
 	}
-	s.running.Go(func() { s.runDailyMaintenance(serviceCtx) })
-	s.running.Go(func() {
-		storewatch.OnEachChange(
-			serviceCtx, s.replica.Store, s.log, "permanently erased data is still in a log or an index of this device; retrying",
-			s.purgeErased,
-		)
-	})
-	s.running.Go(func() {
-		storewatch.OnEachChange(
-			serviceCtx, s.replica.Store, s.log, "a cloned device could not be recorded yet", s.replica.reportClones,
-		)
-	})
+	s.startUpkeep(serviceCtx)
 	return s, nil
 }
 
@@ -318,7 +305,7 @@ func (s *Service) startNode(ctx, serviceCtx context.Context) error {
 		}
 	}
 	s.running.Go(func() { s.watchMembers(serviceCtx) })
-	s.config.StartLeaderJobs(serviceCtx, s.node, &s.running)
+	s.config.Scheduler.StartLeaderJobs(serviceCtx, s.node, &s.running)
 	if s.place.Embedded {
 		s.awaitLeadership(ctx)
 	}
@@ -346,7 +333,7 @@ func (s *Service) awaitLeadership(ctx context.Context) {
 }
 
 // startIssuer starts answering devices that ask to join. If this device holds the cluster's certificate authority, it issues ordinary
-// certificates and, on a node, keeps the grants of authorised laptops renewed. Otherwise it issues only provisional certificates.
+// certificates. Otherwise it issues only provisional certificates.
 func (s *Service) startIssuer(_, serviceCtx context.Context) error {
 	authority, err := enrol.LoadAuthority(s.folder.Path("device", "authority"), s.device, s.random)
 	if fault.Is(err, fault.NotFound) {
@@ -367,9 +354,6 @@ func (s *Service) startIssuer(_, serviceCtx context.Context) error {
 		Register: s.registerAdmission, Random: s.random, Log: s.log,
 	})
 	s.serveEnrolment(serviceCtx, s.issuer)
-	if s.node != nil {
-		s.running.Go(func() { s.watchGrants(serviceCtx) })
-	}
 	return nil
 }
 

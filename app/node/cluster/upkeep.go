@@ -2,9 +2,12 @@ package cluster
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"holdfast/backend/core/clock"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/scheduler"
 )
 
 const (
@@ -14,26 +17,36 @@ const (
 	defaultKeepLogDays = 90
 )
 
-// runDailyMaintenance maintains the store, and verifies and repairs the configuration repository, at the start and then once a day.
-// Each later run also checks the database's tables. Failures are only logged.
-func (s *Service) runDailyMaintenance(ctx context.Context) {
-	ticks := s.config.Tick(maintenanceInterval)
-	for {
-		if err := s.replica.MaintainStore(ctx, s.config.Prefs.Get().KeepLogDays); err != nil && ctx.Err() == nil {
-			s.log.Warn("store maintenance failed; it is retried tomorrow", "error", err)
-		}
-		if err := s.config.Configuration.VerifyAndRepair(ctx); err != nil && ctx.Err() == nil {
-			s.log.Warn("the check of the configuration folder failed; it is retried tomorrow", "error", err)
-		}
-		select {
-		case <-ctx.Done():
-			return
-		case <-ticks: // the start has read the tables already
-			if err := s.replica.Store.CheckTables(); err != nil {
-				s.log.Warn("the database check failed; it is retried tomorrow", "error", err)
-			}
+// startUpkeep starts the jobs that keep this device's data and certificates in order.
+func (s *Service) startUpkeep(ctx context.Context) {
+	afterChanges := func(name string, label i18n.Text, do func(context.Context) error) scheduler.Job {
+		run := scheduler.WithoutEnv(do)
+		return scheduler.Job{
+			Name: name, Label: label, On: scheduler.OnEveryDevice, AtStart: true, Retry: time.Second, Run: run, OnChange: run,
 		}
 	}
+	s.config.Scheduler.Start(ctx, &s.running,
+		afterChanges("purge", i18n.T("jobs.purge", "Removing erased data from logs and indexes"), s.purgeErased),
+		afterChanges("clones", i18n.T("jobs.clones", "Recording cloned devices"), s.replica.reportClones),
+		s.grantJob(ctx),
+		scheduler.Job{
+			Name: "certificate", Label: i18n.T("jobs.certificate", "Renewing the device certificate"),
+			On: scheduler.OnEveryDevice, AtStart: true, Pause: renewalCheckInterval, Retry: renewalRetryInterval, Run: s.renewIfDue,
+		},
+		scheduler.Job{
+			Name: "maintenance", Label: i18n.T("jobs.maintenance", "Daily maintenance"),
+			On: scheduler.OnEveryDevice, AtStart: true, Interval: maintenanceInterval,
+			Run: func(ctx context.Context, _ *scheduler.Env) error {
+				err := s.replica.MaintainStore(ctx, s.config.Prefs.Get().KeepLogDays)
+				return errors.Join(err, s.config.Configuration.VerifyAndRepair(ctx))
+			},
+		},
+		scheduler.Job{ // the start has read the tables already
+			Name: "database-check", Label: i18n.T("jobs.databaseCheck", "Checking the database"),
+			On: scheduler.OnEveryDevice, Interval: maintenanceInterval,
+			Run: func(context.Context, *scheduler.Env) error { return s.replica.Store.CheckTables() },
+		},
+	)
 }
 
 // MaintainStore trims commits older than days, drops this device's own edits that a backup of the current generation covers, and frees disk

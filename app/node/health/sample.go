@@ -12,7 +12,7 @@ const (
 	Interval = 15 * time.Second
 	// StaleAfter is the age from which a sample no longer says anything about the present.
 	StaleAfter = 4 * Interval
-	// maxSampleBytes is far above the size of a sample in a cluster of nine nodes.
+	// maxSampleBytes has room for a cluster of nine nodes in which every job fails.
 	maxSampleBytes = 8 << 10
 )
 
@@ -43,6 +43,17 @@ type Sample struct {
 	Schedule     Schedule             `json:"backupSchedule,omitzero"`
 	Disk         Disk                 `json:"disk"`
 	Certificates map[string]time.Time `json:"certificates"` // when each expires
+
+	Jobs []Job `json:"jobs,omitempty"`
+}
+
+// Job is the last result of one of a node's background jobs.
+type Job struct {
+	Name     string `json:"name"`
+	At       int64  `json:"at,omitempty"` // in Unix seconds; zero if it has not run
+	Failures int    `json:"failures,omitempty"`
+	Code     string `json:"code,omitempty"`
+	Cause    string `json:"cause,omitempty"` // in English, and only if every device may know it
 }
 
 // Schedule is the state of a node's scheduled backups. It leaves out the reason for a failure, which names folders and servers.

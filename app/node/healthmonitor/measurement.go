@@ -29,7 +29,7 @@ func (m *Monitor) measure() (*health.Sample, error) {
 	m.mu.Lock()
 	sample.Lag = m.lag.Measure(held, missing, now)
 	m.mu.Unlock()
-	sample.Schedule = m.BackupSchedule()
+	sample.Schedule, sample.Jobs = m.BackupSchedule(), m.ownJobs()
 	sample.Unsynced = m.unsyncedEdits(now)
 	sample.Mail, err = m.mailQueue(now)
 	return &sample, err

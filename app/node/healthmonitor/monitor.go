@@ -13,6 +13,7 @@ import (
 
 	"holdfast/app/node/cluster"
 	"holdfast/app/node/health"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/scheduler"
 	"holdfast/backend/site"
@@ -27,10 +28,11 @@ const (
 
 // Config is what New needs.
 type Config struct {
-	Cluster  *cluster.Service
-	Env      *scheduler.Env
-	Services *site.Services
-	Folder   string // the data folder
+	Cluster   *cluster.Service
+	Env       *scheduler.Env
+	Scheduler *scheduler.Scheduler
+	Services  *site.Services
+	Folder    string // the data folder
 	// GatewayExpiry returns when the gateway's certificate expires, or nil if there is none.
 	GatewayExpiry func() *time.Time
 	// BackupSchedule returns the state of this device's scheduled backups.
@@ -51,7 +53,7 @@ type Monitor struct {
 	failures health.Failures
 }
 
-// New returns a monitor that receives samples and answers the routes of APIModule. It sends and raises nothing until Run is called.
+// New returns a monitor that receives samples and answers the routes of APIModule. It sends and raises nothing until its Job runs.
 func New(c Config) *Monitor {
 	m := &Monitor{Config: c}
 	if raw, err := c.Env.Store.Meta(observationsKey); err != nil || json.Unmarshal(raw, &m.observations) != nil || m.observations == nil {
@@ -79,21 +81,18 @@ func (m *Monitor) receive(node record.DeviceID, encoded string) {
 	}
 }
 
-// Run runs a round at each tick until ctx ends, and saves the received samples from time to time and at the end.
-func (m *Monitor) Run(ctx context.Context, ticks <-chan time.Time) {
-	defer m.save(context.WithoutCancel(ctx))
-	for round := 1; ; round++ {
-		select {
-		case <-ctx.Done():
-			return
-		case <-ticks:
-		}
-		if err := m.RunRound(ctx); err != nil && ctx.Err() == nil {
-			m.Env.Log.Warn("the health checks could not be completed; retrying", "error", err)
-		}
-		if round%roundsPerSave == 0 {
-			m.save(ctx)
-		}
+// Job returns the job that runs the rounds, and saves the received samples from time to time and at the end.
+func (m *Monitor) Job() scheduler.Job {
+	round := 0
+	return scheduler.Job{
+		Name: "health", Label: i18n.T("jobs.health", "Health checks"), On: scheduler.OnEveryDevice, Interval: health.Interval,
+		Run: func(ctx context.Context, _ *scheduler.Env) error {
+			if round++; round%roundsPerSave == 0 {
+				m.save(ctx)
+			}
+			return m.RunRound(ctx)
+		},
+		Stopped: func() { m.save(context.Background()) },
 	}
 }
 

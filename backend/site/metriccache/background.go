@@ -3,6 +3,9 @@ package metriccache
 import (
 	"context"
 	"time"
+
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/scheduler"
 )
 
 const (
@@ -13,28 +16,24 @@ const (
 	maxBusyPeriods = 30
 )
 
-// Run keeps the facts up to date until ctx ends. Failures are logged, and repeated after the next edit.
-func (c *Cache) Run(ctx context.Context) {
-	tick := time.NewTicker(quietPeriod)
-	defer tick.Stop()
+// Job returns the job that keeps the facts up to date. A failed update is repeated after the next edit.
+func (c *Cache) Job() scheduler.Job {
 	seen, behind, busy := c.Store.Revision(), true, 0
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick.C:
-		}
-		if revision := c.Store.Revision(); revision != seen {
+	var failure error
+	run := func(ctx context.Context, _ *scheduler.Env) error {
+		if revision := c.Store.Revision(); revision != seen && !scheduler.IsRetry(ctx) {
 			if seen, behind, busy = revision, true, busy+1; busy < maxBusyPeriods {
-				continue
+				return failure
 			}
 		}
-		if c.discarded.Swap(false) || behind {
-			if err := c.Update(ctx); err != nil && ctx.Err() == nil {
-				c.Log.Warn("the data for reports could not be prepared", "error", err)
-			}
-			behind, busy = false, 0
+		if c.discarded.Swap(false) || behind || scheduler.IsRetry(ctx) {
+			failure, behind, busy = c.Update(ctx), false, 0
 		}
+		return failure
+	}
+	return scheduler.Job{
+		Name: "report-data", Label: i18n.T("jobs.reportData", "Preparing data for reports"),
+		On: scheduler.OnEveryDevice, Pause: quietPeriod, Run: run,
 	}
 }
 

@@ -42,7 +42,7 @@ type Cache struct {
 	unsaved  int
 
 	read, toRead atomic.Int64 // the progress of the running update, in records
-	discarded    atomic.Bool  // tells Run to rebuild the facts although the store has not changed
+	discarded    atomic.Bool  // tells Job to rebuild the facts although the store has not changed
 }
 
 // snapshot holds the facts, with the rules and the store position for which they are valid.

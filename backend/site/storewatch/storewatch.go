@@ -4,8 +4,6 @@ package storewatch
 import (
 	"context"
 	"encoding/binary"
-	"log/slog"
-	"time"
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -32,39 +30,6 @@ func Until(ctx context.Context, s *store.Store, condition func() (bool, error)) 
 						"storeWatch.closing", "Holdfast is shutting down. Everything saved so far is safe; try again after the next start.",
 					),
 				)
-			}
-		}
-	}
-}
-
-// The delay before OnEachChange repeats a failed call doubles between these bounds, so that a lasting failure does not flood the log.
-const (
-	minRetryDelay = time.Second
-	maxRetryDelay = 5 * time.Minute
-)
-
-// OnEachChange calls do now and after each change of the store, until ctx ends or the store closes. Errors are logged with the message
-// failure. A failed call is also repeated after a delay, because the store of a quiet cluster may not change for a long time.
-func OnEachChange(ctx context.Context, s *store.Store, log *slog.Logger, failure string, do func(context.Context) error) {
-	changes := s.Subscribe(1)
-	defer changes.Close()
-	delay := minRetryDelay
-	for {
-		var retry <-chan time.Time
-		if err := do(ctx); err == nil {
-			delay = minRetryDelay
-		} else if ctx.Err() == nil {
-			log.Error(failure, "error", err)
-			retry = time.After(delay)
-			delay = min(2*delay, maxRetryDelay)
-		}
-		select {
-		case <-ctx.Done():
-			return
-		case <-retry:
-		case _, open := <-changes.C():
-			if !open {
-				return
 			}
 		}
 	}

@@ -419,7 +419,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List this device's background jobs with their last results */
+        /** List the background jobs with their last results */
         get: operations["list-background-jobs"];
         put?: never;
         post?: never;
@@ -7446,6 +7446,8 @@ export interface components {
              */
             lastRun?: string;
             name: string;
+            /** @description the id of the node that runs it; absent for this device */
+            node?: string;
         };
         BackgroundJobs: {
             jobs: components["schemas"]["BackgroundJob"][];

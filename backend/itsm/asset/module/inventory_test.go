@@ -113,14 +113,15 @@ func TestPostedInventoryUpdatesAssetAndKeepsManualEdits(t *testing.T) {
 func TestInventoriesAreImportedFromDropFolder(t *testing.T) {
 	p := apptest.New(t)
 	path := t.TempDir()
-	folder, err := gateway.OpenFolder(path, p.ImportInventories)
+	folder, err := gateway.OpenFolder(path)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer folder.Close()
 	drop := func(name string, raw []byte) {
 		t.Helper()
-		if err := errors.Join(os.WriteFile(filepath.Join(path, name), raw, 0o600), folder.Scan(t.Context())); err != nil {
+		err := os.WriteFile(filepath.Join(path, name), raw, 0o600)
+		if err := errors.Join(err, folder.Scan(t.Context(), p.ImportInventories)); err != nil {
 			t.Fatal(err)
 		}
 	}

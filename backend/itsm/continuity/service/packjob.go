@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/scheduler"
 	"holdfast/backend/site"
@@ -16,10 +17,15 @@ const packInterval = 5 * time.Minute
 func EmergencyPackJob() scheduler.Job {
 	return scheduler.Job{
 		Name: "emergency-pack", Label: i18n.T("jobs.emergencyPack", "Updating the emergency pack"),
-		On: scheduler.OnEveryDevice, Interval: packInterval,
+		On: scheduler.OnEveryDevice, Pause: packInterval,
 		Run: func(ctx context.Context, env *scheduler.Env) error {
-			scheduler.State[site.Services](env).EmergencyPack.Refresh(ctx) // the keeper shows its own failures
-			return nil
+			pack := scheduler.State[site.Services](env).EmergencyPack
+			pack.Refresh(ctx)
+			state, err := pack.State()
+			if err == nil && state.Folder != "" && !state.Trouble.IsZero() {
+				return fault.New(fault.Unavailable, "continuity.EmergencyPackJob", state.Trouble)
+			}
+			return err
 		},
 	}
 }

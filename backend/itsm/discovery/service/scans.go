@@ -37,7 +37,7 @@ func (s DiscoveryScan) IsActive() bool { return discovery.Progress{Status: s.Sta
 func ScanJob() scheduler.Job {
 	return scheduler.Job{
 		Name: "discovery", Label: i18n.T("jobs.discovery", "Network discovery"),
-		On: scheduler.OnEveryDevice, Interval: 2 * time.Second, Failure: "a network scan could not be recorded",
+		On: scheduler.OnEveryDevice, Pause: 2 * time.Second,
 		Run: func(ctx context.Context, env *scheduler.Env) error {
 			services := scheduler.State[site.Services](env)
 			return site.SiteCache[Queue](services).RunDue(ctx, env, services.Unseal)

@@ -19,7 +19,6 @@ func DelegatedCloseJob() scheduler.Job {
 	return scheduler.Job{
 		Name: "delegated-close", Label: i18n.T("jobs.delegatedClose", "Booking restricted costs"),
 		Interval: 10 * time.Second, Run: bookDelegatedCosts,
-		Failure: "the restricted costs of a closed month could not be booked",
 	}
 }
 

@@ -74,6 +74,5 @@ func privacyJob[Key any](name string, label i18n.Text, do func(*PrivacyWork, con
 	}
 	return scheduler.Job{
 		Name: name, Label: label, On: scheduler.OnLeader, Interval: time.Minute, Debounce: time.Second, Run: run, OnChange: run,
-		Failure: "the progress of privacy work could not be saved",
 	}
 }

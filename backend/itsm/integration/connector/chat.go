@@ -18,6 +18,7 @@ import (
 	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/remote"
 	"holdfast/backend/remote/channels"
+	"holdfast/backend/scheduler"
 	"holdfast/backend/service/automation"
 )
 
@@ -55,7 +56,7 @@ func (j *job) runChannel(ctx context.Context) error {
 	if len(j.dueDeliveries(j.desk.CommittedRecords())) == 0 {
 		err = j.reportSuccess(ctx, nil)
 	}
-	for err == nil && sleep(ctx, j.PollInterval) {
+	for err == nil && scheduler.Sleep(ctx, j.PollInterval) {
 		records := j.desk.CommittedRecords()
 		for _, delivery := range j.dueDeliveries(records) {
 			if err = j.sendToChannel(ctx, secret, delivery, records.Get(delivery.Ref(connection.FieldAbout))); err != nil {
@@ -103,6 +104,6 @@ func (j *job) sendToChannel(ctx context.Context, secret string, delivery, about 
 		return err // the node may be offline, which does not count as an attempt
 	}
 	_, err = j.scheduleRetry(ctx, deliveries, rejection)
-	sleep(ctx, min(rejection.RetryAfter, retryMax))
+	scheduler.Sleep(ctx, min(rejection.RetryAfter, retryMax))
 	return err
 }

@@ -22,9 +22,6 @@ import (
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
-	"holdfast/backend/itsm/asset"
-	"holdfast/backend/itsm/catalog"
-	"holdfast/backend/itsm/governance"
 	"holdfast/backend/itsm/integration/connection"
 	peopleservice "holdfast/backend/itsm/people/service"
 	"holdfast/backend/site"
@@ -36,12 +33,11 @@ type Config struct {
 	Store    *store.Store
 	// CatchUp waits until the query tables reflect everything in the store.
 	CatchUp  func(context.Context)
-	IsLeader func() bool
 	Identity age.Identity
 	// RecipientOf returns the recipient that matches the Identity of the device with a key.
 	RecipientOf func(ed25519.PublicKey) (age.Recipient, error)
 	Log         *slog.Logger
-	// PollInterval is how often the leader looks for work. Zero means one second.
+	// PollInterval is how often the leader looks for work.
 	PollInterval time.Duration
 }
 
@@ -60,63 +56,9 @@ type Connector struct {
 	recipients sync.Map // age.Recipient by device key
 }
 
-// New returns a Connector that is idle until Run is called.
+// New returns a Connector whose work is done by its Jobs.
 func New(c Config) *Connector {
-	c.PollInterval = cmp.Or(c.PollInterval, time.Second)
 	return &Connector{Config: c, desk: c.Services.Desk}
-}
-
-// sleep waits for a duration. It returns false if ctx has ended.
-func sleep(ctx context.Context, length time.Duration) bool {
-	select {
-	case <-ctx.Done():
-	case <-time.After(length):
-	}
-	return ctx.Err() == nil
-}
-
-// Run runs the integrations whenever this node is the leader, until ctx ends.
-func (c *Connector) Run(ctx context.Context) {
-	for sleep(ctx, c.PollInterval) {
-		if c.IsLeader() {
-			c.runAsLeader(ctx)
-		}
-	}
-}
-
-// runAsLeader runs all periodic tasks concurrently, until this node loses the leadership or ctx ends.
-func (c *Connector) runAsLeader(ctx context.Context) {
-	ctx, cancel := context.WithCancel(ctx)
-	jobs, dispatch, leavers := &supervisor{Connector: c}, &dispatcher{Connector: c}, &offboarding{Connector: c}
-	defer jobs.stopAll()
-	var running sync.WaitGroup
-	defer running.Wait()
-	defer cancel()
-	for _, task := range []func(context.Context) error{
-		jobs.reconcileJobs, c.reencryptSecrets, leavers.createChecklists, c.recordSchedules, c.pageOnCall, dispatch.dispatchNewCommits,
-		c.issueReports, c.sendExampleMails, c.testMailboxes, c.createPushKey,
-		c.whenChanged(c.applyAccessRules, governance.KindGrant, governance.KindCampaign, identity.Person),
-		c.whenChanged(c.rerouteApprovals, identity.Person, identity.Team, catalog.Service, asset.Asset, governance.KindRight),
-		c.whenChanged(c.revokeLapsedCredentials, identity.Person),
-		c.whenChanged(c.unassignOutsiders, identity.Person, identity.Team),
-		c.whenChanged(c.recordControlResults, governance.KindControl, governance.KindEvidence),
-	} {
-		running.Go(func() { c.repeat(ctx, task) })
-	}
-	for c.IsLeader() && sleep(ctx, c.PollInterval) {
-	}
-}
-
-// repeat calls CatchUp and then task, at once and then every poll interval, until ctx ends. It logs a failure and then waits for retryMax.
-func (c *Connector) repeat(ctx context.Context, task func(context.Context) error) {
-	for wait := time.Duration(0); sleep(ctx, wait); {
-		c.CatchUp(ctx)
-		wait = c.PollInterval
-		if err := task(ctx); err != nil && ctx.Err() == nil {
-			c.Log.Error("emails, calls or checklists could not be processed; retrying", "error", err)
-			wait = retryMax
-		}
-	}
 }
 
 // recordSchedules commits the on-call schedule updates that are due.

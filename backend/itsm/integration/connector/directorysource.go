@@ -35,7 +35,7 @@ func (j *job) openSource(ctx context.Context) (directorySource, error) {
 	}
 	switch j.connection.Kind {
 	case connection.KindEntra:
-		return clouddirectory.OpenEntra(j.connection, secret, &j.entraCache, j.Services.Now())
+		return clouddirectory.OpenEntra(j.connection, secret, j.entraCache, j.Services.Now())
 	case connection.KindGoogleDirectory:
 		return clouddirectory.OpenGoogle(j.connection, secret)
 	}

@@ -20,6 +20,7 @@ import (
 	peopleservice "holdfast/backend/itsm/people/service"
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/remote"
+	"holdfast/backend/scheduler"
 )
 
 const (
@@ -35,7 +36,7 @@ func (j *job) runDirectorySync(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		sleep(ctx, cmp.Or(retryAfter, directorySyncInterval))
+		scheduler.Sleep(ctx, cmp.Or(retryAfter, directorySyncInterval))
 	}
 	return ctx.Err()
 }

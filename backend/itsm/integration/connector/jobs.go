@@ -1,29 +1,26 @@
 package connector
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/integration/connection"
 	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/remote"
 	"holdfast/backend/remote/clouddirectory"
+	"holdfast/backend/scheduler"
 )
-
-// supervisor runs the jobs of all connections, and restarts a job when its connection or secret changes.
-type supervisor struct {
-	*Connector
-	jobs map[record.ID]*job // by the id of the job's progress record
-}
 
 // job handles one direction, incoming or outgoing, of one connection.
 type job struct {
@@ -31,94 +28,78 @@ type job struct {
 	id           record.ID
 	connection   *record.State
 	configuredAt clock.Stamp
-	isConfirmed  bool      // whether an administrator had confirmed the directory when the job started
 	responsible  record.ID // on whose behalf the current directory sync writes
 	succeeded    bool      // it has succeeded since it was last started
-	cancel       context.CancelFunc
-	done         sync.WaitGroup
-	entraCache   clouddirectory.EntraCache
+	entraCache   *clouddirectory.EntraCache
 }
 
 const retryMax = time.Minute
 
-// reconcileJobs starts and stops jobs so that they match the committed connections that are active. It restarts a job whose connection or
-// secret has changed, and a directory that has been confirmed.
-func (s *supervisor) reconcileJobs(ctx context.Context) error {
-	records, wanted := s.desk.CommittedRecords(), map[record.ID]*job{}
-	for _, state := range slices.DeleteFunc(integrationservice.Connections(records), func(conn *record.State) bool {
-		return !connection.IsActive(conn)
-	}) {
-		changed := state.Changed.At
-		for _, holder := range connection.SecretHolders(state) {
-			if secret := records.Get(connection.SecretID(holder.ID)); secret != nil {
-				changed = max(changed, secret.Changed.At)
+// connectionJob returns the job that has a worker for one direction of each active connection of some kinds. A worker restarts when its
+// connection or secret changes, or its directory is confirmed. The job fails while one of the connections shows an error.
+func (c *Connector) connectionJob(name string, label i18n.Text, serves func(kind string) bool, direction string) scheduler.Job {
+	var caches map[record.ID]*clouddirectory.EntraCache // editing a setting does not read the whole tenant again
+	list := func(ctx context.Context) (workers scheduler.Workers, failure error) {
+		c.CatchUp(ctx)
+		records, previous := c.desk.CommittedRecords(), caches
+		workers, caches = scheduler.Workers{}, map[record.ID]*clouddirectory.EntraCache{}
+		for _, state := range integrationservice.Connections(records) {
+			if !serves(state.Kind) || !connection.IsActive(state) || !slices.Contains(connection.Jobs(state), direction) {
+				continue
 			}
-		}
-		isConfirmed := connection.IsDirectory(state.Kind) && integrationservice.AuthorityOf(records, state).IsConfirmed()
-		for _, direction := range connection.Jobs(state) {
-			id := connection.ProgressID(state.ID, direction)
-			j := s.jobs[id]
-			if j == nil || j.configuredAt != changed || j.connection.Changed != state.Changed || j.isConfirmed != isConfirmed {
-				j.stopAndWait()
-				j = &job{Connector: s.Connector, id: id, connection: state, configuredAt: changed, isConfirmed: isConfirmed}
-				if previous := s.jobs[id]; previous != nil {
-					j.entraCache = previous.entraCache // editing a setting does not read the whole tenant again
+			j := &job{Connector: c, id: connection.ProgressID(state.ID, direction), connection: state, configuredAt: state.Changed.At}
+			j.entraCache = cmp.Or(previous[j.id], &clouddirectory.EntraCache{})
+			caches[j.id] = j.entraCache
+			for _, holder := range connection.SecretHolders(state) {
+				if secret := records.Get(connection.SecretID(holder.ID)); secret != nil {
+					j.configuredAt = max(j.configuredAt, secret.Changed.At)
 				}
-				j.start(ctx, direction)
 			}
-			wanted[id] = j
-			delete(s.jobs, id)
-		}
-	}
-	s.stopAll()
-	s.jobs = wanted
-	return records.Err()
-}
-
-// stopAll stops the connector's background jobs one by one, and waits for each to end.
-func (s *supervisor) stopAll() {
-	for _, j := range s.jobs {
-		j.stopAndWait()
-	}
-}
-
-// stopAndWait stops the job and waits for its goroutine. It does nothing for a nil job.
-func (j *job) stopAndWait() {
-	if j != nil {
-		j.cancel()
-		j.done.Wait()
-	}
-}
-
-// start runs a connection's mail, directory, webhook or channel worker in a goroutine, and restarts it with increasing delays whenever it
-// fails. direction is connection.Inbound or connection.Outbound, and selects for example whether a mailbox receives or sends.
-func (j *job) start(ctx context.Context, direction string) {
-	work := map[string]func(context.Context) error{
-		connection.KindMailbox + connection.Inbound:  newMailReader(j).run,
-		connection.KindMailbox + connection.Outbound: newMailSender(j).run,
-		connection.KindWebhook + connection.Outbound: j.runWebhook,
-		connection.KindChannel + connection.Outbound: j.runChannel,
-	}[j.connection.Kind+direction]
-	if connection.IsDirectory(j.connection.Kind) {
-		work = j.runDirectorySync
-	}
-	ctx, j.cancel = context.WithCancel(ctx)
-	j.done.Go(func() {
-		for wait := time.Duration(0); sleep(ctx, wait); wait = min(4*wait+j.PollInterval, retryMax) {
-			j.succeeded = false
-			err := work(ctx)
-			if backoff := remote.Backoff(err); backoff > 0 { // retrying sooner would prolong the throttling
-				j.reportFailure(ctx, err)
-				sleep(ctx, backoff)
-				wait = 0
-				// servers end sessions, for example when a token expires; that is only a problem if the next one fails too
-			} else if j.succeeded {
-				wait = 0
-			} else if ctx.Err() == nil {
-				j.reportFailure(ctx, err)
+			isConfirmed := connection.IsDirectory(state.Kind) && integrationservice.AuthorityOf(records, state).IsConfirmed()
+			workers[[...]any{j.id, state.Changed, j.configuredAt, isConfirmed}] = j.worker(direction)
+			if progress := records.Get(j.id); progress != nil && progress.Text(connection.FieldError) != "" {
+				failure = j.failure(integrationservice.TroubleOf(progress))
 			}
 		}
-	})
+		return workers, cmp.Or(records.Err(), failure)
+	}
+	return scheduler.Job{Name: name, Label: label, Pause: c.PollInterval, Retry: c.PollInterval, Workers: list, SharesCause: true}
+}
+
+// failure returns an error that names the connection. It leaves out the server's response, which may repeat a secret.
+func (j *job) failure(cause i18n.Text) error {
+	return scheduler.FailureOf(j.connection.Text(trait.FieldTitle), fault.Unavailable, cause)
+}
+
+// worker returns the function that serves the connection until that fails, and then records the failure. direction is connection.Inbound
+// or connection.Outbound, and selects for example whether a mailbox receives or sends.
+func (j *job) worker(direction string) func(context.Context) error {
+	work := j.runDirectorySync
+	switch j.connection.Kind + direction {
+	case connection.KindMailbox + connection.Inbound:
+		work = newMailReader(j).run
+	case connection.KindMailbox + connection.Outbound:
+		work = newMailSender(j).run
+	case connection.KindWebhook + connection.Outbound:
+		work = j.runWebhook
+	case connection.KindChannel + connection.Outbound:
+		work = j.runChannel
+	}
+	return func(ctx context.Context) error {
+		j.succeeded = false
+		err := work(ctx)
+		if backoff := remote.Backoff(err); backoff > 0 { // retrying sooner would prolong the throttling
+			j.reportFailure(ctx, err)
+			scheduler.Sleep(ctx, backoff)
+			return nil
+		}
+		// Servers end sessions, for example when a token expires. That is only a problem if the next one fails too.
+		if j.succeeded || ctx.Err() != nil {
+			return nil
+		}
+		j.reportFailure(ctx, err)
+		return j.failure(fault.MessageOf(err))
+	}
 }
 
 // updateProgress saves fields on the job's progress record, creating it if necessary. It adds the connection's id to the given map.

@@ -3,6 +3,7 @@ package connector
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 	"sync"
 	"time"
@@ -25,8 +26,9 @@ const mailboxTestTimeout = 2 * time.Minute
 func (c *Connector) testMailboxes(ctx context.Context) error {
 	records := c.desk.CommittedRecords()
 	var running sync.WaitGroup
-	defer running.Wait()
-	for _, mailbox := range records.Find(connection.KindMailbox, nil) {
+	mailboxes := records.Find(connection.KindMailbox, nil)
+	failures := make([]error, len(mailboxes))
+	for i, mailbox := range mailboxes {
 		id := connection.ProgressID(mailbox.ID, connection.TestResultJob)
 		requested := records.Get(connection.ProgressID(mailbox.ID, connection.TestRequestJob))
 		request := connection.DecodePosition[connection.TestRequest](requested)
@@ -35,14 +37,10 @@ func (c *Connector) testMailboxes(ctx context.Context) error {
 			continue
 		}
 		test := &mailboxTest{job: &job{Connector: c, id: id, connection: mailbox}, request: request}
-		running.Go(func() {
-			if err := test.run(ctx); err != nil && ctx.Err() == nil {
-				c.Log.Error("the result of a mailbox test could not be saved", "error", err)
-				sleep(ctx, retryMax) // each attempt may send a test mail
-			}
-		})
+		running.Go(func() { failures[i] = test.run(ctx) })
 	}
-	return records.Err()
+	running.Wait()
+	return errors.Join(append(failures, records.Err())...)
 }
 
 // mailboxTest is one run of a mailbox's test. Its job saves the result.

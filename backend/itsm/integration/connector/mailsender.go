@@ -22,6 +22,7 @@ import (
 	peopleservice "holdfast/backend/itsm/people/service"
 	"holdfast/backend/itsm/reporting"
 	"holdfast/backend/remote"
+	"holdfast/backend/scheduler"
 )
 
 const (
@@ -112,7 +113,7 @@ func (s *mailSender) run(ctx context.Context) error {
 				return err
 			}
 		}
-		sleep(ctx, s.PollInterval)
+		scheduler.Sleep(ctx, s.PollInterval)
 	}
 	return ctx.Err()
 }

@@ -15,6 +15,7 @@ import (
 	"holdfast/backend/itsm/integration/connection"
 	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/remote"
+	"holdfast/backend/scheduler"
 )
 
 // webhookEvent is the body of a webhook call. It contains no text that people typed, so erased content never remains in a delivery.
@@ -71,7 +72,7 @@ func (j *job) runWebhook(ctx context.Context) error {
 	} else if before.Text(connection.FieldError) == connection.WebhookGone {
 		return fault.New(fault.NotFound, "connector.callWebhook", i18n.Verbatim(connection.WebhookGone))
 	}
-	for err == nil && sleep(ctx, j.PollInterval) {
+	for err == nil && scheduler.Sleep(ctx, j.PollInterval) {
 		for _, delivery := range j.dueDeliveries(j.desk.CommittedRecords()) {
 			if err = j.sendWebhook(ctx, hook, delivery); err != nil {
 				break
@@ -104,7 +105,7 @@ func (j *job) sendWebhook(ctx context.Context, hook remote.Webhook, delivery *re
 		return callErr // the node may be offline, which does not count as an attempt
 	}
 	if _, err := j.scheduleRetry(ctx, deliveries, rejection); err != nil || !rejection.Permanent {
-		sleep(ctx, min(rejection.RetryAfter, retryMax))
+		scheduler.Sleep(ctx, min(rejection.RetryAfter, retryMax))
 		return err
 	}
 	return fault.Wrap(rejection, fault.NotFound, "connector.call", i18n.Verbatim(connection.WebhookGone))

@@ -11,6 +11,7 @@ import (
 	"sync"
 	"time"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -18,6 +19,7 @@ import (
 	"holdfast/backend/itsm/integration/outbound"
 	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/itsm/people/paging"
+	"holdfast/backend/scheduler"
 	"holdfast/backend/site"
 )
 
@@ -33,7 +35,7 @@ type Config struct {
 	// AckURL returns the base URL at which this device serves acknowledgement links, or "" to use the channel's.
 	AckURL func() string
 	Log    *slog.Logger
-	// PollInterval is how often it looks for messages that are due. Zero means one second.
+	// PollInterval is how often it looks for messages that are due.
 	PollInterval time.Duration
 }
 
@@ -45,7 +47,7 @@ type Pager struct {
 	wake    chan struct{} // signalled when a lane has finished, so that the route after a failure starts at once
 	running sync.WaitGroup
 
-	// Only Run's goroutine uses these.
+	// Only RunOnce uses these.
 	watch   watch
 	seen    outbound.Sightings      // in the device's present role
 	polling map[record.ID]time.Time // when each channel was last asked for replies, in real time
@@ -55,33 +57,21 @@ type Pager struct {
 	results map[outbound.Key]result // of this device's own attempts, which holds even if the log cannot be written
 }
 
-// New returns a Pager that is idle until Run is called.
+// New returns a Pager whose work is done by its Job.
 func New(c Config) *Pager {
-	c.PollInterval = cmp.Or(c.PollInterval, time.Second)
 	return &Pager{
 		Config: c, desk: c.Services.Desk, device: identity.DeviceRecord(c.Services.Device), wake: make(chan struct{}, 1),
 		polling: map[record.ID]time.Time{}, busy: map[lane]bool{}, results: map[outbound.Key]result{},
 	}
 }
 
-// Run sends the pages and updates that are due, every poll interval until ctx ends, and then waits briefly for the messages that are on
-// their way. Errors are logged and retried.
-func (p *Pager) Run(ctx context.Context) {
-	defer p.running.Wait()
-	ticker := time.NewTicker(p.PollInterval)
-	defer ticker.Stop()
-	for wasFailing := false; ; {
-		err := p.RunOnce(ctx)
-		if err != nil && !wasFailing && ctx.Err() == nil {
-			p.Log.Error("pages and updates cannot be read; retrying", "error", err)
-		}
-		wasFailing = err != nil
-		select {
-		case <-ctx.Done():
-			return
-		case <-ticker.C:
-		case <-p.wake:
-		}
+// Job returns the job that sends the pages and updates that are due. It needs no leader. When it stops, it waits briefly for the messages
+// that are on their way.
+func (p *Pager) Job() scheduler.Job {
+	return scheduler.Job{
+		Name: "paging", Label: i18n.T("jobs.paging", "Checking for pages to send"),
+		On: scheduler.OnEveryDevice, AtStart: true, Pause: p.PollInterval, Wake: p.wake,
+		Run: scheduler.WithoutEnv(p.RunOnce), Stopped: p.running.Wait,
 	}
 }
 
@@ -100,7 +90,7 @@ type round struct {
 
 // RunOnce starts sending all due pages and updates, and fetching replies, without waiting for either. It sends nothing unless this device
 // is the leader, a sender of a channel or a node that pushes to phones, or if records cannot be read, which is its only error. It must not
-// run concurrently with itself or with Run.
+// run concurrently with itself.
 func (p *Pager) RunOnce(ctx context.Context) error {
 	r := &round{now: p.Services.Now(), device: p.device, committed: p.desk.CommittedRecords(), records: p.desk.Records()}
 	r.active, r.senders = channel.Active(r.committed.Find(channel.Kind, nil)), map[record.ID][]*record.State{}

@@ -19,6 +19,7 @@ import (
 	"holdfast/backend/itsm/people/paging"
 	"holdfast/backend/remote"
 	"holdfast/backend/remote/channels"
+	"holdfast/backend/scheduler"
 )
 
 // lane is a queue of work that runs in one goroutine at a time. Each page has its own on each channel, so that a slow provider or a long
@@ -91,10 +92,7 @@ func (p *Pager) startLane(l lane, work func()) bool {
 		p.mu.Lock()
 		delete(p.busy, l)
 		p.mu.Unlock()
-		select {
-		case p.wake <- struct{}{}:
-		default:
-		}
+		scheduler.Signal(p.wake)
 	})
 	return true
 }

@@ -1,7 +1,6 @@
 package pager_test
 
 import (
-	"context"
 	"errors"
 	"log/slog"
 	"testing"
@@ -39,14 +38,18 @@ func TestASlowPassDoesNotUseUpTheLeadersTimeToSendAPage(t *testing.T) {
 			return "", errors.New("no secret")
 		},
 	})
-	onePass, cancel := context.WithCancel(t.Context())
-	cancel()
-	sender.Run(onePass)
-	if sender.Run(onePass); attempts != 0 {
+	pass := func() {
+		if err := sender.RunOnce(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		sender.Job().Stopped()
+	}
+	pass()
+	if pass(); attempts != 0 {
 		t.Fatal("the sender took over a page that it had only just seen")
 	}
 	now = now.Add(outbound.CommitGrace)
-	if sender.Run(onePass); attempts != 1 {
+	if pass(); attempts != 1 {
 		t.Errorf("the sender made %d attempts after the grace period, want 1", attempts)
 	}
 }

@@ -109,14 +109,18 @@ func ListConnections(_ context.Context, r *site.ReadContext) (ConnectionBoard, e
 	return board, nil
 }
 
+// TroubleOf returns the error on a connection's progress record, translatable if it is a known one.
+func TroubleOf(progress *record.State) i18n.Text {
+	return connection.StoredMessage(progress.Text(connection.FieldError), slices.Concat(remote.Messages(), clouddirectory.Messages())...)
+}
+
 // connectionJob returns the status of a connection's job in one direction. It reports the job's last error, or else a delivery that
 // awaits a retry, or else an unknown record kind in the settings.
 func connectionJob(r *site.ReadContext, conn *record.State, direction string) ConnectionJob {
 	progress := r.Cache.Get(connection.ProgressID(conn.ID, direction))
 	job := ConnectionJob{Direction: direction, Tried: progress != nil}
 	if job.Tried && progress.Text(connection.FieldError) != "" {
-		known := slices.Concat(remote.Messages(), clouddirectory.Messages())
-		job.Trouble = connection.StoredMessage(progress.Text(connection.FieldError), known...)
+		job.Trouble = TroubleOf(progress)
 		job.NeedsSecret = job.Trouble.ID() == connection.SecretMissing.ID() || job.Trouble.ID() == connection.RelaySecretMissing.ID()
 		job.Throttled = remote.IsThrottling(job.Trouble) || clouddirectory.IsThrottling(job.Trouble)
 		job.Answer, job.Since = progress.Text(connection.FieldLastResponse), progress.Origin(connection.FieldError).At.Time()

@@ -20,12 +20,10 @@ func Jobs() []scheduler.Job {
 			Name: "alert-correlation", Label: i18n.T("jobs.alertCorrelation", "Creating incidents from alerts"),
 			Interval: time.Minute, Run: correlation(true), OnChange: correlation(false),
 			Debounce: correlationDelay,
-			Failure:  "creating incidents from alerts failed; will retry",
 		},
 		{
 			Name: "checks", Label: i18n.T("jobs.checks", "Monitoring checks"),
-			On: scheduler.OnNodes, Interval: checkInterval, Run: runChecks,
-			Failure: "saving a check result failed; the check will run again",
+			On: scheduler.OnNodes, Pause: checkInterval, Run: runChecks,
 		},
 	}
 }

@@ -33,7 +33,6 @@ func Jobs() []scheduler.Job {
 	return []scheduler.Job{{
 		Name: AssignmentJob, Label: i18n.T("jobs.assignment", "Automatic assignment"),
 		Interval: time.Minute, Run: assignTickets, OnChange: assignTickets, Debounce: 250 * time.Millisecond,
-		Failure: "tickets could not be assigned automatically",
 	}}
 }
 

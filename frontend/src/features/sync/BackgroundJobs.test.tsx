@@ -22,3 +22,11 @@ it('shows why a job failed, and its new result after a retry', async () => {
   expect(await screen.findByText('Succeeded')).toBeVisible();
   expect(screen.queryByRole('button')).toBeNull();
 });
+
+it('lists a failed job of another node first, without a retry', async () => {
+  const own = { name: 'purge', label: 'Purge', lastRun: '2026-03-01T08:00:00Z' };
+  mockApi({ 'GET /background-jobs': { jobs: [own, { ...own, node: 'n1', label: 'Purge on N1', cause: 'No room.' }] } });
+  await renderWithProviders(<BackgroundJobs />);
+  expect((await screen.findAllByRole('row', { name: /^Purge/ }))[0]).toHaveTextContent(/on N1.*No room/);
+  expect(screen.queryByRole('button')).toBeNull();
+});

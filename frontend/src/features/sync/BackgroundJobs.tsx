@@ -19,7 +19,9 @@ const jobsQuery = queryOptions({
   refetchInterval: refreshMilliseconds,
 });
 
-/** Lists this device's background jobs with their last results, and offers to run a failed one again. */
+const hasFailed = (job: BackgroundJob) => job.cause !== undefined;
+
+/** Lists the background jobs, failed ones first, and offers to run those of this device again. */
 export function BackgroundJobs() {
   const t = useText().backgroundJobs;
   const query = useQuery(jobsQuery);
@@ -30,8 +32,8 @@ export function BackgroundJobs() {
           <Table
             label={t.title}
             columns={[{ label: t.job, rowHeader: true }, { label: t.lastRun }, { label: t.result }]}
-            rows={jobs.map((job) => ({
-              key: job.name,
+            rows={[...jobs.filter(hasFailed), ...jobs.filter((job) => !hasFailed(job))].map((job) => ({
+              key: `${job.node ?? ''}/${job.name}`,
               cells: [
                 job.label,
                 job.lastRun !== undefined && <RelativeTime key="time" at={job.lastRun} timed />,
@@ -45,7 +47,7 @@ export function BackgroundJobs() {
   );
 }
 
-function Result({ job: { name, label, lastRun, cause } }: { job: BackgroundJob }) {
+function Result({ job: { name, label, lastRun, cause, node } }: { job: BackgroundJob }) {
   const t = useText().backgroundJobs;
   const client = useQueryClient();
   const retry = useMutation({
@@ -55,9 +57,11 @@ function Result({ job: { name, label, lastRun, cause } }: { job: BackgroundJob }
   });
   if (lastRun === undefined) return <ToneBadge tone="idle" icon={IconCircleMinus} label={t.notRun} />;
   if (cause === undefined) return <ToneBadge tone="good" icon={IconCircleCheck} label={t.succeeded} />;
+  const badge = <ToneBadge tone="bad" icon={IconAlertTriangle} label={t.failed({ cause })} wrap />;
+  if (node !== undefined) return badge;
   return (
     <>
-      <ToneBadge tone="bad" icon={IconAlertTriangle} label={t.failed({ cause })} wrap />{' '}
+      {badge}{' '}
       <Button
         size="compact-sm"
         variant="default"
