@@ -225,7 +225,7 @@ func (s *routes) fetchAttachment(ctx context.Context, in *ByItem) (*web.Body[sit
 func (s *routes) attachmentContent(ctx context.Context, in *ByItem) (*huma.StreamResponse, error) {
 	v, _, f, err := s.loadAttachment(ctx, "api.attachmentContent", in)
 	if err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	return fileResponse(v, &f)
 }
@@ -234,7 +234,7 @@ func (s *routes) attachmentContent(ctx context.Context, in *ByItem) (*huma.Strea
 func fileResponse(v *site.Services, f *attachment.File) (*huma.StreamResponse, error) {
 	content, err := v.Files.Open(f.Blob)
 	if err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	return &huma.StreamResponse{Body: func(c huma.Context) {
 		defer content.Close()

@@ -20,7 +20,7 @@ func (s *routes) registerHistoryExport(router *web.Router) {
 func (s *routes) exportHistory(ctx context.Context, _ *web.None) (*huma.StreamResponse, error) {
 	v, err := s.Services(ctx, "api.history")
 	if err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	return web.Download("application/x-ndjson", "holdfast-history.jsonl", v.Audit.History), nil
 }

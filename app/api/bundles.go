@@ -156,11 +156,11 @@ func (s *routes) forgetBundle(ctx context.Context, in *BundlePath) (*web.Body[In
 func (s *routes) downloadBundlePart(ctx context.Context, in *bundlePartInput) (*huma.StreamResponse, error) {
 	v, err := s.Services(ctx, "api.bundlePart")
 	if err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	content, size, err := v.Bundles.Part(in.ID, in.Number)
 	if err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	return &huma.StreamResponse{Body: func(stream huma.Context) {
 		defer content.Close()

@@ -66,26 +66,26 @@ func exportListPDF(
 	localizer site.Localizer,
 ) (*huma.StreamResponse, error) {
 	if len(ids) > maxPDFRows {
-		return nil, web.ProblemFrom(fault.New(
+		return nil, fault.New(
 			fault.Invalid, "api.listPaper",
 			i18n.T(
 				"api.pdfTooLong",
 				"The list has {{.records}} records, but a PDF can hold at most {{.max}}. Filter the list, or export it as an Excel workbook.",
 				"records", len(ids), "max", maxPDFRows,
 			),
-		))
+		)
 	}
 	for i := range columns {
 		columns[i].Heading = localizer.Locale.Text(columns[i].Label)
 	}
 	collected := &pdfTableWriter{localizer: localizer}
 	if err := site.WriteTable(ctx, v, collected, columns, ids, localizer); err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	title := cmp.Or(in.Title, localizer.Term(kind.Label))
 	letter, err := v.Letterhead(title, "", localizer)
 	if err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	letter.Landscape = len(columns) >= landscapeColumns
 	p := pdf.New(letter)

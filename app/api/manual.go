@@ -81,7 +81,7 @@ func manualPageSummary(page docs.Page) ManualPage {
 func getManualPicture(_ context.Context, in *manualPictureInput) (*huma.StreamResponse, error) {
 	picture, err := docs.Picture(in.Name)
 	if err != nil {
-		return nil, web.ProblemFrom(manualNotFoundError())
+		return nil, manualNotFoundError()
 	}
 	return web.DownloadBytes("image/png", in.Name, picture), nil
 }

@@ -60,7 +60,7 @@ func (s *routes) fetchParkedFile(ctx context.Context, in *parkedFileInput) (*web
 func (s *routes) parkedFileContent(ctx context.Context, in *parkedFileInput) (*huma.StreamResponse, error) {
 	v, file, err := s.loadParkedFile(ctx, in)
 	if err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	return fileResponse(v, file)
 }

@@ -34,14 +34,14 @@ func (s *routes) registerPDFs(router *web.Router) {
 func (s *routes) recordPDF(ctx context.Context, in *web.PDFInput) (*huma.StreamResponse, error) {
 	v, state, localizer, p, err := s.BeginPDF(ctx, "api.recordPaper", in)
 	if err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	presenter := v.Presenter(state.Kind)
 	if presenter.PDF != nil {
 		r := v.NewReadContext()
 		name, own, err := presenter.PDF(ctx, r, in.ID, localizer)
 		if err := cmp.Or(r.Cache.Err(), err); err != nil {
-			return nil, web.ProblemFrom(err)
+			return nil, err
 		}
 		return web.DownloadPDF(name, own)
 	}
@@ -56,7 +56,7 @@ func (s *routes) recordPDF(ctx context.Context, in *web.PDFInput) (*huma.StreamR
 	}
 	merged, err := v.Desk.MergedFrom(state)
 	if err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	files := site.NewPDFFiles(v, p, append([]*record.State{state}, merged...), localizer, in.Notes)
 	description, _ := kind.Field(trait.FieldDescription)
@@ -75,11 +75,11 @@ func (s *routes) recordPDF(ctx context.Context, in *web.PDFInput) (*huma.StreamR
 	files.PrintPictures(site.DescriptionFiles(state)) // in case the description has no text
 	if presenter.PDFSection != nil {
 		if err := presenter.PDFSection(ctx, v.NewReadContext(), p, state, localizer); err != nil {
-			return nil, web.ProblemFrom(err)
+			return nil, err
 		}
 	}
 	if err := v.PrintTasks(p, state, localizer); err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	site.PrintConversation(v, p, state, merged, localizer, in.Notes, files)
 	files.PrintRemaining(in.Notes) // a picture that belongs to no entry has never been shown to the requester
@@ -91,25 +91,25 @@ func (s *routes) runbookPDF(ctx context.Context, in *runbookPDFInput) (*huma.Str
 	const op = "api.runbookPaper"
 	v, err := s.Services(ctx, op)
 	if err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	localizer, err := in.Localizer(v)
 	if err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	runbooks, err := v.Config.Runbooks(ctx)
 	if err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	at := slices.IndexFunc(runbooks, func(r site.Runbook) bool { return r.Path == in.Path })
 	if at < 0 {
-		return nil, web.ProblemFrom(fault.New(
+		return nil, fault.New(
 			fault.NotFound, op, i18n.T("api.unknownRunbook", "There is no published runbook at {{.path}}.", "path", in.Path),
-		))
+		)
 	}
 	letterhead, err := v.Letterhead(runbooks[at].Title, "", localizer)
 	if err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	p := pdf.New(letterhead)
 	p.Title(localizer.Text(i18n.T("api.runbook", "Runbook")), runbooks[at].Title)

@@ -64,11 +64,11 @@ func (s *routes) upload(ctx context.Context, in *phoneUploadInput) (*web.Body[Ph
 func (s *routes) picture(ctx context.Context, in *ByItem) (*huma.StreamResponse, error) {
 	v, _, f, err := s.loadAttachment(ctx, "api.phonePicture", in)
 	if err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	content, err := s.readPicture(v, &f)
 	if err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	f.Media = http.DetectContentType(content)
 	return &huma.StreamResponse{Body: func(c huma.Context) { streamAttachment(c, &f, bytes.NewReader(content)) }}, nil

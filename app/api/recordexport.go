@@ -34,24 +34,24 @@ func (s *routes) exportRecords(ctx context.Context, in *exportRecordsInput) (*hu
 	const op = "api.exportRecords"
 	v, err := s.Services(ctx, op)
 	if err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	kind, q, _, err := v.BuildQuery(ctx, op, &in.RecordSelection)
 	if err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	columns, err := tableColumns(op, kind, in.Columns, in.Headings)
 	if err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	zone, err := v.ZoneByName(in.Zone)
 	if err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	q.Order, q.Descending = site.ParseSort(v.Tables.For(kind.Name), in.Sort)
 	ids, err := site.AllIDs(v.Tables.For(kind.Name), q)
 	if err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	columns = site.WithRestrictionColumn(v, kind, columns, ids)
 	localizer := site.Localizer{Locale: i18n.For(in.Language), Location: zone, Overrides: site.ParseOverrides(in.Words)}

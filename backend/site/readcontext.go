@@ -43,6 +43,9 @@ func Memo[T any](r *ReadContext, create func() T) T {
 	return value
 }
 
+// AnyKind makes Find accept a record of every kind.
+const AnyKind = ""
+
 // Find returns the record with the id in text. It fails with fault.NotFound if the record is missing or of another kind.
 func (r *ReadContext) Find(ctx context.Context, kind, text string) (*record.State, error) {
 	const op = "api.find"
@@ -50,7 +53,7 @@ func (r *ReadContext) Find(ctx context.Context, kind, text string) (*record.Stat
 	if err != nil {
 		return nil, err
 	}
-	if wanted, _ := r.Kinds.Kind(kind); state.Kind != kind {
+	if wanted, _ := r.Kinds.Kind(kind); kind != AnyKind && state.Kind != kind {
 		return nil, fault.New(
 			fault.NotFound, op, i18n.T("api.wrongKind", "This record is not of the type “{{.kind}}”.", "kind", i18n.Term(wanted.Label)),
 		)

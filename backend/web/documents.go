@@ -15,26 +15,23 @@ type localizedInput interface {
 	Localizer(*site.Services) (site.Localizer, error)
 }
 
-// WithDocument adapts a function that writes a file to a download handler. It supplies a ReadContext and a Localizer, and converts
-// errors, including the record cache's, to Failures.
+// WithDocument adapts a function that writes a file to a download handler. It supplies a ReadContext and a Localizer. An error from
+// the record cache fails the request.
 func WithDocument[I localizedInput](
 	s *Server, write func(context.Context, *site.ReadContext, I, site.Localizer) (*huma.StreamResponse, error),
 ) func(context.Context, I) (*huma.StreamResponse, error) {
 	return func(ctx context.Context, in I) (*huma.StreamResponse, error) {
 		v, err := s.Services(ctx, "api.laidOut")
 		if err != nil {
-			return nil, ProblemFrom(err)
+			return nil, err
 		}
 		localizer, err := in.Localizer(v)
 		if err != nil {
-			return nil, ProblemFrom(err)
+			return nil, err
 		}
 		r := v.NewReadContext()
 		file, err := write(ctx, r, in, localizer)
-		if err := cmp.Or(r.Cache.Err(), err); err != nil {
-			return nil, ProblemFrom(err)
-		}
-		return file, nil
+		return file, cmp.Or(r.Cache.Err(), err)
 	}
 }
 

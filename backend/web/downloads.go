@@ -17,20 +17,19 @@ import (
 	"holdfast/backend/site"
 )
 
-// HandleExport registers a POST operation that responds with a file. handle must convert its own errors with ProblemFrom.
+// HandleExport registers a POST operation that responds with a file.
 func HandleExport[I any](router *Router, path, id, summary, media string, handle func(context.Context, *I) (*huma.StreamResponse, error)) {
 	HandleStream(router, http.MethodPost, path, id, summary, media, handle)
 }
 
-// HandleDownload registers a GET operation that responds with a file. handle must convert its own errors with ProblemFrom.
+// HandleDownload registers a GET operation that responds with a file.
 func HandleDownload[I any](
 	router *Router, path, id, summary, media string, handle func(context.Context, *I) (*huma.StreamResponse, error),
 ) {
 	HandleStream(router, http.MethodGet, path, id, summary, media, handle)
 }
 
-// HandleStream registers an operation that responds with a file of the given media type. Unlike with Handle, handle must convert its
-// own errors with ProblemFrom.
+// HandleStream registers an operation that responds with a file of the given media type.
 func HandleStream[I any](
 	router *Router, method, path, id, summary, media string, handle func(context.Context, *I) (*huma.StreamResponse, error),
 ) {

@@ -42,10 +42,7 @@ var httpStatusByCode = map[fault.Code]int{
 	"sign_in_delayed": http.StatusTooManyRequests,
 }
 
-// ProblemFrom converts an error to a Failure with the matching HTTP status.
-func ProblemFrom(err error) error { return FailureFrom(err) }
-
-// FailureFrom converts an error to a Failure with its HTTP status, code and message, for use as part of another response.
+// FailureFrom converts an error to a Failure with its HTTP status, code and message.
 func FailureFrom(err error) *site.Failure {
 	code := fault.CodeOf(err)
 	status, ok := httpStatusByCode[code]

@@ -7,6 +7,7 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
+	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
 )
 
@@ -24,16 +25,10 @@ func HandleChunk[I, O any](router *Router, method, path, id, summary string, han
 	register(router, huma.Operation{OperationID: id, Method: method, Path: Base + path, Summary: summary, SkipValidateBody: true}, handle)
 }
 
-// register adds a JSON operation that responds with status 200, limits its body to maxBodyBytes and converts its errors to Failures.
+// register adds a JSON operation that responds with status 200 and limits its body to maxBodyBytes.
 func register[I, O any](router *Router, o huma.Operation, handle func(context.Context, *I) (*O, error)) {
 	o.DefaultStatus, o.MaxBodyBytes = http.StatusOK, maxBodyBytes
-	addRoute(router, func() huma.Operation { return o }, func(ctx context.Context, input *I) (*O, error) {
-		output, err := handle(ctx, input)
-		if err != nil {
-			return nil, ProblemFrom(err)
-		}
-		return output, nil
-	})
+	addRoute(router, func() huma.Operation { return o }, handle)
 }
 
 // maxBodyBytes limits a request body. It fits an edit of limit.EditBytesMax as escaped JSON.
@@ -80,4 +75,32 @@ func WithID[O any](
 	s *Server, run func(context.Context, *site.ReadContext, string) (O, error),
 ) func(context.Context, *ByID) (*Body[O], error) {
 	return WithReadContext(s, func(ctx context.Context, r *site.ReadContext, in *ByID) (O, error) { return run(ctx, r, in.ID) })
+}
+
+// RecordInput is an operation input that embeds ByID.
+type RecordInput interface{ recordID() string }
+
+func (in ByID) recordID() string { return in.ID }
+
+// WithRecord is like [WithReadContext] for an operation on the record in the path, which must be of the kind unless that is
+// [site.AnyKind].
+func WithRecord[I RecordInput, O any](
+	s *Server, kind string, run func(context.Context, *site.ReadContext, *record.State, *I) (O, error),
+) func(context.Context, *I) (*Body[O], error) {
+	return WithReadContext(s, func(ctx context.Context, r *site.ReadContext, in *I) (out O, err error) {
+		state, err := r.Find(ctx, kind, (*in).recordID())
+		if err != nil {
+			return out, err
+		}
+		return run(ctx, r, state, in)
+	})
+}
+
+// OfRecord is like [WithRecord] for an operation without further parameters.
+func OfRecord[O any](
+	s *Server, kind string, run func(context.Context, *site.ReadContext, *record.State) (O, error),
+) func(context.Context, *ByID) (*Body[O], error) {
+	return WithRecord(s, kind, func(ctx context.Context, r *site.ReadContext, state *record.State, _ *ByID) (O, error) {
+		return run(ctx, r, state)
+	})
 }

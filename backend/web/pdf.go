@@ -27,10 +27,10 @@ type PDFInput struct {
 func DownloadPDF(name string, p *pdf.Document) (*huma.StreamResponse, error) {
 	var file bytes.Buffer
 	if err := p.Write(&file); err != nil {
-		return nil, ProblemFrom(fault.Wrap(
+		return nil, fault.Wrap(
 			err, fault.Internal, "api.printed",
 			i18n.T("api.pdfFailed", "The PDF could not be created. Print the page from the screen instead."),
-		))
+		)
 	}
 	return DownloadBytes(
 		site.MediaPDF, attachment.SanitiseName(strings.TrimSpace(strings.ReplaceAll(name, "~", ""))+".pdf"), file.Bytes(),

@@ -76,9 +76,18 @@ func (r *Router) mount(pattern string, rule routeRule, handle http.HandlerFunc) 
 	})
 }
 
-// addRoute registers an operation. huma modifies what it is given, so operation must return a new value at each call.
+// addRoute registers an operation, and converts its errors to Failures. huma modifies what it is given, so operation must return a new
+// value at each call.
 func addRoute[I, O any](r *Router, operation func() huma.Operation, handle func(context.Context, *I) (*O, error)) {
-	r.add(operation(), func(to huma.API) { huma.Register(to, operation(), handle) })
+	r.add(operation(), func(to huma.API) {
+		huma.Register(to, operation(), func(ctx context.Context, input *I) (*O, error) {
+			output, err := handle(ctx, input)
+			if err != nil {
+				return nil, FailureFrom(err)
+			}
+			return output, nil
+		})
+	})
 }
 
 // add serves an operation, which addTo registers with huma when it is needed.

@@ -28,7 +28,7 @@ func TestResponsesAreTranslatedWithoutChangingTheOriginal(t *testing.T) {
 			t.Errorf("got %s (%v), want %s", got, err, want)
 		}
 	}
-	failure := translated(ProblemFrom(fault.New(fault.Invalid, "test", text)), i18n.For("de"))
+	failure := translated(FailureFrom(fault.New(fault.Invalid, "test", text)), i18n.For("de"))
 	if detail := failure.(*site.Failure).Detail; detail != "In Bearbeitung" {
 		t.Errorf("the failure says %q", detail)
 	}

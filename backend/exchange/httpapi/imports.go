@@ -123,7 +123,7 @@ type exportInput struct {
 func (s routes) export(ctx context.Context, in *exportInput) (*huma.StreamResponse, error) {
 	v, err := s.Services(ctx, "api.export")
 	if err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	return web.Download("application/x-ndjson", "holdfast.jsonl", func(ctx context.Context, w io.Writer) error {
 		return v.Exchange.Export(ctx, w, in.Files)

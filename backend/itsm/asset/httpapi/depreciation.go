@@ -102,11 +102,11 @@ func (s routes) listBookValues(ctx context.Context, in *assetservice.BookValuesI
 func (s routes) exportBookValues(ctx context.Context, in *bookValuesExportInput) (*huma.StreamResponse, error) {
 	v, err := s.Services(ctx, "api.exportValues")
 	if err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	list, err := assetservice.ComputeBookValues(ctx, v, &in.BookValuesInput)
 	if err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	overrides := site.ParseOverrides(in.Words)
 	rows := make([][]tabular.Cell, 0, len(list.Assets)+1)

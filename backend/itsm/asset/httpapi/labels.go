@@ -43,21 +43,21 @@ func (s routes) printAssetLabels(ctx context.Context, in *labelsInput) (*huma.St
 	const op = "api.assetLabels"
 	v, err := s.Services(ctx, op)
 	if err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	localizer, err := in.Localizer(v)
 	if err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	sheet := site.LabelSheet(in.Sheet)
 	if places := sheet.Across * sheet.Down; in.First > places {
-		return nil, web.ProblemFrom(fault.New(
+		return nil, fault.New(
 			fault.Invalid, op,
 			i18n.T(
 				"asset.invalidFirstLabel", "This sheet has {{.labels}} labels. Choose a starting position from 1 to {{.labels}}.", "labels",
 				places,
 			),
-		))
+		)
 	}
 	var list *site.BulkSelection
 	if len(in.Record) == 0 {
@@ -65,10 +65,10 @@ func (s routes) printAssetLabels(ctx context.Context, in *labelsInput) (*huma.St
 	}
 	ids, err := v.SelectedIDs(ctx, op, in.Record, list)
 	if err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	if len(ids) == 0 || len(ids) > maxLabels {
-		return nil, web.ProblemFrom(
+		return nil,
 			fault.New(
 				fault.Invalid, op,
 				i18n.T(
@@ -76,8 +76,8 @@ func (s routes) printAssetLabels(ctx context.Context, in *labelsInput) (*huma.St
 					"Labels can be printed for 1 to {{.max}} assets at a time, but the selection has {{.selected}}. Change the selection.",
 					"max", maxLabels, "selected", len(ids),
 				),
-			),
-		)
+			)
+
 	}
 	labels := make([]pdf.Label, 0, len(ids))
 	for _, id := range ids {
@@ -89,10 +89,10 @@ func (s routes) printAssetLabels(ctx context.Context, in *labelsInput) (*huma.St
 		pdf.Options{Title: title, Locale: localizer.Locale, Printed: v.Now().In(localizer.Location)}, sheet, in.First-1, labels,
 	)
 	if err != nil {
-		return nil, web.ProblemFrom(fault.Wrap(
+		return nil, fault.Wrap(
 			err, fault.Invalid, op,
 			i18n.T("asset.tagTooLong", "One of these assets has an asset tag that does not fit in a barcode. Shorten the asset tag."),
-		))
+		)
 	}
 	return web.DownloadPDF(title, p)
 }

@@ -107,12 +107,12 @@ func (s routes) handOver(ctx context.Context, in *handOverInput) (*web.Body[site
 func (s routes) receiptPDF(ctx context.Context, in *web.PDFInput) (*huma.StreamResponse, error) {
 	v, state, localizer, p, err := s.BeginPDF(ctx, "api.receiptPaper", in)
 	if err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	if state.Kind != supply.Receipt {
-		return nil, web.ProblemFrom(fault.New(
+		return nil, fault.New(
 			fault.Invalid, "api.receiptPaper", i18n.T("asset.notAReceipt", "This record is not a receipt."),
-		))
+		)
 	}
 	what, confirmed := i18n.T("asset.checkOutReceipt", "Check-out receipt"),
 		i18n.T("asset.confirmCheckOut", "I have received these devices.")
@@ -134,7 +134,7 @@ func (s routes) receiptPDF(ctx context.Context, in *web.PDFInput) (*huma.StreamR
 	p.Fields(facts)
 	table, err := assetservice.ReceiptTable(v, state, localizer)
 	if err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	p.Table(table)
 	p.Markdown(localizer.Text(confirmed), false)

@@ -22,11 +22,11 @@ type stocktakeExportInput struct {
 func (s routes) exportStocktake(ctx context.Context, in *stocktakeExportInput) (*huma.StreamResponse, error) {
 	v, state, err := s.LoadRecord(ctx, "api.exportStocktake", in.ID)
 	if err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	tally, err := assetservice.LoadTally(v, state)
 	if err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	result := tally.View(math.MaxInt)
 	localizer := site.Localizer{Overrides: site.ParseOverrides(in.Words)}

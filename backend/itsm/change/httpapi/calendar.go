@@ -60,7 +60,7 @@ func (s routes) registerChangeCalendar(router *web.Router) {
 func (s routes) changeCalendar(ctx context.Context, _ *web.None) (*huma.StreamResponse, error) {
 	v, err := s.Services(ctx, "api.changeCalendar")
 	if err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	v = v.WithoutRestricted()
 	today := v.Now().Truncate(24 * time.Hour)

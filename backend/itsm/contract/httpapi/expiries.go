@@ -45,11 +45,11 @@ func (s routes) listExpiries(ctx context.Context, in *contractservice.ExpiriesIn
 func (s routes) exportExpiries(ctx context.Context, in *expiriesExportInput) (*huma.StreamResponse, error) {
 	v, err := s.Services(ctx, "api.exportEndings")
 	if err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	list, err := contractservice.FindExpiries(v, &in.ExpiriesInput)
 	if err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	overrides := site.ParseOverrides(in.Words)
 	rows := make([][]tabular.Cell, len(list.Endings))

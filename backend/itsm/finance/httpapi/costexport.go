@@ -25,7 +25,7 @@ type costExportInput struct {
 func (s routes) exportCosts(ctx context.Context, in *costExportInput) (*huma.StreamResponse, error) {
 	file, err := web.WithReadContext(s.Server, web.Localized(costFile))(ctx, in)
 	if err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	return file.Body, nil
 }

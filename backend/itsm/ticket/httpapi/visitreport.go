@@ -28,11 +28,11 @@ func (s routes) registerVisitReport(router *web.Router) {
 func (s routes) visitReport(ctx context.Context, in *web.PDFInput) (*huma.StreamResponse, error) {
 	v, state, localizer, p, err := s.BeginPDF(ctx, "api.visitReport", in)
 	if err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	visits, err := ticketservice.BuildJobVisits(v, state)
 	if err != nil {
-		return nil, web.ProblemFrom(err)
+		return nil, err
 	}
 	day := v.Now()
 	if len(visits.Visits) > 0 {
