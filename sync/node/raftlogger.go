@@ -3,8 +3,6 @@ package node
 import (
 	"context"
 	"fmt"
-	"io"
-	"log"
 	"log/slog"
 	"sync"
 	"time"
@@ -19,8 +17,9 @@ import (
 // raftLogger forwards Raft's log to slog one level lower: Raft's information is debug detail here, and most of its errors only mean
 // that a peer is down.
 type raftLogger struct {
+	hclog.Logger // discards whatever the methods below do not forward
+
 	target   *slog.Logger
-	name     string
 	with     []any
 	repeats  *repeatFilter
 	lifetime context.Context // ends when the node is stopped
@@ -42,7 +41,8 @@ type repeatFilter struct {
 // newRaftLogger returns the adapter through which the Raft library logs to slog. Once lifetime has ended, because this node is stopping,
 // messages about unreachable peers are logged as debug. wall times the demotion of repeated errors.
 func newRaftLogger(lifetime context.Context, to *slog.Logger, wall clock.Wall) raftLogger {
-	return raftLogger{lifetime: lifetime, target: to, repeats: &repeatFilter{wall: wall, last: map[string]time.Time{}}}
+	repeats := &repeatFilter{wall: wall, last: map[string]time.Time{}}
+	return raftLogger{Logger: hclog.NewNullLogger(), lifetime: lifetime, target: to, repeats: repeats}
 }
 
 // isRepeat reports whether a message about the same member was logged within repeatInterval. If not, it records the message as logged
@@ -85,8 +85,6 @@ var peerDownMessages = map[string]string{
 	"failed to accept connection":                      connectionEnded,
 	"failed to contact quorum of nodes, stepping down": "a majority of the nodes is not responding, so this node is stepping down as leader; edits are committed when they are back",
 }
-
-var _ hclog.Logger = raftLogger{}
 
 // slogLevel maps Raft's errors to warnings, its warnings to information, and everything else to debug.
 func (l raftLogger) slogLevel(level hclog.Level) slog.Level {
@@ -142,12 +140,6 @@ func memberIn(args []any) (record.DeviceID, bool) {
 	return record.DeviceID{}, false
 }
 
-// Trace discards a trace message of the Raft library.
-func (l raftLogger) Trace(string, ...any) {}
-
-// Debug discards a debug message of the Raft library.
-func (l raftLogger) Debug(string, ...any) {}
-
 // Info logs an informational message of the Raft library at slog's debug level.
 func (l raftLogger) Info(message string, args ...any) { l.Log(hclog.Info, message, args...) }
 
@@ -157,60 +149,8 @@ func (l raftLogger) Warn(message string, args ...any) { l.Log(hclog.Warn, messag
 // Error logs an error of the Raft library as a warning, or lower if it is a repeat or only means that a peer is down; see Log.
 func (l raftLogger) Error(message string, args ...any) { l.Log(hclog.Error, message, args...) }
 
-// IsTrace always returns false, because Raft's trace messages are discarded.
-func (l raftLogger) IsTrace() bool { return false }
-
-// IsDebug always returns false, because Raft's debug messages are discarded.
-func (l raftLogger) IsDebug() bool { return false }
-
-// IsInfo reports whether Raft's informational messages are logged, which needs slog's debug level.
-func (l raftLogger) IsInfo() bool {
-	return l.target.Enabled(context.Background(), l.slogLevel(hclog.Info))
-}
-
-// IsWarn reports whether Raft's warnings are logged, which needs slog's info level.
-func (l raftLogger) IsWarn() bool {
-	return l.target.Enabled(context.Background(), l.slogLevel(hclog.Warn))
-}
-
-// IsError reports whether Raft's errors are logged, which needs slog's warning level.
-func (l raftLogger) IsError() bool {
-	return l.target.Enabled(context.Background(), l.slogLevel(hclog.Error))
-}
-
-// ImpliedArgs returns the key-value pairs that With has added to every message.
-func (l raftLogger) ImpliedArgs() []any { return l.with }
-
 // With returns a copy of the logger that adds the key-value pairs in args to every message.
 func (l raftLogger) With(args ...any) hclog.Logger {
 	l.with = append(l.with[:len(l.with):len(l.with)], args...)
 	return l
-}
-
-// Name returns the name set by Named or ResetNamed. It does not appear in the log.
-func (l raftLogger) Name() string { return l.name }
-
-// Named returns a copy of the logger with a dot and name appended to its name. The name does not appear in the log.
-func (l raftLogger) Named(name string) hclog.Logger { return l.ResetNamed(l.name + "." + name) }
-
-// ResetNamed returns a copy of the logger with its name replaced.
-func (l raftLogger) ResetNamed(name string) hclog.Logger {
-	l.name = name
-	return l
-}
-
-// SetLevel does nothing, because slog's handler decides which levels are logged.
-func (l raftLogger) SetLevel(hclog.Level) {}
-
-// GetLevel always returns hclog.Info, the lowest level that is passed on to slog.
-func (l raftLogger) GetLevel() hclog.Level { return hclog.Info }
-
-// StandardLogger returns a standard library logger that writes to slog at debug level. The options are ignored.
-func (l raftLogger) StandardLogger(*hclog.StandardLoggerOptions) *log.Logger {
-	return slog.NewLogLogger(l.target.Handler(), slog.LevelDebug)
-}
-
-// StandardWriter returns a writer whose input is logged to slog at debug level. The options are ignored.
-func (l raftLogger) StandardWriter(o *hclog.StandardLoggerOptions) io.Writer {
-	return l.StandardLogger(o).Writer()
 }
