@@ -148,13 +148,6 @@ func (c *Credentials) Membership() *Membership { return c.current.Load().members
 // Certificate returns the chain to present in a TLS handshake: the device's certificate and the authority's.
 func (c *Credentials) Certificate() *tls.Certificate { return c.current.Load().certificate }
 
-// Pool returns a pool with the authority's certificate, which tells browsers and tools which client certificates to offer.
-func (c *Credentials) Pool() *x509.CertPool {
-	pool := x509.NewCertPool()
-	pool.AddCert(c.current.Load().trust.authority)
-	return pool
-}
-
 // Verify checks a DER certificate against the cluster's authority and returns the identity of its device; see Trust.Verify.
 func (c *Credentials) Verify(der []byte) (Identity, error) { return c.current.Load().trust.Verify(der) }
 

@@ -5,10 +5,7 @@ import (
 	"errors"
 	"io"
 	"net"
-	"net/http"
 	"os"
-	"path/filepath"
-	"sync"
 	"testing"
 	"time"
 
@@ -62,6 +59,7 @@ func TestUnauthenticatedClientsGetNothing(t *testing.T) {
 				Certificate: [][]byte{cluster.Authority.Certificate()}, PrivateKey: desktop.Certificate().PrivateKey,
 			}},
 		},
+		"no protocol": {Certificates: []tls.Certificate{*desktop.Certificate()}},
 		"unknown protocol": {
 			NextProtos: []string{"holdfast-session/9"}, Certificates: []tls.Certificate{*desktop.Certificate()},
 		},
@@ -167,53 +165,5 @@ func TestDropAndCloseEndConnections(t *testing.T) {
 		if !waitClosed(t, c) {
 			t.Fatal("a connection outlived its listener")
 		}
-	}
-}
-
-func TestConsoleForBrowsersAndDevices(t *testing.T) {
-	cluster := enroltest.New(t)
-	node, desktop := cluster.Node(t, "node", "LYO"), cluster.Desktop(t, "laptop", "LYO")
-	console, err := transport.ConsoleCertificate(filepath.Join(t.TempDir(), "console.pem"), []string{"localhost", "127.0.0.1"}, time.Now())
-	if err != nil {
-		t.Fatal(err)
-	}
-	l := listen(t, node, func(c *transport.Config) { c.Console = console })
-	server := &http.Server{Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		peer, known := transport.HTTPPeer(node, r.TLS, time.Now())
-		io.WriteString(w, r.Proto+" ")
-		if known {
-			io.WriteString(w, peer.Name)
-		}
-	})}
-	var serving sync.WaitGroup
-	serving.Go(func() { server.Serve(l.Protocol(transport.HTTP1)) })
-	defer serving.Wait()
-	defer server.Close()
-	stranger := enroltest.New(t).Desktop(t, "stranger", "LYO").Certificate()
-	for _, c := range []struct {
-		name, want string
-		config     *tls.Config
-	}{
-		{"a browser over h2", "HTTP/2.0 ", &tls.Config{InsecureSkipVerify: true, NextProtos: []string{"h2", "http/1.1"}}},
-		{"a browser over http/1.1", "HTTP/1.1 ", &tls.Config{InsecureSkipVerify: true, NextProtos: []string{"http/1.1"}}},
-		{"a tool without ALPN", "HTTP/1.1 ", &tls.Config{InsecureSkipVerify: true}},
-		{"a device", "HTTP/2.0 laptop", transport.ClientTLS(desktop, node.Device().ID())},
-		{"a device of another cluster", "HTTP/1.1 ", &tls.Config{InsecureSkipVerify: true, NextProtos: []string{"http/1.1"},
-			GetClientCertificate: func(*tls.CertificateRequestInfo) (*tls.Certificate, error) { return stranger, nil }}},
-	} {
-		t.Run(c.name, func(t *testing.T) {
-			transportation := &http.Transport{
-				TLSClientConfig: c.config, ForceAttemptHTTP2: len(c.config.NextProtos) > 0 && c.config.NextProtos[0] == "h2",
-			}
-			defer transportation.CloseIdleConnections()
-			answer, err := (&http.Client{Transport: transportation}).Get("https://" + l.Addresses()[0] + "/")
-			if err != nil {
-				t.Fatal(err)
-			}
-			defer answer.Body.Close()
-			if body, _ := io.ReadAll(answer.Body); string(body) != c.want {
-				t.Errorf("answered %q, want %q", body, c.want)
-			}
-		})
 	}
 }

@@ -103,24 +103,3 @@ func interruptOnCancel(ctx context.Context, conn net.Conn) (undo func()) {
 		conn.SetDeadline(time.Time{})
 	}
 }
-
-// ClientTLS returns the TLS configuration for a net/http client that calls the API of another device of the cluster. It presents this
-// device's certificate and accepts only the device expect, or any of the cluster if that is zero.
-func ClientTLS(credentials *enrol.Credentials, expect record.DeviceID) *tls.Config {
-	config := dialConfig(credentials, HTTP2, expect)
-	config.NextProtos = []string{HTTP2, HTTP1}
-	return config
-}
-
-// HTTPPeer identifies the device of the cluster that made a request. It returns false for a browser, which presents no certificate, and
-// for a device that is revoked, whose user is inactive, or whose certificate is provisional or has expired.
-func HTTPPeer(credentials *enrol.Credentials, state *tls.ConnectionState, now time.Time) (enrol.Identity, bool) {
-	if state == nil {
-		return enrol.Identity{}, false
-	}
-	identity, err := verifyPeer(credentials, state.PeerCertificates)
-	if err != nil || identity.IsProvisional() || credentials.Revoked(identity.Device) || checkExpiry(identity, now) != nil {
-		return enrol.Identity{}, false
-	}
-	return identity, true
-}

@@ -26,7 +26,6 @@ type Config struct {
 	Socket      net.Listener // an already open socket, listed before those of Addresses and owned by Listen; may be nil
 	Protocols   []string     // the ALPN names to offer, most preferred first
 	Credentials *enrol.Credentials
-	Console     *tls.Certificate // presented to browsers, which do not support Ed25519; if nil, they cannot connect
 	Wall        clock.Wall
 	Log         *slog.Logger
 	EntryFormat uint64 // the newest format of the cluster's log that this program reads; 0: the first
@@ -61,7 +60,7 @@ func (c *Config) validateAndSetDefaults() error {
 type Listener struct {
 	config    Config
 	sockets   []net.Listener
-	protocols map[string]*protocolListener // one for each protocol; HTTP1 and HTTP2 share theirs
+	protocols map[string]*protocolListener
 	limiter   *connLimiter
 	cancel    context.CancelFunc
 	running   sync.WaitGroup
@@ -87,9 +86,7 @@ func Listen(ctx context.Context, c Config) (*Listener, error) {
 		l.sockets = append(l.sockets, socket)
 	}
 	for _, protocol := range c.Protocols {
-		if name := listenerKey(protocol); l.protocols[name] == nil {
-			l.protocols[name] = newProtocolListener(l.sockets[0].Addr())
-		}
+		l.protocols[protocol] = newProtocolListener(l.sockets[0].Addr())
 	}
 	ctx, l.cancel = context.WithCancel(ctx)
 	for _, socket := range l.sockets {
@@ -102,19 +99,10 @@ func Listen(ctx context.Context, c Config) (*Listener, error) {
 	return l, nil
 }
 
-// listenerKey returns the map key under which a protocol's listener is stored: the ALPN name itself, except that HTTP/2 shares the
-// listener of HTTP/1.1.
-func listenerKey(protocol string) string {
-	if protocol == HTTP2 {
-		return HTTP1
-	}
-	return protocol
-}
-
 // Protocol returns the listener of an offered protocol, or nil for any other. Session, Raft and Leave connections are *Conn and the
-// others *tls.Conn; HTTP1 and HTTP2 share one listener. Closing it stops offering that protocol only.
+// others *tls.Conn. Closing it stops offering that protocol only.
 func (l *Listener) Protocol(name string) net.Listener {
-	if d := l.protocols[listenerKey(name)]; d != nil {
+	if d := l.protocols[name]; d != nil {
 		return d
 	}
 	return nil
@@ -195,7 +183,7 @@ func (l *Listener) handleConn(ctx context.Context, tracked *trackedConn) {
 	defer cancel()
 	conn, protocol, err := l.handshake(ctx, tracked)
 	if err == nil {
-		err = l.protocols[listenerKey(protocol)].offer(ctx, conn)
+		err = l.protocols[protocol].offer(ctx, conn)
 	}
 	if err != nil {
 		l.config.Log.Info("a connection ended during its handshake", "remote", tracked.RemoteAddr(), "error", err)
@@ -213,8 +201,8 @@ func (l *Listener) handshake(ctx context.Context, tracked *trackedConn) (net.Con
 		return nil, "", err
 	}
 	protocol := secured.ConnectionState().NegotiatedProtocol
-	if protocol == "" { // configFor admits a client without ALPN only for HTTP
-		protocol = HTTP1
+	if protocol == "" { // TLS lets a client without ALPN pass
+		return nil, "", errors.New("the client named no protocol")
 	}
 	if !isPeerProtocol(protocol) {
 		return secured, protocol, tracked.identify(record.DeviceID{})
@@ -230,35 +218,25 @@ func (l *Listener) handshake(ctx context.Context, tracked *trackedConn) (net.Con
 // with another's requirements.
 func (l *Listener) configFor(hello *tls.ClientHelloInfo) (*tls.Config, error) {
 	for _, protocol := range l.config.Protocols {
-		if slices.Contains(hello.SupportedProtos, protocol) && l.protocols[listenerKey(protocol)].isOpen() {
+		if slices.Contains(hello.SupportedProtos, protocol) && l.protocols[protocol].isOpen() {
 			return l.serverConfig(protocol, []string{protocol}), nil
 		}
-	}
-	if web := l.protocols[HTTP1]; len(hello.SupportedProtos) == 0 && web != nil && web.isOpen() {
-		return l.serverConfig(HTTP1, nil), nil
 	}
 	// TLS itself answers with the alert for "no protocol in common".
 	return l.serverConfig(Session, []string{"none of those"}), nil
 }
 
 // serverConfig returns the TLS configuration for a protocol, offering the ALPN names. Peer protocols require a certificate of the
-// cluster, HTTP only requests one, and enrolment needs none. An HTTP client that does not support Ed25519 gets the console certificate.
+// cluster, and enrolment needs none.
 func (l *Listener) serverConfig(protocol string, names []string) *tls.Config {
 	credentials := l.config.Credentials
 	config := &tls.Config{
 		MinVersion:             tls.VersionTLS13,
 		NextProtos:             names,
 		SessionTicketsDisabled: true,
-		GetCertificate: func(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
-			own := credentials.Certificate()
-			if l.config.Console != nil && listenerKey(protocol) == HTTP1 && hello.SupportsCertificate(own) != nil {
-				return l.config.Console, nil
-			}
-			return own, nil
-		},
+		GetCertificate:         func(*tls.ClientHelloInfo) (*tls.Certificate, error) { return credentials.Certificate(), nil },
 	}
-	switch {
-	case isPeerProtocol(protocol):
+	if isPeerProtocol(protocol) {
 		config.ClientAuth = tls.RequireAnyClientCert
 		config.VerifyConnection = func(state tls.ConnectionState) error {
 			peer, err := verifyPeer(credentials, state.PeerCertificates)
@@ -267,9 +245,6 @@ func (l *Listener) serverConfig(protocol string, names []string) *tls.Config {
 			}
 			return checkExpected(peer, protocol, credentials.Device().ID(), record.DeviceID{})
 		}
-	case listenerKey(protocol) == HTTP1:
-		config.ClientAuth = tls.RequestClientCert // HTTPPeer verifies the certificate
-		config.ClientCAs = credentials.Pool()
 	}
 	return config
 }

@@ -1,5 +1,5 @@
 // Package transport carries all traffic between two devices over one TLS 1.3 port per process. Both sides present certificates of the
-// cluster's authority, even on loopback. ALPN names distinguish sessions, Raft, enrolment and the browser console.
+// cluster's authority, even on loopback. ALPN names distinguish sessions, Raft and enrolment.
 package transport
 
 import (
@@ -23,8 +23,6 @@ const (
 	Raft      = "holdfast-raft/1"  // between nodes only, in a cluster that was never recovered; see RaftProtocol
 	Leave     = "holdfast-leave/1" // between nodes only: one with damaged data asks to leave the Raft cluster
 	Enrolment = enrol.Protocol     // the joining device has no certificate yet
-	HTTP1     = "http/1.1"         // a browser has no certificate; a device may present its own
-	HTTP2     = "h2"
 )
 
 // Codes of this package.

@@ -21,7 +21,7 @@ import (
 	"holdfast/sync/transport"
 )
 
-var everything = []string{transport.Session, transport.Raft, transport.Enrolment, transport.HTTP2, transport.HTTP1}
+var everything = []string{transport.Session, transport.Raft, transport.Enrolment}
 
 func listen(t testing.TB, credentials *enrol.Credentials, change func(*transport.Config)) *transport.Listener {
 	t.Helper()
