@@ -76,8 +76,8 @@ func (d *device) isLeader() bool {
 	if d.App == nil {
 		return false
 	}
-	connector, err := d.Connector()
-	return err == nil && connector.IsLeader()
+	cluster := d.Cluster()
+	return cluster != nil && cluster.Node() != nil && cluster.Node().IsDeciding()
 }
 
 // inBackground starts work, and returns a function that cancels it and waits for its end.
