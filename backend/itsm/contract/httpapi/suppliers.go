@@ -62,7 +62,7 @@ func (s routes) getScorecard(ctx context.Context, in *termsInput) (*web.Body[con
 	}
 	since := today.Add(-contractservice.ScoredDays).Midnight(zone)
 	if team := state.Shown(supplier.FieldTeam).AsRef(); team != (record.ID{}) {
-		if err := contractservice.ScoreTickets(v, &view, team, since); err != nil {
+		if err := contractservice.ScoreTickets(ctx, v, &view, team, since); err != nil {
 			return nil, err
 		}
 	}

@@ -1,6 +1,8 @@
 package service
 
 import (
+	"bytes"
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -15,6 +17,7 @@ import (
 	"holdfast/backend/itsm/contract"
 	"holdfast/backend/itsm/ticket"
 	ticketservice "holdfast/backend/itsm/ticket/service"
+	"holdfast/backend/service/metrics"
 	"holdfast/backend/service/sla"
 	"holdfast/backend/site"
 )
@@ -46,63 +49,70 @@ const (
 	maxScored  = 1000
 )
 
-// ScoreTickets fills view with the targets agreed with a supplier's team, and with the counts, met and breached targets and median time
-// of its tickets created since a time. It reads the newest maxScored tickets.
-func ScoreTickets(v *site.Services, view *SupplierScorecard, team record.ID, since time.Time) error {
-	name := v.Ref(team).Title
-	teamRecord := v.Desk.Records().Get(team)
+// ScoreTickets fills view with the targets agreed with a supplier's team, and with its tickets since a time: the incidents that it holds,
+// and all tickets on which it met or breached a target. The median time is that of at most maxScored tickets.
+func ScoreTickets(ctx context.Context, v *site.Services, view *SupplierScorecard, team record.ID, since time.Time) error {
+	records := v.Desk.Records()
+	isTeam := map[string]bool{v.Ref(team).Title: true} // an agreement may know the team by a former name
 	if agreed := v.Config.Published().Agreements(func(file, party string) bool {
-		return v.Desk.Refers(teamRecord, file, party)
+		isTeam[party] = v.Desk.Refers(records.Get(team), file, party)
+		return isTeam[party]
 	}); agreed != nil {
 		view.Targets = agreed
 	}
-	table := v.Tables.For(ticket.Incident)
+	scored, err := countOutcomes(ctx, v, view, isTeam, since)
+	if err != nil {
+		return err
+	}
 	var minutes []int
-	for offset := 0; offset < maxScored; offset += scorePageSize {
-		page, err := table.List(query.Request{
-			Filters: map[string][]string{trait.FieldTeam: {team.String()}},
-			Ranges:  map[string][]query.Range{query.OrderCreated: {{From: clock.At(since)}}}, Order: query.OrderCreated, Descending: true,
-			Offset: offset, Limit: scorePageSize,
-		})
-		if err != nil {
-			return err
-		}
-		view.Tickets = page.Total
-		for i := range page.Rows {
-			state, err := v.Store.View(page.Rows[i].ID)
-			if err != nil {
-				return err
-			}
-			if state == nil {
-				continue
-			}
-			if v.InPhase(state, workflow.Open) || v.InPhase(state, workflow.Paused) {
-				view.OpenTickets++
-			}
+	for _, id := range scored[:min(len(scored), maxScored)] {
+		if state := records.Get(id); state != nil {
 			for _, c := range ticketservice.Clocks(v.Desk, state, v.Now()) {
-				if c.Metric != sla.Agreement || c.PartyName != name {
-					continue
-				}
-				switch {
-				case len(c.Breaches) > 0:
-					view.Breached++
-				case c.Status == sla.Met:
-					view.Met++
-				}
-				if c.Status == sla.Met {
+				if isTeam[c.Party] && c.Status == sla.Met {
 					minutes = append(minutes, int(c.Elapsed.Minutes()))
 				}
 			}
 		}
-		if offset+scorePageSize >= page.Total {
-			break
-		}
 	}
-	view.Minutes = median(minutes)
-	return nil
+	table, request := v.Tables.For(ticket.Incident), query.Request{
+		Filters: map[string][]string{trait.FieldTeam: {team.String()}},
+		Ranges:  map[string][]query.Range{query.OrderCreated: {{From: clock.At(since)}}}, Order: query.OrderCreated,
+	}
+	held, err := site.AllIDs(table, request)
+	request.Filters[query.FacetPhase] = []string{string(workflow.Open), string(workflow.Paused)}
+	open, openErr := site.AllIDs(table, request)
+	view.Tickets, view.OpenTickets, view.Minutes = len(newestFirst(append(held, scored...))), len(open), median(minutes)
+	return cmp.Or(err, openErr, records.Err())
 }
 
-const scorePageSize = 200
+// countOutcomes counts a team's met and breached targets as the metric of SLA compliance does, and returns their tickets.
+func countOutcomes(
+	ctx context.Context, v *site.Services, view *SupplierScorecard, isTeam map[string]bool, since time.Time,
+) (tickets []record.ID, err error) {
+	compliance, err := metrics.Standard().Lookup("sla")
+	if err != nil {
+		return nil, err
+	}
+	ofTeam := func(_ *metrics.Facts, _ *metrics.Packed, p *metrics.Point) bool { return isTeam[p.Label] }
+	q := metrics.Query{
+		Metric: compliance, Period: metrics.Period{From: since, To: v.Now().Add(time.Second)}, Now: v.Now(),
+		Where: []metrics.Filter{{Accepts: ofTeam, OfPoint: true}},
+	}
+	err = v.MetricCache.WithFacts(ctx, func(facts *metrics.Facts) {
+		outcomes, _ := q.Details(facts, metrics.Cell{}, 0)
+		for _, outcome := range outcomes {
+			view.Met, tickets = view.Met+int(outcome.Value), append(tickets, outcome.Fact.ID)
+		}
+		view.Breached = len(outcomes) - view.Met
+	})
+	return newestFirst(tickets), err
+}
+
+// newestFirst sorts ids, which begin with their time of creation, and removes repeated ones.
+func newestFirst(ids []record.ID) []record.ID {
+	slices.SortFunc(ids, func(a, b record.ID) int { return bytes.Compare(b[:], a[:]) })
+	return slices.Compact(ids)
+}
 
 // median returns the lower median, or nil for no values. It sorts values in place.
 func median(values []int) *int {

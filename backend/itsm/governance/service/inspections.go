@@ -147,7 +147,7 @@ func supplierMisses(ctx context.Context, r *site.ReadContext, of *record.State, 
 	today := sla.DateOf(r.AsOf.In(localizer.Location))
 	since := today.Add(-contractservice.ScoredDays).Midnight(localizer.Location)
 	if team := of.Ref(supplier.FieldTeam); team != (record.ID{}) {
-		err = contractservice.ScoreTickets(r.Services, &score, team, since)
+		err = contractservice.ScoreTickets(ctx, r.Services, &score, team, since)
 	}
 	err = cmp.Or(err, contractservice.ScoreDeliveries(ctx, r.Services, &score, of.Text(trait.FieldTitle), since, today, localizer.Location))
 	missed = score.Breached + score.Late
