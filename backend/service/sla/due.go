@@ -14,6 +14,23 @@ type Deadline struct {
 	Explanation Explanation
 }
 
+// Counted returns the periods up to the due time in which the target is used up. For a manual due time or one that is more than three
+// months away, that is all the time from the start.
+func (d *Deadline) Counted() (spans []Span) {
+	e := &d.Explanation
+	if !e.FixedDue.IsZero() || d.Due.After(e.Start.AddDate(0, 3, 0)) {
+		return []Span{{e.Start, d.Due}}
+	}
+	var c dueCalculator
+	for _, pause := range e.Pauses {
+		c.pauses = append(c.pauses, pause.Span)
+	}
+	for _, open := range e.hours.SpansBetween(e.Start, d.Due) {
+		spans = append(spans, c.subtractPauses(open)...)
+	}
+	return spans
+}
+
 // Due returns the earliest instant at which the open time since start, excluding pauses, reaches the target. A clock that starts
 // outside open time waits for the next opening; time that runs out exactly at closing is due at closing. Pauses may overlap and come in
 // any order; one whose To is zero is ongoing. A nil calendar is always open. It fails if the target is invalid or more than a hundred
@@ -73,7 +90,7 @@ type dueCalculator struct {
 func newDueCalculator(c *Calendar, start time.Time, pauses []Span) *dueCalculator {
 	return &dueCalculator{
 		calendar: c, pauses: normalizePauses(start, pauses),
-		explanation: Explanation{Calendar: c.Key(), CalendarLabel: c.Label(), Zone: c.Zone().String(), Start: start.In(c.Zone())},
+		explanation: Explanation{hours: c, Calendar: c.Key(), CalendarLabel: c.Label(), Zone: c.Zone().String(), Start: start.In(c.Zone())},
 	}
 }
 

@@ -27,6 +27,8 @@ type Explanation struct {
 	// FixedDue is a manually set due time that replaces the computed one, and FixedReason its reason. It is zero if there is none.
 	FixedDue    time.Time
 	FixedReason string
+
+	hours *Calendar
 }
 
 // PausedTime is one pause and the open time that it excluded.

@@ -13849,6 +13849,8 @@ export interface components {
             yours: string[];
         };
         SLAClock: {
+            /** @description the periods in which a running clock uses up its target */
+            counted?: components["schemas"]["TimeSpan"][];
             /** Format: date-time */
             due: string | null;
             explain: string;

@@ -147,3 +147,6 @@ export function formatDurationMinutes(t: Catalogue, total: number): string {
 export function formatIsoMonth(month: string, language: string): string {
   return new Date(`${month}-15T12:00`).toLocaleDateString(formatLocale(language), { month: 'long', year: 'numeric' });
 }
+
+/** How long before a due time it is highlighted. */
+export const dueSoonMs = 4 * 3_600_000;

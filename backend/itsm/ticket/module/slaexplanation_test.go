@@ -45,3 +45,17 @@ func TestABriefHoldIsExplainedAsBriefAndACancelledTicketIsNotMet(t *testing.T) {
 		t.Errorf("resolved after 40 days: %+v", clock)
 	}
 }
+
+func TestAWeekendDoesNotUseUpATarget(t *testing.T) {
+	friday := time.Date(2026, 11, 6, 15, 0, 0, 0, time.UTC)
+	p := apptest.New(t, apptest.FrozenAt(friday))
+	clock, sunday := resolutionClock(t, p, p.ReportIncident(t)), friday.AddDate(0, 0, 2)
+	if n := len(clock.Counted); n == 0 || !clock.Counted[n-1].To.Equal(*clock.Due) || clock.Due.Before(sunday) {
+		t.Fatalf("the clock is %+v", clock)
+	}
+	for _, span := range clock.Counted {
+		if span.From.Before(sunday) && span.To.After(sunday) {
+			t.Errorf("%v counts", span)
+		}
+	}
+}

@@ -11,11 +11,12 @@ import (
 
 // SLAClock is one SLA clock with an explanation of its due time.
 type SLAClock struct {
-	Name    string     `json:"name"`
-	Label   i18n.Text  `json:"label"`
-	Due     *time.Time `json:"due"`
-	State   string     `json:"state" enum:"running,paused,met,breached,cancelled"`
-	Explain i18n.Text  `json:"explain"`
+	Name    string          `json:"name"`
+	Label   i18n.Text       `json:"label"`
+	Due     *time.Time      `json:"due"`
+	State   string          `json:"state" enum:"running,paused,met,breached,cancelled"`
+	Explain i18n.Text       `json:"explain"`
+	Counted []site.TimeSpan `json:"counted,omitempty" doc:"the periods in which a running clock uses up its target"`
 }
 
 // TicketView is a ticket with everything its page shows.
@@ -62,6 +63,11 @@ func SlaClocks(v *site.Services, state *record.State) []SLAClock {
 		}
 		if len(clock.Breaches) > 0 && clock.Status != sla.Paused {
 			view.State = "breached"
+		}
+		if view.State == string(sla.Running) {
+			for _, span := range clock.Deadline.Counted() {
+				view.Counted = append(view.Counted, site.TimeSpan(span))
+			}
 		}
 		clocks = append(clocks, view)
 	}

@@ -3,7 +3,7 @@ import { Link, useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
 import type { Row } from '@/bridge/api.gen';
 import { usePageAnswer } from '@/entities/connection/usePageAnswer';
-import { parseInstant } from '@/lib/time';
+import { dueSoonMs, parseInstant } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
@@ -81,8 +81,6 @@ export function TicketLines({
   );
 }
 
-const riskMs = 4 * 3_600_000;
-
 /**
  * One ticket as a link with its priority, number, title, status, due time and markers for unsynced edits and conflicts. The due time is
  * highlighted once it is less than four hours away or has passed. An unassigned incident also says who has answered its page.
@@ -93,7 +91,7 @@ function TicketLine({ row, active, onOpen }: { row: Row; active: boolean; onOpen
   const answer = usePageAnswer(row.id, row.kind === 'incident' && row.assignee === null);
   const due = parseInstant(row.due);
   const left = due === null ? null : due.getTime() - now.getTime();
-  const tone = left === null ? 'faint' : left < 0 ? classes.bad : left < riskMs ? classes.risk : 'muted';
+  const tone = left === null ? 'faint' : left < 0 ? classes.bad : left < dueSoonMs ? classes.risk : 'muted';
   return (
     <Link
       to="/tickets/$id"

@@ -158,7 +158,7 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
       />
       <div className={classes.group}>
         <div className={classes.groupTitle}>{t.ticket.slas}</div>
-        {(timers.length > 0 || !hidesTimers) && <SlaTimers timers={timers} start={ticket.createdAt} />}
+        {(timers.length > 0 || !hidesTimers) && <SlaTimers timers={timers} />}
         {hidesTimers && <span className="muted">{t.requests.rejectedSlas}</span>}
         {mayEdit && ticket.status.phase === 'open' && (ticket.clocks ?? []).length > 0 && (
           <DueTime ticket={ticket} edits={edits} />

@@ -8,7 +8,7 @@ import {
 } from '@tabler/icons-react';
 import { useState } from 'react';
 import type { SLAClock as SlaClock } from '@/bridge/api.gen';
-import { parseInstant } from '@/lib/time';
+import { dueSoonMs, parseInstant } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useText } from '@/state/language';
 import { RelativeTime } from '@/ui/RelativeTime';
@@ -23,39 +23,32 @@ const appearance: Record<SlaClock['state'], [Tone, Icon]> = {
   cancelled: ['idle', IconCircleOff],
 };
 
-const atRiskMs = 4 * 3_600_000;
-
-/**
- * Returns the fraction of the time from start to due that has elapsed, from 0 to 1. Returns 1 if either time is missing
- * or invalid, or if due is not after start.
- */
-export function elapsedFraction(start: string, due: string | null, now: Date): number {
-  const [from, to] = [parseInstant(start), parseInstant(due)];
-  if (from === null || to === null || to <= from) return 1;
-  return Math.min(1, Math.max(0, (now.getTime() - from.getTime()) / (to.getTime() - from.getTime())));
+/** Returns the elapsed fraction of the periods in which a timer counts, from 0 to 1. Without any, it returns 1. */
+export function elapsedFraction(counted: SlaClock['counted'], now: Date): number {
+  const lengthUntil = (limit: number) =>
+    (counted ?? []).reduce(
+      (sum, { from, to }) => sum + Math.max(0, Math.min(Date.parse(to), limit) - Date.parse(from)),
+      0,
+    );
+  const whole = lengthUntil(Infinity);
+  return whole > 0 ? lengthUntil(now.getTime()) / whole : 1;
 }
 
-/**
- * Shows a ticket's SLA timers as thin bars, each with its due time and an explanation. Every bar measures its progress
- * from `start`, the ticket's creation time.
- */
-export function SlaTimers({ timers, start }: { timers: readonly SlaClock[]; start: string }) {
+/** Shows a ticket's SLA timers as thin bars, each with its due time and an explanation. */
+export function SlaTimers({ timers }: { timers: readonly SlaClock[] }) {
   const t = useText();
   if (timers.length === 0) return <span className="faint">{t.ticket.noSla}</span>;
   return (
     <>
       {[...new Set(timers.map((clock) => clock.name))].map((name) => (
-        <SlaTarget key={name} timers={timers.filter((clock) => clock.name === name)} start={start} />
+        <SlaTarget key={name} timers={timers.filter((clock) => clock.name === name)} />
       ))}
     </>
   );
 }
 
-/**
- * Shows the current timer of one SLA target and collapses its earlier ones. An update target restarts after each
- * reply, but every progress bar is measured from `start`, the ticket's creation time.
- */
-function SlaTarget({ timers, start }: { timers: readonly SlaClock[]; start: string }) {
+/** Shows the current timer of one SLA target and collapses its earlier ones. */
+function SlaTarget({ timers }: { timers: readonly SlaClock[] }) {
   const t = useText();
   const current = timers.findLast(({ state }) => state === 'running' || state === 'paused') ?? timers.at(-1);
   if (current === undefined) return null;
@@ -63,12 +56,12 @@ function SlaTarget({ timers, start }: { timers: readonly SlaClock[]; start: stri
   const breachedCount = earlier.filter(({ state }) => state === 'breached').length;
   return (
     <>
-      <SlaTimer timer={current} start={start} />
+      <SlaTimer timer={current} />
       {earlier.length > 0 && (
         <details className={classes.earlier}>
           <summary>{t.ticket.earlierSlas({ count: earlier.length, breached: breachedCount })}</summary>
           {earlier.map((clock, i) => (
-            <SlaTimer key={`${clock.due ?? ''}-${String(i)}`} timer={clock} start={start} />
+            <SlaTimer key={`${clock.due ?? ''}-${String(i)}`} timer={clock} />
           ))}
         </details>
       )}
@@ -76,20 +69,17 @@ function SlaTarget({ timers, start }: { timers: readonly SlaClock[]; start: stri
   );
 }
 
-/**
- * One SLA timer with its state, due time, progress bar and expandable explanation. The bar is measured from `start`,
- * the ticket's creation time. A running timer is at risk from four hours before it is due.
- */
-function SlaTimer({ timer, start }: { timer: SlaClock; start: string }) {
+/** One SLA timer with its state, due time, progress bar and expandable explanation. */
+function SlaTimer({ timer }: { timer: SlaClock }) {
   const t = useText();
   const now = useNow();
   const [open, setOpen] = useState(false);
   const due = parseInstant(timer.due);
-  const atRisk = timer.state === 'running' && due !== null && due.getTime() - now.getTime() < atRiskMs;
+  const atRisk = timer.state === 'running' && due !== null && due.getTime() - now.getTime() < dueSoonMs;
   const [baseTone, StateIcon] = appearance[timer.state];
   const tone = atRisk ? 'risk' : baseTone;
   const ended = timer.state === 'met' || timer.state === 'cancelled';
-  const fraction = ended || timer.state === 'breached' ? 1 : elapsedFraction(start, timer.due, now);
+  const fraction = elapsedFraction(timer.counted, now);
   return (
     <div className={classes.clock} style={{ ['--tone' as string]: `var(--hf-${tone})` }}>
       <div className={classes.clockHead}>

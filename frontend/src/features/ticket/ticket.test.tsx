@@ -384,7 +384,12 @@ describe('elapsedFraction', () => {
     ['2026-03-10T13:00:00Z', '2026-03-10T14:00:00Z', 0],
     ['2026-03-10T11:00:00Z', null, 1],
   ])('from %s to %s', (start, due, share) => {
-    expect(elapsedFraction(start, due, now)).toBe(share);
+    expect(elapsedFraction(due === null ? undefined : [{ from: start, to: due }], now)).toBe(share);
+  });
+
+  it('leaves out the time between business hours', () => {
+    const friday = { from: '2026-03-06T16:00:00Z', to: '2026-03-06T17:00:00Z' };
+    expect(elapsedFraction([friday, { from: '2026-03-10T12:00:00Z', to: '2026-03-10T19:00:00Z' }], now)).toBe(0.125);
   });
 });
 

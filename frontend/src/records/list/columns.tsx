@@ -4,7 +4,7 @@ import type { FieldMeta, KindDetail, RecordRow } from '@/bridge/api.gen';
 import { type Catalogue, fieldLabel, type Language, tagLabel } from '@/lib/i18n';
 import { isMinutesField, withoutMinutesUnit } from '@/lib/minutes';
 import { textWidth } from '@/lib/textWidth';
-import { parseInstant, relativeTime } from '@/lib/time';
+import { dueSoonMs, parseInstant, relativeTime } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
@@ -125,8 +125,6 @@ export function computeGridLayout(
   };
 }
 
-const riskMs = 4 * 3_600_000;
-
 /** Shows a due date, highlighted if it has passed or is near. */
 export function DueDate({ at }: { at: string | null }) {
   const t = useText();
@@ -134,7 +132,7 @@ export function DueDate({ at }: { at: string | null }) {
   const instant = parseInstant(at);
   if (instant === null) return <span className="faint">{t.common.unset}</span>;
   const left = instant.getTime() - now.getTime();
-  const tone = left < 0 ? classes.bad : left < riskMs ? classes.risk : undefined;
+  const tone = left < 0 ? classes.bad : left < dueSoonMs ? classes.risk : undefined;
   return (
     <span className={`${classes.due ?? ''} ${tone ?? ''}`}>
       {left < 0 && <IconAlertTriangle size={14} stroke={1.5} aria-label={t.tickets.overdue} />}
