@@ -6,7 +6,6 @@ import (
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/itsm/update"
-	updateapi "holdfast/backend/itsm/update/httpapi"
 	updateservice "holdfast/backend/itsm/update/service"
 	"holdfast/backend/site"
 )
@@ -26,7 +25,7 @@ func TestInstallingIsAdvisedOnlyOnceThePackageHasArrived(t *testing.T) {
 		updateservice.Ready: "To install the update", updateservice.Downloading: "", update.Available: "To download the package",
 	} {
 		var out strings.Builder
-		writeUpdates(printer{Writer: &out}, updateapi.SoftwareUpdates{Updates: []updateservice.SoftwareUpdate{{Status: status}}})
+		writeUpdates(printer{Writer: &out}, updateservice.SoftwareUpdates{Updates: []updateservice.SoftwareUpdate{{Status: status}}})
 		if !strings.Contains(out.String(), want) || want == "" && strings.Contains(out.String(), "update install") {
 			t.Errorf("%s:\n%s", status, &out)
 		}

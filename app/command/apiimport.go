@@ -173,10 +173,10 @@ func (i *apiImport) run(ctx context.Context, action string) error {
 func (i *apiImport) report(ctx context.Context) error {
 	result := struct {
 		migrationservice.APIImportStatus
-		Differences []migrationapi.APIImportDifference `json:"differences"`
-	}{i.status, []migrationapi.APIImportDifference{}}
+		Differences []migrationservice.APIImportDifference `json:"differences"`
+	}{i.status, []migrationservice.APIImportDifference{}}
 	for page, pages := 1, 1; page <= pages && i.status.Reconciliation != nil; page++ {
-		var list migrationapi.APIImportDifferences
+		var list migrationservice.APIImportDifferences
 		if err := i.conn.call(ctx, http.MethodGet, fmt.Sprintf("/api-imports/%s/differences?page=%d", i.id, page), nil, &list); err != nil {
 			return err
 		}

@@ -14,7 +14,6 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/itsm/asset"
-	discoveryapi "holdfast/backend/itsm/discovery/httpapi"
 	discoveryservice "holdfast/backend/itsm/discovery/service"
 	"holdfast/backend/site"
 )
@@ -66,7 +65,7 @@ func reviewFindingsCommand(e *environment, decision string, short i18n.Text) *co
 			}
 			return e.withWritingClient(c.Context(), func(conn *client) error {
 				list, err := selectFindings(c.Context(), conn, states, args)
-				review := discoveryapi.DiscoveryReview{Decision: decision}
+				review := discoveryservice.DiscoveryReview{Decision: decision}
 				for _, finding := range list.Findings {
 					review.Findings = append(review.Findings, finding.ID)
 				}

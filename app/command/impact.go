@@ -13,7 +13,6 @@ import (
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/impact"
-	assetapi "holdfast/backend/itsm/asset/httpapi"
 	assetservice "holdfast/backend/itsm/asset/service"
 	"holdfast/backend/site"
 )
@@ -55,7 +54,7 @@ func (e *environment) printImpact(ctx context.Context, conn *client, word string
 	if err != nil {
 		return err
 	}
-	var graph assetapi.ImpactView
+	var graph assetservice.ImpactView
 	query := url.Values{"direction": {string(direction)}, "depth": {strconv.Itoa(depth)}, "limit": {"2000"}}
 	if err := conn.call(ctx, http.MethodGet, "/records/"+id+"/impact?"+query.Encode(), nil, &graph); err != nil {
 		return err
@@ -64,7 +63,7 @@ func (e *environment) printImpact(ctx context.Context, conn *client, word string
 }
 
 // writeImpact writes the dependency graph as an indented tree, expanding each record only once.
-func writeImpact(w printer, graph *assetapi.ImpactView) {
+func writeImpact(w printer, graph *assetservice.ImpactView) {
 	nodes := map[string]*assetservice.ImpactNode{}
 	reached := map[string]bool{}
 	for i := range graph.Nodes {

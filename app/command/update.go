@@ -11,7 +11,6 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/itsm/update"
-	updateapi "holdfast/backend/itsm/update/httpapi"
 	"holdfast/backend/itsm/update/selfupdate"
 	updateservice "holdfast/backend/itsm/update/service"
 )
@@ -24,7 +23,7 @@ func updateCommand(e *environment) *cobra.Command {
 		Use: "update", Args: noArgs, Short: e.text(i18n.T("update.commandShort", "List, add and install signed updates of Holdfast")),
 		RunE: func(c *cobra.Command, _ []string) error {
 			return e.withClient(c.Context(), func(conn *client) error {
-				var list updateapi.SoftwareUpdates
+				var list updateservice.SoftwareUpdates
 				if err := conn.call(c.Context(), http.MethodGet, "/updates", nil, &list); err != nil {
 					return err
 				}
@@ -40,7 +39,7 @@ func updateCommand(e *environment) *cobra.Command {
 }
 
 // writeUpdates prints this device's version, and each update with its status.
-func writeUpdates(w printer, list updateapi.SoftwareUpdates) {
+func writeUpdates(w printer, list updateservice.SoftwareUpdates) {
 	w.println(i18n.T(
 		"update.running", "This device runs Holdfast {{.version}} ({{.target}}).", "version", list.Version, "target", list.Target,
 	))
@@ -72,7 +71,7 @@ func writeUpdates(w printer, list updateapi.SoftwareUpdates) {
 
 // findUpdates returns the updates with a version, or all of them if version is empty, the highest first. It fails if there are none.
 func findUpdates(ctx context.Context, conn *client, version string) ([]updateservice.SoftwareUpdate, error) {
-	var list updateapi.SoftwareUpdates
+	var list updateservice.SoftwareUpdates
 	if err := conn.call(ctx, http.MethodGet, "/updates", nil, &list); err != nil {
 		return nil, err
 	}

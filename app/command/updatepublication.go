@@ -50,7 +50,7 @@ func addUpdateCommand(e *environment) *cobra.Command {
 
 // addUpdate has the manifest verified, uploads those of its packages that lie beside it, and saves the update.
 func addUpdate(ctx context.Context, e *environment, conn *client, manifestPath string, request updateservice.UpdateRequest) error {
-	var verified updateapi.VerifiedUpdate
+	var verified updateservice.VerifiedUpdate
 	if err := conn.call(ctx, http.MethodPost, "/updates/verify", request, &verified); err != nil {
 		return errorAbout(manifestPath, err)
 	}

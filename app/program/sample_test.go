@@ -11,7 +11,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/testtier"
 	"holdfast/backend/core/waittest"
-	assetapi "holdfast/backend/itsm/asset/httpapi"
+	assetservice "holdfast/backend/itsm/asset/service"
 	"holdfast/backend/itsm/problem"
 	reportingservice "holdfast/backend/itsm/reporting/service"
 	"holdfast/backend/itsm/ticket"
@@ -88,7 +88,7 @@ func TestTheSampleOrganisationTellsOneStory(t *testing.T) {
 // checkImpact checks what depends on the sample's gateway, and what its incidents depend on.
 func checkImpact(t *testing.T, p *Program, list func(query string) api.RecordList) {
 	t.Helper()
-	impactOf := func(id, query string) (found assetapi.ImpactView) {
+	impactOf := func(id, query string) (found assetservice.ImpactView) {
 		t.Helper()
 		status, body := getRaw(t, p, "/records/"+id+"/impact?"+query)
 		if err := json.Unmarshal(body, &found); err != nil || status != http.StatusOK {

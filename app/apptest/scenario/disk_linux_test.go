@@ -14,7 +14,6 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/testtier"
-	continuityapi "holdfast/backend/itsm/continuity/httpapi"
 	continuityservice "holdfast/backend/itsm/continuity/service"
 	"holdfast/backend/site"
 )
@@ -138,7 +137,7 @@ func TestFullDisk(t *testing.T) {
 	disk.fill(t, journalOnly)
 	eventPath := "/continuity/events/" + event.ID
 	steps := get[continuityservice.EventView](t, d, eventPath).Steps
-	d.call(t, "POST", eventPath+"/ticks", continuityapi.StepUpdateRequest{Step: steps[0].Key, What: "done"}, nil)
+	d.call(t, "POST", eventPath+"/ticks", continuityservice.StepUpdateRequest{Step: steps[0].Key, What: "done"}, nil)
 	tentative := d.create(t, map[string]any{"title": "Flooded basement"}).ID
 	form := d.ticketRequest(map[string]any{"title": "Typed while the disk was full"})
 	form["id"] = newID(t)

@@ -1,6 +1,7 @@
 package httpapi
 
 import (
+	"cmp"
 	"context"
 	"math"
 	"strings"
@@ -20,8 +21,13 @@ type stocktakeExportInput struct {
 
 // exportStocktake returns all assets and unknown codes of a stock-take as a table download, grouped by outcome.
 func (s routes) exportStocktake(ctx context.Context, in *stocktakeExportInput) (*huma.StreamResponse, error) {
-	v, state, err := s.LoadRecord(ctx, "api.exportStocktake", in.ID)
+	v, err := s.Services(ctx, "api.exportStocktake")
 	if err != nil {
+		return nil, err
+	}
+	r := v.NewReadContext()
+	state, err := r.FindAny(ctx, in.ID)
+	if err := cmp.Or(r.Cache.Err(), err); err != nil {
 		return nil, err
 	}
 	tally, err := assetservice.LoadTally(v, state)

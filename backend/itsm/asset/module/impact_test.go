@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"holdfast/app/apptest"
-	assetapi "holdfast/backend/itsm/asset/httpapi"
+	assetservice "holdfast/backend/itsm/asset/service"
 )
 
 func TestAffectedPeopleAreCountedBeyondTheLimit(t *testing.T) {
@@ -18,7 +18,7 @@ func TestAffectedPeopleAreCountedBeyondTheLimit(t *testing.T) {
 	}
 	p.Settle(t)
 	for _, limit := range []string{"1", "500"} {
-		if graph := apptest.Get[assetapi.ImpactView](t, p, "/records/"+network+"/impact?limit="+limit); graph.PeopleCount != 2 {
+		if graph := apptest.Get[assetservice.ImpactView](t, p, "/records/"+network+"/impact?limit="+limit); graph.PeopleCount != 2 {
 			t.Errorf("with the limit %s, %d people are affected, want 2", limit, graph.PeopleCount)
 		}
 	}

@@ -10,7 +10,7 @@ import (
 	"holdfast/backend/exchange/imports"
 	"holdfast/backend/exchange/inventory"
 	"holdfast/backend/itsm/asset"
-	assetapi "holdfast/backend/itsm/asset/httpapi"
+	assetservice "holdfast/backend/itsm/asset/service"
 	"holdfast/backend/site"
 )
 
@@ -28,9 +28,9 @@ func applyInventories(t *testing.T, p *apptest.App, all ...*inventory.Inventory)
 	return results[0]
 }
 
-func inventoryOf(t *testing.T, p *apptest.App, name string) assetapi.AssetInventory {
+func inventoryOf(t *testing.T, p *apptest.App, name string) assetservice.AssetInventory {
 	t.Helper()
-	return apptest.Get[assetapi.AssetInventory](t, p, "/assets/"+assetNamed(t, p, name).ID.String()+"/inventory")
+	return apptest.Get[assetservice.AssetInventory](t, p, "/assets/"+assetNamed(t, p, name).ID.String()+"/inventory")
 }
 
 // expectModel compares the model of the asset pc and its source, followed by the differing reports.

@@ -9,7 +9,6 @@ import (
 	"holdfast/backend/core/testinput"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/itsm/asset"
-	assetapi "holdfast/backend/itsm/asset/httpapi"
 	assetservice "holdfast/backend/itsm/asset/service"
 	"holdfast/backend/site"
 )
@@ -17,7 +16,7 @@ import (
 func dataQualityFindings(t *testing.T, p *apptest.App, what string) []assetservice.DataQualityIssue {
 	t.Helper()
 	return slices.DeleteFunc(
-		apptest.Get[assetapi.DataQualityIssues](t, p, "/assets/untidy").Found,
+		apptest.Get[assetservice.DataQualityIssues](t, p, "/assets/untidy").Found,
 		func(one assetservice.DataQualityIssue) bool { return one.What != what },
 	)
 }

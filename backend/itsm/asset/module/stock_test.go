@@ -8,7 +8,6 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
-	assetapi "holdfast/backend/itsm/asset/httpapi"
 	assetservice "holdfast/backend/itsm/asset/service"
 	"holdfast/backend/site"
 )
@@ -90,7 +89,7 @@ func TestDuplicateAssetsAreMerged(t *testing.T) {
 	})
 	findings := func() map[string]string {
 		found := map[string]string{}
-		for _, one := range apptest.Get[assetapi.DataQualityIssues](t, p, "/assets/untidy").Found {
+		for _, one := range apptest.Get[assetservice.DataQualityIssues](t, p, "/assets/untidy").Found {
 			found[one.What] = one.Asset.Title
 		}
 		return found

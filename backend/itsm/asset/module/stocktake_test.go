@@ -8,7 +8,6 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
-	assetapi "holdfast/backend/itsm/asset/httpapi"
 	assetservice "holdfast/backend/itsm/asset/service"
 	"holdfast/backend/site"
 )
@@ -113,7 +112,7 @@ func TestStocktakeReportsNeitherLoansNorDuplicatesAsMissing(t *testing.T) {
 		view := apptest.Get[assetservice.Stocktake](t, p, "/records/"+round+"/stocktake")
 		return view, view.Lent.Total == 1 && view.Found.Total == 1 && view.Missing.Total == 0 && view.Expected == 1
 	})
-	if all := apptest.Get[assetapi.StocktakeList](t, p, "/stocktakes").Stocktakes; len(all) != 1 || all[0].Open {
+	if all := apptest.Get[assetservice.StocktakeList](t, p, "/stocktakes").Stocktakes; len(all) != 1 || all[0].Open {
 		t.Errorf("listed are %+v", all)
 	}
 	table := p.Body(t, "/records/"+round+"/stocktake/export")

@@ -7,7 +7,7 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/engine/link"
-	"holdfast/backend/itsm/asset/httpapi"
+	assetservice "holdfast/backend/itsm/asset/service"
 )
 
 func TestEndDeviceDependsOnItsOnlyUplink(t *testing.T) {
@@ -25,7 +25,7 @@ func TestEndDeviceDependsOnItsOnlyUplink(t *testing.T) {
 	expect := func(name, direction, want string) {
 		t.Helper()
 		got := ""
-		for _, edge := range apptest.Get[httpapi.ImpactView](t, p, "/records/"+ids[name]+"/impact?direction="+direction).Edges {
+		for _, edge := range apptest.Get[assetservice.ImpactView](t, p, "/records/"+ids[name]+"/impact?direction="+direction).Edges {
 			got += edge.As + ";"
 		}
 		if got != want {

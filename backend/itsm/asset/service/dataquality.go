@@ -1,12 +1,19 @@
 package service
 
 import (
+	"cmp"
+	"context"
 	"slices"
 	"strings"
 	"time"
 
 	"holdfast/backend/core/clock"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/core/limit"
+	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -154,4 +161,91 @@ func AssetIdentifiers(v *site.Services, state *record.State) string {
 		state.Shown(asset.FieldSerial).AsText(),
 	}
 	return strings.Join(slices.DeleteFunc(names, func(name string) bool { return name == "" }), " · ")
+}
+
+// DataQualityIssues lists the assets whose data needs correcting.
+type DataQualityIssues struct {
+	Total int                `json:"total"`
+	Found []DataQualityIssue `json:"found" doc:"the first issues"`
+}
+
+// maxIssuesShown limits the issues in a response.
+const maxIssuesShown = 200
+
+// ListDataQualityIssues finds assets that are duplicates, are assigned to leavers, were seen after retirement, or have a warranty that
+// ends before their purchase. It counts all and lists up to maxIssuesShown.
+func ListDataQualityIssues(_ context.Context, r *site.ReadContext) (none DataQualityIssues, err error) {
+	found := FindDuplicates(r.Services)
+	found = append(found, FindAssignedToLeavers(r.Services)...)
+	again, err := FindSeenAfterRetirement(r.Services)
+	if err != nil {
+		return none, err
+	}
+	found = append(found, again...)
+	table := r.Tables.For(asset.Asset)
+	for _, id := range table.DatesOutOfOrder(asset.FieldWarrantyUntil, asset.FieldPurchasedAt) {
+		row, _ := table.Row(id)
+		bought, warranty := table.Date(&row, asset.FieldPurchasedAt).Time(), table.Date(&row, asset.FieldWarrantyUntil).Time()
+		found = append(
+			found,
+			DataQualityIssue{
+				What: "warranty", Asset: CountedAssetView(r.Services, id, nil), Bought: &bought, Warranty: &warranty,
+			},
+		)
+	}
+	slices.SortStableFunc(found, func(a, b DataQualityIssue) int {
+		return cmp.Or(cmp.Compare(a.What, b.What), cmp.Compare(a.Asset.Title, b.Asset.Title), cmp.Compare(a.Asset.ID, b.Asset.ID))
+	})
+	return DataQualityIssues{Total: len(found), Found: append([]DataQualityIssue{}, found[:min(len(found), maxIssuesShown)]...)}, nil
+}
+
+// MergeAsset merges a duplicate asset into another. The survivor gets the duplicate's links, the values that it lacks and a note; the
+// duplicate loses its unique values and is archived.
+func MergeAsset(
+	ctx context.Context, r *site.ReadContext, duplicate *record.State, into, language string,
+) (none site.RecordView, err error) {
+	survivor, err := r.FindAny(ctx, into)
+	if err != nil {
+		return none, err
+	}
+	if duplicate.Kind != asset.Asset || survivor.Kind != asset.Asset || duplicate.ID == survivor.ID || duplicate.Archived ||
+		survivor.Archived {
+		return none, fault.New(fault.Invalid, "api.mergeAsset", i18n.T("asset.mergeNeedsTwo", "Choose two existing assets to merge."))
+	}
+	links, err := r.Desk.Links(duplicate)
+	if err != nil {
+		return none, err
+	}
+	free, fill := MergeMutations(r.Services, duplicate, survivor)
+	localizer := site.Localizer{Locale: i18n.For(language)}
+	note := localizer.Text(i18n.T("asset.mergeNote", "Merged with a duplicate record of this asset")) + ": " +
+		AssetIdentifiers(r.Services, duplicate)
+	fill = append(
+		fill,
+		record.Mutation{
+			Op:    record.OpAppend,
+			Field: trait.FieldNotes,
+			Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(note)}),
+		},
+	)
+	var intents []desk.Intent
+	for part := range slices.Chunk(fill, limit.MutationsMax/2) { // a computer may have more software entries than fit in one edit
+		intents = append(intents, desk.Intent{Record: survivor.ID, Action: "note", Mutations: part})
+	}
+	intents = append(intents, desk.Intent{Record: duplicate.ID, Mutations: []record.Mutation{{Op: record.OpArchive}}})
+	if len(free) > 0 {
+		intents = append([]desk.Intent{{Record: duplicate.ID, Mutations: free}}, intents...)
+	}
+	for _, other := range append(links, desk.Linked{As: link.DuplicatedBy, To: duplicate.ID}) {
+		if other.To == survivor.ID {
+			continue
+		}
+		if _, err := r.Desk.Link(ctx, r.Actor, survivor.ID, other.As, other.To); err != nil {
+			return none, err
+		}
+	}
+	if err := r.EditAtomically(ctx, intents); err != nil {
+		return none, err
+	}
+	return r.RecordResponse(r.Store.View(survivor.ID))
 }

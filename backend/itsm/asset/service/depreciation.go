@@ -8,9 +8,12 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/format/tabular"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/asset/depreciation"
 	"holdfast/backend/itsm/finance/financeconfig"
+	"holdfast/backend/service/sla"
 	"holdfast/backend/site"
 )
 
@@ -168,4 +171,74 @@ func classFilter(v *site.Services, class string) (map[string][]string, error) {
 	kind, _ := v.Kinds.Kind(asset.Asset)
 	keys, err := v.FacetKeys(kind, asset.FieldClass, class)
 	return map[string][]string{asset.FieldClass: keys}, err
+}
+
+// DepreciationSchedule is an asset's book value and its depreciation by year.
+type DepreciationSchedule struct {
+	MissingFields []string           `json:"lacking" doc:"empty fields that the calculation needs"`
+	Currency      string             `json:"currency"`
+	Price         int64              `json:"price"`
+	Months        int                `json:"months" doc:"the depreciation period"`
+	Value         int64              `json:"value" doc:"the book value today, or on disposal"`
+	DisposedOn    string             `json:"left,omitempty" doc:"when it was sold or disposed of"`
+	SoldFor       *int64             `json:"soldFor,omitempty"`
+	Gain          *int64             `json:"gain,omitempty" doc:"the sale price minus the book value; negative for a loss"`
+	Years         []DepreciationYear `json:"years"`
+}
+
+// GetDepreciationSchedule returns an asset's book value today, its depreciation by fiscal year and, if it was sold, the gain or loss.
+func GetDepreciationSchedule(r *site.ReadContext, state *record.State, in site.ZoneParam) (none DepreciationSchedule, err error) {
+	today, zone, err := r.Today(in)
+	if err != nil {
+		return none, err
+	}
+	books := financeconfig.BooksOf(r.Config.Published().Configuration())
+	plan, missingFields := depreciation.PlanOf(state, books.DepreciationMonths, zone)
+	view := DepreciationSchedule{
+		MissingFields: missingFields, Currency: books.Currency, Price: plan.Price, Months: plan.Months,
+		DisposedOn: site.FormatDate(plan.Disposed), Years: []DepreciationYear{}, Value: plan.BookValue(today),
+	}
+	for _, entry := range plan.Schedule(books.YearBegins) {
+		view.Years = append(view.Years, DepreciationYearView(entry))
+	}
+	if sold := state.Shown(asset.FieldSoldFor); len(sold) > 0 && !plan.Disposed.IsZero() && len(missingFields) == 0 {
+		price := sold.AsInteger()
+		gain := price - plan.BookValue(plan.Disposed)
+		view.SoldFor, view.Gain = &price, &gain
+	}
+	return view, nil
+}
+
+// maxBookValueLines limits the assets in a response. The totals cover all assets.
+const maxBookValueLines = 500
+
+// ListBookValues returns the book value report of a fiscal year, with its list cut to maxBookValueLines.
+func ListBookValues(ctx context.Context, r *site.ReadContext, in *BookValuesInput) (none BookValueReport, err error) {
+	list, err := ComputeBookValues(ctx, r.Services, in)
+	if err != nil {
+		return none, err
+	}
+	list.Assets = list.Assets[:min(len(list.Assets), maxBookValueLines)]
+	return list, nil
+}
+
+// Table returns the report for export, with a total row.
+func (list *BookValueReport) Table(v *site.Services, overrides map[string]string) ([]string, [][]tabular.Cell) {
+	rows := make([][]tabular.Cell, 0, len(list.Assets)+1)
+	for _, line := range list.Assets {
+		class := v.Label(asset.Asset, asset.FieldClass, line.Class)
+		bought, _ := sla.ParseDate(line.Bought) // FormatDate produced it, so it parses
+		rows = append(rows, []tabular.Cell{
+			{Text: line.Asset.Number}, {Text: line.Asset.Title}, {Text: cmp.Or(overrides[class], class)}, site.DateCell(bought),
+			site.MoneyCell(line.Price), site.MoneyCell(line.Opening), site.MoneyCell(line.Depreciation), site.MoneyCell(line.Closing),
+		})
+	}
+	sum := list.Total
+	rows = append(rows, []tabular.Cell{
+		{}, {Text: cmp.Or(overrides["Total"], "Total")}, {}, {}, site.MoneyCell(sum.Price), site.MoneyCell(sum.Opening),
+		site.MoneyCell(sum.Depreciation), site.MoneyCell(sum.Closing),
+	})
+	// Scripts read these headings, so they keep their released wording.
+	headings := []string{"Number", "Name", "Class", "Bought on", "Price", "Value before", "Written off", "Value after"}
+	return headings, rows
 }

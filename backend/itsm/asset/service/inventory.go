@@ -1,11 +1,17 @@
 package service
 
 import (
+	"context"
+	"maps"
+	"slices"
 	"time"
 
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange/imports"
 	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/asset/assetconfig"
 	"holdfast/backend/site"
 )
 
@@ -101,4 +107,100 @@ func PortView(v *site.Services, port asset.Port) AssetPort {
 		view.Neighbours = append(view.Neighbours, other)
 	}
 	return view
+}
+
+// findAsset fails with fault.Invalid unless the record is an asset.
+func findAsset(ctx context.Context, r *site.ReadContext, id string) (*record.State, error) {
+	const op = "api.assetInventory"
+	state, err := r.FindAny(ctx, id)
+	if err == nil && state.Kind != asset.Asset {
+		err = fault.New(fault.Invalid, op, i18n.T("asset.inventoryNeedsAsset", "Only assets have an inventory. Choose an asset."))
+	}
+	return state, err
+}
+
+// AdoptValue adopts a reported value and returns the updated asset.
+func AdoptValue(ctx context.Context, r *site.ReadContext, id, field string) (none site.RecordView, err error) {
+	state, err := findAsset(ctx, r, id)
+	if err != nil {
+		return none, err
+	}
+	if err := imports.Inventories(r.Services).Adopt(ctx, state, field); err != nil {
+		return none, err
+	}
+	return r.RecordResponse(r.Store.View(state.ID))
+}
+
+// AssetSupplyLevel is a consumable inside a device.
+type AssetSupplyLevel asset.Supply
+
+// AssetVolume is a mounted file system.
+type AssetVolume asset.Volume
+
+// AssetComponent is a part of a device that is not an asset of its own.
+type AssetComponent struct {
+	asset.Component
+	Type string `json:"type"`
+}
+
+// AssetInventory is what sources report about an asset, and where its values come from.
+type AssetInventory struct {
+	Sources    []AssetObservation          `json:"sources" doc:"the last report of each source"`
+	Attributes []AssetAttribute            `json:"attributes"`
+	Sections   map[string]AssetObservation `json:"sections" doc:"the source of ports, supplies, counters, volumes and components"`
+	Ports      []AssetPort                 `json:"ports,omitempty"`
+	Supplies   []AssetSupplyLevel          `json:"supplies,omitempty"`
+	Counters   map[string]int64            `json:"counters,omitempty" doc:"page counters"`
+	Volumes    []AssetVolume               `json:"volumes,omitempty"`
+	Components []AssetComponent            `json:"components,omitempty"`
+	Properties map[string]string           `json:"properties,omitempty" doc:"reported facts for which assets have no field"`
+}
+
+// GetInventory returns an asset's inventory. Each section comes from the source that wins it.
+func GetInventory(ctx context.Context, r *site.ReadContext, id string) (none AssetInventory, err error) {
+	state, err := findAsset(ctx, r, id)
+	if err != nil {
+		return none, err
+	}
+	rules, reports := assetconfig.SourceRules(r.Config.Published().Configuration()), asset.ReportsOf(state)
+	view := AssetInventory{
+		Sources: []AssetObservation{}, Attributes: AttributeSources(r.Services, rules, state, reports),
+		Sections: map[string]AssetObservation{}, Properties: map[string]string{},
+	}
+	for _, source := range rules.Sources(reports, asset.FieldKeys) {
+		view.Sources = append(view.Sources, AssetObservation{Source: source, At: reports[source].LastObserved()})
+	}
+	for _, source := range slices.Backward(rules.Sources(reports, asset.SectionProperties)) {
+		maps.Copy(view.Properties, reports[source].Properties)
+	}
+	winner := func(section string) *asset.Report {
+		sources := rules.Sources(reports, section)
+		if len(sources) == 0 {
+			return &asset.Report{}
+		}
+		view.Sections[section] = AssetObservation{Source: sources[0], At: reports[sources[0]].ObservedAt(section)}
+		return reports[sources[0]]
+	}
+	view.Counters = winner(asset.SectionCounters).Counters
+	for _, port := range winner(asset.SectionPorts).Ports {
+		view.Ports = append(view.Ports, PortView(r.Services, port))
+	}
+	for _, level := range winner(asset.SectionSupplies).Supplies {
+		view.Supplies = append(view.Supplies, AssetSupplyLevel(level))
+	}
+	for _, volume := range winner(asset.SectionVolumes).Volumes {
+		view.Volumes = append(view.Volumes, AssetVolume(volume))
+	}
+	report := winner(asset.SectionComponents)
+	for _, componentType := range slices.Sorted(maps.Keys(report.Components)) {
+		// A partial inventory renews only some types, and the list is as old as its oldest.
+		if at, shown := report.ObservedAt(asset.ComponentSection(componentType)), view.Sections[asset.SectionComponents]; !at.IsZero() &&
+			at.Before(shown.At) {
+			view.Sections[asset.SectionComponents] = AssetObservation{Source: shown.Source, At: at}
+		}
+		for _, component := range report.Components[componentType] {
+			view.Components = append(view.Components, AssetComponent{component, componentType})
+		}
+	}
+	return view, nil
 }

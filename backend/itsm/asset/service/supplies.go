@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
+	"strings"
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -106,4 +108,74 @@ func UsageIntent(v *site.Services, usedFor, from *record.State, amount int64) (d
 	}
 	intent.Mutations = append(intent.Mutations, source)
 	return intent, nil
+}
+
+// SupplyList lists all supplies, those with low stock first.
+type SupplyList struct {
+	Supplies []SupplyView `json:"supplies"`
+}
+
+// ListSupplies returns the supplies that are not archived, those at their reorder level first, then by name.
+func ListSupplies(_ context.Context, r *site.ReadContext) (SupplyList, error) {
+	list := SupplyList{Supplies: []SupplyView{}}
+	for _, id := range r.Tables.For(supply.Supply).Matching(nil) {
+		state := r.Cache.Get(id)
+		if state != nil && !state.Archived {
+			list.Supplies = append(list.Supplies, BuildSupplyView(r.Services, state))
+		}
+	}
+	slices.SortFunc(list.Supplies, func(a, b SupplyView) int {
+		if a.Low != b.Low {
+			if a.Low {
+				return -1
+			}
+			return 1
+		}
+		return cmp.Or(
+			cmp.Compare(strings.ToLower(a.Title), strings.ToLower(b.Title)), cmp.Compare(a.Store, b.Store), cmp.Compare(a.ID, b.ID),
+		)
+	})
+	return list, r.Cache.Err()
+}
+
+// BookSupply adds a positive or negative amount to a supply's stock. If the request names a record, the use is recorded there in the
+// same atomic edit.
+func BookSupply(
+	ctx context.Context, r *site.ReadContext, state *record.State, amount int64, usedForID string,
+) (none SupplyView, err error) {
+	movement, err := StockIntent(state, amount)
+	if err != nil {
+		return none, err
+	}
+	intents := []desk.Intent{movement}
+	var issues []record.Draft
+	if usedForID != "" {
+		usedFor, err := r.FindAny(ctx, usedForID)
+		if err != nil {
+			return none, err
+		}
+		used, err := UsageIntent(r.Services, usedFor, state, -amount)
+		if err != nil {
+			return none, err
+		}
+		intents = []desk.Intent{used, movement}
+		switch {
+		case usedFor.Kind == visit.Visit: // its own list of parts is priced
+		case amount > 0:
+			intents = append(intents, ReturnIntents(r, usedFor, state, amount)...)
+		default:
+			issue, _, err := r.Desk.CreationDraft(r.Actor, StockIssue(r, usedFor, state, -amount))
+			if err != nil {
+				return none, err
+			}
+			issues = append(issues, issue)
+		}
+	}
+	if err := SaveMovement(ctx, r, intents, issues); err != nil {
+		return none, err
+	}
+	if state, err = r.Store.View(state.ID); err != nil {
+		return none, err
+	}
+	return BuildSupplyView(r.Services, state), nil
 }

@@ -18,7 +18,6 @@ import (
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
 	"holdfast/backend/itsm/change"
-	changeapi "holdfast/backend/itsm/change/httpapi"
 	"holdfast/backend/itsm/change/release"
 	changeservice "holdfast/backend/itsm/change/service"
 	"holdfast/backend/site"
@@ -53,8 +52,8 @@ func TestCABChairVotesOnlyForAttendingMembers(t *testing.T) {
 	ben.Transition(t, highRisk, "assess", "authorize")
 	ben.WaitCommitted(t)
 	ana.WaitForStatus(t, highRisk, "authorize")
-	agenda := func() changeapi.Agenda {
-		return apptest.Get[changeapi.Agenda](t, ana, "/meetings/"+meeting+"/agenda")
+	agenda := func() changeservice.Agenda {
+		return apptest.Get[changeservice.Agenda](t, ana, "/meetings/"+meeting+"/agenda")
 	}
 	if items := agenda().Items; len(items) != 1 || items[0].Change.ID != highRisk || items[0].Part != "decide" ||
 		len(items[0].SpeakFor) > 0 {
@@ -149,7 +148,7 @@ func TestIncidentCausedByChangeRaisesRiskOfTheNext(t *testing.T) {
 		{"review", "has been completed"},
 	} {
 		p.Transition(t, id, step[0])
-		notice := apptest.Get[changeapi.ChangeNotice](t, p, "/changes/"+id+"/notice")
+		notice := apptest.Get[changeservice.ChangeNotice](t, p, "/changes/"+id+"/notice")
 		if notice.Sent || !strings.Contains(notice.Text, step[1]) || !slices.Equal(notice.Addresses, []string{"mia@example.org"}) {
 			t.Errorf("the notice in %s is %+v", step[0], notice)
 		}
@@ -159,11 +158,12 @@ func TestIncidentCausedByChangeRaisesRiskOfTheNext(t *testing.T) {
 	if tasks, _ := p.Desk().Tasks(uuid.MustParse(id)); len(tasks) != 1 {
 		t.Errorf("its procedure brought %d tasks", len(tasks))
 	}
-	if found := apptest.Get[changeapi.ChangeOutcome](t, p, "/changes/"+id+"/aftermath").Suspects; len(found) != 1 || found[0].ID != soon {
+	found := apptest.Get[changeservice.ChangeOutcome](t, p, "/changes/"+id+"/aftermath").Suspects
+	if len(found) != 1 || found[0].ID != soon {
 		t.Errorf("proposed are %+v", found)
 	}
 	for ticket, want := range map[string]int{soon: 1, late: 0} {
-		if got := apptest.Get[changeapi.RecentChanges](t, p, "/tickets/"+ticket+"/recent-changes").Changes; len(got) != want {
+		if got := apptest.Get[changeservice.RecentChanges](t, p, "/tickets/"+ticket+"/recent-changes").Changes; len(got) != want {
 			t.Errorf("a ticket is offered %+v, want %d", got, want)
 		}
 	}
@@ -237,7 +237,7 @@ func TestImplementationNeedsApprovalAndItsPlannedWindow(t *testing.T) {
 		"before the start",
 	)
 	id := createChange(t, p, "normal", p.Create(t, "service", map[string]any{"title": "Files"}), nil)
-	if mine := apptest.Get[changeapi.ScheduleConflicts](t, p, "/changes/"+id+"/clashes"); len(mine.Clashes) > 0 {
+	if mine := apptest.Get[changeservice.ScheduleConflicts](t, p, "/changes/"+id+"/clashes"); len(mine.Clashes) > 0 {
 		t.Fatalf("it is planned into %+v", mine)
 	}
 	rollout := p.Create(t, "release", map[string]any{
@@ -321,7 +321,7 @@ func TestEmergencyCABApprovesOfflineAndReviewIsDueInFiveWorkingDays(t *testing.T
 	if detail := apptest.Get[api.RecordDetail](t, ben, "/records/"+id); len(detail.Parked) > 0 || detail.Approval.Outcome != "approved" {
 		t.Errorf("the node comes to %+v, and parks %+v", detail.Approval, detail.Parked)
 	}
-	if due := apptest.Get[changeapi.DueReviews](t, ben, "/changes/reviews").Reviews; len(due) != 1 ||
+	if due := apptest.Get[changeservice.DueReviews](t, ben, "/changes/reviews").Reviews; len(due) != 1 ||
 		due[0].By.Format(time.DateOnly) != "2026-10-30" {
 		t.Errorf("to be reviewed are %+v", due)
 	}

@@ -2,9 +2,14 @@ package service
 
 import (
 	"cmp"
+	"context"
+	"maps"
+	"strconv"
 	"time"
 
+	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/change"
 	"holdfast/backend/itsm/change/changeconfig"
@@ -136,4 +141,37 @@ func AssessRisk(v *site.Services, state *record.State) RiskView {
 		view.Questions = append(view.Questions, entry)
 	}
 	return view
+}
+
+// AnswerRisk merges answers into a change's risk assessment, saves it, and returns the new assessment. The answer about past changes is
+// raised to at least the risk that the success rate of recent changes with the same procedure or team suggests.
+func AnswerRisk(ctx context.Context, r *site.ReadContext, state *record.State, answers map[string]int) (none RiskView, err error) {
+	all := map[string]record.Value{}
+	maps.Copy(all, state.Shown(change.FieldRiskAnswers).AsNamed())
+	for key, answerIndex := range answers {
+		if answerIndex < 0 || answerIndex >= change.AnswersPerQuestion {
+			return none, fault.New(
+				fault.Invalid, "api.answerRisk",
+				i18n.T("change.invalidAnswer", "An answer must be a number from 0 to {{.max}}.", "max", change.AnswersPerQuestion-1),
+			)
+		}
+		all[key] = record.Text(strconv.Itoa(answerIndex))
+	}
+	// The track record is stored as an answer. If it were looked up on every edit, another change's failure would invalidate this one's
+	// approval.
+	past, _ := WorstTrackRecord(r.Services, state)
+	if least, known := past.SuggestedAnswer(); known {
+		given := change.ParseAnswers(record.Named(all))[change.QuestionHistory]
+		all[change.QuestionHistory] = record.Text(strconv.Itoa(max(given, least)))
+	}
+	state, err = r.Desk.Edit(ctx, r.Actor, desk.Intent{
+		Record: state.ID,
+		Mutations: []record.Mutation{
+			{Op: record.OpSet, Field: change.FieldRiskAnswers, Value: record.Named(all), Seen: state.SeenIn(change.FieldRiskAnswers)},
+		},
+	})
+	if err != nil {
+		return none, err
+	}
+	return AssessRisk(r.Services, state), nil
 }

@@ -2,9 +2,14 @@ package service
 
 import (
 	"cmp"
+	"context"
 	"slices"
 	"time"
 
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/change"
@@ -66,4 +71,56 @@ func AgendaItems(v *site.Services, cab *record.State) ([]AgendaItem, error) {
 		return cmp.Or(site.CompareDeadlines(a.Start, b.Start), cmp.Compare(a.Change.ID, b.Change.ID))
 	})
 	return items, nil
+}
+
+// Agenda is the agenda of a meeting of the change advisory board (CAB).
+type Agenda struct {
+	Items     []AgendaItem `json:"items" doc:"earliest start first"`
+	Present   []site.Ref   `json:"present" doc:"the attendees, whose votes the chair may record"`
+	InSession bool         `json:"inSession"`
+	Chairing  bool         `json:"chairing" doc:"you are its chair"`
+	Attending bool         `json:"attending" doc:"you are an attendee"`
+}
+
+// GetAgenda returns a CAB meeting's agenda and attendees, and the user's role in it.
+func GetAgenda(_ context.Context, r *site.ReadContext, cab *record.State) (Agenda, error) {
+	chair := cab.Shown(meeting.FieldChair).AsRef()
+	present := meeting.Attendees(cab, chair)
+	agenda := Agenda{
+		Present: r.Refs(present), InSession: cab.Shown(trait.FieldStatus).AsText() == meeting.InSession,
+		Chairing: chair == r.Actor.Person, Attending: slices.Contains(present, r.Actor.Person),
+	}
+	var err error
+	agenda.Items, err = AgendaItems(r.Services, cab)
+	return agenda, err
+}
+
+// AddMinute links a change to a CAB meeting and appends a minute about it to the meeting's notes.
+func AddMinute(ctx context.Context, r *site.ReadContext, cab *record.State, changeID, text string) (none site.RecordView, err error) {
+	about, err := r.Find(ctx, change.Change, changeID)
+	if err != nil {
+		return none, err
+	}
+	if !desk.KeepsRestriction(about, cab) {
+		return none, fault.New(fault.Invalid, "api.addMinute", i18n.T(
+			"change.minuteRestricted",
+			"This change is restricted, but the minutes are not. Write a note on the change, or restrict the meeting to the same team.",
+		))
+	}
+	if _, err := r.Desk.Link(ctx, r.Actor, cab.ID, link.RelatesTo, about.ID); err != nil {
+		return none, err
+	}
+	minute := meeting.Minute(about.ID, r.NumberOf(about), text)
+	return r.Edit(ctx, cab.ID, "note", record.Mutation{Op: record.OpAppend, Field: trait.FieldNotes, Value: minute})
+}
+
+// Attend records that the user joins a CAB meeting, which lets its current chair record their votes, or leaves it.
+func Attend(ctx context.Context, r *site.ReadContext, cab *record.State, present bool) (site.RecordView, error) {
+	chair, action := record.ID{}, "leave_meeting"
+	if present {
+		chair, action = cab.Shown(meeting.FieldChair).AsRef(), "attend"
+	}
+	return r.Edit(ctx, cab.ID, action, record.Mutation{
+		Op: record.OpAppend, Field: meeting.FieldAttendance, Value: meeting.AttendanceEntry(chair),
+	})
 }

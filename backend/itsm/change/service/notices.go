@@ -2,8 +2,12 @@ package service
 
 import (
 	"cmp"
+	"context"
 	"slices"
 
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -73,4 +77,56 @@ func NoticeRecipients(v *site.Services, state *record.State) ([]*record.State, e
 		}
 	}
 	return affected, nil
+}
+
+// ChangeNotice is a draft notice to the people whom a change affects.
+type ChangeNotice struct {
+	When      string     `json:"when" enum:",before,during,after" doc:"before, during or after; empty if there is nothing to announce yet"`
+	Text      string     `json:"text"`
+	People    []site.Ref `json:"people" doc:"the users and owners of impacted records, and the change's watchers"`
+	Addresses []string   `json:"addresses" doc:"their email addresses"`
+	Sent      bool       `json:"sent" doc:"a notice was sent since its state or times last changed"`
+}
+
+// DraftNotice returns the suggested text and recipients of a notice for a change's current state. Nothing is saved or sent.
+func DraftNotice(r *site.ReadContext, state *record.State, locale site.LocaleParams) (ChangeNotice, error) {
+	localizer, err := locale.Localizer(r.Services)
+	view := ChangeNotice{
+		When: change.NoticePhase(state.Shown(trait.FieldStatus).AsText()), People: []site.Ref{}, Addresses: []string{},
+		Sent: change.IsNoticeCurrent(state),
+	}
+	if err != nil || view.When == "" {
+		return view, err
+	}
+	affected, err := NoticeRecipients(r.Services, state)
+	for _, person := range affected {
+		view.People = append(view.People, *r.Ref(person.ID))
+		if address := person.Shown(identity.FieldEmail).AsText(); address != "" {
+			view.Addresses = append(view.Addresses, address)
+		}
+	}
+	view.Text = localizer.Text(BuildNotice(r.Services, state, localizer).Text())
+	return view, err
+}
+
+// SendNotice appends a notice to a change as a reply and mentions each affected person, which notifies them. It fails with
+// fault.Invalid if they do not fit in one edit.
+func SendNotice(ctx context.Context, r *site.ReadContext, state *record.State, text string) (none site.RecordView, err error) {
+	affected, err := NoticeRecipients(r.Services, state)
+	if err != nil {
+		return none, err
+	}
+	if len(affected) >= limit.MutationsMax {
+		return none, fault.New(
+			fault.Invalid, "api.sendNotice",
+			i18n.T(
+				"change.tooManyRecipients", "Too many users are affected to notify each of them here. Copy the text into an email instead.",
+			),
+		)
+	}
+	mutations := []record.Mutation{{Op: record.OpAppend, Field: trait.FieldReplies, Value: change.NoticeReply(state, text)}}
+	for _, person := range affected {
+		mutations = append(mutations, record.Mutation{Op: record.OpAdd, Field: trait.FieldMentioned, Value: record.Ref(person.ID)})
+	}
+	return r.Edit(ctx, state.ID, "notice", mutations...)
 }

@@ -15,6 +15,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/change"
 	"holdfast/backend/itsm/change/changeconfig"
+	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/metrics"
 	"holdfast/backend/site"
 )
@@ -148,4 +149,124 @@ func WorstTrackRecord(v *site.Services, state *record.State) (past change.TrackR
 		}
 	}
 	return past, by
+}
+
+// ChangeOutcome lists the incidents that followed a change, and its review deadline.
+type ChangeOutcome struct {
+	Suspects []site.RecordSummary `json:"suspects" doc:"the first 20 incidents on impacted records, from its start until three days after its end"`
+	More     int                  `json:"more" doc:"the number of further incidents"`
+	Caused   int                  `json:"caused" doc:"incidents that are linked as caused by it"`
+	ReviewBy *time.Time           `json:"reviewBy,omitempty" doc:"the deadline, for an emergency change that awaits review"`
+}
+
+// maxSuspects limits the incidents suggested as caused by a change.
+const maxSuspects = 20
+
+// GetChangeOutcome returns up to maxSuspects incidents that a change may have caused: those on impacted records that were created during or
+// soon after its implementation and have no change linked as their cause yet. It also returns the number of incidents already linked as
+// caused by it, and its review deadline.
+func GetChangeOutcome(ctx context.Context, r *site.ReadContext, state *record.State) (none ChangeOutcome, err error) {
+	view := ChangeOutcome{
+		Suspects: []site.RecordSummary{}, Caused: IncidentsCausedBy(r.Services, state.ID),
+		ReviewBy: ReviewDeadline(r.Services, state),
+	}
+	began, ended, err := ImplementationPeriod(ctx, r.Services, state)
+	if err != nil || began == 0 {
+		return view, err
+	}
+	incidents, err := site.AllIDs(r.Tables.For(ticket.Incident), query.Request{
+		Order:  query.OrderCreated,
+		Ranges: map[string][]query.Range{query.OrderCreated: {{From: began, To: ended.Add(change.IncidentAttributionWindow)}}},
+	})
+	if err != nil {
+		return none, err
+	}
+	impacted := map[record.ID]bool{}
+	for _, id := range ImpactedRecords(r.Services, state) {
+		impacted[id] = true
+	}
+	for _, id := range incidents {
+		incident, err := r.Store.View(id)
+		var about []record.ID
+		if err == nil && incident != nil && incident.Kind == ticket.Incident {
+			about, err = AffectedItems(r.Services, incident)
+		}
+		switch {
+		case err != nil:
+			return none, err
+		case !slices.ContainsFunc(about, func(thing record.ID) bool { return impacted[thing] }):
+		case len(view.Suspects) < maxSuspects:
+			view.Suspects = append(view.Suspects, r.RecordSummary(id))
+		default:
+			view.More++
+		}
+	}
+	return view, nil
+}
+
+// RecentChanges lists the changes that may have caused a ticket.
+type RecentChanges struct {
+	Changes []site.RecordSummary `json:"changes"`
+}
+
+// ListRecentChanges returns the changes that may have caused a ticket: those on its services, assets or their dependencies that were
+// being implemented when it was created, or shortly before. It returns none if a change is already linked as the cause.
+func ListRecentChanges(ctx context.Context, r *site.ReadContext, state *record.State) (none RecentChanges, err error) {
+	found := RecentChanges{Changes: []site.RecordSummary{}}
+	about, err := AffectedItems(r.Services, state)
+	if err != nil || len(about) == 0 {
+		return found, err
+	}
+	var needed []string
+	for _, id := range impact.Reach(about, impact.Needs, r.Tables.Relations) {
+		needed = append(needed, id.String())
+	}
+	reported, table := state.Created.When(), r.Tables.For(change.Change)
+	for _, id := range ChangesReferencing(
+		r.Services, needed, []string{change.Implement, change.Review, change.Closed}, change.FieldAssets, change.FieldServices,
+	) {
+		row, _ := table.Row(id)
+		if row.Edited.Add(change.IncidentAttributionWindow) < reported &&
+			!slices.Contains(table.Values(&row, trait.FieldStatus), change.Implement) {
+			continue
+		}
+		candidate, err := r.Store.View(id)
+		var began, ended clock.Stamp
+		if err == nil && candidate != nil {
+			began, ended, err = ImplementationPeriod(ctx, r.Services, candidate)
+		}
+		if err != nil {
+			return none, err
+		}
+		if began != 0 && began <= reported && reported < ended.Add(change.IncidentAttributionWindow) {
+			found.Changes = append(found.Changes, r.RecordSummary(id))
+		}
+	}
+	return found, nil
+}
+
+// DueReview is an emergency change that needs a post-implementation review.
+type DueReview struct {
+	Change site.RecordSummary `json:"change"`
+	By     *time.Time         `json:"by"`
+}
+
+// DueReviews lists the reviews for which the user is responsible.
+type DueReviews struct {
+	Reviews []DueReview `json:"reviews" doc:"earliest deadline first"`
+}
+
+// ListDueReviews returns the emergency changes in review that the user owns or implements, earliest deadline first.
+func ListDueReviews(_ context.Context, r *site.ReadContext) (DueReviews, error) {
+	due := DueReviews{Reviews: []DueReview{}}
+	for _, id := range ChangesReferencing(
+		r.Services, []string{r.Actor.Person.String()}, []string{change.Review}, trait.FieldOwner, change.FieldImplementer,
+	) {
+		state := r.Cache.Get(id)
+		if state != nil && change.IsEmergency(state.Shown) {
+			due.Reviews = append(due.Reviews, DueReview{Change: r.RecordSummary(id), By: ReviewDeadline(r.Services, state)})
+		}
+	}
+	slices.SortStableFunc(due.Reviews, func(a, b DueReview) int { return site.CompareDeadlines(a.By, b.By) })
+	return due, nil
 }

@@ -2,16 +2,21 @@ package service
 
 import (
 	"cmp"
+	"context"
 	"iter"
 	"slices"
 	"strings"
 	"time"
 
 	"holdfast/backend/core/clock"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/change"
+	"holdfast/backend/itsm/change/changeconfig"
+	"holdfast/backend/service/sla"
 	"holdfast/backend/site"
 )
 
@@ -109,4 +114,58 @@ func ScheduleRows(v *site.Services, in *ScheduleInput, schedule *change.Schedule
 		return cmp.Or(cmp.Compare(strings.ToLower(a.About.Title), strings.ToLower(b.About.Title)), cmp.Compare(a.About.ID, b.About.ID))
 	})
 	return rows
+}
+
+// SchedulePeriod is a maintenance window or a blackout.
+type SchedulePeriod struct {
+	Label    string          `json:"label"`
+	Blackout bool            `json:"blackout"`
+	Spans    []site.TimeSpan `json:"spans"`
+}
+
+// ScheduleHoliday is a day on which the office is closed.
+type ScheduleHoliday struct {
+	Day  string `json:"day" doc:"such as 2026-12-25"`
+	Name string `json:"name"`
+}
+
+// Schedule is the change schedule for a period.
+type Schedule struct {
+	Rows     []ScheduleRow     `json:"rows" doc:"sorted by name; a change with several values appears in several rows"`
+	Periods  []SchedulePeriod  `json:"periods" doc:"maintenance windows and change freezes"`
+	Holidays []ScheduleHoliday `json:"holidays" doc:"the holidays of the calendar named office"`
+}
+
+const maxScheduleLength = 100 * 24 * time.Hour
+
+// GetSchedule returns the changes of a period grouped into rows, with its maintenance windows, blackouts and holidays. The period is
+// limited to maxScheduleLength.
+func GetSchedule(_ context.Context, r *site.ReadContext, in *ScheduleInput) (none Schedule, err error) {
+	if length := in.To.Sub(in.From); length <= 0 || length > maxScheduleLength {
+		return none, fault.New(
+			fault.Invalid, "api.schedule",
+			i18n.T("change.invalidSchedulePeriod", "The period must end after it begins and cover at most 100 days."),
+		)
+	}
+	rules := changeconfig.Rules(r.Config.Published().Configuration())
+	schedule := Schedule{
+		Rows:     ScheduleRows(r.Services, in, ScheduleContextOf(r.Desk, r.Tables, rules, in.From)),
+		Periods:  []SchedulePeriod{},
+		Holidays: []ScheduleHoliday{},
+	}
+	zone := r.Zone()
+	for noon := in.From.Add(12 * time.Hour); noon.Before(in.To); noon = noon.Add(24 * time.Hour) {
+		day := sla.DateOf(noon.In(zone))
+		if name := rules.Office.Holiday(day); name != "" {
+			schedule.Holidays = append(schedule.Holidays, ScheduleHoliday{Day: day.String(), Name: name})
+		}
+	}
+	for _, period := range rules.Periods {
+		shown := SchedulePeriod{Label: period.Label, Blackout: period.Blackout, Spans: []site.TimeSpan{}}
+		for _, span := range period.Times.SpansBetween(in.From, in.To) {
+			shown.Spans = append(shown.Spans, site.TimeSpan{From: span.From, To: span.To})
+		}
+		schedule.Periods = append(schedule.Periods, shown)
+	}
+	return schedule, nil
 }

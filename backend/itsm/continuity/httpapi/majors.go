@@ -2,19 +2,16 @@ package httpapi
 
 import (
 	"context"
-	"net/http"
 	"slices"
 	"time"
 
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/continuity/continuityconfig"
 	"holdfast/backend/itsm/continuity/major"
 	"holdfast/backend/itsm/continuity/outage"
 	continuityservice "holdfast/backend/itsm/continuity/service"
 	"holdfast/backend/itsm/integration/channel"
 	integrationservice "holdfast/backend/itsm/integration/service"
-	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
 )
@@ -50,50 +47,13 @@ type UnsentUpdate struct {
 	Channels   []site.Ref `json:"channels" doc:"notification channels"`
 }
 
-// MajorUpdateRequest is a status update to send for a major incident.
-type MajorUpdateRequest struct {
-	Text    string `json:"text"`
-	Callers bool   `json:"callers,omitempty" doc:"send it as a reply on the ticket and all its open child tickets"`
-	Public  bool   `json:"public,omitempty" doc:"publish it on the status page"`
-	Heading string `json:"heading,omitempty" doc:"the title of the outage that the first public update creates; defaults to the service's name"`
-	Others  string `json:"others,omitempty" doc:"the people whom you informed directly, and how"`
-}
-
 type majorUpdateInput struct {
 	web.ByID
-	Body MajorUpdateRequest
-}
-
-// registerMajors adds the routes that list and check candidates for major incidents, propose one, return one, and post a status update.
-func (s routes) registerMajors(router *web.Router) {
-	web.Handle(
-		router, http.MethodGet, "/majors/candidates", "major-candidates", "List the incidents that the rules propose as major incidents",
-		web.WithoutInput(s.Server, continuityservice.ListMajorCandidates),
-	)
-	web.Handle(
-		router, http.MethodGet, "/tickets/{id}/major", "ticket-major", "Get whether an incident is a major incident or a candidate",
-		web.WithID(s.Server, continuityservice.GetMajorCandidate),
-	)
-	web.Handle(
-		router, http.MethodPost, "/tickets/{id}/major", "propose-major", "Propose an incident as a major incident",
-		web.WithID(s.Server, proposeMajor),
-	)
-	web.Handle(
-		router, http.MethodGet, "/majors/{id}", "get-major", "Get a major incident's timers and updates",
-		web.WithID(s.Server, getMajor),
-	)
-	web.Handle(
-		router, http.MethodPost, "/majors/{id}/updates", "tell", "Send a status update on a major incident",
-		web.WithReadContext(s.Server, postMajorUpdate),
-	)
+	Body continuityservice.MajorUpdateRequest
 }
 
 // getMajor returns a major incident with its tickets, the other declarations of its outage, and the status updates of all of them.
-func getMajor(ctx context.Context, r *site.ReadContext, idText string) (MajorView, error) {
-	state, err := r.Find(ctx, major.Kind, idText)
-	if err != nil {
-		return MajorView{}, err
-	}
+func getMajor(_ context.Context, r *site.ReadContext, state *record.State) (MajorView, error) {
 	incident := state.Shown(major.FieldIncident).AsRef()
 	others := slices.DeleteFunc(continuityservice.Declarations(r.Cache, state), func(s *record.State) bool { return s.ID == state.ID })
 	view := MajorView{
@@ -130,28 +90,10 @@ func getMajor(ctx context.Context, r *site.ReadContext, idText string) (MajorVie
 }
 
 // proposeMajor proposes an incident as a major incident and returns the major incident's record.
-func proposeMajor(ctx context.Context, r *site.ReadContext, id string) (site.RecordView, error) {
-	incident, err := r.Find(ctx, ticket.Incident, id)
-	if err != nil {
-		return site.RecordView{}, err
-	}
+func proposeMajor(ctx context.Context, r *site.ReadContext, incident *record.State) (site.RecordView, error) {
 	return r.RecordResponse(continuityservice.ProposeMajor(ctx, r.Desk, r.Actor, incident))
 }
 
-// postMajorUpdate records a status update on a major incident. On request, it also sends the update to the requesters and publishes it
-// on the status page.
-func postMajorUpdate(ctx context.Context, r *site.ReadContext, in *majorUpdateInput) (site.RecordView, error) {
-	state, err := r.Find(ctx, major.Kind, in.ID)
-	if err != nil {
-		return site.RecordView{}, err
-	}
-	update := continuityservice.MajorUpdate{
-		Update:       major.Update{Text: in.Body.Text, Public: in.Body.Public, Others: in.Body.Others},
-		ToRequesters: in.Body.Callers, Heading: in.Body.Heading,
-		Next: r.AsOf.Add(continuityconfig.MajorIncidentRules(r.Config.Published().Configuration()).Interval(state)),
-	}
-	if err := continuityservice.PostMajorUpdate(ctx, r.Desk, r.Actor, state, update); err != nil {
-		return site.RecordView{}, err
-	}
-	return r.RecordResponse(r.Store.View(state.ID))
+func postMajorUpdate(ctx context.Context, r *site.ReadContext, state *record.State, in *majorUpdateInput) (site.RecordView, error) {
+	return continuityservice.SendMajorUpdate(ctx, r, state, in.Body)
 }

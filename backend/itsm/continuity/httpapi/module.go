@@ -2,10 +2,14 @@
 package httpapi
 
 import (
+	"net/http"
+
+	"holdfast/backend/format/atom"
 	"holdfast/backend/itsm/continuity/major"
 	"holdfast/backend/itsm/continuity/outage"
 	"holdfast/backend/itsm/continuity/plan"
 	continuityservice "holdfast/backend/itsm/continuity/service"
+	"holdfast/backend/itsm/ticket"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
@@ -30,23 +34,134 @@ func Extension() site.Extension {
 	}
 }
 
-// routes carries the handlers of this package.
-type routes struct{ *web.Server }
-
 // register adds all of the area's routes.
-func register(router *web.Router, server *web.Server) {
-	s := routes{server}
-	s.registerAnalyses(router)
-	s.registerContacts(router)
-	s.registerEmergencies(router)
-	s.registerEvents(router)
-	s.registerMajors(router)
-	s.registerPacks(router)
-	s.registerPaperNumbers(router)
-	s.registerPlans(router)
-	s.registerReadiness(router)
-	s.registerServiceStatus(router)
-	registerPhone(router)
+func register(router *web.Router, s *web.Server) {
+	web.Handle(
+		router, http.MethodGet, "/continuity/analyses/{id}", "get-analysis",
+		"Get the dependencies and inconsistencies of a business impact analysis",
+		web.WithID(s, continuityservice.GetImpactAnalysis),
+	)
+
+	web.Handle(
+		router, http.MethodGet, "/continuity/contacts", "call-tree", "Get the call tree",
+		web.WithoutInput(s, continuityservice.GetCallTree),
+	)
+	web.Handle(
+		router, http.MethodPost, "/continuity/contacts/confirm", "confirm-contact", "Confirm your emergency contact details",
+		web.WithReadContext(s, confirmContact),
+	)
+
+	web.Handle(
+		router, http.MethodGet, "/continuity/now", "emergencies",
+		"List the ongoing continuity events and major incidents, and your part in them",
+		web.WithoutInput(s, continuityservice.ListEmergencies),
+	)
+
+	web.Handle(
+		router, http.MethodPost, "/plans/{id}/start", "start-event", "Activate a plan, or get the event that is already in progress",
+		web.WithRecord(s, plan.KindPlan, startEvent),
+	)
+	web.Handle(
+		router, http.MethodGet, "/continuity/events/{id}", "get-event", "Get an event's steps, forecast and timeline",
+		web.WithID(s, continuityservice.GetEvent),
+	)
+	web.Handle(
+		router, http.MethodPost, "/continuity/events/{id}/ticks", "tick", "Start, complete or comment on a step",
+		web.WithReadContext(s, updateStep),
+	)
+	web.HandleDownload(
+		router, "/continuity/events/{id}/report", "event-report", "Download the report of an exercise or emergency", site.MediaPDF,
+		web.WithDocument(s, eventReport),
+	)
+
+	web.Handle(
+		router, http.MethodGet, "/majors/candidates", "major-candidates", "List the incidents that the rules propose as major incidents",
+		web.WithoutInput(s, continuityservice.ListMajorCandidates),
+	)
+	web.Handle(
+		router, http.MethodGet, "/tickets/{id}/major", "ticket-major", "Get whether an incident is a major incident or a candidate",
+		web.WithID(s, continuityservice.GetMajorCandidate),
+	)
+	web.Handle(
+		router, http.MethodPost, "/tickets/{id}/major", "propose-major", "Propose an incident as a major incident",
+		web.OfRecord(s, ticket.Incident, proposeMajor),
+	)
+	web.Handle(
+		router, http.MethodGet, "/majors/{id}", "get-major", "Get a major incident's timers and updates",
+		web.OfRecord(s, major.Kind, getMajor),
+	)
+	web.Handle(
+		router, http.MethodPost, "/majors/{id}/updates", "tell", "Send a status update on a major incident",
+		web.WithRecord(s, major.Kind, postMajorUpdate),
+	)
+
+	web.Handle(
+		router, http.MethodGet, "/continuity/pack", "get-pack-order", "Get the emergency pack settings",
+		web.WithoutInput(s, continuityservice.GetPackSettings),
+	)
+	web.Handle(
+		router, http.MethodPut, "/continuity/pack", "order-pack",
+		"Set the emergency pack's contents and the folder in which it is kept up to date",
+		web.WithReadContext(s, putPackSettings),
+	)
+	web.HandleDownload(
+		router, "/continuity/pack/paper", "pack-paper", "Download the emergency pack as a PDF, which is never encrypted", site.MediaPDF,
+		web.WithDocument(s, downloadPackPDF),
+	)
+	web.HandleDownload(
+		router, "/continuity/pack/page", "pack-page", "Download the emergency pack as a single HTML file", site.MediaHTML,
+		web.WithDocument(s, downloadPackHTML),
+	)
+
+	web.Handle(
+		router, http.MethodGet, "/continuity/numbers", "number-keeper", "Get who issues paper ticket numbers at this site",
+		web.WithoutInput(s, continuityservice.GetPaperNumberIssuer),
+	)
+	web.HandleDownload(
+		router, "/continuity/numbers/labels", "paper-numbers", "Print a new sheet of paper ticket numbers", site.MediaPDF,
+		web.WithDocument(s, printPaperNumbers),
+	)
+
+	web.Handle(
+		router, http.MethodGet, "/plans/{id}/course", "plan-course", "Get a plan's steps, critical path and validation findings",
+		web.WithID(s, continuityservice.GetPlanSchedule),
+	)
+	web.Handle(
+		router, http.MethodGet, "/plans/runbooks", "plan-runbooks", "List the organisation's runbooks and the built-in ones",
+		web.WithoutInput(s, continuityservice.ListPlanRunbooks),
+	)
+	web.Handle(
+		router, http.MethodPost, "/plans/from-runbook", "plan-from-runbook", "Create a plan from a runbook",
+		web.WithReadContext(s, createPlanFromRunbook),
+	)
+
+	web.Handle(
+		router, http.MethodGet, "/continuity/readiness", "readiness",
+		"List the plans, the exercises that are due, and the services that were never exercised",
+		web.WithoutInput(s, continuityservice.ComputeReadiness),
+	)
+
+	web.Handle(
+		router, http.MethodGet, "/continuity/status", "service-status", "Get the status and availability of services",
+		web.WithReadContext(s, continuityservice.GetServiceStatus),
+	)
+	web.HandleDownload(
+		router, "/continuity/status/page", "status-page", "Download the status page as a single HTML file", site.MediaHTML,
+		web.WithDocument(s, downloadStatusHTML),
+	)
+	web.HandleDownload(
+		router, "/continuity/status/paper", "status-paper", "Download the status page as a large-print PDF for posting", site.MediaPDF,
+		web.WithDocument(s, downloadStatusPDF),
+	)
+	web.HandleDownload(
+		router, "/continuity/status/feed", "status-feed", "Download the status updates as an Atom feed", atom.MediaType,
+		web.WithDocument(s, downloadStatusFeed),
+	)
+
+	web.HandlePhoneData(router, "plans", "Get the continuity plans with their instructions and contacts", continuityservice.BuildPhonePlans)
+	web.HandlePhoneData(router, "events", "Get the continuity events in progress", continuityservice.BuildPhoneEvents)
+	web.HandlePhoneAction(router, "plan-start", "Activate a plan or start an exercise", continuityservice.ActivateFromPhone)
+	web.HandlePhoneAction(router, "plan-step", "Start, complete, skip, reopen or comment on a step", continuityservice.UpdateStepFromPhone)
 }
 
 // routeClasses says who may call each of these routes.

@@ -2,7 +2,6 @@ package httpapi
 
 import (
 	"context"
-	"net/http"
 
 	"github.com/danielgtaylor/huma/v2"
 
@@ -12,36 +11,10 @@ import (
 	"holdfast/backend/web"
 )
 
-// registerPacks adds the routes that read and save the emergency pack's settings, and download it as PDF or HTML.
-func (s routes) registerPacks(router *web.Router) {
-	web.Handle(
-		router, http.MethodGet, "/continuity/pack", "get-pack-order", "Get the emergency pack settings",
-		web.WithoutInput(s.Server, continuityservice.GetPackSettings),
-	)
-	web.Handle(
-		router, http.MethodPut, "/continuity/pack", "order-pack",
-		"Set the emergency pack's contents and the folder in which it is kept up to date",
-		web.WithReadContext(s.Server, putPackSettings),
-	)
-	web.HandleDownload(
-		router, "/continuity/pack/paper", "pack-paper", "Download the emergency pack as a PDF, which is never encrypted", site.MediaPDF,
-		web.WithDocument(s.Server, downloadPackPDF),
-	)
-	web.HandleDownload(
-		router, "/continuity/pack/page", "pack-page", "Download the emergency pack as a single HTML file", site.MediaHTML,
-		web.WithDocument(s.Server, downloadPackHTML),
-	)
-}
-
-// putPackSettings validates and saves the emergency pack's settings, including its encryption, and returns the new status.
 func putPackSettings(
 	ctx context.Context, r *site.ReadContext, in *web.Body[continuityservice.PackSettings],
 ) (continuityservice.PackSettings, error) {
-	if err := continuityservice.ValidatePackSettings(ctx, r, in.Body.Order); err != nil {
-		return continuityservice.PackSettings{}, err
-	}
-	err := r.EmergencyPack.Configure(ctx, in.Body.Order, in.Body.Encrypted, in.Body.Passphrase)
-	return continuityservice.PackStatus(r.Services), err
+	return continuityservice.SavePackSettings(ctx, r, in.Body)
 }
 
 // packInput requests a one-off pack. It does not affect the pack that is kept up to date.

@@ -1,24 +1,20 @@
 package httpapi
 
 import (
-	"net/http"
+	"context"
 
 	continuityservice "holdfast/backend/itsm/continuity/service"
-	"holdfast/backend/web"
+	"holdfast/backend/site"
 )
 
-// registerPlans adds the routes that return a plan's schedule and faults, list runbooks, and create a plan from one.
-func (s routes) registerPlans(router *web.Router) {
-	web.Handle(
-		router, http.MethodGet, "/plans/{id}/course", "plan-course", "Get a plan's steps, critical path and validation findings",
-		web.WithID(s.Server, continuityservice.GetPlanSchedule),
-	)
-	web.Handle(
-		router, http.MethodGet, "/plans/runbooks", "plan-runbooks", "List the organisation's runbooks and the built-in ones",
-		web.WithoutInput(s.Server, continuityservice.ListPlanRunbooks),
-	)
-	web.Handle(
-		router, http.MethodPost, "/plans/from-runbook", "plan-from-runbook", "Create a plan from a runbook",
-		web.WithReadContext(s.Server, createPlanFromRunbook),
-	)
+type fromRunbookInput struct {
+	Body struct {
+		Path  string `json:"path,omitempty" doc:"a runbook's path, such as runbooks/site-cut-off.md or holdfast/lost-node.md"`
+		Text  string `json:"text,omitempty" maxLength:"500000" doc:"a runbook in Markdown, instead of path"`
+		Title string `json:"title,omitempty" doc:"used if the text has no title"`
+	}
+}
+
+func createPlanFromRunbook(ctx context.Context, r *site.ReadContext, in *fromRunbookInput) (site.RecordView, error) {
+	return continuityservice.CreatePlanFromRunbook(ctx, r, in.Body.Path, in.Body.Title, in.Body.Text)
 }

@@ -3,8 +3,14 @@ package service
 import (
 	"cmp"
 	"context"
+	"strings"
 	"time"
+	"unicode"
 
+	"holdfast/backend/core/clock"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/continuity/plan"
@@ -79,4 +85,22 @@ func emergencyContact(r *site.ReadContext, id record.ID) *EmergencyContact {
 		Person: *r.Ref(id), Phone: cmp.Or(person.Shown(identity.FieldEmergencyPhone).AsText(), person.Shown(identity.FieldPhone).AsText()),
 		Confirmed: person.Time(identity.FieldConfirmedAt), Stale: identity.ContactStale(person, r.AsOf),
 	}
+}
+
+// ConfirmContact saves the user's emergency phone number and marks it as confirmed now. The number must contain a digit.
+func ConfirmContact(ctx context.Context, r *site.ReadContext, phone string) (site.RecordView, error) {
+	if !strings.ContainsFunc(phone, unicode.IsDigit) {
+		return site.RecordView{}, fault.New(
+			fault.Invalid, "api.confirmContact",
+			i18n.T("continuity.phoneRequired", "Enter a phone number at which you can be reached outside the office."),
+		)
+	}
+	me, err := r.Find(ctx, identity.Person, r.Actor.Person.String())
+	if err != nil {
+		return site.RecordView{}, err
+	}
+	return r.RecordResponse(r.Desk.Edit(ctx, r.Actor, desk.Intent{Record: me.ID, Mutations: []record.Mutation{
+		me.SetMutation(identity.FieldEmergencyPhone, record.Text(strings.TrimSpace(phone))),
+		me.SetMutation(identity.FieldConfirmedAt, record.Instant(clock.At(r.AsOf))),
+	}}))
 }

@@ -1,9 +1,12 @@
 package service
 
 import (
+	"slices"
 	"strings"
 
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/format/markdown"
+	"holdfast/backend/format/pdf"
 	"holdfast/backend/site"
 )
 
@@ -29,4 +32,28 @@ func (p *packBuilder) addDoorNotice() {
 	), write: func(d site.Document) {
 		d.Poster(p.localizer.Text(i18n.T("pack.noticeHeadline", "IT outage")), fields...)
 	}})
+}
+
+// StatusPDF returns the current and planned outages as a door notice in large type, and its name. A current outage has a blank for the
+// number to call, because the usual one may be affected.
+func StatusPDF(r *site.ReadContext, localizer site.Localizer) (string, *pdf.Document, error) {
+	letter, err := r.Letterhead(localizer.Text(i18n.T("continuity.itStatus", "IT status")), "", localizer)
+	if err != nil {
+		return "", nil, err
+	}
+	letter.Large = true
+	notice, board := pdf.New(letter), BuildStatusBoard(r, 1)
+	notice.Title("", letter.Title+" · "+localizer.DateTimeWithZone(board.At))
+	if len(board.Current) == 0 {
+		notice.Poster(localizer.Text(i18n.T("continuity.noOutages", "No known outages.")))
+	}
+	for i, view := range slices.Concat(board.Current, board.Coming) {
+		message := markdown.Unescape(markdown.StripMarkers(view.Message))
+		texts := append(view.Sentences(board.At, localizer), strings.Split(message, "\n")...)
+		if i < len(board.Current) {
+			texts = append(texts, WithBlank(localizer.Text(NoticeContact)))
+		}
+		notice.Poster(view.Outage.Title, texts...)
+	}
+	return letter.Title, notice, nil
 }

@@ -106,3 +106,16 @@ func EventTimeline(r *site.ReadContext, event *plan.Event) (lines []TimelineLine
 	slices.SortStableFunc(lines, func(a, b TimelineLine) int { return a.At.Compare(b.At) })
 	return lines
 }
+
+// GetEvent returns a continuity event with its rendered instructions and its timeline.
+func GetEvent(ctx context.Context, r *site.ReadContext, id string) (EventView, error) {
+	event, err := FindEvent(ctx, r, id)
+	if err != nil {
+		return EventView{}, err
+	}
+	view := BuildEventView(r, event)
+	view.RecoverySchedule, view.Timeline = WithRenderedInstructions(
+		r, view.RecoverySchedule,
+	), EventTimeline(r, event)
+	return view, nil
+}

@@ -1,6 +1,7 @@
 package service
 
 import (
+	"context"
 	"slices"
 	"time"
 
@@ -39,4 +40,27 @@ func OpenMajorView(r *site.ReadContext, state *record.State) OpenMajor {
 	}
 	view.Yours = hasRole(major.FieldLead) || hasRole(major.FieldCommunication) && !view.UpdateDue.IsZero()
 	return view
+}
+
+// MajorUpdateRequest is a status update to send for a major incident.
+type MajorUpdateRequest struct {
+	Text    string `json:"text"`
+	Callers bool   `json:"callers,omitempty" doc:"send it as a reply on the ticket and all its open child tickets"`
+	Public  bool   `json:"public,omitempty" doc:"publish it on the status page"`
+	Heading string `json:"heading,omitempty" doc:"the title of the outage that the first public update creates; defaults to the service's name"`
+	Others  string `json:"others,omitempty" doc:"the people whom you informed directly, and how"`
+}
+
+// SendMajorUpdate records a status update on a major incident. On request, it also sends the update to the requesters and publishes it
+// on the status page.
+func SendMajorUpdate(ctx context.Context, r *site.ReadContext, state *record.State, in MajorUpdateRequest) (site.RecordView, error) {
+	update := MajorUpdate{
+		Update:       major.Update{Text: in.Text, Public: in.Public, Others: in.Others},
+		ToRequesters: in.Callers, Heading: in.Heading,
+		Next: r.AsOf.Add(continuityconfig.MajorIncidentRules(r.Config.Published().Configuration()).Interval(state)),
+	}
+	if err := PostMajorUpdate(ctx, r.Desk, r.Actor, state, update); err != nil {
+		return site.RecordView{}, err
+	}
+	return r.RecordResponse(r.Store.View(state.ID))
 }

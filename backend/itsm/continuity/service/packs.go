@@ -87,3 +87,12 @@ func RenderPack(
 	err = page.Write(&html)
 	return emergencypack.Files{PDF: pdf.Bytes(), HTML: html.Bytes()}, err
 }
+
+// SavePackSettings validates and saves the emergency pack's settings, including its encryption, and returns the new status.
+func SavePackSettings(ctx context.Context, r *site.ReadContext, settings PackSettings) (PackSettings, error) {
+	if err := ValidatePackSettings(ctx, r, settings.Order); err != nil {
+		return PackSettings{}, err
+	}
+	err := r.EmergencyPack.Configure(ctx, settings.Order, settings.Encrypted, settings.Passphrase)
+	return PackStatus(r.Services), err
+}

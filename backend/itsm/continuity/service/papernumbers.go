@@ -2,9 +2,12 @@ package service
 
 import (
 	"context"
+	"crypto/rand"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/format/pdf"
 	"holdfast/backend/itsm/continuity/plan"
 	"holdfast/backend/site"
 )
@@ -35,4 +38,29 @@ func GetPaperNumberIssuer(_ context.Context, r *site.ReadContext) (PaperNumberIs
 		issuer.Person = r.Ref(device.Shown(identity.FieldPerson).AsRef())
 	}
 	return issuer, nil
+}
+
+// PaperNumbersPDF returns label sheets with a new random batch of paper ticket numbers, and their name. Each number is on three labels:
+// for the requester, for the paper form and for the faulty device. Nothing is saved.
+func PaperNumbersPDF(r *site.ReadContext, localizer site.Localizer) (string, *pdf.Document, error) {
+	const pages = 3
+	var lot [5]byte
+	if _, err := rand.Read(lot[:]); err != nil {
+		return "", nil, err
+	}
+	sheet := site.LabelSheet("L7160")
+	var labels []pdf.Label
+	for _, number := range plan.PaperNumbers(r.Actor.Site, lot, pages*sheet.Down) {
+		for _, name := range []i18n.Text{
+			i18n.T("continuity.labelForRequester", "For the requester"), i18n.T("continuity.labelForForm", "For the paper form"),
+			i18n.T("continuity.labelForDevice", "For the device"),
+		} {
+			labels = append(labels, pdf.Label{Code: number, Name: localizer.Text(name)})
+		}
+	}
+	letter := pdf.Options{
+		Title: localizer.Text(i18n.T("continuity.labels", "Labels")), Locale: localizer.Locale, Printed: r.AsOf.In(localizer.Location),
+	}
+	p, err := pdf.Labels(letter, sheet, 0, labels)
+	return letter.Title, p, err
 }

@@ -1,10 +1,12 @@
 package service
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
 
+	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/format/markdown"
 	"holdfast/backend/site"
@@ -53,4 +55,25 @@ func runbooksIn(ctx context.Context, r *site.ReadContext, locale i18n.Locale) (s
 		})
 	}
 	return site.Runbooks{Runbooks: all}, nil
+}
+
+// CreatePlanFromRunbook creates a recovery plan from the published or built-in runbook at a path, or else from the Markdown in the
+// request.
+func CreatePlanFromRunbook(ctx context.Context, r *site.ReadContext, runbookPath, title, text string) (site.RecordView, error) {
+	runbook := site.Runbook{Title: cmp.Or(title, "Runbook"), Text: text}
+	if runbookPath != "" {
+		all, err := ListPlanRunbooks(ctx, r)
+		if err != nil {
+			return site.RecordView{}, err
+		}
+		at := slices.IndexFunc(all.Runbooks, func(book site.Runbook) bool { return book.Path == runbookPath })
+		if at < 0 {
+			return site.RecordView{}, fault.New(
+				fault.NotFound, "api.planFromRunbook",
+				i18n.T("continuity.unknownRunbook", "There is no published runbook at {{.path}}.", "path", runbookPath),
+			)
+		}
+		runbook = all.Runbooks[at]
+	}
+	return r.RecordResponse(PlanFromRunbook(ctx, r.Desk, r.Actor, runbook.Title, runbook.Text))
 }

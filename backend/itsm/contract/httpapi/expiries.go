@@ -3,7 +3,6 @@ package httpapi
 import (
 	"cmp"
 	"context"
-	"net/http"
 
 	"github.com/danielgtaylor/huma/v2"
 
@@ -19,26 +18,9 @@ type expiriesExportInput struct {
 	site.TableFile
 }
 
-// registerExpiries adds the routes that list and export the contracts, licences, certificates, domains and warranties that end soon.
-func (s routes) registerExpiries(router *web.Router) {
-	web.Handle(
-		router,
-		http.MethodGet,
-		"/endings",
-		"list-endings",
-		"List the contracts, licences, certificates, domains and warranties that expire soon, with their cost",
-		s.listExpiries,
-	)
-	web.HandleDownload(router, "/endings/export", "export-endings", "Export the upcoming expiries as a table", "text/csv", s.exportExpiries)
-}
-
 // listExpiries returns the contracts, licences, certificates, domains and warranties that expire soon, with their cost.
-func (s routes) listExpiries(ctx context.Context, in *contractservice.ExpiriesInput) (*web.Body[contractservice.ExpiryList], error) {
-	v, err := s.Services(ctx, "api.endings")
-	if err != nil {
-		return nil, err
-	}
-	return web.Respond(contractservice.FindExpiries(v, in))
+func listExpiries(_ context.Context, r *site.ReadContext, in *contractservice.ExpiriesInput) (contractservice.ExpiryList, error) {
+	return contractservice.FindExpiries(r.Services, in)
 }
 
 // exportExpiries returns the upcoming expiries as a table download.

@@ -2,11 +2,16 @@ package service
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"slices"
 	"time"
 
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk"
 	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
@@ -136,3 +141,82 @@ func DueReminder(v *site.Services, state *record.State, today sla.Date, zone *ti
 // Key joins a reminder's notice deadline and the number of days ahead of it at which the reminder is due. A contract stores this key to
 // mark that reminder as snoozed.
 func (r *ReminderView) Key() string { return fmt.Sprintf("%s %d", r.NoticeUntil, r.Step) }
+
+// findOfKind fails with fault.Invalid and the message wrongKind unless the record is of the kind.
+func findOfKind(ctx context.Context, r *site.ReadContext, kind, id string, wrongKind i18n.Text) (*record.State, error) {
+	state, err := r.FindAny(ctx, id)
+	if err == nil && state.Kind != kind {
+		err = fault.New(fault.Invalid, "api.find", wrongKind)
+	}
+	return state, err
+}
+
+func findContract(ctx context.Context, r *site.ReadContext, id string) (*record.State, error) {
+	return findOfKind(ctx, r, contract.Contract, id, i18n.T("contract.notAContract", "This record is not a contract."))
+}
+
+// GetTerms returns a contract's term, its notice dates and its chain of renewals.
+func GetTerms(ctx context.Context, r *site.ReadContext, id string, in site.ZoneParam) (none TermsView, err error) {
+	state, err := findContract(ctx, r, id)
+	if err != nil {
+		return none, err
+	}
+	today, zone, err := r.Today(in)
+	if err != nil {
+		return none, err
+	}
+	view := BuildTermsView(r.Services, state, today, zone)
+	view.Chain, view.MayRenew, err = RenewalChain(r.Services, state)
+	return view, err
+}
+
+// SnoozeReminder records a contract's current reminder as seen, which hides it until the next reminder step. It changes nothing if no
+// reminder is due.
+func SnoozeReminder(ctx context.Context, r *site.ReadContext, id string, in site.ZoneParam) (none site.RecordView, err error) {
+	state, err := findContract(ctx, r, id)
+	if err != nil {
+		return none, err
+	}
+	today, zone, err := r.Today(in)
+	if err != nil {
+		return none, err
+	}
+	view, due, err := DueReminder(r.Services, state, today, zone)
+	if err != nil || !due {
+		return r.RecordView(state), err
+	}
+	noted := record.Mutation{Op: record.OpSet, Field: contract.FieldReminded, Value: record.Text(view.Key())}
+	return r.RecordResponse(r.Desk.Edit(ctx, r.Actor, desk.Intent{Record: state.ID, Mutations: []record.Mutation{noted}}))
+}
+
+// ReminderList lists the user's reminders, most urgent first.
+type ReminderList struct {
+	Reminders []ReminderView `json:"reminders"`
+}
+
+// ListReminders returns the due notice reminders for the user's contracts, most urgent first, except those that were snoozed.
+func ListReminders(_ context.Context, r *site.ReadContext, in *site.ZoneParam) (none ReminderList, err error) {
+	today, zone, err := r.Today(*in)
+	if err != nil {
+		return none, err
+	}
+	list := ReminderList{Reminders: []ReminderView{}}
+	mine := map[string][]string{trait.FieldOwner: {r.Actor.Person.String()}, query.FacetPhase: {string(workflow.Open)}}
+	for _, id := range r.Tables.For(contract.Contract).Matching(mine) {
+		state := r.Cache.Get(id)
+		if state == nil {
+			continue
+		}
+		view, due, err := DueReminder(r.Services, state, today, zone)
+		if err != nil {
+			return none, err
+		}
+		if due && state.Shown(contract.FieldReminded).AsText() != view.Key() {
+			list.Reminders = append(list.Reminders, view)
+		}
+	}
+	slices.SortFunc(list.Reminders, func(a, b ReminderView) int {
+		return cmp.Or(cmp.Compare(a.DaysLeft, b.DaysLeft), cmp.Compare(a.Contract.Title, b.Contract.Title))
+	})
+	return list, nil
+}

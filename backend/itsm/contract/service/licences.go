@@ -2,9 +2,11 @@ package service
 
 import (
 	"cmp"
+	"context"
 	"slices"
 	"strings"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/asset"
@@ -267,4 +269,42 @@ func installations(v *site.Services, program string) ([]installation, error) {
 		)
 	})
 	return found, nil
+}
+
+// GetLicencePosition compares the seats owned with those used, across a licence and all others for the same program and metric. It fails
+// with fault.Invalid if the record is not a licence.
+func GetLicencePosition(ctx context.Context, r *site.ReadContext, id string, in site.ZoneParam) (none LicencePosition, err error) {
+	state, err := findOfKind(ctx, r, licence.Licence, id, i18n.T("contract.notALicence", "This record is not a licence."))
+	if err != nil {
+		return none, err
+	}
+	return ComputeLicencePosition(r.Services, state, in)
+}
+
+// LicencePositions lists the positions of all programs, largest shortfall first.
+type LicencePositions struct {
+	Positions []LicencePosition `json:"positions" doc:"without parts and uses"`
+}
+
+// ListLicencePositions returns the position of each licence pool without its individual uses, largest shortfall first.
+func ListLicencePositions(_ context.Context, r *site.ReadContext, in *site.ZoneParam) (none LicencePositions, err error) {
+	list := LicencePositions{Positions: []LicencePosition{}}
+	seen := map[string]bool{}
+	for _, id := range r.Tables.For(licence.Licence).Matching(nil) {
+		state := r.Cache.Get(id)
+		if state == nil || state.Archived || seen[licence.PoolKey(state)] {
+			continue
+		}
+		seen[licence.PoolKey(state)] = true
+		position, err := ComputeLicencePosition(r.Services, state, *in)
+		if err != nil {
+			return none, err
+		}
+		position.Uses = []LicenceUse{}
+		list.Positions = append(list.Positions, position)
+	}
+	slices.SortFunc(list.Positions, func(a, b LicencePosition) int {
+		return cmp.Or(cmp.Compare(b.Short, a.Short), strings.Compare(strings.ToLower(a.Program), strings.ToLower(b.Program)))
+	})
+	return list, nil
 }

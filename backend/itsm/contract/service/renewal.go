@@ -1,6 +1,7 @@
 package service
 
 import (
+	"context"
 	"maps"
 	"slices"
 	"time"
@@ -12,6 +13,8 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/contract"
+	"holdfast/backend/service/sla"
+	"holdfast/backend/site"
 )
 
 // renewAutomatically returns the system edit that renews a contract for which nobody gave notice in time. If it is not due yet, next is
@@ -58,4 +61,58 @@ func isRenewalObsolete(d *desk.Desk, r record.Reader, state *record.State, e *re
 	return !due || !slices.EqualFunc(pending.Mutations, e.Mutations, func(a, b record.Mutation) bool {
 		return a.Field == b.Field && a.Value.Equal(b.Value)
 	})
+}
+
+// renewalFields are copied to the renewal of a contract.
+var renewalFields = []string{
+	trait.FieldTitle, trait.FieldDescription, trait.FieldOwner, contract.FieldSupplier, contract.FieldCategory, contract.FieldNotice,
+	contract.FieldNoticeUnit, contract.FieldRenewal, contract.FieldRenewalMonths, contract.FieldPrice, contract.FieldPeriod,
+	contract.FieldCurrency, record.FieldRestrictedTo,
+}
+
+// RenewContract creates the contract for the next term, copying renewalFields, tags and covered records, and links it as the renewal.
+// If a renewal exists already, it returns that.
+func RenewContract(ctx context.Context, r *site.ReadContext, id string, in site.ZoneParam) (none site.RecordView, err error) {
+	state, err := findContract(ctx, r, id)
+	if err != nil {
+		return none, err
+	}
+	today, zone, err := r.Today(in)
+	if err != nil {
+		return none, err
+	}
+	if next, err := LinkedContract(r.Services, state, link.RenewedBy); err != nil || next != nil {
+		return r.RecordResponse(next, err)
+	}
+	creation := desk.Creation{
+		Kind: contract.Contract, Site: state.Space.Site(), Fields: map[string]record.Value{}, Elements: map[string][]record.Value{},
+	}
+	for _, field := range renewalFields {
+		if value := state.Shown(field); len(value) > 0 {
+			creation.Fields[field] = value
+		}
+	}
+	start, end := contract.NextTerm(contract.TermsOf(state.Shown, zone), sla.FieldDate(state, contract.FieldStart, zone), today)
+	creation.Fields[contract.FieldStart] = site.DateValue(start, zone)
+	if !end.IsZero() {
+		creation.Fields[contract.FieldEnd] = site.DateValue(end, zone)
+	}
+	creation.Elements[record.FieldLinks] = []record.Value{record.Link{As: link.Renews, To: state.ID}.Value()}
+	links, err := r.Desk.Links(state)
+	if err != nil {
+		return none, err
+	}
+	for _, l := range links {
+		if l.As == link.Covers {
+			creation.Elements[record.FieldLinks] = append(creation.Elements[record.FieldLinks], record.Link{As: l.As, To: l.To}.Value())
+		}
+	}
+	for _, tag := range state.Fields[trait.FieldTags].Elements {
+		creation.Elements[trait.FieldTags] = append(creation.Elements[trait.FieldTags], tag.Value)
+	}
+	records := r.Desk.Records()
+	if creation.ID = RenewalID(records, state, creation); records.Err() != nil {
+		return none, records.Err()
+	}
+	return r.RecordResponse(r.Desk.Create(ctx, r.Actor, creation))
 }

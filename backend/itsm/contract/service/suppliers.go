@@ -9,12 +9,16 @@ import (
 	"time"
 
 	"holdfast/backend/core/clock"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/contract"
+	"holdfast/backend/itsm/contract/supplier"
+	"holdfast/backend/itsm/finance/financeconfig"
 	"holdfast/backend/itsm/ticket"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/service/metrics"
@@ -240,4 +244,44 @@ func ScoreContracts(v *site.Services, view *SupplierScorecard, id record.ID, rat
 	slices.SortFunc(ended, byNumber)
 	view.Contracts = append(view.Contracts, ended...)
 	return nil
+}
+
+// GetScorecard returns a supplier's contacts and contracts, and its ticket and delivery performance in the last ScoredDays.
+func GetScorecard(ctx context.Context, r *site.ReadContext, id string, in site.ZoneParam) (none SupplierScorecard, err error) {
+	state, err := findOfKind(ctx, r, supplier.Supplier, id, i18n.T("contract.notASupplier", "This record is not a supplier."))
+	if err != nil {
+		return none, err
+	}
+	today, zone, err := r.Today(in)
+	if err != nil {
+		return none, err
+	}
+	books := financeconfig.BooksOf(r.Config.Published().Configuration())
+	view := SupplierScorecard{
+		Contacts: []ticketservice.Contact{}, Targets: []site.AgreementTarget{}, Contracts: []site.RecordSummary{}, Currency: books.Currency,
+	}
+	for _, element := range state.Fields[supplier.FieldContacts].Elements {
+		person := r.Cache.Get(element.Value.AsRef())
+		if person != nil {
+			view.Contacts = append(view.Contacts, ticketservice.Contact{
+				Person: person.ID.String(), Name: person.Shown(identity.FieldTitle).AsText(),
+				Phone: person.Shown(identity.FieldPhone).AsText(),
+				Email: person.Shown(identity.FieldEmail).AsText(),
+			})
+		}
+	}
+	since := today.Add(-ScoredDays).Midnight(zone)
+	if team := state.Shown(supplier.FieldTeam).AsRef(); team != (record.ID{}) {
+		if err := ScoreTickets(r.Services, &view, team, since); err != nil {
+			return none, err
+		}
+	}
+	if err := ScoreDeliveries(ctx, r.Services, &view, state.Shown(trait.FieldTitle).AsText(), since, today, zone); err != nil {
+		return none, err
+	}
+	rates, err := NewConverter(r.Services, books.Currency, today, zone)
+	if err == nil {
+		err = ScoreContracts(r.Services, &view, state.ID, rates)
+	}
+	return view, err
 }

@@ -80,7 +80,7 @@ func findings(t *testing.T, p *apptest.App, state string, want int) []discoverys
 
 func review(t *testing.T, p *apptest.App, decision string, chosen ...discoveryservice.DiscoveryFinding) {
 	t.Helper()
-	request := httpapi.DiscoveryReview{Decision: decision}
+	request := discoveryservice.DiscoveryReview{Decision: decision}
 	for _, f := range chosen {
 		request.Findings = append(request.Findings, f.ID)
 	}
@@ -139,7 +139,7 @@ func TestDiscoveryDrawsTheMapAndASecondRunChangesNothing(t *testing.T) {
 	network[1].Objects[discoverytest.Location], network[3].Objects[discoverytest.TonerLevel] = "4|Basement", "2|400"
 	discoverytest.Simulate(t, port, network[:size-1])
 	scanHere(t, p)
-	outdated := httpapi.DiscoveryReview{Decision: discoveryservice.Accept, Findings: []string{found[1].ID}}
+	outdated := discoveryservice.DiscoveryReview{Decision: discoveryservice.Accept, Findings: []string{found[1].ID}}
 	p.AssertRefused(t, "/discovery/findings/review", outdated, "changed in the meantime")
 	moved, missing := findings(t, p, discoveryservice.StateChanged, 1)[0], findings(t, p, discoveryservice.StateMissing, 1)[0]
 	if d := moved.Differences; len(d) != 1 || d[0].Here != "Floor 1" || d[0].There != "Basement" {

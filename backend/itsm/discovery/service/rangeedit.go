@@ -2,12 +2,14 @@ package service
 
 import (
 	"cmp"
+	"context"
 	"slices"
 	"strings"
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/discovery"
@@ -92,4 +94,46 @@ func RangeRecords(r *site.ReadContext, s discovery.Range, credentials []discover
 	return []desk.Creation{own, {ID: connection.SecretID(s.ID), Kind: connection.KindSecret, Fields: map[string]record.Value{
 		trait.FieldTitle: record.Text(s.Name), connection.FieldConnection: record.Ref(s.ID), connection.FieldSealed: sealed,
 	}}}, err
+}
+
+// SaveRange saves a range's settings and credentials in one edit, because new addresses make the old credentials unusable.
+func SaveRange(ctx context.Context, r *site.ReadContext, idText string, in SaveDiscoveryRange) (DiscoveryRange, error) {
+	id, err := site.ParseID(idText)
+	before := r.Cache.Get(id)
+	if before != nil {
+		_, err = r.Find(ctx, discovery.KindRange, idText)
+	}
+	s, invalid := RequestedRange(r, id, &in)
+	outdated := r.Desk.Features().Require("api.validateInput", Feature)
+	if err := cmp.Or(site.CheckPermission(r.Services, policy.ConfigPublish), outdated, err, invalid); err != nil {
+		return DiscoveryRange{}, err
+	}
+	records, err := RangeRecords(r, s, in.Credentials)
+	if err != nil {
+		return DiscoveryRange{}, err
+	}
+	edit := record.Draft{Space: record.Organisation, Author: r.Actor.Person, Action: "create"}
+	for _, wanted := range records {
+		drafts, err := r.Desk.UpsertDrafts(wanted)
+		if err != nil {
+			return DiscoveryRange{}, err
+		}
+		for _, draft := range drafts {
+			edit.Mutations = append(edit.Mutations, draft.Mutations...)
+		}
+	}
+	if before != nil {
+		edit.Action = "edit"
+		for _, laptop := range before.Refs(discovery.FieldLaptops) {
+			if !slices.Contains(s.Laptops, laptop) {
+				edit.Mutations = append(edit.Mutations, Removal(before, discovery.FieldLaptops, record.Ref(laptop)))
+			}
+		}
+	}
+	if len(edit.Mutations) > 0 {
+		if err = r.Desk.CheckLocally(OpSave, edit); err == nil {
+			_, err = r.Desk.Store().Append(ctx, edit)
+		}
+	}
+	return RangeView(r.NewReadContext(), s), err
 }

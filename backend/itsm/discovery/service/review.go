@@ -6,8 +6,10 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/discovery"
 	"holdfast/backend/site"
@@ -77,4 +79,47 @@ func DecisionDrafts(r *site.ReadContext, p *Proposal, decision string, locale i1
 		}
 	}
 	return drafts, nil
+}
+
+// DiscoveryReview is one decision about several findings.
+type DiscoveryReview struct {
+	Decision string   `json:"decision" enum:"accept,ignore,restore" doc:"accepting a missing device retires its asset; restore undoes ignore"`
+	Findings []string `json:"findings" minItems:"1"`
+}
+
+// ReviewFindings carries out a decision. It changes nothing if a scan has replaced one of the findings.
+func ReviewFindings(ctx context.Context, r *site.ReadContext, review DiscoveryReview, language string) (DiscoveryReviewResult, error) {
+	result := DiscoveryReviewResult{Failures: []i18n.Text{}}
+	chosen, err := ChosenProposals(ctx, r, review.Findings)
+	if err != nil {
+		return result, err
+	}
+	var accepted []*Proposal
+	var drafts []record.Draft
+	for _, p := range chosen {
+		if review.Decision == Restore && p.State() != StateIgnored ||
+			review.Decision == Ignore && p.State() == StateUnchanged {
+			continue
+		}
+		if review.Decision == Accept && !p.Missing {
+			accepted = append(accepted, p)
+			continue
+		}
+		more, err := DecisionDrafts(r, p, review.Decision, i18n.For(language))
+		drafts = append(drafts, more...)
+		result.Add(p, err)
+	}
+	for batch := range slices.Chunk(drafts, limit.BatchEdits) {
+		if _, err := r.Desk.Store().Append(ctx, batch...); err != nil {
+			return result, err
+		}
+	}
+	if len(accepted) == 0 {
+		return result, nil
+	}
+	effects, err := imports.Inventories(r.Services).Apply(ctx, InventoriesOf(accepted)...)
+	for i, effect := range effects {
+		result.Add(accepted[i], effect.Err)
+	}
+	return result, err
 }

@@ -1,9 +1,12 @@
 package service
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
+
+	"github.com/google/uuid"
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -76,4 +79,39 @@ func CancelScan(ctx context.Context, r *site.ReadContext, id string) (DiscoveryS
 		_, err = r.Edit(ctx, scan.ID, "edit", scan.SetMutation(discovery.FieldCancelled, record.Flag(true)))
 	}
 	return view, err
+}
+
+// StartScan requests a scan. If the same device already has one of this range that has not ended, it returns that one.
+func StartScan(ctx context.Context, r *site.ReadContext, rangeID string, fromHere bool) (DiscoveryScan, error) {
+	state, err := r.Find(ctx, discovery.KindRange, rangeID)
+	if err := cmp.Or(site.CheckPermission(r.Services, discovery.Permission), err); err != nil {
+		return DiscoveryScan{}, err
+	}
+	s, here := discovery.RangeOf(state), identity.DeviceRecord(r.Device)
+	device := cmp.Or(s.Node, here)
+	if fromHere {
+		device = here
+	}
+	if err := cmp.Or(CheckScan(r.Cache, s, device), CheckSiteIsHeld(r, s)); err != nil {
+		return DiscoveryScan{}, err
+	}
+	if device != here && r.Sync.Status().Outage != nil {
+		return DiscoveryScan{}, fault.New(fault.Unavailable, OpScan, i18n.T(
+			"netscan.nodeUnreachable", "The sync nodes are unavailable. Scan from one of the range's laptops, or try again later.",
+		))
+	}
+	for _, scan := range ScansBy(r.Cache, s.ID, device) {
+		if discovery.ProgressOf(scan).IsActive() {
+			return ScanView(r, scan), nil
+		}
+	}
+	request := ScanCreation(s, device)
+	if request.ID = uuid.Must(uuid.NewV7()); device == here {
+		site.SiteCache[Queue](r.Services).Expect(request.ID)
+	}
+	scan, err := r.Desk.Create(ctx, r.Actor, request)
+	if err != nil {
+		return DiscoveryScan{}, err
+	}
+	return ScanView(r, scan), nil
 }

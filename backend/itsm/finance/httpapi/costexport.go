@@ -21,15 +21,6 @@ type costExportInput struct {
 	Format string `query:"format" enum:"csv,xlsx" default:"csv"`
 }
 
-// exportCosts returns one table of the cost overview as a download.
-func (s routes) exportCosts(ctx context.Context, in *costExportInput) (*huma.StreamResponse, error) {
-	file, err := web.WithReadContext(s.Server, web.Localized(costFile))(ctx, in)
-	if err != nil {
-		return nil, err
-	}
-	return file.Body, nil
-}
-
 // costFile builds the download. Each row names its currency and period, so that the files of several months can be appended.
 func costFile(ctx context.Context, r *site.ReadContext, in *costExportInput, localizer site.Localizer) (*huma.StreamResponse, error) {
 	view, err := financeservice.GetCosts(ctx, r, &financeservice.CostsInput{Month: in.Month, Limit: math.MaxInt}, localizer)

@@ -2,7 +2,9 @@ package service
 
 import (
 	"cmp"
+	"context"
 	"strconv"
+	"time"
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
@@ -50,4 +52,46 @@ func VersionText(r *site.ReadContext, kind string, input finance.Input, v financ
 		)
 	}
 	return site.JoinNonEmpty(" · ", parts...)
+}
+
+// BillingVersion is the values that apply from a day on.
+type BillingVersion struct {
+	From string `json:"from" doc:"such as 2026-07-01; empty: from the beginning"`
+	// Value is what the date field is set to in order to replace this version.
+	Value time.Time `json:"value,omitzero" doc:"the same day as a value for the date field"`
+	Text  string    `json:"text"`
+}
+
+// BillingInput is one group of values over time.
+type BillingInput struct {
+	Field    string           `json:"field" doc:"the field that holds the effective date of the newest values"`
+	Versions []BillingVersion `json:"versions" doc:"the oldest first"`
+}
+
+// BillingHistory lists the effective-dated prices and shares of a record.
+type BillingHistory struct {
+	Inputs []BillingInput `json:"inputs"`
+}
+
+// GetBillingHistory returns the effective-dated versions of each of a record's billing inputs, such as its price or shares.
+func GetBillingHistory(ctx context.Context, r *site.ReadContext, id string, localizer site.Localizer) (BillingHistory, error) {
+	history := BillingHistory{Inputs: []BillingInput{}}
+	state, err := r.FindAny(ctx, id)
+	if err != nil {
+		return history, err
+	}
+	for _, input := range finance.InputsOf(state.Kind) {
+		entry := BillingInput{Field: input.Date, Versions: []BillingVersion{}}
+		for _, v := range Timeline(r.Cache, state, input, r.AsOf) {
+			version := BillingVersion{
+				From: site.FormatDate(v.From), Text: cmp.Or(VersionText(r, state.Kind, input, v, localizer), "–"),
+			}
+			if !v.From.IsZero() {
+				version.Value = v.From.Stored(r.Desk.ZoneOf(state.Space))
+			}
+			entry.Versions = append(entry.Versions, version)
+		}
+		history.Inputs = append(history.Inputs, entry)
+	}
+	return history, nil
 }

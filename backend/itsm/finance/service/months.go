@@ -3,9 +3,12 @@ package service
 import (
 	"cmp"
 	"context"
+	"strings"
 	"time"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/finance"
 	"holdfast/backend/service/metrics"
 	"holdfast/backend/site"
@@ -83,4 +86,49 @@ func EventView(r *site.ReadContext, event finance.Event) MonthEvent {
 		view.Reason, view.Pending = state.Text(finance.FieldReason), state.Pending > 0
 	}
 	return view
+}
+
+// CloseMonth closes a month with the amounts that this device computes now.
+func CloseMonth(ctx context.Context, r *site.ReadContext, monthText string, total *int64) (MonthEvent, error) {
+	month, err := ParseMonth(monthText)
+	if err == nil { // wait for the lists, so that what was saved just before the close is part of it
+		err = r.WithCompleteIndex(ctx, func() error { return nil })
+	}
+	if err != nil {
+		return MonthEvent{}, err
+	}
+	var event finance.Event
+	var statements []record.Draft
+	cacheErr := WithBooks(ctx, r, r.Zone(), func(b *Books, cached *metrics.Facts) {
+		event, statements, err = b.PrepareClose(month, total, cached)
+	})
+	if err = cmp.Or(cacheErr, err); err == nil {
+		_, err = SaveEvent(ctx, r, event, "", statements)
+	}
+	return EventView(r, event), err
+}
+
+// ReopenMonth reopens the last closed month. Its statements stay in the store, but no longer count.
+func ReopenMonth(ctx context.Context, r *site.ReadContext, monthText, reason string) (MonthEvent, error) {
+	const op = "finance.reopenMonth"
+	month, err := ParseMonth(monthText)
+	journal, reason := Journal(r.Cache), strings.TrimSpace(reason)
+	switch {
+	case err != nil:
+		return MonthEvent{}, err
+	case month != journal.LastClose().Month:
+		return MonthEvent{}, fault.New(fault.Conflict, op, i18n.T(
+			"finance.notLastClosed", "Only the last closed month can be reopened, and that is not {{.month}}.", "month",
+			MonthLabel(month),
+		))
+	case reason == "":
+		return MonthEvent{}, fault.New(
+			fault.Invalid, op, i18n.T("finance.reasonRequired", "Enter the reason for reopening the month."),
+		)
+	}
+	event, err := NextEvent(r, journal, month)
+	if event.Reopens = true; err == nil {
+		_, err = SaveEvent(ctx, r, event, reason, nil)
+	}
+	return EventView(r, event), err
 }

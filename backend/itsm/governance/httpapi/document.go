@@ -3,12 +3,9 @@ package httpapi
 import (
 	"bytes"
 	"context"
-	"slices"
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/core/i18n"
-	"holdfast/backend/format/pdf"
 	"holdfast/backend/format/tabular"
 	governanceservice "holdfast/backend/itsm/governance/service"
 	"holdfast/backend/site"
@@ -51,25 +48,10 @@ func downloadDocument(
 	if in.Format == "csv" {
 		return web.DownloadTable(file, d.FileName, d.Entries.Headings, d.Entries.Rows), nil
 	}
-	letterhead, err := r.Letterhead(d.Title, "", localizer)
+	letterhead, err := d.AddExportDetails(r, in.Restricted, localizer)
 	if err != nil {
 		return nil, err
 	}
-	d.Facts = slices.Concat([]pdf.Field{
-		{Name: localizer.Text(i18n.T("governance.documentOrganisation", "Organisation")), Value: letterhead.Organisation},
-		{Name: localizer.Text(i18n.T("governance.documentDate", "As of")), Value: localizer.DateTimeWithZone(r.AsOf)},
-	}, d.Facts, []pdf.Field{
-		{
-			Name:  localizer.Text(i18n.T("governance.documentAuthor", "Exported by")),
-			Value: governanceservice.OrDash(r.Desk.NameOf(r.Actor.Person)),
-		},
-	})
-	restriction := localizer.Text(i18n.T("governance.documentUnrestricted", "Records that are restricted to a team are not included."))
-	if in.Restricted {
-		restriction = localizer.Text(i18n.T("governance.documentRestricted", "Confidential: may include restricted records."))
-		letterhead.Marking = restriction
-	}
-	d.Notes = append(slices.DeleteFunc(d.Notes, func(note string) bool { return note == "" }), restriction)
 	if in.Format == "pdf" {
 		return web.DownloadPDF(d.FileName, d.LayOut(letterhead, localizer))
 	}

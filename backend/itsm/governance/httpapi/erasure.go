@@ -3,9 +3,7 @@ package httpapi
 import (
 	"context"
 
-	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/governance"
 	governanceservice "holdfast/backend/itsm/governance/service"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
@@ -30,24 +28,8 @@ type privacySelectionInput struct {
 	}
 }
 
-// selectForErasure notes on a privacy task which of its matches the leader is to erase.
-func selectForErasure(ctx context.Context, r *site.ReadContext, in *privacySelectionInput) (none PrivacyStatus, _ error) {
-	task, err := r.Find(ctx, governance.KindPrivacyTask, in.ID)
-	if err != nil {
-		return none, err
-	}
-	keys := governance.ListedIDs(task, governance.FieldSelected)
-	for _, place := range in.Body.Places {
-		entry, err := place.Entry()
-		if err != nil {
-			return none, err
-		}
-		match := governance.PrivacyMatch{Record: entry.Record, Field: place.Field, Item: place.Item, IsFormer: place.Former}
-		keys = append(keys, match.Key())
-	}
-	selection := task.SetMutation(governance.FieldSelected, governance.IDList(keys))
-	if _, err := r.Desk.Edit(ctx, r.Actor, desk.Intent{Record: task.ID, Mutations: []record.Mutation{selection}}); err != nil {
-		return none, err
-	}
-	return getPrivacyStatus(ctx, r.NewReadContext(), &in.ByID)
+func selectForErasure(
+	ctx context.Context, r *site.ReadContext, task *record.State, in *privacySelectionInput,
+) (governanceservice.PrivacyStatus, error) {
+	return governanceservice.SelectForErasure(ctx, r, task, in.Body.Places)
 }

@@ -21,7 +21,6 @@ import (
 	"holdfast/backend/engine/audit"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/governance"
-	governanceapi "holdfast/backend/itsm/governance/httpapi"
 	governanceservice "holdfast/backend/itsm/governance/service"
 	"holdfast/backend/site"
 )
@@ -147,7 +146,7 @@ func TestRetentionErasesWhatItsDryRunShowed(t *testing.T) {
 		"title": "Year", "retained_list": "incident", "retained_months": 12,
 	}) + "/run"
 	apptest.Post[any](t, p, path, apptest.Fields{"records": []string{}})
-	run := apptest.Get[governanceapi.RetentionDryRun](t, p, path)
+	run := apptest.Get[governanceservice.RetentionDryRun](t, p, path)
 	if run.Total != 1 || run.Records[0].Title != "Old" {
 		t.Fatalf("%+v", run)
 	}

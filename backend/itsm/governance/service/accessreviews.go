@@ -5,6 +5,8 @@ import (
 	"context"
 	"slices"
 
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/governance"
@@ -58,4 +60,27 @@ func awaitsMyAnswer(r *site.ReadContext, campaign *record.State) bool {
 		grant := GrantOf(r.Cache, state)
 		return grant.LatestAnswer(campaign.ID).Decision == "" && cmp.Or(grant.Reviewers(campaign.ID)...) == r.Actor.Person
 	})
+}
+
+// ReviewAnswer is a decision on one access grant. The latest answer counts.
+type ReviewAnswer struct {
+	Access string `json:"access"`
+	Answer string `json:"answer" enum:"keep,change,take_away"`
+	Note   string `json:"note,omitempty" maxLength:"1000"`
+}
+
+// AnswerReview appends the user's decision to an access grant. It fails with fault.Invalid if the grant is not part of the campaign.
+func AnswerReview(ctx context.Context, r *site.ReadContext, campaign *record.State, in ReviewAnswer) (site.RecordView, error) {
+	grant, err := r.Find(ctx, governance.KindGrant, in.Access)
+	if err != nil {
+		return site.RecordView{}, err
+	}
+	if !slices.Contains(grant.Refs(governance.FieldCampaigns), campaign.ID) {
+		return site.RecordView{}, fault.New(
+			fault.Invalid, "api.answerReview", i18n.T("governance.grantNotInReview", "This access grant is not part of the access review."),
+		)
+	}
+	return r.RecordResponse(r.Desk.AppendEntry(
+		ctx, r.Actor, grant, governance.FieldAnswers, governance.AnswerEntry(campaign.ID, in.Answer, in.Note),
+	))
 }

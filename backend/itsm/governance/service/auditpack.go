@@ -5,6 +5,9 @@ import (
 	"context"
 	"errors"
 	"io"
+	"strings"
+
+	"github.com/google/uuid"
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/attachment"
@@ -12,6 +15,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/governance"
+	"holdfast/backend/service/task"
 	"holdfast/backend/site"
 )
 
@@ -156,4 +160,62 @@ func readAttachment(r *site.ReadContext, file attachment.File, bytesMax int64) [
 		return nil
 	}
 	return content
+}
+
+// AuditPack returns a signed HTML page with an audit's plan, controls, evidence, samples and findings. The
+// page embeds the committed history of those records for verification. Its readers are outside the teams, so it has restricted records only
+// on request.
+func AuditPack(ctx context.Context, r *site.ReadContext, id string, restricted bool, localizer site.Localizer) ([]byte, error) {
+	if !restricted {
+		r = r.WithoutRestricted().NewReadContext()
+	}
+	state, err := r.Find(ctx, governance.KindAudit, id)
+	if err != nil {
+		return nil, err
+	}
+	b := &DossierBuilder{ReadContext: r, Localizer: localizer}
+	b.Locale = localizer.Locale
+	b.Title = localizer.Text(i18n.T("governance.packTitle", "Audit pack: {{.title}}", "title", state.Text(trait.FieldTitle)))
+	b.Notes = []string{
+		localizer.Text(i18n.T(
+			"governance.packCreated", "Created by {{.person}} on {{.at}}. Times are in {{.zone}}.", "person", r.Desk.NameOf(r.Actor.Person),
+			"at", localizer.DateTime(r.AsOf), "zone", localizer.Location,
+		)),
+		localizer.Text(i18n.T(
+			"governance.packVerify", "Verify this file with: holdfast audit verify FILE. No data folder or network is required.",
+		)),
+		localizer.Text(i18n.T(
+			"governance.packHistory",
+			"The file also contains the signed edits of the records that it shows, except for edits that changed other records too.",
+		)),
+	}
+	b.AddChapter(localizer.Text(i18n.T("governance.packPlan", "Plan and scope")))
+	b.AddRecord(ctx, state)
+	b.AddControls(ctx, state)
+	for _, sample := range DrawSamples(ctx, r, state, b.Localizer) {
+		drawn := localizer.Text(i18n.T(
+			"governance.packDrawn", "{{.drawn}} of {{.population}}: those with the lowest SHA-256 of “{{.seed}}:NUMBER”.", "drawn",
+			len(sample.Records), "population", sample.Population, "seed", state.Text(governance.FieldSeed),
+		))
+		b.AddChapter(
+			localizer.Text(i18n.T("governance.packSample", "Sample: {{.list}}", "list", sample.List)), cmp.Or(sample.Mistake, drawn),
+		)
+		b.Add(audit.Sheet{
+			Title: localizer.Text(i18n.T("governance.packPopulation", "Population")), Folded: true,
+			Facts: []audit.Fact{{
+				Label: localizer.Text(i18n.T("governance.packNumbers", "Numbers")), Text: strings.Join(sample.Numbers, " "),
+			}},
+		})
+		for _, summary := range sample.Records {
+			b.AddRecord(ctx, r.Cache.Get(uuid.MustParse(summary.ID)))
+		}
+	}
+	b.AddChapter(localizer.Text(i18n.T("governance.packFindings", "Findings and corrective actions")))
+	for _, finding := range r.Cache.Referring(governance.KindFinding, governance.FieldAudit, state.ID) {
+		for _, related := range append([]*record.State{finding}, r.Cache.Referring(task.Task, task.FieldFor, finding.ID)...) {
+			b.AddRecord(ctx, related)
+		}
+	}
+	pack, err := audit.Pack(&b.Dossier, func(w io.Writer) error { return r.Audit.Excerpt(ctx, w, b.Shown) }, r.Audit.Signer())
+	return pack, cmp.Or(r.Cache.Err(), b.Err, err)
 }

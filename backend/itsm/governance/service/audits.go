@@ -73,3 +73,17 @@ func describeList(r *site.ReadContext, expression string) i18n.Text {
 	}
 	return i18n.Join(" · ", parts...)
 }
+
+// AuditView has the samples and the findings of an audit.
+type AuditView struct {
+	Samples  []AuditSample        `json:"samples" doc:"empty if the audit has no seed"`
+	Findings []site.RecordSummary `json:"findings"`
+}
+
+// GetAudit returns an audit's record samples and its findings.
+func GetAudit(ctx context.Context, r *site.ReadContext, state *record.State, localizer site.Localizer) (AuditView, error) {
+	return AuditView{
+		DrawSamples(ctx, r, state, localizer),
+		r.RecordSummaries(r.Cache.Referring(governance.KindFinding, governance.FieldAudit, state.ID)),
+	}, nil
+}

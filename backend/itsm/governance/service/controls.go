@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/governance"
+	"holdfast/backend/itsm/governance/governanceconfig"
 	reportingservice "holdfast/backend/itsm/reporting/service"
 	"holdfast/backend/site"
 )
@@ -168,4 +169,15 @@ func ControlStatusUpdates(ctx context.Context, v *site.Services) (updates []desk
 		}
 	}
 	return updates, cmp.Or(ctx.Err(), r.Cache.Err())
+}
+
+// GetControl evaluates a control and adds its evidence and the framework requirements that it covers.
+func GetControl(ctx context.Context, r *site.ReadContext, state *record.State, localizer site.Localizer) (ControlView, error) {
+	view := EvaluateControl(ctx, r, state, localizer)
+	view.Evidence = r.RecordSummaries(r.Cache.Referring(governance.KindEvidence, governance.FieldControl, state.ID))
+	frameworks, err := governanceconfig.Frameworks(r.Config.Published().Configuration())
+	for _, written := range governance.References(state) {
+		view.Serves = append(view.Serves, DescribeRequirement(frameworks, written, localizer))
+	}
+	return view, err
 }

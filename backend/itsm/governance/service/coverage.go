@@ -101,3 +101,41 @@ func DescribeRequirement(frameworks []governance.Framework, reference string, lo
 	}
 	return localizer.Text(i18n.T("governance.unknownRequirement", "{{.reference}} is not in any framework.", "reference", reference))
 }
+
+type CoverageInput struct {
+	Name string `path:"name" doc:"itil, cobit, iso27001, or the key of your own"`
+	site.LocaleParams
+}
+
+var tierLabels = map[string]i18n.Text{
+	"core": i18n.T("governance.tierCore", "fully supported"), "supporting": i18n.T("governance.tierSupporting", "partly supported"),
+	"linked":    i18n.T("governance.tierLinked", "mostly outside Holdfast"),
+	"data":      i18n.T("governance.tierData", "checked automatically"),
+	"register":  i18n.T("governance.tierRegister", "needs manual evidence"),
+	"reference": i18n.T("governance.tierReference", "managed outside Holdfast"),
+}
+
+// GetCoverage returns each requirement of a framework with the controls that cover it, and the number of requirements in each tier.
+func GetCoverage(ctx context.Context, r *site.ReadContext, in *CoverageInput, localizer site.Localizer) (FrameworkCoverage, error) {
+	framework, all, err := FindFramework(r, in.Name)
+	if err != nil {
+		return FrameworkCoverage{}, err
+	}
+	view := FrameworkCoverage{
+		Label: framework.Label, Credit: localizer.Text(framework.Credit()), Frameworks: all,
+		Entries: []RequirementCoverage{},
+		Tiers:   []site.FacetCount{},
+	}
+	covering, counts := CoveringControls(r, framework), map[string]int{}
+	for _, entry := range framework.Entries {
+		covered := BuildRequirementCoverage(ctx, r, entry, covering[entry.Number], localizer)
+		view.Entries = append(view.Entries, covered)
+		counts[covered.Tier]++
+	}
+	for _, tier := range governance.Tiers() {
+		if counts[tier] > 0 {
+			view.Tiers = append(view.Tiers, site.FacetCount{Key: tier, Label: localizer.Text(tierLabels[tier]), Count: counts[tier]})
+		}
+	}
+	return view, nil
+}

@@ -1,6 +1,9 @@
 package service
 
 import (
+	"context"
+	"strings"
+
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/format/tabular"
 	"holdfast/backend/itsm/governance"
@@ -31,4 +34,49 @@ func CoverageSummary(view *FrameworkCoverage, localizer site.Localizer) tabular.
 		summary.Rows = append(summary.Rows, countRow(tier.Label, counts...))
 	}
 	return summary
+}
+
+type CoverageFileInput struct {
+	Name string `path:"name" doc:"itil, cobit, iso27001, or the key of your own"`
+	DocumentParams
+}
+
+// CoverageDocument returns the coverage of a framework for export.
+func CoverageDocument(
+	ctx context.Context, r *site.ReadContext, in *CoverageFileInput, localizer site.Localizer,
+) (*Document, error) {
+	view, err := GetCoverage(ctx, r, &CoverageInput{Name: in.Name}, localizer)
+	if err != nil {
+		return nil, err
+	}
+	d := &Document{
+		FileName: "coverage-" + strings.ToLower(in.Name), Summary: CoverageSummary(&view, localizer),
+		Title: localizer.Text(i18n.T("governance.coverageTitle", "Coverage of {{.framework}}", "framework", view.Label)),
+		Notes: []string{localizer.Text(i18n.T(
+			"governance.coverageNote",
+			"A requirement has the worst rating of its controls and its automated check. An automated check is an indicator, not proof of the whole requirement.",
+		)), view.Credit},
+		Entries: tabular.Sheet{Name: localizer.Text(i18n.T("governance.coverageRequirements", "Requirements"))},
+		Printed: localizer.NewTable(
+			i18n.Term("Number"), i18n.T("governance.coverageRequirement", "Requirement"), TierHeading,
+			i18n.T("governance.packRating", "Current rating"), i18n.Term("Controls"), EvidenceHeading,
+		),
+	}
+	d.Entries.Headings = d.Printed.Headings
+	for _, entry := range view.Entries {
+		tier, rating := localizer.Text(tierLabels[entry.Tier]), localizer.Text(AuditorRating(entry.Light))
+		controls, evidence := ControlLines(entry.Controls, localizer), EvidenceLines(
+			TestEvidence(&entry, localizer),
+		)
+		d.Entries.Rows = append(d.Entries.Rows, tabular.TextCells(entry.Number, entry.Title, tier, rating, controls, evidence))
+		title := entry.Title
+		if entry.Summary != "" {
+			title += "\n(" + entry.Summary + ")"
+		}
+		d.Printed.Rows = append(
+			d.Printed.Rows,
+			[]string{entry.Number, title, tier, rating, OrDash(controls), OrDash(evidence)},
+		)
+	}
+	return d, nil
 }

@@ -42,3 +42,27 @@ func (d *Document) CoverSheet(localizer site.Localizer) *tabular.Sheet {
 	cover.Intro = append(cover.Intro, d.Notes...)
 	return &cover
 }
+
+// AddExportDetails states who exported the document, when, and whether it may include restricted records. It returns the letterhead.
+func (d *Document) AddExportDetails(r *site.ReadContext, restricted bool, localizer site.Localizer) (pdf.Options, error) {
+	letterhead, err := r.Letterhead(d.Title, "", localizer)
+	if err != nil {
+		return letterhead, err
+	}
+	d.Facts = slices.Concat([]pdf.Field{
+		{Name: localizer.Text(i18n.T("governance.documentOrganisation", "Organisation")), Value: letterhead.Organisation},
+		{Name: localizer.Text(i18n.T("governance.documentDate", "As of")), Value: localizer.DateTimeWithZone(r.AsOf)},
+	}, d.Facts, []pdf.Field{
+		{
+			Name:  localizer.Text(i18n.T("governance.documentAuthor", "Exported by")),
+			Value: OrDash(r.Desk.NameOf(r.Actor.Person)),
+		},
+	})
+	restriction := localizer.Text(i18n.T("governance.documentUnrestricted", "Records that are restricted to a team are not included."))
+	if restricted {
+		restriction = localizer.Text(i18n.T("governance.documentRestricted", "Confidential: may include restricted records."))
+		letterhead.Marking = restriction
+	}
+	d.Notes = append(slices.DeleteFunc(d.Notes, func(note string) bool { return note == "" }), restriction)
+	return letterhead, nil
+}

@@ -160,3 +160,21 @@ func (e systemEraser) erase(ctx context.Context, matches []governance.PrivacyMat
 	_, err := EraseAll(ctx, e.readContext(), targets, why)
 	return err
 }
+
+// SelectForErasure notes on a privacy task which of its matches the leader is to erase.
+func SelectForErasure(ctx context.Context, r *site.ReadContext, task *record.State, places []ErasureTarget) (none PrivacyStatus, _ error) {
+	keys := governance.ListedIDs(task, governance.FieldSelected)
+	for _, place := range places {
+		entry, err := place.Entry()
+		if err != nil {
+			return none, err
+		}
+		match := governance.PrivacyMatch{Record: entry.Record, Field: place.Field, Item: place.Item, IsFormer: place.Former}
+		keys = append(keys, match.Key())
+	}
+	selection := task.SetMutation(governance.FieldSelected, governance.IDList(keys))
+	if _, err := r.Desk.Edit(ctx, r.Actor, desk.Intent{Record: task.ID, Mutations: []record.Mutation{selection}}); err != nil {
+		return none, err
+	}
+	return GetPrivacyStatus(ctx, r.NewReadContext(), task.ID.String())
+}

@@ -78,3 +78,19 @@ func PublishPolicy(ctx context.Context, r *site.ReadContext, id string) (site.Re
 		record.Named(map[string]record.Value{trait.ItemText: state.Shown(governance.FieldText)}),
 	))
 }
+
+// AcknowledgePolicy records that the user has read a policy. It fails with fault.Conflict unless the named version is the one in force.
+func AcknowledgePolicy(ctx context.Context, r *site.ReadContext, state *record.State, version string) (site.RecordView, error) {
+	if governance.CurrentPolicyVersion(state).ID.String() != version {
+		return site.RecordView{}, fault.New(
+			fault.Conflict, "api.confirmPolicy",
+			i18n.T(
+				"governance.policyVersionOutdated",
+				"A different version of this policy is now active. Read that version before you confirm.",
+			),
+		)
+	}
+	return r.RecordResponse(r.Desk.AppendEntry(
+		ctx, r.Actor, state, governance.FieldAcknowledgements, governance.AcknowledgementEntry(governance.CurrentPolicyVersion(state).ID),
+	))
+}

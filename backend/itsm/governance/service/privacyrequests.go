@@ -7,12 +7,14 @@ import (
 	"fmt"
 	"slices"
 
+	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/governance"
+	"holdfast/backend/site"
 )
 
 // AdvanceRequests gives a task to each team that has matches, erases what the teams have selected, and reports on the requests.
@@ -160,4 +162,52 @@ func (w *PrivacyWork) eraseSelected(ctx context.Context, request, task *record.S
 		return cmp.Or[error](err, errNotCommitted)
 	}
 	return w.edit(ctx, task, task.SetMutation(governance.FieldSelected, governance.IDList(nil)))
+}
+
+type PrivacyRequestInput struct {
+	site.LocaleParams
+	Body struct {
+		Type   string   `json:"type" enum:"access,erasure,retention"`
+		Person string   `json:"person,omitempty" doc:"the id of their record, where they have one"`
+		Also   []string `json:"also,omitempty" doc:"further spellings, former names, numbers"`
+		Rule   string   `json:"rule,omitempty" doc:"the retention rule, for the type retention"`
+	}
+}
+
+// OpenPrivacyRequest asks the leader to search other teams' restricted records for a person, or for those past a retention period.
+func OpenPrivacyRequest(
+	ctx context.Context, r *site.ReadContext, in *PrivacyRequestInput, localizer site.Localizer,
+) (none site.RecordSummary, _ error) {
+	fields := map[string]record.Value{
+		trait.FieldTitle: record.Text(localizer.Term(r.Label(governance.KindPrivacyRequest, governance.FieldRequestType, in.Body.Type))),
+		trait.FieldOwner: record.Ref(r.Actor.Person), governance.FieldRequestType: record.Text(in.Body.Type),
+	}
+	if in.Body.Type == governance.ForRetention {
+		rule, err := r.Find(ctx, governance.KindRetention, in.Body.Rule)
+		if err != nil {
+			return none, err
+		}
+		if _, err := DryRunRetention(ctx, r, rule, localizer); err != nil {
+			return none, err // a request with an invalid rule could never be finished
+		}
+		for _, name := range []string{governance.FieldRetainedKind, governance.FieldRetentionMonths} {
+			fields[name] = rule.Shown(name)
+		}
+	} else {
+		person, _, err := FindSubject(ctx, r, in.Body.Person, in.Body.Also)
+		if err != nil {
+			return none, err
+		}
+		terms := governance.TermsOf(cmp.Or(r.Cache.Get(person), &record.State{}), in.Body.Also)
+		if terms == "" {
+			return none, fault.New(fault.Invalid, "api.openPrivacyRequest", governance.NameRequiredMessage)
+		}
+		fields[governance.FieldSubject] = record.Ref(person)
+		fields[governance.FieldTerms] = record.Text(terms)
+	}
+	request, err := r.Desk.Create(ctx, r.Actor, desk.Creation{Kind: governance.KindPrivacyRequest, Fields: fields})
+	if err != nil {
+		return none, err
+	}
+	return site.RecordSummary{ID: request.ID.String(), Kind: request.Kind, Title: request.Text(trait.FieldTitle)}, nil
 }

@@ -2,6 +2,7 @@ package service
 
 import (
 	"cmp"
+	"context"
 	"slices"
 	"strings"
 	"time"
@@ -12,6 +13,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/governance"
+	"holdfast/backend/site"
 )
 
 // PrivacyProblem returns why the work on a privacy request or a retention rule is stuck, or the zero Text.
@@ -60,8 +62,8 @@ func PrivacyWarning(records *desk.RecordCache, state *record.State, reader recor
 	return i18n.Join(" ", problem, i18n.T("governance.checkTeams", "Check these teams: {{.teams}}.", "teams", strings.Join(teams, ", ")))
 }
 
-// PrivacyStatus says how far the work on a privacy request, a privacy task or a retention rule has come.
-func PrivacyStatus(records *desk.RecordCache, state *record.State) i18n.Text {
+// privacySentence says how far the work on a privacy request, a privacy task or a retention rule has come.
+func privacySentence(records *desk.RecordCache, state *record.State) i18n.Text {
 	switch problem := PrivacyProblem(records, state); {
 	case !problem.IsZero():
 		return problem
@@ -128,4 +130,39 @@ func TaskCoverage(records *desk.RecordCache, task *record.State) i18n.Text {
 		)
 	}
 	return i18n.T("governance.taskCoverage", "This covers only the records that are restricted to one team.")
+}
+
+// PrivacyStatus says how far the work on a privacy request, a privacy task or a retention rule has come.
+type PrivacyStatus struct {
+	Sentence   i18n.Text `json:"sentence"`
+	Actionable bool      `json:"actionable" doc:"of a task: it is open, and no erasure is waiting"`
+	Revision   string    `json:"revision,omitempty" doc:"of a task: changes when matches are selected or erased"`
+	Unattended string    `json:"unattended,omitempty" enum:"on,paused" doc:"of a retention rule; absent while unattended runs are off"`
+	Settings   string    `json:"settings,omitempty" doc:"of a retention rule: the value that turns unattended runs on, if the user may"`
+}
+
+func GetPrivacyStatus(ctx context.Context, r *site.ReadContext, id string) (status PrivacyStatus, _ error) {
+	state, err := r.FindAny(ctx, id)
+	if err != nil {
+		return status, err
+	}
+	switch state.Kind {
+	case governance.KindPrivacyRequest:
+	case governance.KindPrivacyTask:
+		status.Actionable = !r.Desk.IsFinished(state) && len(governance.ListedIDs(state, governance.FieldSelected)) == 0
+		status.Revision = state.Origin(governance.FieldSelected).Edit.String()
+	case governance.KindRetention:
+		if RunsUnattended(r.Cache, state) {
+			status.Unattended = "on"
+		} else if state.Text(governance.FieldUnattended) != "" {
+			status.Unattended = "paused"
+		}
+		if MayRunUnattended(r.Cache, r.Actor.Person) {
+			status.Settings = governance.RetentionSettings(state)
+		}
+	default:
+		return status, r.NotFoundError(ctx, "api.privacyStatus", state.ID)
+	}
+	status.Sentence = privacySentence(r.Cache, state)
+	return status, nil
 }

@@ -14,6 +14,7 @@ import (
 	continuityservice "holdfast/backend/itsm/continuity/service"
 	"holdfast/backend/itsm/contract"
 	"holdfast/backend/itsm/contract/supplier"
+	"holdfast/backend/itsm/finance/financeconfig"
 	"holdfast/backend/itsm/governance"
 	reportingservice "holdfast/backend/itsm/reporting/service"
 	"holdfast/backend/service/metrics"
@@ -144,4 +145,25 @@ func proposeOutageRisks(p *reportingservice.Proposer) {
 			)
 		}
 	}
+}
+
+// GetRisk rates a risk and compares the cost and residual exposure of its treatment options, starting with doing nothing.
+func GetRisk(ctx context.Context, r *site.ReadContext, state *record.State, localizer site.Localizer) (RatedRisk, error) {
+	view := RateRisk(ctx, r, state, localizer)
+	books := financeconfig.BooksOf(r.Config.Published().Configuration())
+	view.Currency = books.Currency
+	for _, option := range append(
+		[]*record.State{state}, r.Cache.Referring(governance.KindAlternative, governance.FieldRisk, state.ID)...,
+	) {
+		residual := view.Residual // doing nothing keeps the effective controls
+		if option != state {
+			residual = residual.AfterTreatment(option)
+		}
+		view.Alternatives = append(view.Alternatives, TreatmentOption{
+			Record: r.RecordSummary(option.ID), Cost: option.Integer(governance.FieldCost), Yearly: governance.AnnualCost(state, option),
+			Residual: residual,
+			Chosen:   option.ID == state.Ref(governance.FieldChosen),
+		})
+	}
+	return view, nil
 }

@@ -3,11 +3,13 @@ package service
 import (
 	"context"
 
+	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/governance"
+	"holdfast/backend/site"
 )
 
 // EnsureSoARecord returns the record of the Statement of Applicability or of one of its entries, and creates it if necessary. The creation
@@ -40,4 +42,28 @@ func guardSoARecords(c *desk.GuardContext) (*record.Reason, error) {
 		"soa.fixedEntries",
 		"The Statement of Applicability always has one entry for each control, so its records cannot be added or archived. Edit the entry under Governance instead.",
 	)), nil
+}
+
+// EditSoA saves an edit of the statement or of one entry, and returns that record.
+func EditSoA(ctx context.Context, r *site.ReadContext, reference string, changes []site.MutationRequest) (site.RecordView, error) {
+	kind, title := governance.KindSoA, governance.SoATitle
+	if reference != "" {
+		framework, _, err := FindFramework(r, governance.SoAFramework)
+		if err != nil {
+			return site.RecordView{}, err
+		}
+		requirement := framework.Index().Find(reference)
+		if requirement == nil {
+			return site.RecordView{}, fault.New(fault.Invalid, "api.changeSoA", i18n.T(
+				"soa.unknownControl", "Annex A has no control “{{.reference}}”. Enter one of {{.valid}}.", "reference", reference,
+				"valid", framework.NumberRanges(),
+			))
+		}
+		kind, title = governance.KindSoAEntry, requirement.Number
+	}
+	state, err := EnsureSoARecord(ctx, r.Desk, r.Actor, kind, title)
+	if err != nil || len(changes) == 0 {
+		return r.RecordResponse(state, err)
+	}
+	return r.RecordResponse(site.EditWith(ctx, r.Services, state, desk.Intent{Record: state.ID}, changes))
 }

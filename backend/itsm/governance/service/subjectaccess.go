@@ -1,7 +1,9 @@
 package service
 
 import (
+	"cmp"
 	"context"
+	"strings"
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/audit"
@@ -63,4 +65,22 @@ func (b *DossierBuilder) AddMatches(all []PersonalDataMatch) {
 		}
 	}
 	b.Add(sheet)
+}
+
+// SubjectAccessDossier lists the processing activities, and then the matches by record.
+func SubjectAccessDossier(r *site.ReadContext, found PersonalData, localizer site.Localizer) *DossierBuilder {
+	b := &DossierBuilder{ReadContext: r, Localizer: localizer}
+	b.Title, b.Locale, b.Notes = localizer.Text(i18n.T("governance.personalData", "Personal data")), localizer.Locale,
+		[]string{localizer.DateTime(r.AsOf), localizer.Text(found.Coverage)}
+	b.AddProcessingActivities()
+	b.AddChapter(cmp.Or(r.Desk.NameOf(found.Person), strings.Join(found.Names, ", ")))
+	for rest := found.Places; len(rest) > 0; {
+		count := 1
+		for count < len(rest) && rest[count].Record.ID == rest[0].Record.ID {
+			count++
+		}
+		b.AddMatches(rest[:count])
+		rest = rest[count:]
+	}
+	return b
 }

@@ -7,7 +7,7 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
-	knowledgeapi "holdfast/backend/itsm/knowledge/httpapi"
+	knowledgeservice "holdfast/backend/itsm/knowledge/service"
 )
 
 func TestReviewsAndFeedbackReachTheOwner(t *testing.T) {
@@ -31,9 +31,9 @@ func TestReviewsAndFeedbackReachTheOwner(t *testing.T) {
 		t.Helper()
 		read("POST", "/records/"+article.ID+"/changes", map[string]any{"changes": changes}, &struct{}{})
 	}
-	waiting := func() []knowledgeapi.ArticleToReview {
+	waiting := func() []knowledgeservice.ArticleToReview {
 		t.Helper()
-		var list knowledgeapi.ArticlesToReview
+		var list knowledgeservice.ArticlesToReview
 		read("GET", "/articles/waiting", nil, &list)
 		return list.Articles
 	}
@@ -55,7 +55,7 @@ func TestReviewsAndFeedbackReachTheOwner(t *testing.T) {
 	if all := waiting(); len(all) != 1 || len(all[0].Remarks) != 0 {
 		t.Errorf("after the answer %+v waits", all)
 	}
-	var view knowledgeapi.ArticleView
+	var view knowledgeservice.ArticleView
 	read("GET", "/articles/"+article.ID, nil, &view)
 	if !view.ReviewDue || len(view.Remarks) != 1 || !view.Remarks[0].Answered || view.Remarks[0].Answer != "Added" {
 		t.Errorf("the article says %+v, review due %v", view.Remarks, view.ReviewDue)

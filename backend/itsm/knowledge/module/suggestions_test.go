@@ -7,7 +7,7 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
-	knowledgeapi "holdfast/backend/itsm/knowledge/httpapi"
+	knowledgeservice "holdfast/backend/itsm/knowledge/service"
 )
 
 func TestMatchingArticlesAreSuggestedWithUsageCount(t *testing.T) {
@@ -30,16 +30,16 @@ func TestMatchingArticlesAreSuggestedWithUsageCount(t *testing.T) {
 	vpn := createArticle("VPN: when it drops", "Turn the Wi-Fi off and on. Pages load again after a second.", true)
 	createArticle("VPN for guests", "Not finished yet.", false)
 	createArticle("Printers", "A printer needs no VPN.", true)
-	suggestionsFor := func(text string) []knowledgeapi.SuggestedArticle {
+	suggestionsFor := func(text string) []knowledgeservice.SuggestedArticle {
 		t.Helper()
-		var list knowledgeapi.SuggestedArticles
+		var list knowledgeservice.SuggestedArticles
 		answer := p.Request(t, "GET", "/articles/fitting?text="+url.QueryEscape(text), nil)
 		if err := json.Unmarshal(answer.Body.Bytes(), &list); err != nil || answer.Code != 200 {
 			t.Fatal(answer.Code, answer.Body)
 		}
 		return list.Articles
 	}
-	suggestions := func() []knowledgeapi.SuggestedArticle { return suggestionsFor("VPN drops again") }
+	suggestions := func() []knowledgeservice.SuggestedArticle { return suggestionsFor("VPN drops again") }
 	waittest.For(t, "a suggested article", func() (any, bool) {
 		found := suggestions()
 		return found, len(found) > 0

@@ -1,9 +1,13 @@
 package service
 
 import (
+	"cmp"
+	"context"
+	"slices"
 	"time"
 
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/knowledge"
 	"holdfast/backend/site"
 )
@@ -35,4 +39,42 @@ func FeedbackViews(v *site.Services, article *record.State) []ArticleFeedback {
 		views = append(views, view)
 	}
 	return views
+}
+
+// ArticleToReview is an article that is due for review or has unanswered feedback.
+type ArticleToReview struct {
+	Article   site.Ref          `json:"article"`
+	ReviewOn  *time.Time        `json:"reviewOn,omitempty" doc:"when the review became due"`
+	Remarks   []ArticleFeedback `json:"remarks" doc:"unanswered feedback"`
+	ChangedAt time.Time         `json:"changedAt"`
+}
+
+// ArticlesToReview lists the user's articles that need attention.
+type ArticlesToReview struct {
+	Articles []ArticleToReview `json:"articles"`
+}
+
+// ListArticlesToReview returns the user's articles that are due for review or have unanswered feedback, earliest review date first.
+func ListArticlesToReview(_ context.Context, r *site.ReadContext) (ArticlesToReview, error) {
+	list := ArticlesToReview{Articles: []ArticleToReview{}}
+	now := r.Now().In(r.Zone())
+	for _, id := range r.Tables.For(knowledge.Article).Matching(map[string][]string{trait.FieldOwner: {r.Actor.Person.String()}}) {
+		state := r.Cache.Get(id)
+		if state == nil || !knowledge.NeedsAttention(state, now) {
+			continue
+		}
+		entry := ArticleToReview{Article: *r.Ref(id), ChangedAt: state.Changed.When().Time()}
+		if knowledge.IsReviewDue(state, now) {
+			on := state.Shown(knowledge.FieldReviewOn).AsInstant().Time()
+			entry.ReviewOn = &on
+		}
+		entry.Remarks = slices.DeleteFunc(FeedbackViews(r.Services, state), func(r ArticleFeedback) bool {
+			return r.Answered
+		})
+		list.Articles = append(list.Articles, entry)
+	}
+	slices.SortFunc(list.Articles, func(a, b ArticleToReview) int {
+		return cmp.Or(site.CompareDeadlines(a.ReviewOn, b.ReviewOn), cmp.Compare(a.Article.ID, b.Article.ID))
+	})
+	return list, nil
 }

@@ -61,3 +61,46 @@ func RelatedArticles(ctx context.Context, v *site.Services, text string) ([]reco
 		return !there || !relevant || !slices.Equal(table.Values(&row, knowledge.FieldStatus), []string{knowledge.Published})
 	}), nil
 }
+
+type SuggestionsInput struct {
+	Text  string `query:"text" required:"true" doc:"the text for which to suggest articles"`
+	Limit int    `query:"limit" default:"3" minimum:"1" maximum:"20"`
+}
+
+// SuggestedArticle is a published article that matches a text.
+type SuggestedArticle struct {
+	Article site.RecordSummary `json:"article"`
+	Text    string             `json:"text" doc:"in Markdown"`
+	Helped  int                `json:"helped" doc:"the number of tickets resolved with it"`
+}
+
+// SuggestedArticles lists suggestions, best match first.
+type SuggestedArticles struct {
+	Articles []SuggestedArticle `json:"articles"`
+}
+
+// SuggestArticles returns the first in.Limit articles that are related to a text, and how many tickets each has helped.
+func SuggestArticles(ctx context.Context, r *site.ReadContext, in *SuggestionsInput) (none SuggestedArticles, err error) {
+	ids, err := RelatedArticles(ctx, r.Services, in.Text)
+	if err != nil {
+		return none, err
+	}
+	list := SuggestedArticles{Articles: []SuggestedArticle{}}
+	for _, id := range ids {
+		if len(list.Articles) == in.Limit {
+			break
+		}
+		state := r.Cache.Get(id)
+		if state == nil || state.Archived {
+			continue
+		}
+		helped, err := CountHelpedTickets(r.Services, state)
+		if err != nil {
+			return none, err
+		}
+		list.Articles = append(list.Articles, SuggestedArticle{
+			Article: r.RecordSummary(id), Text: state.Shown(knowledge.FieldBody).AsText(), Helped: helped,
+		})
+	}
+	return list, nil
+}

@@ -19,7 +19,8 @@ func Module() web.Module {
 // register adds all of the area's routes.
 func register(router *web.Router, s *web.Server) {
 	web.Handle(
-		router, http.MethodGet, "/api-imports/{id}", "api-import", "Get the progress of an API import", web.WithReadContext(s, getStatus),
+		router, http.MethodGet, "/api-imports/{id}", "api-import", "Get the progress of an API import",
+		web.WithID(s, migrationservice.GetStatus),
 	)
 	web.Handle(
 		router, http.MethodPost, "/api-imports/{id}/requests", "request-api-import", "Preview, run, stop or cut over an API import",

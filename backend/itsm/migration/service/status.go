@@ -1,6 +1,7 @@
 package service
 
 import (
+	"context"
 	"time"
 
 	"holdfast/backend/core/i18n"
@@ -77,4 +78,41 @@ func previewOf(r *site.ReadContext, settings *migration.Settings) APIImportPrevi
 		return APIImportPreview{State: "failed", Error: preview.Error.Text()}
 	}
 	return APIImportPreview{State: "passed", Sample: &preview.Sample}
+}
+
+func GetStatus(ctx context.Context, r *site.ReadContext, id string) (APIImportStatus, error) {
+	state, err := FindImport(ctx, r, id)
+	if err != nil {
+		return APIImportStatus{}, err
+	}
+	return StatusOf(r, state), nil
+}
+
+// APIImportDifference is one difference between the tool and Holdfast.
+type APIImportDifference struct {
+	Number  string    `json:"number" doc:"in the tool; empty if it concerns no single ticket"`
+	Record  *site.Ref `json:"record,omitempty"`
+	Message i18n.Text `json:"message"`
+}
+
+// APIImportDifferences is one page of the differences that a reconciliation found.
+type APIImportDifferences struct {
+	Differences []APIImportDifference `json:"differences"`
+	Pages       int                   `json:"pages"`
+}
+
+func ListDifferences(ctx context.Context, r *site.ReadContext, id string, page int) (APIImportDifferences, error) {
+	list := APIImportDifferences{Differences: []APIImportDifference{}}
+	state, err := FindImport(ctx, r, id)
+	if err != nil {
+		return list, err
+	}
+	count := Progress[migration.Run](r.Cache, state.ID, migration.RunJob).Reconciliation.Differences
+	if list.Pages = (count + migration.DifferencesPerPage - 1) / migration.DifferencesPerPage; page > list.Pages {
+		return list, nil
+	}
+	for _, found := range Progress[[]migration.Difference](r.Cache, state.ID, migration.DifferencesJob(page-1)) {
+		list.Differences = append(list.Differences, APIImportDifference{found.Number, r.Ref(found.Record), found.Message.Text()})
+	}
+	return list, nil
 }

@@ -1,22 +1,38 @@
 // Package httpapi serves alerts and availability checks.
 package httpapi
 
-import "holdfast/backend/web"
+import (
+	"net/http"
+
+	monitoringservice "holdfast/backend/itsm/monitoring/service"
+	"holdfast/backend/web"
+)
 
 // Module returns what the monitoring area adds to the API.
 func Module() web.Module {
 	return web.Module{Routes: register, Classes: routeClasses}
 }
 
-// routes carries the handlers of this package.
-type routes struct{ *web.Server }
-
 // register adds all of the area's routes.
-func register(router *web.Router, server *web.Server) {
-	s := routes{server}
-	s.registerAlerts(router)
-	s.registerZabbix(router)
-	s.registerChecks(router)
+func register(router *web.Router, s *web.Server) {
+	web.Handle(
+		router, http.MethodPost, "/alert-sources/{id}/token", "make-source-token", "Generate a new token for an alert source",
+		web.WithID(s, monitoringservice.CreateSourceToken),
+	)
+	web.Handle(
+		router, http.MethodGet, "/tickets/{id}/alerts", "incident-alerts", "List an incident's alerts",
+		web.WithID(s, monitoringservice.ListIncidentAlerts),
+	)
+
+	web.Handle(
+		router, http.MethodGet, "/alert-sources/{id}/zabbix", "zabbix-media-type", "Get the Zabbix media type for an alert source",
+		web.WithID(s, monitoringservice.GetZabbixMediaType),
+	)
+
+	web.Handle(
+		router, http.MethodGet, "/checks", "check-board", "List the checks with their latest results",
+		web.WithoutInput(s, monitoringservice.GetCheckBoard),
+	)
 }
 
 // routeClasses says who may call each of these routes.

@@ -28,7 +28,7 @@ func TestFromSimilarIncidentsToAKnownError(t *testing.T) {
 		)
 	}
 	candidates := func() []problemservice.ProblemCandidate {
-		return apptest.Get[problemapi.ProblemCandidates](t, p, "/problems/candidates").Candidates
+		return apptest.Get[problemservice.ProblemCandidates](t, p, "/problems/candidates").Candidates
 	}
 	waittest.Equal(t, "the number of problem candidates", 1, func() int { return len(candidates()) })
 	found := candidates()[0]
@@ -50,8 +50,9 @@ func TestFromSimilarIncidentsToAKnownError(t *testing.T) {
 			"changes": []any{map[string]any{"op": "text", "field": field, "value": value}},
 		})
 	}
-	known := func(text, service string) []problemapi.KnownError {
-		return apptest.Get[problemapi.KnownErrorList](t, p, "/problems/known-errors?service="+service+"&text="+url.QueryEscape(text)).Errors
+	known := func(text, service string) []problemservice.KnownError {
+		path := "/problems/known-errors?service="+service+"&text="+url.QueryEscape(text)
+		return apptest.Get[problemservice.KnownErrorList](t, p, path).Errors
 	}
 	waittest.Equal(t, "the number of matching known errors", 1, func() int { return len(known("my VPN drops again", "")) })
 	if shown := known("", service.ID); len(shown) != 1 || !strings.Contains(shown[0].Workaround, "<strong>again</strong>") ||
@@ -61,8 +62,8 @@ func TestFromSimilarIncidentsToAKnownError(t *testing.T) {
 	if others := known("The coffee machine is broken", ""); len(others) != 0 {
 		t.Errorf("shown for something else: %+v", others)
 	}
-	sending := func() problemapi.WorkaroundView {
-		return apptest.Get[problemapi.WorkaroundView](t, p, "/problems/"+problem.ID+"/workaround")
+	sending := func() problemservice.WorkaroundView {
+		return apptest.Get[problemservice.WorkaroundView](t, p, "/problems/"+problem.ID+"/workaround")
 	}
 	if seen := sending(); len(seen.To) != 2 || seen.To[0].Caller == "" || seen.Told != 0 ||
 		!strings.Contains(seen.HTML, "<strong>again</strong>") {

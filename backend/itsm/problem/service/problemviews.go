@@ -1,6 +1,7 @@
 package service
 
 import (
+	"context"
 	"slices"
 	"strings"
 	"time"
@@ -165,4 +166,22 @@ func fixEffectView(v *site.Services, outcomes *desk.IncidentOutcomes) *site.Prob
 		view.Open = append(view.Open, v.RecordSummary(incident.ID))
 	}
 	return view
+}
+
+// ProblemCandidates lists the groups, largest first.
+type ProblemCandidates struct {
+	Candidates []ProblemCandidate `json:"candidates"`
+}
+
+// ListCandidates groups recent incidents without a known cause by similarity, and returns each group as a possible problem.
+func ListCandidates(_ context.Context, r *site.ReadContext) (none ProblemCandidates, err error) {
+	reports, err := RecentUnexplainedIncidents(r.Services, r.Now().AddDate(0, 0, -CandidateDays))
+	if err != nil {
+		return none, err
+	}
+	list := ProblemCandidates{Candidates: []ProblemCandidate{}}
+	for _, group := range problem.Clusters(reports) {
+		list.Candidates = append(list.Candidates, CandidateView(r.Services, group))
+	}
+	return list, nil
 }

@@ -2,21 +2,43 @@
 // assignments for a ticket's history.
 package httpapi
 
-import "holdfast/backend/web"
+import (
+	"net/http"
+
+	routingservice "holdfast/backend/itsm/routing/service"
+	"holdfast/backend/web"
+)
 
 // Module returns what the routing area adds to the API.
 func Module() web.Module {
 	return web.Module{
-		Routes: func(router *web.Router, server *web.Server) {
-			routes{server}.registerSuggestions(router)
-			routes{server}.registerAccuracy(router)
-			routes{server}.registerAvailability(router)
-		},
+		Routes: register,
 		Classes: web.RouteClasses{
 			web.ForBrowser: {"ticket-suggestions", "suggestion-accuracy", "team-availability", "ticket-availability"},
 		},
 	}
 }
 
-// routes carries the handlers of this package.
-type routes struct{ *web.Server }
+// register adds all of the area's routes.
+func register(router *web.Router, s *web.Server) {
+	web.Handle(
+		router, http.MethodGet, "/ticket-suggestions", "ticket-suggestions",
+		"Suggest a category, service and team from the similar tickets that the user may read",
+		web.WithReadContext(s, routingservice.SuggestFields),
+	)
+
+	web.Handle(
+		router, http.MethodGet, "/ticket-suggestions/accuracy", "suggestion-accuracy",
+		"Measure the suggestions on the newest tickets that the user may read, each against the tickets created before it",
+		web.WithReadContext(s, routingservice.MeasureAccuracy),
+	)
+
+	web.Handle(
+		router, http.MethodGet, "/teams/{id}/availability", "team-availability",
+		"List a team's members with their open tickets and availability", web.WithID(s, routingservice.BuildTeamAvailability),
+	)
+	web.Handle(
+		router, http.MethodGet, "/tickets/{id}/availability", "ticket-availability",
+		"Check whether automatic assignment has somebody for a ticket", web.WithID(s, routingservice.BuildTicketAvailability),
+	)
+}

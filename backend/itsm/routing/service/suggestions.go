@@ -1,6 +1,9 @@
 package service
 
 import (
+	"context"
+
+	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/routing"
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/site"
@@ -27,4 +30,34 @@ func SuggestionView(v *site.Services, field string, suggestion routing.Suggestio
 		view.Agreeing = append(view.Agreeing, v.RecordSummary(id))
 	}
 	return view
+}
+
+type SuggestionsInput struct {
+	Text   string `query:"text" required:"true" maxLength:"2000" doc:"the ticket's title, followed by the start of its description"`
+	Except string `query:"except" doc:"the id of the ticket itself, if it exists already"`
+}
+
+// FieldSuggestions lists a suggestion for each field on which similar tickets agree.
+type FieldSuggestions struct {
+	Suggestions []FieldSuggestion `json:"suggestions"`
+}
+
+// SuggestFields returns the category, service and team on which similar tickets agree.
+func SuggestFields(ctx context.Context, r *site.ReadContext, in *SuggestionsInput) (none FieldSuggestions, err error) {
+	var except record.ID
+	if in.Except != "" {
+		if except, err = site.ParseID(in.Except); err != nil {
+			return none, err
+		}
+	}
+	neighbours, err := Neighbours(ctx, r.Search, in.Text, except, func(id record.ID) routing.Neighbour {
+		return Describe(r.Cache, id)
+	})
+	list := FieldSuggestions{Suggestions: []FieldSuggestion{}}
+	for _, field := range SuggestedFields() {
+		if suggestion := routing.Suggest(neighbours, field); suggestion.IsConfident {
+			list.Suggestions = append(list.Suggestions, SuggestionView(r.Services, field, suggestion))
+		}
+	}
+	return list, err
 }

@@ -11,7 +11,7 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/itsm/asset"
-	assetapi "holdfast/backend/itsm/asset/httpapi"
+	assetservice "holdfast/backend/itsm/asset/service"
 	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/itsm/ticket/visit"
@@ -117,7 +117,7 @@ func TestPhoneVisitArrivesOnceWithAValidSignature(t *testing.T) {
 	if len(got.Signatures) != 2 || !got.Signatures[0].Valid || got.Signatures[1].Valid {
 		t.Errorf("only the first of two signatures should be valid: %+v", got.Signatures)
 	}
-	if stock := apptest.PhoneData[assetapi.PhoneParts](t, c.phone, "parts").Supplies; stock[0].Quantity != 8 {
+	if stock := apptest.PhoneData[assetservice.PhoneParts](t, c.phone, "parts").Supplies; stock[0].Quantity != 8 {
 		t.Errorf("the stock is %+v", stock)
 	}
 	job := c.onPhone(c.job)

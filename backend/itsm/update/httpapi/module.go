@@ -10,12 +10,12 @@ import (
 )
 
 // routes holds the handlers that depend on this device's installation.
-type routes struct{ installer *selfupdate.Installer }
+type routes struct{ updateservice.Updater }
 
 // Module returns what software updates add to the API. installer may be nil if the routes are only described.
 func Module(installer *selfupdate.Installer) web.Module {
 	return web.Module{
-		Routes: routes{installer}.register,
+		Routes: routes{updateservice.Updater{Installer: installer}}.register,
 		Classes: web.RouteClasses{web.LocalOnly: {
 			"list-updates", "verify-update", "upload-update", "add-update", "withdraw-update", "download-update", "install-update",
 			"revert-update", "cancel-update-upload",
@@ -26,7 +26,7 @@ func Module(installer *selfupdate.Installer) web.Module {
 // register adds all of the area's routes.
 func (h routes) register(router *web.Router, s *web.Server) {
 	const post = http.MethodPost
-	web.Handle(router, http.MethodGet, "/updates", "list-updates", "List the software updates", web.WithReadContext(s, h.list))
+	web.Handle(router, http.MethodGet, "/updates", "list-updates", "List the software updates", web.WithoutInput(s, h.List))
 	web.Handle(router, post, "/updates/verify", "verify-update", "Verify a signed manifest", web.WithReadContext(s, h.verify))
 	web.HandleChunk(
 		router, http.MethodPut, "/updates/uploads/{id}", "upload-update", "Upload the next chunk of a package",
@@ -40,11 +40,11 @@ func (h routes) register(router *web.Router, s *web.Server) {
 	web.Handle(router, post, "/updates/{id}/withdraw", "withdraw-update", "Withdraw an update", web.WithID(s, updateservice.Withdraw))
 	web.Handle(
 		router, post, "/updates/{id}/download", "download-update", "Request this device's package from its peers",
-		web.WithReadContext(s, h.download),
+		web.WithID(s, h.Download),
 	)
 	web.Handle(
 		router, post, "/updates/{id}/install", "install-update", "Install an update, or save its verified package",
 		web.WithReadContext(s, h.install),
 	)
-	web.Handle(router, post, "/updates/revert", "revert-update", "Restore the previous program", web.WithReadContext(s, h.revert))
+	web.Handle(router, post, "/updates/revert", "revert-update", "Restore the previous program", web.WithoutInput(s, h.Revert))
 }

@@ -90,7 +90,7 @@ func (p publisher) upload(t *testing.T, version, signed, uploaded string) servic
 // add adds an update and returns its path in the API.
 func (p publisher) add(t *testing.T, version, content string) string {
 	t.Helper()
-	return "/updates/" + apptest.Post[httpapi.VerifiedUpdate](t, p.App, "/updates", p.upload(t, version, content, content)).ID
+	return "/updates/" + apptest.Post[service.VerifiedUpdate](t, p.App, "/updates", p.upload(t, version, content, content)).ID
 }
 
 func TestUpdateIsInstalledOnlyWhereItsKeyIsTrusted(t *testing.T) {
@@ -107,11 +107,11 @@ func TestUpdateIsInstalledOnlyWhereItsKeyIsTrusted(t *testing.T) {
 	ben.WaitForText(t, "/updates", `"status":"ready"`)
 	ben.AssertRefused(t, added+"/withdraw", nil, "forbidden")
 	ben.AssertRefused(t, "/updates", ana.upload(t, "1.2.0", "x", "x"), "forbidden")
-	apptest.Post[httpapi.UpdateResult](t, ben, added+"/install", nil)
+	apptest.Post[service.UpdateResult](t, ben, added+"/install", nil)
 	assertProgram(t, program, "1.1.0")
 	apptest.AssertContains(t, ben.Body(t, "/updates"), `"status":"installed"`, "once you restart")
 	ben.AssertRefused(t, added+"/install", nil, "Restart Holdfast first")
-	apptest.Post[httpapi.UpdateResult](t, ben, "/updates/revert", nil)
+	apptest.Post[service.UpdateResult](t, ben, "/updates/revert", nil)
 	apptest.AssertContains(t, ben.Body(t, "/updates"), `"status":"ready"`)
 	ben.AssertRefused(t, "/updates/revert", nil, "No previous program")
 
@@ -152,7 +152,7 @@ func TestLaptopWaitsForTheNodesUnlessToldOtherwise(t *testing.T) {
 	ben.GoOffline(t)
 	ben.AssertRefused(t, added+"/install", nil, "--anyway")
 	assertProgram(t, program, "1.0.0")
-	apptest.Post[httpapi.UpdateResult](t, ben, added+"/install?anyway=true", nil)
+	apptest.Post[service.UpdateResult](t, ben, added+"/install?anyway=true", nil)
 	assertProgram(t, program, "1.1.0")
 }
 
@@ -217,7 +217,7 @@ func TestWithdrawnUpdateCannotReturn(t *testing.T) {
 
 func TestPackageIsHandedOver(t *testing.T) {
 	p := newPublisher(t, selfupdate.Debian)
-	result := apptest.Post[httpapi.UpdateResult](t, p.App, p.add(t, "1.1.0", script("1.1.0"))+"/install", nil)
+	result := apptest.Post[service.UpdateResult](t, p.App, p.add(t, "1.1.0", script("1.1.0"))+"/install", nil)
 	if result.Replaced || result.Command != "sudo apt install '"+result.File+"'" {
 		t.Errorf("the result is %+v", result)
 	}

@@ -1,9 +1,12 @@
 package service
 
 import (
+	"cmp"
 	"context"
+	"slices"
 	"time"
 
+	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/update"
@@ -101,4 +104,45 @@ func TransferStatus(r *site.ReadContext, p update.Package) (update.Status, i18n.
 		"{{.percent}}% of the package has arrived. Keep Holdfast connected to another device, or import an offline bundle with attachments.",
 		"percent", file.Received*100/p.Size,
 	)
+}
+
+// SoftwareUpdates describes this device's installation and all updates, the highest version first.
+type SoftwareUpdates struct {
+	Version       string           `json:"version" doc:"of the running program"`
+	Target        string           `json:"target" doc:"the package that this device needs, such as linux-amd64-deb"`
+	Packaged      bool             `json:"packaged" doc:"an installer or a package manager installs updates"`
+	RestartNeeded bool             `json:"restartNeeded" doc:"the program on disk is not the one that is running"`
+	CanRevert     bool             `json:"canRevert"`
+	Keys          []string         `json:"keys" doc:"the ids of the signing keys that this device trusts"`
+	KeysError     i18n.Text        `json:"keysError,omitzero"`
+	Updates       []SoftwareUpdate `json:"updates"`
+}
+
+// List succeeds even if the keys cannot be read, in which case it trusts none.
+func (up Updater) List(ctx context.Context, r *site.ReadContext) (SoftwareUpdates, error) {
+	device, err := up.Installer.Device()
+	list := SoftwareUpdates{
+		Version: cmp.Or(update.VersionNumber(device.Version), device.Version), Target: device.Target,
+		Packaged: up.Installer.IsPackaged(), RestartNeeded: up.Installer.NeedsRestart(), CanRevert: up.Installer.CanRevert(),
+		Keys: []string{}, Updates: []SoftwareUpdate{},
+	}
+	if err != nil {
+		list.KeysError = fault.MessageOf(err)
+	}
+	for _, key := range device.Keys {
+		list.Keys = append(list.Keys, update.KeyID(key.ID()))
+	}
+	for _, state := range r.Cache.Find(update.Kind, nil) {
+		if u, valid := ReadUpdate(r, state); valid {
+			view := Describe(r, state, u, device)
+			if view.Status == Ready && up.Installer.AwaitsRestart(u.Version) {
+				view.Status, view.Message = update.Installed, i18n.T("update.awaitsRestart", "This version runs once you restart Holdfast.")
+			}
+			list.Updates = append(list.Updates, view)
+		}
+	}
+	slices.SortFunc(list.Updates, func(a, b SoftwareUpdate) int {
+		return cmp.Or(update.CompareVersions(b.Version, a.Version), b.Added.Compare(a.Added))
+	})
+	return list, MarkWaiting(ctx, r, list.Updates)
 }

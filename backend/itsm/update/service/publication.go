@@ -87,3 +87,68 @@ func Withdraw(ctx context.Context, r *site.ReadContext, id string) (site.RecordV
 	withdrawal := state.SetMutation(update.FieldWithdrawn, record.Flag(true))
 	return r.RecordResponse(r.Desk.Edit(ctx, r.Actor, desk.Intent{Record: state.ID, Mutations: []record.Mutation{withdrawal}}))
 }
+
+// UploadChunk appends to an upload that belongs to no record yet, so that a wrong package leaves no update behind.
+func UploadChunk(ctx context.Context, r *site.ReadContext, idText string, offset int64, data []byte) (site.Upload, error) {
+	id, err := site.ParseID(idText)
+	if err := cmp.Or(site.CheckPermission(r.Services, policy.ClusterManage), err); err != nil {
+		return site.Upload{}, err
+	}
+	r.Files.MarkTransient(id)
+	received, err := r.Files.AppendUpload(ctx, id, offset, data)
+	return site.Upload{Item: idText, Received: received}, err
+}
+
+// VerifiedUpdate is the content of a manifest whose signature is valid.
+type VerifiedUpdate struct {
+	ID       string          `json:"id"`
+	Version  string          `json:"version"`
+	Packages []UpdatePackage `json:"packages"`
+}
+
+// Verify checks everything that can be checked before the packages are uploaded, and saves nothing.
+func (up Updater) Verify(ctx context.Context, r *site.ReadContext, in *UpdateRequest) (VerifiedUpdate, error) {
+	signed := in.Signed()
+	device, keysErr := up.Installer.Device()
+	manifest, manifestErr := update.ParseManifest(signed.Manifest)
+	if err := cmp.Or(
+		site.CheckPermission(r.Services, policy.ClusterManage), r.Desk.Features().Require(Op, Feature),
+		keysErr, manifestErr, signed.Verify(device.Keys),
+	); err != nil {
+		return VerifiedUpdate{}, err
+	}
+	if existing := r.Cache.Get(signed.RecordID()); existing != nil && update.IsWithdrawn(existing) {
+		return VerifiedUpdate{}, fault.New(fault.Conflict, Op, WithdrawalIsFinal)
+	}
+	verified := VerifiedUpdate{ID: signed.RecordID().String(), Version: manifest.Version}
+	for _, p := range manifest.Packages {
+		verified.Packages = append(verified.Packages, UpdatePackage(p))
+	}
+	return verified, nil
+}
+
+// Add saves an update once its signature and all uploads are verified. For a known manifest, it adds the missing packages and replaces
+// the signature.
+func (up Updater) Add(ctx context.Context, r *site.ReadContext, in *UpdateRequest) (VerifiedUpdate, error) {
+	verified, err := up.Verify(ctx, r, in)
+	if err != nil {
+		return verified, err
+	}
+	files, err := FinishUploads(ctx, r, verified.Packages, in.Uploads)
+	if err != nil {
+		return verified, err
+	}
+	state, err := SaveManifest(ctx, r, verified.Version, in.Signed())
+	if err != nil {
+		return verified, err
+	}
+	saved, _ := update.Read(state)
+	for _, p := range saved.Packages {
+		if file, uploaded := files[p.Target]; uploaded && !saved.Has(p) {
+			if _, err := r.Desk.Attach(ctx, r.Actor, state.ID, file); err != nil {
+				return verified, err
+			}
+		}
+	}
+	return verified, nil
+}

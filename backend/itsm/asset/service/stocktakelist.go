@@ -1,4 +1,4 @@
-package httpapi
+package service
 
 import (
 	"context"
@@ -7,7 +7,7 @@ import (
 
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/asset/stocktake"
-	"holdfast/backend/web"
+	"holdfast/backend/site"
 )
 
 // ListedStocktake summarises all rounds of one stock-take.
@@ -23,14 +23,10 @@ type StocktakeList struct {
 	Stocktakes []ListedStocktake `json:"stocktakes"`
 }
 
-// listStocktakes groups all rounds into stock-takes and returns them newest first. A stock-take is open while any of its rounds is.
-func (s routes) listStocktakes(ctx context.Context, _ *web.None) (*web.Body[StocktakeList], error) {
-	v, err := s.Services(ctx, "api.listStocktakes")
-	if err != nil {
-		return nil, err
-	}
+// ListStocktakes groups all rounds into stock-takes and returns them newest first. A stock-take is open while any of its rounds is.
+func ListStocktakes(_ context.Context, r *site.ReadContext) (StocktakeList, error) {
 	var rounds []stocktake.RoundInfo
-	table := v.Tables.For(stocktake.Round)
+	table := r.Tables.For(stocktake.Round)
 	for _, id := range table.Matching(nil) {
 		if row, there := table.Row(id); there {
 			rounds = append(rounds, stocktake.RoundInfo{ID: id, Place: row.Title, Begun: row.Created.Time()})
@@ -46,12 +42,12 @@ func (s routes) listStocktakes(ctx context.Context, _ *web.None) (*web.Body[Stoc
 		entry := ListedStocktake{ID: first.ID.String(), Place: first.Place, Begun: first.Begun}
 		for _, round := range stocktake.RelatedRounds(first.ID, rounds) {
 			listed[round.ID] = true
-			if v.RecordSummary(round.ID).Status != stocktake.Finished {
+			if r.RecordSummary(round.ID).Status != stocktake.Finished {
 				entry.ID, entry.Open = round.ID.String(), true
 			}
 		}
 		list.Stocktakes = append(list.Stocktakes, entry)
 	}
 	slices.Reverse(list.Stocktakes)
-	return web.Respond(list, nil)
+	return list, nil
 }

@@ -1,15 +1,13 @@
-package httpapi
+package service
 
 import (
 	"context"
-	"net/http"
 
-	routingservice "holdfast/backend/itsm/routing/service"
 	"holdfast/backend/itsm/ticket"
-	"holdfast/backend/web"
+	"holdfast/backend/site"
 )
 
-type accuracyInput struct {
+type AccuracyInput struct {
 	Limit int `query:"limit" default:"200" minimum:"1" maximum:"500" doc:"how many of the newest tickets to replay"`
 }
 
@@ -32,34 +30,23 @@ type SuggestionAccuracy struct {
 	Fields   []FieldAccuracy `json:"fields"`
 }
 
-// registerAccuracy adds the route that measures the suggestions on the organisation's own tickets.
-func (s routes) registerAccuracy(router *web.Router) {
-	web.Handle(
-		router, http.MethodGet, "/ticket-suggestions/accuracy", "suggestion-accuracy",
-		"Measure the suggestions on the newest tickets that the user may read, each against the tickets created before it", s.accuracy,
-	)
-}
-
-func (s routes) accuracy(ctx context.Context, in *accuracyInput) (*web.Body[SuggestionAccuracy], error) {
-	v, err := s.Services(ctx, "api.suggestionAccuracy")
-	if err != nil {
-		return nil, err
-	}
-	var result routingservice.ReplayResult
-	err = v.WithCompleteIndex(ctx, func() (err error) {
-		result, err = routingservice.Replay(ctx, v.Desk.Records(), v.Tables.For(ticket.Incident), v.Search, in.Limit)
+// MeasureAccuracy replays the newest tickets, each against the tickets created before it.
+func MeasureAccuracy(ctx context.Context, r *site.ReadContext, in *AccuracyInput) (none SuggestionAccuracy, err error) {
+	var result ReplayResult
+	err = r.WithCompleteIndex(ctx, func() (err error) {
+		result, err = Replay(ctx, r.Desk.Records(), r.Tables.For(ticket.Incident), r.Search, in.Limit)
 		return err
 	})
 	if err != nil {
-		return nil, err
+		return none, err
 	}
 	view := SuggestionAccuracy{Replayed: result.Replayed}
-	for _, field := range routingservice.SuggestedFields() {
+	for _, field := range SuggestedFields() {
 		a := result.Fields[field]
 		view.Fields = append(view.Fields, FieldAccuracy{
 			Field: field, Evaluated: a.Evaluated, Suggested: a.Suggested, Correct: a.Correct, BaselineGuessed: a.BaselineGuessed,
 			BaselineCorrect: a.BaselineCorrect, BaselineCorrectWhenSuggested: a.BaselineCorrectWhenSuggested,
 		})
 	}
-	return web.Respond(view, nil)
+	return view, nil
 }
