@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
 	"time"
 
 	"holdfast/backend/core/clock"
@@ -74,26 +73,23 @@ func FindAssignedToLeavers(v *site.Services) []DataQualityIssue {
 }
 
 // FindSeenAfterRetirement returns the assets that a stock-take found, or that reported an inventory, after they were retired.
-func FindSeenAfterRetirement(v *site.Services) ([]DataQualityIssue, error) {
+func FindSeenAfterRetirement(r *site.ReadContext) []DataQualityIssue {
 	var found []DataQualityIssue
-	table := v.Tables.For(asset.Asset)
+	table := r.Tables.For(asset.Asset)
 	rounds := slices.DeleteFunc(table.Keys(asset.FieldSeenIn), func(key string) bool { return key == query.None })
 	closed := []string{string(workflow.Closed)}
 	ids := table.WithDate(asset.FieldReportedAt, map[string][]string{query.FacetPhase: closed})
 	if len(rounds) > 0 {
 		ids = append(ids, table.Matching(map[string][]string{asset.FieldSeenIn: rounds, query.FacetPhase: closed})...)
 	}
-	slices.SortFunc(ids, v.CompareCreated)
+	slices.SortFunc(ids, r.CompareCreated)
 	for _, id := range slices.Compact(ids) {
-		state, err := v.Store.View(id)
-		if err != nil {
-			return nil, err
-		}
-		if state != nil && max(lastStocktakeTime(v, state), state.Shown(asset.FieldReportedAt).AsInstant()) > retiredAt(state) {
-			found = append(found, DataQualityIssue{What: "retired", Asset: CountedAssetView(v, id, nil)})
+		state := r.Cache.Get(id)
+		if state != nil && max(lastStocktakeTime(r.Services, state), state.Shown(asset.FieldReportedAt).AsInstant()) > retiredAt(state) {
+			found = append(found, DataQualityIssue{What: "retired", Asset: CountedAssetView(r.Services, id, nil)})
 		}
 	}
-	return found, nil
+	return found
 }
 
 // lastStocktakeTime returns the start of the newest stock-take that found an asset.
@@ -156,11 +152,10 @@ func MergeMutations(v *site.Services, duplicate, survivor *record.State) (clearD
 
 // AssetIdentifiers joins an asset's number, name, tag and serial number, so that a search for any of them finds the merge note.
 func AssetIdentifiers(v *site.Services, state *record.State) string {
-	names := []string{
-		v.NumberOf(state), state.Shown(asset.FieldName).AsText(), state.Shown(asset.FieldTag).AsText(),
+	return site.JoinNonEmpty(
+		" · ", v.NumberOf(state), state.Shown(asset.FieldName).AsText(), state.Shown(asset.FieldTag).AsText(),
 		state.Shown(asset.FieldSerial).AsText(),
-	}
-	return strings.Join(slices.DeleteFunc(names, func(name string) bool { return name == "" }), " · ")
+	)
 }
 
 // DataQualityIssues lists the assets whose data needs correcting.
@@ -174,14 +169,8 @@ const maxIssuesShown = 200
 
 // ListDataQualityIssues finds assets that are duplicates, are assigned to leavers, were seen after retirement, or have a warranty that
 // ends before their purchase. It counts all and lists up to maxIssuesShown.
-func ListDataQualityIssues(_ context.Context, r *site.ReadContext) (none DataQualityIssues, err error) {
-	found := FindDuplicates(r.Services)
-	found = append(found, FindAssignedToLeavers(r.Services)...)
-	again, err := FindSeenAfterRetirement(r.Services)
-	if err != nil {
-		return none, err
-	}
-	found = append(found, again...)
+func ListDataQualityIssues(_ context.Context, r *site.ReadContext) (DataQualityIssues, error) {
+	found := slices.Concat(FindDuplicates(r.Services), FindAssignedToLeavers(r.Services), FindSeenAfterRetirement(r))
 	table := r.Tables.For(asset.Asset)
 	for _, id := range table.DatesOutOfOrder(asset.FieldWarrantyUntil, asset.FieldPurchasedAt) {
 		row, _ := table.Row(id)

@@ -150,7 +150,7 @@ func HandOver(ctx context.Context, r *site.ReadContext, in *HandOverInput) (none
 			return none, err
 		}
 		if created, err := r.Store.View(handover.Receipt); err != nil || created != nil {
-			return r.RecordView(created), err
+			return r.RecordResponse(created, err)
 		}
 	}
 	person, err := r.FindAny(ctx, in.Body.Person)

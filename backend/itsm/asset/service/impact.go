@@ -60,9 +60,7 @@ const maxWorkShown = 5
 // holds the open tickets, changes and similar records about it; all are counted, and up to maxWorkShown are listed.
 func BuildImpactNode(v *site.Services, node impact.Node, row *query.Row, work []query.Row) ImpactNode {
 	view := ImpactNode{Record: v.RecordSummary(node.ID), Steps: node.Steps, Loose: node.Degraded, Work: []site.RecordSummary{}}
-	if keys := v.Tables.For(row.Kind).Values(row, asset.FieldClass); len(keys) > 0 && keys[0] != query.None {
-		view.Class = keys[0]
-	}
+	view.Class = firstValue(v.Tables.For(row.Kind), row, asset.FieldClass)
 	view.WorkCount = len(work)
 	for _, workRow := range work[:min(len(work), maxWorkShown)] {
 		view.Work = append(view.Work, v.RecordSummary(workRow.ID))

@@ -19,9 +19,7 @@ func AssetLabel(v *site.Services, id record.ID) pdf.Label {
 	serial := ""
 	table := v.Tables.For(asset.Asset)
 	if row, listed := table.Row(id); listed {
-		if keys := table.Values(&row, asset.FieldSerial); len(keys) > 0 && keys[0] != "-" {
-			serial = keys[0]
-		}
+		serial = firstValue(table, &row, asset.FieldSerial)
 	}
 	return pdf.Label{Code: cmp.Or(view.Tag, view.Number, serial, view.ID), Name: view.Title}
 }

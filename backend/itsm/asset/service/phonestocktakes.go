@@ -110,7 +110,7 @@ func BuildPhoneStocktakes(_ context.Context, v *site.Services) (PhoneStocktakes,
 		for _, round := range tally.rounds {
 			scanned := tally.assetsSeenIn(round.ID)
 			roundView := PhoneRound{
-				ID: round.ID.String(), Begun: round.Created.When().Time(), Open: isRoundOpen(v, round),
+				ID: round.ID.String(), Begun: round.Created.When().Time(), Open: isRoundOpen(round),
 				Mine: round.Created.Author == v.Actor.Person, Seen: sortedIDTexts(slices.Values(scanned)),
 			}
 			if roundView.Mine && roundView.Open {

@@ -110,9 +110,7 @@ func newTally(v *site.Services, round *record.State, candidates []*record.State)
 	for _, info := range stocktake.RelatedRounds(round.ID, roundInfos) {
 		state := states[info.ID]
 		c.rounds = append(c.rounds, state)
-		if who := v.Ref(state.Created.Author); who != nil {
-			c.counterByRound[info.ID] = who.Title
-		}
+		c.counterByRound[info.ID] = v.Ref(state.Created.Author).TitleOrEmpty()
 		c.resolveUnknownCodes(state)
 	}
 	return c
@@ -241,9 +239,7 @@ func firstValue(table *query.Table, row *query.Row, field string) string {
 // userName returns the name of an asset's user, or "".
 func userName(v *site.Services, table *query.Table, row *query.Row) string {
 	if user, err := site.ParseID(firstValue(table, row, asset.FieldUser)); err == nil {
-		if who := v.Ref(user); who != nil {
-			return who.Title
-		}
+		return v.Ref(user).TitleOrEmpty()
 	}
 	return ""
 }
@@ -256,7 +252,7 @@ func (t *stocktakeTally) View(maxAssets int) Stocktake {
 	for _, round := range t.rounds {
 		view.Rounds = append(view.Rounds, RoundView{
 			ID: round.ID.String(), By: t.Ref(round.Created.Author), Begun: round.Created.When().Time(),
-			Open: isRoundOpen(t.Services, round),
+			Open: isRoundOpen(round),
 			Seen: len(t.assetsSeenIn(round.ID)),
 		})
 	}
@@ -302,7 +298,7 @@ func isLent(v *site.Services, status string, id record.ID) bool {
 }
 
 // isRoundOpen reports whether a round, which is one person's count at a location, has not been marked as finished.
-func isRoundOpen(v *site.Services, round *record.State) bool {
+func isRoundOpen(round *record.State) bool {
 	return round.Shown(trait.FieldStatus).AsText() != stocktake.Finished
 }
 
@@ -314,11 +310,11 @@ var InvalidScanMessage = i18n.T(
 // fault.Invalid if opened, the round that the request names, is finished.
 func (t *stocktakeTally) EnsureOwnRound(ctx context.Context, opened *record.State) (record.ID, error) {
 	for _, round := range append([]*record.State{opened}, t.rounds...) {
-		if round.Created.Author == t.Actor.Person && isRoundOpen(t.Services, round) {
+		if round.Created.Author == t.Actor.Person && isRoundOpen(round) {
 			return round.ID, nil
 		}
 	}
-	if !isRoundOpen(t.Services, opened) {
+	if !isRoundOpen(opened) {
 		return record.ID{}, fault.New(
 			fault.Invalid, "api.scanAsset", i18n.T("asset.stocktakeFinished", "This stocktake is finished. Resume it or start a new one."),
 		)
@@ -329,9 +325,7 @@ func (t *stocktakeTally) EnsureOwnRound(ctx context.Context, opened *record.Stat
 	if err != nil {
 		return record.ID{}, err
 	}
-	if who := t.Ref(t.Actor.Person); who != nil {
-		t.counterByRound[begun.ID] = who.Title
-	}
+	t.counterByRound[begun.ID] = t.Ref(t.Actor.Person).TitleOrEmpty()
 	return begun.ID, nil
 }
 

@@ -15,5 +15,5 @@ type notesInput struct {
 }
 
 func draftNotes(_ context.Context, r *site.ReadContext, state *record.State, in *notesInput) (changeservice.ReleaseNotesDraft, error) {
-	return changeservice.DraftReleaseNotes(r, state, in.Language)
+	return changeservice.DraftReleaseNotes(r, state, in.Language), nil
 }

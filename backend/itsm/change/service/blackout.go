@@ -100,10 +100,7 @@ func unschedule(d *desk.Desk, state *record.State, now time.Time) (draft record.
 	if overlap == 0 || !planned.End.After(now) || !hasWorkflow || machine.Allowed(change.Scheduled, machine.Initial()) != nil {
 		return record.Draft{}, false
 	}
-	step := record.Mutation{
-		Op: record.OpTransition, Record: state.ID, Field: trait.FieldStatus, From: change.Scheduled, Value: record.Text(machine.Initial()),
-	}
-	state.FillSeen(&step)
+	step := desk.TransitionTo(state, machine.Initial())
 	if d.TransitionProblem(state, []record.Mutation{step}, false) != nil {
 		return record.Draft{}, false // a custom workflow requires something that only a person can enter
 	}

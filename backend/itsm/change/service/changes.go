@@ -165,10 +165,8 @@ func AnswerRisk(ctx context.Context, r *site.ReadContext, state *record.State, a
 		all[change.QuestionHistory] = record.Text(strconv.Itoa(max(given, least)))
 	}
 	state, err = r.Desk.Edit(ctx, r.Actor, desk.Intent{
-		Record: state.ID,
-		Mutations: []record.Mutation{
-			{Op: record.OpSet, Field: change.FieldRiskAnswers, Value: record.Named(all), Seen: state.SeenIn(change.FieldRiskAnswers)},
-		},
+		Record:    state.ID,
+		Mutations: []record.Mutation{state.SetMutation(change.FieldRiskAnswers, record.Named(all))},
 	})
 	if err != nil {
 		return none, err

@@ -31,8 +31,7 @@ func ListConflicts(r *site.ReadContext, state *record.State, start, end time.Tim
 		planned.End = end
 	}
 	list := ScheduleConflicts{Clashes: []ScheduleConflict{}}
-	if phase := r.Desk.PhaseOf(state); phase != string(workflow.Open) && phase != string(workflow.Paused) ||
-		state.Shown(trait.FieldStatus).AsText() == change.Review {
+	if !r.Desk.IsActive(state) || state.Shown(trait.FieldStatus).AsText() == change.Review {
 		return list, nil
 	}
 	schedule := ScheduleContextOf(
@@ -65,7 +64,6 @@ type ConflictingChanges struct {
 func ListConflictingChanges(_ context.Context, r *site.ReadContext) (ConflictingChanges, error) {
 	all := ConflictingChanges{Changes: []ConflictingChange{}}
 	table := r.Tables.For(change.Change)
-	schedule := ScheduleContextOf(r.Desk, r.Tables, changeconfig.Rules(r.Config.Published().Configuration()), r.Now())
 	me := r.Actor.Person.String()
 	mine := map[record.ID]bool{}
 	for _, field := range []string{trait.FieldOwner, change.FieldImplementer} {
@@ -73,7 +71,7 @@ func ListConflictingChanges(_ context.Context, r *site.ReadContext) (Conflicting
 			mine[id] = true
 		}
 	}
-	for planned, conflicts := range schedule.AllConflicts(func(planned *change.Planned) bool { return mine[planned.ID] }) {
+	for planned, conflicts := range scheduleContext(r).AllConflicts(func(planned *change.Planned) bool { return mine[planned.ID] }) {
 		entry := ConflictingChange{Change: r.RecordSummary(planned.ID)}
 		for _, conflict := range conflicts {
 			entry.Clashes = append(entry.Clashes, ConflictView(r.Services, &conflict))

@@ -30,13 +30,13 @@ type AgendaItem struct {
 
 // AgendaItems returns the changes on a CAB meeting's agenda, earliest start first: those that meeting.AgendaSection selects among the
 // linked ones and those awaiting approval, scheduled or in review.
-func AgendaItems(v *site.Services, cab *record.State) ([]AgendaItem, error) {
-	links, err := v.Desk.Links(cab)
+func AgendaItems(r *site.ReadContext, cab *record.State) ([]AgendaItem, error) {
+	links, err := r.Desk.Links(cab)
 	if err != nil {
 		return nil, err
 	}
 	linked := map[record.ID]bool{}
-	for _, id := range v.Tables.For(change.Change).Matching(map[string][]string{
+	for _, id := range r.Tables.For(change.Change).Matching(map[string][]string{
 		trait.FieldStatus: {change.Authorize, change.Scheduled, change.Review},
 	}) {
 		linked[id] = false
@@ -44,13 +44,9 @@ func AgendaItems(v *site.Services, cab *record.State) ([]AgendaItem, error) {
 	for _, edge := range links {
 		linked[edge.To] = true
 	}
-	r := v.NewReadContext()
 	items := []AgendaItem{}
 	for id, pinned := range linked {
-		state, err := v.Store.View(id)
-		if err != nil {
-			return nil, err
-		}
+		state := r.Cache.Get(id)
 		if state == nil || state.Kind != change.Change {
 			continue
 		}
@@ -59,11 +55,12 @@ func AgendaItems(v *site.Services, cab *record.State) ([]AgendaItem, error) {
 			continue
 		}
 		item := AgendaItem{
-			Part: part, Change: v.RecordSummary(id), ChangeSummary: *changeSummary(r, state),
-			ReviewBy: ReviewDeadline(v, state), Approval: v.ApprovalView(state), SpeakFor: []site.Ref{}, Minutes: meeting.Minutes(cab, id),
+			Part: part, Change: r.RecordSummary(id), ChangeSummary: *changeSummary(r, state),
+			ReviewBy: ReviewDeadline(r.Services, state), Approval: r.ApprovalView(state), SpeakFor: []site.Ref{},
+			Minutes: meeting.Minutes(cab, id),
 		}
 		if part == meeting.ToDecide {
-			item.SpeakFor = v.Refs(v.Desk.Approvals().RepresentedApprovers(state, cab.ID, v.Actor.Person))
+			item.SpeakFor = r.Refs(r.Desk.Approvals().RepresentedApprovers(state, cab.ID, r.Actor.Person))
 		}
 		items = append(items, item)
 	}
@@ -91,7 +88,7 @@ func GetAgenda(_ context.Context, r *site.ReadContext, cab *record.State) (Agend
 		Chairing: chair == r.Actor.Person, Attending: slices.Contains(present, r.Actor.Person),
 	}
 	var err error
-	agenda.Items, err = AgendaItems(r.Services, cab)
+	agenda.Items, err = AgendaItems(r, cab)
 	return agenda, err
 }
 

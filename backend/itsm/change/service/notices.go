@@ -47,13 +47,10 @@ func BuildNotice(v *site.Services, state *record.State, localizer site.Localizer
 
 // NoticeRecipients returns the people to notify of a change: its watchers, and the users, owners and deputies of the impacted assets and
 // services. The actor, inactive people and those who may not read the change are left out.
-func NoticeRecipients(v *site.Services, state *record.State) ([]*record.State, error) {
+func NoticeRecipients(r *site.ReadContext, state *record.State) []*record.State {
 	ids := state.Refs(trait.FieldWatchers)
-	for _, id := range ImpactedRecords(v, state) {
-		impacted, err := v.Store.View(id)
-		if err != nil {
-			return nil, err
-		}
+	for _, id := range ImpactedRecords(r.Services, state) {
+		impacted := r.Cache.Get(id)
 		if impacted != nil {
 			ids = append(
 				ids, impacted.Shown(asset.FieldUser).AsRef(), impacted.Shown(trait.FieldOwner).AsRef(),
@@ -61,22 +58,19 @@ func NoticeRecipients(v *site.Services, state *record.State) ([]*record.State, e
 			)
 		}
 	}
-	seen := map[record.ID]bool{{}: true, v.Actor.Person: true}
+	seen := map[record.ID]bool{{}: true, r.Actor.Person: true}
 	var affected []*record.State
 	for _, id := range ids {
 		if seen[id] {
 			continue
 		}
 		seen[id] = true
-		person, err := v.Store.View(id)
-		if err != nil {
-			return nil, err
-		}
-		if person != nil && identity.IsActive(person) && identity.MayRead(v.Desk.Views(), id, state) {
+		person := r.Cache.Get(id)
+		if person != nil && identity.IsActive(person) && identity.MayRead(r.Desk.Views(), id, state) {
 			affected = append(affected, person)
 		}
 	}
-	return affected, nil
+	return affected
 }
 
 // ChangeNotice is a draft notice to the people whom a change affects.
@@ -98,22 +92,21 @@ func DraftNotice(r *site.ReadContext, state *record.State, locale site.LocalePar
 	if err != nil || view.When == "" {
 		return view, err
 	}
-	affected, err := NoticeRecipients(r.Services, state)
-	for _, person := range affected {
+	for _, person := range NoticeRecipients(r, state) {
 		view.People = append(view.People, *r.Ref(person.ID))
 		if address := person.Shown(identity.FieldEmail).AsText(); address != "" {
 			view.Addresses = append(view.Addresses, address)
 		}
 	}
 	view.Text = localizer.Text(BuildNotice(r.Services, state, localizer).Text())
-	return view, err
+	return view, nil
 }
 
 // SendNotice appends a notice to a change as a reply and mentions each affected person, which notifies them. It fails with
 // fault.Invalid if they do not fit in one edit.
 func SendNotice(ctx context.Context, r *site.ReadContext, state *record.State, text string) (none site.RecordView, err error) {
-	affected, err := NoticeRecipients(r.Services, state)
-	if err != nil {
+	affected := NoticeRecipients(r, state)
+	if err := r.Cache.Err(); err != nil {
 		return none, err
 	}
 	if len(affected) >= limit.MutationsMax {

@@ -9,18 +9,13 @@ import (
 )
 
 // ReferencedRecords returns the records in a set field, omitting those that are not on this device.
-func ReferencedRecords(v *site.Services, state *record.State, field string) ([]*record.State, error) {
-	var all []*record.State
-	for _, element := range state.Fields[field].Elements {
-		referenced, err := v.Store.View(element.Value.AsRef())
-		if err != nil {
-			return nil, err
-		}
-		if referenced != nil {
+func ReferencedRecords(r *site.ReadContext, state *record.State, field string) (all []*record.State) {
+	for _, id := range state.Refs(field) {
+		if referenced := r.Cache.Get(id); referenced != nil {
 			all = append(all, referenced)
 		}
 	}
-	return all, nil
+	return all
 }
 
 // ReleaseItem returns a record's number and title as an entry for the release notes.
@@ -35,23 +30,15 @@ type ReleaseNotesDraft struct {
 }
 
 // DraftReleaseNotes generates Markdown release notes from a release's changes and fixes. Nothing is saved.
-func DraftReleaseNotes(r *site.ReadContext, state *record.State, language string) (none ReleaseNotesDraft, err error) {
+func DraftReleaseNotes(r *site.ReadContext, state *record.State, language string) ReleaseNotesDraft {
 	locale := i18n.For(language)
 	headings := release.Headings{
 		New:    locale.Text(i18n.T("change.releaseNotesNew", "What's new")),
 		Solved: locale.Text(i18n.T("change.releaseNotesFixed", "Fixed issues")),
 		Outage: locale.Text(i18n.T("change.releaseNotesOutage", "Expected service interruptions")),
 	}
-	changes, err := ReferencedRecords(r.Services, state, release.FieldChanges)
-	if err != nil {
-		return none, err
-	}
-	fixes, err := ReferencedRecords(r.Services, state, release.FieldFixes)
-	if err != nil {
-		return none, err
-	}
 	var content release.Content
-	for _, included := range changes {
+	for _, included := range ReferencedRecords(r, state, release.FieldChanges) {
 		item := ReleaseItem(r.Services, included)
 		if included.Shown(change.FieldOutage).AsFlag() {
 			content.Outage = append(content.Outage, item)
@@ -59,8 +46,8 @@ func DraftReleaseNotes(r *site.ReadContext, state *record.State, language string
 		item.Reason = included.Shown(change.FieldReason).AsText()
 		content.Changes = append(content.Changes, item)
 	}
-	for _, fix := range fixes {
+	for _, fix := range ReferencedRecords(r, state, release.FieldFixes) {
 		content.Fixes = append(content.Fixes, ReleaseItem(r.Services, fix))
 	}
-	return ReleaseNotesDraft{Notes: release.DraftNotes(content, headings)}, nil
+	return ReleaseNotesDraft{Notes: release.DraftNotes(content, headings)}
 }

@@ -5,6 +5,7 @@ import (
 	"net/http"
 
 	"holdfast/backend/format/atom"
+	"holdfast/backend/itsm/continuity/bia"
 	"holdfast/backend/itsm/continuity/major"
 	"holdfast/backend/itsm/continuity/outage"
 	"holdfast/backend/itsm/continuity/plan"
@@ -39,7 +40,7 @@ func register(router *web.Router, s *web.Server) {
 	web.Handle(
 		router, http.MethodGet, "/continuity/analyses/{id}", "get-analysis",
 		"Get the dependencies and inconsistencies of a business impact analysis",
-		web.WithID(s, continuityservice.GetImpactAnalysis),
+		web.OfRecord(s, bia.Kind, continuityservice.GetImpactAnalysis),
 	)
 
 	web.Handle(
@@ -80,7 +81,7 @@ func register(router *web.Router, s *web.Server) {
 	)
 	web.Handle(
 		router, http.MethodGet, "/tickets/{id}/major", "ticket-major", "Get whether an incident is a major incident or a candidate",
-		web.WithID(s, continuityservice.GetMajorCandidate),
+		web.OfRecord(s, ticket.Incident, continuityservice.GetMajorCandidate),
 	)
 	web.Handle(
 		router, http.MethodPost, "/tickets/{id}/major", "propose-major", "Propose an incident as a major incident",
@@ -124,7 +125,7 @@ func register(router *web.Router, s *web.Server) {
 
 	web.Handle(
 		router, http.MethodGet, "/plans/{id}/course", "plan-course", "Get a plan's steps, critical path and validation findings",
-		web.WithID(s, continuityservice.GetPlanSchedule),
+		web.OfRecord(s, plan.KindPlan, continuityservice.GetPlanSchedule),
 	)
 	web.Handle(
 		router, http.MethodGet, "/plans/runbooks", "plan-runbooks", "List the organisation's runbooks and the built-in ones",

@@ -32,11 +32,7 @@ type ObjectiveConflict struct {
 
 // GetImpactAnalysis returns the hard dependencies of a business impact analysis with their RTO and RPO, and the objectives that cannot
 // be met.
-func GetImpactAnalysis(ctx context.Context, r *site.ReadContext, idText string) (ImpactAnalysis, error) {
-	state, err := r.Find(ctx, bia.Kind, idText)
-	if err != nil {
-		return ImpactAnalysis{}, err
-	}
+func GetImpactAnalysis(_ context.Context, r *site.ReadContext, state *record.State) (ImpactAnalysis, error) {
 	needs := bia.Dependencies(state, r.Tables.Relations)
 	view := ImpactAnalysis{Needs: []RecoveryDependency{}, Contradictions: objectiveConflicts(r, state, needs)}
 	for _, id := range needs {

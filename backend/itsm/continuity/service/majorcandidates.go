@@ -67,11 +67,7 @@ func ListMajorCandidates(_ context.Context, r *site.ReadContext) (MajorCandidate
 }
 
 // GetMajorCandidate returns an incident's major incident, if any, and, while it is unresolved, the rules by which it qualifies as one.
-func GetMajorCandidate(ctx context.Context, r *site.ReadContext, id string) (MajorCandidate, error) {
-	incident, err := r.Find(ctx, ticket.Incident, id)
-	if err != nil {
-		return MajorCandidate{}, err
-	}
+func GetMajorCandidate(_ context.Context, r *site.ReadContext, incident *record.State) (MajorCandidate, error) {
 	view := MajorCandidate{Incident: r.RecordSummary(incident.ID), Reasons: []string{}, Major: findMajorIncident(r, incident.ID)}
 	if row, listed := r.Tables.Row(incident.ID); listed && slices.Contains(unresolvedPhases, r.Desk.PhaseOf(incident)) {
 		view.Reasons = majorReasons(r, &row)

@@ -82,7 +82,7 @@ func plansByRelevance(r *site.ReadContext) []*record.State {
 		}
 		return rank
 	}
-	plans := slices.DeleteFunc(r.Cache.Find(plan.KindPlan, nil), func(state *record.State) bool { return !plan.IsUsable(state) })
+	plans := plansInUse(r)
 	slices.SortStableFunc(plans, func(a, b *record.State) int {
 		return cmp.Or(rank(a)-rank(b), cmp.Compare(a.Text(trait.FieldTitle), b.Text(trait.FieldTitle)))
 	})

@@ -3,7 +3,6 @@ package service
 import (
 	"github.com/google/uuid"
 
-	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/continuity/plan"
 	"holdfast/backend/site"
 )
@@ -42,9 +41,7 @@ func phoneStepOf(step *plan.Step) PhoneStep {
 		Key: step.Key, Title: step.Title, From: step.From, Minutes: step.Minutes, After: step.After, Answers: step.Answers,
 		Restores: uuid.UUIDs(step.Restores).Strings(),
 	}
-	if step.Role != (record.ID{}) {
-		view.Role = step.Role.String()
-	}
+	view.Role = site.IDOrEmpty(step.Role)
 	for _, condition := range step.OnlyIf {
 		view.OnlyIf = append(view.OnlyIf, PhoneStepCondition(condition))
 	}

@@ -84,11 +84,7 @@ type PlanFinding struct {
 
 // GetPlanSchedule returns a recovery plan's forecast schedule with rendered instructions and its validation findings. It also lists the
 // steps that the plan defines itself, as opposed to those of the plans that it includes.
-func GetPlanSchedule(ctx context.Context, r *site.ReadContext, id string) (PlanView, error) {
-	state, err := r.Find(ctx, plan.KindPlan, id)
-	if err != nil {
-		return PlanView{}, err
-	}
+func GetPlanSchedule(_ context.Context, r *site.ReadContext, state *record.State) (PlanView, error) {
 	schedule, findings := plannedSchedule(r, state)
 	view := PlanView{RecoverySchedule: WithRenderedInstructions(r, schedule), Own: []DirectStep{}, Findings: []PlanFinding{}}
 	for _, finding := range findings {

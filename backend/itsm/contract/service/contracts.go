@@ -67,75 +67,56 @@ func BuildTermsView(v *site.Services, state *record.State, today sla.Date, zone 
 }
 
 // RenewalChain returns all contracts in a chain of renewals, oldest first, and whether this one is the last.
-func RenewalChain(v *site.Services, state *record.State) (chain []site.RecordSummary, last bool, err error) {
+func RenewalChain(r *site.ReadContext, state *record.State) (chain []site.RecordSummary, last bool) {
 	seen := map[record.ID]bool{}
-	follow := func(as string) ([]site.RecordSummary, error) {
+	follow := func(as string) []site.RecordSummary {
 		var found []site.RecordSummary
 		for at := state; at != nil; {
 			seen[at.ID] = true
-			next, err := LinkedContract(v, at, as)
-			if err != nil {
-				return nil, err
-			}
+			next := LinkedContract(r.Cache, at, as)
 			if next == nil || seen[next.ID] {
 				break
 			}
-			found = append(found, v.RecordSummary(next.ID))
+			found = append(found, r.RecordSummary(next.ID))
 			at = next
 		}
-		return found, nil
+		return found
 	}
-	before, err := follow(link.Renews)
-	if err != nil {
-		return nil, false, err
-	}
-	after, err := follow(link.RenewedBy)
+	before, after := follow(link.Renews), follow(link.RenewedBy)
 	slices.Reverse(before)
-	return slices.Concat(before, []site.RecordSummary{v.RecordSummary(state.ID)}, after), len(after) == 0, err
+	return slices.Concat(before, []site.RecordSummary{r.RecordSummary(state.ID)}, after), len(after) == 0
 }
 
 // LinkedContract returns the first contract to which state has a link of the given type, or nil. It skips archived contracts and
 // terminated renewals.
-func LinkedContract(v *site.Services, state *record.State, linkType string) (*record.State, error) {
-	links, err := v.Desk.Links(state)
-	if err != nil {
-		return nil, err
-	}
-	for _, l := range links {
-		if l.As != linkType {
-			continue
-		}
-		other, err := v.Store.View(l.To)
-		if err != nil {
-			return nil, err
-		}
-		terminated := other != nil && linkType == link.RenewedBy && other.Shown(trait.FieldStatus).AsText() == contract.Terminated
-		if other != nil && other.Kind == contract.Contract && !other.Archived && !terminated {
-			return other, nil
+func LinkedContract(records *desk.RecordCache, state *record.State, linkType string) *record.State {
+	for _, id := range records.LinkedAs(linkType, state.ID) {
+		other := records.Get(id)
+		if other != nil && other.Kind == contract.Contract && !other.Archived && (linkType != link.RenewedBy || !isWithdrawn(other)) {
+			return other
 		}
 	}
-	return nil, nil
+	return nil
 }
 
 // DueReminder returns the reminder for a contract and whether it is due. Only active or approved contracts without notice or renewal
 // get one.
-func DueReminder(v *site.Services, state *record.State, today sla.Date, zone *time.Location) (ReminderView, bool, error) {
+func DueReminder(r *site.ReadContext, state *record.State, today sla.Date, zone *time.Location) (ReminderView, bool) {
 	status := state.Shown(trait.FieldStatus).AsText()
 	if state.Archived || status != contract.Active && status != contract.Approved || len(state.Shown(contract.FieldNoticeGiven)) > 0 {
-		return ReminderView{}, false, nil
+		return ReminderView{}, false
 	}
-	view := ReminderView{Contract: *v.Ref(state.ID), TermsView: BuildTermsView(v, state, today, zone)}
+	view := ReminderView{Contract: *r.Ref(state.ID), TermsView: BuildTermsView(r.Services, state, today, zone)}
 	notice, err := sla.ParseDate(view.NoticeUntil)
 	if err != nil {
-		return view, false, nil // the contract is open-ended
+		return view, false // the contract is open-ended
 	}
 	step, due := contract.DueReminder(notice, today)
 	if !due {
-		return view, false, nil
+		return view, false
 	}
 	view.Step = step
-	next, err := LinkedContract(v, state, link.RenewedBy)
-	return view, next == nil, err
+	return view, LinkedContract(r.Cache, state, link.RenewedBy) == nil
 }
 
 // Key joins a reminder's notice deadline and the number of days ahead of it at which the reminder is due. A contract stores this key to
@@ -166,8 +147,8 @@ func GetTerms(ctx context.Context, r *site.ReadContext, id string, in site.ZoneP
 		return none, err
 	}
 	view := BuildTermsView(r.Services, state, today, zone)
-	view.Chain, view.MayRenew, err = RenewalChain(r.Services, state)
-	return view, err
+	view.Chain, view.MayRenew = RenewalChain(r, state)
+	return view, nil
 }
 
 // SnoozeReminder records a contract's current reminder as seen, which hides it until the next reminder step. It changes nothing if no
@@ -181,8 +162,8 @@ func SnoozeReminder(ctx context.Context, r *site.ReadContext, id string, in site
 	if err != nil {
 		return none, err
 	}
-	view, due, err := DueReminder(r.Services, state, today, zone)
-	if err != nil || !due {
+	view, due := DueReminder(r, state, today, zone)
+	if err := r.Cache.Err(); err != nil || !due {
 		return r.RecordView(state), err
 	}
 	noted := record.Mutation{Op: record.OpSet, Field: contract.FieldReminded, Value: record.Text(view.Key())}
@@ -207,10 +188,7 @@ func ListReminders(_ context.Context, r *site.ReadContext, in *site.ZoneParam) (
 		if state == nil {
 			continue
 		}
-		view, due, err := DueReminder(r.Services, state, today, zone)
-		if err != nil {
-			return none, err
-		}
+		view, due := DueReminder(r, state, today, zone)
 		if due && state.Shown(contract.FieldReminded).AsText() != view.Key() {
 			list.Reminders = append(list.Reminders, view)
 		}

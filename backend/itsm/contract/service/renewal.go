@@ -31,9 +31,7 @@ func renewAutomatically(
 	}
 	var mutations []record.Mutation
 	for _, field := range slices.Sorted(maps.Keys(changes)) {
-		mutations = append(mutations, record.Mutation{
-			Op: record.OpSet, Record: state.ID, Field: field, Value: changes[field], Seen: state.SeenIn(field),
-		})
+		mutations = append(mutations, state.SetMutation(field, changes[field]))
 	}
 	return record.Draft{Space: state.Space, Action: desk.ActionRenew, Mutations: mutations}, true, 0
 }
@@ -81,8 +79,8 @@ func RenewContract(ctx context.Context, r *site.ReadContext, id string, in site.
 	if err != nil {
 		return none, err
 	}
-	if next, err := LinkedContract(r.Services, state, link.RenewedBy); err != nil || next != nil {
-		return r.RecordResponse(next, err)
+	if next := LinkedContract(r.Cache, state, link.RenewedBy); next != nil {
+		return r.RecordView(next), nil
 	}
 	creation := desk.Creation{
 		Kind: contract.Contract, Site: state.Space.Site(), Fields: map[string]record.Value{}, Elements: map[string][]record.Value{},
@@ -98,21 +96,14 @@ func RenewContract(ctx context.Context, r *site.ReadContext, id string, in site.
 		creation.Fields[contract.FieldEnd] = site.DateValue(end, zone)
 	}
 	creation.Elements[record.FieldLinks] = []record.Value{record.Link{As: link.Renews, To: state.ID}.Value()}
-	links, err := r.Desk.Links(state)
-	if err != nil {
-		return none, err
-	}
-	for _, l := range links {
-		if l.As == link.Covers {
-			creation.Elements[record.FieldLinks] = append(creation.Elements[record.FieldLinks], record.Link{As: l.As, To: l.To}.Value())
-		}
+	for _, to := range r.Cache.LinkedAs(link.Covers, state.ID) {
+		creation.Elements[record.FieldLinks] = append(creation.Elements[record.FieldLinks], record.Link{As: link.Covers, To: to}.Value())
 	}
 	for _, tag := range state.Fields[trait.FieldTags].Elements {
 		creation.Elements[trait.FieldTags] = append(creation.Elements[trait.FieldTags], tag.Value)
 	}
-	records := r.Desk.Records()
-	if creation.ID = RenewalID(records, state, creation); records.Err() != nil {
-		return none, records.Err()
+	if creation.ID = RenewalID(r.Cache, state, creation); r.Cache.Err() != nil {
+		return none, r.Cache.Err()
 	}
 	return r.RecordResponse(r.Desk.Create(ctx, r.Actor, creation))
 }

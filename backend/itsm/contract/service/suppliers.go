@@ -217,21 +217,14 @@ func deliveryTimes(ctx context.Context, v *site.Services, id record.ID) (ordered
 
 // ScoreContracts adds a supplier's unarchived contracts to view, ended ones last, and sums the annual cost of the active ones. A cost
 // without an exchange rate is left out of the sum and counted in view.Unconverted.
-func ScoreContracts(v *site.Services, view *SupplierScorecard, id record.ID, rates converter) error {
+func ScoreContracts(r *site.ReadContext, view *SupplierScorecard, id record.ID, rates converter) {
 	var ended []site.RecordSummary
-	for _, contractID := range v.Tables.For(contract.Contract).Matching(map[string][]string{contract.FieldSupplier: {id.String()}}) {
-		state, err := v.Store.View(contractID)
-		if err != nil {
-			return err
-		}
-		if state == nil || state.Archived {
+	for _, state := range r.Cache.Referring(contract.Contract, contract.FieldSupplier, id) {
+		if r.InPhase(state, workflow.Closed) {
+			ended = append(ended, r.RecordSummary(state.ID))
 			continue
 		}
-		if v.InPhase(state, workflow.Closed) {
-			ended = append(ended, v.RecordSummary(contractID))
-			continue
-		}
-		view.Contracts = append(view.Contracts, v.RecordSummary(contractID))
+		view.Contracts = append(view.Contracts, r.RecordSummary(state.ID))
 		if state.Shown(trait.FieldStatus).AsText() == contract.Active {
 			cost, converted := rates.convert(state.Integer(contract.FieldAnnualCost), state.Text(contract.FieldCurrency))
 			if view.Yearly += cost; !converted {
@@ -243,7 +236,6 @@ func ScoreContracts(v *site.Services, view *SupplierScorecard, id record.ID, rat
 	slices.SortFunc(view.Contracts, byNumber)
 	slices.SortFunc(ended, byNumber)
 	view.Contracts = append(view.Contracts, ended...)
-	return nil
 }
 
 // GetScorecard returns a supplier's contacts and contracts, and its ticket and delivery performance in the last ScoredDays.
@@ -270,18 +262,24 @@ func GetScorecard(ctx context.Context, r *site.ReadContext, id string, in site.Z
 			})
 		}
 	}
-	since := today.Add(-ScoredDays).Midnight(zone)
-	if team := state.Shown(supplier.FieldTeam).AsRef(); team != (record.ID{}) {
-		if err := ScoreTickets(r.Services, &view, team, since); err != nil {
-			return none, err
-		}
-	}
-	if err := ScoreDeliveries(ctx, r.Services, &view, state.Shown(trait.FieldTitle).AsText(), since, today, zone); err != nil {
+	if err := ScorePerformance(ctx, r, &view, state, zone); err != nil {
 		return none, err
 	}
 	rates, err := NewConverter(r.Services, books.Currency, today, zone)
 	if err == nil {
-		err = ScoreContracts(r.Services, &view, state.ID, rates)
+		ScoreContracts(r, &view, state.ID, rates)
 	}
 	return view, err
+}
+
+// ScorePerformance adds a supplier's tickets and deliveries of the last ScoredDays to a scorecard.
+func ScorePerformance(ctx context.Context, r *site.ReadContext, view *SupplierScorecard, of *record.State, zone *time.Location) error {
+	today := sla.DateOf(r.AsOf.In(zone))
+	since := today.Add(-ScoredDays).Midnight(zone)
+	if team := of.Ref(supplier.FieldTeam); team != (record.ID{}) {
+		if err := ScoreTickets(r.Services, view, team, since); err != nil {
+			return err
+		}
+	}
+	return ScoreDeliveries(ctx, r.Services, view, of.Text(trait.FieldTitle), since, today, zone)
 }

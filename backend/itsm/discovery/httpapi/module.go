@@ -4,6 +4,7 @@ package httpapi
 import (
 	"net/http"
 
+	"holdfast/backend/itsm/discovery"
 	discoveryservice "holdfast/backend/itsm/discovery/service"
 	"holdfast/backend/web"
 )
@@ -31,7 +32,7 @@ func register(router *web.Router, s *web.Server) {
 	)
 	web.Handle(
 		router, http.MethodPost, "/discovery/ranges/{id}/archive", "archive-discovery-range", "Archive a discovery range",
-		web.WithID(s, discoveryservice.ArchiveRange),
+		web.OfRecord(s, discovery.KindRange, discoveryservice.ArchiveRange),
 	)
 	web.Handle(
 		router, http.MethodPost, "/discovery/ranges/{id}/scans", "start-discovery-scan", "Start a scan of a discovery range",
@@ -39,7 +40,7 @@ func register(router *web.Router, s *web.Server) {
 	)
 	web.Handle(
 		router, http.MethodPost, "/discovery/scans/{id}/cancel", "cancel-discovery-scan", "Cancel a scan",
-		web.WithID(s, discoveryservice.CancelScan),
+		web.OfRecord(s, discovery.KindScan, discoveryservice.CancelScan),
 	)
 	web.Handle(
 		router, http.MethodGet, "/discovery/findings", "list-discovery-findings", "Compare the discovered devices with the CMDB",

@@ -131,11 +131,7 @@ func RangeView(r *site.ReadContext, s discovery.Range) DiscoveryRange {
 }
 
 // ArchiveRange archives a range, which stops its scans and hides its findings. The assets stay.
-func ArchiveRange(ctx context.Context, r *site.ReadContext, id string) (site.RecordSummary, error) {
-	state, err := r.Find(ctx, discovery.KindRange, id)
-	if err != nil {
-		return site.RecordSummary{}, err
-	}
-	_, err = r.Edit(ctx, state.ID, "archive", record.Mutation{Op: record.OpArchive, Record: state.ID, Seen: state.SeenAll()})
+func ArchiveRange(ctx context.Context, r *site.ReadContext, state *record.State) (site.RecordSummary, error) {
+	_, err := r.Edit(ctx, state.ID, "archive", record.Mutation{Op: record.OpArchive, Record: state.ID, Seen: state.SeenAll()})
 	return r.RecordSummary(state.ID), err
 }

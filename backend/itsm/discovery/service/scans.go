@@ -68,11 +68,7 @@ func CheckSiteIsHeld(r *site.ReadContext, s discovery.Range) error {
 }
 
 // CancelScan asks the scanning device to stop. It does nothing if the scan has ended.
-func CancelScan(ctx context.Context, r *site.ReadContext, id string) (DiscoveryScan, error) {
-	scan, err := r.Find(ctx, discovery.KindScan, id)
-	if err != nil {
-		return DiscoveryScan{}, err
-	}
+func CancelScan(ctx context.Context, r *site.ReadContext, scan *record.State) (_ DiscoveryScan, err error) {
 	view := ScanView(r, scan)
 	if view.IsActive() {
 		view.Status = discovery.Cancelled

@@ -29,7 +29,7 @@ func Module() web.Module {
 func register(router *web.Router, s *web.Server) {
 	web.Handle(
 		router, http.MethodGet, "/access-reviews/{id}", "access-review", "List the access grants in an access review",
-		web.WithID(s, governanceservice.GetAccessReview),
+		web.OfRecord(s, governance.KindCampaign, governanceservice.GetAccessReview),
 	)
 	web.Handle(
 		router, http.MethodPost, "/access-reviews/{id}/answers", "answer-review", "Keep, change or revoke an access grant",
@@ -71,7 +71,7 @@ func register(router *web.Router, s *web.Server) {
 
 	web.Handle(
 		router, http.MethodGet, "/policies/{id}", "get-policy", "Get the versions and readers of a policy",
-		web.WithID(s, governanceservice.GetPolicy),
+		web.OfRecord(s, governance.KindPolicy, governanceservice.GetPolicy),
 	)
 	web.Handle(
 		router, http.MethodPost, "/policies/{id}/versions", "publish-policy", "Publish the draft of a policy",

@@ -74,10 +74,7 @@ func AccessEdits(d *desk.Desk, site string, now time.Time) (drafts []record.Draf
 // accessTransition returns the system edit that moves an access grant or one of its tasks to another status, together with further
 // mutations.
 func accessTransition(state *record.State, to string, more ...record.Mutation) record.Draft {
-	step := record.Mutation{
-		Op: record.OpTransition, Record: state.ID, Field: trait.FieldStatus, From: state.Text(trait.FieldStatus), Value: record.Text(to),
-	}
-	state.FillSeen(&step)
+	step := desk.TransitionTo(state, to)
 	return record.Draft{Space: state.Space, Action: desk.ActionAccess, Mutations: append([]record.Mutation{step}, more...)}
 }
 

@@ -29,11 +29,7 @@ type ReviewLine struct {
 
 // GetAccessReview returns the grants of a review campaign with their reviewers and latest answers. Those assigned to the user come
 // first.
-func GetAccessReview(ctx context.Context, r *site.ReadContext, id string) (AccessReview, error) {
-	campaign, err := r.Find(ctx, governance.KindCampaign, id)
-	if err != nil {
-		return AccessReview{}, err
-	}
+func GetAccessReview(_ context.Context, r *site.ReadContext, campaign *record.State) (AccessReview, error) {
 	mine, others := []ReviewLine{}, []ReviewLine{}
 	for _, state := range r.Cache.Referring(governance.KindGrant, governance.FieldCampaigns, campaign.ID) {
 		grant := GrantOf(r.Cache, state)

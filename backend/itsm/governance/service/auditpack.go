@@ -162,9 +162,8 @@ func readAttachment(r *site.ReadContext, file attachment.File, bytesMax int64) [
 	return content
 }
 
-// AuditPack returns a signed HTML page with an audit's plan, controls, evidence, samples and findings. The
-// page embeds the committed history of those records for verification. Its readers are outside the teams, so it has restricted records only
-// on request.
+// AuditPack returns a signed HTML page with an audit's plan, controls, evidence, samples and findings. The page embeds the committed
+// history of those records for verification. Its readers are outside the teams, so it has restricted records only on request.
 func AuditPack(ctx context.Context, r *site.ReadContext, id string, restricted bool, localizer site.Localizer) ([]byte, error) {
 	if !restricted {
 		r = r.WithoutRestricted().NewReadContext()

@@ -13,13 +13,11 @@ import (
 	"holdfast/backend/itsm/change"
 	continuityservice "holdfast/backend/itsm/continuity/service"
 	contractservice "holdfast/backend/itsm/contract/service"
-	"holdfast/backend/itsm/contract/supplier"
 	financeservice "holdfast/backend/itsm/finance/service"
 	"holdfast/backend/itsm/governance"
 	"holdfast/backend/itsm/reporting"
 	reportingservice "holdfast/backend/itsm/reporting/service"
 	"holdfast/backend/service/approval"
-	"holdfast/backend/service/sla"
 	"holdfast/backend/site"
 )
 
@@ -144,12 +142,7 @@ func inspectRecord(
 // supplierMisses counts a supplier's missed and total targets and deliveries, in the same way as its scorecard.
 func supplierMisses(ctx context.Context, r *site.ReadContext, of *record.State, localizer site.Localizer) (missed, all int, err error) {
 	var score contractservice.SupplierScorecard
-	today := sla.DateOf(r.AsOf.In(localizer.Location))
-	since := today.Add(-contractservice.ScoredDays).Midnight(localizer.Location)
-	if team := of.Ref(supplier.FieldTeam); team != (record.ID{}) {
-		err = contractservice.ScoreTickets(ctx, r.Services, &score, team, since)
-	}
-	err = cmp.Or(err, contractservice.ScoreDeliveries(ctx, r.Services, &score, of.Text(trait.FieldTitle), since, today, localizer.Location))
+	err = contractservice.ScorePerformance(ctx, r, &score, of, localizer.Location)
 	missed = score.Breached + score.Late
 	return missed, missed + score.Met + score.OnTime, err
 }

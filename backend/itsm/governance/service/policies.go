@@ -41,11 +41,7 @@ type PolicyReader struct {
 }
 
 // GetPolicy returns a policy's published versions, and who has read or must still read the one in force.
-func GetPolicy(ctx context.Context, r *site.ReadContext, idText string) (PolicyView, error) {
-	state, err := r.Find(ctx, governance.KindPolicy, idText)
-	if err != nil {
-		return PolicyView{}, err
-	}
+func GetPolicy(_ context.Context, r *site.ReadContext, state *record.State) (PolicyView, error) {
 	read := governance.Acknowledgements(state)
 	view := PolicyView{
 		Versions: []PolicyVersion{}, Readers: []PolicyReader{}, Unpublished: governance.HasUnpublishedDraft(state),

@@ -103,11 +103,9 @@ func ErasableContent(r *site.ReadContext, state *record.State) []governance.Pass
 
 // LogRetentionRun adds a note to a rule that lists the records of a run, for auditors. It uses numbers or ids, because the titles were
 // erased.
-func LogRetentionRun(ctx context.Context, r *site.ReadContext, rule string, removed []ErasureTarget, localizer site.Localizer) error {
-	state, err := r.Find(ctx, governance.KindRetention, rule)
-	if err != nil {
-		return err
-	}
+func LogRetentionRun(
+	ctx context.Context, r *site.ReadContext, rule *record.State, removed []ErasureTarget, localizer site.Localizer,
+) error {
 	var numbers []string
 	for _, target := range removed {
 		entry, err := target.Entry()
@@ -120,8 +118,8 @@ func LogRetentionRun(ctx context.Context, r *site.ReadContext, rule string, remo
 		"governance.retentionNote", "Texts and files erased permanently: {{.erased}}, from {{.records}}", "erased", len(removed), "records",
 		strings.Join(slices.Compact(numbers), ", "),
 	))
-	_, err = r.Desk.AppendEntry(
-		ctx, r.Actor, state, trait.FieldNotes, record.Named(map[string]record.Value{trait.ItemText: record.Text(note)}),
+	_, err := r.Desk.AppendEntry(
+		ctx, r.Actor, rule, trait.FieldNotes, record.Named(map[string]record.Value{trait.ItemText: record.Text(note)}),
 	)
 	return err
 }

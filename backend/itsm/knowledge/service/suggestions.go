@@ -3,6 +3,7 @@ package service
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 
 	"holdfast/backend/engine/link"
@@ -46,11 +47,7 @@ func RelatedArticles(ctx context.Context, v *site.Services, text string) ([]reco
 			matches[hit.ID]++
 		}
 	}
-	var ids []record.ID
-	for id := range weights {
-		ids = append(ids, id)
-	}
-	slices.SortFunc(ids, func(a, b record.ID) int {
+	ids := slices.SortedFunc(maps.Keys(weights), func(a, b record.ID) int {
 		return cmp.Or(cmp.Compare(weights[b], weights[a]), cmp.Compare(a.String(), b.String()))
 	})
 	table := v.Tables.For(knowledge.Article)

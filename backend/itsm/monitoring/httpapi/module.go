@@ -4,7 +4,9 @@ package httpapi
 import (
 	"net/http"
 
+	"holdfast/backend/itsm/monitoring/alert"
 	monitoringservice "holdfast/backend/itsm/monitoring/service"
+	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/web"
 )
 
@@ -17,16 +19,16 @@ func Module() web.Module {
 func register(router *web.Router, s *web.Server) {
 	web.Handle(
 		router, http.MethodPost, "/alert-sources/{id}/token", "make-source-token", "Generate a new token for an alert source",
-		web.WithID(s, monitoringservice.CreateSourceToken),
+		web.OfRecord(s, alert.KindSource, monitoringservice.CreateSourceToken),
 	)
 	web.Handle(
 		router, http.MethodGet, "/tickets/{id}/alerts", "incident-alerts", "List an incident's alerts",
-		web.WithID(s, monitoringservice.ListIncidentAlerts),
+		web.OfRecord(s, ticket.Incident, monitoringservice.ListIncidentAlerts),
 	)
 
 	web.Handle(
 		router, http.MethodGet, "/alert-sources/{id}/zabbix", "zabbix-media-type", "Get the Zabbix media type for an alert source",
-		web.WithID(s, monitoringservice.GetZabbixMediaType),
+		web.OfRecord(s, alert.KindSource, monitoringservice.GetZabbixMediaType),
 	)
 
 	web.Handle(

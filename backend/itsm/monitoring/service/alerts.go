@@ -9,7 +9,6 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/monitoring/alert"
-	"holdfast/backend/itsm/ticket"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
 )
@@ -41,28 +40,20 @@ const maxAlertsShown = 20
 
 // CreateSourceToken replaces an alert source's token with a random one and returns it with the intake path. It stores only the token's
 // hash, and clears an expiry date that has passed.
-func CreateSourceToken(ctx context.Context, r *site.ReadContext, id string) (SourceToken, error) {
-	source, err := r.Find(ctx, alert.KindSource, id)
-	if err != nil {
-		return SourceToken{}, err
-	}
+func CreateSourceToken(ctx context.Context, r *site.ReadContext, source *record.State) (SourceToken, error) {
 	token := SourceToken{Path: alert.IntakePath + source.ID.String(), Token: "HA1-" + rand.Text()}
 	mutations := []record.Mutation{source.SetMutation(alert.FieldToken, alert.HashToken(token.Token))}
 	if until := source.Time(alert.FieldTokenUntil); !until.IsZero() && until.Before(r.AsOf) {
 		mutations = append(mutations, source.SetMutation(alert.FieldTokenUntil, nil))
 	}
-	_, err = r.Desk.Edit(ctx, r.Actor, desk.Intent{Record: source.ID, Mutations: mutations})
+	_, err := r.Desk.Edit(ctx, r.Actor, desk.Intent{Record: source.ID, Mutations: mutations})
 	return token, err
 }
 
 // ListIncidentAlerts counts the firing and cleared alerts of an incident and of the tickets merged into it, and lists the first of
 // them.
-func ListIncidentAlerts(ctx context.Context, r *site.ReadContext, id string) (IncidentAlerts, error) {
+func ListIncidentAlerts(_ context.Context, r *site.ReadContext, incident *record.State) (IncidentAlerts, error) {
 	view := IncidentAlerts{Alerts: []AlertView{}}
-	incident, err := r.Find(ctx, ticket.Incident, id)
-	if err != nil {
-		return view, err
-	}
 	merged, err := ticketservice.MergedFrom(r.Desk, incident)
 	var incidents []string
 	for _, state := range append(merged, incident) {

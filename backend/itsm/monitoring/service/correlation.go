@@ -9,7 +9,6 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/engine/workflow"
 	"holdfast/backend/format/markdown"
 	"holdfast/backend/itsm/monitoring/alert"
 )
@@ -170,8 +169,7 @@ func (c *correlationPass) isUnresolved(incident *record.State) bool {
 	if incident = c.followMerges(incident); incident == nil || incident.Archived {
 		return false
 	}
-	phase := c.desk.PhaseOf(incident)
-	return phase != string(workflow.Resolved) && phase != string(workflow.Closed)
+	return !c.desk.IsFinished(incident)
 }
 
 // sweep proposes the edits that time alone makes necessary for firing alerts without an unresolved incident. It queues an alert for

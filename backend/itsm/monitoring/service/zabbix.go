@@ -5,6 +5,7 @@ import (
 	_ "embed"
 	"strings"
 
+	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/monitoring/alert"
 	"holdfast/backend/site"
 )
@@ -17,10 +18,6 @@ type ZabbixMediaType struct {
 	YAML string `json:"yaml" doc:"to import under Media types in Zabbix; it contains no token"`
 }
 
-func GetZabbixMediaType(ctx context.Context, r *site.ReadContext, id string) (ZabbixMediaType, error) {
-	source, err := r.Find(ctx, alert.KindSource, id)
-	if err != nil {
-		return ZabbixMediaType{}, err
-	}
+func GetZabbixMediaType(_ context.Context, r *site.ReadContext, source *record.State) (ZabbixMediaType, error) {
 	return ZabbixMediaType{strings.ReplaceAll(zabbixMediaType, "INTAKE_PATH", alert.IntakePath+source.ID.String())}, nil
 }

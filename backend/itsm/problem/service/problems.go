@@ -3,6 +3,7 @@ package service
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 	"strings"
 
@@ -35,7 +36,7 @@ func OpenIncidents(d *desk.Desk, cause *record.State) ([]*record.State, error) {
 		if state == nil || state.Kind != ticket.Incident || state.Archived {
 			continue
 		}
-		if phase := d.PhaseOf(state); phase == string(workflow.Open) || phase == string(workflow.Paused) {
+		if d.IsActive(state) {
 			incidents = append(incidents, state)
 		}
 	}
@@ -295,9 +296,7 @@ func CreateFromIncidents(
 		}
 		creation.Elements[record.FieldLinks] = append(creation.Elements[record.FieldLinks], record.Link{As: link.Causes, To: id}.Value())
 	}
-	for field, value := range fields {
-		creation.Fields[field] = value
-	}
+	maps.Copy(creation.Fields, fields)
 	if team != (record.ID{}) {
 		creation.Fields[record.FieldRestrictedTo] = record.Ref(team)
 	}

@@ -36,8 +36,8 @@ const (
 
 // RecentUnexplainedIncidents returns the incidents created since a time that have no linked cause, newest first. It leaves out those whose
 // title was erased or that moved to another site, and stops after the page on which it reaches maxCandidateIncidents.
-func RecentUnexplainedIncidents(v *site.Services, since time.Time) ([]problem.Report, error) {
-	table := v.Tables.For(ticket.Incident)
+func RecentUnexplainedIncidents(r *site.ReadContext, since time.Time) ([]problem.Report, error) {
+	table := r.Tables.For(ticket.Incident)
 	var reports []problem.Report
 	for offset := 0; len(reports) < maxCandidateIncidents; offset += limit.PageRowsMax {
 		page, err := table.List(query.Request{
@@ -53,10 +53,7 @@ func RecentUnexplainedIncidents(v *site.Services, since time.Time) ([]problem.Re
 			if row.Created.Time().Before(since) {
 				return reports, nil
 			}
-			if caused, err := hasKnownCause(v, table, row); err != nil || caused {
-				if err != nil {
-					return nil, err
-				}
+			if hasKnownCause(r, table, row) {
 				continue
 			}
 			if row.Title == record.Removed {
@@ -79,21 +76,9 @@ func RecentUnexplainedIncidents(v *site.Services, since time.Time) ([]problem.Re
 }
 
 // hasKnownCause reports whether an incident has a "caused by" link.
-func hasKnownCause(v *site.Services, table *query.Table, row *query.Row) (bool, error) {
-	if len(table.Values(row, record.FieldLinks)) == 0 && len(v.Tables.LinkingTo(row.ID)) == 0 {
-		return false, nil
-	}
-	state, err := v.Store.View(row.ID)
-	if err != nil || state == nil {
-		return false, err
-	}
-	links, err := v.Desk.Links(state)
-	for _, l := range links {
-		if l.As == link.CausedBy {
-			return true, err
-		}
-	}
-	return false, err
+func hasKnownCause(r *site.ReadContext, table *query.Table, row *query.Row) bool {
+	hasLinks := len(table.Values(row, record.FieldLinks)) > 0 || len(r.Tables.LinkingTo(row.ID)) > 0
+	return hasLinks && len(r.Cache.LinkedAs(link.CausedBy, row.ID)) > 0
 }
 
 // CandidateView describes a non-empty group of similar incidents by their period, service and common title words.
@@ -136,11 +121,7 @@ func candidateReason(incidents int, service, words string) i18n.Text {
 
 // AffectedIncident returns an incident's summary with its requester's name.
 func AffectedIncident(v *site.Services, incident *record.State) site.AffectedIncident {
-	requester := incident.Shown(trait.FieldCallerName).AsText()
-	if person := v.Ref(incident.Shown(trait.FieldCaller).AsRef()); person != nil {
-		requester = person.Title
-	}
-	return site.AffectedIncident{Incident: v.RecordSummary(incident.ID), Caller: requester}
+	return site.AffectedIncident{Incident: v.RecordSummary(incident.ID), Caller: site.RequesterName(v, incident)}
 }
 
 // describeTransition sets view.FixEffect to what a transition that fixes a problem would do to its open incidents.
@@ -175,7 +156,7 @@ type ProblemCandidates struct {
 
 // ListCandidates groups recent incidents without a known cause by similarity, and returns each group as a possible problem.
 func ListCandidates(_ context.Context, r *site.ReadContext) (none ProblemCandidates, err error) {
-	reports, err := RecentUnexplainedIncidents(r.Services, r.Now().AddDate(0, 0, -CandidateDays))
+	reports, err := RecentUnexplainedIncidents(r, r.Now().AddDate(0, 0, -CandidateDays))
 	if err != nil {
 		return none, err
 	}

@@ -5,6 +5,7 @@ package httpapi
 import (
 	"net/http"
 
+	"holdfast/backend/engine/identity"
 	routingservice "holdfast/backend/itsm/routing/service"
 	"holdfast/backend/web"
 )
@@ -35,7 +36,8 @@ func register(router *web.Router, s *web.Server) {
 
 	web.Handle(
 		router, http.MethodGet, "/teams/{id}/availability", "team-availability",
-		"List a team's members with their open tickets and availability", web.WithID(s, routingservice.BuildTeamAvailability),
+		"List a team's members with their open tickets and availability",
+		web.OfRecord(s, identity.Team, routingservice.BuildTeamAvailability),
 	)
 	web.Handle(
 		router, http.MethodGet, "/tickets/{id}/availability", "ticket-availability",

@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/routing"
@@ -31,11 +30,7 @@ type TicketAvailability struct {
 	NobodyAvailable bool `json:"nobodyAvailable" doc:"the ticket's team assigns automatically, and none of its members can get the ticket"`
 }
 
-func BuildTeamAvailability(ctx context.Context, r *site.ReadContext, idText string) (TeamAvailability, error) {
-	team, err := r.Find(ctx, identity.Team, idText)
-	if err != nil {
-		return TeamAvailability{}, err
-	}
+func BuildTeamAvailability(_ context.Context, r *site.ReadContext, team *record.State) (TeamAvailability, error) {
 	view := TeamAvailability{Site: r.Cache.SiteOf(team, r.Actor.Site), Members: []MemberAvailability{}}
 	tickets := r.Tables.For(ticket.Incident)
 	for _, id := range r.Cache.MembersOf(team.ID) {
