@@ -30,8 +30,8 @@ type DataQualityIssue struct {
 	Warranty *time.Time          `json:"warranty,omitempty" doc:"warranty: its last day"`
 }
 
-// FindDuplicates returns the assets with the same tag or serial number as an older one, at any site.
-func FindDuplicates(v *site.Services) []DataQualityIssue {
+// findDuplicates returns the assets with the same tag or serial number as an older one, at any site.
+func findDuplicates(v *site.Services) []DataQualityIssue {
 	var found []DataQualityIssue
 	known := map[record.ID]bool{}
 	table := v.Tables.For(asset.Asset)
@@ -41,15 +41,15 @@ func FindDuplicates(v *site.Services) []DataQualityIssue {
 			if id != oldest && !known[id] {
 				known[id] = true
 				other := v.RecordSummary(oldest)
-				found = append(found, DataQualityIssue{What: "duplicate", Asset: CountedAssetView(v, id, nil), Other: &other})
+				found = append(found, DataQualityIssue{What: "duplicate", Asset: countedAssetView(v, id, nil), Other: &other})
 			}
 		}
 	}
 	return found
 }
 
-// FindAssignedToLeavers returns the assets whose user is inactive or archived, in any open or paused status, such as in use or in repair.
-func FindAssignedToLeavers(v *site.Services) []DataQualityIssue {
+// findAssignedToLeavers returns the assets whose user is inactive or archived, in any open or paused status, such as in use or in repair.
+func findAssignedToLeavers(v *site.Services) []DataQualityIssue {
 	var found []DataQualityIssue
 	left := v.Tables.For(identity.Person).Matching(map[string][]string{identity.FieldActive: {query.No}})
 	for _, key := range v.Tables.For(asset.Asset).Keys(asset.FieldUser) {
@@ -66,14 +66,14 @@ func FindAssignedToLeavers(v *site.Services) []DataQualityIssue {
 			asset.FieldUser: {person.String()}, query.FacetPhase: {string(workflow.Open), string(workflow.Paused)},
 		}) {
 			who := v.RecordSummary(person)
-			found = append(found, DataQualityIssue{What: "left", Asset: CountedAssetView(v, id, nil), Other: &who})
+			found = append(found, DataQualityIssue{What: "left", Asset: countedAssetView(v, id, nil), Other: &who})
 		}
 	}
 	return found
 }
 
-// FindSeenAfterRetirement returns the assets that a stock-take found, or that reported an inventory, after they were retired.
-func FindSeenAfterRetirement(r *site.ReadContext) []DataQualityIssue {
+// findSeenAfterRetirement returns the assets that a stock-take found, or that reported an inventory, after they were retired.
+func findSeenAfterRetirement(r *site.ReadContext) []DataQualityIssue {
 	var found []DataQualityIssue
 	table := r.Tables.For(asset.Asset)
 	rounds := slices.DeleteFunc(table.Keys(asset.FieldSeenIn), func(key string) bool { return key == query.None })
@@ -86,7 +86,7 @@ func FindSeenAfterRetirement(r *site.ReadContext) []DataQualityIssue {
 	for _, id := range slices.Compact(ids) {
 		state := r.Cache.Get(id)
 		if state != nil && max(lastStocktakeTime(r.Services, state), state.Shown(asset.FieldReportedAt).AsInstant()) > retiredAt(state) {
-			found = append(found, DataQualityIssue{What: "retired", Asset: CountedAssetView(r.Services, id, nil)})
+			found = append(found, DataQualityIssue{What: "retired", Asset: countedAssetView(r.Services, id, nil)})
 		}
 	}
 	return found
@@ -117,9 +117,9 @@ var unmergedFields = []string{
 	asset.FieldReportedAt,
 }
 
-// MergeMutations returns the mutations that clear the duplicate's unique values, and those that fill the survivor's empty fields and add
+// mergeMutations returns the mutations that clear the duplicate's unique values, and those that fill the survivor's empty fields and add
 // the set members that it lacks. It skips unmergedFields, lists such as notes, and references to the survivor itself.
-func MergeMutations(v *site.Services, duplicate, survivor *record.State) (clearDuplicate, fillSurvivor []record.Mutation) {
+func mergeMutations(v *site.Services, duplicate, survivor *record.State) (clearDuplicate, fillSurvivor []record.Mutation) {
 	kind, _ := v.Kinds.Kind(asset.Asset)
 	for _, field := range kind.Fields {
 		if slices.Contains(unmergedFields, field.Name) {
@@ -150,8 +150,8 @@ func MergeMutations(v *site.Services, duplicate, survivor *record.State) (clearD
 	return clearDuplicate, fillSurvivor
 }
 
-// AssetIdentifiers joins an asset's number, name, tag and serial number, so that a search for any of them finds the merge note.
-func AssetIdentifiers(v *site.Services, state *record.State) string {
+// assetIdentifiers joins an asset's number, name, tag and serial number, so that a search for any of them finds the merge note.
+func assetIdentifiers(v *site.Services, state *record.State) string {
 	return site.JoinNonEmpty(
 		" · ", v.NumberOf(state), state.Shown(asset.FieldName).AsText(), state.Shown(asset.FieldTag).AsText(),
 		state.Shown(asset.FieldSerial).AsText(),
@@ -170,7 +170,7 @@ const maxIssuesShown = 200
 // ListDataQualityIssues finds assets that are duplicates, are assigned to leavers, were seen after retirement, or have a warranty that
 // ends before their purchase. It counts all and lists up to maxIssuesShown.
 func ListDataQualityIssues(_ context.Context, r *site.ReadContext) (DataQualityIssues, error) {
-	found := slices.Concat(FindDuplicates(r.Services), FindAssignedToLeavers(r.Services), FindSeenAfterRetirement(r))
+	found := slices.Concat(findDuplicates(r.Services), findAssignedToLeavers(r.Services), findSeenAfterRetirement(r))
 	table := r.Tables.For(asset.Asset)
 	for _, id := range table.DatesOutOfOrder(asset.FieldWarrantyUntil, asset.FieldPurchasedAt) {
 		row, _ := table.Row(id)
@@ -178,7 +178,7 @@ func ListDataQualityIssues(_ context.Context, r *site.ReadContext) (DataQualityI
 		found = append(
 			found,
 			DataQualityIssue{
-				What: "warranty", Asset: CountedAssetView(r.Services, id, nil), Bought: &bought, Warranty: &warranty,
+				What: "warranty", Asset: countedAssetView(r.Services, id, nil), Bought: &bought, Warranty: &warranty,
 			},
 		)
 	}
@@ -205,10 +205,10 @@ func MergeAsset(
 	if err != nil {
 		return none, err
 	}
-	free, fill := MergeMutations(r.Services, duplicate, survivor)
+	free, fill := mergeMutations(r.Services, duplicate, survivor)
 	localizer := site.Localizer{Locale: i18n.For(language)}
 	note := localizer.Text(i18n.T("asset.mergeNote", "Merged with a duplicate record of this asset")) + ": " +
-		AssetIdentifiers(r.Services, duplicate)
+		assetIdentifiers(r.Services, duplicate)
 	fill = append(
 		fill,
 		record.Mutation{

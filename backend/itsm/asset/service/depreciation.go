@@ -69,8 +69,8 @@ type BookValuesInput struct {
 	Class string `query:"class" doc:"only assets of this class"`
 }
 
-// DepreciationYearView converts one fiscal year of an asset's depreciation schedule to its API form.
-func DepreciationYearView(entry depreciation.Entry) DepreciationYear {
+// depreciationYearView converts one fiscal year of an asset's depreciation schedule to its API form.
+func depreciationYearView(entry depreciation.Entry) DepreciationYear {
 	return DepreciationYear{
 		Year: fiscalYearLabel(entry.Year), First: site.FormatDate(entry.Year.First), Last: site.FormatDate(entry.Year.Last),
 		Opening: entry.OpeningValue, Depreciation: entry.Depreciation, Closing: entry.ClosingValue,
@@ -199,7 +199,7 @@ func GetDepreciationSchedule(r *site.ReadContext, state *record.State, in site.Z
 		DisposedOn: site.FormatDate(plan.Disposed), Years: []DepreciationYear{}, Value: plan.BookValue(today),
 	}
 	for _, entry := range plan.Schedule(books.YearBegins) {
-		view.Years = append(view.Years, DepreciationYearView(entry))
+		view.Years = append(view.Years, depreciationYearView(entry))
 	}
 	if sold := state.Shown(asset.FieldSoldFor); len(sold) > 0 && !plan.Disposed.IsZero() && len(missingFields) == 0 {
 		price := sold.AsInteger()

@@ -27,9 +27,9 @@ type ImpactNode struct {
 	WorkCount int                  `json:"workCount"`
 }
 
-// ImpactRoots returns the start of the graph: the record itself if it can have dependencies, such as an asset or a service, and
+// impactRoots returns the start of the graph: the record itself if it can have dependencies, such as an asset or a service, and
 // otherwise all such records that it refers to.
-func ImpactRoots(v *site.Services, state *record.State) ([]record.ID, error) {
+func impactRoots(v *site.Services, state *record.State) ([]record.ID, error) {
 	if v.Kinds.Has(state.Kind, trait.HasDependencies) {
 		return []record.ID{state.ID}, nil
 	}
@@ -56,9 +56,9 @@ func ImpactRoots(v *site.Services, state *record.State) ([]record.ID, error) {
 // maxWorkShown limits the open records listed on a node.
 const maxWorkShown = 5
 
-// BuildImpactNode returns the view of a node of the dependency graph. row is the node's own list row and supplies its asset class. work
+// buildImpactNode returns the view of a node of the dependency graph. row is the node's own list row and supplies its asset class. work
 // holds the open tickets, changes and similar records about it; all are counted, and up to maxWorkShown are listed.
-func BuildImpactNode(v *site.Services, node impact.Node, row *query.Row, work []query.Row) ImpactNode {
+func buildImpactNode(v *site.Services, node impact.Node, row *query.Row, work []query.Row) ImpactNode {
 	view := ImpactNode{Record: v.RecordSummary(node.ID), Steps: node.Steps, Loose: node.Degraded, Work: []site.RecordSummary{}}
 	view.Class = firstValue(v.Tables.For(row.Kind), row, asset.FieldClass)
 	view.WorkCount = len(work)
@@ -68,8 +68,8 @@ func BuildImpactNode(v *site.Services, node impact.Node, row *query.Row, work []
 	return view
 }
 
-// AddPeople adds a row's user or requester to the set.
-func AddPeople(v *site.Services, affected map[string]bool, row *query.Row) {
+// addPeople adds a row's user or requester to the set.
+func addPeople(v *site.Services, affected map[string]bool, row *query.Row) {
 	for _, field := range []string{asset.FieldUser, trait.FieldCaller} {
 		for _, id := range v.Tables.For(row.Kind).Values(row, field) {
 			if id != query.None {
@@ -82,8 +82,8 @@ func AddPeople(v *site.Services, affected map[string]bool, row *query.Row) {
 // maxPeopleShown limits the affected users listed by name.
 const maxPeopleShown = 12
 
-// FirstPeopleByName returns up to maxPeopleShown people, sorted by name.
-func FirstPeopleByName(v *site.Services, people map[string]bool) []site.Ref {
+// firstPeopleByName returns up to maxPeopleShown people, sorted by name.
+func firstPeopleByName(v *site.Services, people map[string]bool) []site.Ref {
 	named := make([]site.Ref, 0, len(people))
 	for key := range people {
 		if id, err := site.ParseID(key); err == nil {
@@ -97,9 +97,9 @@ func FirstPeopleByName(v *site.Services, people map[string]bool) []site.Ref {
 // urgencyByKind ranks the kinds that report a failure above planned work.
 var urgencyByKind = map[string]int{ticket.Incident: 2, problem.Problem: 1}
 
-// OpenWorkOn returns the open or paused tickets, problems, changes and similar records, but not contracts, that refer to any of the given
+// openWorkOn returns the open or paused tickets, problems, changes and similar records, but not contracts, that refer to any of the given
 // assets or services by a link or a filterable field, or that these link to. All rows in about must be of aboutKind.
-func OpenWorkOn(v *site.Services, aboutKind string, about ...query.Row) []query.Row {
+func openWorkOn(v *site.Services, aboutKind string, about ...query.Row) []query.Row {
 	underWay := []string{string(workflow.Open), string(workflow.Paused)}
 	var ids []record.ID
 	var keys []string
@@ -183,13 +183,13 @@ type ImpactView struct {
 // GetImpact walks the dependency graph from a record, towards its dependants or its dependencies. It returns the records reached, with
 // the open work on them and the affected people.
 func GetImpact(r *site.ReadContext, state *record.State, in ImpactQuery) (none ImpactView, err error) {
-	from, err := ImpactRoots(r.Services, state)
+	from, err := impactRoots(r.Services, state)
 	if err != nil {
 		return none, err
 	}
 	direction := impact.Direction(in.Direction)
 	graph := impact.Walk(
-		from, direction, RelationsWithUplinks(r.Tables), impact.Limits{Steps: in.Depth, Records: impact.RecordsMax},
+		from, direction, relationsWithUplinks(r.Tables), impact.Limits{Steps: in.Depth, Records: impact.RecordsMax},
 	)
 	view := ImpactView{
 		Record: r.RecordSummary(state.ID), Direction: in.Direction, Depth: in.Depth, Nodes: []ImpactNode{},
@@ -214,13 +214,13 @@ func GetImpact(r *site.ReadContext, state *record.State, in ImpactQuery) (none I
 		selected[row.Kind] = append(selected[row.Kind], row)
 		if len(view.Nodes) < in.Limit {
 			included[node.ID] = true
-			view.Nodes = append(view.Nodes, BuildImpactNode(r.Services, node, &row, OpenWorkOn(r.Services, row.Kind, row)))
+			view.Nodes = append(view.Nodes, buildImpactNode(r.Services, node, &row, openWorkOn(r.Services, row.Kind, row)))
 		}
 	}
 	affected := map[string]bool{}
 	for kind, rows := range selected {
-		for _, related := range slices.Concat(rows, OpenWorkOn(r.Services, kind, rows...)) {
-			AddPeople(r.Services, affected, &related)
+		for _, related := range slices.Concat(rows, openWorkOn(r.Services, kind, rows...)) {
+			addPeople(r.Services, affected, &related)
 		}
 	}
 	for _, kind := range r.Kinds {
@@ -236,6 +236,6 @@ func GetImpact(r *site.ReadContext, state *record.State, in ImpactQuery) (none I
 			})
 		}
 	}
-	view.People, view.PeopleCount = FirstPeopleByName(r.Services, affected), len(affected)
+	view.People, view.PeopleCount = firstPeopleByName(r.Services, affected), len(affected)
 	return view, nil
 }

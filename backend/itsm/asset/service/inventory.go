@@ -61,8 +61,8 @@ type AssetNeighbour struct {
 	Asset   *site.Ref `json:"asset,omitempty"`
 }
 
-// AttributeSources returns the source of each single-valued field that has a value or for which one is reported.
-func AttributeSources(v *site.Services, rules asset.SourceRules, state *record.State, reports asset.Reports) []AssetAttribute {
+// attributeSources returns the source of each single-valued field that has a value or for which one is reported.
+func attributeSources(v *site.Services, rules asset.SourceRules, state *record.State, reports asset.Reports) []AssetAttribute {
 	kind, _ := v.Kinds.Kind(asset.Asset)
 	importer, attributes := imports.Inventories(v), []AssetAttribute{}
 	for _, field := range kind.Fields {
@@ -93,8 +93,8 @@ func AttributeSources(v *site.Services, rules asset.SourceRules, state *record.S
 	return attributes
 }
 
-// PortView converts a port. A neighbour refers to its asset only if the reader can open that.
-func PortView(v *site.Services, port asset.Port) AssetPort {
+// portView converts a port. A neighbour refers to its asset only if the reader can open that.
+func portView(v *site.Services, port asset.Port) AssetPort {
 	view := AssetPort{
 		Name: port.Name, Description: port.Description, MAC: port.MAC, Addresses: port.Addresses, VLANs: port.VLANs,
 		SpeedMbps: port.SpeedMbps, Status: port.Status, Virtual: port.Virtual,
@@ -164,7 +164,7 @@ func GetInventory(ctx context.Context, r *site.ReadContext, id string) (none Ass
 	}
 	rules, reports := assetconfig.SourceRules(r.Config.Published().Configuration()), asset.ReportsOf(state)
 	view := AssetInventory{
-		Sources: []AssetObservation{}, Attributes: AttributeSources(r.Services, rules, state, reports),
+		Sources: []AssetObservation{}, Attributes: attributeSources(r.Services, rules, state, reports),
 		Sections: map[string]AssetObservation{}, Properties: map[string]string{},
 	}
 	for _, source := range rules.Sources(reports, asset.FieldKeys) {
@@ -183,7 +183,7 @@ func GetInventory(ctx context.Context, r *site.ReadContext, id string) (none Ass
 	}
 	view.Counters = winner(asset.SectionCounters).Counters
 	for _, port := range winner(asset.SectionPorts).Ports {
-		view.Ports = append(view.Ports, PortView(r.Services, port))
+		view.Ports = append(view.Ports, portView(r.Services, port))
 	}
 	for _, level := range winner(asset.SectionSupplies).Supplies {
 		view.Supplies = append(view.Supplies, AssetSupplyLevel(level))

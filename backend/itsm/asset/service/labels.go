@@ -13,9 +13,9 @@ import (
 	"holdfast/backend/site"
 )
 
-// AssetLabel returns an asset's label. Its code is the first of these that exists: asset tag, number, serial number, id.
-func AssetLabel(v *site.Services, id record.ID) pdf.Label {
-	view := CountedAssetView(v, id, nil)
+// assetLabel returns an asset's label. Its code is the first of these that exists: asset tag, number, serial number, id.
+func assetLabel(v *site.Services, id record.ID) pdf.Label {
+	view := countedAssetView(v, id, nil)
 	serial := ""
 	table := v.Tables.For(asset.Asset)
 	if row, listed := table.Row(id); listed {
@@ -73,7 +73,7 @@ func LabelsPDF(ctx context.Context, v *site.Services, in *LabelsInput, title str
 	}
 	labels := make([]pdf.Label, 0, len(ids))
 	for _, id := range ids {
-		labels = append(labels, AssetLabel(v, id))
+		labels = append(labels, assetLabel(v, id))
 	}
 	slices.SortStableFunc(labels, func(a, b pdf.Label) int { return cmp.Compare(a.Code, b.Code) })
 	p, err := pdf.Labels(

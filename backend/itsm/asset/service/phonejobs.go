@@ -18,9 +18,9 @@ import (
 	"holdfast/backend/site"
 )
 
-// HoldsBookedPieces reports whether a visit lists at least count pieces of a supply. It does not if the booking was refused, or if
+// holdsBookedPieces reports whether a visit lists at least count pieces of a supply. It does not if the booking was refused, or if
 // somebody has already returned them.
-func HoldsBookedPieces(usedFor, from *record.State, count int64) bool {
+func holdsBookedPieces(usedFor, from *record.State, count int64) bool {
 	covers := func(part visit.Part) bool {
 		return strings.EqualFold(part.Name, from.Text(trait.FieldTitle)) && part.Amount.Cmp(big.NewRat(count, 1)) >= 0
 	}
@@ -57,20 +57,20 @@ func BookPart(ctx context.Context, r *site.ReadContext, usedFor *record.State, s
 	if err := cmp.Or(r.Cache.Err(), err); err != nil {
 		return err
 	}
-	movement, err := StockIntent(from, -used)
+	movement, err := stockIntent(from, -used)
 	if err != nil {
 		return err
 	}
-	if used < 0 && !HoldsBookedPieces(usedFor, from, -used) {
+	if used < 0 && !holdsBookedPieces(usedFor, from, -used) {
 		return fault.New(fault.Invalid, "api.bookPartFromPhone", i18n.T(
 			"asset.partNotOnVisit", "The visit no longer lists these parts, so they were not returned to stock. Check its parts.",
 		))
 	}
-	usage, err := UsageIntent(r.Services, usedFor, from, used)
+	usage, err := usageIntent(r.Services, usedFor, from, used)
 	if err != nil {
 		return err
 	}
-	return SaveMovement(ctx, r, []desk.Intent{usage, movement}, nil)
+	return saveMovement(ctx, r, []desk.Intent{usage, movement}, nil)
 }
 
 // PhoneAssetLinkInput is the input of the action "link-asset", whose record is the job.
@@ -81,9 +81,9 @@ type PhoneAssetLinkInput struct {
 
 // LinkScannedAsset links an asset to a job, unless the two are already linked in any way.
 func LinkScannedAsset(ctx context.Context, v *site.Services, job *record.State, in *PhoneAssetLinkInput) error {
-	found := FindAssetByCode(v, cmp.Or(in.Asset, in.Code))
+	found := findAssetByCode(v, cmp.Or(in.Asset, in.Code))
 	if found == (record.ID{}) && in.Asset != "" { // it may have been merged into another asset
-		found = FindAssetByCode(v, in.Code)
+		found = findAssetByCode(v, in.Code)
 	}
 	if found == (record.ID{}) {
 		return fault.New(fault.NotFound, "api.linkAssetFromPhone", i18n.T(

@@ -15,8 +15,8 @@ import (
 	"holdfast/backend/site"
 )
 
-// ReceiptTable returns a table of the assets on a receipt, sorted by name. Assets that are not on this device are left out.
-func ReceiptTable(v *site.Services, receipt *record.State, localizer site.Localizer) (pdf.Table, error) {
+// receiptTable returns a table of the assets on a receipt, sorted by name. Assets that are not on this device are left out.
+func receiptTable(v *site.Services, receipt *record.State, localizer site.Localizer) (pdf.Table, error) {
 	table := pdf.Table{}
 	for _, heading := range []i18n.Text{
 		i18n.T("asset.name", "Name"), i18n.T("asset.model", "Model"), i18n.T("asset.tag", "Asset tag"),
@@ -65,7 +65,7 @@ func PrintReceipt(v *site.Services, p *pdf.Document, state *record.State, locali
 		})
 	}
 	p.Fields(facts)
-	table, err := ReceiptTable(v, state, localizer)
+	table, err := receiptTable(v, state, localizer)
 	if err != nil {
 		return "", err
 	}

@@ -13,8 +13,8 @@ import (
 	"holdfast/backend/site"
 )
 
-// StockIssue returns the record through which pieces that are issued without a field visit count as a cost; see visit.IsStockIssue.
-func StockIssue(r *site.ReadContext, usedFor, from *record.State, amount int64) desk.Creation {
+// stockIssue returns the record through which pieces that are issued without a field visit count as a cost; see visit.IsStockIssue.
+func stockIssue(r *site.ReadContext, usedFor, from *record.State, amount int64) desk.Creation {
 	name := from.Text(trait.FieldTitle)
 	part := visit.Part{Amount: big.NewRat(amount, 1), Name: name}
 	title := r.Desk.LocaleFor(usedFor).Text(i18n.T("asset.stockIssueTitle", "Issued from stock: {{.name}}", "name", name))
@@ -27,9 +27,9 @@ func StockIssue(r *site.ReadContext, usedFor, from *record.State, amount int64) 
 	}
 }
 
-// ReturnIntents takes returned pieces off a record's stock issues, the newest first, so that they are credited at the price that they
+// returnIntents takes returned pieces off a record's stock issues, the newest first, so that they are credited at the price that they
 // cost. Pieces beyond those that were issued credit nothing.
-func ReturnIntents(r *site.ReadContext, usedFor, to *record.State, amount int64) (intents []desk.Intent) {
+func returnIntents(r *site.ReadContext, usedFor, to *record.State, amount int64) (intents []desk.Intent) {
 	issues := r.Cache.Find(visit.Visit, map[string][]string{visit.FieldFor: {usedFor.ID.String()}})
 	left := big.NewRat(amount, 1)
 	for _, issue := range slices.Backward(issues) {

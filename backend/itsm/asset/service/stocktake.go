@@ -121,7 +121,7 @@ func newTally(v *site.Services, round *record.State, candidates []*record.State)
 func (t *stocktakeTally) resolveUnknownCodes(round *record.State) {
 	for _, element := range round.Fields[stocktake.FieldUnknownCodes].Elements {
 		code := element.Value.AsText()
-		if id := FindAssetByCode(t.Services, code); id != (record.ID{}) {
+		if id := findAssetByCode(t.Services, code); id != (record.ID{}) {
 			t.found[id] = append(t.found[id], t.counterByRound[round.ID])
 		} else if !slices.ContainsFunc(t.unknown, func(other UnknownCode) bool { return strings.EqualFold(other.Code, code) }) {
 			t.unknown = append(t.unknown, UnknownCode{Code: code, Round: round.ID.String(), By: t.counterByRound[round.ID]})
@@ -129,10 +129,10 @@ func (t *stocktakeTally) resolveUnknownCodes(round *record.State) {
 	}
 }
 
-// FindAssetByCode returns the asset with a scanned code, or the zero id. It tries the code as a record id, and then each of its possible
+// findAssetByCode returns the asset with a scanned code, or the zero id. It tries the code as a record id, and then each of its possible
 // spellings as a tag, a serial number and a record number, ignoring case if necessary. Among several matches, it prefers assets that are
 // not retired.
-func FindAssetByCode(v *site.Services, code string) record.ID {
+func findAssetByCode(v *site.Services, code string) record.ID {
 	table := v.Tables.For(asset.Asset)
 	if id, err := site.ParseID(code); err == nil { // labels of assets without a number carry the id
 		if _, listed := table.Row(id); listed {
@@ -215,8 +215,8 @@ func (t *stocktakeTally) outcome(device *CountedAsset) string {
 	return "elsewhere"
 }
 
-// CountedAssetView returns an asset as a stock-take result shows it, with its tag, location and user. by names the people who saw it.
-func CountedAssetView(v *site.Services, id record.ID, by []string) CountedAsset {
+// countedAssetView returns an asset as a stock-take result shows it, with its tag, location and user. by names the people who saw it.
+func countedAssetView(v *site.Services, id record.ID, by []string) CountedAsset {
 	view := CountedAsset{RecordSummary: v.RecordSummary(id), By: append([]string{}, by...)}
 	table := v.Tables.For(asset.Asset)
 	row, listed := table.Row(id)
@@ -260,7 +260,7 @@ func (t *stocktakeTally) View(maxAssets int) Stocktake {
 	labels := map[string]bool{}
 	lists := map[string]*CountedAssets{"found": &view.Found, "elsewhere": &view.Elsewhere, "retired": &view.Retired}
 	for id, by := range seen {
-		device := CountedAssetView(t.Services, id, by)
+		device := countedAssetView(t.Services, id, by)
 		labels[strings.ToLower(device.Tag)] = true
 		list := lists[t.outcome(&device)]
 		list.Assets = append(list.Assets, device)
@@ -270,7 +270,7 @@ func (t *stocktakeTally) View(maxAssets int) Stocktake {
 			view.Expected++
 			continue
 		}
-		switch device := CountedAssetView(t.Services, id, nil); {
+		switch device := countedAssetView(t.Services, id, nil); {
 		// a duplicate record of an asset that was seen; the data quality list reports it
 		case device.Tag != "" && labels[strings.ToLower(device.Tag)]:
 		case isLent(t.Services, device.Status, id):
@@ -353,7 +353,7 @@ func (t *stocktakeTally) RecordScan(ctx context.Context, round record.ID, code s
 		if !was {
 			by = []string{t.counterByRound[round]}
 		}
-		device := CountedAssetView(t.Services, seen, by)
+		device := countedAssetView(t.Services, seen, by)
 		scanned.Asset, scanned.Again, scanned.Outcome = &device, was, t.outcome(&device)
 		intent = sightingIntent(seen, round)
 	}

@@ -34,7 +34,7 @@ func ScanAsset(ctx context.Context, r *site.ReadContext, state *record.State, co
 	}
 	var seen record.ID
 	if code != "" {
-		seen = FindAssetByCode(r.Services, code)
+		seen = findAssetByCode(r.Services, code)
 	} else if seen, err = site.ParseID(assetID); err != nil {
 		return none, err
 	}

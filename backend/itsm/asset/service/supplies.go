@@ -27,8 +27,8 @@ type SupplyView struct {
 	Pending  bool   `json:"pending" doc:"it has edits that are not synced yet"`
 }
 
-// BuildSupplyView converts a consumable to its API form, with its location, its quantity in stock and whether it needs reordering.
-func BuildSupplyView(v *site.Services, state *record.State) SupplyView {
+// buildSupplyView converts a consumable to its API form, with its location, its quantity in stock and whether it needs reordering.
+func buildSupplyView(v *site.Services, state *record.State) SupplyView {
 	quantity, minimum := state.Fields[supply.FieldQuantity].Sum, state.Shown(supply.FieldMinimum).AsInteger()
 	return SupplyView{
 		RecordSummary: site.RecordSummary{ID: state.ID.String(), Kind: state.Kind, Title: state.Shown(trait.FieldTitle).AsText()},
@@ -38,8 +38,8 @@ func BuildSupplyView(v *site.Services, state *record.State) SupplyView {
 	}
 }
 
-// StockIntent returns the edit that adds a positive or negative amount to a supply's stock.
-func StockIntent(state *record.State, amount int64) (desk.Intent, error) {
+// stockIntent returns the edit that adds a positive or negative amount to a supply's stock.
+func stockIntent(state *record.State, amount int64) (desk.Intent, error) {
 	if state.Kind != supply.Supply || amount == 0 {
 		message := i18n.T("asset.invalidStockMovement", "Choose a consumable and enter the quantity to add or withdraw.")
 		return desk.Intent{}, fault.New(fault.Invalid, "api.bookSupply", message)
@@ -48,8 +48,8 @@ func StockIntent(state *record.State, amount int64) (desk.Intent, error) {
 	return desk.Intent{Record: state.ID, Mutations: []record.Mutation{count}}, nil
 }
 
-// SaveMovement saves the edits and the new records of a stock movement as one business action, or nothing if one is refused.
-func SaveMovement(ctx context.Context, r *site.ReadContext, intents []desk.Intent, creations []record.Draft) error {
+// saveMovement saves the edits and the new records of a stock movement as one business action, or nothing if one is refused.
+func saveMovement(ctx context.Context, r *site.ReadContext, intents []desk.Intent, creations []record.Draft) error {
 	var drafts []record.Draft
 	for _, draft := range creations {
 		if err := r.Desk.CheckLocally("api.bookSupply", draft); err != nil {
@@ -67,10 +67,10 @@ func SaveMovement(ctx context.Context, r *site.ReadContext, intents []desk.Inten
 	return err
 }
 
-// UsageIntent returns the edit that records on usedFor that amount pieces of the supply from were used or, if negative, returned. On a
+// usageIntent returns the edit that records on usedFor that amount pieces of the supply from were used or, if negative, returned. On a
 // visit it adjusts the quantity in the parts list and the reference to the supply, removing both if nothing remains. Other records get a
 // note, and a kind without notes fails with fault.Invalid.
-func UsageIntent(v *site.Services, usedFor, from *record.State, amount int64) (desk.Intent, error) {
+func usageIntent(v *site.Services, usedFor, from *record.State, amount int64) (desk.Intent, error) {
 	intent, name := desk.Intent{Record: usedFor.ID}, from.Shown(trait.FieldTitle).AsText()
 	if usedFor.Kind != visit.Visit {
 		if kind, known := v.Kinds.Kind(usedFor.Kind); !known || !kind.Has(trait.HasComments) {
@@ -121,7 +121,7 @@ func ListSupplies(_ context.Context, r *site.ReadContext) (SupplyList, error) {
 	for _, id := range r.Tables.For(supply.Supply).Matching(nil) {
 		state := r.Cache.Get(id)
 		if state != nil && !state.Archived {
-			list.Supplies = append(list.Supplies, BuildSupplyView(r.Services, state))
+			list.Supplies = append(list.Supplies, buildSupplyView(r.Services, state))
 		}
 	}
 	slices.SortFunc(list.Supplies, func(a, b SupplyView) int {
@@ -143,7 +143,7 @@ func ListSupplies(_ context.Context, r *site.ReadContext) (SupplyList, error) {
 func BookSupply(
 	ctx context.Context, r *site.ReadContext, state *record.State, amount int64, usedForID string,
 ) (none SupplyView, err error) {
-	movement, err := StockIntent(state, amount)
+	movement, err := stockIntent(state, amount)
 	if err != nil {
 		return none, err
 	}
@@ -154,7 +154,7 @@ func BookSupply(
 		if err != nil {
 			return none, err
 		}
-		used, err := UsageIntent(r.Services, usedFor, state, -amount)
+		used, err := usageIntent(r.Services, usedFor, state, -amount)
 		if err != nil {
 			return none, err
 		}
@@ -162,20 +162,20 @@ func BookSupply(
 		switch {
 		case usedFor.Kind == visit.Visit: // its own list of parts is priced
 		case amount > 0:
-			intents = append(intents, ReturnIntents(r, usedFor, state, amount)...)
+			intents = append(intents, returnIntents(r, usedFor, state, amount)...)
 		default:
-			issue, _, err := r.Desk.CreationDraft(r.Actor, StockIssue(r, usedFor, state, -amount))
+			issue, _, err := r.Desk.CreationDraft(r.Actor, stockIssue(r, usedFor, state, -amount))
 			if err != nil {
 				return none, err
 			}
 			issues = append(issues, issue)
 		}
 	}
-	if err := SaveMovement(ctx, r, intents, issues); err != nil {
+	if err := saveMovement(ctx, r, intents, issues); err != nil {
 		return none, err
 	}
 	if state, err = r.Store.View(state.ID); err != nil {
 		return none, err
 	}
-	return BuildSupplyView(r.Services, state), nil
+	return buildSupplyView(r.Services, state), nil
 }

@@ -13,8 +13,8 @@ import (
 // endDeviceClasses are the classes that need the network to do their job, unlike a UPS or a rack.
 var endDeviceClasses = []string{"access_point", "computer", "phone", "printer", "server", "storage"}
 
-// RelationsWithUplinks returns the stored relations, but reads an end device's only connection to a network device as a dependency on it.
-func RelationsWithUplinks(tables *query.Tables) impact.Relations {
+// relationsWithUplinks returns the stored relations, but reads an end device's only connection to a network device as a dependency on it.
+func relationsWithUplinks(tables *query.Tables) impact.Relations {
 	uplink := impact.MemoizeByID(func(id record.ID) record.ID { return onlyUplink(tables, id) })
 	return func(of record.ID, linkTypes []string) (found []impact.Relation) {
 		stored := tables.Relations(of, append(slices.Clip(linkTypes), link.ConnectedTo))

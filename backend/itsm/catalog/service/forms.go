@@ -155,8 +155,8 @@ const selfServiceChannel = "self_service"
 // formFields are the fields of a request that its form and its service determine.
 var formFields = []string{trait.FieldDescription, trait.FieldForm, trait.FieldAnswers, trait.FieldService, trait.FieldCaller}
 
-// AddOwnInput adds what was entered besides the answers to a request from a form. The values replace the form's, except formFields.
-func AddOwnInput(v *site.Services, c *desk.Creation, details string, fields map[string]any) error {
+// addOwnInput adds what was entered besides the answers to a request from a form. The values replace the form's, except formFields.
+func addOwnInput(v *site.Services, c *desk.Creation, details string, fields map[string]any) error {
 	if fields[ticket.FieldCategory] != nil {
 		delete(c.Fields, ticket.FieldSubcategory) // it belongs to the form's category
 	}

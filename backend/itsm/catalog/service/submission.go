@@ -36,7 +36,7 @@ func SubmitForm(ctx context.Context, r *site.ReadContext, in *RequestInput) (*re
 	if err != nil {
 		return nil, err
 	}
-	if err := AddOwnInput(r.Services, &c, in.Body.Details, in.Body.Fields); err != nil {
+	if err := addOwnInput(r.Services, &c, in.Body.Details, in.Body.Fields); err != nil {
 		return nil, err
 	}
 	if in.Body.ID != "" {

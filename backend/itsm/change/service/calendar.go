@@ -23,8 +23,8 @@ type PeriodTime struct {
 	To   string `json:"to"`
 }
 
-// CalendarEvent converts a change to a calendar event. It uses only list data, so that plans do not leave Holdfast.
-func CalendarEvent(v *site.Services, row *query.Row, planned *change.Planned) icalendar.Event {
+// calendarEvent converts a change to a calendar event. It uses only list data, so that plans do not leave Holdfast.
+func calendarEvent(v *site.Services, row *query.Row, planned *change.Planned) icalendar.Event {
 	shown := v.RecordSummary(row.ID)
 	lines := []string{shown.StatusLabel}
 	for _, touched := range v.Refs(planned.Assets) {
@@ -44,8 +44,8 @@ func CalendarEvent(v *site.Services, row *query.Row, planned *change.Planned) ic
 	}
 }
 
-// PeriodTimeOf formats the start and end of a span as local times in zone, such as "2026-03-01 22:00".
-func PeriodTimeOf(span sla.Span, zone *time.Location) PeriodTime {
+// periodTimeOf formats the start and end of a span as local times in zone, such as "2026-03-01 22:00".
+func periodTimeOf(span sla.Span, zone *time.Location) PeriodTime {
 	const layout = "2006-01-02 15:04"
 	return PeriodTime{From: span.From.In(zone).Format(layout), To: span.To.In(zone).Format(layout)}
 }
@@ -64,8 +64,8 @@ func CalendarEvents(v *site.Services) []icalendar.Event {
 	today := v.Now().Truncate(24 * time.Hour)
 	from, to := today.AddDate(0, 0, -feedDaysBack), today.AddDate(0, 0, feedDaysAhead)
 	var events []icalendar.Event
-	for row, planned := range ChangesBetween(v, from, to) {
-		events = append(events, CalendarEvent(v, row, planned))
+	for row, planned := range changesBetween(v, from, to) {
+		events = append(events, calendarEvent(v, row, planned))
 	}
 	for _, period := range changeconfig.Rules(v.Config.Published().Configuration()).Periods {
 		for _, span := range period.Times.SpansBetween(from, to) {
@@ -100,10 +100,10 @@ func ReadPeriodTimes(r *site.ReadContext, text, zoneName string) (none PeriodTim
 	view := PeriodTimes{Zone: zone.String(), Foreign: foreign}
 	kept, omitted := icalendar.Nearest(change.MergeSpans(times), r.Now(), maxPeriodTimes)
 	for _, span := range kept {
-		view.Times = append(view.Times, PeriodTimeOf(span, zone))
+		view.Times = append(view.Times, periodTimeOf(span, zone))
 	}
 	if len(omitted) > 0 {
-		view.Omitted = new(PeriodTimeOf(omitted[0], zone))
+		view.Omitted = new(periodTimeOf(omitted[0], zone))
 	}
 	return view, err
 }

@@ -55,8 +55,8 @@ type RiskHistory struct {
 	Least int    `json:"least" doc:"the lowest answer that the track record allows"`
 }
 
-// ConflictView converts a schedule conflict to its view, with a translatable description and whether it blocks the change.
-func ConflictView(v *site.Services, c *change.Conflict) ScheduleConflict {
+// conflictView converts a schedule conflict to its view, with a translatable description and whether it blocks the change.
+func conflictView(v *site.Services, c *change.Conflict) ScheduleConflict {
 	view := ScheduleConflict{
 		Kind: string(c.Reason), Minutes: int((c.Time + time.Minute - 1) / time.Minute), Label: c.Label, Asset: v.Ref(c.Asset),
 	}
@@ -133,7 +133,7 @@ func AssessRisk(v *site.Services, state *record.State) RiskView {
 			entry.Answer = &answerIndex
 		}
 		if question.Key == change.QuestionHistory {
-			past, by := WorstTrackRecord(v, state)
+			past, by := worstTrackRecord(v, state)
 			if least, known := past.SuggestedAnswer(); known {
 				entry.Past = &RiskHistory{TrackRecordView(past), by, least}
 			}
@@ -159,7 +159,7 @@ func AnswerRisk(ctx context.Context, r *site.ReadContext, state *record.State, a
 	}
 	// The track record is stored as an answer. If it were looked up on every edit, another change's failure would invalidate this one's
 	// approval.
-	past, _ := WorstTrackRecord(r.Services, state)
+	past, _ := worstTrackRecord(r.Services, state)
 	if least, known := past.SuggestedAnswer(); known {
 		given := change.ParseAnswers(record.Named(all))[change.QuestionHistory]
 		all[change.QuestionHistory] = record.Text(strconv.Itoa(max(given, least)))

@@ -34,12 +34,12 @@ func ListConflicts(r *site.ReadContext, state *record.State, start, end time.Tim
 	if !r.Desk.IsActive(state) || state.Shown(trait.FieldStatus).AsText() == change.Review {
 		return list, nil
 	}
-	schedule := ScheduleContextOf(
+	schedule := scheduleContextOf(
 		r.Desk, r.Tables, changeconfig.Rules(r.Config.Published().Configuration()),
 		slices.MinFunc([]time.Time{planned.Start, r.Now()}, time.Time.Compare),
 	)
 	for _, conflict := range schedule.Conflicts(planned) {
-		list.Clashes = append(list.Clashes, ConflictView(r.Services, &conflict))
+		list.Clashes = append(list.Clashes, conflictView(r.Services, &conflict))
 	}
 	if len(list.Clashes) > 0 {
 		if free, found := schedule.NextFreeSlot(planned, slices.MaxFunc([]time.Time{planned.Start, r.Now()}, time.Time.Compare)); found {
@@ -74,7 +74,7 @@ func ListConflictingChanges(_ context.Context, r *site.ReadContext) (Conflicting
 	for planned, conflicts := range scheduleContext(r).AllConflicts(func(planned *change.Planned) bool { return mine[planned.ID] }) {
 		entry := ConflictingChange{Change: r.RecordSummary(planned.ID)}
 		for _, conflict := range conflicts {
-			entry.Clashes = append(entry.Clashes, ConflictView(r.Services, &conflict))
+			entry.Clashes = append(entry.Clashes, conflictView(r.Services, &conflict))
 		}
 		all.Changes = append(all.Changes, entry)
 	}

@@ -28,9 +28,9 @@ type AgendaItem struct {
 	Minutes  []string           `json:"minutes" doc:"the minutes on this change in this meeting"`
 }
 
-// AgendaItems returns the changes on a CAB meeting's agenda, earliest start first: those that meeting.AgendaSection selects among the
+// agendaItems returns the changes on a CAB meeting's agenda, earliest start first: those that meeting.AgendaSection selects among the
 // linked ones and those awaiting approval, scheduled or in review.
-func AgendaItems(r *site.ReadContext, cab *record.State) ([]AgendaItem, error) {
+func agendaItems(r *site.ReadContext, cab *record.State) ([]AgendaItem, error) {
 	links, err := r.Desk.Links(cab)
 	if err != nil {
 		return nil, err
@@ -56,7 +56,7 @@ func AgendaItems(r *site.ReadContext, cab *record.State) ([]AgendaItem, error) {
 		}
 		item := AgendaItem{
 			Part: part, Change: r.RecordSummary(id), ChangeSummary: *changeSummary(r, state),
-			ReviewBy: ReviewDeadline(r.Services, state), Approval: r.ApprovalView(state), SpeakFor: []site.Ref{},
+			ReviewBy: reviewDeadline(r.Services, state), Approval: r.ApprovalView(state), SpeakFor: []site.Ref{},
 			Minutes: meeting.Minutes(cab, id),
 		}
 		if part == meeting.ToDecide {
@@ -88,7 +88,7 @@ func GetAgenda(_ context.Context, r *site.ReadContext, cab *record.State) (Agend
 		Chairing: chair == r.Actor.Person, Attending: slices.Contains(present, r.Actor.Person),
 	}
 	var err error
-	agenda.Items, err = AgendaItems(r, cab)
+	agenda.Items, err = agendaItems(r, cab)
 	return agenda, err
 }
 

@@ -17,9 +17,9 @@ import (
 	"holdfast/backend/site"
 )
 
-// BuildNotice collects the facts for a change notice. It names the impacted services that are live or listed in the change, or else the
+// buildNotice collects the facts for a change notice. It names the impacted services that are live or listed in the change, or else the
 // change's assets.
-func BuildNotice(v *site.Services, state *record.State, localizer site.Localizer) *change.Notice {
+func buildNotice(v *site.Services, state *record.State, localizer site.Localizer) *change.Notice {
 	at := func(field string) string {
 		instant := state.Shown(field).AsInstant().Time()
 		return localizer.DateTimeWithZone(instant)
@@ -31,7 +31,7 @@ func BuildNotice(v *site.Services, state *record.State, localizer site.Localizer
 		Contact: v.Desk.NameOf(cmp.Or(state.Shown(trait.FieldOwner).AsRef(), state.Shown(change.FieldImplementer).AsRef())),
 	}
 	named := state.Refs(change.FieldServices)
-	touched := v.Refs(slices.DeleteFunc(ImpactedRecords(v, state), func(id record.ID) bool {
+	touched := v.Refs(slices.DeleteFunc(impactedRecords(v, state), func(id record.ID) bool {
 		impacted := v.RecordSummary(id)
 		return impacted.Kind != catalog.Service || impacted.Status != catalog.StageLive && !slices.Contains(named, id)
 	}))
@@ -45,11 +45,11 @@ func BuildNotice(v *site.Services, state *record.State, localizer site.Localizer
 	return notice
 }
 
-// NoticeRecipients returns the people to notify of a change: its watchers, and the users, owners and deputies of the impacted assets and
+// noticeRecipients returns the people to notify of a change: its watchers, and the users, owners and deputies of the impacted assets and
 // services. The actor, inactive people and those who may not read the change are left out.
-func NoticeRecipients(r *site.ReadContext, state *record.State) []*record.State {
+func noticeRecipients(r *site.ReadContext, state *record.State) []*record.State {
 	ids := state.Refs(trait.FieldWatchers)
-	for _, id := range ImpactedRecords(r.Services, state) {
+	for _, id := range impactedRecords(r.Services, state) {
 		impacted := r.Cache.Get(id)
 		if impacted != nil {
 			ids = append(
@@ -92,20 +92,20 @@ func DraftNotice(r *site.ReadContext, state *record.State, locale site.LocalePar
 	if err != nil || view.When == "" {
 		return view, err
 	}
-	for _, person := range NoticeRecipients(r, state) {
+	for _, person := range noticeRecipients(r, state) {
 		view.People = append(view.People, *r.Ref(person.ID))
 		if address := person.Shown(identity.FieldEmail).AsText(); address != "" {
 			view.Addresses = append(view.Addresses, address)
 		}
 	}
-	view.Text = localizer.Text(BuildNotice(r.Services, state, localizer).Text())
+	view.Text = localizer.Text(buildNotice(r.Services, state, localizer).Text())
 	return view, nil
 }
 
 // SendNotice appends a notice to a change as a reply and mentions each affected person, which notifies them. It fails with
 // fault.Invalid if they do not fit in one edit.
 func SendNotice(ctx context.Context, r *site.ReadContext, state *record.State, text string) (none site.RecordView, err error) {
-	affected := NoticeRecipients(r, state)
+	affected := noticeRecipients(r, state)
 	if err := r.Cache.Err(); err != nil {
 		return none, err
 	}

@@ -33,7 +33,7 @@ func scheduleObjection(d *desk.Desk, planned *change.Planned) (required []string
 	if !planned.End.IsZero() && planned.End.Before(planned.Start) {
 		return nil, desk.EndsBeforeItBegins
 	}
-	schedule := ScheduleContextOf(d, d.Tables(), changeRules(d), planned.Start.Add(-time.Hour))
+	schedule := scheduleContextOf(d, d.Tables(), changeRules(d), planned.Start.Add(-time.Hour))
 	for _, conflict := range schedule.Conflicts(planned) {
 		if conflict.Reason == change.InBlackout && !conflict.Overridable {
 			return nil, change.BlackoutRefusal(conflict.Label)

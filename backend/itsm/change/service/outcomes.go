@@ -26,10 +26,10 @@ type TrackRecordView struct {
 	Successful int `json:"successful" doc:"closed as successful, with or without issues, and not the cause of any incident"`
 }
 
-// ImplementationPeriod returns when the implementation of a change began and ended, according to its history. An earlier planned start
+// implementationPeriod returns when the implementation of a change began and ended, according to its history. An earlier planned start
 // counts as the beginning, and an ongoing implementation ends now. For a change that was implemented outside Holdfast, it uses the planned
 // times. Both are zero if it has not begun.
-func ImplementationPeriod(ctx context.Context, v *site.Services, state *record.State) (began, ended clock.Stamp, err error) {
+func implementationPeriod(ctx context.Context, v *site.Services, state *record.State) (began, ended clock.Stamp, err error) {
 	rows, err := v.Store.History(ctx, state.ID)
 	for _, row := range rows {
 		switch {
@@ -50,13 +50,13 @@ func ImplementationPeriod(ctx context.Context, v *site.Services, state *record.S
 	return began, ended, err
 }
 
-// ImpactedRecords returns the assets and services of a change, and everything that depends on them.
-func ImpactedRecords(v *site.Services, state *record.State) []record.ID {
+// impactedRecords returns the assets and services of a change, and everything that depends on them.
+func impactedRecords(v *site.Services, state *record.State) []record.ID {
 	return impact.Reach(state.Refs(change.FieldAssets, change.FieldServices), impact.Breaks, v.Tables.Relations)
 }
 
-// AffectedItems returns the services and assets that a ticket refers to. It returns none if a change is already linked as the cause.
-func AffectedItems(v *site.Services, state *record.State) ([]record.ID, error) {
+// affectedItems returns the services and assets that a ticket refers to. It returns none if a change is already linked as the cause.
+func affectedItems(v *site.Services, state *record.State) ([]record.ID, error) {
 	links, err := v.Desk.Links(state)
 	var about []record.ID
 	for _, linked := range append(links, desk.Linked{To: state.Shown(trait.FieldService).AsRef()}) {
@@ -71,9 +71,9 @@ func AffectedItems(v *site.Services, state *record.State) ([]record.ID, error) {
 	return about, err
 }
 
-// ChangesReferencing returns the changes in the given states that have one of keys in one of fields, newest first and without
+// changesReferencing returns the changes in the given states that have one of keys in one of fields, newest first and without
 // duplicates.
-func ChangesReferencing(v *site.Services, keys, states []string, fields ...string) []record.ID {
+func changesReferencing(v *site.Services, keys, states []string, fields ...string) []record.ID {
 	var ids []record.ID
 	for _, field := range fields {
 		ids = append(ids, v.Tables.For(change.Change).Matching(map[string][]string{field: keys, trait.FieldStatus: states})...)
@@ -82,9 +82,9 @@ func ChangesReferencing(v *site.Services, keys, states []string, fields ...strin
 	return slices.Compact(ids)
 }
 
-// ReviewDeadline returns the review deadline of an emergency change that awaits review, counted from its planned end. It returns nil for
+// reviewDeadline returns the review deadline of an emergency change that awaits review, counted from its planned end. It returns nil for
 // any other change, and for one without a planned end.
-func ReviewDeadline(v *site.Services, state *record.State) *time.Time {
+func reviewDeadline(v *site.Services, state *record.State) *time.Time {
 	end := state.Shown(trait.FieldEnd).AsInstant()
 	if !change.IsEmergency(state.Shown) || state.Shown(trait.FieldStatus).AsText() != change.Review || end == 0 {
 		return nil
@@ -92,8 +92,8 @@ func ReviewDeadline(v *site.Services, state *record.State) *time.Time {
 	return new(changeconfig.Rules(v.Config.Published().Configuration()).ReviewDue(end.Time()))
 }
 
-// IncidentsCausedBy counts the incidents that are linked to a change as caused by it.
-func IncidentsCausedBy(v *site.Services, id record.ID) int {
+// incidentsCausedBy counts the incidents that are linked to a change as caused by it.
+func incidentsCausedBy(v *site.Services, id record.ID) int {
 	return v.Tables.For(change.Change).CountLinked(id, new(change.IncidentCount()))
 }
 
@@ -103,7 +103,7 @@ func TrackRecord(v *site.Services, ids []record.ID) (past change.TrackRecord) {
 	for _, id := range ids {
 		if row, listed := table.Row(id); listed {
 			if codes := table.Values(&row, change.FieldClosureCode); len(codes) > 0 && codes[0] != query.None {
-				past.Add(codes[0], IncidentsCausedBy(v, id))
+				past.Add(codes[0], incidentsCausedBy(v, id))
 			}
 		}
 	}
@@ -129,9 +129,9 @@ func SuccessRate(ctx context.Context, v *site.Services, days int) (TrackRecordVi
 	return TrackRecordView(TrackRecord(v, closed)), err
 }
 
-// WorstTrackRecord compares the success of the recent changes that share this change's procedure with that of those by its team. It returns
+// worstTrackRecord compares the success of the recent changes that share this change's procedure with that of those by its team. It returns
 // the worse track record and the name of the shared field, or zero values if neither group has enough finished changes to judge.
-func WorstTrackRecord(v *site.Services, state *record.State) (past change.TrackRecord, by string) {
+func worstTrackRecord(v *site.Services, state *record.State) (past change.TrackRecord, by string) {
 	worst := -1
 	for _, same := range [][2]string{
 		{change.FieldProcedure, state.Shown(change.FieldProcedure).AsText()},
@@ -140,7 +140,7 @@ func WorstTrackRecord(v *site.Services, state *record.State) (past change.TrackR
 		if len(state.Shown(same[0])) == 0 {
 			continue
 		}
-		ids := slices.DeleteFunc(ChangesReferencing(
+		ids := slices.DeleteFunc(changesReferencing(
 			v, same[1:], []string{change.Review, change.Closed}, same[0],
 		), func(id record.ID) bool { return id == state.ID })
 		history := TrackRecord(v, ids[:min(len(ids), change.MaxHistory)])
@@ -167,10 +167,10 @@ const maxSuspects = 20
 // caused by it, and its review deadline.
 func GetChangeOutcome(ctx context.Context, r *site.ReadContext, state *record.State) (none ChangeOutcome, err error) {
 	view := ChangeOutcome{
-		Suspects: []site.RecordSummary{}, Caused: IncidentsCausedBy(r.Services, state.ID),
-		ReviewBy: ReviewDeadline(r.Services, state),
+		Suspects: []site.RecordSummary{}, Caused: incidentsCausedBy(r.Services, state.ID),
+		ReviewBy: reviewDeadline(r.Services, state),
 	}
-	began, ended, err := ImplementationPeriod(ctx, r.Services, state)
+	began, ended, err := implementationPeriod(ctx, r.Services, state)
 	if err != nil || began == 0 {
 		return view, err
 	}
@@ -182,14 +182,14 @@ func GetChangeOutcome(ctx context.Context, r *site.ReadContext, state *record.St
 		return none, err
 	}
 	impacted := map[record.ID]bool{}
-	for _, id := range ImpactedRecords(r.Services, state) {
+	for _, id := range impactedRecords(r.Services, state) {
 		impacted[id] = true
 	}
 	for _, id := range incidents {
 		incident, err := r.Store.View(id)
 		var about []record.ID
 		if err == nil && incident != nil && incident.Kind == ticket.Incident {
-			about, err = AffectedItems(r.Services, incident)
+			about, err = affectedItems(r.Services, incident)
 		}
 		switch {
 		case err != nil:
@@ -213,7 +213,7 @@ type RecentChanges struct {
 // being implemented when it was created, or shortly before. It returns none if a change is already linked as the cause.
 func ListRecentChanges(ctx context.Context, r *site.ReadContext, state *record.State) (none RecentChanges, err error) {
 	found := RecentChanges{Changes: []site.RecordSummary{}}
-	about, err := AffectedItems(r.Services, state)
+	about, err := affectedItems(r.Services, state)
 	if err != nil || len(about) == 0 {
 		return found, err
 	}
@@ -222,7 +222,7 @@ func ListRecentChanges(ctx context.Context, r *site.ReadContext, state *record.S
 		needed = append(needed, id.String())
 	}
 	reported, table := state.Created.When(), r.Tables.For(change.Change)
-	for _, id := range ChangesReferencing(
+	for _, id := range changesReferencing(
 		r.Services, needed, []string{change.Implement, change.Review, change.Closed}, change.FieldAssets, change.FieldServices,
 	) {
 		row, _ := table.Row(id)
@@ -233,7 +233,7 @@ func ListRecentChanges(ctx context.Context, r *site.ReadContext, state *record.S
 		candidate, err := r.Store.View(id)
 		var began, ended clock.Stamp
 		if err == nil && candidate != nil {
-			began, ended, err = ImplementationPeriod(ctx, r.Services, candidate)
+			began, ended, err = implementationPeriod(ctx, r.Services, candidate)
 		}
 		if err != nil {
 			return none, err
@@ -259,12 +259,12 @@ type DueReviews struct {
 // ListDueReviews returns the emergency changes in review that the user owns or implements, earliest deadline first.
 func ListDueReviews(_ context.Context, r *site.ReadContext) (DueReviews, error) {
 	due := DueReviews{Reviews: []DueReview{}}
-	for _, id := range ChangesReferencing(
+	for _, id := range changesReferencing(
 		r.Services, []string{r.Actor.Person.String()}, []string{change.Review}, trait.FieldOwner, change.FieldImplementer,
 	) {
 		state := r.Cache.Get(id)
 		if state != nil && change.IsEmergency(state.Shown) {
-			due.Reviews = append(due.Reviews, DueReview{Change: r.RecordSummary(id), By: ReviewDeadline(r.Services, state)})
+			due.Reviews = append(due.Reviews, DueReview{Change: r.RecordSummary(id), By: reviewDeadline(r.Services, state)})
 		}
 	}
 	slices.SortStableFunc(due.Reviews, func(a, b DueReview) int { return site.CompareDeadlines(a.By, b.By) })

@@ -8,8 +8,8 @@ import (
 	"holdfast/backend/site"
 )
 
-// ReferencedRecords returns the records in a set field, omitting those that are not on this device.
-func ReferencedRecords(r *site.ReadContext, state *record.State, field string) (all []*record.State) {
+// referencedRecords returns the records in a set field, omitting those that are not on this device.
+func referencedRecords(r *site.ReadContext, state *record.State, field string) (all []*record.State) {
 	for _, id := range state.Refs(field) {
 		if referenced := r.Cache.Get(id); referenced != nil {
 			all = append(all, referenced)
@@ -18,8 +18,8 @@ func ReferencedRecords(r *site.ReadContext, state *record.State, field string) (
 	return all
 }
 
-// ReleaseItem returns a record's number and title as an entry for the release notes.
-func ReleaseItem(v *site.Services, state *record.State) release.Item {
+// releaseItem returns a record's number and title as an entry for the release notes.
+func releaseItem(v *site.Services, state *record.State) release.Item {
 	kind, _ := v.Kinds.Kind(state.Kind)
 	return release.Item{Number: state.Shown(record.FieldNumber).AsText(), Title: state.Shown(kind.Title).AsText()}
 }
@@ -38,16 +38,16 @@ func DraftReleaseNotes(r *site.ReadContext, state *record.State, language string
 		Outage: locale.Text(i18n.T("change.releaseNotesOutage", "Expected service interruptions")),
 	}
 	var content release.Content
-	for _, included := range ReferencedRecords(r, state, release.FieldChanges) {
-		item := ReleaseItem(r.Services, included)
+	for _, included := range referencedRecords(r, state, release.FieldChanges) {
+		item := releaseItem(r.Services, included)
 		if included.Shown(change.FieldOutage).AsFlag() {
 			content.Outage = append(content.Outage, item)
 		}
 		item.Reason = included.Shown(change.FieldReason).AsText()
 		content.Changes = append(content.Changes, item)
 	}
-	for _, fix := range ReferencedRecords(r, state, release.FieldFixes) {
-		content.Fixes = append(content.Fixes, ReleaseItem(r.Services, fix))
+	for _, fix := range referencedRecords(r, state, release.FieldFixes) {
+		content.Fixes = append(content.Fixes, releaseItem(r.Services, fix))
 	}
 	return ReleaseNotesDraft{Notes: release.DraftNotes(content, headings)}
 }

@@ -42,8 +42,8 @@ type ScheduleInput struct {
 	By   string    `query:"by" enum:"assets,services,team,implementer" default:"services"`
 }
 
-// ChangesBetween yields the changes whose planned time overlaps [from, to), including cancelled ones.
-func ChangesBetween(v *site.Services, from, to time.Time) iter.Seq2[*query.Row, *change.Planned] {
+// changesBetween yields the changes whose planned time overlaps [from, to), including cancelled ones.
+func changesBetween(v *site.Services, from, to time.Time) iter.Seq2[*query.Row, *change.Planned] {
 	return func(yield func(*query.Row, *change.Planned) bool) {
 		table := v.Tables.For(change.Change)
 		for _, id := range table.Matching(nil) {
@@ -62,16 +62,16 @@ func ChangesBetween(v *site.Services, from, to time.Time) iter.Seq2[*query.Row, 
 	}
 }
 
-// ScheduleRows groups the period's changes, except cancelled ones, by the field in.By. Each row has its changes with their conflict
+// scheduleRows groups the period's changes, except cancelled ones, by the field in.By. Each row has its changes with their conflict
 // counts, and the windows and blackouts that apply to them.
-func ScheduleRows(v *site.Services, in *ScheduleInput, schedule *change.Schedule) []ScheduleRow {
+func scheduleRows(v *site.Services, in *ScheduleInput, schedule *change.Schedule) []ScheduleRow {
 	conflictCounts := map[record.ID]int{}
 	for planned, conflicts := range schedule.AllConflicts(func(planned *change.Planned) bool { return planned.Start.Before(in.To) }) {
 		conflictCounts[planned.ID] = len(conflicts)
 	}
 	table := v.Tables.For(change.Change)
 	byKey := map[string]*ScheduleRow{}
-	for row, planned := range ChangesBetween(v, in.From, in.To) {
+	for row, planned := range changesBetween(v, in.From, in.To) {
 		scheduled := ScheduledChange{
 			RecordSummary: v.RecordSummary(row.ID), Start: planned.Start, End: planned.End,
 			Outage:  slices.Contains(table.Values(row, change.FieldOutage), query.Yes),
@@ -149,7 +149,7 @@ func GetSchedule(_ context.Context, r *site.ReadContext, in *ScheduleInput) (non
 	}
 	rules := changeconfig.Rules(r.Config.Published().Configuration())
 	schedule := Schedule{
-		Rows:     ScheduleRows(r.Services, in, ScheduleContextOf(r.Desk, r.Tables, rules, in.From)),
+		Rows:     scheduleRows(r.Services, in, scheduleContextOf(r.Desk, r.Tables, rules, in.From)),
 		Periods:  []SchedulePeriod{},
 		Holidays: []ScheduleHoliday{},
 	}

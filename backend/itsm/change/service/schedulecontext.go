@@ -21,9 +21,9 @@ import (
 // conflictDistance is the largest number of relations between two assets at which changes to them conflict.
 const conflictDistance = 2
 
-// ScheduleContextOf returns what a change is checked against for schedule conflicts: the open or paused changes that end after from and
+// scheduleContextOf returns what a change is checked against for schedule conflicts: the open or paused changes that end after from and
 // are not in review yet, the maintenance windows and blackouts, and the relations between assets.
-func ScheduleContextOf(d *desk.Desk, tables *query.Tables, rules *change.Rules, from time.Time) *change.Schedule {
+func scheduleContextOf(d *desk.Desk, tables *query.Tables, rules *change.Rules, from time.Time) *change.Schedule {
 	schedule := &change.Schedule{RelatedAssets: impact.MemoizeByID(func(of record.ID) []record.ID { return relatedItems(tables, of) })}
 	table := tables.For(change.Change)
 	underWay := []string{string(workflow.Open), string(workflow.Paused)}

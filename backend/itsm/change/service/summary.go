@@ -12,7 +12,7 @@ import (
 // once per request, on first use.
 func scheduleContext(r *site.ReadContext) *change.Schedule {
 	return site.Memo(r, func() *change.Schedule {
-		return ScheduleContextOf(r.Desk, r.Tables, changeconfig.Rules(r.Config.Published().Configuration()), r.AsOf)
+		return scheduleContextOf(r.Desk, r.Tables, changeconfig.Rules(r.Config.Published().Configuration()), r.AsOf)
 	})
 }
 

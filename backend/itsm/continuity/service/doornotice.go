@@ -13,8 +13,8 @@ import (
 // NoticeContact labels the blank on a door notice for the number to call.
 var NoticeContact = i18n.T("pack.noticeContact", "For urgent matters, call:")
 
-// WithBlank returns a label above a line to fill in by hand.
-func WithBlank(label string) string { return label + "\n" + strings.Repeat("_", 44) }
+// withBlank returns a label above a line to fill in by hand.
+func withBlank(label string) string { return label + "\n" + strings.Repeat("_", 44) }
 
 // addDoorNotice adds a chapter to the emergency pack: an "IT outage" poster with blanks, to be filled in by hand when nothing can be
 // printed.
@@ -25,7 +25,7 @@ func (p *packBuilder) addDoorNotice() {
 		i18n.T("pack.noticeExpected", "Expected until:"), i18n.T("pack.noticeWorkaround", "In the meantime, please:"),
 		NoticeContact, i18n.T("pack.noticeNextUpdate", "Next update:"),
 	} {
-		fields = append(fields, WithBlank(p.localizer.Text(label)))
+		fields = append(fields, withBlank(p.localizer.Text(label)))
 	}
 	p.chapters = append(p.chapters, chapter{label: p.localizer.Text(
 		i18n.T("pack.doorNotice", "Door notice"),
@@ -51,7 +51,7 @@ func StatusPDF(r *site.ReadContext, localizer site.Localizer) (string, *pdf.Docu
 		message := markdown.Unescape(markdown.StripMarkers(view.Message))
 		texts := append(view.Sentences(board.At, localizer), strings.Split(message, "\n")...)
 		if i < len(board.Current) {
-			texts = append(texts, WithBlank(localizer.Text(NoticeContact)))
+			texts = append(texts, withBlank(localizer.Text(NoticeContact)))
 		}
 		notice.Poster(view.Outage.Title, texts...)
 	}

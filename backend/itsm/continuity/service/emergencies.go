@@ -46,7 +46,7 @@ const exerciseReminderLead = 30 * 24 * time.Hour
 // ListEmergencies returns the running events and open major incidents, with the user's due exercises, a phone number to confirm, and
 // any trouble with the emergency pack.
 func ListEmergencies(_ context.Context, r *site.ReadContext) (Emergencies, error) {
-	view := Emergencies{Events: runningEvents(r), Majors: []OpenMajor{}, Exercises: []DueExercise{}, Pack: PackStatus(r.Services).Trouble}
+	view := Emergencies{Events: runningEvents(r), Majors: []OpenMajor{}, Exercises: []DueExercise{}, Pack: packStatus(r.Services).Trouble}
 	for _, state := range r.Cache.Find(major.Kind, map[string][]string{query.FacetPhase: {string(workflow.Open)}}) {
 		primary := Declarations(r.Cache, state)[0]
 		if primary.ID == state.ID || major.IsOngoing(state) && !major.IsOngoing(primary) {
@@ -77,7 +77,7 @@ func runningEvents(r *site.ReadContext) []RunningEvent {
 			continue
 		}
 		seen[records[0].ID] = true
-		view := BuildEventView(r, plan.EventOf(records))
+		view := buildEventView(r, plan.EventOf(records))
 		event := RunningEvent{Event: r.RecordSummary(state.ID), Real: view.Real, Start: view.Start, Yours: []string{}}
 		event.Plan = state.Ref(plan.FieldPlan).String()
 		for _, part := range records {

@@ -28,12 +28,12 @@ var eventLabels = map[string]i18n.Text{
 // EventPDF returns a PDF report of an exercise or emergency: its outcome against the objectives, delays, lessons, tasks, steps and
 // timeline.
 func EventPDF(ctx context.Context, r *site.ReadContext, id string, localizer site.Localizer) (string, *pdf.Document, error) {
-	event, err := FindEvent(ctx, r, id)
+	event, err := findEvent(ctx, r, id)
 	if err != nil {
 		return "", nil, err
 	}
-	view, first := BuildEventView(r, event), event.Records[0]
-	view.Timeline = EventTimeline(r, event)
+	view, first := buildEventView(r, event), event.Records[0]
+	view.Timeline = eventTimeline(r, event)
 	title, occasion := first.Shown(trait.FieldTitle).AsText(), i18n.T("continuity.exerciseReport", "Exercise report")
 	if view.Real {
 		occasion = i18n.T("continuity.emergencyReport", "Emergency report")

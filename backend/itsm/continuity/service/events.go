@@ -30,10 +30,10 @@ func RecoveryObjectives(s *desk.RecordCache) map[record.ID]bia.Objective {
 
 type objectivesKey struct{}
 
-// StartEvent activates a recovery plan for an outage that began at start, by creating a continuity event with a snapshot of its steps.
+// startEvent activates a recovery plan for an outage that began at start, by creating a continuity event with a snapshot of its steps.
 // occasion is plan.Exercise or plan.Real; if such an event is already running, it returns that. Any plan with at least one step can be
 // activated, because an outage is no time to correct it. It fails with fault.Invalid or fault.Forbidden.
-func StartEvent(
+func startEvent(
 	ctx context.Context, d *desk.Desk, actor desk.Actor, planRecord *record.State, occasion string, start time.Time,
 ) (*record.State, error) {
 	records := d.Records()
@@ -81,9 +81,9 @@ func EventCreation(
 	return event, nil
 }
 
-// AddTimelineEntry adds an entry to the timeline of an event. That also works after the event has ended, because work done on paper is
+// addTimelineEntry adds an entry to the timeline of an event. That also works after the event has ended, because work done on paper is
 // entered late. An entry whose id exists changes nothing. It fails with fault.Invalid or fault.Forbidden.
-func AddTimelineEntry(
+func addTimelineEntry(
 	ctx context.Context, d *desk.Desk, actor desk.Actor, event *plan.Event, entry plan.TimelineEntry, now time.Time,
 ) error {
 	if slices.ContainsFunc(event.Timeline, func(known plan.TimelineEntry) bool { return known.ID == entry.ID }) {
@@ -146,14 +146,14 @@ func eventPermission(m *record.Mutation) string {
 // incident, the event starts when that ticket was created and is linked as caused by it.
 func ActivatePlan(ctx context.Context, r *site.ReadContext, recoveryPlan *record.State, occasion, majorID string) (site.RecordView, error) {
 	if majorID == "" {
-		return r.RecordResponse(StartEvent(ctx, r.Desk, r.Actor, recoveryPlan, occasion, r.AsOf))
+		return r.RecordResponse(startEvent(ctx, r.Desk, r.Actor, recoveryPlan, occasion, r.AsOf))
 	}
 	cause, err := r.Find(ctx, major.Kind, majorID)
 	if err != nil {
 		return site.RecordView{}, err
 	}
 	reported := cmp.Or(r.Cache.Get(cause.Shown(major.FieldIncident).AsRef()), cause).Created.When().Time()
-	event, err := StartEvent(ctx, r.Desk, r.Actor, recoveryPlan, occasion, reported)
+	event, err := startEvent(ctx, r.Desk, r.Actor, recoveryPlan, occasion, reported)
 	if err == nil {
 		_, err = r.Desk.Link(ctx, r.Actor, cause.ID, link.Causes, event.ID)
 	}
@@ -174,7 +174,7 @@ type StepUpdateRequest struct {
 // UpdateStep adds a step's progress or a note to an event's timeline. It then resets r, so that the returned event includes the new
 // entry.
 func UpdateStep(ctx context.Context, r *site.ReadContext, eventID string, in StepUpdateRequest) (EventView, error) {
-	event, err := FindEvent(ctx, r, eventID)
+	event, err := findEvent(ctx, r, eventID)
 	if err != nil {
 		return EventView{}, err
 	}
@@ -183,7 +183,7 @@ func UpdateStep(ctx context.Context, r *site.ReadContext, eventID string, in Ste
 	entry := plan.TimelineEntry{
 		ID: id, By: by, Step: in.Step, Action: in.What, Answer: in.Answer, Text: in.Text, At: in.At,
 	}
-	if err := AddTimelineEntry(ctx, r.Desk, r.Actor, event, entry, r.AsOf); err != nil {
+	if err := addTimelineEntry(ctx, r.Desk, r.Actor, event, entry, r.AsOf); err != nil {
 		return EventView{}, err
 	}
 	*r = *r.Services.NewReadContext()

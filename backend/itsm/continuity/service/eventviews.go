@@ -39,8 +39,8 @@ type TimelineLine struct {
 	Record    string    `json:"record,omitempty" doc:"the record to which the file is attached"`
 }
 
-// FindEvent loads a continuity event, combining the records of all who started it separately.
-func FindEvent(ctx context.Context, r *site.ReadContext, id string) (*plan.Event, error) {
+// findEvent loads a continuity event, combining the records of all who started it separately.
+func findEvent(ctx context.Context, r *site.ReadContext, id string) (*plan.Event, error) {
 	state, err := r.Find(ctx, plan.KindEvent, id)
 	if err != nil {
 		return nil, err
@@ -48,9 +48,9 @@ func FindEvent(ctx context.Context, r *site.ReadContext, id string) (*plan.Event
 	return plan.EventOf(plan.RecordsOf(r.Cache, state)), nil
 }
 
-// BuildEventView returns a continuity event's progress: the actual or forecast times of its steps and services, its data loss and the idle
+// buildEventView returns a continuity event's progress: the actual or forecast times of its steps and services, its data loss and the idle
 // role holders. It leaves out the timeline and the rendered instructions.
-func BuildEventView(r *site.ReadContext, event *plan.Event) EventView {
+func buildEventView(r *site.ReadContext, event *plan.Event) EventView {
 	roles := plan.RolesOf(r.Cache, event.Steps)
 	forecast := event.Forecast(roles, cmp.Or(event.Ended, r.AsOf))
 	view := EventView{
@@ -70,8 +70,8 @@ func BuildEventView(r *site.ReadContext, event *plan.Event) EventView {
 	return view
 }
 
-// EventTimeline returns an event's starts, attachments, notes, step updates and end in time order. Retracted notes are left out.
-func EventTimeline(r *site.ReadContext, event *plan.Event) (lines []TimelineLine) {
+// eventTimeline returns an event's starts, attachments, notes, step updates and end in time order. Retracted notes are left out.
+func eventTimeline(r *site.ReadContext, event *plan.Event) (lines []TimelineLine) {
 	for _, state := range event.Records {
 		add := func(id record.ID, origin record.Origin, what, text string) {
 			lines = append(lines, TimelineLine{
@@ -109,13 +109,13 @@ func EventTimeline(r *site.ReadContext, event *plan.Event) (lines []TimelineLine
 
 // GetEvent returns a continuity event with its rendered instructions and its timeline.
 func GetEvent(ctx context.Context, r *site.ReadContext, id string) (EventView, error) {
-	event, err := FindEvent(ctx, r, id)
+	event, err := findEvent(ctx, r, id)
 	if err != nil {
 		return EventView{}, err
 	}
-	view := BuildEventView(r, event)
-	view.RecoverySchedule, view.Timeline = WithRenderedInstructions(
+	view := buildEventView(r, event)
+	view.RecoverySchedule, view.Timeline = withRenderedInstructions(
 		r, view.RecoverySchedule,
-	), EventTimeline(r, event)
+	), eventTimeline(r, event)
 	return view, nil
 }

@@ -79,9 +79,9 @@ type MajorUpdate struct {
 	Next    time.Time // when the status page says that the next update is due
 }
 
-// PostMajorUpdate sends an update to the requesters and the status page, as requested, and records who was informed, all in one batch.
+// postMajorUpdate sends an update to the requesters and the status page, as requested, and records who was informed, all in one batch.
 // It fails with fault.Invalid or fault.Forbidden.
-func PostMajorUpdate(ctx context.Context, d *desk.Desk, actor desk.Actor, state *record.State, update MajorUpdate) error {
+func postMajorUpdate(ctx context.Context, d *desk.Desk, actor desk.Actor, state *record.State, update MajorUpdate) error {
 	const op = "desk.Tell"
 	update.Text, update.Others = strings.TrimSpace(update.Text), strings.TrimSpace(update.Others)
 	if update.Text == "" || !update.ToRequesters && !update.Public && update.Others == "" {

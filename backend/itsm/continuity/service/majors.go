@@ -59,7 +59,7 @@ func SendMajorUpdate(ctx context.Context, r *site.ReadContext, state *record.Sta
 		ToRequesters: in.Callers, Heading: in.Heading,
 		Next: r.AsOf.Add(continuityconfig.MajorIncidentRules(r.Config.Published().Configuration()).Interval(state)),
 	}
-	if err := PostMajorUpdate(ctx, r.Desk, r.Actor, state, update); err != nil {
+	if err := postMajorUpdate(ctx, r.Desk, r.Actor, state, update); err != nil {
 		return site.RecordView{}, err
 	}
 	return r.RecordResponse(r.Store.View(state.ID))

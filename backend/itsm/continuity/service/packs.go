@@ -24,8 +24,8 @@ type PackSettings struct {
 	Trouble    i18n.Text `json:"trouble,omitzero" readOnly:"true" doc:"why the pack is out of date"`
 }
 
-// PackStatus returns the settings and status of this device's emergency pack. An error in reading them is reported in Trouble.
-func PackStatus(v *site.Services) PackSettings {
+// packStatus returns the settings and status of this device's emergency pack. An error in reading them is reported in Trouble.
+func packStatus(v *site.Services) PackSettings {
 	settings, err := v.EmergencyPack.State()
 	if err != nil {
 		settings.Trouble = fault.MessageOf(err)
@@ -35,11 +35,11 @@ func PackStatus(v *site.Services) PackSettings {
 
 // GetPackSettings returns the settings and status of this device's emergency pack, the continuity plans' offline PDF and HTML copy.
 func GetPackSettings(_ context.Context, r *site.ReadContext) (PackSettings, error) {
-	return PackStatus(r.Services), nil
+	return packStatus(r.Services), nil
 }
 
-// ValidatePackSettings checks that the site and the emergency role in the settings exist, where they are set.
-func ValidatePackSettings(ctx context.Context, r *site.ReadContext, order emergencypack.Order) error {
+// validatePackSettings checks that the site and the emergency role in the settings exist, where they are set.
+func validatePackSettings(ctx context.Context, r *site.ReadContext, order emergencypack.Order) error {
 	site, err := r.SiteByCode(order.Site)
 	if err == nil && site == nil && order.Site != "" {
 		return fault.New(
@@ -68,7 +68,7 @@ func RenderPack(
 ) (emergencypack.Files, error) {
 	r = r.WithoutRestricted().NewReadContext() // whoever finds the pack can read it
 	letter, err := r.Letterhead(localizer.Text(i18n.T("continuity.emergencyPack", "Emergency pack")), settings.Site, localizer)
-	if err := cmp.Or(err, ValidatePackSettings(ctx, r, settings.Order)); err != nil {
+	if err := cmp.Or(err, validatePackSettings(ctx, r, settings.Order)); err != nil {
 		return emergencypack.Files{}, err
 	}
 	letter.Large = true
@@ -90,9 +90,9 @@ func RenderPack(
 
 // SavePackSettings validates and saves the emergency pack's settings, including its encryption, and returns the new status.
 func SavePackSettings(ctx context.Context, r *site.ReadContext, settings PackSettings) (PackSettings, error) {
-	if err := ValidatePackSettings(ctx, r, settings.Order); err != nil {
+	if err := validatePackSettings(ctx, r, settings.Order); err != nil {
 		return PackSettings{}, err
 	}
 	err := r.EmergencyPack.Configure(ctx, settings.Order, settings.Encrypted, settings.Passphrase)
-	return PackStatus(r.Services), err
+	return packStatus(r.Services), err
 }

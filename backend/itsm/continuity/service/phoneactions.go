@@ -50,7 +50,7 @@ func ActivateFromPhone(ctx context.Context, v *site.Services, action site.PhoneA
 // UpdateStepFromPhone adds an entry to an event's timeline.
 func UpdateStepFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneStepUpdate) error {
 	r := v.NewReadContext()
-	event, err := FindEvent(ctx, r, action.Record.String())
+	event, err := findEvent(ctx, r, action.Record.String())
 	if err := cmp.Or(r.Cache.Err(), err); err != nil {
 		return err
 	}
@@ -61,5 +61,5 @@ func UpdateStepFromPhone(ctx context.Context, v *site.Services, action site.Phon
 		}
 	}
 	event.Records = []*record.State{r.Cache.Get(action.Record)} // an action must be saved on the record that it names
-	return AddTimelineEntry(ctx, v.Desk, v.Actor, event, entry, r.AsOf)
+	return addTimelineEntry(ctx, v.Desk, v.Actor, event, entry, r.AsOf)
 }

@@ -67,7 +67,7 @@ func BuildPhoneEvents(_ context.Context, v *site.Services) (PhoneEvents, error) 
 
 // phoneEventOf converts an event for a phone.
 func phoneEventOf(r *site.ReadContext, event *plan.Event) PhoneEvent {
-	first, timeline := event.Records[0], EventTimeline(r, event)
+	first, timeline := event.Records[0], eventTimeline(r, event)
 	older := max(len(timeline)-maxPhoneTimelineLines, 0)
 	view := PhoneEvent{
 		Plan: first.Ref(plan.FieldPlan).String(), Title: first.Text(trait.FieldTitle), Real: first.Text(plan.FieldOccasion) == plan.Real,

@@ -75,5 +75,5 @@ func CreatePlanFromRunbook(ctx context.Context, r *site.ReadContext, runbookPath
 		}
 		runbook = all.Runbooks[at]
 	}
-	return r.RecordResponse(PlanFromRunbook(ctx, r.Desk, r.Actor, runbook.Title, runbook.Text))
+	return r.RecordResponse(planFromRunbook(ctx, r.Desk, r.Actor, runbook.Title, runbook.Text))
 }

@@ -57,9 +57,9 @@ func activationObjection(d *desk.Desk, state *record.State) i18n.Text {
 // defaultStepMinutes is the duration of a step taken from a runbook, until somebody estimates it.
 const defaultStepMinutes = 10
 
-// PlanFromRunbook creates a draft plan with the steps of a Markdown runbook, in sequence, in one edit. It fails with fault.Invalid if
+// planFromRunbook creates a draft plan with the steps of a Markdown runbook, in sequence, in one edit. It fails with fault.Invalid if
 // there are no steps or more than plan.MaxSteps, and with fault.Forbidden.
-func PlanFromRunbook(ctx context.Context, d *desk.Desk, actor desk.Actor, title, markdown string) (*record.State, error) {
+func planFromRunbook(ctx context.Context, d *desk.Desk, actor desk.Actor, title, markdown string) (*record.State, error) {
 	const op = "desk.PlanFromRunbook"
 	overview, steps := plan.ParseRunbook(title, markdown)
 	if len(steps) == 0 || len(steps) > plan.MaxSteps {

@@ -86,7 +86,7 @@ type PlanFinding struct {
 // steps that the plan defines itself, as opposed to those of the plans that it includes.
 func GetPlanSchedule(_ context.Context, r *site.ReadContext, state *record.State) (PlanView, error) {
 	schedule, findings := plannedSchedule(r, state)
-	view := PlanView{RecoverySchedule: WithRenderedInstructions(r, schedule), Own: []DirectStep{}, Findings: []PlanFinding{}}
+	view := PlanView{RecoverySchedule: withRenderedInstructions(r, schedule), Own: []DirectStep{}, Findings: []PlanFinding{}}
 	for _, finding := range findings {
 		view.Findings = append(view.Findings, PlanFinding{
 			Sentence: finding.Sentence, Blocks: finding.Blocking, About: r.Ref(finding.About),
@@ -169,8 +169,8 @@ func recoveryStepView(r *site.ReadContext, p *plan.Progress, start time.Time, nu
 	return step
 }
 
-// WithRenderedInstructions renders each step's instructions into its HTML field, in place, and returns the schedule.
-func WithRenderedInstructions(r *site.ReadContext, schedule RecoverySchedule) RecoverySchedule {
+// withRenderedInstructions renders each step's instructions into its HTML field, in place, and returns the schedule.
+func withRenderedInstructions(r *site.ReadContext, schedule RecoverySchedule) RecoverySchedule {
 	for i := range schedule.Steps {
 		if step := &schedule.Steps[i]; step.Text != "" {
 			step.HTML = r.Markdown.HTML(step.Text)

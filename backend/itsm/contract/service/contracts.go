@@ -42,9 +42,9 @@ type ReminderView struct {
 	Step int `json:"step" doc:"the number of days before the notice deadline: 90, 30 or 7"`
 }
 
-// BuildTermsView returns a contract's term, notice dates and annual cost as of today, including automatic renewals that are not stored yet.
+// buildTermsView returns a contract's term, notice dates and annual cost as of today, including automatic renewals that are not stored yet.
 // It leaves the renewal chain empty.
-func BuildTermsView(v *site.Services, state *record.State, today sla.Date, zone *time.Location) TermsView {
+func buildTermsView(v *site.Services, state *record.State, today sla.Date, zone *time.Location) TermsView {
 	books := financeconfig.BooksOf(v.Config.Published().Configuration())
 	terms := contract.TermsOf(state.Shown, zone)
 	if v.InPhase(state, workflow.Open) && len(state.Shown(contract.FieldNoticeGiven)) == 0 {
@@ -66,14 +66,14 @@ func BuildTermsView(v *site.Services, state *record.State, today sla.Date, zone 
 	return view
 }
 
-// RenewalChain returns all contracts in a chain of renewals, oldest first, and whether this one is the last.
-func RenewalChain(r *site.ReadContext, state *record.State) (chain []site.RecordSummary, last bool) {
+// renewalChain returns all contracts in a chain of renewals, oldest first, and whether this one is the last.
+func renewalChain(r *site.ReadContext, state *record.State) (chain []site.RecordSummary, last bool) {
 	seen := map[record.ID]bool{}
 	follow := func(as string) []site.RecordSummary {
 		var found []site.RecordSummary
 		for at := state; at != nil; {
 			seen[at.ID] = true
-			next := LinkedContract(r.Cache, at, as)
+			next := linkedContract(r.Cache, at, as)
 			if next == nil || seen[next.ID] {
 				break
 			}
@@ -87,9 +87,9 @@ func RenewalChain(r *site.ReadContext, state *record.State) (chain []site.Record
 	return slices.Concat(before, []site.RecordSummary{r.RecordSummary(state.ID)}, after), len(after) == 0
 }
 
-// LinkedContract returns the first contract to which state has a link of the given type, or nil. It skips archived contracts and
+// linkedContract returns the first contract to which state has a link of the given type, or nil. It skips archived contracts and
 // terminated renewals.
-func LinkedContract(records *desk.RecordCache, state *record.State, linkType string) *record.State {
+func linkedContract(records *desk.RecordCache, state *record.State, linkType string) *record.State {
 	for _, id := range records.LinkedAs(linkType, state.ID) {
 		other := records.Get(id)
 		if other != nil && other.Kind == contract.Contract && !other.Archived && (linkType != link.RenewedBy || !isWithdrawn(other)) {
@@ -99,14 +99,14 @@ func LinkedContract(records *desk.RecordCache, state *record.State, linkType str
 	return nil
 }
 
-// DueReminder returns the reminder for a contract and whether it is due. Only active or approved contracts without notice or renewal
+// dueReminder returns the reminder for a contract and whether it is due. Only active or approved contracts without notice or renewal
 // get one.
-func DueReminder(r *site.ReadContext, state *record.State, today sla.Date, zone *time.Location) (ReminderView, bool) {
+func dueReminder(r *site.ReadContext, state *record.State, today sla.Date, zone *time.Location) (ReminderView, bool) {
 	status := state.Shown(trait.FieldStatus).AsText()
 	if state.Archived || status != contract.Active && status != contract.Approved || len(state.Shown(contract.FieldNoticeGiven)) > 0 {
 		return ReminderView{}, false
 	}
-	view := ReminderView{Contract: *r.Ref(state.ID), TermsView: BuildTermsView(r.Services, state, today, zone)}
+	view := ReminderView{Contract: *r.Ref(state.ID), TermsView: buildTermsView(r.Services, state, today, zone)}
 	notice, err := sla.ParseDate(view.NoticeUntil)
 	if err != nil {
 		return view, false // the contract is open-ended
@@ -116,7 +116,7 @@ func DueReminder(r *site.ReadContext, state *record.State, today sla.Date, zone 
 		return view, false
 	}
 	view.Step = step
-	return view, LinkedContract(r.Cache, state, link.RenewedBy) == nil
+	return view, linkedContract(r.Cache, state, link.RenewedBy) == nil
 }
 
 // Key joins a reminder's notice deadline and the number of days ahead of it at which the reminder is due. A contract stores this key to
@@ -146,8 +146,8 @@ func GetTerms(ctx context.Context, r *site.ReadContext, id string, in site.ZoneP
 	if err != nil {
 		return none, err
 	}
-	view := BuildTermsView(r.Services, state, today, zone)
-	view.Chain, view.MayRenew = RenewalChain(r, state)
+	view := buildTermsView(r.Services, state, today, zone)
+	view.Chain, view.MayRenew = renewalChain(r, state)
 	return view, nil
 }
 
@@ -162,7 +162,7 @@ func SnoozeReminder(ctx context.Context, r *site.ReadContext, id string, in site
 	if err != nil {
 		return none, err
 	}
-	view, due := DueReminder(r, state, today, zone)
+	view, due := dueReminder(r, state, today, zone)
 	if err := r.Cache.Err(); err != nil || !due {
 		return r.RecordView(state), err
 	}
@@ -188,7 +188,7 @@ func ListReminders(_ context.Context, r *site.ReadContext, in *site.ZoneParam) (
 		if state == nil {
 			continue
 		}
-		view, due := DueReminder(r, state, today, zone)
+		view, due := dueReminder(r, state, today, zone)
 		if due && state.Shown(contract.FieldReminded).AsText() != view.Key() {
 			list.Reminders = append(list.Reminders, view)
 		}

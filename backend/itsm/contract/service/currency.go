@@ -15,8 +15,8 @@ type converter struct {
 	day   sla.Date
 }
 
-// NewConverter returns a converter to the currency own with the exchange rates of day.
-func NewConverter(v *site.Services, own string, day sla.Date, zone *time.Location) (converter, error) {
+// newConverter returns a converter to the currency own with the exchange rates of day.
+func newConverter(v *site.Services, own string, day sla.Date, zone *time.Location) (converter, error) {
 	records := v.Desk.Records()
 	rates := finance.RatesOf(records.Find(finance.KindRate, nil), zone)
 	return converter{own, rates, day}, records.Err()

@@ -13,7 +13,7 @@ import (
 	"holdfast/backend/itsm/contract/licence"
 )
 
-// DoubleRenewals finds two contracts that renew the same one. Identical renewals are one record; see RenewalID.
+// DoubleRenewals finds two contracts that renew the same one. Identical renewals are one record; see renewalID.
 func DoubleRenewals() doublework.Rule {
 	return doublework.Rule{
 		Name: "renewal", Kinds: []string{contract.Contract}, Claims: renewalClaims,

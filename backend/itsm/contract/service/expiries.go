@@ -109,7 +109,7 @@ func FindExpiries(v *site.Services, in *ExpiriesInput) (ExpiryList, error) {
 		}
 	}
 	slices.SortStableFunc(list.Endings, func(a, b Expiry) int { return cmp.Compare(a.DaysLeft, b.DaysLeft) })
-	rates, err := NewConverter(v, books.Currency, today, zone)
+	rates, err := newConverter(v, books.Currency, today, zone)
 	if err != nil {
 		return list, err
 	}
@@ -150,7 +150,7 @@ func expiryView(v *site.Services, state *record.State, expiryType, dateField str
 		if status != contract.Active && status != contract.Approved {
 			return nil
 		}
-		terms := BuildTermsView(v, state, today, zone)
+		terms := buildTermsView(v, state, today, zone)
 		expiry.On, expiry.NoticeUntil, expiry.AutoRenews, expiry.Cost = terms.End, terms.NoticeUntil, terms.RenewsUntil != "", terms.Yearly
 		if terms.NoticeGiven != "" || terms.DaysLeft < 0 { // only the end of the term remains
 			end, _ := sla.ParseDate(terms.End) // FormatDate produced it, so it parses

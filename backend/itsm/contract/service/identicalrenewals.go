@@ -13,10 +13,10 @@ import (
 	"holdfast/backend/itsm/contract"
 )
 
-// RenewalID derives the id of a contract's successor from its values, so that people who renew on the same terms while apart create one
+// renewalID derives the id of a contract's successor from its values, so that people who renew on the same terms while apart create one
 // record. It skips the ids of earlier successors. For a restricted contract it returns zero, which asks for a random id, because
 // everybody can see the id and could use it to test guesses of the terms.
-func RenewalID(records *desk.RecordCache, renewed *record.State, successor desk.Creation) record.ID {
+func renewalID(records *desk.RecordCache, renewed *record.State, successor desk.Creation) record.ID {
 	if renewed.RestrictedTo() != (record.ID{}) {
 		return record.ID{}
 	}

@@ -79,7 +79,7 @@ func RenewContract(ctx context.Context, r *site.ReadContext, id string, in site.
 	if err != nil {
 		return none, err
 	}
-	if next := LinkedContract(r.Cache, state, link.RenewedBy); next != nil {
+	if next := linkedContract(r.Cache, state, link.RenewedBy); next != nil {
 		return r.RecordView(next), nil
 	}
 	creation := desk.Creation{
@@ -102,7 +102,7 @@ func RenewContract(ctx context.Context, r *site.ReadContext, id string, in site.
 	for _, tag := range state.Fields[trait.FieldTags].Elements {
 		creation.Elements[trait.FieldTags] = append(creation.Elements[trait.FieldTags], tag.Value)
 	}
-	if creation.ID = RenewalID(r.Cache, state, creation); r.Cache.Err() != nil {
+	if creation.ID = renewalID(r.Cache, state, creation); r.Cache.Err() != nil {
 		return none, r.Cache.Err()
 	}
 	return r.RecordResponse(r.Desk.Create(ctx, r.Actor, creation))

@@ -53,9 +53,9 @@ const (
 	maxScored  = 1000
 )
 
-// ScoreTickets fills view with the targets agreed with a supplier's team, and with its tickets since a time: the incidents that it holds,
+// scoreTickets fills view with the targets agreed with a supplier's team, and with its tickets since a time: the incidents that it holds,
 // and all tickets on which it met or breached a target. The median time is that of at most maxScored tickets.
-func ScoreTickets(ctx context.Context, v *site.Services, view *SupplierScorecard, team record.ID, since time.Time) error {
+func scoreTickets(ctx context.Context, v *site.Services, view *SupplierScorecard, team record.ID, since time.Time) error {
 	records := v.Desk.Records()
 	isTeam := map[string]bool{v.Ref(team).Title: true} // an agreement may know the team by a former name
 	if agreed := v.Config.Published().Agreements(func(file, party string) bool {
@@ -127,10 +127,10 @@ func median(values []int) *int {
 	return &values[(len(values)-1)/2]
 }
 
-// ScoreDeliveries fills view with the numbers of current and ordered assets whose supplier field is name, ignoring case, and with the
+// scoreDeliveries fills view with the numbers of current and ordered assets whose supplier field is name, ignoring case, and with the
 // punctuality and median days of the deliveries since a time, among the newest maxScored assets. An order that is overdue today counts as
 // late, and a delivery without an expected date is neither late nor on time.
-func ScoreDeliveries(
+func scoreDeliveries(
 	ctx context.Context, v *site.Services, view *SupplierScorecard, name string, since time.Time, today sla.Date, zone *time.Location,
 ) error {
 	table := v.Tables.For(asset.Asset)
@@ -215,9 +215,9 @@ func deliveryTimes(ctx context.Context, v *site.Services, id record.ID) (ordered
 	return ordered, arrived, nil
 }
 
-// ScoreContracts adds a supplier's unarchived contracts to view, ended ones last, and sums the annual cost of the active ones. A cost
+// scoreContracts adds a supplier's unarchived contracts to view, ended ones last, and sums the annual cost of the active ones. A cost
 // without an exchange rate is left out of the sum and counted in view.Unconverted.
-func ScoreContracts(r *site.ReadContext, view *SupplierScorecard, id record.ID, rates converter) {
+func scoreContracts(r *site.ReadContext, view *SupplierScorecard, id record.ID, rates converter) {
 	var ended []site.RecordSummary
 	for _, state := range r.Cache.Referring(contract.Contract, contract.FieldSupplier, id) {
 		if r.InPhase(state, workflow.Closed) {
@@ -265,9 +265,9 @@ func GetScorecard(ctx context.Context, r *site.ReadContext, id string, in site.Z
 	if err := ScorePerformance(ctx, r, &view, state, zone); err != nil {
 		return none, err
 	}
-	rates, err := NewConverter(r.Services, books.Currency, today, zone)
+	rates, err := newConverter(r.Services, books.Currency, today, zone)
 	if err == nil {
-		ScoreContracts(r, &view, state.ID, rates)
+		scoreContracts(r, &view, state.ID, rates)
 	}
 	return view, err
 }
@@ -277,9 +277,9 @@ func ScorePerformance(ctx context.Context, r *site.ReadContext, view *SupplierSc
 	today := sla.DateOf(r.AsOf.In(zone))
 	since := today.Add(-ScoredDays).Midnight(zone)
 	if team := of.Ref(supplier.FieldTeam); team != (record.ID{}) {
-		if err := ScoreTickets(r.Services, view, team, since); err != nil {
+		if err := scoreTickets(ctx, r.Services, view, team, since); err != nil {
 			return err
 		}
 	}
-	return ScoreDeliveries(ctx, r.Services, view, of.Text(trait.FieldTitle), since, today, zone)
+	return scoreDeliveries(ctx, r.Services, view, of.Text(trait.FieldTitle), since, today, zone)
 }

@@ -47,8 +47,8 @@ func LaptopsOf(records *desk.RecordCache, scanRange *record.State) []*record.Sta
 	return slices.DeleteFunc(laptops, func(device *record.State) bool { return !CanScan(records, device) })
 }
 
-// CheckScan returns why a device may not scan a range, or nil.
-func CheckScan(records *desk.RecordCache, r discovery.Range, device record.ID) error {
+// checkScan returns why a device may not scan a range, or nil.
+func checkScan(records *desk.RecordCache, r discovery.Range, device record.ID) error {
 	const op = "discovery.CheckScan"
 	switch {
 	case !r.Enabled:

@@ -49,7 +49,7 @@ func inventoryOf(p *Proposal) *inventory.Inventory {
 	return result
 }
 
-func InventoriesOf(proposals []*Proposal) (all []*inventory.Inventory) {
+func inventoriesOf(proposals []*Proposal) (all []*inventory.Inventory) {
 	for _, p := range proposals {
 		all = append(all, inventoryOf(p))
 	}

@@ -126,7 +126,7 @@ func preview(ctx context.Context, r *site.ReadContext, all []*Proposal, isSelect
 	if len(selected) == 0 {
 		return nil
 	}
-	effects, err := imports.Inventories(r.Services).Preview(ctx, InventoriesOf(selected)...)
+	effects, err := imports.Inventories(r.Services).Preview(ctx, inventoriesOf(selected)...)
 	for i, effect := range effects {
 		selected[i].effect = effect
 	}

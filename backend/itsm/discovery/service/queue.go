@@ -23,15 +23,15 @@ const scansKept = 5
 
 var interrupted = i18n.T("netscan.interrupted", "The scan was interrupted because Holdfast stopped. Start it again.")
 
-// ScanCreation returns the request that a device scan a range.
-func ScanCreation(r discovery.Range, device record.ID) desk.Creation {
+// scanCreation returns the request that a device scan a range.
+func scanCreation(r discovery.Range, device record.ID) desk.Creation {
 	return desk.Creation{Kind: discovery.KindScan, Site: r.Site, Fields: map[string]record.Value{
 		trait.FieldTitle: record.Text(r.Name), discovery.FieldRange: record.Ref(r.ID), discovery.FieldScanner: record.Ref(device),
 	}}
 }
 
-// ScansBy returns a device's scans of a range, oldest first.
-func ScansBy(records *desk.RecordCache, scanRange, device record.ID) []*record.State {
+// scansBy returns a device's scans of a range, oldest first.
+func scansBy(records *desk.RecordCache, scanRange, device record.ID) []*record.State {
 	return records.Find(discovery.KindScan, map[string][]string{
 		discovery.FieldRange: {scanRange.String()}, discovery.FieldScanner: {device.String()},
 	})
@@ -62,10 +62,10 @@ func (q *Queue) RunDue(ctx context.Context, env *scheduler.Env, unseal Unseal) e
 	records, device := env.Desk.Records(), identity.DeviceRecord(env.Device)
 	for _, state := range records.Find(discovery.KindRange, nil) {
 		r := discovery.RangeOf(state)
-		if err := requestIfDue(ctx, env, r, ScansBy(records, r.ID, device)); err != nil {
+		if err := requestIfDue(ctx, env, r, scansBy(records, r.ID, device)); err != nil {
 			return err
 		}
-		for _, scan := range ScansBy(records, r.ID, device) {
+		for _, scan := range scansBy(records, r.ID, device) {
 			if !discovery.ProgressOf(scan).IsActive() {
 				continue
 			}
@@ -88,7 +88,7 @@ func requestIfDue(ctx context.Context, env *scheduler.Env, r discovery.Range, ea
 		len(env.Store.PendingOf(r.ID)) > 0 || !IsNode(env.Desk.Records().Get(r.Node)) || !env.Desk.Features().IsOn(Feature) {
 		return nil
 	}
-	draft, _, err := env.Desk.CreationDraft(desk.Actor{}, ScanCreation(r, r.Node))
+	draft, _, err := env.Desk.CreationDraft(desk.Actor{}, scanCreation(r, r.Node))
 	if err == nil {
 		_, err = env.Store.Append(ctx, draft)
 		env.CatchUp(ctx)

@@ -32,8 +32,8 @@ func Removal(state *record.State, field string, member record.Value) record.Muta
 	return m
 }
 
-// RequestedRange validates a request and returns its settings.
-func RequestedRange(r *site.ReadContext, id record.ID, request *SaveDiscoveryRange) (s discovery.Range, err error) {
+// requestedRange validates a request and returns its settings.
+func requestedRange(r *site.ReadContext, id record.ID, request *SaveDiscoveryRange) (s discovery.Range, err error) {
 	in, oneLine := request.Settings, func(text string) string { return strings.Join(strings.Fields(text), " ") }
 	s = discovery.Range{
 		Scope: discovery.Scope{Addresses: oneLine(in.Addresses), Exclusions: oneLine(in.Exclusions), Port: in.Port},
@@ -78,8 +78,8 @@ func scanningDevice(r *site.ReadContext, text string, isNode bool) (record.ID, e
 	return id, nil
 }
 
-// RangeRecords returns the record of a range and, unless credentials is nil, that of its encrypted secret.
-func RangeRecords(r *site.ReadContext, s discovery.Range, credentials []discovery.SNMPCredential) ([]desk.Creation, error) {
+// rangeRecords returns the record of a range and, unless credentials is nil, that of its encrypted secret.
+func rangeRecords(r *site.ReadContext, s discovery.Range, credentials []discovery.SNMPCredential) ([]desk.Creation, error) {
 	own := desk.Creation{ID: s.ID, Kind: discovery.KindRange, Fields: s.Fields(), Elements: map[string][]record.Value{}}
 	var laptops record.Field
 	for _, laptop := range s.Laptops {
@@ -103,12 +103,12 @@ func SaveRange(ctx context.Context, r *site.ReadContext, idText string, in SaveD
 	if before != nil {
 		_, err = r.Find(ctx, discovery.KindRange, idText)
 	}
-	s, invalid := RequestedRange(r, id, &in)
+	s, invalid := requestedRange(r, id, &in)
 	outdated := r.Desk.Features().Require("api.validateInput", Feature)
 	if err := cmp.Or(site.CheckPermission(r.Services, policy.ConfigPublish), outdated, err, invalid); err != nil {
 		return DiscoveryRange{}, err
 	}
-	records, err := RangeRecords(r, s, in.Credentials)
+	records, err := rangeRecords(r, s, in.Credentials)
 	if err != nil {
 		return DiscoveryRange{}, err
 	}
@@ -135,5 +135,5 @@ func SaveRange(ctx context.Context, r *site.ReadContext, idText string, in SaveD
 			_, err = r.Desk.Store().Append(ctx, edit)
 		}
 	}
-	return RangeView(r.NewReadContext(), s), err
+	return rangeView(r.NewReadContext(), s), err
 }

@@ -74,7 +74,7 @@ func ListRanges(_ context.Context, r *site.ReadContext) (DiscoveryRanges, error)
 		MayScan:   site.CheckPermission(r.Services, discovery.Permission) == nil,
 	}
 	for _, state := range r.Cache.Find(discovery.KindRange, nil) {
-		list.Ranges = append(list.Ranges, RangeView(r, discovery.RangeOf(state)))
+		list.Ranges = append(list.Ranges, rangeView(r, discovery.RangeOf(state)))
 	}
 	for _, site := range r.Cache.Find(identity.Site, nil) {
 		list.Sites = append(list.Sites, DiscoveryChoice{Value: site.Text(identity.FieldCode), Label: site.Text(trait.FieldTitle)})
@@ -94,8 +94,8 @@ func ListRanges(_ context.Context, r *site.ReadContext) (DiscoveryRanges, error)
 	return list, nil
 }
 
-// RangeView returns a range's settings and scans. Laptops that may no longer scan are left out, so that the next save removes them.
-func RangeView(r *site.ReadContext, s discovery.Range) DiscoveryRange {
+// rangeView returns a range's settings and scans. Laptops that may no longer scan are left out, so that the next save removes them.
+func rangeView(r *site.ReadContext, s discovery.Range) DiscoveryRange {
 	addresses, _ := discovery.Expand(s.Addresses, s.Exclusions) // the warning reports an error
 	laptops := slices.DeleteFunc(slices.Clone(s.Laptops), func(id record.ID) bool {
 		return !CanScan(r.Cache, r.Cache.Get(id))
@@ -121,11 +121,11 @@ func RangeView(r *site.ReadContext, s discovery.Range) DiscoveryRange {
 			"netscan.exposed",
 			"A laptop that was removed can still decrypt the SNMP credentials. Change them on the devices, and enter the new ones here.",
 		)
-	} else if err := CheckSiteIsHeld(r, s); err != nil {
+	} else if err := checkSiteIsHeld(r, s); err != nil {
 		view.Warning = fault.MessageOf(err)
 	}
 	for _, scan := range slices.Backward(r.Cache.Referring(discovery.KindScan, discovery.FieldRange, s.ID)) {
-		view.Scans = append(view.Scans, ScanView(r, scan))
+		view.Scans = append(view.Scans, scanView(r, scan))
 	}
 	return view
 }

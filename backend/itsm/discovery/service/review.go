@@ -37,8 +37,8 @@ func (result *DiscoveryReviewResult) Add(p *Proposal, err error) {
 	}
 }
 
-// ChosenProposals returns the proposals with the ids. It fails with fault.Conflict if one no longer exists.
-func ChosenProposals(ctx context.Context, r *site.ReadContext, ids []string) ([]*Proposal, error) {
+// chosenProposals returns the proposals with the ids. It fails with fault.Conflict if one no longer exists.
+func chosenProposals(ctx context.Context, r *site.ReadContext, ids []string) ([]*Proposal, error) {
 	wanted := map[string]bool{}
 	for _, id := range ids {
 		wanted[id] = true
@@ -52,8 +52,8 @@ func ChosenProposals(ctx context.Context, r *site.ReadContext, ids []string) ([]
 	return all, err
 }
 
-// DecisionDrafts returns the edits that ignore or restore a finding, or that retire the asset of a missing device.
-func DecisionDrafts(r *site.ReadContext, p *Proposal, decision string, locale i18n.Locale) ([]record.Draft, error) {
+// decisionDrafts returns the edits that ignore or restore a finding, or that retire the asset of a missing device.
+func decisionDrafts(r *site.ReadContext, p *Proposal, decision string, locale i18n.Locale) ([]record.Draft, error) {
 	edit := func(id record.ID, action string, m record.Mutation) ([]record.Draft, error) {
 		return r.Desk.EditDrafts(r.Actor, desk.Intent{Record: id, Action: action, Mutations: []record.Mutation{m}})
 	}
@@ -90,7 +90,7 @@ type DiscoveryReview struct {
 // ReviewFindings carries out a decision. It changes nothing if a scan has replaced one of the findings.
 func ReviewFindings(ctx context.Context, r *site.ReadContext, review DiscoveryReview, language string) (DiscoveryReviewResult, error) {
 	result := DiscoveryReviewResult{Failures: []i18n.Text{}}
-	chosen, err := ChosenProposals(ctx, r, review.Findings)
+	chosen, err := chosenProposals(ctx, r, review.Findings)
 	if err != nil {
 		return result, err
 	}
@@ -105,7 +105,7 @@ func ReviewFindings(ctx context.Context, r *site.ReadContext, review DiscoveryRe
 			accepted = append(accepted, p)
 			continue
 		}
-		more, err := DecisionDrafts(r, p, review.Decision, i18n.For(language))
+		more, err := decisionDrafts(r, p, review.Decision, i18n.For(language))
 		drafts = append(drafts, more...)
 		result.Add(p, err)
 	}
@@ -117,7 +117,7 @@ func ReviewFindings(ctx context.Context, r *site.ReadContext, review DiscoveryRe
 	if len(accepted) == 0 {
 		return result, nil
 	}
-	effects, err := imports.Inventories(r.Services).Apply(ctx, InventoriesOf(accepted)...)
+	effects, err := imports.Inventories(r.Services).Apply(ctx, inventoriesOf(accepted)...)
 	for i, effect := range effects {
 		result.Add(accepted[i], effect.Err)
 	}

@@ -84,7 +84,7 @@ func (r *run) prepare(unseal Unseal) (*scanner.Scanner, error) {
 	}
 	if state != nil {
 		r.settings = discovery.RangeOf(state)
-		if err := CheckScan(r.env.Desk.Records(), r.settings, r.device); err != nil {
+		if err := checkScan(r.env.Desk.Records(), r.settings, r.device); err != nil {
 			return nil, err
 		}
 	}
@@ -183,7 +183,7 @@ func (r *run) finish(ctx context.Context, progress discovery.Progress) error {
 	if err := r.report(ctx, progress); err != nil {
 		return err
 	}
-	scans := ScansBy(r.env.Desk.Records(), r.scan.Ref(discovery.FieldRange), r.device)
+	scans := scansBy(r.env.Desk.Records(), r.scan.Ref(discovery.FieldRange), r.device)
 	var drafts []record.Draft
 	for _, old := range scans[:max(0, len(scans)-scansKept)] {
 		archive := record.Mutation{Op: record.OpArchive, Record: old.ID, Seen: old.SeenAll()}

@@ -48,7 +48,7 @@ func ScanJob() scheduler.Job {
 	}
 }
 
-func ScanView(r *site.ReadContext, scan *record.State) DiscoveryScan {
+func scanView(r *site.ReadContext, scan *record.State) DiscoveryScan {
 	p := discovery.ProgressOf(scan)
 	return DiscoveryScan{
 		ID: scan.ID.String(), Status: p.Status, Scanner: r.Desk.NameOf(scan.Ref(discovery.FieldScanner)), Started: p.Started,
@@ -56,8 +56,8 @@ func ScanView(r *site.ReadContext, scan *record.State) DiscoveryScan {
 	}
 }
 
-// CheckSiteIsHeld fails on a desktop that does not sync the range's site, and so has neither its scans nor its assets.
-func CheckSiteIsHeld(r *site.ReadContext, s discovery.Range) error {
+// checkSiteIsHeld fails on a desktop that does not sync the range's site, and so has neither its scans nor its assets.
+func checkSiteIsHeld(r *site.ReadContext, s discovery.Range) error {
 	device := r.Cache.Get(identity.DeviceRecord(r.Device))
 	if device == nil || IsNode(device) || slices.Contains(identity.SitesOf(device), s.Site) {
 		return nil
@@ -69,7 +69,7 @@ func CheckSiteIsHeld(r *site.ReadContext, s discovery.Range) error {
 
 // CancelScan asks the scanning device to stop. It does nothing if the scan has ended.
 func CancelScan(ctx context.Context, r *site.ReadContext, scan *record.State) (_ DiscoveryScan, err error) {
-	view := ScanView(r, scan)
+	view := scanView(r, scan)
 	if view.IsActive() {
 		view.Status = discovery.Cancelled
 		_, err = r.Edit(ctx, scan.ID, "edit", scan.SetMutation(discovery.FieldCancelled, record.Flag(true)))
@@ -88,7 +88,7 @@ func StartScan(ctx context.Context, r *site.ReadContext, rangeID string, fromHer
 	if fromHere {
 		device = here
 	}
-	if err := cmp.Or(CheckScan(r.Cache, s, device), CheckSiteIsHeld(r, s)); err != nil {
+	if err := cmp.Or(checkScan(r.Cache, s, device), checkSiteIsHeld(r, s)); err != nil {
 		return DiscoveryScan{}, err
 	}
 	if device != here && r.Sync.Status().Outage != nil {
@@ -96,12 +96,12 @@ func StartScan(ctx context.Context, r *site.ReadContext, rangeID string, fromHer
 			"netscan.nodeUnreachable", "The sync nodes are unavailable. Scan from one of the range's laptops, or try again later.",
 		))
 	}
-	for _, scan := range ScansBy(r.Cache, s.ID, device) {
+	for _, scan := range scansBy(r.Cache, s.ID, device) {
 		if discovery.ProgressOf(scan).IsActive() {
-			return ScanView(r, scan), nil
+			return scanView(r, scan), nil
 		}
 	}
-	request := ScanCreation(s, device)
+	request := scanCreation(s, device)
 	if request.ID = uuid.Must(uuid.NewV7()); device == here {
 		site.SiteCache[Queue](r.Services).Expect(request.ID)
 	}
@@ -109,5 +109,5 @@ func StartScan(ctx context.Context, r *site.ReadContext, rangeID string, fromHer
 	if err != nil {
 		return DiscoveryScan{}, err
 	}
-	return ScanView(r, scan), nil
+	return scanView(r, scan), nil
 }

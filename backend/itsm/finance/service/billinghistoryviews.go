@@ -15,8 +15,8 @@ import (
 	"holdfast/backend/site"
 )
 
-// VersionText describes the values of one version of a billing input in a localised line, or says that the record was archived then.
-func VersionText(r *site.ReadContext, kind string, input finance.Input, v finance.Version, localizer site.Localizer) string {
+// versionText describes the values of one version of a billing input in a localised line, or says that the record was archived then.
+func versionText(r *site.ReadContext, kind string, input finance.Input, v finance.Version, localizer site.Localizer) string {
 	if v.Archived() {
 		return localizer.Text(i18n.T("finance.archived", "Archived"))
 	}
@@ -84,7 +84,7 @@ func GetBillingHistory(ctx context.Context, r *site.ReadContext, id string, loca
 		entry := BillingInput{Field: input.Date, Versions: []BillingVersion{}}
 		for _, v := range Timeline(r.Cache, state, input, r.AsOf) {
 			version := BillingVersion{
-				From: site.FormatDate(v.From), Text: cmp.Or(VersionText(r, state.Kind, input, v, localizer), "–"),
+				From: site.FormatDate(v.From), Text: cmp.Or(versionText(r, state.Kind, input, v, localizer), "–"),
 			}
 			if !v.From.IsZero() {
 				version.Value = v.From.Stored(r.Desk.ZoneOf(state.Space))

@@ -46,7 +46,7 @@ func ListBudgets(ctx context.Context, r *site.ReadContext, in *BudgetsInput, loc
 	slices.SortStableFunc(budgets, func(a, b finance.Budget) int { return a.From.DaysUntil(b.From) })
 	last := slices.MinFunc(budgets, func(a, b finance.Budget) int { return a.End().DaysUntil(b.End()) })
 	var ledger *Books
-	if err := WithBooks(ctx, r, localizer.Location, func(b *Books, _ *metrics.Facts) { ledger = b }); err != nil {
+	if err := withBooks(ctx, r, localizer.Location, func(b *Books, _ *metrics.Facts) { ledger = b }); err != nil {
 		return list, err
 	}
 	list.Notes = ledger.Notes(finance.Period{From: budgets[len(budgets)-1].From, To: last.End()}, localizer)

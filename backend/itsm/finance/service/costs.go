@@ -67,8 +67,8 @@ type CostsInput struct {
 	Limit  int    `query:"limit" minimum:"1" maximum:"1000" default:"100" doc:"the adjustments to return"`
 }
 
-// ParseMonth parses a month of a request.
-func ParseMonth(text string) (finance.Month, error) {
+// parseMonth parses a month of a request.
+func parseMonth(text string) (finance.Month, error) {
 	month := finance.ParseMonth(text)
 	if month == 0 {
 		return 0, fault.New(fault.Invalid, "finance.parseMonth", i18n.T(
@@ -82,7 +82,7 @@ func ParseMonth(text string) (finance.Month, error) {
 func GetCosts(ctx context.Context, r *site.ReadContext, in *CostsInput, localizer site.Localizer) (view CostOverview, err error) {
 	var month finance.Month
 	if in.Month != "" {
-		if month, err = ParseMonth(in.Month); err != nil {
+		if month, err = parseMonth(in.Month); err != nil {
 			return view, err
 		}
 	}
@@ -90,7 +90,7 @@ func GetCosts(ctx context.Context, r *site.ReadContext, in *CostsInput, localize
 	for _, category := range finance.Categories() {
 		view.Categories = append(view.Categories, site.Choice{Key: category, Label: localizer.Text(CategoryLabels[category])})
 	}
-	err = WithBooks(ctx, r, localizer.Location, func(b *Books, cached *metrics.Facts) {
+	err = withBooks(ctx, r, localizer.Location, func(b *Books, cached *metrics.Facts) {
 		current := finance.MonthOf(b.today())
 		period := finance.Period{From: cmp.Or(month, current-11).First(), To: (cmp.Or(month, current) + 1).First()}
 		view.From, view.To = period.From.String(), period.To.String()

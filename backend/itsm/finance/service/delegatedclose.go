@@ -46,7 +46,7 @@ func bookDelegatedCosts(ctx context.Context, env *scheduler.Env) error {
 // bookTeamCosts saves a team's statements of a close, unless those of an earlier month are still missing.
 func bookTeamCosts(ctx context.Context, r *site.ReadContext, event finance.Event, team record.ID) error {
 	var statements map[string]*finance.Statement
-	err := WithBooks(ctx, r, r.Zone(), func(b *Books, _ *metrics.Facts) {
+	err := withBooks(ctx, r, r.Zone(), func(b *Books, _ *metrics.Facts) {
 		if b.Closed.Awaited[team] == event.Month {
 			statements = finance.Statements(b.ToBook(event.Month), team)
 		}

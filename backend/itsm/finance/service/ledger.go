@@ -40,8 +40,8 @@ func OpenBooks(r *site.ReadContext, zone *time.Location) *Books {
 	return b
 }
 
-// WithBooks calls use with the books and with the facts of the metric cache, through which it finds the archived billing inputs.
-func WithBooks(ctx context.Context, r *site.ReadContext, zone *time.Location, use func(*Books, *metrics.Facts)) error {
+// withBooks calls use with the books and with the facts of the metric cache, through which it finds the archived billing inputs.
+func withBooks(ctx context.Context, r *site.ReadContext, zone *time.Location, use func(*Books, *metrics.Facts)) error {
 	return r.MetricCache.WithFacts(ctx, func(cached *metrics.Facts) {
 		r.Archived = r.ArchivedAmong(cached, metrics.InputArchived)
 		use(OpenBooks(r, zone), cached)

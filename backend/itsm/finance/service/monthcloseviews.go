@@ -80,7 +80,7 @@ func (b *Books) PrepareClose(
 			"finance.previewOutdated", "The costs have changed since the preview. Check the new amounts, and close the month again.",
 		))
 	}
-	if event, err = NextEvent(b.r, b.journal, month); err != nil {
+	if event, err = nextEvent(b.r, b.journal, month); err != nil {
 		return event, nil, err
 	}
 	entries := b.ToBook(month)
@@ -129,8 +129,8 @@ func (b *Books) confidentialTeams(entries []finance.Entry) (teams, delegated []r
 	return teams, delegated
 }
 
-// NextEvent returns an event for a month that continues the journal.
-func NextEvent(r *site.ReadContext, journal finance.Journal, month finance.Month) (finance.Event, error) {
+// nextEvent returns an event for a month that continues the journal.
+func nextEvent(r *site.ReadContext, journal finance.Journal, month finance.Month) (finance.Event, error) {
 	batch, err := r.Desk.NewID()
 	return finance.Event{Sequence: len(journal.Events) + 1, Batch: batch, Previous: journal.Head().Batch, Month: month}, err
 }
@@ -138,8 +138,8 @@ func NextEvent(r *site.ReadContext, journal finance.Journal, month finance.Month
 // journalLock makes the second of two simultaneous requests on one device fail at once, instead of being parked later.
 type journalLock struct{ sync.Mutex }
 
-// SaveEvent saves an event together with its statements.
-func SaveEvent(
+// saveEvent saves an event together with its statements.
+func saveEvent(
 	ctx context.Context, r *site.ReadContext, event finance.Event, reason string, statements []record.Draft,
 ) ([]record.EditID, error) {
 	lock := site.SiteCache[journalLock](r.Services)

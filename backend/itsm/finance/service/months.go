@@ -46,7 +46,7 @@ type MonthEvent struct {
 func ListMonths(ctx context.Context, r *site.ReadContext, _ *site.LocaleParams, localizer site.Localizer) (AccountingMonths, error) {
 	list := AccountingMonths{Currency: r.Currency(r.Config.Published().Configuration())}
 	mayReopen := checkPermissions(r, MayClose, MayReopen) == nil
-	err := WithBooks(ctx, r, localizer.Location, func(b *Books, _ *metrics.Facts) {
+	err := withBooks(ctx, r, localizer.Location, func(b *Books, _ *metrics.Facts) {
 		obstacle, current := b.checkReadyToClose(), finance.MonthOf(b.today())
 		if obstacle != nil {
 			list.Obstacle = localizer.Text(fault.MessageOf(obstacle))
@@ -72,14 +72,14 @@ func (b *Books) monthView(month finance.Month) AccountingMonth {
 	}
 	for _, event := range b.journal.Events {
 		if event.Month == month {
-			view.Events = append(view.Events, EventView(b.r, event))
+			view.Events = append(view.Events, eventView(b.r, event))
 		}
 	}
 	return view
 }
 
-// EventView returns an event with its author, time and reason.
-func EventView(r *site.ReadContext, event finance.Event) MonthEvent {
+// eventView returns an event with its author, time and reason.
+func eventView(r *site.ReadContext, event finance.Event) MonthEvent {
 	view := MonthEvent{Month: event.Month.String(), Reopened: event.Reopens}
 	if state := EventRecord(r.Desk.Records(), finance.EventID(event.Sequence)); state != nil {
 		view.At, view.By = state.Created.When().Time().UTC(), r.Ref(state.Created.Author)
@@ -90,7 +90,7 @@ func EventView(r *site.ReadContext, event finance.Event) MonthEvent {
 
 // CloseMonth closes a month with the amounts that this device computes now.
 func CloseMonth(ctx context.Context, r *site.ReadContext, monthText string, total *int64) (MonthEvent, error) {
-	month, err := ParseMonth(monthText)
+	month, err := parseMonth(monthText)
 	if err == nil { // wait for the lists, so that what was saved just before the close is part of it
 		err = r.WithCompleteIndex(ctx, func() error { return nil })
 	}
@@ -99,19 +99,19 @@ func CloseMonth(ctx context.Context, r *site.ReadContext, monthText string, tota
 	}
 	var event finance.Event
 	var statements []record.Draft
-	cacheErr := WithBooks(ctx, r, r.Zone(), func(b *Books, cached *metrics.Facts) {
+	cacheErr := withBooks(ctx, r, r.Zone(), func(b *Books, cached *metrics.Facts) {
 		event, statements, err = b.PrepareClose(month, total, cached)
 	})
 	if err = cmp.Or(cacheErr, err); err == nil {
-		_, err = SaveEvent(ctx, r, event, "", statements)
+		_, err = saveEvent(ctx, r, event, "", statements)
 	}
-	return EventView(r, event), err
+	return eventView(r, event), err
 }
 
 // ReopenMonth reopens the last closed month. Its statements stay in the store, but no longer count.
 func ReopenMonth(ctx context.Context, r *site.ReadContext, monthText, reason string) (MonthEvent, error) {
 	const op = "finance.reopenMonth"
-	month, err := ParseMonth(monthText)
+	month, err := parseMonth(monthText)
 	journal, reason := Journal(r.Cache), strings.TrimSpace(reason)
 	switch {
 	case err != nil:
@@ -126,9 +126,9 @@ func ReopenMonth(ctx context.Context, r *site.ReadContext, monthText, reason str
 			fault.Invalid, op, i18n.T("finance.reasonRequired", "Enter the reason for reopening the month."),
 		)
 	}
-	event, err := NextEvent(r, journal, month)
+	event, err := nextEvent(r, journal, month)
 	if event.Reopens = true; err == nil {
-		_, err = SaveEvent(ctx, r, event, reason, nil)
+		_, err = saveEvent(ctx, r, event, reason, nil)
 	}
-	return EventView(r, event), err
+	return eventView(r, event), err
 }

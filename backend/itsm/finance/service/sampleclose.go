@@ -36,5 +36,5 @@ func CloseSampleMonth(ctx context.Context, services *site.Services) ([]record.Ed
 	if err := cmp.Or(err, invoiceErr); err != nil {
 		return nil, err
 	}
-	return SaveEvent(ctx, r, event, "", append(drafts, invoice))
+	return saveEvent(ctx, r, event, "", append(drafts, invoice))
 }

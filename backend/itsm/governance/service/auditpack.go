@@ -37,9 +37,9 @@ const maxDossierFileBytes = 100 << 20
 func (b *DossierBuilder) AddControls(ctx context.Context, auditRecord *record.State) {
 	b.AddChapter(b.Localizer.Text(i18n.T("governance.packControls", "Controls and evidence")))
 	for _, control := range linkedControls(b.ReadContext, auditRecord) {
-		view := EvaluateControl(ctx, b.ReadContext, control, b.Localizer)
+		view := evaluateControl(ctx, b.ReadContext, control, b.Localizer)
 		facts := []audit.Fact{{
-			Label: b.Localizer.Text(i18n.T("governance.packRating", "Current rating")), Text: b.Localizer.Text(AuditorRating(view.Light)),
+			Label: b.Localizer.Text(i18n.T("governance.packRating", "Current rating")), Text: b.Localizer.Text(auditorRating(view.Light)),
 		}}
 		for _, result := range view.Proofs {
 			text := withRating(result.Text, result.Light, b.Localizer)
@@ -55,8 +55,8 @@ func (b *DossierBuilder) AddControls(ctx context.Context, auditRecord *record.St
 	}
 }
 
-// AuditorRating names a traffic-light rating for an auditor, who could misread "none" as "no objections".
-func AuditorRating(light governance.Light) i18n.Text {
+// auditorRating names a traffic-light rating for an auditor, who could misread "none" as "no objections".
+func auditorRating(light governance.Light) i18n.Text {
 	switch light {
 	case governance.Green:
 		return i18n.T("governance.packEffective", "effective")
@@ -191,7 +191,7 @@ func AuditPack(ctx context.Context, r *site.ReadContext, id string, restricted b
 	b.AddChapter(localizer.Text(i18n.T("governance.packPlan", "Plan and scope")))
 	b.AddRecord(ctx, state)
 	b.AddControls(ctx, state)
-	for _, sample := range DrawSamples(ctx, r, state, b.Localizer) {
+	for _, sample := range drawSamples(ctx, r, state, b.Localizer) {
 		drawn := localizer.Text(i18n.T(
 			"governance.packDrawn", "{{.drawn}} of {{.population}}: those with the lowest SHA-256 of “{{.seed}}:NUMBER”.", "drawn",
 			len(sample.Records), "population", sample.Population, "seed", state.Text(governance.FieldSeed),

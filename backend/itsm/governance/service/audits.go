@@ -23,9 +23,9 @@ type AuditSample struct {
 	Numbers    []string             `json:"-"`
 }
 
-// DrawSamples draws a reproducible sample for each of an audit's list queries, among the records created in the audited period. It
+// drawSamples draws a reproducible sample for each of an audit's list queries, among the records created in the audited period. It
 // returns none if the audit has no seed.
-func DrawSamples(ctx context.Context, r *site.ReadContext, auditRecord *record.State, localizer site.Localizer) []AuditSample {
+func drawSamples(ctx context.Context, r *site.ReadContext, auditRecord *record.State, localizer site.Localizer) []AuditSample {
 	samples, seed := []AuditSample{}, auditRecord.Text(governance.FieldSeed)
 	if seed == "" {
 		return samples
@@ -83,7 +83,7 @@ type AuditView struct {
 // GetAudit returns an audit's record samples and its findings.
 func GetAudit(ctx context.Context, r *site.ReadContext, state *record.State, localizer site.Localizer) (AuditView, error) {
 	return AuditView{
-		DrawSamples(ctx, r, state, localizer),
+		drawSamples(ctx, r, state, localizer),
 		r.RecordSummaries(r.Cache.Referring(governance.KindFinding, governance.FieldAudit, state.ID)),
 	}, nil
 }

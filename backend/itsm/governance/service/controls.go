@@ -58,8 +58,8 @@ func lastTest(r *site.ReadContext, control *record.State, localizer site.Localiz
 	)
 }
 
-// EvaluateControl rates a control by the worst of its automated tests and its last manual test. The result is cached for the request.
-func EvaluateControl(ctx context.Context, r *site.ReadContext, state *record.State, localizer site.Localizer) ControlView {
+// evaluateControl rates a control by the worst of its automated tests and its last manual test. The result is cached for the request.
+func evaluateControl(ctx context.Context, r *site.ReadContext, state *record.State, localizer site.Localizer) ControlView {
 	if view, known := evaluationCacheOf(r).controls[state.ID]; known {
 		return view
 	}
@@ -144,7 +144,7 @@ func ListControls(ctx context.Context, r *site.ReadContext, in *controlsInput, l
 	}
 	for _, light := range governance.WorstFirst() {
 		for _, control := range controls {
-			if view := EvaluateControl(ctx, r, control, localizer); view.Light == light {
+			if view := evaluateControl(ctx, r, control, localizer); view.Light == light {
 				list.Controls = append(list.Controls, view)
 			}
 		}
@@ -160,7 +160,7 @@ func ControlStatusUpdates(ctx context.Context, v *site.Services) (updates []desk
 		if wasJustImported(state.Origin(governance.FieldRecordedResult), v.Now()) {
 			continue
 		}
-		effective := EvaluateControl(ctx, r, state, site.Localizer{Location: r.Zone()}).Light.IsEffective()
+		effective := evaluateControl(ctx, r, state, site.Localizer{Location: r.Zone()}).Light.IsEffective()
 		if effective != (state.Text(governance.FieldRecordedResult) == governance.Passed) {
 			result := map[bool]string{true: governance.Passed, false: governance.Failed}[effective]
 			updates = append(updates, desk.Creation{
@@ -173,11 +173,11 @@ func ControlStatusUpdates(ctx context.Context, v *site.Services) (updates []desk
 
 // GetControl evaluates a control and adds its evidence and the framework requirements that it covers.
 func GetControl(ctx context.Context, r *site.ReadContext, state *record.State, localizer site.Localizer) (ControlView, error) {
-	view := EvaluateControl(ctx, r, state, localizer)
+	view := evaluateControl(ctx, r, state, localizer)
 	view.Evidence = r.RecordSummaries(r.Cache.Referring(governance.KindEvidence, governance.FieldControl, state.ID))
 	frameworks, err := governanceconfig.Frameworks(r.Config.Published().Configuration())
 	for _, written := range governance.References(state) {
-		view.Serves = append(view.Serves, DescribeRequirement(frameworks, written, localizer))
+		view.Serves = append(view.Serves, describeRequirement(frameworks, written, localizer))
 	}
 	return view, err
 }

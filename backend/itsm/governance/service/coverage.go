@@ -36,8 +36,8 @@ type RequirementCoverage struct {
 	Controls  []ControlView    `json:"controls"`
 }
 
-// FindFramework returns the framework with a key, and all frameworks as choices. It fails with fault.NotFound for an unknown key.
-func FindFramework(r *site.ReadContext, key string) (found *governance.Framework, all []site.Choice, err error) {
+// findFramework returns the framework with a key, and all frameworks as choices. It fails with fault.NotFound for an unknown key.
+func findFramework(r *site.ReadContext, key string) (found *governance.Framework, all []site.Choice, err error) {
 	frameworks, err := governanceconfig.Frameworks(r.Config.Published().Configuration())
 	if err != nil {
 		return nil, nil, err
@@ -55,9 +55,9 @@ func FindFramework(r *site.ReadContext, key string) (found *governance.Framework
 	))
 }
 
-// CoveringControls returns the controls of each requirement by its number: those that refer to it, and those that its entry in the
+// coveringControls returns the controls of each requirement by its number: those that refer to it, and those that its entry in the
 // Statement of Applicability links.
-func CoveringControls(r *site.ReadContext, framework *governance.Framework) map[string][]*record.State {
+func coveringControls(r *site.ReadContext, framework *governance.Framework) map[string][]*record.State {
 	covering := framework.ControlsByRequirement(r.Cache.Find(governance.KindControl, nil))
 	if framework.Key != governance.SoAFramework {
 		return covering
@@ -70,8 +70,8 @@ func CoveringControls(r *site.ReadContext, framework *governance.Framework) map[
 	return covering
 }
 
-// BuildRequirementCoverage evaluates a requirement's controls and indicator, and rates it by the worst of them.
-func BuildRequirementCoverage(
+// buildRequirementCoverage evaluates a requirement's controls and indicator, and rates it by the worst of them.
+func buildRequirementCoverage(
 	ctx context.Context, r *site.ReadContext, entry governance.Requirement, controls []*record.State, localizer site.Localizer,
 ) RequirementCoverage {
 	view := RequirementCoverage{
@@ -81,7 +81,7 @@ func BuildRequirementCoverage(
 	}
 	var lights []governance.Light
 	for _, state := range controls {
-		control := EvaluateControl(ctx, r, state, localizer)
+		control := evaluateControl(ctx, r, state, localizer)
 		view.Controls, lights = append(view.Controls, control), append(lights, control.Light)
 	}
 	if entry.Indicator != "" {
@@ -92,8 +92,8 @@ func BuildRequirementCoverage(
 	return view
 }
 
-// DescribeRequirement expands a control's reference to a requirement into the framework's name, the number and the title.
-func DescribeRequirement(frameworks []governance.Framework, reference string, localizer site.Localizer) string {
+// describeRequirement expands a control's reference to a requirement into the framework's name, the number and the title.
+func describeRequirement(frameworks []governance.Framework, reference string, localizer site.Localizer) string {
 	for _, framework := range frameworks {
 		if entry := framework.Index().Find(reference); entry != nil {
 			return framework.Label + " " + entry.Number + ": " + entry.TitleIn(localizer.Locale)
@@ -117,7 +117,7 @@ var tierLabels = map[string]i18n.Text{
 
 // GetCoverage returns each requirement of a framework with the controls that cover it, and the number of requirements in each tier.
 func GetCoverage(ctx context.Context, r *site.ReadContext, in *CoverageInput, localizer site.Localizer) (FrameworkCoverage, error) {
-	framework, all, err := FindFramework(r, in.Name)
+	framework, all, err := findFramework(r, in.Name)
 	if err != nil {
 		return FrameworkCoverage{}, err
 	}
@@ -126,9 +126,9 @@ func GetCoverage(ctx context.Context, r *site.ReadContext, in *CoverageInput, lo
 		Entries: []RequirementCoverage{},
 		Tiers:   []site.FacetCount{},
 	}
-	covering, counts := CoveringControls(r, framework), map[string]int{}
+	covering, counts := coveringControls(r, framework), map[string]int{}
 	for _, entry := range framework.Entries {
-		covered := BuildRequirementCoverage(ctx, r, entry, covering[entry.Number], localizer)
+		covered := buildRequirementCoverage(ctx, r, entry, covering[entry.Number], localizer)
 		view.Entries = append(view.Entries, covered)
 		counts[covered.Tier]++
 	}

@@ -12,13 +12,13 @@ import (
 
 var TierHeading = i18n.T("governance.coverageTier", "Coverage")
 
-// CoverageSummary counts the requirements by tier and rating.
-func CoverageSummary(view *FrameworkCoverage, localizer site.Localizer) tabular.Sheet {
+// coverageSummary counts the requirements by tier and rating.
+func coverageSummary(view *FrameworkCoverage, localizer site.Localizer) tabular.Sheet {
 	total := i18n.T("governance.documentTotal", "Total")
 	lights := []governance.Light{governance.Green, governance.Amber, governance.Red, governance.Unrated}
 	summary := tabular.Sheet{Totals: true, Headings: localizer.NewTable(TierHeading, total).Headings}
 	for _, light := range lights {
-		summary.Headings = append(summary.Headings, localizer.Text(AuditorRating(light)))
+		summary.Headings = append(summary.Headings, localizer.Text(auditorRating(light)))
 	}
 	for _, tier := range append(view.Tiers, site.FacetCount{Label: localizer.Text(total), Count: len(view.Entries)}) {
 		byLight := map[governance.Light]int{}
@@ -50,7 +50,7 @@ func CoverageDocument(
 		return nil, err
 	}
 	d := &Document{
-		FileName: "coverage-" + strings.ToLower(in.Name), Summary: CoverageSummary(&view, localizer),
+		FileName: "coverage-" + strings.ToLower(in.Name), Summary: coverageSummary(&view, localizer),
 		Title: localizer.Text(i18n.T("governance.coverageTitle", "Coverage of {{.framework}}", "framework", view.Label)),
 		Notes: []string{localizer.Text(i18n.T(
 			"governance.coverageNote",
@@ -64,9 +64,9 @@ func CoverageDocument(
 	}
 	d.Entries.Headings = d.Printed.Headings
 	for _, entry := range view.Entries {
-		tier, rating := localizer.Text(tierLabels[entry.Tier]), localizer.Text(AuditorRating(entry.Light))
-		controls, evidence := ControlLines(entry.Controls, localizer), EvidenceLines(
-			TestEvidence(&entry, localizer),
+		tier, rating := localizer.Text(tierLabels[entry.Tier]), localizer.Text(auditorRating(entry.Light))
+		controls, evidence := controlLines(entry.Controls, localizer), evidenceLines(
+			testEvidence(&entry, localizer),
 		)
 		d.Entries.Rows = append(d.Entries.Rows, tabular.TextCells(entry.Number, entry.Title, tier, rating, controls, evidence))
 		title := entry.Title
@@ -75,7 +75,7 @@ func CoverageDocument(
 		}
 		d.Printed.Rows = append(
 			d.Printed.Rows,
-			[]string{entry.Number, title, tier, rating, OrDash(controls), OrDash(evidence)},
+			[]string{entry.Number, title, tier, rating, orDash(controls), orDash(evidence)},
 		)
 	}
 	return d, nil

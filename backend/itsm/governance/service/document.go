@@ -55,7 +55,7 @@ func (d *Document) AddExportDetails(r *site.ReadContext, restricted bool, locali
 	}, d.Facts, []pdf.Field{
 		{
 			Name:  localizer.Text(i18n.T("governance.documentAuthor", "Exported by")),
-			Value: OrDash(r.Desk.NameOf(r.Actor.Person)),
+			Value: orDash(r.Desk.NameOf(r.Actor.Person)),
 		},
 	})
 	restriction := localizer.Text(i18n.T("governance.documentUnrestricted", "Records that are restricted to a team are not included."))

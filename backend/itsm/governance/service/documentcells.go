@@ -23,7 +23,7 @@ func countRow(label string, counts ...int) []tabular.Cell {
 	return cells
 }
 
-func OrDash(text string) string { return cmp.Or(strings.TrimSpace(text), "–") }
+func orDash(text string) string { return cmp.Or(strings.TrimSpace(text), "–") }
 
 // joinLines puts each text that is not empty on a line of its own.
 func joinLines(texts ...string) string { return site.JoinNonEmpty("\n", texts...) }
@@ -35,7 +35,7 @@ func recordName(summary site.RecordSummary) string {
 
 // withRating adds a traffic light to a text, in words.
 func withRating(text string, light governance.Light, localizer site.Localizer) string {
-	return withDetail(text, localizer.Text(AuditorRating(light)))
+	return withDetail(text, localizer.Text(auditorRating(light)))
 }
 
 // withDetail adds a detail in brackets, unless it is empty.
@@ -46,16 +46,16 @@ func withDetail(text, detail string) string {
 	return text + " (" + detail + ")"
 }
 
-// ControlLines names each control with its current rating.
-func ControlLines(controls []ControlView, localizer site.Localizer) (text string) {
+// controlLines names each control with its current rating.
+func controlLines(controls []ControlView, localizer site.Localizer) (text string) {
 	for _, control := range controls {
 		text = joinLines(text, withRating(recordName(control.Record), control.Light, localizer))
 	}
 	return text
 }
 
-// EvidenceLines puts each piece of evidence on a line of its own.
-func EvidenceLines(evidence []SoAEvidence) (text string) {
+// evidenceLines puts each piece of evidence on a line of its own.
+func evidenceLines(evidence []SoAEvidence) (text string) {
 	for _, item := range evidence {
 		text = joinLines(text, item.Text)
 	}

@@ -36,8 +36,8 @@ func isErasable(kind string, p *governance.Passage) bool {
 	return desk.IsErasable(kind, p.Field) && p.Field.Name != identity.FieldSite && p.Text() != ""
 }
 
-// CanErase reports whether the user has the permission to erase content permanently.
-func CanErase(r *site.ReadContext) (bool, error) {
+// canErase reports whether the user has the permission to erase content permanently.
+func canErase(r *site.ReadContext) (bool, error) {
 	may, err := r.Desk.May(r.Actor.Person, []string{policy.RecordRedact})
 	return may[policy.RecordRedact], err
 }

@@ -74,9 +74,9 @@ type personalDataSearch struct {
 	former    map[record.ID][]record.Change // history entries that overwrote a text that named the person
 }
 
-// FindSubject returns the person to search for, whose id is zero if they have no record, and their names. It fails with fault.Invalid if
+// findSubject returns the person to search for, whose id is zero if they have no record, and their names. It fails with fault.Invalid if
 // there is nothing to search for.
-func FindSubject(
+func findSubject(
 	ctx context.Context, r *site.ReadContext, id string, also []string,
 ) (_ record.ID, names governance.NameMatcher, err error) {
 	person := &record.State{}
@@ -96,7 +96,7 @@ func FindSubject(
 // SearchPersonalData searches all records, overwritten values and attached files on this device for a person, given by record, by names
 // or both. It leaves out unfinished privacy requests, whose names the teams still need.
 func SearchPersonalData(ctx context.Context, r *site.ReadContext, in *PersonalInput, localizer site.Localizer) (PersonalData, error) {
-	person, names, err := FindSubject(ctx, r, in.Person, in.Also)
+	person, names, err := findSubject(ctx, r, in.Person, in.Also)
 	if err != nil {
 		return PersonalData{}, err
 	}
@@ -305,7 +305,7 @@ func (s *personalDataSearch) matchType(
 func GetPersonalData(ctx context.Context, r *site.ReadContext, in *PersonalInput, localizer site.Localizer) (PersonalData, error) {
 	found, err := SearchPersonalData(ctx, r, in, localizer)
 	if err == nil {
-		found.MayRemove, err = CanErase(r)
+		found.MayRemove, err = canErase(r)
 	}
 	return found.Shortened(), err
 }

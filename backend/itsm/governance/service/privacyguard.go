@@ -104,7 +104,7 @@ func taskRefusal(c *desk.GuardContext, m *record.Mutation, pair record.Pair) i18
 
 func retentionRefusal(c *desk.GuardContext, m *record.Mutation, pair record.Pair) i18n.Text {
 	turnsOff := m.Op == record.OpSet && len(pair.Value) == 0
-	if pair.Field != governance.FieldUnattended || turnsOff || !c.IsAutomated && MayRunUnattended(c.Records, c.Author) {
+	if pair.Field != governance.FieldUnattended || turnsOff || !c.IsAutomated && mayRunUnattended(c.Records, c.Author) {
 		return i18n.Text{}
 	}
 	return i18n.T("governance.unattendedByAdministrator", "Only an administrator who may erase data can turn on unattended runs.")
@@ -124,8 +124,8 @@ func AllowsErasure(request *record.State) bool {
 		slices.Contains([]string{governance.ForErasure, governance.ForRetention}, request.Text(governance.FieldRequestType))
 }
 
-// MayRunUnattended reports whether a person is an active administrator who may erase.
-func MayRunUnattended(records *desk.RecordCache, person record.ID) bool {
+// mayRunUnattended reports whether a person is an active administrator who may erase.
+func mayRunUnattended(records *desk.RecordCache, person record.ID) bool {
 	roles, err := desk.RolesOf(records.Reader(), person)
 	records.Fail(err)
 	return records.Desk().IsAdministrator(records.Reader(), person) &&

@@ -194,7 +194,7 @@ func OpenPrivacyRequest(
 			fields[name] = rule.Shown(name)
 		}
 	} else {
-		person, _, err := FindSubject(ctx, r, in.Body.Person, in.Body.Also)
+		person, _, err := findSubject(ctx, r, in.Body.Person, in.Body.Also)
 		if err != nil {
 			return none, err
 		}

@@ -22,7 +22,7 @@ func PrivacyProblem(records *desk.RecordCache, state *record.State) i18n.Text {
 	isRule, failure := state.Kind == governance.KindRetention, governance.ProgressOf(state).Failure
 	switch {
 	case isRule && state.Text(governance.FieldUnattended) == "":
-	case isRule && !RunsUnattended(records, state):
+	case isRule && !runsUnattended(records, state):
 		return i18n.T(
 			"governance.unattendedPaused",
 			"The retention rule “{{.name}}” is paused because it or its administrator has changed. An administrator must turn it on again.",
@@ -73,7 +73,7 @@ func privacySentence(records *desk.RecordCache, state *record.State) i18n.Text {
 		return i18n.T("governance.requestLastSearch", "A sync node will search once more, and reopen this request if it finds new matches.")
 	case state.Kind == governance.KindPrivacyRequest:
 		return requestStatus(governance.ProgressOf(state))
-	case !RunsUnattended(records, state):
+	case !runsUnattended(records, state):
 		return i18n.T("governance.unattendedOff", "This rule runs only by hand. An administrator can turn on unattended runs.")
 	}
 	day, err := time.Parse(time.DateOnly, governance.ProgressOf(state).Day)
@@ -152,12 +152,12 @@ func GetPrivacyStatus(ctx context.Context, r *site.ReadContext, id string) (stat
 		status.Actionable = !r.Desk.IsFinished(state) && len(governance.ListedIDs(state, governance.FieldSelected)) == 0
 		status.Revision = state.Origin(governance.FieldSelected).Edit.String()
 	case governance.KindRetention:
-		if RunsUnattended(r.Cache, state) {
+		if runsUnattended(r.Cache, state) {
 			status.Unattended = "on"
 		} else if state.Text(governance.FieldUnattended) != "" {
 			status.Unattended = "paused"
 		}
-		if MayRunUnattended(r.Cache, r.Actor.Person) {
+		if mayRunUnattended(r.Cache, r.Actor.Person) {
 			status.Settings = governance.RetentionSettings(state)
 		}
 	default:

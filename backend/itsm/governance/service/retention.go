@@ -18,15 +18,15 @@ import (
 // erasuresPerBatch is how many erasures are decided before the leader checks again that they are still wanted.
 const erasuresPerBatch = 500
 
-// RunsUnattended reports whether a retention rule is as it was when somebody turned unattended runs on, and they still may.
-func RunsUnattended(records *desk.RecordCache, rule *record.State) bool {
+// runsUnattended reports whether a retention rule is as it was when somebody turned unattended runs on, and they still may.
+func runsUnattended(records *desk.RecordCache, rule *record.State) bool {
 	approval := rule.Origin(governance.FieldUnattended)
 	return rule.Text(governance.FieldUnattended) == governance.RetentionSettings(rule) && !rule.Archived &&
-		rule.Origin(record.FieldArchived).At <= approval.At && MayRunUnattended(records, approval.Author)
+		rule.Origin(record.FieldArchived).At <= approval.At && mayRunUnattended(records, approval.Author)
 }
 
-// SetUnattended turns a rule's unattended runs on for the settings that the actor saw, or off if those are empty, and adds a note.
-func SetUnattended(ctx context.Context, d *desk.Desk, actor desk.Actor, rule *record.State, settings string, locale i18n.Locale) error {
+// setUnattended turns a rule's unattended runs on for the settings that the actor saw, or off if those are empty, and adds a note.
+func setUnattended(ctx context.Context, d *desk.Desk, actor desk.Actor, rule *record.State, settings string, locale i18n.Locale) error {
 	text := i18n.T("governance.unattendedTurnedOn", "Unattended runs were turned on.")
 	if settings == "" {
 		text = i18n.T("governance.unattendedTurnedOff", "Unattended runs were turned off.")
@@ -49,7 +49,7 @@ func noteOn(d *desk.Desk, state *record.State, text string) (record.Mutation, er
 func (w *PrivacyWork) RunRetention(ctx context.Context) (err error) {
 	records := w.Desk.CommittedRecords()
 	for _, rule := range records.Find(governance.KindRetention, nil) {
-		if RunsUnattended(records, rule) {
+		if runsUnattended(records, rule) {
 			apply := func() (governance.PrivacyProgress, error) {
 				return governance.PrivacyProgress{}, w.applyRule(ctx, rule)
 			}
@@ -72,7 +72,7 @@ func (w *PrivacyWork) applyRule(ctx context.Context, rule *record.State) error {
 	why := i18n.T("governance.unattendedReason", "Retention rule “{{.rule}}”", "rule", rule.Text(trait.FieldTitle)).String()
 	for batch := range slices.Chunk(matches, erasuresPerBatch) {
 		records := w.Desk.CommittedRecords()
-		if now := records.Get(rule.ID); now == nil || !RunsUnattended(records, now) ||
+		if now := records.Get(rule.ID); now == nil || !runsUnattended(records, now) ||
 			governance.RetentionSettings(now) != governance.RetentionSettings(rule) {
 			break
 		}

@@ -22,7 +22,7 @@ func ConfigureUnattended(ctx context.Context, r *site.ReadContext, id, settings 
 		err = r.Desk.Features().Require("api.setUnattended", unattendedRetention)
 	}
 	if err == nil {
-		err = SetUnattended(ctx, r.Desk, r.Actor, rule, settings, localizer.Locale)
+		err = setUnattended(ctx, r.Desk, r.Actor, rule, settings, localizer.Locale)
 	}
 	if err != nil {
 		return PrivacyStatus{}, err
@@ -48,21 +48,21 @@ const maxRecordsPerRun = 100
 func DryRunRetention(
 	ctx context.Context, r *site.ReadContext, rule *record.State, localizer site.Localizer,
 ) (run RetentionDryRun, err error) {
-	due, before, err := FindExpired(ctx, r, rule, r.AsOf.In(localizer.Location))
+	due, before, err := findExpired(ctx, r, rule, r.AsOf.In(localizer.Location))
 	if err != nil {
 		return run, err
 	}
 	run = RetentionDryRun{Before: before, Total: len(due), Records: []site.RecordSummary{}, Coverage: PartialCoverage}
 	for _, id := range due[:min(len(due), maxRecordsPerRun)] {
 		run.Records = append(run.Records, r.RecordSummary(id))
-		for _, p := range ErasableContent(r, r.Cache.Get(id)) {
+		for _, p := range erasableContent(r, r.Cache.Get(id)) {
 			run.targets = append(
 				run.targets, ErasureTarget{Record: id.String(), Field: p.Field.Name, Item: site.IDOrEmpty(p.Item)},
 			)
 		}
 	}
 	run.Texts = len(run.targets)
-	run.MayRemove, err = CanErase(r)
+	run.MayRemove, err = canErase(r)
 	return run, err
 }
 
@@ -85,7 +85,7 @@ func RunRetention(ctx context.Context, r *site.ReadContext, id string, records [
 	))
 	done, err := EraseAll(ctx, r, confirmed, reason)
 	if done.Removed > 0 {
-		err = cmp.Or(err, LogRetentionRun(ctx, r, rule, confirmed[:done.Removed], localizer))
+		err = cmp.Or(err, logRetentionRun(ctx, r, rule, confirmed[:done.Removed], localizer))
 	}
 	return done, err
 }

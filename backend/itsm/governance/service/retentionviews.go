@@ -34,8 +34,8 @@ func retentionStart(r *site.ReadContext, state *record.State) time.Time {
 	return time.Time{}
 }
 
-// FindExpired returns the records, oldest first, that are past a rule's period at a time and have content to erase, and the cut-off.
-func FindExpired(ctx context.Context, r *site.ReadContext, rule *record.State, at time.Time) (ids []record.ID, before time.Time, _ error) {
+// findExpired returns the records, oldest first, that are past a rule's period at a time and have content to erase, and the cut-off.
+func findExpired(ctx context.Context, r *site.ReadContext, rule *record.State, at time.Time) (ids []record.ID, before time.Time, _ error) {
 	months := rule.Integer(governance.FieldRetentionMonths)
 	if months < 1 || months > 1200 {
 		return nil, before, fault.New(
@@ -53,7 +53,7 @@ func FindExpired(ctx context.Context, r *site.ReadContext, rule *record.State, a
 		Parked: func(record.ID) int { return 0 },
 	})
 	err = r.Store.EachView(ctx, func(state *record.State) error {
-		if table.Holds(state.Kind) && cmp.Or(retentionStart(r, state), before).Before(before) && len(ErasableContent(r, state)) > 0 {
+		if table.Holds(state.Kind) && cmp.Or(retentionStart(r, state), before).Before(before) && len(erasableContent(r, state)) > 0 {
 			listed := *state
 			listed.Archived = false
 			expired.Refresh(&listed)
@@ -71,7 +71,7 @@ func searchExpired(
 	ctx context.Context, r *site.ReadContext, rule *record.State, at time.Time, covers func(*record.State) bool,
 ) (PersonalData, error) {
 	found := PersonalData{Names: []string{}, Places: []PersonalDataMatch{}}
-	ids, before, err := FindExpired(ctx, r, rule, at.In(r.Zone()))
+	ids, before, err := findExpired(ctx, r, rule, at.In(r.Zone()))
 	for _, id := range ids {
 		state, err := r.Store.View(id)
 		if err != nil {
@@ -80,7 +80,7 @@ func searchExpired(
 		if state == nil || !covers(state) || !cmp.Or(retentionStart(r, state), before).Before(before) {
 			continue
 		}
-		for _, p := range ErasableContent(r, state) {
+		for _, p := range erasableContent(r, state) {
 			found.Places = append(found.Places, PersonalDataMatch{
 				Record: r.RecordSummary(id), Field: p.Field.Name, Label: p.Field.Label, Item: site.IDOrEmpty(p.Item), How: "expired",
 				Text: p.Text(), Removable: true, created: state.Created.When().Time(), id: id, team: state.RestrictedTo(),
@@ -90,8 +90,8 @@ func searchExpired(
 	return found, err
 }
 
-// ErasableContent returns the texts and files that people added to a record, which may be nil.
-func ErasableContent(r *site.ReadContext, state *record.State) []governance.Passage {
+// erasableContent returns the texts and files that people added to a record, which may be nil.
+func erasableContent(r *site.ReadContext, state *record.State) []governance.Passage {
 	if state == nil {
 		return nil
 	}
@@ -101,9 +101,9 @@ func ErasableContent(r *site.ReadContext, state *record.State) []governance.Pass
 	})
 }
 
-// LogRetentionRun adds a note to a rule that lists the records of a run, for auditors. It uses numbers or ids, because the titles were
+// logRetentionRun adds a note to a rule that lists the records of a run, for auditors. It uses numbers or ids, because the titles were
 // erased.
-func LogRetentionRun(
+func logRetentionRun(
 	ctx context.Context, r *site.ReadContext, rule *record.State, removed []ErasureTarget, localizer site.Localizer,
 ) error {
 	var numbers []string

@@ -35,7 +35,7 @@ var (
 func GetRiskRegister(ctx context.Context, r *site.ReadContext, _ *site.LocaleParams, localizer site.Localizer) (RiskRegister, error) {
 	open, closed := []RatedRisk{}, []RatedRisk{}
 	for _, state := range r.Cache.Find(governance.KindRisk, nil) {
-		if risk := RateRisk(ctx, r, state, localizer); r.Desk.IsFinished(state) {
+		if risk := rateRisk(ctx, r, state, localizer); r.Desk.IsFinished(state) {
 			closed = append(closed, risk)
 		} else {
 			open = append(open, risk)
@@ -94,7 +94,7 @@ func addRisk(ctx context.Context, d *Document, r *site.ReadContext, risk *RatedR
 	labelled := func(label, field string) string { return localizer.Labelled(i18n.Term(label), text(field)) }
 	var controls []ControlView
 	for _, control := range linkedControls(r, state) {
-		controls = append(controls, EvaluateControl(ctx, r, control, localizer))
+		controls = append(controls, evaluateControl(ctx, r, control, localizer))
 	}
 	number, status := cmp.Or(risk.Record.Number, risk.Record.Provisional), localizer.Term(risk.Record.StatusLabel)
 	affected := site.JoinNonEmpty(", ", text(trait.FieldService), text(governance.FieldAsset), text(contract.FieldSupplier))
@@ -102,7 +102,7 @@ func addRisk(ctx context.Context, d *Document, r *site.ReadContext, risk *RatedR
 		tabular.TextCells(number, risk.Record.Title, status, risk.Owner), exposureCells(risk.Inherent, localizer),
 		exposureCells(risk.Residual, localizer),
 		tabular.TextCells(
-			affected, ControlLines(controls, localizer), text(governance.FieldChosen), text(governance.FieldDecision),
+			affected, controlLines(controls, localizer), text(governance.FieldChosen), text(governance.FieldDecision),
 			text(trait.FieldDescription), text(governance.FieldCause), text(governance.FieldEvent), text(governance.FieldEffect),
 		),
 		[]tabular.Cell{{At: governance.DayOf(state, trait.FieldReviewOn, localizer.Location)}}, lossCells(r, state),
@@ -114,9 +114,9 @@ func addRisk(ctx context.Context, d *Document, r *site.ReadContext, risk *RatedR
 			labelled("Risk event", governance.FieldEvent), labelled("Consequence", governance.FieldEffect),
 			localizer.Labelled(affectedHeading, affected),
 		),
-		joinLines(status, risk.Owner), localizer.Text(risk.Inherent.Describe()), OrDash(ControlLines(controls, localizer)),
+		joinLines(status, risk.Owner), localizer.Text(risk.Inherent.Describe()), orDash(controlLines(controls, localizer)),
 		localizer.Text(risk.Residual.Describe()),
-		OrDash(joinLines(
+		orDash(joinLines(
 			text(governance.FieldChosen), labelled("Reason", governance.FieldDecision), labelled("Review date", trait.FieldReviewOn),
 		)),
 	})

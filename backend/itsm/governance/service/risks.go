@@ -46,14 +46,14 @@ type HeatMap struct {
 	Cells []governance.Exposure `json:"cells" doc:"all 25, in rows from the most likely"`
 }
 
-// RateRisk returns a risk's inherent exposure, and the residual exposure after those of its controls that are effective now.
-func RateRisk(ctx context.Context, r *site.ReadContext, state *record.State, localizer site.Localizer) RatedRisk {
+// rateRisk returns a risk's inherent exposure, and the residual exposure after those of its controls that are effective now.
+func rateRisk(ctx context.Context, r *site.ReadContext, state *record.State, localizer site.Localizer) RatedRisk {
 	inherent := governance.ExposureOf(state)
 	view := RatedRisk{
 		Record: r.RecordSummary(state.ID), Owner: r.Desk.NameOf(state.Ref(trait.FieldOwner)), Inherent: inherent, Residual: inherent,
 	}
 	for _, control := range linkedControls(r, state) {
-		if EvaluateControl(ctx, r, control, localizer).Light.IsEffective() {
+		if evaluateControl(ctx, r, control, localizer).Light.IsEffective() {
 			view.Residual = view.Residual.AfterControl(control)
 		}
 	}
@@ -69,7 +69,7 @@ func GetHeatMap(ctx context.Context, r *site.ReadContext, _ *site.LocaleParams, 
 	for _, state := range r.Cache.Find(governance.KindRisk, map[string][]string{
 		query.FacetPhase: {string(workflow.Open), string(workflow.Paused)},
 	}) {
-		view.Risks = append(view.Risks, RateRisk(ctx, r, state, localizer))
+		view.Risks = append(view.Risks, rateRisk(ctx, r, state, localizer))
 	}
 	slices.SortStableFunc(view.Risks, highestResidualFirst)
 	return view, nil
@@ -88,7 +88,7 @@ func RiskProposals(
 	r = p.ReadContext
 	proposeOutageRisks(p)
 	for _, state := range r.Cache.Find(governance.KindControl, nil) {
-		control := EvaluateControl(ctx, r, state, localizer)
+		control := evaluateControl(ctx, r, state, localizer)
 		if at := slices.IndexFunc(control.Proofs, func(proof ControlResult) bool { return proof.Light == governance.Red }); at >= 0 {
 			reason, fields := control.Proofs[at].Label+": "+control.Proofs[at].Text,
 				map[string]any{governance.FieldControls: []string{control.Record.ID}}
@@ -149,7 +149,7 @@ func proposeOutageRisks(p *reportingservice.Proposer) {
 
 // GetRisk rates a risk and compares the cost and residual exposure of its treatment options, starting with doing nothing.
 func GetRisk(ctx context.Context, r *site.ReadContext, state *record.State, localizer site.Localizer) (RatedRisk, error) {
-	view := RateRisk(ctx, r, state, localizer)
+	view := rateRisk(ctx, r, state, localizer)
 	books := financeconfig.BooksOf(r.Config.Published().Configuration())
 	view.Currency = books.Currency
 	for _, option := range append(

@@ -12,9 +12,9 @@ import (
 	"holdfast/backend/site"
 )
 
-// EnsureSoARecord returns the record of the Statement of Applicability or of one of its entries, and creates it if necessary. The creation
+// ensureSoARecord returns the record of the Statement of Applicability or of one of its entries, and creates it if necessary. The creation
 // is an edit of its own without content, so nothing is lost when the leader skips it because another device was first.
-func EnsureSoARecord(ctx context.Context, d *desk.Desk, actor desk.Actor, kind, title string) (*record.State, error) {
+func ensureSoARecord(ctx context.Context, d *desk.Desk, actor desk.Actor, kind, title string) (*record.State, error) {
 	return d.Create(ctx, actor, desk.Creation{
 		ID: governance.SoARecordID(kind, title), Kind: kind, Fields: map[string]record.Value{trait.FieldTitle: record.Text(title)},
 	})
@@ -30,7 +30,7 @@ func repeatsSoACreation(_ *desk.Desk, r record.Reader, e *record.Edit) (bool, er
 }
 
 // guardSoARecords keeps one entry for each requirement: it refuses to archive a record of the statement, or to create one other than
-// through EnsureSoARecord.
+// through ensureSoARecord.
 func guardSoARecords(c *desk.GuardContext) (*record.Reason, error) {
 	m := c.Mutation
 	creates := m.Op == record.OpCreate && governance.IsSoAKind(m.Kind) && !governance.CreatesBlankSoARecord(c.Mutations)
@@ -48,7 +48,7 @@ func guardSoARecords(c *desk.GuardContext) (*record.Reason, error) {
 func EditSoA(ctx context.Context, r *site.ReadContext, reference string, changes []site.MutationRequest) (site.RecordView, error) {
 	kind, title := governance.KindSoA, governance.SoATitle
 	if reference != "" {
-		framework, _, err := FindFramework(r, governance.SoAFramework)
+		framework, _, err := findFramework(r, governance.SoAFramework)
 		if err != nil {
 			return site.RecordView{}, err
 		}
@@ -61,7 +61,7 @@ func EditSoA(ctx context.Context, r *site.ReadContext, reference string, changes
 		}
 		kind, title = governance.KindSoAEntry, requirement.Number
 	}
-	state, err := EnsureSoARecord(ctx, r.Desk, r.Actor, kind, title)
+	state, err := ensureSoARecord(ctx, r.Desk, r.Actor, kind, title)
 	if err != nil || len(changes) == 0 {
 		return r.RecordResponse(state, err)
 	}

@@ -77,15 +77,15 @@ func addSoAEntry(d *Document, r *site.ReadContext, entry *SoAEntry, localizer si
 	for _, risk := range entry.Risks {
 		risks = joinLines(risks, recordName(risk))
 	}
-	owner, controls := fieldText(r, state, trait.FieldOwner, localizer), ControlLines(entry.Controls, localizer)
-	evidence := joinLines(EvidenceLines(entry.Evidence), fieldText(r, state, governance.FieldOtherEvidence, localizer))
+	owner, controls := fieldText(r, state, trait.FieldOwner, localizer), controlLines(entry.Controls, localizer)
+	evidence := joinLines(evidenceLines(entry.Evidence), fieldText(r, state, governance.FieldOtherEvidence, localizer))
 	d.Entries.Rows = append(d.Entries.Rows, tabular.TextCells(
 		entry.Number, entry.Title, entry.Theme, entry.ApplicabilityLabel, justification, entry.StatusLabel, owner,
 		controls, risks, evidence,
 	))
 	d.Printed.Rows = append(d.Printed.Rows, []string{
-		entry.Number, entry.Title, entry.ApplicabilityLabel, OrDash(justification), OrDash(joinLines(entry.StatusLabel, owner)),
-		OrDash(joinLines(controls, risks)), OrDash(evidence),
+		entry.Number, entry.Title, entry.ApplicabilityLabel, orDash(justification), orDash(joinLines(entry.StatusLabel, owner)),
+		orDash(joinLines(controls, risks)), orDash(evidence),
 	})
 }
 
@@ -97,7 +97,7 @@ func conflictLines(r *site.ReadContext, state *record.State, localizer site.Loca
 		for _, other := range field.Conflicts() {
 			text = joinLines(text, localizer.Text(i18n.T(
 				"soa.conflict", "Unresolved sync conflict in “{{.field}}”. The other value is: {{.value}}", "field",
-				i18n.Term(definition.Label), "value", OrDash(valueText(r, state.Kind, definition.Name, other.Value, localizer)),
+				i18n.Term(definition.Label), "value", orDash(valueText(r, state.Kind, definition.Name, other.Value, localizer)),
 			)))
 		}
 	}

@@ -60,7 +60,7 @@ type SoAEvidence struct {
 
 // GetSoA returns the statement with an entry for every requirement, including those on which nobody has decided.
 func GetSoA(ctx context.Context, r *site.ReadContext, _ *site.LocaleParams, localizer site.Localizer) (SoA, error) {
-	framework, _, err := FindFramework(r, governance.SoAFramework)
+	framework, _, err := findFramework(r, governance.SoAFramework)
 	if err != nil {
 		return SoA{}, err
 	}
@@ -68,7 +68,7 @@ func GetSoA(ctx context.Context, r *site.ReadContext, _ *site.LocaleParams, loca
 		Framework: framework.Label, Credit: localizer.Text(framework.Credit()),
 		Record: soaRecord(r, governance.KindSoA, governance.SoATitle),
 	}
-	covering := CoveringControls(r, framework)
+	covering := coveringControls(r, framework)
 	for _, requirement := range framework.Entries {
 		entry := soaEntry(ctx, r, requirement, covering[requirement.Number], localizer)
 		view.Entries = append(view.Entries, entry)
@@ -117,7 +117,7 @@ func soaEntry(
 ) SoAEntry {
 	stored := soaRecord(r, governance.KindSoAEntry, requirement.Number)
 	state := stored.state
-	coverage := BuildRequirementCoverage(ctx, r, requirement, controls, localizer)
+	coverage := buildRequirementCoverage(ctx, r, requirement, controls, localizer)
 	risks := linkedRecords(r, state, governance.FieldRisks)
 	for _, control := range controls {
 		risks = appendMissing(risks, r.Cache.Referring(governance.KindRisk, governance.FieldControls, control.ID))
@@ -135,7 +135,7 @@ func soaEntry(
 		entry.StatusLabel = cmp.Or(fieldText(r, state, governance.FieldImplementation, localizer), localizer.Text(notStatedLabel))
 	}
 	if entry.Applicability != governance.Excluded {
-		entry.Evidence = append(entry.Evidence, TestEvidence(&coverage, localizer)...)
+		entry.Evidence = append(entry.Evidence, testEvidence(&coverage, localizer)...)
 	}
 	for _, policy := range r.RecordSummaries(linkedRecords(r, state, governance.FieldPolicies)) {
 		entry.Evidence = append(entry.Evidence, SoAEvidence{Text: recordName(policy), Record: &policy})
@@ -146,8 +146,8 @@ func soaEntry(
 	return entry
 }
 
-// TestEvidence describes the results of a requirement's automated check and of its controls' tests, each once.
-func TestEvidence(coverage *RequirementCoverage, localizer site.Localizer) (evidence []SoAEvidence) {
+// testEvidence describes the results of a requirement's automated check and of its controls' tests, each once.
+func testEvidence(coverage *RequirementCoverage, localizer site.Localizer) (evidence []SoAEvidence) {
 	var results []ControlResult
 	if coverage.Proof != nil {
 		results = append(results, *coverage.Proof)

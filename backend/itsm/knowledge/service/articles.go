@@ -26,10 +26,10 @@ func GetArticle(_ context.Context, r *site.ReadContext, state *record.State) (no
 	if err != nil {
 		return none, err
 	}
-	helped, err := CountHelpedTickets(r.Services, state)
+	helped, err := countHelpedTickets(r.Services, state)
 	return ArticleView{
 		RecordView: r.RecordView(state), HTML: r.RenderMarkdown(state.Shown("body").AsText()), Next: r.TransitionViews(state.Kind, steps),
-		Helped: helped, ReviewDue: knowledge.IsReviewDue(state, r.Now().In(r.Zone())), Remarks: FeedbackViews(r.Services, state),
+		Helped: helped, ReviewDue: knowledge.IsReviewDue(state, r.Now().In(r.Zone())), Remarks: feedbackViews(r.Services, state),
 		Approval: r.ApprovalView(state),
 	}, err
 }

@@ -24,8 +24,8 @@ type ArticleFeedback struct {
 	Answerer *site.Ref `json:"answerer,omitempty"`
 }
 
-// FeedbackViews returns all reader feedback on an article, with any replies.
-func FeedbackViews(v *site.Services, article *record.State) []ArticleFeedback {
+// feedbackViews returns all reader feedback on an article, with any replies.
+func feedbackViews(v *site.Services, article *record.State) []ArticleFeedback {
 	views := []ArticleFeedback{}
 	for _, feedback := range knowledge.FeedbackOf(article) {
 		view := ArticleFeedback{
@@ -68,7 +68,7 @@ func ListArticlesToReview(_ context.Context, r *site.ReadContext) (ArticlesToRev
 			on := state.Shown(knowledge.FieldReviewOn).AsInstant().Time()
 			entry.ReviewOn = &on
 		}
-		entry.Remarks = slices.DeleteFunc(FeedbackViews(r.Services, state), func(r ArticleFeedback) bool {
+		entry.Remarks = slices.DeleteFunc(feedbackViews(r.Services, state), func(r ArticleFeedback) bool {
 			return r.Answered
 		})
 		list.Articles = append(list.Articles, entry)

@@ -15,8 +15,8 @@ import (
 	"holdfast/backend/site"
 )
 
-// CountHelpedTickets counts the tickets that are linked as explained by an article. Linked problems do not count.
-func CountHelpedTickets(v *site.Services, article *record.State) (count int, err error) {
+// countHelpedTickets counts the tickets that are linked as explained by an article. Linked problems do not count.
+func countHelpedTickets(v *site.Services, article *record.State) (count int, err error) {
 	links, err := v.Desk.Links(article)
 	for _, linked := range links {
 		if of := v.Ref(linked.To); linked.As == link.Explains && of != nil && ticket.IsTicket(of.Kind) {
@@ -91,7 +91,7 @@ func SuggestArticles(ctx context.Context, r *site.ReadContext, in *SuggestionsIn
 		if state == nil || state.Archived {
 			continue
 		}
-		helped, err := CountHelpedTickets(r.Services, state)
+		helped, err := countHelpedTickets(r.Services, state)
 		if err != nil {
 			return none, err
 		}

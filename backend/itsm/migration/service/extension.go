@@ -25,8 +25,8 @@ func Extension() site.Extension {
 	}}
 }
 
-// FindImport returns an import's record to somebody who may administer it.
-func FindImport(ctx context.Context, r *site.ReadContext, id string) (*record.State, error) {
+// findImport returns an import's record to somebody who may administer it.
+func findImport(ctx context.Context, r *site.ReadContext, id string) (*record.State, error) {
 	may, err := r.Desk.May(r.Actor.Person, []string{policy.ConfigPublish})
 	if err != nil {
 		return nil, err

@@ -14,7 +14,7 @@ import (
 
 // SaveRequest saves a request for the leader, which alone can use the secret. A cut-over also changes the mode, in the same edit.
 func SaveRequest(ctx context.Context, r *site.ReadContext, id, action string) (status APIImportStatus, err error) {
-	state, err := FindImport(ctx, r, id)
+	state, err := findImport(ctx, r, id)
 	if err != nil {
 		return status, err
 	}
@@ -23,7 +23,7 @@ func SaveRequest(ctx context.Context, r *site.ReadContext, id, action string) (s
 	switch {
 	case state.Archived:
 		return status, fault.New(fault.Conflict, Op, i18n.T("migration.archived", "This API import is archived. Restore it first."))
-	case cutsOver && state.Text(migration.FieldMode) != migration.ModeCopy && !StatusOf(r, state).HasCopies:
+	case cutsOver && state.Text(migration.FieldMode) != migration.ModeCopy && !statusOf(r, state).HasCopies:
 		return status, fault.New(
 			fault.Conflict, Op, i18n.T("migration.noCopies", "This API import has no read-only copies to cut over."),
 		)

@@ -35,8 +35,8 @@ type APIImportPreview struct {
 	Sample *migration.ImportSample `json:"sample,omitempty"`
 }
 
-// StatusOf combines an import's last request with the leader's checkpoint.
-func StatusOf(r *site.ReadContext, state *record.State) APIImportStatus {
+// statusOf combines an import's last request with the leader's checkpoint.
+func statusOf(r *site.ReadContext, state *record.State) APIImportStatus {
 	settings := migration.SettingsOf(state)
 	request := Progress[migration.Request](r.Cache, state.ID, migration.RequestJob)
 	run := Progress[migration.Run](r.Cache, state.ID, migration.RunJob)
@@ -81,11 +81,11 @@ func previewOf(r *site.ReadContext, settings *migration.Settings) APIImportPrevi
 }
 
 func GetStatus(ctx context.Context, r *site.ReadContext, id string) (APIImportStatus, error) {
-	state, err := FindImport(ctx, r, id)
+	state, err := findImport(ctx, r, id)
 	if err != nil {
 		return APIImportStatus{}, err
 	}
-	return StatusOf(r, state), nil
+	return statusOf(r, state), nil
 }
 
 // APIImportDifference is one difference between the tool and Holdfast.
@@ -103,7 +103,7 @@ type APIImportDifferences struct {
 
 func ListDifferences(ctx context.Context, r *site.ReadContext, id string, page int) (APIImportDifferences, error) {
 	list := APIImportDifferences{Differences: []APIImportDifference{}}
-	state, err := FindImport(ctx, r, id)
+	state, err := findImport(ctx, r, id)
 	if err != nil {
 		return list, err
 	}

@@ -80,13 +80,13 @@ type WorkaroundView struct {
 
 // PreviewWorkaround returns a problem's rendered workaround and the incidents whose requesters would receive it. Nothing is sent.
 func PreviewWorkaround(_ context.Context, r *site.ReadContext, state *record.State) (none WorkaroundView, err error) {
-	recipients, err := RecipientsOfWorkaround(r.Desk, r.Actor.Person, state.ID, "")
+	recipients, err := recipientsOfWorkaround(r.Desk, r.Actor.Person, state.ID, "")
 	if err != nil {
 		return none, err
 	}
 	view := WorkaroundView{HTML: r.RenderMarkdown(recipients.Text), To: []site.AffectedIncident{}, Told: len(recipients.AlreadySent)}
 	for _, incident := range recipients.To {
-		view.To = append(view.To, AffectedIncident(r.Services, incident))
+		view.To = append(view.To, affectedIncident(r.Services, incident))
 	}
 	return view, nil
 }

@@ -50,10 +50,10 @@ type WorkaroundRecipients struct {
 	AlreadySent []*record.State // those whose requesters have
 }
 
-// RecipientsOfWorkaround splits the open and paused incidents of the problem with the given id into those that would receive a workaround
+// recipientsOfWorkaround splits the open and paused incidents of the problem with the given id into those that would receive a workaround
 // as a reply and those that already have the same text. An empty text means the problem's own workaround. person would send it; see
 // Restrictions.CascadeTargets for the incidents that restrictions rule out.
-func RecipientsOfWorkaround(d *desk.Desk, person, id record.ID, text string) (*WorkaroundRecipients, error) {
+func recipientsOfWorkaround(d *desk.Desk, person, id record.ID, text string) (*WorkaroundRecipients, error) {
 	const op = "desk.Sending"
 	state, err := d.Find(op, id)
 	if err != nil {
@@ -88,7 +88,7 @@ func hasReply(state *record.State, text string) bool {
 // there is no text or no incident to send it to.
 func SendWorkaround(ctx context.Context, d *desk.Desk, actor desk.Actor, id record.ID, text string, only ...record.ID) (int, error) {
 	const op = "desk.SendWorkaround"
-	recipients, err := RecipientsOfWorkaround(d, actor.Person, id, text)
+	recipients, err := recipientsOfWorkaround(d, actor.Person, id, text)
 	if err == nil && len(only) > 0 {
 		omit := func(incident *record.State) bool { return !slices.Contains(only, incident.ID) }
 		recipients.To, recipients.AlreadySent = slices.DeleteFunc(recipients.To, omit), slices.DeleteFunc(recipients.AlreadySent, omit)

@@ -34,9 +34,9 @@ const (
 	maxCandidateIncidents = 2000
 )
 
-// RecentUnexplainedIncidents returns the incidents created since a time that have no linked cause, newest first. It leaves out those whose
+// recentUnexplainedIncidents returns the incidents created since a time that have no linked cause, newest first. It leaves out those whose
 // title was erased or that moved to another site, and stops after the page on which it reaches maxCandidateIncidents.
-func RecentUnexplainedIncidents(r *site.ReadContext, since time.Time) ([]problem.Report, error) {
+func recentUnexplainedIncidents(r *site.ReadContext, since time.Time) ([]problem.Report, error) {
 	table := r.Tables.For(ticket.Incident)
 	var reports []problem.Report
 	for offset := 0; len(reports) < maxCandidateIncidents; offset += limit.PageRowsMax {
@@ -81,8 +81,8 @@ func hasKnownCause(r *site.ReadContext, table *query.Table, row *query.Row) bool
 	return hasLinks && len(r.Cache.LinkedAs(link.CausedBy, row.ID)) > 0
 }
 
-// CandidateView describes a non-empty group of similar incidents by their period, service and common title words.
-func CandidateView(v *site.Services, group []problem.Report) ProblemCandidate {
+// candidateView describes a non-empty group of similar incidents by their period, service and common title words.
+func candidateView(v *site.Services, group []problem.Report) ProblemCandidate {
 	first, last := group[0], group[len(group)-1]
 	view := ProblemCandidate{
 		Incidents: []site.RecordSummary{}, Service: v.Ref(first.Service), From: first.At, To: last.At, Words: problem.Keywords(first.Title),
@@ -119,8 +119,8 @@ func candidateReason(incidents int, service, words string) i18n.Text {
 	return i18n.N("problem.candidate", incidents, "{{.count}} incident within one day.", "{{.count}} incidents within one day.")
 }
 
-// AffectedIncident returns an incident's summary with its requester's name.
-func AffectedIncident(v *site.Services, incident *record.State) site.AffectedIncident {
+// affectedIncident returns an incident's summary with its requester's name.
+func affectedIncident(v *site.Services, incident *record.State) site.AffectedIncident {
 	return site.AffectedIncident{Incident: v.RecordSummary(incident.ID), Caller: site.RequesterName(v, incident)}
 }
 
@@ -141,7 +141,7 @@ func fixEffectView(v *site.Services, outcomes *desk.IncidentOutcomes) *site.Prob
 		Open:   []site.RecordSummary{},
 	}
 	for _, incident := range outcomes.Resolved {
-		view.Solved = append(view.Solved, AffectedIncident(v, incident))
+		view.Solved = append(view.Solved, affectedIncident(v, incident))
 	}
 	for _, incident := range outcomes.Open {
 		view.Open = append(view.Open, v.RecordSummary(incident.ID))
@@ -156,13 +156,13 @@ type ProblemCandidates struct {
 
 // ListCandidates groups recent incidents without a known cause by similarity, and returns each group as a possible problem.
 func ListCandidates(_ context.Context, r *site.ReadContext) (none ProblemCandidates, err error) {
-	reports, err := RecentUnexplainedIncidents(r, r.Now().AddDate(0, 0, -CandidateDays))
+	reports, err := recentUnexplainedIncidents(r, r.Now().AddDate(0, 0, -CandidateDays))
 	if err != nil {
 		return none, err
 	}
 	list := ProblemCandidates{Candidates: []ProblemCandidate{}}
 	for _, group := range problem.Clusters(reports) {
-		list.Candidates = append(list.Candidates, CandidateView(r.Services, group))
+		list.Candidates = append(list.Candidates, candidateView(r.Services, group))
 	}
 	return list, nil
 }

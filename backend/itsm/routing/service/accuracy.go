@@ -41,7 +41,7 @@ func MeasureAccuracy(ctx context.Context, r *site.ReadContext, in *AccuracyInput
 		return none, err
 	}
 	view := SuggestionAccuracy{Replayed: result.Replayed}
-	for _, field := range SuggestedFields() {
+	for _, field := range suggestedFields() {
 		a := result.Fields[field]
 		view.Fields = append(view.Fields, FieldAccuracy{
 			Field: field, Evaluated: a.Evaluated, Suggested: a.Suggested, Correct: a.Correct, BaselineGuessed: a.BaselineGuessed,

@@ -60,7 +60,7 @@ func Replay(ctx context.Context, records *desk.RecordCache, tickets *query.Table
 		baselines: map[string]*routing.Baseline{}, described: map[record.ID]routing.Neighbour{}, available: map[string]bool{},
 	}
 	result := ReplayResult{Replayed: len(newest), Fields: map[string]*routing.Accuracy{}}
-	for _, field := range SuggestedFields() {
+	for _, field := range suggestedFields() {
 		result.Fields[field], r.baselines[field] = &routing.Accuracy{}, &routing.Baseline{}
 	}
 	for _, each := range all {

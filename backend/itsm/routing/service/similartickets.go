@@ -14,8 +14,8 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// SuggestedFields returns the fields whose values are suggested, in the order in which they are shown.
-func SuggestedFields() []string {
+// suggestedFields returns the fields whose values are suggested, in the order in which they are shown.
+func suggestedFields() []string {
 	return []string{ticket.FieldCategory, trait.FieldService, trait.FieldTeam}
 }
 

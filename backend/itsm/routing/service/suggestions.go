@@ -18,8 +18,8 @@ type FieldSuggestion struct {
 	Compared int                  `json:"compared" doc:"the number of similar tickets that have any value in the field"`
 }
 
-// SuggestionView adds the label of the value and the summaries of the tickets to a suggestion.
-func SuggestionView(v *site.Services, field string, suggestion routing.Suggestion) FieldSuggestion {
+// suggestionView adds the label of the value and the summaries of the tickets to a suggestion.
+func suggestionView(v *site.Services, field string, suggestion routing.Suggestion) FieldSuggestion {
 	view := FieldSuggestion{Field: field, Value: suggestion.Value, Compared: suggestion.Compared}
 	if field == ticket.FieldCategory {
 		view.Display = v.Label(ticket.Incident, field, suggestion.Value)
@@ -54,9 +54,9 @@ func SuggestFields(ctx context.Context, r *site.ReadContext, in *SuggestionsInpu
 		return Describe(r.Cache, id)
 	})
 	list := FieldSuggestions{Suggestions: []FieldSuggestion{}}
-	for _, field := range SuggestedFields() {
+	for _, field := range suggestedFields() {
 		if suggestion := routing.Suggest(neighbours, field); suggestion.IsConfident {
-			list.Suggestions = append(list.Suggestions, SuggestionView(r.Services, field, suggestion))
+			list.Suggestions = append(list.Suggestions, suggestionView(r.Services, field, suggestion))
 		}
 	}
 	return list, err

@@ -11,14 +11,14 @@ import (
 	"holdfast/backend/site"
 )
 
-// FindUpdate reads an update from the store, so that a withdrawal counts as soon as it has arrived. An invalid record yields an update
+// findUpdate reads an update from the store, so that a withdrawal counts as soon as it has arrived. An invalid record yields an update
 // without a signature, which no device installs.
-func FindUpdate(ctx context.Context, r *site.ReadContext, id string) (update.Update, error) {
+func findUpdate(ctx context.Context, r *site.ReadContext, id string) (update.Update, error) {
 	state, err := r.Find(ctx, update.Kind, id)
 	if err != nil {
 		return update.Update{}, err
 	}
-	u, _ := ReadUpdate(r, state)
+	u, _ := readUpdate(r, state)
 	return u, nil
 }
 
@@ -27,7 +27,7 @@ type Updater struct{ Installer *selfupdate.Installer }
 
 // Download requests this device's package, whatever its policy for attachments says.
 func (up Updater) Download(ctx context.Context, r *site.ReadContext, id string) (UpdatePackage, error) {
-	u, err := FindUpdate(ctx, r, id)
+	u, err := findUpdate(ctx, r, id)
 	if err != nil {
 		return UpdatePackage{}, err
 	}
@@ -44,7 +44,7 @@ type UpdateResult selfupdate.Result
 // Install needs no permission, because the route is local and installs only what a trusted key has signed.
 // If the package is not complete, it requests it and fails.
 func (up Updater) Install(ctx context.Context, r *site.ReadContext, id string, anyway bool) (UpdateResult, error) {
-	u, err := FindUpdate(ctx, r, id)
+	u, err := findUpdate(ctx, r, id)
 	if err != nil {
 		return UpdateResult{}, err
 	}
@@ -53,15 +53,15 @@ func (up Updater) Install(ctx context.Context, r *site.ReadContext, id string, a
 		return UpdateResult{}, err
 	}
 	result, err := up.Installer.Install(ctx, u, func(p update.Package) (io.ReadCloser, error) {
-		if nodes := NodesToAwait(devices, r.Device.String(), u.Version); len(nodes) > 0 && !anyway {
-			return nil, fault.New(fault.Conflict, Op, i18n.Join(" ", WaitingMessage(nodes), i18n.T(
+		if nodes := nodesToAwait(devices, r.Device.String(), u.Version); len(nodes) > 0 && !anyway {
+			return nil, fault.New(fault.Conflict, Op, i18n.Join(" ", waitingMessage(nodes), i18n.T(
 				"update.anywayHint", "If they have been upgraded or you cannot wait, run “holdfast update install --anyway”.",
 			)))
 		}
 		if err := r.Files.Fetch(p.Hash()); err != nil {
 			return nil, err
 		}
-		if status, message := TransferStatus(r, p); status != Ready {
+		if status, message := transferStatus(r, p); status != Ready {
 			return nil, fault.New(fault.Unavailable, Op, message)
 		}
 		return r.Files.Open(p.Hash())

@@ -37,8 +37,8 @@ const (
 // Waiting replaces Ready and update.Available on a desktop while a node runs an older version.
 const Waiting update.Status = "waiting"
 
-// MarkWaiting gives the status Waiting to the offered updates that the nodes do not run yet.
-func MarkWaiting(ctx context.Context, r *site.ReadContext, updates []SoftwareUpdate) error {
+// markWaiting gives the status Waiting to the offered updates that the nodes do not run yet.
+func markWaiting(ctx context.Context, r *site.ReadContext, updates []SoftwareUpdate) error {
 	for i := range updates {
 		u := &updates[i]
 		if u.Status != Ready && u.Status != update.Available {
@@ -48,15 +48,15 @@ func MarkWaiting(ctx context.Context, r *site.ReadContext, updates []SoftwareUpd
 		if err != nil {
 			return err
 		}
-		if nodes := NodesToAwait(devices, r.Device.String(), u.Version); len(nodes) > 0 {
-			u.Status, u.Message = Waiting, WaitingMessage(nodes)
+		if nodes := nodesToAwait(devices, r.Device.String(), u.Version); len(nodes) > 0 {
+			u.Status, u.Message = Waiting, waitingMessage(nodes)
 		}
 	}
 	return nil
 }
 
-// ReadUpdate is update.Read, except that a tentative edit from a peer, which no leader has checked, cannot hide a committed withdrawal.
-func ReadUpdate(r *site.ReadContext, state *record.State) (update.Update, bool) {
+// readUpdate is update.Read, except that a tentative edit from a peer, which no leader has checked, cannot hide a committed withdrawal.
+func readUpdate(r *site.ReadContext, state *record.State) (update.Update, bool) {
 	u, valid := update.Read(state)
 	records := r.Desk.CommittedRecords()
 	if committed := records.Get(state.ID); committed != nil && update.IsWithdrawn(committed) {
@@ -80,7 +80,7 @@ func Describe(r *site.ReadContext, state *record.State, u update.Update, device 
 		view.Notes = u.Notes
 	}
 	if own, _ := u.PackageFor(device.Target); view.Status == update.Available {
-		view.Status, view.Message = TransferStatus(r, own)
+		view.Status, view.Message = transferStatus(r, own)
 	}
 	for _, p := range u.Packages {
 		if u.Has(p) {
@@ -90,8 +90,8 @@ func Describe(r *site.ReadContext, state *record.State, u update.Update, device 
 	return view
 }
 
-// TransferStatus says how far a package has come on its way to this device.
-func TransferStatus(r *site.ReadContext, p update.Package) (update.Status, i18n.Text) {
+// transferStatus says how far a package has come on its way to this device.
+func transferStatus(r *site.ReadContext, p update.Package) (update.Status, i18n.Text) {
 	file := r.Files.Status(p.Hash())
 	switch file.State {
 	case site.FileHere:
@@ -133,7 +133,7 @@ func (up Updater) List(ctx context.Context, r *site.ReadContext) (SoftwareUpdate
 		list.Keys = append(list.Keys, update.KeyID(key.ID()))
 	}
 	for _, state := range r.Cache.Find(update.Kind, nil) {
-		if u, valid := ReadUpdate(r, state); valid {
+		if u, valid := readUpdate(r, state); valid {
 			view := Describe(r, state, u, device)
 			if view.Status == Ready && up.Installer.AwaitsRestart(u.Version) {
 				view.Status, view.Message = update.Installed, i18n.T("update.awaitsRestart", "This version runs once you restart Holdfast.")
@@ -144,5 +144,5 @@ func (up Updater) List(ctx context.Context, r *site.ReadContext) (SoftwareUpdate
 	slices.SortFunc(list.Updates, func(a, b SoftwareUpdate) int {
 		return cmp.Or(update.CompareVersions(b.Version, a.Version), b.Added.Compare(a.Added))
 	})
-	return list, MarkWaiting(ctx, r, list.Updates)
+	return list, markWaiting(ctx, r, list.Updates)
 }

@@ -35,8 +35,8 @@ func CancelUpload(_ context.Context, r *site.ReadContext, idText string) (site.U
 	return site.Upload{Item: idText}, r.Files.AbandonUpload(id)
 }
 
-// FinishUploads checks each upload against the manifest's size and hash, and returns the attachments by target.
-func FinishUploads(
+// finishUploads checks each upload against the manifest's size and hash, and returns the attachments by target.
+func finishUploads(
 	ctx context.Context, r *site.ReadContext, packages []UpdatePackage, uploads map[string]string,
 ) (map[string]attachment.File, error) {
 	files := map[string]attachment.File{}
@@ -66,8 +66,8 @@ func FinishUploads(
 	return files, nil
 }
 
-// SaveManifest creates the manifest's record, or gives the existing one this signature.
-func SaveManifest(ctx context.Context, r *site.ReadContext, version string, signed update.Signed) (*record.State, error) {
+// saveManifest creates the manifest's record, or gives the existing one this signature.
+func saveManifest(ctx context.Context, r *site.ReadContext, version string, signed update.Signed) (*record.State, error) {
 	state, err := r.Desk.Create(ctx, r.Actor, desk.Creation{ID: signed.RecordID(), Kind: update.Kind, Fields: map[string]record.Value{
 		trait.FieldTitle: record.Text("Holdfast " + version), update.FieldManifest: signed.Value(),
 	}})
@@ -134,11 +134,11 @@ func (up Updater) Add(ctx context.Context, r *site.ReadContext, in *UpdateReques
 	if err != nil {
 		return verified, err
 	}
-	files, err := FinishUploads(ctx, r, verified.Packages, in.Uploads)
+	files, err := finishUploads(ctx, r, verified.Packages, in.Uploads)
 	if err != nil {
 		return verified, err
 	}
-	state, err := SaveManifest(ctx, r, verified.Version, in.Signed())
+	state, err := saveManifest(ctx, r, verified.Version, in.Signed())
 	if err != nil {
 		return verified, err
 	}

@@ -10,9 +10,9 @@ import (
 	"holdfast/backend/site"
 )
 
-// NodesToAwait names the current nodes that should run a version before the device ownID installs it. A node waits for nobody, and nobody
+// nodesToAwait names the current nodes that should run a version before the device ownID installs it. A node waits for nobody, and nobody
 // waits for a node whose version is unknown.
-func NodesToAwait(devices []site.Device, ownID, version string) (names []string) {
+func nodesToAwait(devices []site.Device, ownID, version string) (names []string) {
 	if slices.ContainsFunc(devices, func(d site.Device) bool { return d.ID == ownID && d.Role == identity.RoleNode }) {
 		return nil
 	}
@@ -25,8 +25,8 @@ func NodesToAwait(devices []site.Device, ownID, version string) (names []string)
 	return names
 }
 
-// WaitingMessage explains the status Waiting.
-func WaitingMessage(nodes []string) i18n.Text {
+// waitingMessage explains the status Waiting.
+func waitingMessage(nodes []string) i18n.Text {
 	return i18n.T(
 		"update.waitingForNodes",
 		"Upgrade the sync nodes first. As far as this device knows, these still run an older version: {{.nodes}}.",

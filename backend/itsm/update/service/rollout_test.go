@@ -25,7 +25,7 @@ func TestOnlyDesktopsWaitAndOnlyForCurrentOlderNodes(t *testing.T) {
 		own := site.Device{NamedID: site.NamedID{ID: "own"}, Role: "desktop", Version: "1.3.0"}
 		node := site.Device{NamedID: site.NamedID{ID: "node", Name: "Node 1"}, Role: "node", Version: "1.3.0"}
 		c.alter(&own, &node)
-		if got := strings.Join(NodesToAwait([]site.Device{node, own}, "own", "1.4.0"), ", "); got != c.want {
+		if got := strings.Join(nodesToAwait([]site.Device{node, own}, "own", "1.4.0"), ", "); got != c.want {
 			t.Errorf("%s: waits for %q, want %q", name, got, c.want)
 		}
 	}
