@@ -57,12 +57,14 @@ type bytesInput struct {
 
 type attachInput struct {
 	ByItem
-	Body struct {
-		site.UploadRequest
-		SHA256 string `json:"sha256,omitempty" doc:"the hexadecimal hash of the content; content that does not match is rejected"`
-		Signer string `json:"signer,omitempty" doc:"for a signature: the person who signs"`
-		Signed string `json:"signed,omitempty" doc:"for a signature: the statement returned with the visits"`
-	}
+	Body AttachInputBody
+}
+
+type AttachInputBody struct {
+	site.UploadRequest
+	SHA256 string `json:"sha256,omitempty" doc:"the hexadecimal hash of the content; content that does not match is rejected"`
+	Signer string `json:"signer,omitempty" doc:"for a signature: the person who signs"`
+	Signed string `json:"signed,omitempty" doc:"for a signature: the statement returned with the visits"`
 }
 
 // registerAttachments adds the routes that list, upload and download attachments, and those of this device's file policy.
@@ -70,164 +72,185 @@ func (s *routes) registerAttachments(router *web.Router) {
 	const itemPath = "/records/{id}/attachments/{item}"
 	web.Handle(
 		router, http.MethodGet, "/records/{id}/attachments", "list-attachments", "List a record's attachments with their download progress",
-		s.listAttachments,
+		web.OfRecord(s.Server, site.AnyKind, listAttachments),
 	)
-	web.Handle(router, http.MethodPut, itemPath+"/upload", "begin-upload", "Start an upload, or get its progress", s.beginUpload)
-	web.Handle(router, http.MethodPut, itemPath+"/bytes", "upload-bytes", "Upload the next chunk of a file", s.uploadBytes)
-	web.Handle(router, http.MethodPost, itemPath+"/attach", "attach", "Attach the uploaded file in one edit", s.attach)
-	web.Handle(router, http.MethodPost, itemPath+"/cancel", "cancel-upload", "Cancel an upload", s.cancelUpload)
-	web.Handle(router, http.MethodPost, itemPath+"/fetch", "fetch-attachment", "Fetch an attachment from another device", s.fetchAttachment)
+	web.Handle(
+		router, http.MethodPut, itemPath+"/upload", "begin-upload", "Start an upload, or get its progress",
+		web.WithReadContext(s.Server, beginUpload),
+	)
+	web.Handle(
+		router, http.MethodPut, itemPath+"/bytes", "upload-bytes", "Upload the next chunk of a file",
+		web.WithReadContext(s.Server, uploadBytes),
+	)
+	web.Handle(
+		router, http.MethodPost, itemPath+"/attach", "attach", "Attach the uploaded file in one edit",
+		web.WithReadContext(s.Server, attachUpload),
+	)
+	web.Handle(
+		router, http.MethodPost, itemPath+"/cancel", "cancel-upload", "Cancel an upload", web.WithReadContext(s.Server, cancelUpload),
+	)
+	web.Handle(
+		router, http.MethodPost, itemPath+"/fetch", "fetch-attachment", "Fetch an attachment from another device",
+		web.WithReadContext(s.Server, fetchAttachment),
+	)
 	web.HandleStream(
 		router, http.MethodGet, itemPath+"/content", "attachment-content", "Download an attachment, whole or by range",
-		attachment.OctetStream, s.attachmentContent,
+		attachment.OctetStream, web.WithDownload(s.Server, attachmentContent),
 	)
 	web.Handle(
-		router, http.MethodGet, "/prefs/files", "get-file-policy", "Get the policy for storing attachments on this device", s.getFilePolicy,
+		router, http.MethodGet, "/prefs/files", "get-file-policy", "Get the policy for storing attachments on this device",
+		web.WithoutInput(s.Server, s.getFilePolicy),
 	)
 	web.Handle(
-		router, http.MethodPut, "/prefs/files", "put-file-policy", "Set the policy for storing attachments on this device", s.putFilePolicy,
+		router, http.MethodPut, "/prefs/files", "put-file-policy", "Set the policy for storing attachments on this device",
+		web.WithBody(s.Server, s.putFilePolicy),
 	)
 }
 
 // listAttachments responds with the files of a record and of the tickets merged into it, oldest first.
-func (s *routes) listAttachments(ctx context.Context, in *web.ByID) (*web.Body[site.Attachments], error) {
-	v, state, err := s.LoadRecord(ctx, "api.listAttachments", in.ID)
+func listAttachments(_ context.Context, r *site.ReadContext, state *record.State) (site.Attachments, error) {
+	view := site.AttachmentList(r.Services, state)
+	merged, err := r.Desk.MergedFrom(state)
 	if err != nil {
-		return nil, err
-	}
-	view := site.AttachmentList(v, state)
-	merged, err := v.Desk.MergedFrom(state)
-	if err != nil {
-		return nil, err
+		return site.Attachments{}, err
 	}
 	for _, other := range merged {
-		on := v.Ref(other.ID)
-		for _, file := range site.AttachmentList(v, other).Attachments {
+		on := r.Ref(other.ID)
+		for _, file := range site.AttachmentList(r.Services, other).Attachments {
 			file.On = on
 			view.Attachments = append(view.Attachments, file)
 		}
 	}
 	slices.SortStableFunc(view.Attachments, func(a, b site.Attachment) int { return a.At.Compare(b.At) })
-	return web.Respond(view, nil)
+	return view, nil
 }
 
-// loadUploadTarget returns the site's services, the record and the attachment's item id that a request names. The attachment need not
-// exist yet, but a zero item id is fault.Invalid.
-func (s *routes) loadUploadTarget(ctx context.Context, op string, in *ByItem) (*site.Services, *record.State, record.ID, error) {
-	v, state, err := s.LoadRecord(ctx, op, in.ID)
+// findUploadTarget returns a record and the item id of an attachment. The attachment need not exist yet, but a zero item id is
+// fault.Invalid.
+func findUploadTarget(ctx context.Context, r *site.ReadContext, id, itemID string) (*record.State, record.ID, error) {
+	state, err := r.FindAny(ctx, id)
 	if err != nil {
-		return nil, nil, record.ID{}, err
+		return nil, record.ID{}, err
 	}
-	item, err := site.ParseID(in.Item)
+	item, err := site.ParseID(itemID)
 	if err == nil && item == (record.ID{}) {
-		err = fault.New(fault.Invalid, op, i18n.T("api.attachmentID", "The attachment needs its own ID."))
+		err = fault.New(fault.Invalid, "api.upload", i18n.T("api.attachmentID", "The attachment needs its own ID."))
 	}
-	return v, state, item, err
+	return state, item, err
 }
 
-// beginUpload checks that the actor may attach a file and that it fits on the disk, and responds with the offset at which to start or
+func beginUpload(ctx context.Context, r *site.ReadContext, in *uploadInput) (site.Upload, error) {
+	return BeginUpload(ctx, r, in.ID, in.Item, &in.Body)
+}
+
+// BeginUpload checks that the actor may attach a file and that it fits on the disk, and responds with the offset at which to start or
 // resume. It stores nothing. A file that is already attached is reported as complete.
-func (s *routes) beginUpload(ctx context.Context, in *uploadInput) (*web.Body[site.Upload], error) {
-	v, state, item, err := s.loadUploadTarget(ctx, "api.beginUpload", &in.ByItem)
+func BeginUpload(ctx context.Context, r *site.ReadContext, id string, itemID string, in *site.UploadRequest) (site.Upload, error) {
+	state, item, err := findUploadTarget(ctx, r, id, itemID)
 	if err != nil {
-		return nil, err
+		return site.Upload{}, err
 	}
-	f := in.Body.ToFile(item)
-	view := site.Upload{Item: in.Item, Name: f.Name, Received: v.Files.UploadedBytes(item)}
+	f := in.ToFile(item)
+	view := site.Upload{Item: itemID, Name: f.Name, Received: r.Files.UploadedBytes(item)}
 	if _, view.Attached = attachment.Find(state, item); view.Attached {
 		view.Received = f.Size
-		return web.Respond(view, nil)
+		return view, nil
 	}
-	if err := v.Desk.MayAttach(v.Actor, state.ID, f); err != nil {
-		return nil, err
+	if err := r.Desk.MayAttach(r.Actor, state.ID, f); err != nil {
+		return site.Upload{}, err
 	}
-	return web.Respond(view, v.Files.CheckDiskSpace(f.Size-view.Received))
+	return view, r.Files.CheckDiskSpace(f.Size - view.Received)
 }
 
 // uploadBytes appends one chunk to an unfinished upload and responds with the number of bytes received so far.
-func (s *routes) uploadBytes(ctx context.Context, in *bytesInput) (*web.Body[site.Upload], error) {
-	v, _, item, err := s.loadUploadTarget(ctx, "api.uploadBytes", &in.ByItem)
+func uploadBytes(ctx context.Context, r *site.ReadContext, in *bytesInput) (site.Upload, error) {
+	_, item, err := findUploadTarget(ctx, r, in.ID, in.Item)
 	if err != nil {
-		return nil, err
+		return site.Upload{}, err
 	}
-	received, err := v.Files.AppendUpload(ctx, item, in.Body.Offset, in.Body.Data)
-	return web.Respond(site.Upload{Item: in.Item, Received: received}, err)
+	received, err := r.Files.AppendUpload(ctx, item, in.Body.Offset, in.Body.Data)
+	return site.Upload{Item: in.Item, Received: received}, err
 }
 
-// attach finishes an upload, verifies its size and optional SHA-256, attaches the file in one edit and responds with the record's
+func attachUpload(ctx context.Context, r *site.ReadContext, in *attachInput) (site.Attachments, error) {
+	return AttachUpload(ctx, r, in.ID, in.Item, &in.Body)
+}
+
+// AttachUpload finishes an upload, verifies its size and optional SHA-256, attaches the file in one edit and responds with the record's
 // attachments. Repeating it for an attached file changes nothing.
-func (s *routes) attach(ctx context.Context, in *attachInput) (*web.Body[site.Attachments], error) {
+func AttachUpload(ctx context.Context, r *site.ReadContext, id string, itemID string, in *AttachInputBody) (site.Attachments, error) {
 	const op = "api.attach"
-	v, state, item, err := s.loadUploadTarget(ctx, op, &in.ByItem)
+	state, item, err := findUploadTarget(ctx, r, id, itemID)
 	if err != nil {
-		return nil, err
+		return site.Attachments{}, err
 	}
 	if _, exists := attachment.Find(state, item); exists {
-		return web.Respond(site.AttachmentList(v, state), nil)
+		return site.AttachmentList(r.Services, state), nil
 	}
-	f := in.Body.ToFile(item)
-	f.Signer, f.Signed = strings.TrimSpace(in.Body.Signer), in.Body.Signed
-	if err := v.Desk.MayAttach(v.Actor, state.ID, f); err != nil {
-		return nil, err
+	f := in.ToFile(item)
+	f.Signer, f.Signed = strings.TrimSpace(in.Signer), in.Signed
+	if err := r.Desk.MayAttach(r.Actor, state.ID, f); err != nil {
+		return site.Attachments{}, err
 	}
 	var want record.Hash
-	if in.Body.SHA256 != "" {
-		if want, err = site.ParseContentHash(op, in.Body.SHA256); err != nil {
-			return nil, err
+	if in.SHA256 != "" {
+		if want, err = site.ParseContentHash(op, in.SHA256); err != nil {
+			return site.Attachments{}, err
 		}
 	}
-	if f.Blob, err = v.Files.FinishUpload(ctx, item, f.Size, want); err != nil {
-		return nil, err
+	if f.Blob, err = r.Files.FinishUpload(ctx, item, f.Size, want); err != nil {
+		return site.Attachments{}, err
 	}
-	if state, err = v.Desk.Attach(ctx, v.Actor, state.ID, f); err != nil {
-		return nil, err
+	if state, err = r.Desk.Attach(ctx, r.Actor, state.ID, f); err != nil {
+		return site.Attachments{}, err
 	}
-	return web.Respond(site.AttachmentList(v, state), nil)
+	return site.AttachmentList(r.Services, state), nil
 }
 
 // cancelUpload discards the chunks received for an unfinished upload.
-func (s *routes) cancelUpload(ctx context.Context, in *ByItem) (*web.Body[site.Upload], error) {
-	v, _, item, err := s.loadUploadTarget(ctx, "api.cancelUpload", in)
+func cancelUpload(ctx context.Context, r *site.ReadContext, in *ByItem) (site.Upload, error) {
+	_, item, err := findUploadTarget(ctx, r, in.ID, in.Item)
 	if err != nil {
-		return nil, err
+		return site.Upload{}, err
 	}
-	return web.Respond(site.Upload{Item: in.Item}, v.Files.AbandonUpload(item))
+	return site.Upload{Item: in.Item}, r.Files.AbandonUpload(item)
 }
 
-// loadAttachment loads the record and the attachment that a request names. It fails with fault.NotFound if either is missing.
-func (s *routes) loadAttachment(ctx context.Context, op string, in *ByItem) (*site.Services, *record.State, attachment.File, error) {
-	v, state, item, err := s.loadUploadTarget(ctx, op, in)
+// findAttachment returns a record and one of its attachments. It fails with fault.NotFound if either is missing.
+func findAttachment(ctx context.Context, r *site.ReadContext, id, itemID string) (*record.State, attachment.File, error) {
+	state, item, err := findUploadTarget(ctx, r, id, itemID)
 	if err != nil {
-		return nil, nil, attachment.File{}, err
+		return nil, attachment.File{}, err
 	}
 	f, found := attachment.Find(state, item)
 	if !found {
 		err = fault.New(
-			fault.NotFound, op, i18n.T("api.attachmentNotFound", "The record has no such attachment. It may not have synced yet."),
+			fault.NotFound, "api.attachment",
+			i18n.T("api.attachmentNotFound", "The record has no such attachment. It may not have synced yet."),
 		)
 	}
-	return v, state, f, err
+	return state, f, err
 }
 
 // fetchAttachment asks peers for an attachment's content. It responds at once with the record's attachments and their download status.
-func (s *routes) fetchAttachment(ctx context.Context, in *ByItem) (*web.Body[site.Attachments], error) {
-	v, state, f, err := s.loadAttachment(ctx, "api.fetchAttachment", in)
+func fetchAttachment(ctx context.Context, r *site.ReadContext, in *ByItem) (site.Attachments, error) {
+	state, f, err := findAttachment(ctx, r, in.ID, in.Item)
 	if err != nil {
-		return nil, err
+		return site.Attachments{}, err
 	}
-	if err := v.Files.Fetch(f.Blob); err != nil {
-		return nil, err
+	if err := r.Files.Fetch(f.Blob); err != nil {
+		return site.Attachments{}, err
 	}
-	return web.Respond(site.AttachmentList(v, state), nil)
+	return site.AttachmentList(r.Services, state), nil
 }
 
 // attachmentContent streams an attachment, whole or by range. It fails if the content is not on this device.
-func (s *routes) attachmentContent(ctx context.Context, in *ByItem) (*huma.StreamResponse, error) {
-	v, _, f, err := s.loadAttachment(ctx, "api.attachmentContent", in)
+func attachmentContent(ctx context.Context, r *site.ReadContext, in *ByItem) (*huma.StreamResponse, error) {
+	_, f, err := findAttachment(ctx, r, in.ID, in.Item)
 	if err != nil {
 		return nil, err
 	}
-	return fileResponse(v, &f)
+	return fileResponse(r.Services, &f)
 }
 
 // fileResponse opens a file for streaming.
@@ -294,12 +317,10 @@ type FilePolicy struct {
 	Figures   FileStats `json:"figures"`
 }
 
-type filePolicyInput struct {
-	Body struct {
-		Keep      string `json:"keep" enum:"all,recent,demand"`
-		Days      int    `json:"days" minimum:"1" maximum:"3650"`
-		Megabytes int    `json:"megabytes" minimum:"1" maximum:"1024"`
-	}
+type FilePolicyInputBody struct {
+	Keep      string `json:"keep" enum:"all,recent,demand"`
+	Days      int    `json:"days" minimum:"1" maximum:"3650"`
+	Megabytes int    `json:"megabytes" minimum:"1" maximum:"1024"`
 }
 
 // filePolicyView returns which attachments this device stores, with counts and sizes. An unset or unknown policy is shown as keeping
@@ -315,22 +336,16 @@ func filePolicyView(files FileCache) (FilePolicy, error) {
 }
 
 // getFilePolicy responds with which attachments this device stores (all, recent ones, or only on request), with counts and sizes.
-func (s *routes) getFilePolicy(ctx context.Context, _ *web.None) (*web.Body[FilePolicy], error) {
-	if _, err := s.Services(ctx, "api.getFilePolicy"); err != nil {
-		return nil, err
-	}
-	return web.Respond(filePolicyView(s.program.FileCache()))
+func (s *routes) getFilePolicy(_ context.Context, _ *site.ReadContext) (FilePolicy, error) {
+	return filePolicyView(s.program.FileCache())
 }
 
 // putFilePolicy saves which attachments this device stores, and responds with the policy now in effect.
-func (s *routes) putFilePolicy(ctx context.Context, in *filePolicyInput) (*web.Body[FilePolicy], error) {
-	if _, err := s.Services(ctx, "api.putFilePolicy"); err != nil {
-		return nil, err
-	}
+func (s *routes) putFilePolicy(_ context.Context, _ *site.ReadContext, in *FilePolicyInputBody) (FilePolicy, error) {
 	if err := s.program.FileCache().SetPolicy(
-		prefs.Files{Keep: in.Body.Keep, Days: in.Body.Days, Megabytes: in.Body.Megabytes},
+		prefs.Files{Keep: in.Keep, Days: in.Days, Megabytes: in.Megabytes},
 	); err != nil {
-		return nil, err
+		return FilePolicy{}, err
 	}
-	return web.Respond(filePolicyView(s.program.FileCache()))
+	return filePolicyView(s.program.FileCache())
 }

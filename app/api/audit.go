@@ -5,6 +5,7 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
+	"holdfast/backend/site"
 	"holdfast/backend/web"
 )
 
@@ -12,15 +13,11 @@ import (
 func (s *routes) registerHistoryExport(router *web.Router) {
 	web.HandleExport(
 		router, "/audits", "export-history", "Export the committed history with all hashes and signatures, for independent verification",
-		"application/x-ndjson", s.exportHistory,
+		"application/x-ndjson", web.WithDownload(s.Server, exportHistory),
 	)
 }
 
 // exportHistory streams the committed history of every space as a JSON Lines download, for verification by an auditor.
-func (s *routes) exportHistory(ctx context.Context, _ *web.None) (*huma.StreamResponse, error) {
-	v, err := s.Services(ctx, "api.history")
-	if err != nil {
-		return nil, err
-	}
-	return web.Download("application/x-ndjson", "holdfast-history.jsonl", v.Audit.History), nil
+func exportHistory(_ context.Context, r *site.ReadContext, _ *web.None) (*huma.StreamResponse, error) {
+	return web.Download("application/x-ndjson", "holdfast-history.jsonl", r.Audit.History), nil
 }

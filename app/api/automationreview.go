@@ -33,11 +33,9 @@ type ReviewedAutomation struct {
 	ConfirmedAt *time.Time           `json:"confirmedAt,omitempty"`
 }
 
-type confirmAutomationInput struct {
-	Body struct {
-		Key      string `json:"key"`
-		Withdraw bool   `json:"withdraw,omitempty" doc:"ends its confirmation instead"`
-	}
+type ConfirmAutomationInputBody struct {
+	Key      string `json:"key"`
+	Withdraw bool   `json:"withdraw,omitempty" doc:"ends its confirmation instead"`
 }
 
 func (s *routes) registerAutomationReview(router *web.Router) {
@@ -49,12 +47,12 @@ func (s *routes) registerAutomationReview(router *web.Router) {
 	)
 	web.Handle(
 		router, http.MethodPost, "/config/automation-review", "confirm-automation", "Let a rule or integration change protected facts",
-		web.WithReadContext(s.Server, confirmAutomation),
+		web.WithBody(s.Server, confirmAutomation),
 	)
 }
 
-func confirmAutomation(ctx context.Context, r *site.ReadContext, in *confirmAutomationInput) (AutomationReview, error) {
-	if err := r.Desk.ConfirmWriter(ctx, r.Actor, in.Body.Key, in.Body.Withdraw); err != nil {
+func confirmAutomation(ctx context.Context, r *site.ReadContext, in *ConfirmAutomationInputBody) (AutomationReview, error) {
+	if err := r.Desk.ConfirmWriter(ctx, r.Actor, in.Key, in.Withdraw); err != nil {
 		return AutomationReview{}, err
 	}
 	return reviewOf(r.NewReadContext()), nil

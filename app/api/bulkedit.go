@@ -13,132 +13,120 @@ import (
 	"holdfast/backend/web"
 )
 
-type bulkEditInput struct {
-	Body struct {
-		Records []string               `json:"records,omitempty" doc:"record ids; give either these or list"`
-		List    *site.BulkSelection    `json:"list,omitempty" doc:"selects all records of a list, on all its pages"`
-		Action  string                 `json:"action,omitempty"`
-		Changes []site.MutationRequest `json:"changes,omitempty" doc:"as for one record; fields that a transition requires are filled only where empty"`
-		Reply   string                 `json:"reply,omitempty" doc:"the key of a canned response to apply to each record, with its placeholders filled in"`
-		Macro   string                 `json:"macro,omitempty" doc:"the key of a macro to apply to each record"`
-		Dry     bool                   `json:"dry,omitempty" doc:"report what would happen, and change nothing"`
+type BulkEditInputBody struct {
+	Records []string               `json:"records,omitempty" doc:"record ids; give either these or list"`
+	List    *site.BulkSelection    `json:"list,omitempty" doc:"selects all records of a list, on all its pages"`
+	Action  string                 `json:"action,omitempty"`
+	Changes []site.MutationRequest `json:"changes,omitempty" doc:"as for one record; fields that a transition requires are filled only where empty"`
+	Reply   string                 `json:"reply,omitempty" doc:"the key of a canned response to apply to each record, with its placeholders filled in"`
+	Macro   string                 `json:"macro,omitempty" doc:"the key of a macro to apply to each record"`
+	Dry     bool                   `json:"dry,omitempty" doc:"report what would happen, and change nothing"`
 
-		Mixed bool `json:"mixed,omitempty" doc:"moves each record to its own kind's equivalent status, and skips records whose kind lacks the field"`
+	Mixed bool `json:"mixed,omitempty" doc:"moves each record to its own kind's equivalent status, and skips records whose kind lacks the field"`
 
-		StartWork bool `json:"startWork,omitempty" doc:"also move a new ticket out of its initial status if the edit assigns or answers it"`
+	StartWork bool `json:"startWork,omitempty" doc:"also move a new ticket out of its initial status if the edit assigns or answers it"`
 
-		AssignOnStart bool `json:"assignOnStart,omitempty" doc:"also assign an unassigned ticket to you if the edit starts or resolves it"`
-	}
+	AssignOnStart bool `json:"assignOnStart,omitempty" doc:"also assign an unassigned ticket to you if the edit starts or resolves it"`
 }
 
-type bulkUndoInput struct {
-	Body struct {
-		Edits []site.RecordEditRef `json:"edits" minItems:"1"`
-	}
+type BulkUndoInputBody struct {
+	Edits []site.RecordEditRef `json:"edits" minItems:"1"`
 }
 
 // registerBulkEdit adds the routes that edit many records at once, preview such an edit, and undo it.
 func (s *routes) registerBulkEdit(router *web.Router) {
 	web.Handle(
 		router, http.MethodPost, "/records/changes", "change-records", "Apply or preview a bulk edit",
-		s.bulkEdit,
+		web.WithBody(s.Server, bulkEdit),
 	)
 	web.Handle(
 		router, http.MethodPost, "/records/changes/undo", "undo-changes",
-		"Undo a bulk edit, except where records were edited since", s.undoBulkEdit,
+		"Undo a bulk edit, except where records were edited since", web.WithBody(s.Server, undoBulkEdit),
 	)
 }
 
 // bulkEdit applies mutations, a canned response or a macro to each selected record, or only reports the outcome in a dry run. Transitions
 // normally fill their required fields only where these are empty; see KeepExisting. Rejected records are reported without stopping the
 // others. Missing and archived records, and those of unknown kinds, are skipped silently.
-func (s *routes) bulkEdit(ctx context.Context, in *bulkEditInput) (*web.Body[site.BulkEditResult], error) {
+func bulkEdit(ctx context.Context, r *site.ReadContext, in *BulkEditInputBody) (site.BulkEditResult, error) {
 	const op = "api.changeMany"
-	v, err := s.Services(ctx, op)
+	ids, err := r.SelectedIDs(ctx, op, in.Records, in.List)
 	if err != nil {
-		return nil, err
+		return site.BulkEditResult{}, err
 	}
-	ids, err := v.SelectedIDs(ctx, op, in.Body.Records, in.Body.List)
+	if len(in.Changes) == 0 && in.Reply == "" && in.Macro == "" {
+		return site.BulkEditResult{}, fault.New(fault.Invalid, op, i18n.T("api.bulkNothing", "Specify what to change."))
+	}
+	macro, err := findMacro(r.Services, in.Macro)
 	if err != nil {
-		return nil, err
-	}
-	if len(in.Body.Changes) == 0 && in.Body.Reply == "" && in.Body.Macro == "" {
-		return nil, fault.New(fault.Invalid, op, i18n.T("api.bulkNothing", "Specify what to change."))
-	}
-	macro, err := findMacro(v, in.Body.Macro)
-	if err != nil {
-		return nil, err
+		return site.BulkEditResult{}, err
 	}
 	var rejected []desk.BulkRefusal
 	intents := make([]desk.Intent, 0, len(ids))
 	for _, id := range ids {
-		state, err := v.Store.View(id)
+		state, err := r.Store.View(id)
 		if err != nil {
-			return nil, err
+			return site.BulkEditResult{}, err
 		}
 		if state == nil || state.Archived {
 			continue // it was removed after the user selected it
 		}
-		kind, known := v.Kinds.Kind(state.Kind)
+		kind, known := r.Kinds.Kind(state.Kind)
 		if !known {
 			continue // its kind needs a newer version
 		}
-		typed, err := site.ParseBulkMutations(v, kind, state, in.Body.Changes, in.Body.Mixed)
-		if err != nil && in.Body.Mixed && site.LacksField(kind, in.Body.Changes) {
+		typed, err := site.ParseBulkMutations(r.Services, kind, state, in.Changes, in.Mixed)
+		if err != nil && in.Mixed && site.LacksField(kind, in.Changes) {
 			rejected = append(rejected, desk.BulkRefusal{Record: id, Why: err})
 			continue
 		}
 		if err != nil {
-			return nil, err
+			return site.BulkEditResult{}, err
 		}
 		var preset []record.Mutation
-		if in.Body.Reply != "" {
-			if preset, err = site.CannedResponseMutations(v, kind, state, in.Body.Reply); err != nil {
-				return nil, err
+		if in.Reply != "" {
+			if preset, err = site.CannedResponseMutations(r.Services, kind, state, in.Reply); err != nil {
+				return site.BulkEditResult{}, err
 			}
 		}
 		if macro != nil {
-			macroMutations, err := v.Desk.MacroMutations(v.Actor, state, macro, site.PlaceholderResolver(v, state))
+			macroMutations, err := r.Desk.MacroMutations(r.Actor, state, macro, site.PlaceholderResolver(r.Services, state))
 			if err != nil {
 				rejected = append(rejected, desk.BulkRefusal{Record: id, Why: err})
 				continue
 			}
 			preset = append(preset, macroMutations...)
 		}
-		typed, kept := v.Desk.KeepExisting(state, typed)
-		preset, keptByPreset := v.Desk.KeepExistingInPreset(state, preset)
+		typed, kept := r.Desk.KeepExisting(state, typed)
+		preset, keptByPreset := r.Desk.KeepExistingInPreset(state, preset)
 		intent := desk.Intent{
-			Record: id, Action: in.Body.Action, Mutations: slices.Concat(typed, preset), Kept: slices.Concat(kept, keptByPreset),
-			StartsWork: in.Body.StartWork, AssignsOnStart: in.Body.AssignOnStart,
+			Record: id, Action: in.Action, Mutations: slices.Concat(typed, preset), Kept: slices.Concat(kept, keptByPreset),
+			StartsWork: in.StartWork, AssignsOnStart: in.AssignOnStart,
 		}
 		intents = append(intents, intent)
 	}
 	result := &desk.BulkResult{}
 	if len(intents) > 0 || len(rejected) == 0 {
-		if result, err = v.Desk.BulkEdit(ctx, v.Actor, intents, in.Body.Dry); err != nil {
-			return nil, err
+		if result, err = r.Desk.BulkEdit(ctx, r.Actor, intents, in.Dry); err != nil {
+			return site.BulkEditResult{}, err
 		}
 	}
 	result.Refused = append(result.Refused, rejected...)
-	return web.Respond(v.BulkResult(result), nil)
+	return r.BulkResult(result), nil
 }
 
 // undoBulkEdit reverts the given edits by saving new ones. A record on which somebody has since changed an affected field stays as it
 // is, and is reported with CodeChangedSince. A change of the restriction is never undone, because that could expose what has been written
 // since.
-func (s *routes) undoBulkEdit(ctx context.Context, in *bulkUndoInput) (*web.Body[site.BulkEditResult], error) {
+func undoBulkEdit(ctx context.Context, r *site.ReadContext, in *BulkUndoInputBody) (site.BulkEditResult, error) {
 	const op = "api.undoMany"
-	v, err := s.Services(ctx, op)
+	ids, edits, err := site.ParseEditRefs(in.Edits)
 	if err != nil {
-		return nil, err
+		return site.BulkEditResult{}, err
 	}
-	ids, edits, err := site.ParseEditRefs(in.Body.Edits)
+	isWithdrawn, err := site.WithdrawParked(ctx, r.Services, edits...)
 	if err != nil {
-		return nil, err
-	}
-	isWithdrawn, err := site.WithdrawParked(ctx, v, edits...)
-	if err != nil {
-		return nil, err
+		return site.BulkEditResult{}, err
 	}
 	var intents []desk.Intent
 	var rejected []desk.BulkRefusal
@@ -148,13 +136,13 @@ func (s *routes) undoBulkEdit(ctx context.Context, in *bulkUndoInput) (*web.Body
 			withdrawn = append(withdrawn, desk.BulkEdited{Record: id})
 			continue
 		}
-		rows, err := v.Store.History(ctx, id)
+		rows, err := r.Store.History(ctx, id)
 		if err != nil {
-			return nil, err
+			return site.BulkEditResult{}, err
 		}
-		intent, changed, err := v.Desk.UndoIntent(id, edits[i], rows, v.IsReadOnly)
+		intent, changed, err := r.Desk.UndoIntent(id, edits[i], rows, r.IsReadOnly)
 		if err != nil {
-			return nil, err
+			return site.BulkEditResult{}, err
 		}
 		if changed != "" {
 			rejected = append(rejected, desk.BulkRefusal{
@@ -180,10 +168,10 @@ func (s *routes) undoBulkEdit(ctx context.Context, in *bulkUndoInput) (*web.Body
 	}
 	result := &desk.BulkResult{}
 	if len(intents) > 0 {
-		if result, err = v.Desk.BulkEdit(ctx, v.Actor, intents, false); err != nil {
-			return nil, err
+		if result, err = r.Desk.BulkEdit(ctx, r.Actor, intents, false); err != nil {
+			return site.BulkEditResult{}, err
 		}
 	}
 	result.Refused, result.Changed = append(result.Refused, rejected...), append(result.Changed, withdrawn...)
-	return web.Respond(v.BulkResult(result), nil)
+	return r.BulkResult(result), nil
 }

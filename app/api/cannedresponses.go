@@ -4,6 +4,7 @@ import (
 	"context"
 	"net/http"
 
+	"holdfast/backend/engine/record"
 	"holdfast/backend/service/automation"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
@@ -18,22 +19,18 @@ type CannedResponses struct {
 func (s *routes) registerCannedResponses(router *web.Router) {
 	web.Handle(
 		router, http.MethodGet, "/records/{id}/replies", "ready-replies", "List the canned responses, filled in for a record",
-		s.listCannedResponses,
+		web.OfRecord(s.Server, site.AnyKind, listCannedResponses),
 	)
 }
 
 // listCannedResponses responds with the canned responses for a record's kind, with their placeholders filled in for that record.
-func (s *routes) listCannedResponses(ctx context.Context, in *web.ByID) (*web.Body[CannedResponses], error) {
-	v, state, err := s.LoadRecord(ctx, "api.readyReplies", in.ID)
-	if err != nil {
-		return nil, err
-	}
+func listCannedResponses(_ context.Context, r *site.ReadContext, state *record.State) (CannedResponses, error) {
 	all := CannedResponses{Replies: []site.CannedResponse{}}
-	resolve := site.PlaceholderResolver(v, state)
-	for _, reply := range site.BuildCannedResponses(v, state.Kind) {
+	resolve := site.PlaceholderResolver(r.Services, state)
+	for _, reply := range site.BuildCannedResponses(r.Services, state.Kind) {
 		reply.Text, reply.Effects = automation.ExpandInMarkdown(reply.Text, resolve),
-			site.DescribeMutations(v, state.Kind, reply.Changes)
+			site.DescribeMutations(r.Services, state.Kind, reply.Changes)
 		all.Replies = append(all.Replies, reply)
 	}
-	return web.Respond(all, nil)
+	return all, nil
 }

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"holdfast/backend/site"
-	"holdfast/backend/web"
 )
 
 // Renumbering is a record whose number changed when the cluster was recovered.
@@ -22,18 +21,14 @@ type RenumberedRecords struct {
 
 // listRenumbered responds with the records whose number changed in a disaster recovery, and their former numbers. It leaves out numbers
 // without the code of the record's site, such as those from before a move. An organisation-wide record is listed with any former number.
-func (s *routes) listRenumbered(ctx context.Context, _ *web.None) (*web.Body[RenumberedRecords], error) {
-	v, err := s.Services(ctx, "api.renumbered")
-	if err != nil {
-		return nil, err
-	}
+func listRenumbered(_ context.Context, r *site.ReadContext) (RenumberedRecords, error) {
 	list := RenumberedRecords{Records: []Renumbering{}}
-	for _, item := range v.Tables.Renumbered() {
+	for _, item := range r.Tables.Renumbered() {
 		if former := numbersOfSite(item.Row.Space.Site(), item.Former); len(former) > 0 {
-			list.Records = append(list.Records, Renumbering{*v.Ref(item.Row.ID), former})
+			list.Records = append(list.Records, Renumbering{*r.Ref(item.Row.ID), former})
 		}
 	}
-	return web.Respond(list, nil)
+	return list, nil
 }
 
 // numbersOfSite keeps the numbers that contain a site's code, or all of them if site is "". That drops the numbers that a ticket had at
@@ -47,18 +42,13 @@ func numbersOfSite(site string, numbers []string) []string {
 
 // getClusterHealth responds with the cluster's recovery and backup status and all its health checks, followed by those of
 // the areas. The status route leaves the latter out, because scripts take a failed check there for a fault of the device.
-func (s *routes) getClusterHealth(ctx context.Context, _ *web.None) (*web.Body[site.ClusterHealth], error) {
-	v, err := s.Services(ctx, "api.care")
-	if err != nil {
-		return nil, err
-	}
-	health, err := site.BuildClusterHealth(ctx, v)
-	r := v.NewReadContext()
+func getClusterHealth(ctx context.Context, r *site.ReadContext) (site.ClusterHealth, error) {
+	health, err := site.BuildClusterHealth(ctx, r.Services)
 	health.Checks = append(health.Checks, automationReviewChecks(r)...)
-	for _, module := range v.Extensions.All {
+	for _, module := range r.Extensions.All {
 		if module.Checks != nil {
 			health.Checks = append(health.Checks, module.Checks(r)...)
 		}
 	}
-	return web.Respond(health, err)
+	return health, err
 }

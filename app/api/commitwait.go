@@ -19,35 +19,35 @@ type CommitWaitResult struct {
 	Refused   []site.RefusedEdit `json:"refused,omitempty" doc:"the edits made after the mark that the leader parked for review"`
 }
 
-type commitWaitInput struct {
-	Body struct {
-		Seconds int            `json:"seconds,omitempty" minimum:"0" maximum:"600" doc:"how long to wait at most; defaults to 30"`
-		Mark    *site.EditMark `json:"mark,omitempty" doc:"a mark taken before the edits; if given, the response lists the rejected edits"`
-	}
+type CommitWaitInputBody struct {
+	Seconds int            `json:"seconds,omitempty" minimum:"0" maximum:"600" doc:"how long to wait at most; defaults to 30"`
+	Mark    *site.EditMark `json:"mark,omitempty" doc:"a mark taken before the edits; if given, the response lists the rejected edits"`
 }
 
 // registerCommitWait adds the routes that wait until this device's edits are committed, and return a marker for its edits so far.
 func (s *routes) registerCommitWait(router *web.Router) {
-	web.Handle(router, http.MethodPost, "/sync/settle", "settle", "Wait until this device's edits are committed", s.waitForCommit)
-	web.Handle(router, http.MethodGet, "/sync/edit-mark", "edit-mark", "Mark the edits that this device has made so far", s.getEditMark)
+	web.Handle(
+		router, http.MethodPost, "/sync/settle", "settle", "Wait until this device's edits are committed",
+		web.WithBody(s.Server, waitForCommit),
+	)
+	web.Handle(
+		router, http.MethodGet, "/sync/edit-mark", "edit-mark", "Mark the edits that this device has made so far",
+		web.WithoutInput(s.Server, getEditMark),
+	)
 }
 
 // waitForCommit waits until this device's edits are committed or the timeout passes, and responds with which happened. If the request
 // has a mark (the device's newest edit ids at an earlier time, from getEditMark), it also lists the edits since then that were parked.
-func (s *routes) waitForCommit(ctx context.Context, in *commitWaitInput) (*web.Body[CommitWaitResult], error) {
-	v, err := s.Services(ctx, "api.settle")
-	if err != nil {
-		return nil, err
-	}
+func waitForCommit(ctx context.Context, r *site.ReadContext, in *CommitWaitInputBody) (CommitWaitResult, error) {
 	timeout := site.DefaultCommitTimeout
-	if in.Body.Seconds > 0 {
-		timeout = time.Duration(in.Body.Seconds) * time.Second
+	if in.Seconds > 0 {
+		timeout = time.Duration(in.Seconds) * time.Second
 	}
-	committed, err := site.AwaitCommit(ctx, v, timeout)
-	status := v.Sync.Status()
-	result := CommitWaitResult{Committed: committed, Waiting: v.Store.PendingCount(), Sentence: status.Sentence, Inactive: status.Inactive}
-	if err == nil && in.Body.Mark != nil {
-		result.Refused, err = site.RefusedAfter(ctx, v, in.Body.Mark)
+	committed, err := site.AwaitCommit(ctx, r.Services, timeout)
+	status := r.Sync.Status()
+	result := CommitWaitResult{Committed: committed, Waiting: r.Store.PendingCount(), Sentence: status.Sentence, Inactive: status.Inactive}
+	if err == nil && in.Mark != nil {
+		result.Refused, err = site.RefusedAfter(ctx, r.Services, in.Mark)
 	}
-	return web.Respond(result, err)
+	return result, err
 }

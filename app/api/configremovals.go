@@ -10,7 +10,6 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/site"
-	"holdfast/backend/web"
 )
 
 // ConfigRemovals lists what publishing the draft would remove from existing records.
@@ -31,7 +30,7 @@ type ConfigRemoval struct {
 const removalExamplesMax = 5
 
 // listConfigRemovals fails if the draft has errors.
-func listConfigRemovals(ctx context.Context, r *site.ReadContext, _ *web.None) (ConfigRemovals, error) {
+func listConfigRemovals(ctx context.Context, r *site.ReadContext) (ConfigRemovals, error) {
 	all := ConfigRemovals{Statuses: []ConfigRemoval{}, Fields: []ConfigRemoval{}}
 	draft, _, err := r.Config.DraftDesks(ctx, "", "")
 	if err != nil {

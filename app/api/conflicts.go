@@ -29,61 +29,62 @@ type reviewInput struct {
 func (s *routes) registerConflictsAndActivity(router *web.Router) {
 	web.Handle(
 		router, http.MethodGet, "/conflicts", "list-conflicts", "List sync conflicts and edits that were not applied",
-		s.listConflicts,
+		web.WithReadContext(s.Server, listConflicts),
 	)
-	web.Handle(router, http.MethodPost, "/conflicts/settle", "settle-conflicts", "Settle one or many sync conflicts", s.settleConflicts)
+	web.Handle(
+		router, http.MethodPost, "/conflicts/settle", "settle-conflicts", "Settle one or many sync conflicts",
+		web.WithBody(s.Server, settleConflicts),
+	)
 	web.Handle(
 		router, http.MethodGet, "/conflicts/settled", "list-settled-conflicts", "List the parked edits that were applied or dismissed",
-		s.listSettledConflicts,
+		web.WithReadContext(s.Server, listSettledConflicts),
 	)
 	web.Handle(
 		router, http.MethodPost, "/conflicts/files/{item}/fetch", "fetch-conflict-file", "Fetch a parked edit's file from another device",
-		s.fetchParkedFile,
+		web.WithReadContext(s.Server, fetchParkedFile),
 	)
 	web.HandleStream(
 		router, http.MethodGet, "/conflicts/files/{item}/content", "conflict-file-content", "Download a parked edit's file",
-		attachment.OctetStream, s.parkedFileContent,
+		attachment.OctetStream, web.WithDownload(s.Server, parkedFileContent),
 	)
-	web.Handle(router, http.MethodGet, "/history", "history", "List the latest edits of all records", s.listRecentActivity)
+	web.Handle(
+		router, http.MethodGet, "/history", "history", "List the latest edits of all records",
+		web.WithReadContext(s.Server, listRecentActivity),
+	)
 	s.registerDoubleWork(router)
 }
 
 // listConflicts responds with the conflicting fields and the parked edits that the actor can review. With in.Mine it keeps only those
 // that involve the actor or have been escalated to them.
-func (s *routes) listConflicts(ctx context.Context, in *reviewInput) (*web.Body[ConflictReview], error) {
-	v, err := s.Services(ctx, "api.review")
-	if err != nil {
-		return nil, err
-	}
+func listConflicts(ctx context.Context, r *site.ReadContext, in *reviewInput) (ConflictReview, error) {
 	review := ConflictReview{Conflicts: []site.ConflictView{}, Parked: []site.ParkedEdit{}}
-	fields, actions, err := site.OpenConflicts(ctx, v)
+	fields, actions, err := site.OpenConflicts(ctx, r.Services)
 	if err != nil {
-		return nil, err
+		return ConflictReview{}, err
 	}
-	records, now := v.Desk.Records(), v.Now()
 	for _, conflict := range fields {
-		if delivery := site.PartiesToField(v, conflict).DeliveryAt(v, records, now); delivery.IsDue || !in.Mine {
-			view := site.BuildConflictView(v, conflict)
+		if delivery := site.PartiesToField(r.Services, conflict).DeliveryAt(r.Services, r.Cache, r.AsOf); delivery.IsDue || !in.Mine {
+			view := site.BuildConflictView(r.Services, conflict)
 			view.Escalated = delivery.IsEscalated
 			review.Conflicts = append(review.Conflicts, view)
 		}
 	}
 	for _, action := range actions {
-		if delivery := site.PartiesToAction(v, records, action).DeliveryAt(v, records, now); delivery.IsDue || !in.Mine {
-			view, err := site.OpenActionView(ctx, v, action)
+		if delivery := site.PartiesToAction(r.Services, r.Cache, action).DeliveryAt(r.Services, r.Cache, r.AsOf); delivery.IsDue || !in.Mine {
+			view, err := site.OpenActionView(ctx, r.Services, action)
 			if err != nil {
-				return nil, err
+				return ConflictReview{}, err
 			}
 			view.Escalated = delivery.IsEscalated
 			review.Parked = append(review.Parked, view)
 		}
 	}
-	if review.DoubleWork, err = site.FindDoubleWork(v); err != nil {
-		return nil, err
+	if review.DoubleWork, err = site.FindDoubleWork(r.Services); err != nil {
+		return ConflictReview{}, err
 	}
 	review.DoubleWork = slices.DeleteFunc(review.DoubleWork, func(w site.DoubleWork) bool { return in.Mine && !w.Mine && !w.Escalated })
 	review.Total = len(review.Conflicts) + len(review.Parked) + len(review.DoubleWork)
-	return web.Respond(review, records.Err())
+	return review, nil
 }
 
 type recentActivityInput struct {
@@ -103,29 +104,25 @@ type RecentActivity struct {
 
 // listRecentActivity responds with the newest history entries of the most recently edited records, newest first. It leaves out the kinds
 // that KindsHiddenFromActivity names, the entries that a record's own history leaves out, and those that hint at a restricted record.
-func (s *routes) listRecentActivity(ctx context.Context, in *recentActivityInput) (*web.Body[RecentActivity], error) {
-	v, err := s.Services(ctx, "api.newest")
-	if err != nil {
-		return nil, err
-	}
+func listRecentActivity(ctx context.Context, r *site.ReadContext, in *recentActivityInput) (RecentActivity, error) {
 	newest := RecentActivity{Changes: []ActivityEntry{}}
-	for _, row := range v.Tables.Newest(min(in.Limit, limit.PageRowsMax), site.KindsHiddenFromActivity(v)...) {
-		changes, err := v.Store.History(ctx, row.ID)
+	for _, row := range r.Tables.Newest(min(in.Limit, limit.PageRowsMax), site.KindsHiddenFromActivity(r.Services)...) {
+		changes, err := r.Store.History(ctx, row.ID)
 		if err != nil {
-			return nil, err
+			return RecentActivity{}, err
 		}
 		for i := range changes {
-			if !isShownInHistory(v, row.Kind, &changes[i]) {
+			if !isShownInHistory(r.Services, row.Kind, &changes[i]) {
 				continue
 			}
-			if entry := site.BuildHistoryEntry(v, row.Kind, &changes[i]); !hintsAtRestrictedRecord(row.Kind, &entry) {
-				newest.Changes = append(newest.Changes, ActivityEntry{entry, *v.Ref(row.ID)})
+			if entry := site.BuildHistoryEntry(r.Services, row.Kind, &changes[i]); !hintsAtRestrictedRecord(row.Kind, &entry) {
+				newest.Changes = append(newest.Changes, ActivityEntry{entry, *r.Ref(row.ID)})
 			}
 		}
 	}
 	slices.SortStableFunc(newest.Changes, func(a, b ActivityEntry) int { return b.At.Compare(a.At) })
 	newest.Changes = newest.Changes[:min(len(newest.Changes), in.Limit)]
-	return web.Respond(newest, nil)
+	return newest, nil
 }
 
 // hintsAtRestrictedRecord reports whether the time of a history entry could link a restricted record to a team or person. This covers a

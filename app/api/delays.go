@@ -12,7 +12,6 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/service/approval"
 	"holdfast/backend/site"
-	"holdfast/backend/web"
 )
 
 // Delays lists everything that waits for the end of an outage, and what works in the meantime.
@@ -23,7 +22,7 @@ type Delays struct {
 }
 
 // listDelays returns the work of all areas that waits for a Raft leader, what this device can do without one, and the revoked devices.
-func listDelays(ctx context.Context, r *site.ReadContext, _ *web.None) (Delays, error) {
+func listDelays(ctx context.Context, r *site.ReadContext) (Delays, error) {
 	since := r.AsOf
 	if outage := r.SyncStatus().Outage; outage != nil {
 		since = outage.Since

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"net/http"
-	"strconv"
 
 	"holdfast/app/device/drafts"
 	"holdfast/app/device/prefs"
@@ -45,29 +44,29 @@ type DoctorReport struct {
 
 // registerDevice adds the routes for the current user, local preferences, record metadata, device status and the full data check.
 func (s *routes) registerDevice(router *web.Router) {
-	web.Handle(router, http.MethodGet, "/me", "me", "Get the current user and their permissions", s.me)
+	web.Handle(router, http.MethodGet, "/me", "me", "Get the current user and their permissions", web.WithoutInput(s.Server, getMe))
 	web.Handle(router, http.MethodGet, "/prefs", "get-prefs", "Get this device's settings", s.getPrefs)
 	web.Handle(router, http.MethodPut, "/prefs", "put-prefs", "Update this device's settings", s.putPrefs)
-	web.Handle(router, http.MethodGet, "/meta", "meta", "Get the record types, fields, choices and sites", s.meta)
-	web.Handle(router, http.MethodGet, "/status", "status", "Get this device's status and health checks", s.status)
-	web.Handle(router, http.MethodPost, "/doctor", "doctor", "Verify all data on this device", s.doctor)
+	web.Handle(
+		router, http.MethodGet, "/meta", "meta", "Get the record types, fields, choices and sites", web.WithoutInput(s.Server, getMeta),
+	)
+	web.Handle(
+		router, http.MethodGet, "/status", "status", "Get this device's status and health checks", web.WithoutInput(s.Server, getStatus),
+	)
+	web.Handle(router, http.MethodPost, "/doctor", "doctor", "Verify all data on this device", web.WithoutInput(s.Server, runDoctor))
 }
 
-// me responds with the current user, their site, and whether their roles allow each action.
-func (s *routes) me(ctx context.Context, _ *web.None) (*web.Body[Me], error) {
-	v, err := s.Services(ctx, "api.me")
-	if err != nil {
-		return nil, err
-	}
+// getMe responds with the current user, their site, and whether their roles allow each action.
+func getMe(_ context.Context, r *site.ReadContext) (Me, error) {
 	var actions []string
-	for _, action := range append(policy.Actions(), desk.Actions(v.Kinds)...) {
+	for _, action := range append(policy.Actions(), desk.Actions(r.Kinds)...) {
 		actions = append(actions, action.Name)
 	}
-	may, err := v.Desk.May(v.Actor.Person, actions)
+	may, err := r.Desk.May(r.Actor.Person, actions)
 	for action, isAllowed := range may {
-		may[action] = isAllowed || site.IsUnenforced(v, action)
+		may[action] = isAllowed || site.IsUnenforced(r.Services, action)
 	}
-	return web.Respond(Me{Person: v.Ref(v.Actor.Person), Site: v.Actor.Site, May: may}, err)
+	return Me{Person: r.Ref(r.Actor.Person), Site: r.Actor.Site, May: may}, err
 }
 
 // systemLanguage selects the operating system's language. The settings file stores it as "".
@@ -129,50 +128,42 @@ func (s *routes) putPrefs(ctx context.Context, in *prefsInput) (*web.Body[Settin
 	return s.getPrefs(ctx, nil)
 }
 
-// status responds with the sync status, record counts, newest backup and health checks, for scripts and monitoring.
-func (s *routes) status(ctx context.Context, _ *web.None) (*web.Body[Status], error) {
-	v, err := s.Services(ctx, "api.status")
+// getStatus responds with the sync status, record counts, newest backup and health checks, for scripts and monitoring.
+func getStatus(ctx context.Context, r *site.ReadContext) (Status, error) {
+	sync, err := syncStatusView(ctx, r)
 	if err != nil {
-		return nil, err
+		return Status{}, err
 	}
-	sync, err := syncStatusView(ctx, v)
-	if err != nil {
-		return nil, err
-	}
-	health, err := site.BuildClusterHealth(ctx, v)
-	return web.Respond(Status{sync, v.Tables.Counts(), health.Backup, health.Checks}, err)
+	health, err := site.BuildClusterHealth(ctx, r.Services)
+	return Status{sync, r.Tables.Counts(), health.Backup, health.Checks}, err
 }
 
-// doctor reads and verifies all stored data and the configuration repository, and responds with the findings, lost attachments and
+// runDoctor reads and verifies all stored data and the configuration repository, and responds with the findings, lost attachments and
 // device checks. Damage to the configuration repository is repaired on the way.
-func (s *routes) doctor(ctx context.Context, _ *web.None) (*web.Body[DoctorReport], error) {
-	v, err := s.Services(ctx, "api.doctor")
+func runDoctor(ctx context.Context, r *site.ReadContext) (DoctorReport, error) {
+	findings, err := r.Store.Verify(ctx)
 	if err != nil {
-		return nil, err
+		return DoctorReport{}, err
 	}
-	findings, err := v.Store.Verify(ctx)
+	lost, err := lostAttachments(r.Services)
 	if err != nil {
-		return nil, err
-	}
-	lost, err := lostAttachments(v)
-	if err != nil {
-		return nil, err
+		return DoctorReport{}, err
 	}
 	findings = append(findings, lost...)
-	report := DoctorReport{Checks: []site.Check{dataIntegrityCheck(v, len(findings))}}
+	report := DoctorReport{Checks: []site.Check{dataIntegrityCheck(len(findings))}}
 	for _, finding := range findings {
 		report.Checks = append(report.Checks, site.Check{Name: "damage", Sentence: finding.What})
 	}
-	health := v.Store.Health()
+	health := r.Store.Health()
 	health.TablesDamaged = false // the findings already report it
 	report.Checks = append(report.Checks, site.DeviceChecks(&health)...)
-	configuration, err := v.Config.Verify(ctx)
+	configuration, err := r.Config.Verify(ctx)
 	report.Checks = append(report.Checks, configuration...)
-	return web.Respond(report, err)
+	return report, err
 }
 
 // dataIntegrityCheck returns the summary check of a full data verification, which fails if there were any findings.
-func dataIntegrityCheck(v *site.Services, findings int) site.Check {
+func dataIntegrityCheck(findings int) site.Check {
 	if findings > 0 {
 		return site.Check{
 			Name:     "data",
@@ -182,5 +173,3 @@ func dataIntegrityCheck(v *site.Services, findings int) site.Check {
 	}
 	return site.Check{Name: "data", OK: true, Sentence: i18n.T("api.checkDataIntact", "All stored data was read and is intact.")}
 }
-
-func formatUint(n uint64) string { return strconv.FormatUint(n, 10) }

@@ -15,22 +15,23 @@ type Devices struct {
 
 // registerDevices adds the routes that list, revoke and reinstate devices.
 func (s *routes) registerDevices(router *web.Router) {
-	web.Handle(router, http.MethodGet, "/sync/devices", "sync-devices", "List the enrolled devices", s.listDevices)
-	web.Handle(router, http.MethodPost, "/sync/devices/{id}/shut-out", "shut-out-device", "Revoke a device", s.revokeDevice)
+	web.Handle(
+		router, http.MethodGet, "/sync/devices", "sync-devices", "List the enrolled devices", web.WithoutInput(s.Server, listDevices),
+	)
+	web.Handle(
+		router, http.MethodPost, "/sync/devices/{id}/shut-out", "shut-out-device", "Revoke a device",
+		web.WithReadContext(s.Server, revokeDevice),
+	)
 	web.Handle(
 		router, http.MethodPost, "/sync/devices/{id}/let-in", "let-device-in", "Readmit a revoked device",
-		s.reinstateDevice,
+		web.WithReadContext(s.Server, reinstateDevice),
 	)
 }
 
 // listDevices responds with all enrolled devices, including revoked ones.
-func (s *routes) listDevices(ctx context.Context, _ *web.None) (*web.Body[Devices], error) {
-	v, err := s.Services(ctx, "api.devices")
-	if err != nil {
-		return nil, err
-	}
-	devices, err := v.Sync.Devices(ctx)
-	return web.Respond(Devices{devices}, err)
+func listDevices(ctx context.Context, r *site.ReadContext) (Devices, error) {
+	devices, err := r.Sync.Devices(ctx)
+	return Devices{devices}, err
 }
 
 type revokeDeviceInput struct {
@@ -40,29 +41,17 @@ type revokeDeviceInput struct {
 
 // revokeDevice revokes a device, optionally ordering its data erased, and responds with the device list. It takes effect when the edit
 // is committed.
-func (s *routes) revokeDevice(ctx context.Context, in *revokeDeviceInput) (*web.Body[Devices], error) {
-	v, err := s.Services(ctx, "api.shutOut")
-	if err != nil {
-		return nil, err
+func revokeDevice(ctx context.Context, r *site.ReadContext, in *revokeDeviceInput) (Devices, error) {
+	if err := r.Sync.Revoke(ctx, in.ID, in.Body); err != nil {
+		return Devices{}, err
 	}
-	if err := v.Sync.Revoke(ctx, in.ID, in.Body); err != nil {
-		return nil, err
-	}
-	devices, err := v.Sync.Devices(ctx)
-	return web.Respond(Devices{devices}, err)
+	return listDevices(ctx, r)
 }
 
 // reinstateDevice undoes a device's revocation and responds with the device list.
-func (s *routes) reinstateDevice(ctx context.Context, in *struct {
-	ID string `path:"id"`
-}) (*web.Body[Devices], error) {
-	v, err := s.Services(ctx, "api.letIn")
-	if err != nil {
-		return nil, err
+func reinstateDevice(ctx context.Context, r *site.ReadContext, in *idInput) (Devices, error) {
+	if err := r.Sync.Reinstate(ctx, in.ID); err != nil {
+		return Devices{}, err
 	}
-	if err := v.Sync.Reinstate(ctx, in.ID); err != nil {
-		return nil, err
-	}
-	devices, err := v.Sync.Devices(ctx)
-	return web.Respond(Devices{devices}, err)
+	return listDevices(ctx, r)
 }

@@ -31,16 +31,18 @@ func (s *routes) registerDeviceSettings(router *web.Router) {
 		"/sync/devices/{id}/sites",
 		"set-device-sites",
 		"Set the sites that a device syncs; this takes effect without a restart",
-		s.setDeviceSites,
+		web.WithReadContext(s.Server, setDeviceSites),
 	)
-	web.Handle(router, http.MethodPut, "/sync/devices/{id}/name", "rename-device", "Rename a device", s.renameDevice)
+	web.Handle(
+		router, http.MethodPut, "/sync/devices/{id}/name", "rename-device", "Rename a device", web.WithReadContext(s.Server, renameDevice),
+	)
 	web.Handle(
 		router, http.MethodPost, "/sync/devices/{id}/may-admit", "set-device-may-admit",
-		"Authorise a laptop to admit spare laptops without a node, or withdraw that", s.setMayAdmit,
+		"Authorise a laptop to admit spare laptops without a node, or withdraw that", web.WithReadContext(s.Server, setMayAdmit),
 	)
 	web.Handle(
 		router, http.MethodPut, "/sync/members/{id}/address", "set-member-address", "Change the address of a node",
-		s.setNodeAddress,
+		web.WithReadContext(s.Server, setNodeAddress),
 	)
 }
 
@@ -50,16 +52,11 @@ type sitesInput struct {
 }
 
 // setDeviceSites assigns a device to a home site and further sites, and responds with the device list.
-func (s *routes) setDeviceSites(ctx context.Context, in *sitesInput) (*web.Body[Devices], error) {
-	v, err := s.Services(ctx, "api.setSites")
-	if err != nil {
-		return nil, err
+func setDeviceSites(ctx context.Context, r *site.ReadContext, in *sitesInput) (Devices, error) {
+	if err := r.Sync.SetSites(ctx, in.ID, in.Body); err != nil {
+		return Devices{}, err
 	}
-	if err := v.Sync.SetSites(ctx, in.ID, in.Body); err != nil {
-		return nil, err
-	}
-	devices, err := v.Sync.Devices(ctx)
-	return web.Respond(Devices{devices}, err)
+	return listDevices(ctx, r)
 }
 
 type mayAdmitInput struct {
@@ -68,16 +65,11 @@ type mayAdmitInput struct {
 }
 
 // setMayAdmit gives or withdraws a laptop's authorisation to admit spare laptops, and responds with the device list.
-func (s *routes) setMayAdmit(ctx context.Context, in *mayAdmitInput) (*web.Body[Devices], error) {
-	v, err := s.Services(ctx, "api.setMayAdmit")
-	if err != nil {
-		return nil, err
+func setMayAdmit(ctx context.Context, r *site.ReadContext, in *mayAdmitInput) (Devices, error) {
+	if err := r.Sync.SetMayAdmit(ctx, in.ID, in.Body.Allowed); err != nil {
+		return Devices{}, err
 	}
-	if err := v.Sync.SetMayAdmit(ctx, in.ID, in.Body.Allowed); err != nil {
-		return nil, err
-	}
-	devices, err := v.Sync.Devices(ctx)
-	return web.Respond(Devices{devices}, err)
+	return listDevices(ctx, r)
 }
 
 type nameInput struct {
@@ -86,16 +78,11 @@ type nameInput struct {
 }
 
 // renameDevice changes the name under which a device is shown, and responds with the device list.
-func (s *routes) renameDevice(ctx context.Context, in *nameInput) (*web.Body[Devices], error) {
-	v, err := s.Services(ctx, "api.rename")
-	if err != nil {
-		return nil, err
+func renameDevice(ctx context.Context, r *site.ReadContext, in *nameInput) (Devices, error) {
+	if err := r.Sync.Rename(ctx, in.ID, in.Body.Name); err != nil {
+		return Devices{}, err
 	}
-	if err := v.Sync.Rename(ctx, in.ID, in.Body.Name); err != nil {
-		return nil, err
-	}
-	devices, err := v.Sync.Devices(ctx)
-	return web.Respond(Devices{devices}, err)
+	return listDevices(ctx, r)
 }
 
 type addressInput struct {
@@ -104,13 +91,9 @@ type addressInput struct {
 }
 
 // setNodeAddress changes the address at which a node of the Raft cluster is reached, and responds with the members.
-func (s *routes) setNodeAddress(ctx context.Context, in *addressInput) (*web.Body[site.Members], error) {
-	v, err := s.Services(ctx, "api.setAddress")
-	if err != nil {
-		return nil, err
+func setNodeAddress(ctx context.Context, r *site.ReadContext, in *addressInput) (site.Members, error) {
+	if err := r.Sync.SetAddress(ctx, in.ID, in.Body.Address); err != nil {
+		return site.Members{}, err
 	}
-	if err := v.Sync.SetAddress(ctx, in.ID, in.Body.Address); err != nil {
-		return nil, err
-	}
-	return web.Respond(v.Sync.Members(ctx))
+	return r.Sync.Members(ctx)
 }

@@ -57,15 +57,18 @@ func Diagnose(version, data string, statusLines []string, failed error) Diagnost
 // anonymousStatus returns status lines without personal data. It selects each value explicitly, so that fields added to Status later
 // cannot leak.
 func (s *routes) anonymousStatus(ctx context.Context) (lines []string, err error) {
-	response, err := s.status(ctx, nil)
+	v, err := s.Services(ctx, "api.diagnostics")
 	if err != nil {
 		return nil, err
 	}
-	devices, err := s.listDevices(ctx, nil)
+	status, err := getStatus(ctx, v.NewReadContext())
 	if err != nil {
 		return nil, err
 	}
-	status := &response.Body
+	devices, err := v.Sync.Devices(ctx)
+	if err != nil {
+		return nil, err
+	}
 	addLine := func(format string, values ...any) { lines = append(lines, fmt.Sprintf(format, values...)) }
 	var memory runtime.MemStats
 	runtime.ReadMemStats(&memory)
@@ -78,7 +81,7 @@ func (s *routes) anonymousStatus(ctx context.Context) (lines []string, err error
 		)
 	}
 	addLine("\nDevices")
-	for i, device := range devices.Body.Devices {
+	for i, device := range devices {
 		addLine(
 			"  %s %d: version %s, clock off by %d s, %s", device.Role, i+1, cmp.Or(device.Version, "unknown"), device.ClockOffset,
 			status.describeConnection(&device),

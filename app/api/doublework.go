@@ -36,10 +36,14 @@ func (s *routes) registerDoubleWork(router *web.Router) {
 	)
 }
 
-// acceptDoubleWork marks a finding as intended. It fails with fault.NotFound if the reader has no such finding.
 func acceptDoubleWork(ctx context.Context, r *site.ReadContext, in *doubleWorkInput) (DoubleWorkList, error) {
+	return AcceptDoubleWork(ctx, r, in.Finding)
+}
+
+// AcceptDoubleWork marks a finding as intended. It fails with fault.NotFound if the reader has no such finding.
+func AcceptDoubleWork(ctx context.Context, r *site.ReadContext, finding string) (DoubleWorkList, error) {
 	found, err := site.FindDoubleWork(r.Services)
-	at := slices.IndexFunc(found, func(w site.DoubleWork) bool { return w.ID == in.Finding })
+	at := slices.IndexFunc(found, func(w site.DoubleWork) bool { return w.ID == finding })
 	if at < 0 {
 		message := i18n.T("api.doubleWorkGone", "This duplicate work has been resolved or has changed. Check the sync conflicts again.")
 		return DoubleWorkList{}, cmp.Or[error](err, fault.New(fault.NotFound, "api.acceptDoubleWork", message))

@@ -42,7 +42,10 @@ func (s *routes) registerDrafts(router *web.Router) {
 	web.Handle(router, http.MethodGet, "/drafts", "drafts", "List the unsaved drafts on this device", s.listDrafts)
 	web.Handle(router, http.MethodPut, "/drafts", "keep-draft", "Save or delete a draft", s.saveDraft)
 	web.Handle(router, http.MethodGet, "/opened", "opened", "List the records recently opened on this device", s.listRecentRecords)
-	web.Handle(router, http.MethodPost, "/opened", "note-opened", "Add a record to the recently opened ones", s.addRecentRecord)
+	web.Handle(
+		router, http.MethodPost, "/opened", "note-opened", "Add a record to the recently opened ones",
+		web.WithBody(s.Server, s.addRecentRecord),
+	)
 }
 
 // listDrafts responds with all input that the user typed on this device but did not save. It needs no site.
@@ -101,24 +104,18 @@ func (s *routes) listRecentRecords(ctx context.Context, _ *web.None) (*web.Body[
 	return web.Respond(found, err)
 }
 
-type recentRecordInput struct {
-	Body struct {
-		ID string `json:"id"`
-	}
+type RecentRecordInputBody struct {
+	ID string `json:"id"`
 }
 
 // addRecentRecord notes on this device that a record was just opened.
-func (s *routes) addRecentRecord(ctx context.Context, in *recentRecordInput) (*web.Body[emptyResponse], error) {
-	v, err := s.Services(ctx, "api.noteOpened")
+func (s *routes) addRecentRecord(ctx context.Context, r *site.ReadContext, in *RecentRecordInputBody) (emptyResponse, error) {
+	id, err := site.ParseID(in.ID)
 	if err != nil {
-		return nil, err
-	}
-	id, err := site.ParseID(in.Body.ID)
-	if err != nil {
-		return nil, err
+		return emptyResponse{}, err
 	}
 	personal, _ := s.personalStore(ctx)
-	return web.Respond(emptyResponse{}, personal.AddRecentRecord(id.String(), v.Now()))
+	return emptyResponse{}, personal.AddRecentRecord(id.String(), r.Now())
 }
 
 // emptyResponse is the body of a response that only signals success.

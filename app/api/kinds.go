@@ -9,7 +9,6 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/site"
-	"holdfast/backend/web"
 )
 
 // KindDetail describes a kind of record with its workflow and the filters and sort orders of its lists.
@@ -58,43 +57,39 @@ type KindList struct {
 
 // listKinds responds with every kind of record: its fields, workflow, filters, sort orders, templates and record count, and the actor's
 // permissions.
-func (s *routes) listKinds(ctx context.Context, _ *web.None) (*web.Body[KindList], error) {
-	v, err := s.Services(ctx, "api.listKinds")
-	if err != nil {
-		return nil, err
-	}
-	counts := v.Tables.Counts()
-	list := KindList{Kinds: make([]KindDetail, 0, len(v.Kinds))}
-	for i := range v.Kinds {
-		kind := &v.Kinds[i]
-		may, err := v.Desk.RightsIn(v.Actor.Person, kind.Name)
+func listKinds(_ context.Context, r *site.ReadContext) (KindList, error) {
+	counts := r.Tables.Counts()
+	list := KindList{Kinds: make([]KindDetail, 0, len(r.Kinds))}
+	for i := range r.Kinds {
+		kind := &r.Kinds[i]
+		may, err := r.Desk.RightsIn(r.Actor.Person, kind.Name)
 		if err != nil {
-			return nil, err
+			return KindList{}, err
 		}
-		table, view := v.Tables.For(kind.Name), site.BuildKindView(v, kind)
+		table, view := r.Tables.For(kind.Name), site.BuildKindView(r.Services, kind)
 		for _, counted := range kind.Counted {
 			view.Fields = append(view.Fields, site.FieldMeta{
 				Name: counted.Name, Label: counted.Label, Type: string(record.TypeInteger), Rule: string(record.RuleCounter),
 				ReadOnly: true,
 			})
 		}
-		may.Create = may.Create && !v.Presenter(kind.Name).CreatedByArea
+		may.Create = may.Create && !r.Presenter(kind.Name).CreatedByArea
 		list.Kinds = append(list.Kinds, KindDetail{
 			KindView:       view,
-			States:         workflowStates(v, kind.Name),
-			SharedStatuses: sharedStatuses(v, table.Kinds()),
-			Asked:          requiredFields(v, kind),
+			States:         workflowStates(r.Services, kind.Name),
+			SharedStatuses: sharedStatuses(r.Services, table.Kinds()),
+			Asked:          requiredFields(r.Services, kind),
 			Filters:        withoutHiddenFields(kind, table.Facets()),
 			Sorts:          withoutInapplicableDue(kind, table.Orders()),
 			Dates:          withoutInapplicableDue(kind, table.Dates()),
 			NumericFields:  append([]string{}, table.NumericFields()...),
 			Count:          counts[kind.Name],
-			May:            KindPermissions{Create: may.Create, Edit: may.Edit, Import: may.Create && v.Extensions.IsImportable(kind)},
+			May:            KindPermissions{Create: may.Create, Edit: may.Edit, Import: may.Create && r.Extensions.IsImportable(kind)},
 			Traits:         traitsOf(kind),
-			Templates:      v.Templates(kind.Name),
+			Templates:      r.Templates(kind.Name),
 		})
 	}
-	return web.Respond(list, nil)
+	return list, nil
 }
 
 // requiredFields returns the fields that every new record needs: first those of the kind's definition, then those of its workflow. Fields
@@ -192,31 +187,27 @@ type Meta struct {
 	Subcategories map[string][]string `json:"subcategories,omitempty" doc:"the names of the subcategories of tickets, by category key"`
 }
 
-// meta responds with what a client needs to show and edit records: every kind with its fields and choices, and the sites.
-func (s *routes) meta(ctx context.Context, _ *web.None) (*web.Body[Meta], error) {
-	v, err := s.Services(ctx, "api.meta")
-	if err != nil {
-		return nil, err
+// getMeta responds with what a client needs to show and edit records: every kind with its fields and choices, and the sites.
+func getMeta(_ context.Context, r *site.ReadContext) (_ Meta, err error) {
+	meta := Meta{Kinds: make([]site.KindView, 0, len(r.Kinds))}
+	for i := range r.Kinds {
+		meta.Kinds = append(meta.Kinds, site.BuildKindView(r.Services, &r.Kinds[i]))
 	}
-	meta := Meta{Kinds: make([]site.KindView, 0, len(v.Kinds))}
-	for i := range v.Kinds {
-		meta.Kinds = append(meta.Kinds, site.BuildKindView(v, &v.Kinds[i]))
+	if r.Currency != nil {
+		meta.Currency = r.Currency(r.Config.Published().Configuration())
 	}
-	if v.Currency != nil {
-		meta.Currency = v.Currency(v.Config.Published().Configuration())
-	}
-	permissions := v.Desk.Rulebook().Policy
+	permissions := r.Desk.Rulebook().Policy
 	for _, role := range permissions.Roles() {
 		if permissions.May([]string{role.Key}, policy.TicketEdit).Allowed {
 			meta.AgentRoles = append(meta.AgentRoles, role.Key)
 		}
 	}
 	meta.Subcategories = map[string][]string{}
-	for _, category := range v.Config.Published().Configuration().Categories {
+	for _, category := range r.Config.Published().Configuration().Categories {
 		if len(category.Subcategories) > 0 {
 			meta.Subcategories[category.Key] = category.Subcategories
 		}
 	}
-	meta.Sites, err = listSiteNames(v)
-	return web.Respond(meta, err)
+	meta.Sites, err = listSiteNames(r.Services)
+	return meta, err
 }

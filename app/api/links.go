@@ -31,76 +31,65 @@ type LinkList struct {
 	Meanings []LinkType `json:"meanings" doc:"the link types available for a new link"`
 }
 
-type linkInput struct {
-	web.ByID
-	Body struct {
-		As string `json:"as" doc:"the link type"`
-		To string `json:"to" format:"uuid" doc:"the other record"`
-	}
+type LinkInputBody struct {
+	As string `json:"as" doc:"the link type"`
+	To string `json:"to" format:"uuid" doc:"the other record"`
 }
 
 // registerLinks adds the routes that list, add and remove the links between records.
 func (s *routes) registerLinks(router *web.Router) {
-	web.Handle(router, http.MethodGet, "/records/{id}/links", "list-links", "List a record's links", s.listLinks)
-	web.Handle(router, http.MethodPost, "/records/{id}/links", "add-link", "Link a record to another one", s.addLink)
-	web.Handle(router, http.MethodPost, "/records/{id}/links/remove", "remove-link", "Remove a link, from either side", s.removeLink)
-}
-
-// listLinks responds with a record's links in both directions, and the link types available for a new one.
-func (s *routes) listLinks(ctx context.Context, in *web.ByID) (*web.Body[LinkList], error) {
-	v, state, err := s.LoadRecord(ctx, "api.listLinks", in.ID)
-	if err != nil {
-		return nil, err
-	}
-	return web.Respond(linkList(v, state))
+	web.Handle(
+		router, http.MethodGet, "/records/{id}/links", "list-links", "List a record's links",
+		web.OfRecord(s.Server, site.AnyKind, listLinks),
+	)
+	web.Handle(
+		router, http.MethodPost, "/records/{id}/links", "add-link", "Link a record to another one",
+		web.WithRecordAndBody(s.Server, site.AnyKind, addLink),
+	)
+	web.Handle(
+		router, http.MethodPost, "/records/{id}/links/remove", "remove-link", "Remove a link, from either side",
+		web.WithRecordAndBody(s.Server, site.AnyKind, removeLink),
+	)
 }
 
 // addLink links a record to another with the given link type, and responds with its links.
-func (s *routes) addLink(ctx context.Context, in *linkInput) (*web.Body[LinkList], error) {
-	v, state, err := s.LoadRecord(ctx, "api.addLink", in.ID)
+func addLink(ctx context.Context, r *site.ReadContext, state *record.State, in *LinkInputBody) (LinkList, error) {
+	to, err := site.ParseID(in.To)
 	if err != nil {
-		return nil, err
+		return LinkList{}, err
 	}
-	to, err := site.ParseID(in.Body.To)
-	if err != nil {
-		return nil, err
+	if state, err = r.Desk.Link(ctx, r.Actor, state.ID, in.As, to); err != nil {
+		return LinkList{}, err
 	}
-	if state, err = v.Desk.Link(ctx, v.Actor, state.ID, in.Body.As, to); err != nil {
-		return nil, err
-	}
-	return web.Respond(linkList(v, state))
+	return listLinks(ctx, r, state)
 }
 
 // removeLink removes a link, whichever of the two records stores it, and responds with the remaining links.
-func (s *routes) removeLink(ctx context.Context, in *linkInput) (*web.Body[LinkList], error) {
-	v, state, err := s.LoadRecord(ctx, "api.removeLink", in.ID)
+func removeLink(ctx context.Context, r *site.ReadContext, state *record.State, in *LinkInputBody) (LinkList, error) {
+	to, err := site.ParseID(in.To)
 	if err != nil {
-		return nil, err
+		return LinkList{}, err
 	}
-	to, err := site.ParseID(in.Body.To)
-	if err != nil {
-		return nil, err
+	if state, err = r.Desk.Unlink(ctx, r.Actor, state.ID, in.As, to); err != nil {
+		return LinkList{}, err
 	}
-	if state, err = v.Desk.Unlink(ctx, v.Actor, state.ID, in.Body.As, to); err != nil {
-		return nil, err
-	}
-	return web.Respond(linkList(v, state))
+	return listLinks(ctx, r, state)
 }
 
-// linkList returns a record's links from its own point of view, and the link types available for a new one.
-func linkList(v *site.Services, state *record.State) (LinkList, error) {
+// listLinks returns a record's links from its own point of view, and the link types available for a new one.
+func listLinks(_ context.Context, r *site.ReadContext, state *record.State) (LinkList, error) {
 	list := LinkList{Links: []LinkView{}, Meanings: []LinkType{}}
-	usual := typicalLinkTargets(v, state.Kind)
-	for _, linkType := range v.Desk.LinkTypes(state) {
+	usual := typicalLinkTargets(r.Services, state.Kind)
+	for _, linkType := range r.Desk.LinkTypes(state) {
 		list.Meanings = append(list.Meanings, LinkType{As: linkType.Key, Label: linkType.Label, UsualWith: usual[linkType.Key]})
 	}
-	linked, err := v.Desk.Links(state)
+	linked, err := r.Desk.Links(state)
 	if err != nil {
 		return list, err
 	}
 	for _, l := range linked {
 		linkType, _ := link.Of(l.As)
-		list.Links = append(list.Links, LinkView{As: l.As, Label: linkType.Label, Record: v.RecordSummary(l.To)})
+		list.Links = append(list.Links, LinkView{As: l.As, Label: linkType.Label, Record: r.RecordSummary(l.To)})
 	}
 	return list, nil
 }

@@ -35,24 +35,20 @@ type macrosInput struct {
 
 // registerMacros adds the route that lists the macros.
 func (s *routes) registerMacros(router *web.Router) {
-	web.Handle(router, http.MethodGet, "/macros", "list-macros", "List the macros", s.listMacros)
+	web.Handle(router, http.MethodGet, "/macros", "list-macros", "List the macros", web.WithReadContext(s.Server, listMacros))
 }
 
 // listMacros responds with the published macros for the requested kinds, each with a description of its edits.
-func (s *routes) listMacros(ctx context.Context, in *macrosInput) (*web.Body[Macros], error) {
-	v, err := s.Services(ctx, "api.macros")
-	if err != nil {
-		return nil, err
-	}
+func listMacros(_ context.Context, r *site.ReadContext, in *macrosInput) (Macros, error) {
 	all := Macros{Macros: []Macro{}}
-	for _, macro := range automation.MacrosFor(v.Config.Published().Macros(), in.Kind) {
+	for _, macro := range automation.MacrosFor(r.Config.Published().Macros(), in.Kind) {
 		all.Macros = append(all.Macros, Macro{
 			Key: macro.Key, Label: macro.Label, Digit: macro.Digit, Kinds: macro.Kinds,
-			Effects: site.DescribeAction(v, macro.Kinds[0], &macro.Do), Reply: macro.Do.Reply, Note: macro.Do.Note,
+			Effects: site.DescribeAction(r.Services, macro.Kinds[0], &macro.Do), Reply: macro.Do.Reply, Note: macro.Do.Note,
 			Category: macro.Do.Fields["category"],
 		})
 	}
-	return web.Respond(all, nil)
+	return all, nil
 }
 
 // findMacro returns the macro with a key, or nil if key is empty. An unknown key is fault.Invalid.

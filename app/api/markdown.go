@@ -3,13 +3,11 @@ package api
 import (
 	"context"
 
-	"holdfast/backend/web"
+	"holdfast/backend/site"
 )
 
-type previewInput struct {
-	Body struct {
-		Text string `json:"text"`
-	}
+type PreviewInputBody struct {
+	Text string `json:"text"`
 }
 
 // RenderedMarkdown is Markdown converted to HTML.
@@ -18,10 +16,6 @@ type RenderedMarkdown struct {
 }
 
 // previewMarkdown responds with a text rendered as it would be on a record. Nothing is saved.
-func (s *routes) previewMarkdown(ctx context.Context, in *previewInput) (*web.Body[RenderedMarkdown], error) {
-	v, err := s.Services(ctx, "api.preview")
-	if err != nil {
-		return nil, err
-	}
-	return web.Respond(RenderedMarkdown{v.RenderMarkdown(in.Body.Text)}, nil)
+func previewMarkdown(_ context.Context, r *site.ReadContext, in *PreviewInputBody) (RenderedMarkdown, error) {
+	return RenderedMarkdown{r.RenderMarkdown(in.Text)}, nil
 }

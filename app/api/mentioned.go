@@ -31,24 +31,20 @@ type MentionList struct {
 func (s *routes) registerMentions(router *web.Router) {
 	web.Handle(router, http.MethodGet, "/mentions", "list-mentions",
 		"List the current user's unread mentions; removing the user from a record's field mentioned marks one as read",
-		s.listMentions)
+		web.WithoutInput(s.Server, listMentions))
 }
 
 // listMentions responds with the records on which the actor has an unseen mention, newest first. Archived records and answered mentions
 // are left out.
-func (s *routes) listMentions(ctx context.Context, _ *struct{}) (*web.Body[MentionList], error) {
-	v, err := s.Services(ctx, "api.listMentions")
-	if err != nil {
-		return nil, err
-	}
+func listMentions(_ context.Context, r *site.ReadContext) (MentionList, error) {
 	list := MentionList{Mentions: []MentionView{}}
-	for _, id := range v.Tables.ReferringTo(trait.FieldMentioned, v.Actor.Person) {
-		state, err := v.Store.View(id)
+	for _, id := range r.Tables.ReferringTo(trait.FieldMentioned, r.Actor.Person) {
+		state, err := r.Store.View(id)
 		if err != nil {
-			return nil, err
+			return MentionList{}, err
 		}
-		if state != nil && !state.Archived && !v.Extensions.IsMentionAnswered(state, v.Actor.Person) {
-			list.Mentions = append(list.Mentions, mentionView(v, state))
+		if state != nil && !state.Archived && !r.Extensions.IsMentionAnswered(state, r.Actor.Person) {
+			list.Mentions = append(list.Mentions, mentionView(r.Services, state))
 		}
 	}
 	slices.SortFunc(list.Mentions, func(a, b MentionView) int {
@@ -57,7 +53,7 @@ func (s *routes) listMentions(ctx context.Context, _ *struct{}) (*web.Body[Menti
 		}
 		return b.At.Compare(*a.At)
 	})
-	return web.Respond(list, nil)
+	return list, nil
 }
 
 // mentionView returns a record's summary with the reply or note in which the actor was last mentioned. It has no text if the mention

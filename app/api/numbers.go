@@ -20,16 +20,14 @@ type numberInput struct {
 
 // registerNumbers adds the route that finds a record by its number, such as a ticket number.
 func (s *routes) registerNumbers(router *web.Router) {
-	web.Handle(router, http.MethodGet, "/numbers/{name}", "numbered", "Find a record by its number", s.lookUpNumber)
+	web.Handle(
+		router, http.MethodGet, "/numbers/{name}", "numbered", "Find a record by its number", web.WithReadContext(s.Server, lookUpNumber),
+	)
 }
 
 // lookUpNumber responds with a reference to the record with a number, ignoring case. An unknown number gives an empty response, not an
 // error.
-func (s *routes) lookUpNumber(ctx context.Context, in *numberInput) (*web.Body[NumberLookup], error) {
-	v, err := s.Services(ctx, "api.numbered")
-	if err != nil {
-		return nil, err
-	}
-	row, _ := site.RowOrPlaceholder(v, strings.ToUpper(in.Number))
-	return web.Respond(NumberLookup{v.Ref(row.ID)}, nil)
+func lookUpNumber(_ context.Context, r *site.ReadContext, in *numberInput) (NumberLookup, error) {
+	row, _ := site.RowOrPlaceholder(r.Services, strings.ToUpper(in.Number))
+	return NumberLookup{r.Ref(row.ID)}, nil
 }

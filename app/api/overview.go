@@ -65,35 +65,31 @@ func (s *routes) registerOverviews(router *web.Router) {
 	web.Handle(
 		router, http.MethodGet, "/board", "get-board",
 		"Group records into columns by status or another field, with the first records of each column",
-		s.getBoard,
+		web.WithReadContext(s.Server, getBoard),
 	)
 	web.Handle(
 		router, http.MethodGet, "/calendar", "get-calendar", "Group records by the day of a date field, with the first records of each day",
-		s.getCalendar,
+		web.WithReadContext(s.Server, getCalendar),
 	)
 }
 
 // getBoard responds with the selected records in columns by one field, with each column's count and first records. Every configured
 // choice gets a column, even an empty one.
-func (s *routes) getBoard(ctx context.Context, in *boardInput) (*web.Body[Board], error) {
+func getBoard(ctx context.Context, r *site.ReadContext, in *boardInput) (Board, error) {
 	const op = "api.board"
-	v, err := s.Services(ctx, op)
+	kind, q, leftOut, err := r.BuildQuery(ctx, op, &in.RecordSelection)
 	if err != nil {
-		return nil, err
-	}
-	kind, q, leftOut, err := v.BuildQuery(ctx, op, &in.RecordSelection)
-	if err != nil {
-		return nil, err
+		return Board{}, err
 	}
 	q.Order, q.Descending, q.Limit = strings.TrimPrefix(in.Sort, "-"), strings.HasPrefix(in.Sort, "-"), in.Limit
-	table := v.Tables.For(kind.Name)
-	own, phases := v.Choices(kind.Name, in.By), map[string]string{}
-	for _, choice := range site.GroupChoices(v, kind.Name, in.By) {
+	table := r.Tables.For(kind.Name)
+	own, phases := r.Choices(kind.Name, in.By), map[string]string{}
+	for _, choice := range site.GroupChoices(r.Services, kind.Name, in.By) {
 		phases[choice.Key] = choice.Phase
 	}
-	groups, err := table.Board(q, in.By, site.OrderedGroupKeys(v, kind.Name, in.By))
+	groups, err := table.Board(q, in.By, site.OrderedGroupKeys(r.Services, kind.Name, in.By))
 	if err != nil {
-		return nil, err
+		return Board{}, err
 	}
 	board := Board{Columns: []site.BoardColumn{}, LeftOut: leftOut}
 	for _, group := range groups {
@@ -101,46 +97,42 @@ func (s *routes) getBoard(ctx context.Context, in *boardInput) (*web.Body[Board]
 			continue // not a valid choice, and no record has it
 		}
 		column := site.BoardColumn{
-			FacetCount: site.FacetCount{Key: group.Key, Label: v.FacetLabel(kind.Name, in.By, group.Key), Count: group.Count},
+			FacetCount: site.FacetCount{Key: group.Key, Label: r.FacetLabel(kind.Name, in.By, group.Key), Count: group.Count},
 			Phase:      phases[group.Key], Records: make([]site.Row, 0, len(group.Rows)),
 		}
 		for i := range group.Rows {
-			column.Records = append(column.Records, v.RowView(table, &group.Rows[i]))
+			column.Records = append(column.Records, r.RowView(table, &group.Rows[i]))
 		}
 		board.Columns = append(board.Columns, column)
 	}
 	if in.Shared && in.By == trait.FieldStatus {
-		board.Columns, err = site.SharedColumns(v, table, q, sharedStatuses(v, in.Kind), board.Columns)
+		board.Columns, err = site.SharedColumns(r.Services, table, q, sharedStatuses(r.Services, in.Kind), board.Columns)
 	}
-	return web.Respond(board, err)
+	return board, err
 }
 
 // getCalendar responds with the selected records grouped by the day of one date field, with each day's count and first records. An
 // invalid first day or date field is fault.Invalid.
-func (s *routes) getCalendar(ctx context.Context, in *calendarInput) (*web.Body[Calendar], error) {
+func getCalendar(ctx context.Context, r *site.ReadContext, in *calendarInput) (Calendar, error) {
 	const op = "api.calendar"
-	v, err := s.Services(ctx, op)
+	kind, q, leftOut, err := r.BuildQuery(ctx, op, &in.RecordSelection)
 	if err != nil {
-		return nil, err
+		return Calendar{}, err
 	}
-	kind, q, leftOut, err := v.BuildQuery(ctx, op, &in.RecordSelection)
+	zone, err := r.ZoneByName(in.Zone)
 	if err != nil {
-		return nil, err
-	}
-	zone, err := v.ZoneByName(in.Zone)
-	if err != nil {
-		return nil, err
+		return Calendar{}, err
 	}
 	first, err := sla.ParseDate(in.From)
 	if err != nil {
-		return nil, fault.New(
+		return Calendar{}, fault.New(
 			fault.Invalid, op, i18n.T("api.invalidDay", "“{{.value}}” is not a valid date. Use the format 2026-12-01.", "value", in.From),
 		)
 	}
-	table := v.Tables.For(kind.Name)
+	table := r.Tables.For(kind.Name)
 	date := cmp.Or(site.DateAliases[in.By], in.By)
 	if !slices.Contains(table.Dates(), date) {
-		return nil, fault.New(
+		return Calendar{}, fault.New(
 			fault.Invalid, op,
 			i18n.T(
 				"api.unknownDateField", "The record type “{{.kind}}” has no date field “{{.field}}”. Available: {{.available}}.", "kind",
@@ -156,16 +148,16 @@ func (s *routes) getCalendar(ctx context.Context, in *calendarInput) (*web.Body[
 	q.Limit = in.Limit
 	groups, err := table.Days(q, date, bounds)
 	if err != nil {
-		return nil, err
+		return Calendar{}, err
 	}
 	calendar := Calendar{Days: make([]CalendarDay, 0, len(groups)), LeftOut: leftOut, Zone: zone.String()}
 	for i, group := range groups {
 		day := CalendarDay{Day: first.Add(i).String(), Count: group.Count, Records: make([]CalendarEntry, 0, len(group.Rows))}
 		for j := range group.Rows {
 			row := &group.Rows[j]
-			day.Records = append(day.Records, CalendarEntry{v.RowView(table, row), table.Date(row, date).Time()})
+			day.Records = append(day.Records, CalendarEntry{r.RowView(table, row), table.Date(row, date).Time()})
 		}
 		calendar.Days = append(calendar.Days, day)
 	}
-	return web.Respond(calendar, nil)
+	return calendar, nil
 }

@@ -10,7 +10,6 @@ import (
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
-	"holdfast/backend/web"
 )
 
 type parkedFileInput struct {
@@ -19,48 +18,44 @@ type parkedFileInput struct {
 }
 
 // loadParkedFile finds a file of an open or settled action that the reader may see. It fails with fault.NotFound.
-func (s *routes) loadParkedFile(ctx context.Context, in *parkedFileInput) (*site.Services, *attachment.File, error) {
+func loadParkedFile(ctx context.Context, v *site.Services, edit, item string) (*attachment.File, error) {
 	const op = "api.conflictFile"
-	v, err := s.Services(ctx, op)
+	id, err := record.ParseEditID(edit)
 	if err != nil {
-		return nil, nil, err
-	}
-	id, err := record.ParseEditID(in.Edit)
-	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
 	actions, err := site.OpenActions(ctx, v)
 	if _, isOpen := site.ActionsByEdit(actions)[id]; !isOpen && err == nil {
 		actions, _, err = site.SettledActions(ctx, v)
 	}
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
 	for _, file := range site.ActionsByEdit(actions)[id].Files(v) {
-		if file.ID.String() == in.Item {
-			return v, &file, nil
+		if file.ID.String() == item {
+			return &file, nil
 		}
 	}
-	return nil, nil, fault.New(
+	return nil, fault.New(
 		fault.NotFound, op, i18n.T("api.conflictFileNotFound", "This file is no longer available here. Ask the person who attached it."),
 	)
 }
 
 // fetchParkedFile asks peers for a file's content, and responds at once with its download status.
-func (s *routes) fetchParkedFile(ctx context.Context, in *parkedFileInput) (*web.Body[site.ParkedFile], error) {
-	v, file, err := s.loadParkedFile(ctx, in)
+func fetchParkedFile(ctx context.Context, r *site.ReadContext, in *parkedFileInput) (site.ParkedFile, error) {
+	file, err := loadParkedFile(ctx, r.Services, in.Edit, in.Item)
 	if err != nil {
-		return nil, err
+		return site.ParkedFile{}, err
 	}
-	err = v.Files.Fetch(file.Blob)
-	return web.Respond(site.ParkedFileView(v, file), err)
+	err = r.Files.Fetch(file.Blob)
+	return site.ParkedFileView(r.Services, file), err
 }
 
 // parkedFileContent streams a file of a parked action, whole or by range.
-func (s *routes) parkedFileContent(ctx context.Context, in *parkedFileInput) (*huma.StreamResponse, error) {
-	v, file, err := s.loadParkedFile(ctx, in)
+func parkedFileContent(ctx context.Context, r *site.ReadContext, in *parkedFileInput) (*huma.StreamResponse, error) {
+	file, err := loadParkedFile(ctx, r.Services, in.Edit, in.Item)
 	if err != nil {
 		return nil, err
 	}
-	return fileResponse(v, file)
+	return fileResponse(r.Services, file)
 }

@@ -26,24 +26,37 @@ type runbookPDFInput struct {
 // registerPDFs adds the routes that export a record or a runbook as a PDF.
 func (s *routes) registerPDFs(router *web.Router) {
 	web.HandleDownload(router, "/records/{id}/paper", "record-paper", "Export a record as a PDF", site.MediaPDF, s.recordPDF)
-	web.HandleDownload(router, "/runbooks/paper", "runbook-paper", "Export a runbook as a PDF", site.MediaPDF, s.runbookPDF)
+	web.HandleDownload(
+		router, "/runbooks/paper", "runbook-paper", "Export a runbook as a PDF", site.MediaPDF, web.WithDocument(s.Server, runbookPDF),
+	)
 }
 
-// recordPDF responds with a record as a PDF: its fields, tasks, conversation, pictures and file names, including those of merged tickets.
-// Internal notes and their files appear only with in.Notes. A kind's presenter can add a section or replace the document.
 func (s *routes) recordPDF(ctx context.Context, in *web.PDFInput) (*huma.StreamResponse, error) {
 	v, state, localizer, p, err := s.BeginPDF(ctx, "api.recordPaper", in)
 	if err != nil {
 		return nil, err
 	}
+	name, p, err := printRecord(ctx, v, p, state, localizer, in.Notes)
+	if err != nil {
+		return nil, err
+	}
+	return web.DownloadPDF(name, p)
+}
+
+// printRecord returns a file name and a record as a PDF: its fields, tasks, conversation, pictures and file names, including those of
+// merged tickets. Internal notes and their files appear only if withNotes is set. A kind's presenter can add a section or replace the
+// document.
+func printRecord(
+	ctx context.Context, v *site.Services, p *pdf.Document, state *record.State, localizer site.Localizer, withNotes bool,
+) (string, *pdf.Document, error) {
 	presenter := v.Presenter(state.Kind)
 	if presenter.PDF != nil {
 		r := v.NewReadContext()
-		name, own, err := presenter.PDF(ctx, r, in.ID, localizer)
+		name, own, err := presenter.PDF(ctx, r, state.ID.String(), localizer)
 		if err := cmp.Or(r.Cache.Err(), err); err != nil {
-			return nil, err
+			return "", nil, err
 		}
-		return web.DownloadPDF(name, own)
+		return name, own, nil
 	}
 	view := v.RecordView(state)
 	kind, known := v.Kinds.Kind(state.Kind)
@@ -51,14 +64,14 @@ func (s *routes) recordPDF(ctx context.Context, in *web.PDFInput) (*huma.StreamR
 		kind = &record.Kind{Name: state.Kind, Label: state.Kind}
 	}
 	p.Title(strings.TrimSpace(localizer.Term(kind.Label)+" "+v.NumberOf(state)), view.Title)
-	if !in.Notes { // mentions mostly come from internal notes
+	if !withNotes { // mentions mostly come from internal notes
 		view.Fields = slices.DeleteFunc(view.Fields, func(field site.FieldView) bool { return field.Name == trait.FieldMentioned })
 	}
 	merged, err := v.Desk.MergedFrom(state)
 	if err != nil {
-		return nil, err
+		return "", nil, err
 	}
-	files := site.NewPDFFiles(v, p, append([]*record.State{state}, merged...), localizer, in.Notes)
+	files := site.NewPDFFiles(v, p, append([]*record.State{state}, merged...), localizer, withNotes)
 	description, _ := kind.Field(trait.FieldDescription)
 	facts, texts := site.PDFFields(v, kind, &view, localizer)
 	p.Fields(facts)
@@ -75,39 +88,31 @@ func (s *routes) recordPDF(ctx context.Context, in *web.PDFInput) (*huma.StreamR
 	files.PrintPictures(site.DescriptionFiles(state)) // in case the description has no text
 	if presenter.PDFSection != nil {
 		if err := presenter.PDFSection(ctx, v.NewReadContext(), p, state, localizer); err != nil {
-			return nil, err
+			return "", nil, err
 		}
 	}
 	if err := v.PrintTasks(p, state, localizer); err != nil {
-		return nil, err
+		return "", nil, err
 	}
-	site.PrintConversation(v, p, state, merged, localizer, in.Notes, files)
-	files.PrintRemaining(in.Notes) // a picture that belongs to no entry has never been shown to the requester
-	return web.DownloadPDF(v.NumberOf(state)+" "+view.Title, p)
+	site.PrintConversation(v, p, state, merged, localizer, withNotes, files)
+	files.PrintRemaining(withNotes) // a picture that belongs to no entry has never been shown to the requester
+	return v.NumberOf(state) + " " + view.Title, p, nil
 }
 
 // runbookPDF responds with a published runbook as a PDF, or fails with fault.NotFound.
-func (s *routes) runbookPDF(ctx context.Context, in *runbookPDFInput) (*huma.StreamResponse, error) {
+func runbookPDF(ctx context.Context, r *site.ReadContext, in *runbookPDFInput, localizer site.Localizer) (*huma.StreamResponse, error) {
 	const op = "api.runbookPaper"
-	v, err := s.Services(ctx, op)
+	runbooks, err := r.Config.Runbooks(ctx)
 	if err != nil {
 		return nil, err
 	}
-	localizer, err := in.Localizer(v)
-	if err != nil {
-		return nil, err
-	}
-	runbooks, err := v.Config.Runbooks(ctx)
-	if err != nil {
-		return nil, err
-	}
-	at := slices.IndexFunc(runbooks, func(r site.Runbook) bool { return r.Path == in.Path })
+	at := slices.IndexFunc(runbooks, func(book site.Runbook) bool { return book.Path == in.Path })
 	if at < 0 {
 		return nil, fault.New(
 			fault.NotFound, op, i18n.T("api.unknownRunbook", "There is no published runbook at {{.path}}.", "path", in.Path),
 		)
 	}
-	letterhead, err := v.Letterhead(runbooks[at].Title, "", localizer)
+	letterhead, err := r.Letterhead(runbooks[at].Title, "", localizer)
 	if err != nil {
 		return nil, err
 	}

@@ -6,7 +6,6 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/site"
-	"holdfast/backend/web"
 )
 
 type pendingEditsInput struct {
@@ -14,78 +13,62 @@ type pendingEditsInput struct {
 }
 
 // listPendingEdits responds with the oldest tentative edits of all devices, and their total number.
-func (s *routes) listPendingEdits(ctx context.Context, in *pendingEditsInput) (*web.Body[site.PendingEdits], error) {
-	v, err := s.Services(ctx, "api.waiting")
-	if err != nil {
-		return nil, err
-	}
-	return web.Respond(site.BuildPendingEdits(v, in.Limit))
+func listPendingEdits(_ context.Context, r *site.ReadContext, in *pendingEditsInput) (site.PendingEdits, error) {
+	return site.BuildPendingEdits(r.Services, in.Limit)
 }
 
-type discardEditsInput struct {
-	Body struct {
-		Edits []string `json:"edits" minItems:"1" maxItems:"200"`
-	}
+type DiscardEditsInputBody struct {
+	Edits []string `json:"edits" minItems:"1" maxItems:"200"`
 }
 
 // discardEdits discards edits that cannot be applied because a record is missing, and responds with the remaining tentative edits. It
 // discards nothing if any of them is unknown (fault.NotFound) or is neither parked nor blocked (fault.Conflict).
-func (s *routes) discardEdits(ctx context.Context, in *discardEditsInput) (*web.Body[site.PendingEdits], error) {
+func discardEdits(ctx context.Context, r *site.ReadContext, in *DiscardEditsInputBody) (site.PendingEdits, error) {
 	const op = "api.giveUp"
-	v, err := s.Services(ctx, op)
+	ids, err := site.ParseEditIDs(in.Edits)
 	if err != nil {
-		return nil, err
+		return site.PendingEdits{}, err
 	}
-	ids, err := site.ParseEditIDs(in.Body.Edits)
-	if err != nil {
-		return nil, err
+	if err := site.WithSettler(ctx, r.Services, func(s site.Settler) error { return s.Discard(ctx, op, ids) }); err != nil {
+		return site.PendingEdits{}, err
 	}
-	if err := site.WithSettler(ctx, v, func(s site.Settler) error { return s.Discard(ctx, op, ids) }); err != nil {
-		return nil, err
-	}
-	return web.Respond(site.BuildPendingEdits(v, pendingEditsShown))
+	return site.BuildPendingEdits(r.Services, pendingEditsShown)
 }
 
 // pendingEditsShown is the number of tentative edits in the response to discarding some.
 const pendingEditsShown = 100
 
-type retryInput struct {
-	Body struct {
-		Edit string `json:"edit"`
-	}
+type RetryInputBody struct {
+	Edit string `json:"edit"`
 }
 
 // retryEdit applies the whole action of a parked edit to the current records, and responds with a reference to the edit's record. An
 // action that is settled already stays as it is.
-func (s *routes) retryEdit(ctx context.Context, in *retryInput) (*web.Body[site.Ref], error) {
+func retryEdit(ctx context.Context, r *site.ReadContext, in *RetryInputBody) (site.Ref, error) {
 	const op = "api.retry"
-	v, err := s.Services(ctx, op)
+	ids, err := site.ParseEditIDs([]string{in.Edit})
 	if err != nil {
-		return nil, err
+		return site.Ref{}, err
 	}
-	ids, err := site.ParseEditIDs([]string{in.Body.Edit})
+	edit, err := r.Store.Edit(ids[0])
 	if err != nil {
-		return nil, err
-	}
-	edit, err := v.Store.Edit(ids[0])
-	if err != nil {
-		return nil, err
+		return site.Ref{}, err
 	}
 	if edit == nil {
-		return nil, fault.New(
+		return site.Ref{}, fault.New(
 			fault.NotFound, op, i18n.T("api.editResolved", "This edit is no longer on this device. It may already have been resolved."),
 		)
 	}
 	if len(edit.Mutations) == 0 {
-		return nil, fault.New(
+		return site.Ref{}, fault.New(
 			fault.Conflict, op, i18n.T("desk.retryUnreadable", "This edit cannot be read on this device, so it cannot be retried."),
 		)
 	}
-	err = site.WithSettler(ctx, v, func(s site.Settler) error {
+	err = site.WithSettler(ctx, r.Services, func(s site.Settler) error {
 		if action, isOpen := s.Open[edit.ID]; isOpen {
 			return s.Apply(ctx, action, nil, nil)
 		}
 		return nil
 	})
-	return web.Respond(*v.Ref(edit.Mutations[0].Record), err)
+	return *r.Ref(edit.Mutations[0].Record), err
 }

@@ -12,11 +12,17 @@ import (
 
 // registerPhone adds the phone app's routes that belong to no area.
 func (s *routes) registerPhone(router *web.Router) {
-	web.Handle(router, http.MethodGet, "/phone/session", "phone-session", "Get the phone's person and the node's time", s.session)
-	web.HandleChunk(router, http.MethodPut, "/phone/uploads/{id}", "phone-upload", "Upload the next chunk of an action's file", s.upload)
+	web.Handle(
+		router, http.MethodGet, "/phone/session", "phone-session", "Get the phone's person and the node's time",
+		web.WithoutInput(s.Server, getPhoneSession),
+	)
+	web.HandleChunk(
+		router, http.MethodPut, "/phone/uploads/{id}", "phone-upload", "Upload the next chunk of an action's file",
+		web.WithIDAndBody(s.Server, uploadFromPhone),
+	)
 	web.HandleStream(
 		router, http.MethodGet, "/phone/pictures/{id}/{item}", "phone-picture", "Download an attached picture, scaled down if it is large",
-		attachment.OctetStream, s.picture,
+		attachment.OctetStream, web.WithDownload(s.Server, s.picture),
 	)
 	web.HandlePhoneAction(router, "set", "Set a field from a phone", site.SetFromPhone)
 	web.HandlePhoneAction(router, "transition", "Change a record's status from a phone", site.TransitionFromPhone)
@@ -30,15 +36,11 @@ type PhoneSession struct {
 	Now      time.Time    `json:"now" doc:"the node's time, by which the phone corrects its own"`
 }
 
-// session responds with the phone's person, their time zone and language, and the node's time.
-func (s *routes) session(ctx context.Context, _ *web.None) (*web.Body[PhoneSession], error) {
-	v, err := s.Services(ctx, "api.phoneSession")
-	if err != nil {
-		return nil, err
-	}
-	person, err := v.Store.View(v.Actor.Person)
-	return web.Respond(PhoneSession{
-		Person: site.NamedID{ID: v.Actor.Person.String(), Name: v.Desk.NameOf(v.Actor.Person)},
-		Zone:   v.Zone().String(), Language: v.Desk.LocaleFor(person).Tag(), Now: v.Now().UTC(),
-	}, err)
+// getPhoneSession responds with the phone's person, their time zone and language, and the node's time.
+func getPhoneSession(_ context.Context, r *site.ReadContext) (PhoneSession, error) {
+	person, err := r.Store.View(r.Actor.Person)
+	return PhoneSession{
+		Person: site.NamedID{ID: r.Actor.Person.String(), Name: r.Desk.NameOf(r.Actor.Person)},
+		Zone:   r.Zone().String(), Language: r.Desk.LocaleFor(person).Tag(), Now: r.Now().UTC(),
+	}, err
 }

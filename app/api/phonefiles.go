@@ -13,7 +13,6 @@ import (
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/format/photo"
 	"holdfast/backend/site"
-	"holdfast/backend/web"
 )
 
 // PhoneUpload is the progress of an upload.
@@ -21,52 +20,45 @@ type PhoneUpload struct {
 	Received int64 `json:"received" doc:"bytes received so far; resume at this offset"`
 }
 
-type phoneUploadInput struct {
-	web.ByID
-	Body struct {
-		Size   int64  `json:"size" minimum:"0" doc:"of the whole file"`
-		Offset int64  `json:"offset" minimum:"0"`
-		Data   []byte `json:"data" doc:"at most 256 KiB, base64" maxLength:"349528"`
-	}
+type PhoneUploadInputBody struct {
+	Size   int64  `json:"size" minimum:"0" doc:"of the whole file"`
+	Offset int64  `json:"offset" minimum:"0"`
+	Data   []byte `json:"data" doc:"at most 256 KiB, base64" maxLength:"349528"`
 }
 
-// upload stores a chunk if it continues an action's file, and responds with the number of bytes received so far.
-func (s *routes) upload(ctx context.Context, in *phoneUploadInput) (*web.Body[PhoneUpload], error) {
+// uploadFromPhone stores a chunk if it continues an action's file, and responds with the number of bytes received so far.
+func uploadFromPhone(ctx context.Context, r *site.ReadContext, recordID string, chunk *PhoneUploadInputBody) (PhoneUpload, error) {
 	const op = "api.phoneUpload"
-	v, err := s.Services(ctx, op)
+	action, err := site.ParseID(recordID)
 	if err != nil {
-		return nil, err
+		return PhoneUpload{}, err
 	}
-	action, err := site.ParseID(in.ID)
-	if err != nil {
-		return nil, err
-	}
-	id, chunk := site.PhoneUploadID(v, action), &in.Body
-	received := v.Files.UploadedBytes(id)
+	id := site.PhoneUploadID(r.Services, action)
+	received := r.Files.UploadedBytes(id)
 	if err := site.CheckPhoneFileSize(chunk.Size); err != nil || len(chunk.Data) == 0 || chunk.Offset != received {
-		return web.Respond(PhoneUpload{received}, err)
+		return PhoneUpload{received}, err
 	}
 	if received+int64(len(chunk.Data)) > chunk.Size {
-		return nil, fault.New(
+		return PhoneUpload{}, fault.New(
 			fault.Invalid, op, i18n.T("api.phoneUploadTooLong", "The upload is larger than the file's stated size. Attach the file again."),
 		)
 	}
-	if err := v.Files.CheckDiskSpace(chunk.Size - received); err != nil {
-		return nil, err
+	if err := r.Files.CheckDiskSpace(chunk.Size - received); err != nil {
+		return PhoneUpload{}, err
 	}
-	if received, err = v.Files.AppendUpload(ctx, id, chunk.Offset, chunk.Data); fault.Is(err, fault.Conflict) {
+	if received, err = r.Files.AppendUpload(ctx, id, chunk.Offset, chunk.Data); fault.Is(err, fault.Conflict) {
 		err = nil // a repetition of this request has stored the chunk meanwhile
 	}
-	return web.Respond(PhoneUpload{received}, err)
+	return PhoneUpload{received}, err
 }
 
 // picture responds with an attached picture, scaled down if it is large. Any other attachment is refused.
-func (s *routes) picture(ctx context.Context, in *ByItem) (*huma.StreamResponse, error) {
-	v, _, f, err := s.loadAttachment(ctx, "api.phonePicture", in)
+func (s *routes) picture(ctx context.Context, r *site.ReadContext, in *ByItem) (*huma.StreamResponse, error) {
+	_, f, err := findAttachment(ctx, r, in.ID, in.Item)
 	if err != nil {
 		return nil, err
 	}
-	content, err := s.readPicture(v, &f)
+	content, err := s.readPicture(r.Services, &f)
 	if err != nil {
 		return nil, err
 	}

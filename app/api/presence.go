@@ -4,6 +4,7 @@ import (
 	"context"
 	"net/http"
 
+	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
 	"holdfast/backend/site/presence"
 	"holdfast/backend/web"
@@ -20,33 +21,29 @@ type PresentPeople struct {
 	People []PresentPerson `json:"people"`
 }
 
-type presenceInput struct {
-	web.ByID
-	Body struct {
-		Says string `json:"says" enum:"open,writes,left" doc:"repeat open at least once a minute while the record is open"`
-	}
+type PresenceInputBody struct {
+	Says string `json:"says" enum:"open,writes,left" doc:"repeat open at least once a minute while the record is open"`
 }
 
 var presenceActivities = map[string]presence.Signal{"open": presence.Opened, "writes": presence.Typing, "left": presence.Left}
 
 // registerPresence adds the route that announces that a record is open on this device, and lists who else has it open.
 func (s *routes) registerPresence(router *web.Router) {
-	web.Handle(router, http.MethodPost, "/records/{id}/presence", "say-presence",
-		"Announce that a record is open on this device, and list who else has it open; nothing is stored", s.announcePresence)
+	web.Handle(
+		router, http.MethodPost, "/records/{id}/presence", "say-presence",
+		"Announce that a record is open on this device, and list who else has it open; nothing is stored",
+		web.WithRecordAndBody(s.Server, site.AnyKind, announcePresence),
+	)
 }
 
 // announcePresence tells other devices that the actor has a record open, is typing or has left, and responds with who else has it open.
 // Nothing is stored.
-func (s *routes) announcePresence(ctx context.Context, in *presenceInput) (*web.Body[PresentPeople], error) {
-	v, state, err := s.LoadRecord(ctx, "api.sayPresence", in.ID)
-	if err != nil {
-		return nil, err
-	}
+func announcePresence(_ context.Context, r *site.ReadContext, state *record.State, in *PresenceInputBody) (PresentPeople, error) {
 	all := PresentPeople{People: []PresentPerson{}}
-	for _, present := range v.Presence.Announce(state, v.Actor.Person, presenceActivities[in.Body.Says]) {
-		if ref := v.Ref(present.Person); ref != nil {
+	for _, present := range r.Presence.Announce(state, r.Actor.Person, presenceActivities[in.Says]) {
+		if ref := r.Ref(present.Person); ref != nil {
 			all.People = append(all.People, PresentPerson{*ref, present.Writes})
 		}
 	}
-	return web.Respond(all, nil)
+	return all, nil
 }

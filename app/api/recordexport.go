@@ -30,13 +30,9 @@ type exportRecordsInput struct {
 }
 
 // exportRecords responds with all pages of a record list as a CSV, XLSX or PDF download, in the requested columns, order and time zone.
-func (s *routes) exportRecords(ctx context.Context, in *exportRecordsInput) (*huma.StreamResponse, error) {
+func exportRecords(ctx context.Context, r *site.ReadContext, in *exportRecordsInput) (*huma.StreamResponse, error) {
 	const op = "api.exportRecords"
-	v, err := s.Services(ctx, op)
-	if err != nil {
-		return nil, err
-	}
-	kind, q, _, err := v.BuildQuery(ctx, op, &in.RecordSelection)
+	kind, q, _, err := r.BuildQuery(ctx, op, &in.RecordSelection)
 	if err != nil {
 		return nil, err
 	}
@@ -44,19 +40,19 @@ func (s *routes) exportRecords(ctx context.Context, in *exportRecordsInput) (*hu
 	if err != nil {
 		return nil, err
 	}
-	zone, err := v.ZoneByName(in.Zone)
+	zone, err := r.ZoneByName(in.Zone)
 	if err != nil {
 		return nil, err
 	}
-	q.Order, q.Descending = site.ParseSort(v.Tables.For(kind.Name), in.Sort)
-	ids, err := site.AllIDs(v.Tables.For(kind.Name), q)
+	q.Order, q.Descending = site.ParseSort(r.Tables.For(kind.Name), in.Sort)
+	ids, err := site.AllIDs(r.Tables.For(kind.Name), q)
 	if err != nil {
 		return nil, err
 	}
-	columns = site.WithRestrictionColumn(v, kind, columns, ids)
+	columns = site.WithRestrictionColumn(r.Services, kind, columns, ids)
 	localizer := site.Localizer{Locale: i18n.For(in.Language), Location: zone, Overrides: site.ParseOverrides(in.Words)}
 	if in.Format == "pdf" {
-		return exportListPDF(ctx, v, kind, in, columns, ids, localizer)
+		return exportListPDF(ctx, r.Services, kind, in, columns, ids, localizer)
 	}
 	newWriter, media := tabular.NewCSVWriter, "text/csv; charset=utf-8"
 	if in.Format == "xlsx" {
@@ -70,7 +66,7 @@ func (s *routes) exportRecords(ctx context.Context, in *exportRecordsInput) (*hu
 			if err != nil {
 				return err
 			}
-			if err := site.WriteTable(ctx, v, table, columns, ids, localizer); err != nil {
+			if err := site.WriteTable(ctx, r.Services, table, columns, ids, localizer); err != nil {
 				return err
 			}
 			return table.Close()

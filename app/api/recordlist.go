@@ -8,7 +8,6 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/site"
-	"holdfast/backend/web"
 )
 
 // RecordList is one page of records of a kind, with facet counts.
@@ -37,44 +36,38 @@ type recordsInput struct {
 
 // listRecords responds with one filtered, sorted and optionally grouped page of records, with the requested field values and facet
 // counts.
-func (s *routes) listRecords(ctx context.Context, in *recordsInput) (*web.Body[RecordList], error) {
+func listRecords(ctx context.Context, r *site.ReadContext, in *recordsInput) (RecordList, error) {
 	const op = "api.listRecords"
-	v, err := s.Services(ctx, op)
+	kind, q, ignored, err := r.BuildQuery(ctx, op, &in.RecordSelection)
 	if err != nil {
-		return nil, err
-	}
-	kind, q, ignored, err := v.BuildQuery(ctx, op, &in.RecordSelection)
-	if err != nil {
-		return nil, err
+		return RecordList{}, err
 	}
 	if in.Group != "" {
-		q.GroupBy, q.Groups = in.Group, site.OrderedGroupKeys(v, kind.Name, in.Group)
+		q.GroupBy, q.Groups = in.Group, site.OrderedGroupKeys(r.Services, kind.Name, in.Group)
 	}
-	table := v.Tables.For(kind.Name)
+	table := r.Tables.For(kind.Name)
 	q.Order, q.Descending = site.ParseSort(table, in.Sort)
 	q.Offset, q.Limit = in.Offset, in.Limit
 	if in.Cursor != "" {
 		if q.Offset, err = site.ParseCursor(op, in.Cursor); err != nil {
-			return nil, err
+			return RecordList{}, err
 		}
 	}
-	if in.Around != "" {
-		if q.Around, err = site.ParseID(in.Around); err != nil {
-			return nil, err
-		}
+	if q.Around, err = site.ParseOptionalID(in.Around); err != nil {
+		return RecordList{}, err
 	}
 	page, err := table.List(q)
 	if err != nil {
-		return nil, err
+		return RecordList{}, err
 	}
-	shown := v.PageView(table, kind.Name, q, page)
+	shown := r.PageView(table, kind.Name, q, page)
 	if len(in.Kind) == 1 {
 		delete(shown.Facets, query.FacetKind)
 	}
-	site.AddImportFacet(v, in.Filter, shown.Total, shown.Facets)
-	zone, err := v.ZoneByName(in.Zone)
+	site.AddImportFacet(r.Services, in.Filter, shown.Total, shown.Facets)
+	zone, err := r.ZoneByName(in.Zone)
 	if err != nil {
-		return nil, err
+		return RecordList{}, err
 	}
 	list := RecordList{
 		Records: make([]site.RecordRow, 0, len(shown.Rows)), Total: shown.Total, Offset: shown.Offset, Next: shown.Next,
@@ -82,20 +75,20 @@ func (s *routes) listRecords(ctx context.Context, in *recordsInput) (*web.Body[R
 	}
 	for _, group := range page.Groups {
 		list.Groups = append(list.Groups, site.FacetCount{
-			Key: group.Key, Label: v.FacetLabel(kind.Name, in.Group, group.Key), Count: group.Count,
+			Key: group.Key, Label: r.FacetLabel(kind.Name, in.Group, group.Key), Count: group.Count,
 		})
 	}
 	for i, row := range shown.Rows {
-		full, err := site.RowWithValues(v, row, page.Rows[i].ID, in.Fields)
+		full, err := site.RowWithValues(r.Services, row, page.Rows[i].ID, in.Fields)
 		if err != nil {
-			return nil, err
+			return RecordList{}, err
 		}
 		list.Records = append(list.Records, full)
 	}
 	if kind.Name == identity.Person {
-		err = addOtherTeams(v, list.Records)
+		err = addOtherTeams(r.Services, list.Records)
 	}
-	return web.Respond(list, err)
+	return list, err
 }
 
 // addOtherTeams adds to rows of people the teams that list them as members, other than their primary team. A directory group gives

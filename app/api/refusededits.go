@@ -7,29 +7,24 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
 	"holdfast/backend/site"
-	"holdfast/backend/web"
 )
 
 // getEditMark responds with the id of the newest tentative or parked edit of each incarnation of this device. A script passes the mark
 // to waitForCommit to learn which of its later edits were refused.
-func (s *routes) getEditMark(ctx context.Context, _ *struct{}) (*web.Body[site.EditMark], error) {
-	v, err := s.Services(ctx, "api.editMark")
-	if err != nil {
-		return nil, err
-	}
+func getEditMark(ctx context.Context, r *site.ReadContext) (site.EditMark, error) {
 	newest := map[record.Incarnation]record.EditID{}
 	track := func(id record.EditID) {
-		if id.Device == v.Device && id.Sequence > newest[id.Incarnation].Sequence {
+		if id.Device == r.Device && id.Sequence > newest[id.Incarnation].Sequence {
 			newest[id.Incarnation] = id
 		}
 	}
 	// Tentative edits come first, so that one that is parked meanwhile is still found.
-	for _, space := range v.Store.Spaces() {
-		for _, edit := range v.Store.PendingAfter(space, store.PendingCursor{}, v.Store.PendingIn(space)) {
+	for _, space := range r.Store.Spaces() {
+		for _, edit := range r.Store.PendingAfter(space, store.PendingCursor{}, r.Store.PendingIn(space)) {
 			track(edit.ID)
 		}
 	}
-	parked, err := site.AllParked(ctx, v.Store)
+	parked, err := site.AllParked(ctx, r.Store)
 	for _, p := range parked {
 		track(p.Edit.ID)
 	}
@@ -38,5 +33,5 @@ func (s *routes) getEditMark(ctx context.Context, _ *struct{}) (*web.Body[site.E
 		mark.After = append(mark.After, id.String())
 	}
 	slices.Sort(mark.After)
-	return web.Respond(mark, err)
+	return mark, err
 }

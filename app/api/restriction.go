@@ -44,7 +44,7 @@ func (s *routes) registerRestriction(router *web.Router) {
 	)
 	web.Handle(
 		router, http.MethodGet, "/teams/{id}/readers", "team-readers", "List who can read the records that are restricted to a team",
-		web.WithReadContext(s.Server, teamReaders),
+		web.OfRecord(s.Server, identity.Team, teamReaders),
 	)
 }
 
@@ -67,11 +67,7 @@ func DefaultRestriction(se *site.Services, kind, category, formKey string) (reco
 }
 
 // teamReaders returns a team's members, sorted by name. It fails with fault.NotFound if the id is not a team's.
-func teamReaders(ctx context.Context, r *site.ReadContext, in *web.ByID) (TeamReaders, error) {
-	team, err := r.Find(ctx, identity.Team, in.ID)
-	if err != nil {
-		return TeamReaders{}, err
-	}
+func teamReaders(_ context.Context, r *site.ReadContext, team *record.State) (TeamReaders, error) {
 	people := r.Tables.For(identity.Person).Matching(map[string][]string{identity.FieldTeam: {team.ID.String()}})
 	for _, listed := range team.Refs(identity.FieldMembers) {
 		if !slices.Contains(people, listed) {

@@ -46,12 +46,10 @@ type RoleEdit struct {
 func (s *routes) registerRoles(router *web.Router) {
 	web.Handle(
 		router, http.MethodGet, "/config/roles", "role-matrix", "Show the draft's roles and their rights",
-		web.WithReadContext(s.Server, func(ctx context.Context, r *site.ReadContext, _ *web.None) (RoleMatrix, error) {
-			return roleMatrix(ctx, r)
-		}),
+		web.WithoutInput(s.Server, roleMatrix),
 	)
 	web.Handle(
-		router, http.MethodPost, "/config/roles", "edit-roles", "Edit the roles in the draft", web.WithReadContext(s.Server, editRoles),
+		router, http.MethodPost, "/config/roles", "edit-roles", "Edit the roles in the draft", web.WithBody(s.Server, editRoles),
 	)
 }
 
@@ -86,12 +84,12 @@ func roleMatrix(ctx context.Context, r *site.ReadContext) (RoleMatrix, error) {
 }
 
 // editRoles saves one edit of the matrix in the draft, and returns the new matrix.
-func editRoles(ctx context.Context, r *site.ReadContext, in *struct{ Body RoleEdit }) (RoleMatrix, error) {
+func editRoles(ctx context.Context, r *site.ReadContext, in *RoleEdit) (RoleMatrix, error) {
 	followed := []i18n.Text{}
 	err := r.Config.EditAccess(ctx, func(before config.Access) (config.Access, error) {
-		after, err := in.Body.apply(before)
-		if err == nil && (in.Body.Op == "grant" || in.Body.Op == "revoke") && in.Body.Name != policy.Everything {
-			followed = followingRights(before.Policy, after.Policy, in.Body.Role, policy.AreaOf(in.Body.Name))
+		after, err := in.apply(before)
+		if err == nil && (in.Op == "grant" || in.Op == "revoke") && in.Name != policy.Everything {
+			followed = followingRights(before.Policy, after.Policy, in.Role, policy.AreaOf(in.Name))
 		}
 		return after, err
 	})

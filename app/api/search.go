@@ -29,48 +29,48 @@ type searchInput struct {
 }
 
 func (s *routes) registerSearch(router *web.Router) {
-	web.Handle(router, http.MethodGet, "/search", "search", "Search all records by text, number or address", s.search)
+	web.Handle(
+		router, http.MethodGet, "/search", "search", "Search all records by text, number or address",
+		web.WithReadContext(s.Server, searchRecords),
+	)
 }
 
-// search responds with the best full-text matches and their snippets. Kinds that are hidden from search are left out unless requested,
-// and a bare number ranks the preferred kinds first among equal scores. The whole number of a restricted record finds its placeholder.
-func (s *routes) search(ctx context.Context, in *searchInput) (*web.Body[SearchResult], error) {
-	v, err := s.Services(ctx, "api.search")
-	if err != nil {
-		return nil, err
-	}
-	start := v.Now()
+// searchRecords responds with the best full-text matches and their snippets. Kinds that are hidden from search are left out unless
+// requested, and a bare number ranks the preferred kinds first among equal scores. The whole number of a restricted record finds its
+// placeholder.
+func searchRecords(ctx context.Context, r *site.ReadContext, in *searchInput) (_ SearchResult, err error) {
+	start := r.Now()
 	if len(in.Kind) == 0 {
-		in.Kind = site.DefaultSearchKinds(v)
+		in.Kind = site.DefaultSearchKinds(r.Services)
 	}
 	var hits []search.Hit
 	find := func() (err error) {
-		hits, err = v.Search.Search(ctx, search.Request{Text: v.Desk.NormaliseNumberQuery(in.Q), Kinds: in.Kind, Limit: in.Limit})
+		hits, err = r.Search.Search(ctx, search.Request{Text: r.Desk.NormaliseNumberQuery(in.Q), Kinds: in.Kind, Limit: in.Limit})
 		return err
 	}
 	if in.Complete {
-		err = v.WithCompleteIndex(ctx, find)
+		err = r.WithCompleteIndex(ctx, find)
 	} else {
 		err = find()
 	}
 	if err != nil {
-		return nil, err
+		return SearchResult{}, err
 	}
 	result := SearchResult{Hits: make([]site.SearchHit, 0, len(hits))}
 	if strings.Trim(in.Q, " #0123456789") == "" {
-		sortPreferredFirst(hits, func(id record.ID) bool { return v.Presenter(v.KindOf(id)).PreferredByNumber })
+		sortPreferredFirst(hits, func(id record.ID) bool { return r.Presenter(r.KindOf(id)).PreferredByNumber })
 	}
-	if hit, found := placeholderHit(v, in); found {
+	if hit, found := placeholderHit(r.Services, in); found {
 		result.Hits = append(result.Hits, hit)
 		hits = hits[:min(len(hits), in.Limit-1)]
 	}
 	for _, hit := range hits {
-		if view, ok := site.SearchHitView(v, hit, in.Q); ok {
+		if view, ok := site.SearchHitView(r.Services, hit, in.Q); ok {
 			result.Hits = append(result.Hits, view)
 		}
 	}
-	result.Took = v.Now().Sub(start).Round(100 * time.Microsecond).String()
-	return web.Respond(result, nil)
+	result.Took = r.Now().Sub(start).Round(100 * time.Microsecond).String()
+	return result, nil
 }
 
 // placeholderHit returns the hit for a search that is the number of a restricted record which the reader may not see.

@@ -8,7 +8,6 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
-	"holdfast/backend/web"
 )
 
 // SettledConflicts is a page of the parked actions that were applied or dismissed, the last settled first.
@@ -25,19 +24,15 @@ type settledConflictsInput struct {
 }
 
 // listSettledConflicts responds with the texts, values and files of settled actions, for as long as this device's log has them.
-func (s *routes) listSettledConflicts(ctx context.Context, in *settledConflictsInput) (*web.Body[SettledConflicts], error) {
-	v, err := s.Services(ctx, "api.settledConflicts")
+func listSettledConflicts(ctx context.Context, r *site.ReadContext, in *settledConflictsInput) (SettledConflicts, error) {
+	actions, settledBy, err := site.SettledActions(ctx, r.Services)
 	if err != nil {
-		return nil, err
-	}
-	actions, settledBy, err := site.SettledActions(ctx, v)
-	if err != nil {
-		return nil, err
+		return SettledConflicts{}, err
 	}
 	settlementOf := func(a site.ParkedAction) record.Header { return settledBy[a.Parts[0].Edit.ID] }
 	actions = slices.DeleteFunc(actions, func(a site.ParkedAction) bool {
 		isMine := func(e *record.Edit) bool {
-			return e.Author == v.Actor.Person || settledBy[e.ID].Author == v.Actor.Person
+			return e.Author == r.Actor.Person || settledBy[e.ID].Author == r.Actor.Person
 		}
 		return in.Mine && !slices.ContainsFunc(a.AllEdits(), isMine) ||
 			in.Edit != "" && !slices.ContainsFunc(a.AllEdits(), func(e *record.Edit) bool { return e.ID.String() == in.Edit })
@@ -46,21 +41,21 @@ func (s *routes) listSettledConflicts(ctx context.Context, in *settledConflictsI
 	page := SettledConflicts{Parked: []site.ParkedEdit{}, Total: len(actions)}
 	actions = actions[min(in.Offset, len(actions)):]
 	for _, action := range actions[:min(in.Limit, len(actions))] {
-		view, err := site.ActionView(v, action)
+		view, err := site.ActionView(r.Services, action)
 		if err != nil {
-			return nil, err
+			return SettledConflicts{}, err
 		}
 		view.Reason.Sentence = i18n.Text{} // it is outdated, and may quote other records
-		applied := site.AppliedEdit(v, action, settledBy)
+		applied := site.AppliedEdit(r.Services, action, settledBy)
 		view.Settled = &site.Settlement{
-			By: v.Ref(settlementOf(action).Author), At: settlementOf(action).Time.Time(), Applied: len(applied.Mutations) > 0,
+			By: r.Ref(settlementOf(action).Author), At: settlementOf(action).Time.Time(), Applied: len(applied.Mutations) > 0,
 		}
 		if view.Settled.Applied {
-			if view.Proposed, err = site.ProposedValues(v, applied, true); err != nil {
-				return nil, err
+			if view.Proposed, err = site.ProposedValues(r.Services, applied, true); err != nil {
+				return SettledConflicts{}, err
 			}
 		}
 		page.Parked = append(page.Parked, view)
 	}
-	return web.Respond(page, nil)
+	return page, nil
 }

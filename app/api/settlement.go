@@ -5,7 +5,6 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/site"
-	"holdfast/backend/web"
 )
 
 // SettlementResult says what became of one SettlementRequest.
@@ -19,23 +18,17 @@ type SettlementResults struct {
 	Results []SettlementResult `json:"results"`
 }
 
-type settleConflictsInput struct {
-	Body struct {
-		Items []site.SettlementRequest `json:"items" minItems:"1" maxItems:"2000"`
-	}
+type SettleConflictsInputBody struct {
+	Items []site.SettlementRequest `json:"items" minItems:"1" maxItems:"2000"`
 }
 
 // settleConflicts settles the items one after another, so that each is checked against the result of those before it.
-func (s *routes) settleConflicts(ctx context.Context, in *settleConflictsInput) (*web.Body[SettlementResults], error) {
-	v, err := s.Services(ctx, site.OpSettle)
-	if err != nil {
-		return nil, err
-	}
+func settleConflicts(ctx context.Context, r *site.ReadContext, in *SettleConflictsInputBody) (SettlementResults, error) {
 	var all SettlementResults
-	err = site.WithSettler(ctx, v, func(s site.Settler) error {
-		for _, item := range in.Body.Items {
+	err := site.WithSettler(ctx, r.Services, func(s site.Settler) error {
+		for _, item := range in.Items {
 			result := SettlementResult{Result: "settled"}
-			if wasOpen, err := s.Settle(ctx, &item, len(in.Body.Items) == 1); err != nil {
+			if wasOpen, err := s.Settle(ctx, &item, len(in.Items) == 1); err != nil {
 				result = SettlementResult{"refused", &site.ReasonView{Code: string(fault.CodeOf(err)), Sentence: fault.MessageOf(err)}}
 			} else if !wasOpen {
 				result.Result = "not_open"
@@ -44,5 +37,5 @@ func (s *routes) settleConflicts(ctx context.Context, in *settleConflictsInput) 
 		}
 		return nil
 	})
-	return web.Respond(all, err)
+	return all, err
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"net/http"
 	"slices"
+	"strconv"
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/site"
@@ -35,37 +36,51 @@ const (
 // and invites.
 func (s *routes) registerSync(router *web.Router) {
 	s.registerBackups(router)
-	web.Handle(router, http.MethodGet, "/sync", "sync-status", "Get the sync status", s.syncStatus)
-	web.Handle(router, http.MethodPost, "/sync/pause", "sync-pause", "Pause syncing and work offline", s.syncPause)
-	web.Handle(router, http.MethodPost, "/sync/resume", "sync-resume", "Resume syncing", s.syncResume)
-	web.Handle(router, http.MethodGet, "/sync/waiting", "sync-waiting", "List the edits that are not committed yet", s.listPendingEdits)
+	web.Handle(router, http.MethodGet, "/sync", "sync-status", "Get the sync status", web.WithoutInput(s.Server, syncStatusView))
+	web.Handle(
+		router, http.MethodPost, "/sync/pause", "sync-pause", "Pause syncing and work offline", web.WithoutInput(s.Server, syncPause),
+	)
+	web.Handle(router, http.MethodPost, "/sync/resume", "sync-resume", "Resume syncing", web.WithoutInput(s.Server, syncResume))
+	web.Handle(
+		router, http.MethodGet, "/sync/waiting", "sync-waiting", "List the edits that are not committed yet",
+		web.WithReadContext(s.Server, listPendingEdits),
+	)
 	web.Handle(
 		router,
 		http.MethodPost,
 		"/sync/give-up",
 		"give-up-changes",
 		"Discard edits that are blocked or parked because their record no longer exists",
-		s.discardEdits,
+		web.WithBody(s.Server, discardEdits),
 	)
 	web.Handle(
 		router, http.MethodPost, "/sync/retry", "retry-change",
-		"Retry an edit that was not applied, against the current record", s.retryEdit,
+		"Retry an edit that was not applied, against the current record", web.WithBody(s.Server, retryEdit),
 	)
 	web.Handle(
 		router, http.MethodGet, "/sync/delays", "sync-delays", "List the work that waits for the end of an outage",
-		web.WithReadContext(s.Server, listDelays),
+		web.WithoutInput(s.Server, listDelays),
 	)
-	web.Handle(router, http.MethodGet, "/sync/members", "sync-members", "List the nodes of the Raft cluster", s.listMembers)
-	web.Handle(router, http.MethodPost, "/sync/members/{id}/promote", "promote-member", "Promote a node to a voter", s.promoteMember)
-	web.Handle(router, http.MethodPost, "/sync/members/{id}/remove", "remove-member", "Remove a node from the Raft cluster", s.removeMember)
+	web.Handle(
+		router, http.MethodGet, "/sync/members", "sync-members", "List the nodes of the Raft cluster",
+		web.WithoutInput(s.Server, listMembers),
+	)
+	web.Handle(
+		router, http.MethodPost, "/sync/members/{id}/promote", "promote-member", "Promote a node to a voter",
+		web.WithReadContext(s.Server, promoteMember),
+	)
+	web.Handle(
+		router, http.MethodPost, "/sync/members/{id}/remove", "remove-member", "Remove a node from the Raft cluster",
+		web.WithReadContext(s.Server, removeMember),
+	)
 	web.Handle(
 		router, http.MethodGet, "/sync/renumbered", "sync-renumbered",
 		"List the records that were renumbered when the cluster was recovered",
-		s.listRenumbered,
+		web.WithoutInput(s.Server, listRenumbered),
 	)
 	web.Handle(
 		router, http.MethodGet, "/sync/care", "sync-care", "Get the cluster's recovery status and health checks",
-		s.getClusterHealth,
+		web.WithoutInput(s.Server, getClusterHealth),
 	)
 	web.Handle(
 		router,
@@ -73,7 +88,7 @@ func (s *routes) registerSync(router *web.Router) {
 		"/sync/backup",
 		"make-backup",
 		"Back up this device to an encrypted file, and verify it with a test restore",
-		s.createBackup,
+		web.WithBody(s.Server, createBackup),
 	)
 	web.Handle(
 		router,
@@ -81,34 +96,29 @@ func (s *routes) registerSync(router *web.Router) {
 		"/sync/recovery-key",
 		"make-recovery-key",
 		"Create the cluster's recovery key, which invalidates the previous one",
-		s.createRecoveryKey,
+		web.WithReadContext(s.Server, createRecoveryKey),
 	)
-	web.Handle(router, http.MethodPost, "/sync/invites", "create-invite", "Invite a device", s.createInvite)
-	web.Handle(router, http.MethodGet, "/sync/invites", "list-invites", "List the invitations and whether they were used", s.listInvites)
+	web.Handle(router, http.MethodPost, "/sync/invites", "create-invite", "Invite a device", web.WithBody(s.Server, createInvite))
+	web.Handle(
+		router, http.MethodGet, "/sync/invites", "list-invites", "List the invitations and whether they were used",
+		web.WithoutInput(s.Server, listInvites),
+	)
 	web.Handle(
 		router, http.MethodPost, "/sync/invites/{id}/withdraw", "withdraw-invite", "Withdraw an unused invitation",
-		s.withdrawInvite,
+		web.WithReadContext(s.Server, withdrawInvite),
 	)
-}
-
-func (s *routes) syncStatus(ctx context.Context, _ *web.None) (*web.Body[site.SyncStatus], error) {
-	v, err := s.Services(ctx, "api.syncStatus")
-	if err != nil {
-		return nil, err
-	}
-	return web.Respond(syncStatusView(ctx, v))
 }
 
 // syncStatusView returns the sync layer's status, completed with the tentative edit count, each space's position, clock and corruption
 // notices, and the number of conflicts to decide. A full disk hides the outage and, unless the device is revoked, replaces the message.
-func syncStatusView(ctx context.Context, v *site.Services) (site.SyncStatus, error) {
-	status := v.Sync.Status()
-	status.Waiting = v.Store.PendingCount()
-	status.Device.Person, status.Device.Site = v.Ref(v.Actor.Person), v.Actor.Site
-	if known := v.DeviceName(v.Device); known.Name != "" { // a device that was just restored has no record yet
+func syncStatusView(ctx context.Context, r *site.ReadContext) (site.SyncStatus, error) {
+	status := r.Sync.Status()
+	status.Waiting = r.Store.PendingCount()
+	status.Device.Person, status.Device.Site = r.Ref(r.Actor.Person), r.Actor.Site
+	if known := r.DeviceName(r.Device); known.Name != "" { // a device that was just restored has no record yet
 		status.Device.NamedID = known
 	}
-	health := v.Store.Health()
+	health := r.Store.Health()
 	if !health.ClockSuspicion.IsZero() {
 		status.Clock = site.ClockStatus{Suspicious: true, Sentence: health.ClockSuspicion}
 	}
@@ -129,13 +139,13 @@ func syncStatusView(ctx context.Context, v *site.Services) (site.SyncStatus, err
 		)
 	}
 	status.Spaces = []site.SpaceStatus{}
-	for _, f := range v.Store.Frontiers() {
+	for _, f := range r.Store.Frontiers() {
 		status.Spaces = append(status.Spaces, site.SpaceStatus{
-			Space: string(f.Space), Label: spaceLabel(v, f.Space), Generation: generation.Name(f.Generation),
-			Commit: formatUint(f.Commit), Digest: f.Digest.String(), Pending: v.Store.PendingIn(f.Space),
+			Space: string(f.Space), Label: spaceLabel(r.Services, f.Space), Generation: generation.Name(f.Generation),
+			Commit: strconv.FormatUint(f.Commit, 10), Digest: f.Digest.String(), Pending: r.Store.PendingIn(f.Space),
 		})
 	}
-	decisions, err := site.CountDecisions(ctx, v)
+	decisions, err := site.CountDecisions(ctx, r.Services)
 	status.Decisions = decisions
 	status.Sentence = appendDecisionCount(status.State, status.Sentence, decisions)
 	return status, err
@@ -159,19 +169,13 @@ func appendDecisionCount(state string, message i18n.Text, decisions int) i18n.Te
 	)
 }
 
-type backupInput struct {
-	Body struct {
-		File string `json:"file" doc:"an absolute path on this computer; the file must not exist"`
-	}
+type BackupInputBody struct {
+	File string `json:"file" doc:"an absolute path on this computer; the file must not exist"`
 }
 
 // createBackup writes an encrypted backup to a path on this computer, verifies it by restoring it, and responds with its summary.
-func (s *routes) createBackup(ctx context.Context, in *backupInput) (*web.Body[site.Backup], error) {
-	v, err := s.Services(ctx, "api.backup")
-	if err != nil {
-		return nil, err
-	}
-	return web.Respond(v.Sync.Backup(ctx, in.Body.File))
+func createBackup(ctx context.Context, r *site.ReadContext, in *BackupInputBody) (site.Backup, error) {
+	return r.Sync.Backup(ctx, in.File)
 }
 
 type recoveryKeyInput struct {
@@ -179,102 +183,64 @@ type recoveryKeyInput struct {
 }
 
 // createRecoveryKey creates the cluster's recovery key, which invalidates the previous one, and responds with it.
-func (s *routes) createRecoveryKey(ctx context.Context, in *recoveryKeyInput) (*web.Body[RecoveryKey], error) {
-	v, err := s.Services(ctx, "api.recoveryKey")
-	if err != nil {
-		return nil, err
-	}
-	key, err := v.Sync.RecoveryKey(ctx, in.Keep)
-	return web.Respond(RecoveryKey{key}, err)
+func createRecoveryKey(ctx context.Context, r *site.ReadContext, in *recoveryKeyInput) (RecoveryKey, error) {
+	key, err := r.Sync.RecoveryKey(ctx, in.Keep)
+	return RecoveryKey{key}, err
 }
 
 // syncPause stops synchronisation until it is resumed, across restarts too, and responds with the sync status.
-func (s *routes) syncPause(ctx context.Context, _ *web.None) (*web.Body[site.SyncStatus], error) {
-	return s.switchSync(ctx, "api.syncPause", site.Sync.Pause)
+func syncPause(ctx context.Context, r *site.ReadContext) (site.SyncStatus, error) {
+	if err := r.Sync.Pause(); err != nil {
+		return site.SyncStatus{}, err
+	}
+	return syncStatusView(ctx, r)
 }
 
 // syncResume resumes synchronisation after a pause, and responds with the sync status.
-func (s *routes) syncResume(ctx context.Context, _ *web.None) (*web.Body[site.SyncStatus], error) {
-	return s.switchSync(ctx, "api.syncResume", site.Sync.Resume)
-}
-
-// switchSync pauses or resumes synchronisation by calling act, and responds with the sync status.
-func (s *routes) switchSync(ctx context.Context, op string, act func(site.Sync) error) (*web.Body[site.SyncStatus], error) {
-	v, err := s.Services(ctx, op)
-	if err != nil {
-		return nil, err
+func syncResume(ctx context.Context, r *site.ReadContext) (site.SyncStatus, error) {
+	if err := r.Sync.Resume(); err != nil {
+		return site.SyncStatus{}, err
 	}
-	if err := act(v.Sync); err != nil {
-		return nil, err
-	}
-	return web.Respond(syncStatusView(ctx, v))
+	return syncStatusView(ctx, r)
 }
 
 // listMembers responds with the nodes of the Raft cluster and their health.
-func (s *routes) listMembers(ctx context.Context, _ *web.None) (*web.Body[site.Members], error) {
-	v, err := s.Services(ctx, "api.members")
-	if err != nil {
-		return nil, err
-	}
-	return web.Respond(v.Sync.Members(ctx))
+func listMembers(ctx context.Context, r *site.ReadContext) (site.Members, error) {
+	return r.Sync.Members(ctx)
 }
 
-type memberInput struct {
+type idInput struct {
 	ID string `path:"id"`
 }
 
 // promoteMember makes a node a Raft voter, and responds with the members.
-func (s *routes) promoteMember(ctx context.Context, in *memberInput) (*web.Body[site.Members], error) {
-	return s.changeMember(ctx, in.ID, site.Sync.Promote)
+func promoteMember(ctx context.Context, r *site.ReadContext, in *idInput) (site.Members, error) {
+	if err := r.Sync.Promote(ctx, in.ID); err != nil {
+		return site.Members{}, err
+	}
+	return r.Sync.Members(ctx)
 }
 
 // removeMember revokes a node and removes it from the Raft cluster, and responds with the remaining members.
-func (s *routes) removeMember(ctx context.Context, in *memberInput) (*web.Body[site.Members], error) {
-	return s.changeMember(ctx, in.ID, site.Sync.Remove)
-}
-
-// changeMember promotes or removes the Raft node with an id by calling act, and responds with the members.
-func (s *routes) changeMember(
-	ctx context.Context, id string, act func(site.Sync, context.Context, string) error,
-) (*web.Body[site.Members], error) {
-	v, err := s.Services(ctx, "api.changeMember")
-	if err != nil {
-		return nil, err
+func removeMember(ctx context.Context, r *site.ReadContext, in *idInput) (site.Members, error) {
+	if err := r.Sync.Remove(ctx, in.ID); err != nil {
+		return site.Members{}, err
 	}
-	if err := act(v.Sync, ctx, id); err != nil {
-		return nil, err
-	}
-	return web.Respond(v.Sync.Members(ctx))
+	return r.Sync.Members(ctx)
 }
-
-type inviteInput struct{ Body site.InviteRequest }
 
 // createInvite creates an invite for one device and responds with its text and QR code, which are shown only this once.
-func (s *routes) createInvite(ctx context.Context, in *inviteInput) (*web.Body[site.Invite], error) {
-	v, err := s.Services(ctx, "api.invite")
-	if err != nil {
-		return nil, err
-	}
-	return web.Respond(v.Sync.Invite(ctx, in.Body))
+func createInvite(ctx context.Context, r *site.ReadContext, in *site.InviteRequest) (site.Invite, error) {
+	return r.Sync.Invite(ctx, *in)
 }
 
 // withdrawInvite cancels an unused invite that this device created.
-func (s *routes) withdrawInvite(ctx context.Context, in *struct {
-	ID string `path:"id"`
-}) (*web.Body[emptyResponse], error) {
-	v, err := s.Services(ctx, "api.withdrawInvite")
-	if err != nil {
-		return nil, err
-	}
-	return web.Respond(emptyResponse{}, v.Sync.WithdrawInvite(ctx, in.ID))
+func withdrawInvite(ctx context.Context, r *site.ReadContext, in *idInput) (emptyResponse, error) {
+	return emptyResponse{}, r.Sync.WithdrawInvite(ctx, in.ID)
 }
 
 // listInvites responds with the invites that this device created and has not withdrawn.
-func (s *routes) listInvites(ctx context.Context, _ *web.None) (*web.Body[Invites], error) {
-	v, err := s.Services(ctx, "api.invites")
-	if err != nil {
-		return nil, err
-	}
-	invites, err := v.Sync.Invites(ctx)
-	return web.Respond(Invites{invites, v.Sync.InviteMethod()}, err)
+func listInvites(ctx context.Context, r *site.ReadContext) (Invites, error) {
+	invites, err := r.Sync.Invites(ctx)
+	return Invites{invites, r.Sync.InviteMethod()}, err
 }

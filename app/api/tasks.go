@@ -9,11 +9,8 @@ import (
 	"holdfast/backend/web"
 )
 
-type moveTaskInput struct {
-	web.ByID
-	Body struct {
-		Before string `json:"before,omitempty" doc:"the task of the same record before which it is placed; defaults to the end"`
-	}
+type MoveTaskInputBody struct {
+	Before string `json:"before,omitempty" doc:"the task of the same record before which it is placed; defaults to the end"`
 }
 
 // registerTasks adds the routes that list a record's tasks in their order, and reorder them.
@@ -24,31 +21,24 @@ func (s *routes) registerTasks(router *web.Router) {
 		"/records/{id}/tasks",
 		"list-tasks",
 		"List a record's tasks in order. To add one, create a record of the kind task with the parent record in task_for",
-		s.listTasks,
+		web.OfRecord(s.Server, site.AnyKind, listTasks),
 	)
-	web.Handle(router, http.MethodPost, "/tasks/{id}/move", "move-task", "Move a task before another one of the same record", s.moveTask)
+	web.Handle(
+		router, http.MethodPost, "/tasks/{id}/move", "move-task", "Move a task before another one of the same record",
+		web.WithRecordAndBody(s.Server, site.AnyKind, moveTask),
+	)
 }
 
 // listTasks responds with the tasks of a record and of the tickets merged into it, in order.
-func (s *routes) listTasks(ctx context.Context, in *web.ByID) (*web.Body[site.TaskList], error) {
-	v, state, err := s.LoadRecord(ctx, "api.listTasks", in.ID)
-	if err != nil {
-		return nil, err
-	}
-	return web.Respond(site.BuildTaskList(v, state.ID))
+func listTasks(_ context.Context, r *site.ReadContext, state *record.State) (site.TaskList, error) {
+	return site.BuildTaskList(r.Services, state.ID)
 }
 
 // moveTask reorders a task: it places it before another task of the same record, or at the end.
-func (s *routes) moveTask(ctx context.Context, in *moveTaskInput) (*web.Body[web.None], error) {
-	v, state, err := s.LoadRecord(ctx, "api.moveTask", in.ID)
+func moveTask(ctx context.Context, r *site.ReadContext, state *record.State, in *MoveTaskInputBody) (web.None, error) {
+	before, err := site.ParseOptionalID(in.Before)
 	if err != nil {
-		return nil, err
+		return web.None{}, err
 	}
-	var before record.ID
-	if in.Body.Before != "" {
-		if before, err = site.ParseID(in.Body.Before); err != nil {
-			return nil, err
-		}
-	}
-	return web.Respond(web.None{}, v.Desk.MoveTask(ctx, v.Actor, state.ID, before))
+	return web.None{}, r.Desk.MoveTask(ctx, r.Actor, state.ID, before)
 }

@@ -22,53 +22,43 @@ type TeamRemovals struct {
 	Removals []TeamRemoval `json:"removals"`
 }
 
-type dismissTeamRemovalInput struct {
-	Body struct {
-		Team string `json:"team" doc:"the team's id"`
-	}
+type DismissTeamRemovalInputBody struct {
+	Team string `json:"team" doc:"the team's id"`
 }
 
 // registerTeamRemovals adds the routes that list and dismiss the notices of erased restricted records.
 func (s *routes) registerTeamRemovals(router *web.Router) {
 	web.Handle(
 		router, http.MethodGet, "/team-removals", "team-removals", "List the teams whose restricted records were erased from this device",
-		s.listTeamRemovals,
+		web.WithoutInput(s.Server, s.listTeamRemovals),
 	)
 	web.Handle(
 		router, http.MethodPost, "/team-removals/dismiss", "dismiss-team-removal", "Dismiss the notice about a team's erased records",
-		s.dismissTeamRemoval,
+		web.WithBody(s.Server, s.dismissTeamRemoval),
 	)
 }
 
 // listTeamRemovals responds with the user's notices. It leaves out the teams whose records the device holds, as it does until the erasure
 // is complete, and again after rejoining.
-func (s *routes) listTeamRemovals(ctx context.Context, _ *web.None) (*web.Body[TeamRemovals], error) {
-	v, err := s.Services(ctx, "api.teamRemovals")
-	if err != nil {
-		return nil, err
-	}
+func (s *routes) listTeamRemovals(ctx context.Context, r *site.ReadContext) (TeamRemovals, error) {
 	personal, _ := s.personalStore(ctx)
 	stored, err := personal.TeamRemovals()
 	all := TeamRemovals{Removals: []TeamRemoval{}}
 	for _, removal := range stored {
-		isHeld := slices.ContainsFunc(v.Store.Frontiers(), func(f record.Frontier) bool { return f.Space.Team() == removal.Team })
-		if team := v.Ref(removal.Team); team != nil && !isHeld {
+		isHeld := slices.ContainsFunc(r.Store.Frontiers(), func(f record.Frontier) bool { return f.Space.Team() == removal.Team })
+		if team := r.Ref(removal.Team); team != nil && !isHeld {
 			all.Removals = append(all.Removals, TeamRemoval{Team: *team, Reason: removal.Reason, HandedOver: removal.HandedOver})
 		}
 	}
-	return web.Respond(all, err)
+	return all, err
 }
 
 // dismissTeamRemoval deletes the user's notice about a team.
-func (s *routes) dismissTeamRemoval(ctx context.Context, in *dismissTeamRemovalInput) (*web.Body[emptyResponse], error) {
-	v, err := s.Services(ctx, "api.dismissTeamRemoval")
+func (s *routes) dismissTeamRemoval(ctx context.Context, r *site.ReadContext, in *DismissTeamRemovalInputBody) (emptyResponse, error) {
+	team, err := site.ParseID(in.Team)
 	if err != nil {
-		return nil, err
-	}
-	team, err := site.ParseID(in.Body.Team)
-	if err != nil {
-		return nil, err
+		return emptyResponse{}, err
 	}
 	personal, _ := s.personalStore(ctx)
-	return web.Respond(emptyResponse{}, personal.DismissTeamRemoval(team, v.Now()))
+	return emptyResponse{}, personal.DismissTeamRemoval(team, r.Now())
 }

@@ -108,6 +108,14 @@ func ParseID(text string) (record.ID, error) {
 	return id, nil
 }
 
+// ParseOptionalID is like ParseID, but returns the zero id for "".
+func ParseOptionalID(text string) (record.ID, error) {
+	if text == "" {
+		return record.ID{}, nil
+	}
+	return ParseID(text)
+}
+
 func ParseEditIDs(texts []string) ([]record.EditID, error) {
 	ids := make([]record.EditID, 0, len(texts))
 	for _, text := range texts {

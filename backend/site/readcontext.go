@@ -89,6 +89,13 @@ func (r *ReadContext) FindAny(ctx context.Context, text string) (*record.State, 
 	return r.Cache.Get(id), err
 }
 
+// FindRecord is like [ReadContext.FindAny] for a caller without a ReadContext.
+func (se *Services) FindRecord(ctx context.Context, text string) (*record.State, error) {
+	r := se.NewReadContext()
+	state, err := r.FindAny(ctx, text)
+	return state, cmp.Or(r.Cache.Err(), err)
+}
+
 // ArchivedAmong finds archived records through facts, the per-record data for metrics, because lists omit them and metrics of past
 // months still need them. event is the metrics event that marks the wanted records as archived, such as metrics.PersonArchived.
 func (r *ReadContext) ArchivedAmong(facts *metrics.Facts, event metrics.Event) (states []*record.State) {

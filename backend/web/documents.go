@@ -15,24 +15,26 @@ type localizedInput interface {
 	Localizer(*site.Services) (site.Localizer, error)
 }
 
-// WithDocument adapts a function that writes a file to a download handler. It supplies a ReadContext and a Localizer. An error from
-// the record cache fails the request.
-func WithDocument[I localizedInput](
-	s *Server, write func(context.Context, *site.ReadContext, I, site.Localizer) (*huma.StreamResponse, error),
+// WithDownload adapts a function that takes a ReadContext to a download handler. An error from the record cache fails the request.
+func WithDownload[I any](
+	s *Server, write func(context.Context, *site.ReadContext, I) (*huma.StreamResponse, error),
 ) func(context.Context, I) (*huma.StreamResponse, error) {
 	return func(ctx context.Context, in I) (*huma.StreamResponse, error) {
 		v, err := s.Services(ctx, "api.laidOut")
 		if err != nil {
 			return nil, err
 		}
-		localizer, err := in.Localizer(v)
-		if err != nil {
-			return nil, err
-		}
 		r := v.NewReadContext()
-		file, err := write(ctx, r, in, localizer)
+		file, err := write(ctx, r, in)
 		return file, cmp.Or(r.Cache.Err(), err)
 	}
+}
+
+// WithDocument is like [WithDownload], and also supplies a Localizer.
+func WithDocument[I localizedInput](
+	s *Server, write func(context.Context, *site.ReadContext, I, site.Localizer) (*huma.StreamResponse, error),
+) func(context.Context, I) (*huma.StreamResponse, error) {
+	return WithDownload(s, Localized(write))
 }
 
 // DownloadBytes returns a response that sends content as a file with the given name.

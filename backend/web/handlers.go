@@ -104,3 +104,34 @@ func OfRecord[O any](
 		return run(ctx, r, state)
 	})
 }
+
+// WithBody is like [WithReadContext] for an operation whose only input is its JSON body.
+func WithBody[B, O any](
+	s *Server, run func(context.Context, *site.ReadContext, *B) (O, error),
+) func(context.Context, *Body[B]) (*Body[O], error) {
+	return WithReadContext(s, func(ctx context.Context, r *site.ReadContext, in *Body[B]) (O, error) { return run(ctx, r, &in.Body) })
+}
+
+// RecordBody is the input of an operation that takes a record's id and a JSON body.
+type RecordBody[B any] struct {
+	ByID
+	Body B
+}
+
+// WithIDAndBody is like [WithID] for an operation that also has a JSON body.
+func WithIDAndBody[B, O any](
+	s *Server, run func(context.Context, *site.ReadContext, string, *B) (O, error),
+) func(context.Context, *RecordBody[B]) (*Body[O], error) {
+	return WithReadContext(s, func(ctx context.Context, r *site.ReadContext, in *RecordBody[B]) (O, error) {
+		return run(ctx, r, in.ID, &in.Body)
+	})
+}
+
+// WithRecordAndBody is like [OfRecord] for an operation that also has a JSON body.
+func WithRecordAndBody[B, O any](
+	s *Server, kind string, run func(context.Context, *site.ReadContext, *record.State, *B) (O, error),
+) func(context.Context, *RecordBody[B]) (*Body[O], error) {
+	return WithRecord(s, kind, func(ctx context.Context, r *site.ReadContext, state *record.State, in *RecordBody[B]) (O, error) {
+		return run(ctx, r, state, &in.Body)
+	})
+}

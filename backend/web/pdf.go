@@ -41,7 +41,11 @@ func DownloadPDF(name string, p *pdf.Document) (*huma.StreamResponse, error) {
 func (s *Server) BeginPDF(
 	ctx context.Context, op string, in *PDFInput,
 ) (*site.Services, *record.State, site.Localizer, *pdf.Document, error) {
-	v, state, err := s.LoadRecord(ctx, op, in.ID)
+	v, err := s.Services(ctx, op)
+	if err != nil {
+		return nil, nil, site.Localizer{}, nil, err
+	}
+	state, err := v.FindRecord(ctx, in.ID)
 	if err != nil {
 		return nil, nil, site.Localizer{}, nil, err
 	}

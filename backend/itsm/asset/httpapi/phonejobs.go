@@ -57,7 +57,7 @@ type PhoneBookingInput struct {
 // bookPartFromPhone changes a consumable's stock and the visit's parts together.
 func (s routes) bookPartFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneBookingInput) error {
 	const op = "api.bookPartFromPhone"
-	usedFor, err := ticketapi.LoadVisit(ctx, s.Server, action.Record)
+	usedFor, err := ticketapi.LoadVisit(ctx, v, action.Record)
 	if err != nil {
 		return err
 	}
@@ -89,7 +89,7 @@ type PhoneAssetLinkInput struct {
 
 // linkAssetFromPhone links an asset to a job, unless the two are already linked in any way.
 func (s routes) linkAssetFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneAssetLinkInput) error {
-	job, err := ticketapi.LoadJob(ctx, s.Server, action.Record.String())
+	job, err := ticketapi.LoadJob(ctx, v, action.Record.String())
 	if err != nil {
 		return err
 	}

@@ -16,7 +16,6 @@ import (
 	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/remote/channels"
 	"holdfast/backend/site"
-	"holdfast/backend/web"
 )
 
 // TestMessageRequest names the recipient of a test message.
@@ -29,21 +28,12 @@ type TestMessageResult struct {
 	Queued bool `json:"queued" doc:"the leader will send it, and the channel's traffic shows the result; otherwise the provider has accepted it"`
 }
 
-type testMessageInput struct {
-	web.ByID
-	Body TestMessageRequest
-}
-
 // sendTestMessage sends a test message from this device if it can decrypt the channel's secret, and otherwise saves a delivery for the
 // leader to send. A modem can be tested only on its own device. The user needs the permission to manage integrations.
-func sendTestMessage(ctx context.Context, r *site.ReadContext, in *testMessageInput) (TestMessageResult, error) {
+func sendTestMessage(ctx context.Context, r *site.ReadContext, state *record.State, in *TestMessageRequest) (TestMessageResult, error) {
 	const op = "api.sendTestMessage"
-	state, err := r.Find(ctx, channel.Kind, in.ID)
-	if err != nil {
-		return TestMessageResult{}, err
-	}
 	c := channel.ConfigOf(state)
-	to, addressErr := c.Type.ParseAddress(cmp.Or(in.Body.To, c.To))
+	to, addressErr := c.Type.ParseAddress(cmp.Or(in.To, c.To))
 	delivery := desk.Creation{Kind: connection.KindDelivery, Fields: map[string]record.Value{
 		connection.FieldConnection: record.Ref(c.ID), connection.FieldTopic: record.Text(channel.TestTopic + to),
 		connection.FieldDeliveryStatus: record.Text(connection.Waiting),

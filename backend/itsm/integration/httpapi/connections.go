@@ -24,11 +24,6 @@ type ConnectionSecret struct {
 	Relay  bool   `json:"relay,omitempty" doc:"the secret is the password of a mailbox's SMTP relay"`
 }
 
-type secretInput struct {
-	web.ByID
-	Body ConnectionSecret
-}
-
 // registerConnections adds the routes that list the integrations with their status, set a secret, and list the messages that they
 // exchanged.
 func (s routes) registerConnections(router *web.Router) {
@@ -38,7 +33,7 @@ func (s routes) registerConnections(router *web.Router) {
 	)
 	web.Handle(
 		router, http.MethodPost, "/connections/{id}/secret", "set-secret", "Set or generate the secret of an integration or an API token",
-		web.WithReadContext(s.Server, setSecret),
+		web.WithIDAndBody(s.Server, setSecret),
 	)
 	web.Handle(
 		router, http.MethodGet, "/records/{id}/traffic", "traffic",
@@ -49,9 +44,9 @@ func (s routes) registerConnections(router *web.Router) {
 
 // setSecret generates and returns a secret for a script token or webhook, or takes the supplied one for another connection. It stores
 // only the hash of a token; other secrets are stored encrypted in a separate record.
-func setSecret(ctx context.Context, r *site.ReadContext, in *secretInput) (generated ConnectionSecret, err error) {
+func setSecret(ctx context.Context, r *site.ReadContext, recordID string, in *ConnectionSecret) (generated ConnectionSecret, err error) {
 	const op = "api.setSecret"
-	id, err := site.ParseID(in.ID)
+	id, err := site.ParseID(recordID)
 	if err != nil {
 		return generated, err
 	}
@@ -59,24 +54,24 @@ func setSecret(ctx context.Context, r *site.ReadContext, in *secretInput) (gener
 	switch {
 	case conn == nil:
 		return generated, r.NotFoundError(ctx, op, id)
-	case in.Body.Relay:
-		return generated, integrationservice.StoreRelaySecret(ctx, r, conn, in.Body.Secret)
+	case in.Relay:
+		return generated, integrationservice.StoreRelaySecret(ctx, r, conn, in.Secret)
 	case conn.Kind == connection.KindToken:
 		generated.Secret = connection.FormatToken(id, rand.Text())
 		_, err = r.Edit(ctx, id, "edit", conn.SetMutation(alert.FieldToken, alert.HashToken(generated.Secret)))
 		return generated, err
 	case conn.Kind == connection.KindChannel:
-		return generated, integrationservice.StoreChannelSecret(ctx, r, conn, in.Body.Secret)
+		return generated, integrationservice.StoreChannelSecret(ctx, r, conn, in.Secret)
 	case conn.Kind == connection.KindGoogleDirectory:
-		if _, err := clouddirectory.ParseGoogleKey(in.Body.Secret); err != nil {
+		if _, err := clouddirectory.ParseGoogleKey(in.Secret); err != nil {
 			return generated, err
 		}
 	case conn.Kind == connection.KindWebhook:
 		generated.Secret = remote.NewWebhookSecret()
-	case !slices.Contains(connection.ServedKinds(), conn.Kind) || in.Body.Secret == "":
+	case !slices.Contains(connection.ServedKinds(), conn.Kind) || in.Secret == "":
 		return generated, fault.New(
 			fault.Invalid, op, i18n.T("integration.secretRequired", "Select a mailbox, directory or portal, and enter its secret."),
 		)
 	}
-	return generated, integrationservice.StoreSecret(ctx, r, conn, cmp.Or(generated.Secret, in.Body.Secret))
+	return generated, integrationservice.StoreSecret(ctx, r, conn, cmp.Or(generated.Secret, in.Secret))
 }

@@ -38,16 +38,6 @@ type GoogleConsentResult struct {
 	Granted bool `json:"granted" doc:"the mailbox's secret is saved; false while the browser has not returned"`
 }
 
-type googleConsentInput struct {
-	web.ByID
-	Body GoogleConsentRequest
-}
-
-type googleRedirectInput struct {
-	web.ByID
-	Body GoogleRedirect
-}
-
 // googleConsents holds the sign-ins in progress. They include the client secret, so they stay in memory.
 type googleConsents struct {
 	pending sync.Map // *pendingConsent by consentKey
@@ -63,23 +53,21 @@ type pendingConsent struct {
 
 // registerGoogleConsent adds the routes that start and finish a sign-in with Google.
 func (s routes) registerGoogleConsent(router *web.Router) {
-	consents := &googleConsents{}
 	web.Handle(
 		router, http.MethodPost, "/connections/{id}/google-consent", "start-google-consent", "Start a sign-in with Google for a mailbox",
-		web.WithReadContext(s.Server, consents.start),
+		web.WithRecordAndBody(s.Server, connection.KindMailbox, startGoogleConsent),
 	)
 	web.Handle(
 		router, http.MethodPost, "/connections/{id}/google-consent/finish", "finish-google-consent",
-		"Finish a sign-in with Google and save the mailbox's secret", web.WithReadContext(s.Server, consents.finish),
+		"Finish a sign-in with Google and save the mailbox's secret",
+		web.WithRecordAndBody(s.Server, connection.KindMailbox, finishGoogleConsent),
 	)
 }
 
-// start replaces the person's sign-in for a mailbox with a new one. It first checks that they could save the secret.
-func (c *googleConsents) start(ctx context.Context, r *site.ReadContext, in *googleConsentInput) (page GoogleConsentPage, err error) {
-	mailbox, err := r.Find(ctx, connection.KindMailbox, in.ID)
-	if err != nil {
-		return page, err
-	}
+// startGoogleConsent replaces the person's sign-in for a mailbox with a new one. It first checks that they could save the secret.
+func startGoogleConsent(
+	ctx context.Context, r *site.ReadContext, mailbox *record.State, in *GoogleConsentRequest,
+) (page GoogleConsentPage, err error) {
 	drafts, err := integrationservice.SecretDrafts(r, mailbox, "")
 	if err == nil {
 		err = r.Desk.CheckLocally("api.startGoogleConsent", drafts[0])
@@ -91,11 +79,11 @@ func (c *googleConsents) start(ctx context.Context, r *site.ReadContext, in *goo
 	if principal, _ := site.PrincipalFrom(ctx); principal.Channel == site.Local {
 		page.Listening = pending.redirect.Listen()
 	}
-	if pending.GoogleConsent, err = remote.NewGoogleConsent(mailbox, in.Body.ClientSecret, pending.redirect.URL()); err != nil {
+	if pending.GoogleConsent, err = remote.NewGoogleConsent(mailbox, in.ClientSecret, pending.redirect.URL()); err != nil {
 		pending.redirect.Close()
 		return page, err
 	}
-	key := consentKey{mailbox.ID, r.Actor.Person}
+	c, key := site.SiteCache[googleConsents](r.Services), consentKey{mailbox.ID, r.Actor.Person}
 	if earlier, found := c.pending.Swap(key, pending); found {
 		earlier.(*pendingConsent).redirect.Close()
 	}
@@ -104,13 +92,11 @@ func (c *googleConsents) start(ctx context.Context, r *site.ReadContext, in *goo
 	return page, nil
 }
 
-// finish redeems the redirect that was pasted or has arrived on loopback, and saves the result as the mailbox's secret.
-func (c *googleConsents) finish(ctx context.Context, r *site.ReadContext, in *googleRedirectInput) (result GoogleConsentResult, err error) {
-	mailbox, err := r.Find(ctx, connection.KindMailbox, in.ID)
-	if err != nil {
-		return result, err
-	}
-	found, _ := c.pending.Load(consentKey{mailbox.ID, r.Actor.Person})
+// finishGoogleConsent redeems the redirect that was pasted or has arrived on loopback, and saves the result as the mailbox's secret.
+func finishGoogleConsent(
+	ctx context.Context, r *site.ReadContext, mailbox *record.State, in *GoogleRedirect,
+) (result GoogleConsentResult, err error) {
+	found, _ := site.SiteCache[googleConsents](r.Services).pending.Load(consentKey{mailbox.ID, r.Actor.Person})
 	pending, _ := found.(*pendingConsent)
 	if pending == nil || pending.settings != integrationservice.ConsentSettings(mailbox) {
 		return result, fault.New(fault.Invalid, "api.finishGoogleConsent", i18n.T(
@@ -118,8 +104,8 @@ func (c *googleConsents) finish(ctx context.Context, r *site.ReadContext, in *go
 		))
 	}
 	redirect := pending.redirect.Take()
-	if in.Body.Address != "" {
-		_, query, _ := strings.Cut(strings.TrimSpace(in.Body.Address), "?")
+	if in.Address != "" {
+		_, query, _ := strings.Cut(strings.TrimSpace(in.Address), "?")
 		redirect, _ = url.ParseQuery(query) // Finish explains an address without the right parameters
 	} else if redirect == nil {
 		return result, nil

@@ -13,11 +13,6 @@ import (
 	"holdfast/backend/web"
 )
 
-type groupMappingsInput struct {
-	web.ByID
-	Body integrationservice.GroupMappings
-}
-
 // registerGroupMappings adds the routes that read and replace a directory's group mappings.
 func (s routes) registerGroupMappings(router *web.Router) {
 	web.Handle(
@@ -26,18 +21,20 @@ func (s routes) registerGroupMappings(router *web.Router) {
 	)
 	web.Handle(
 		router, http.MethodPut, "/connections/{id}/groups", "set-group-mappings", "Replace the group mappings of a directory",
-		web.WithReadContext(s.Server, setGroupMappings),
+		web.WithIDAndBody(s.Server, setGroupMappings),
 	)
 }
 
 // setGroupMappings replaces a directory's group mappings, which makes the leader sync it at once. Lines for the same group are combined.
-func setGroupMappings(ctx context.Context, r *site.ReadContext, in *groupMappingsInput) (integrationservice.GroupMappings, error) {
-	directory, err := integrationservice.FindDirectory(ctx, r, in.ID)
+func setGroupMappings(
+	ctx context.Context, r *site.ReadContext, recordID string, in *integrationservice.GroupMappings,
+) (integrationservice.GroupMappings, error) {
+	directory, err := integrationservice.FindDirectory(ctx, r, recordID)
 	if err != nil {
 		return integrationservice.GroupMappings{}, err
 	}
 	mappings := people.GroupMappings{}
-	for _, mapping := range in.Body.Mappings {
+	for _, mapping := range in.Mappings {
 		grants, err := integrationservice.GrantsOf(ctx, r, &mapping)
 		if err != nil {
 			return integrationservice.GroupMappings{}, err

@@ -9,6 +9,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/format/mail"
 	"holdfast/backend/itsm/integration/connection"
 	integrationservice "holdfast/backend/itsm/integration/service"
@@ -21,16 +22,11 @@ type MailboxTestRequest struct {
 	To string `json:"to,omitempty" maxLength:"254" doc:"the recipient of a test email; without one, none is sent"`
 }
 
-type mailboxTestInput struct {
-	web.ByID
-	Body MailboxTestRequest
-}
-
 // registerMailboxTest adds the routes that start a mailbox's test and return its result.
 func (s routes) registerMailboxTest(router *web.Router) {
 	web.Handle(
 		router, http.MethodPost, "/connections/{id}/test", "test-mailbox", "Have the leader test a mailbox step by step",
-		web.WithReadContext(s.Server, requestMailboxTest),
+		web.WithRecordAndBody(s.Server, connection.KindMailbox, requestMailboxTest),
 	)
 	web.Handle(
 		router, http.MethodGet, "/connections/{id}/test", "mailbox-test", "Get the result of a mailbox's latest test",
@@ -39,13 +35,11 @@ func (s routes) registerMailboxTest(router *web.Router) {
 }
 
 // requestMailboxTest saves a request for the leader, whose network, proxy and certificates are the ones that real mail depends on.
-func requestMailboxTest(ctx context.Context, r *site.ReadContext, in *mailboxTestInput) (integrationservice.MailboxTest, error) {
+func requestMailboxTest(
+	ctx context.Context, r *site.ReadContext, mailbox *record.State, in *MailboxTestRequest,
+) (integrationservice.MailboxTest, error) {
 	const op = "api.testMailbox"
-	mailbox, err := r.Find(ctx, connection.KindMailbox, in.ID)
-	if err != nil {
-		return integrationservice.MailboxTest{}, err
-	}
-	request := connection.TestRequest{ID: uuid.NewString(), To: strings.TrimSpace(in.Body.To), Language: site.RequestLocale(ctx).Tag()}
+	request := connection.TestRequest{ID: uuid.NewString(), To: strings.TrimSpace(in.To), Language: site.RequestLocale(ctx).Tag()}
 	if request.To != "" && !mail.IsAddress(request.To) {
 		return integrationservice.MailboxTest{}, fault.New(fault.Invalid, op, i18n.T(
 			"integration.invalidTestRecipient", "Enter one email address as the recipient of the test email, or leave it empty.",

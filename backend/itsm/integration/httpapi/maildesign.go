@@ -48,11 +48,11 @@ type LogoPicture struct {
 func (s routes) registerMailDesign(router *web.Router) {
 	web.Handle(
 		router, http.MethodPost, "/mail/preview", "preview-mail", "Render an example email with a template and a branding",
-		web.WithReadContext(s.Server, previewMail),
+		web.WithBody(s.Server, previewMail),
 	)
 	web.Handle(
 		router, http.MethodPost, "/mail/test", "send-test-mail", "Have the leader send an example email",
-		web.WithReadContext(s.Server, requestTestMail),
+		web.WithBody(s.Server, requestTestMail),
 	)
 	web.Handle(
 		router, http.MethodGet, "/mail/test", "test-mail", "Get the outcome of the latest example email",
@@ -60,21 +60,21 @@ func (s routes) registerMailDesign(router *web.Router) {
 	)
 	web.Handle(
 		router, http.MethodPost, "/mail/logo", "convert-logo", "Convert a PNG, JPEG, GIF or WebP picture to a logo for the branding",
-		web.WithReadContext(s.Server, convertLogo),
+		web.WithBody(s.Server, convertLogo),
 	)
 }
 
 // previewMail renders an example email. It stores nothing, and works offline.
-func previewMail(_ context.Context, r *site.ReadContext, in *web.Body[connection.ExampleMail]) (MailPreview, error) {
-	message, err := integrationservice.ComposeCheckedExample(r, &in.Body)
+func previewMail(_ context.Context, r *site.ReadContext, in *connection.ExampleMail) (MailPreview, error) {
+	message, err := integrationservice.ComposeCheckedExample(r, in)
 	if err != nil {
 		return MailPreview{}, err
 	}
 	preview := MailPreview{
-		Template: in.Body.Template, Language: in.Body.Language, Colour: message.Brand.Colour.Hex(),
+		Template: in.Template, Language: in.Language, Colour: message.Brand.Colour.Hex(),
 		From: message.From.Name + " <" + message.From.Email + ">", Subject: message.Subject, HTML: message.HTML, Text: message.Text,
 		Problem:      message.Problem,
-		StartingText: mailcontent.StartingText(i18n.For(in.Body.Language, "en"), in.Body.Template, message.From.Name),
+		StartingText: mailcontent.StartingText(i18n.For(in.Language, "en"), in.Template, message.From.Name),
 	}
 	if logo := message.Logo; logo != nil {
 		address := "data:" + logo.Media + ";base64," + base64.StdEncoding.EncodeToString(logo.Content)
@@ -84,10 +84,10 @@ func previewMail(_ context.Context, r *site.ReadContext, in *web.Body[connection
 }
 
 // requestTestMail saves a request for the leader, because only nodes can decrypt the mailbox's secret.
-func requestTestMail(ctx context.Context, r *site.ReadContext, in *web.Body[TestMailRequest]) (integrationservice.TestMail, error) {
+func requestTestMail(ctx context.Context, r *site.ReadContext, in *TestMailRequest) (integrationservice.TestMail, error) {
 	const op = "api.sendTestMail"
 	request := connection.ExampleRequest{
-		ExampleMail: in.Body.ExampleMail, ID: uuid.NewString(), To: strings.TrimSpace(in.Body.To),
+		ExampleMail: in.ExampleMail, ID: uuid.NewString(), To: strings.TrimSpace(in.To),
 		Zone: integrationservice.ReaderZone(r).String(),
 	}
 	mailbox := integrationservice.SendingMailbox(r.Cache)
@@ -116,8 +116,8 @@ func requestTestMail(ctx context.Context, r *site.ReadContext, in *web.Body[Test
 }
 
 // convertLogo returns an uploaded picture in the form in which the branding stores it.
-func convertLogo(_ context.Context, _ *site.ReadContext, in *web.Body[LogoPicture]) (LogoPicture, error) {
-	upload, _ := base64.StdEncoding.DecodeString(in.Body.Content) // what is malformed is reported as an unreadable picture
+func convertLogo(_ context.Context, _ *site.ReadContext, in *LogoPicture) (LogoPicture, error) {
+	upload, _ := base64.StdEncoding.DecodeString(in.Content) // what is malformed is reported as an unreadable picture
 	stored, err := branding.ShrinkLogo(upload)
 	return LogoPicture{integrationconfig.EncodeLogo(stored)}, err
 }

@@ -12,7 +12,6 @@ import (
 	"holdfast/backend/itsm/integration/channel"
 	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/site"
-	"holdfast/backend/web"
 )
 
 // PagingSteps is a person's chosen order. Without steps, the default order applies.
@@ -22,31 +21,31 @@ type PagingSteps struct {
 
 // setPagingOrder saves the channels, addresses and delays by which the user is paged, and returns them. It fails if a channel is unknown, a
 // step has no valid address, or a delay is shorter than the one before it.
-func setPagingOrder(ctx context.Context, r *site.ReadContext, in *web.Body[PagingSteps]) (PagingSteps, error) {
+func setPagingOrder(ctx context.Context, r *site.ReadContext, in *PagingSteps) (PagingSteps, error) {
 	me, err := r.Find(ctx, identity.Person, r.Actor.Person.String())
 	if err != nil {
-		return in.Body, err
+		return *in, err
 	}
 	var routes []channel.Route
-	for i, step := range in.Body.Steps {
+	for i, step := range in.Steps {
 		state, err := r.Find(ctx, channel.Kind, step.Channel)
 		if err != nil {
-			return in.Body, err
+			return *in, err
 		}
 		c, address := channel.ConfigOf(state), strings.TrimSpace(step.Address)
 		var problem i18n.Text
 		if _, err := c.Type.ParseAddress(cmp.Or(address, channel.DefaultAddress(me, c))); err != nil {
 			problem = fault.MessageOf(err)
-		} else if i > 0 && step.AfterMinutes < in.Body.Steps[i-1].AfterMinutes {
+		} else if i > 0 && step.AfterMinutes < in.Steps[i-1].AfterMinutes {
 			problem = i18n.T("channel.delayOutOfOrder", "Enter a delay that is at least as long as that of the step before.")
 		}
 		if !problem.IsZero() {
-			return in.Body, fault.New(fault.Invalid, "api.setPagingOrder", i18n.T(
+			return *in, fault.New(fault.Invalid, "api.setPagingOrder", i18n.T(
 				"channel.invalidStep", "Step {{.number}}: {{.problem}}", "number", i+1, "problem", problem,
 			))
 		}
 		routes = append(routes, channel.Route{Channel: c.ID, Address: address, After: time.Duration(step.AfterMinutes) * time.Minute})
 	}
 	_, err = r.Edit(ctx, me.ID, "edit", me.SetMutation(identity.FieldPageChannels, channel.EncodeRoutes(routes)))
-	return in.Body, err
+	return *in, err
 }

@@ -31,7 +31,7 @@ type PairedPhone struct {
 
 // registerPhonePairing adds the routes that list phones and create a pairing link. The gateway itself redeems the link.
 func (s routes) registerPhonePairing(router *web.Router) {
-	web.Handle(router, http.MethodGet, "/phones", "list-phones", "List the paired phones", web.WithReadContext(s.Server, listPhones))
+	web.Handle(router, http.MethodGet, "/phones", "list-phones", "List the paired phones", web.WithoutInput(s.Server, listPhones))
 	web.Handle(
 		router, http.MethodPost, "/people/{id}/pairing-link", "create-pairing-link",
 		"Create a single-use link with which a person pairs a phone", web.WithID(s.Server, integrationservice.CreatePairingLink),
@@ -40,7 +40,7 @@ func (s routes) registerPhonePairing(router *web.Router) {
 }
 
 // listPhones returns everybody's phones. Like the list of devices, it is no secret from colleagues.
-func listPhones(_ context.Context, r *site.ReadContext, _ *struct{}) (PairedPhones, error) {
+func listPhones(_ context.Context, r *site.ReadContext) (PairedPhones, error) {
 	access := integrationservice.ActiveBrowserAccess(r.Cache)
 	list := PairedPhones{Missing: integrationservice.MissingForPhone(r, access, r.Actor.Person), Phones: []PairedPhone{}}
 	for _, phone := range integrationservice.PairedPhones(r.Cache) {

@@ -22,7 +22,7 @@ func (s routes) registerPhonePush(router *web.Router) {
 	web.HandlePhoneData(router, "push", "Get the phone's push notification status", integrationservice.GetPhonePush)
 	web.Handle(
 		router, http.MethodPut, "/phone/push", "set-phone-push", "Save or remove the phone's push subscription",
-		web.WithReadContext(s.Server, setPhonePush),
+		web.WithBody(s.Server, setPhonePush),
 	)
 	web.Handle(
 		router, http.MethodPost, "/phone/push/test", "test-phone-push", "Send a test notification to the phone",
@@ -31,11 +31,11 @@ func (s routes) registerPhonePush(router *web.Router) {
 }
 
 // setPhonePush saves or removes the calling phone's subscription.
-func setPhonePush(ctx context.Context, r *site.ReadContext, in *web.Body[PhonePushSubscription]) (integrationservice.PhonePush, error) {
+func setPhonePush(ctx context.Context, r *site.ReadContext, in *PhonePushSubscription) (integrationservice.PhonePush, error) {
 	access, phone, err := integrationservice.PushTarget(ctx, r)
 	var subscription connection.PushSubscription
-	if err == nil && in.Body.Endpoint != "" {
-		subscription = connection.PushSubscription{Endpoint: in.Body.Endpoint, PublicKey: in.Body.PublicKey, AuthSecret: in.Body.AuthSecret}
+	if err == nil && in.Endpoint != "" {
+		subscription = connection.PushSubscription{Endpoint: in.Endpoint, PublicKey: in.PublicKey, AuthSecret: in.AuthSecret}
 		err = subscription.Validate(access.Texts(connection.FieldPushHosts))
 	}
 	if err == nil {

@@ -25,16 +25,16 @@ func (s routes) registerSignature(router *web.Router) {
 	)
 	web.Handle(
 		router, http.MethodPut, "/mail/signature", "set-signature", "Set the user's email signature",
-		web.WithReadContext(s.Server, putSignature),
+		web.WithBody(s.Server, putSignature),
 	)
 }
 
-func putSignature(ctx context.Context, r *site.ReadContext, in *web.Body[MailSignatureRequest]) (integrationservice.MailSignature, error) {
+func putSignature(ctx context.Context, r *site.ReadContext, in *MailSignatureRequest) (integrationservice.MailSignature, error) {
 	me, err := r.Find(ctx, identity.Person, r.Actor.Person.String())
 	if err != nil {
 		return integrationservice.MailSignature{}, err
 	}
-	text := strings.TrimSpace(in.Body.Text)
+	text := strings.TrimSpace(in.Text)
 	var value record.Value
 	if text != "" {
 		value = record.Text(text)

@@ -123,21 +123,25 @@ func listLeaverCredentials(ctx context.Context, r *site.ReadContext, in *leaverC
 	return list, nil
 }
 
-// settleLeaverCredential adopts or revokes a listed credential. The desk checks the caller's authority.
-func settleLeaverCredential(ctx context.Context, r *site.ReadContext, in *settleCredentialInput) (done web.None, err error) {
+func settleLeaverCredential(ctx context.Context, r *site.ReadContext, in *settleCredentialInput) (web.None, error) {
+	return web.None{}, SettleLeaverCredential(ctx, r, in.ID, in.Body.Decision == "adopt")
+}
+
+// SettleLeaverCredential adopts or revokes a listed credential. The desk checks the caller's authority.
+func SettleLeaverCredential(ctx context.Context, r *site.ReadContext, key string, adopt bool) error {
 	for _, c := range integrationservice.LeaverCredentials(ctx, r.Cache, r.Store, r.AsOf) {
 		switch {
-		case c.Key() != in.ID:
-		case in.Body.Decision == "adopt":
-			return done, c.Adopt(ctx, r.Desk, r.Actor)
+		case c.Key() != key:
+		case adopt:
+			return c.Adopt(ctx, r.Desk, r.Actor)
 		case c.RevokesDevice():
 			why := r.Desk.LocaleFor(r.Cache.Get(c.Issuer)).Text(i18n.T("integration.inviterLeft", "The person who gave access has left."))
-			return done, r.Sync.Revoke(ctx, record.DeviceID(c.Holder.ID).String(), site.RevokeDeviceRequest{Why: why, As: identity.Left})
+			return r.Sync.Revoke(ctx, record.DeviceID(c.Holder.ID).String(), site.RevokeDeviceRequest{Why: why, As: identity.Left})
 		default:
-			return done, c.Revoke(ctx, r.Desk, r.Actor)
+			return c.Revoke(ctx, r.Desk, r.Actor)
 		}
 	}
-	return done, fault.New(fault.Conflict, "api.settleLeaverCredential", integrationservice.CredentialSettled)
+	return fault.New(fault.Conflict, "api.settleLeaverCredential", integrationservice.CredentialSettled)
 }
 
 // leaverCredentialChecks tells administrators of working credentials for which nobody answers.

@@ -20,16 +20,16 @@ func (s routes) registerNotifications(router *web.Router) {
 	)
 	web.Handle(
 		router, http.MethodPut, "/notifications/wishes", "set-wishes", "Set the user's notification preferences",
-		web.WithReadContext(s.Server, putPreferences),
+		web.WithBody(s.Server, putPreferences),
 	)
 }
 
 // putPreferences checks the time zone and saves the notification preferences on the user's person record.
-func putPreferences(ctx context.Context, r *site.ReadContext, in *web.Body[notification.Preferences]) (notification.Preferences, error) {
+func putPreferences(ctx context.Context, r *site.ReadContext, in *notification.Preferences) (notification.Preferences, error) {
 	me, findErr := r.Find(ctx, identity.Person, r.Actor.Person.String())
-	_, err := r.ZoneByName(in.Body.Zone)
+	_, err := r.ZoneByName(in.Zone)
 	if err = cmp.Or(findErr, err); err == nil {
-		_, err = r.Edit(ctx, me.ID, "edit", me.SetMutation(identity.FieldNotificationPreferences, in.Body.Value()))
+		_, err = r.Edit(ctx, me.ID, "edit", me.SetMutation(identity.FieldNotificationPreferences, in.Value()))
 	}
-	return in.Body, err
+	return *in, err
 }

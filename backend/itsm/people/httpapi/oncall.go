@@ -21,11 +21,8 @@ import (
 	"holdfast/backend/web"
 )
 
-type rotationOrderInput struct {
-	web.ByID
-	Body struct {
-		Members []string `json:"members" minItems:"1" doc:"the members' ids; omitted members follow in their current order"`
-	}
+type RotationOrderInputBody struct {
+	Members []string `json:"members" minItems:"1" doc:"the members' ids; omitted members follow in their current order"`
 }
 
 // registerOnCall adds the routes that return who is on call, set a rotation's order, and export the shifts as iCalendar.
@@ -35,7 +32,7 @@ func (s routes) registerOnCall(router *web.Router) {
 		web.WithoutInput(s.Server, peopleservice.GetOnCall),
 	)
 	web.Handle(router, http.MethodPut, "/on-call/{id}/order", "set-rota-order", "Set the rotation order of an on-call schedule",
-		web.WithReadContext(s.Server, setRotationOrder))
+		web.WithRecordAndBody(s.Server, rota.Kind, setRotationOrder))
 	web.HandleDownload(
 		router, peopleservice.OnCallCalendarPath, "on-call-calendar", "Download the shifts from one month ago to six months ahead",
 		"text/calendar",
@@ -45,12 +42,8 @@ func (s routes) registerOnCall(router *web.Router) {
 
 // setRotationOrder saves the order in which a rota's members take shifts. It fails with fault.Invalid for a non-member or a repeated
 // member.
-func setRotationOrder(ctx context.Context, r *site.ReadContext, in *rotationOrderInput) (site.RecordView, error) {
-	state, err := r.Find(ctx, rota.Kind, in.ID)
-	if err != nil {
-		return site.RecordView{}, err
-	}
-	order, err := site.ParseIDs(in.Body.Members)
+func setRotationOrder(ctx context.Context, r *site.ReadContext, state *record.State, in *RotationOrderInputBody) (site.RecordView, error) {
+	order, err := site.ParseIDs(in.Members)
 	if err != nil {
 		return site.RecordView{}, err
 	}

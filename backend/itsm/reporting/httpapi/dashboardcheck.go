@@ -22,8 +22,8 @@ func checkDashboard(ctx context.Context, r *site.ReadContext, dashboard metrics.
 		return err
 	}
 	for i, tile := range dashboard.Tiles {
-		report, err := getReport(
-			ctx, r, &reportInput{Name: tile.Figure, ReportParams: reportingservice.TileParams(tile, dashboard.Period)}, localizer,
+		report, err := CheckedReport(
+			ctx, r, tile.Figure, reportingservice.TileParams(tile, dashboard.Period), reportingservice.DrillDown{}, localizer,
 		)
 		if err == nil && len(report.Warnings) > 0 { // a tile has no place to show that an option is ignored
 			err = reportingservice.InvalidReport(i18n.Verbatim(report.Warnings[0]))

@@ -36,6 +36,16 @@ func downloadRecords(
 	if err != nil {
 		return nil, err
 	}
+	headings, rows := recordsTable(r, &report, localizer)
+	file := site.TableFile{Format: in.Format}
+	name := attachment.SanitiseName(strings.ReplaceAll(cmp.Or(in.Title, report.Subject), "/", "-") + "." + in.Format)
+	return withWarnings(web.Download(file.MediaType(), name, func(_ context.Context, to io.Writer) error {
+		return file.Write(to, report.Name, headings, rows)
+	}), report.Warnings), nil
+}
+
+// recordsTable returns the headings and rows of a report's records, without empty columns.
+func recordsTable(r *site.ReadContext, report *reportingservice.Report, localizer site.Localizer) ([]string, [][]tabular.Cell) {
 	var headings []string
 	rows := make([][]tabular.Cell, len(report.Records))
 	addColumn := func(label i18n.Text, cellOf func(*reportingservice.ReportRecord) tabular.Cell) {
@@ -66,9 +76,5 @@ func downloadRecords(
 		return tabular.Cell{At: e.At.In(localizer.Location)}
 	})
 	addText(i18n.T("reporting.value", "Value"), func(e *reportingservice.ReportRecord) string { return e.Text })
-	file := site.TableFile{Format: in.Format}
-	name := attachment.SanitiseName(strings.ReplaceAll(cmp.Or(in.Title, report.Subject), "/", "-") + "." + in.Format)
-	return withWarnings(web.Download(file.MediaType(), name, func(_ context.Context, to io.Writer) error {
-		return file.Write(to, report.Name, headings, rows)
-	}), report.Warnings), nil
+	return headings, rows
 }

@@ -34,15 +34,21 @@ func (s routes) registerReportComments(router *web.Router) {
 	)
 }
 
-// saveReportComment creates or edits the comment's record. It writes nothing if the text is unchanged.
 func saveReportComment(
 	ctx context.Context, r *site.ReadContext, in *reportCommentInput, localizer site.Localizer,
+) (reportingservice.ReportComment, error) {
+	return SaveReportComment(ctx, r, &in.CommentParams, in.Body.Text, localizer)
+}
+
+// SaveReportComment creates or edits the comment's record. It writes nothing if the text is unchanged.
+func SaveReportComment(
+	ctx context.Context, r *site.ReadContext, in *reportingservice.CommentParams, typed string, localizer site.Localizer,
 ) (reportingservice.ReportComment, error) {
 	scope, err := in.Scope(ctx, r, localizer)
 	if err != nil {
 		return reportingservice.ReportComment{}, err
 	}
-	subject, before, text := scope.CommentSubject(), scope.Comment(), strings.TrimSpace(in.Body.Text)
+	subject, before, text := scope.CommentSubject(), scope.Comment(), strings.TrimSpace(typed)
 	state := r.Cache.Get(subject.ID())
 	switch {
 	case text == before.Text:

@@ -48,10 +48,16 @@ func getGauge(ctx context.Context, r *site.ReadContext, in *web.LocalizedByID, l
 	return reportingservice.ComputeGauge(ctx, r, state, reportingservice.ReportParamsOf(state), localizer), nil
 }
 
-// measureImprovement computes an improvement's metric and saves the value in the record as its baseline or result. It fails with
-// fault.Invalid if the period has no data.
 func measureImprovement(ctx context.Context, r *site.ReadContext, in *measureInput, localizer site.Localizer) (site.RecordView, error) {
-	state, err := r.Find(ctx, reporting.KindImprovement, in.ID)
+	return MeasureImprovement(ctx, r, in.ID, in.Body.As, localizer)
+}
+
+// MeasureImprovement computes an improvement's metric and saves the value in the record as its baseline or result. It fails with
+// fault.Invalid if the period has no data.
+func MeasureImprovement(
+	ctx context.Context, r *site.ReadContext, id string, field string, localizer site.Localizer,
+) (site.RecordView, error) {
+	state, err := r.Find(ctx, reporting.KindImprovement, id)
 	if err != nil {
 		return site.RecordView{}, err
 	}
@@ -67,6 +73,6 @@ func measureImprovement(ctx context.Context, r *site.ReadContext, in *measureInp
 			),
 		)
 	}
-	measured := state.SetMutation(in.Body.As, record.Text(report.Text+" ("+report.Period+")"))
+	measured := state.SetMutation(field, record.Text(report.Text+" ("+report.Period+")"))
 	return r.RecordResponse(r.Desk.Edit(ctx, r.Actor, desk.Intent{Record: state.ID, Mutations: []record.Mutation{measured}}))
 }

@@ -50,11 +50,6 @@ type SideRequest struct {
 	Forwarded string `json:"forwarded,omitempty" doc:"the Markdown of a forwarded message, which is quoted below the text"`
 }
 
-type emailInput struct {
-	web.ByID
-	Body EmailRequest
-}
-
 // SupplierContact is an email address of a supplier or of one of its contacts.
 type SupplierContact struct {
 	site.Recipient
@@ -70,34 +65,31 @@ type SupplierContacts struct {
 func (s routes) registerCorrespondence(router *web.Router) {
 	web.Handle(
 		router, http.MethodPost, "/tickets/{id}/emails", "send-ticket-email",
-		"Send a reply to chosen recipients, a forward, or a message of a side conversation", s.sendEmail,
+		"Send a reply to chosen recipients, a forward, or a message of a side conversation",
+		web.WithRecordAndBody(s.Server, site.AnyKind, sendEmail),
 	)
 	web.Handle(
 		router, http.MethodGet, "/tickets/supplier-contacts", "list-supplier-contacts",
-		"List the email addresses of suppliers and their contacts", s.listSupplierContacts,
+		"List the email addresses of suppliers and their contacts", web.WithoutInput(s.Server, listSupplierContacts),
 	)
 }
 
-func (s routes) listSupplierContacts(ctx context.Context, _ *web.None) (*web.Body[SupplierContacts], error) {
-	v, err := s.Services(ctx, "api.listSupplierContacts")
-	if err != nil {
-		return nil, err
-	}
-	records, all := v.Desk.Records(), SupplierContacts{Contacts: []SupplierContact{}}
-	for _, state := range records.Find(supplier.Supplier, nil) {
+func listSupplierContacts(_ context.Context, r *site.ReadContext) (SupplierContacts, error) {
+	all := SupplierContacts{Contacts: []SupplierContact{}}
+	for _, state := range r.Cache.Find(supplier.Supplier, nil) {
 		name := state.Text(trait.FieldTitle)
 		var addresses []mail.Address
 		for _, general := range mail.Addresses(state.Text(supplier.FieldEmail)) {
 			addresses = append(addresses, mail.Address{Name: name, Email: general.Email})
 		}
 		for _, contact := range state.Refs(supplier.FieldContacts) {
-			addresses = append(addresses, integrationservice.RecipientOf(records.Get(contact))...)
+			addresses = append(addresses, integrationservice.RecipientOf(r.Cache.Get(contact))...)
 		}
 		for _, one := range addresses {
 			all.Contacts = append(all.Contacts, SupplierContact{site.Recipient{Name: one.Name, Address: one.Email}, name})
 		}
 	}
-	return web.Respond(all, records.Err())
+	return all, nil
 }
 
 // outgoingEmail is an EmailRequest on its way to becoming an entry.
@@ -112,36 +104,32 @@ type outgoingEmail struct {
 }
 
 // sendEmail saves a message with its recipients. The leader mails it once it is committed.
-func (s routes) sendEmail(ctx context.Context, in *emailInput) (*web.Body[ticketservice.TicketView], error) {
-	v, state, err := s.LoadRecord(ctx, ticketservice.OpSendEmail, in.ID)
-	if err != nil {
-		return nil, err
-	}
-	e := &outgoingEmail{records: v.Desk.Records(), ticket: state, request: &in.Body}
+func sendEmail(ctx context.Context, r *site.ReadContext, state *record.State, in *EmailRequest) (_ ticketservice.TicketView, err error) {
+	e := &outgoingEmail{records: r.Desk.Records(), ticket: state, request: in}
 	if err := e.parse(); err != nil {
-		return nil, err
+		return ticketservice.TicketView{}, err
 	}
-	intent := desk.Intent{Record: state.ID, Action: "reply", AssignsOnStart: in.Body.AssignOnStart}
-	if in.Body.Side == nil {
+	intent := desk.Intent{Record: state.ID, Action: "reply", AssignsOnStart: in.AssignOnStart}
+	if in.Side == nil {
 		intent.Mutations, err = e.reply()
 	} else {
 		intent.Action = "note"
 		intent.Mutations, err = e.sideMessage()
 	}
 	if err = cmp.Or(err, e.records.Err()); err != nil {
-		return nil, err
+		return ticketservice.TicketView{}, err
 	}
-	if state, err = site.EditWith(ctx, v, state, intent, in.Body.Changes); err != nil {
-		return nil, err
+	if state, err = site.EditWith(ctx, r.Services, state, intent, in.Changes); err != nil {
+		return ticketservice.TicketView{}, err
 	}
 	for _, merged := range ticketservice.MergedTickets(e.records, state) {
 		if removals := e.watcherRemovals(merged); len(removals) > 0 {
-			if _, err := v.Desk.Edit(ctx, v.Actor, desk.Intent{Record: merged.ID, Mutations: removals}); err != nil {
-				return nil, err
+			if _, err := r.Desk.Edit(ctx, r.Actor, desk.Intent{Record: merged.ID, Mutations: removals}); err != nil {
+				return ticketservice.TicketView{}, err
 			}
 		}
 	}
-	return web.Respond(BuildTicketView(ctx, v, state))
+	return BuildTicketView(ctx, r.Services, state)
 }
 
 // parse checks the request and fills in the item, the files and the recipients. An address that is given twice keeps its first place.

@@ -1,6 +1,7 @@
 package httpapi
 
 import (
+	"context"
 	"slices"
 	"strings"
 
@@ -42,13 +43,16 @@ func addCorrespondence(v *site.Services, state *record.State, view *ticketservic
 		}
 	}
 	if len(view.Conversation) > 0 {
+		for _, id := range integrationservice.UnsentReplies(records, state, v.Now()) {
+			unsent[id.String()] = true
+		}
 		for _, member := range tickets {
 			addNotified(records, member, mails)
 		}
 	}
 	for i := range view.Conversation {
 		entry := &view.Conversation[i]
-		entry.Mail, entry.Unsent = mails[entry.Item], entry.Unsent || unsent[entry.Item]
+		entry.Mail, entry.Unsent = mails[entry.Item], unsent[entry.Item]
 	}
 	return records.Err()
 }
@@ -102,4 +106,14 @@ func addNotified(records *desk.RecordCache, state *record.State, mails map[strin
 			mails[item].To = append(mails[item].To, recipient)
 		}
 	}
+}
+
+// BuildTicketView returns everything that a ticket's page shows, with the recipients and the delivery status of its messages.
+func BuildTicketView(ctx context.Context, v *site.Services, state *record.State) (ticketservice.TicketView, error) {
+	view, err := viewWithoutMail(ctx, v, state)
+	if err != nil || view.Placeholder {
+		return view, err
+	}
+	err = addCorrespondence(v, state, &view)
+	return view, err
 }

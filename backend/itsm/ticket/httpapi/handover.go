@@ -59,53 +59,48 @@ type attentionInput struct {
 func (s routes) registerHandover(router *web.Router) {
 	web.Handle(
 		router, http.MethodGet, "/handovers", "list-handovers", "List the last shift's handover notes for the user's teams",
-		s.listHandovers,
+		web.WithoutInput(s.Server, listHandovers),
 	)
-	web.Handle(router, http.MethodGet, "/handovers/attention", "list-attention",
-		"List the tickets that are overdue, or are due or come off hold in the next shift, for a handover note", s.listAttention)
+	web.Handle(
+		router, http.MethodGet, "/handovers/attention", "list-attention",
+		"List the tickets that are overdue, or are due or come off hold in the next shift, for a handover note",
+		web.WithReadContext(s.Server, listAttention),
+	)
 }
 
 // listHandovers returns the user's teams, and the open handover notes for those teams or for no team, newest first.
-func (s routes) listHandovers(ctx context.Context, _ *struct{}) (*web.Body[HandoverList], error) {
-	v, err := s.Services(ctx, "api.listHandovers")
-	if err != nil {
-		return nil, err
-	}
+func listHandovers(_ context.Context, r *site.ReadContext) (HandoverList, error) {
 	list := HandoverList{Notes: []HandoverView{}, Teams: []site.Ref{}}
-	mine := v.MyTeams()
+	mine := r.MyTeams()
 	for _, key := range mine {
 		if id, err := site.ParseID(key); err == nil && id != (record.ID{}) {
-			list.Teams = append(list.Teams, *v.Ref(id))
+			list.Teams = append(list.Teams, *r.Ref(id))
 		}
 	}
 	waiting := map[string][]string{query.FacetPhase: {string(workflow.Open)}, trait.FieldTeam: append(mine, query.None)}
-	for _, id := range v.Tables.For(handover.Note).Matching(waiting) {
-		state, err := v.Store.View(id)
+	for _, id := range r.Tables.For(handover.Note).Matching(waiting) {
+		state, err := r.Store.View(id)
 		if err != nil {
-			return nil, err
+			return HandoverList{}, err
 		}
 		if state == nil {
 			continue
 		}
 		list.Notes = append(list.Notes, HandoverView{
-			ID: id.String(), HTML: v.RenderMarkdown(state.Shown(trait.FieldDescription).AsText()),
-			Team: v.Ref(state.Shown(trait.FieldTeam).AsRef()), By: v.Ref(state.Created.Author), At: state.Created.When().Time(),
+			ID: id.String(), HTML: r.RenderMarkdown(state.Shown(trait.FieldDescription).AsText()),
+			Team: r.Ref(state.Shown(trait.FieldTeam).AsRef()), By: r.Ref(state.Created.Author), At: state.Created.When().Time(),
 			Pending: state.Pending > 0,
 		})
 	}
 	slices.SortFunc(list.Notes, func(a, b HandoverView) int { return b.At.Compare(a.At) })
-	return web.Respond(list, nil)
+	return list, nil
 }
 
 // listAttention returns the unresolved tickets that are overdue, fall due or come off hold within the next in.Hours, optionally for one
 // team. Those that do not fit in a handover note are only counted. Restricted tickets are left out, because everybody reads the note.
-func (s routes) listAttention(ctx context.Context, in *attentionInput) (*web.Body[AttentionList], error) {
-	v, err := s.Services(ctx, "api.listAttention")
-	if err != nil {
-		return nil, err
-	}
-	end := clock.At(v.Now().Add(time.Duration(in.Hours) * time.Hour))
-	table := v.Tables.For(ticket.Incident)
+func listAttention(_ context.Context, r *site.ReadContext, in *attentionInput) (AttentionList, error) {
+	end := clock.At(r.Now().Add(time.Duration(in.Hours) * time.Hour))
+	table := r.Tables.For(ticket.Incident)
 	wanted := map[string][]string{query.FacetPhase: {string(workflow.Open), string(workflow.Paused)}}
 	wanted[record.FieldRestrictedTo] = []string{query.None}
 	if in.Team != "" {
@@ -124,9 +119,9 @@ func (s routes) listAttention(ctx context.Context, in *attentionInput) (*web.Bod
 		}
 	}
 	list := AttentionList{Tickets: []AttentionView{}}
-	found, list.MoreComing, list.MoreOverdue = ticketservice.SelectForHandover(found, clock.At(v.Now()))
+	found, list.MoreComing, list.MoreOverdue = ticketservice.SelectForHandover(found, clock.At(r.Now()))
 	for _, item := range found {
-		view, at := AttentionView{RecordSummary: v.RecordSummary(item.Ticket)}, item.At.Time()
+		view, at := AttentionView{RecordSummary: r.RecordSummary(item.Ticket)}, item.At.Time()
 		if item.Held {
 			view.HeldUntil = &at
 		} else {
@@ -134,5 +129,5 @@ func (s routes) listAttention(ctx context.Context, in *attentionInput) (*web.Bod
 		}
 		list.Tickets = append(list.Tickets, view)
 	}
-	return web.Respond(list, nil)
+	return list, nil
 }

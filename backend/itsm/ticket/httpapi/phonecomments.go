@@ -20,8 +20,8 @@ type PhoneCommentInput struct {
 	SawConflict bool `json:"sawConflict,omitempty" doc:"the author of a reply knew that their change of status was parked"`
 }
 
-func (s routes) noteFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneCommentInput) error {
-	job, err := LoadJob(ctx, s.Server, action.Record.String())
+func noteFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneCommentInput) error {
+	job, err := LoadJob(ctx, v, action.Record.String())
 	if err == nil {
 		_, err = v.Desk.AddComment(ctx, v.Actor, job.ID, trait.FieldNotes, in.Text, action.ID)
 	}
@@ -38,8 +38,8 @@ func phoneReplyRecipients(records *desk.RecordCache, state *record.State) corres
 
 // replyFromPhone saves a reply to all, and starts work on a new ticket. It addresses the current participants: with those that the phone
 // knew, anybody who has joined since would count as removed from the thread.
-func (s routes) replyFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneCommentInput) error {
-	job, err := LoadJob(ctx, s.Server, action.Record.String())
+func replyFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneCommentInput) error {
+	job, err := LoadJob(ctx, v, action.Record.String())
 	if err != nil {
 		return err
 	}

@@ -15,8 +15,8 @@ type PhonePhotoInput struct {
 	File site.PhoneFile `json:"file"`
 }
 
-func (s routes) photoFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhonePhotoInput) error {
-	if _, err := LoadJob(ctx, s.Server, action.Record.String()); err != nil {
+func photoFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhonePhotoInput) error {
+	if _, err := LoadJob(ctx, v, action.Record.String()); err != nil {
 		return err
 	}
 	return site.AttachFromPhone(ctx, v, action, in.File, "", "")
@@ -30,8 +30,8 @@ type PhoneSignatureInput struct {
 }
 
 // signatureFromPhone attaches a signature that is bound to what the phone showed, whatever the visits hold on this node.
-func (s routes) signatureFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneSignatureInput) error {
-	if _, err := LoadJob(ctx, s.Server, action.Record.String()); err != nil {
+func signatureFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneSignatureInput) error {
+	if _, err := LoadJob(ctx, v, action.Record.String()); err != nil {
 		return err
 	}
 	var reports []visit.Report

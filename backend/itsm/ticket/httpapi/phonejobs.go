@@ -1,9 +1,11 @@
 package httpapi
 
 import (
-	"context"
 	"slices"
 
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/ticket/correspondence"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
 )
@@ -17,8 +19,11 @@ type PhoneJobs struct {
 	DoubleWork []site.DoubleWork `json:"doubleWork,omitempty" doc:"what the person did twice with somebody, or what concerns these jobs"`
 }
 
-// phoneJobs builds the dataset "jobs".
-func phoneJobs(_ context.Context, v *site.Services) (PhoneJobs, error) {
+// ReplyAddresser returns whom a reply to all is mailed to. The integration area knows that, and depends on this package.
+type ReplyAddresser func(*desk.RecordCache, *record.State) correspondence.Header
+
+// buildPhoneJobs builds the dataset "jobs".
+func buildPhoneJobs(v *site.Services, replyTo ReplyAddresser) (PhoneJobs, error) {
 	ids, omitted := ticketservice.SelectPhoneJobs(v)
 	data := PhoneJobs{Jobs: []ticketservice.PhoneJob{}, Omitted: omitted, FormFields: ticketservice.PhoneForms{}}
 	var route []ticketservice.JobView
@@ -31,7 +36,7 @@ func phoneJobs(_ context.Context, v *site.Services) (PhoneJobs, error) {
 		if state == nil || state.Archived {
 			continue
 		}
-		job, err := phoneJob(v, state, data.FormFields)
+		job, err := phoneJob(v, state, data.FormFields, replyTo)
 		if err != nil {
 			return data, err
 		}

@@ -14,7 +14,9 @@ import (
 )
 
 // phoneJob builds a job's view, and adds the fields that its transitions ask for to forms.
-func phoneJob(v *site.Services, state *record.State, forms ticketservice.PhoneForms) (ticketservice.PhoneJob, error) {
+func phoneJob(
+	v *site.Services, state *record.State, forms ticketservice.PhoneForms, replyTo ReplyAddresser,
+) (ticketservice.PhoneJob, error) {
 	visits, err := ticketservice.BuildJobVisits(v, state)
 	if err != nil {
 		return ticketservice.PhoneJob{}, err
@@ -44,7 +46,7 @@ func phoneJob(v *site.Services, state *record.State, forms ticketservice.PhoneFo
 	withMerged := []*record.State{state}
 	if ticket.IsTicket(state.Kind) {
 		withMerged = ticketservice.WithMerged(records, state)
-		header := phoneReplyRecipients(records, state)
+		header := replyTo(records, state)
 		for _, recipient := range header.Recipients() {
 			job.ReplyTo = append(job.ReplyTo, cmp.Or(recipient.Name, recipient.Email))
 		}

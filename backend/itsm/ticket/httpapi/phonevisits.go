@@ -22,8 +22,8 @@ type PhoneVisitInput struct {
 	StartWork bool `json:"startWork,omitempty" doc:"also move a new ticket out of its initial status"`
 }
 
-func (s routes) startVisitFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneVisitInput) error {
-	job, err := LoadJob(ctx, s.Server, in.Job)
+func startVisitFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneVisitInput) error {
+	job, err := LoadJob(ctx, v, in.Job)
 	if err != nil {
 		return err
 	}
@@ -42,8 +42,8 @@ type PhoneTimeEntryInput struct {
 	Note    string `json:"note"`
 }
 
-func (s routes) logTimeFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneTimeEntryInput) error {
-	job, err := LoadJob(ctx, s.Server, in.Job)
+func logTimeFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneTimeEntryInput) error {
+	job, err := LoadJob(ctx, v, in.Job)
 	if err != nil {
 		return err
 	}
@@ -54,8 +54,8 @@ func (s routes) logTimeFromPhone(ctx context.Context, v *site.Services, action s
 // PhoneDeletionInput is the input of the action "delete-time-entry".
 type PhoneDeletionInput struct{}
 
-func (s routes) deleteTimeEntryFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, _ *PhoneDeletionInput) error {
-	state, err := LoadVisit(ctx, s.Server, action.Record)
+func deleteTimeEntryFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, _ *PhoneDeletionInput) error {
+	state, err := LoadVisit(ctx, v, action.Record)
 	if err != nil || state.Archived {
 		return err
 	}
@@ -74,8 +74,8 @@ type PhonePartsInput struct {
 	Add    []string `json:"add" doc:"such as 2.5 × Cable"`
 }
 
-func (s routes) editPartsFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhonePartsInput) error {
-	state, err := LoadVisit(ctx, s.Server, action.Record)
+func editPartsFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhonePartsInput) error {
+	state, err := LoadVisit(ctx, v, action.Record)
 	if err != nil {
 		return err
 	}

@@ -18,31 +18,30 @@ type SLANotices struct {
 
 // registerSLANotices adds the route that lists SLA warnings and breaches for the user's tickets and their teams' unassigned ones.
 func (s routes) registerSLANotices(router *web.Router) {
-	web.Handle(router, http.MethodGet, "/clock-notices", "list-clock-notices",
-		"List SLA warnings and breaches for the user's tickets and their teams' unassigned tickets", s.listSLANotices)
+	web.Handle(
+		router, http.MethodGet, "/clock-notices", "list-clock-notices",
+		"List SLA warnings and breaches for the user's tickets and their teams' unassigned tickets",
+		web.WithoutInput(s.Server, listSLANotices),
+	)
 }
 
 // listSLANotices returns the latest SLA warnings and breaches of the user's open tickets and of their teams' unassigned ones, earliest
 // deadline first, whether or not the leader has recorded them. Clients are told to fetch again when the next one falls due.
-func (s routes) listSLANotices(ctx context.Context, _ *struct{}) (*web.Body[SLANotices], error) {
-	v, err := s.Services(ctx, "api.clockNotices")
-	if err != nil {
-		return nil, err
-	}
+func listSLANotices(_ context.Context, r *site.ReadContext) (SLANotices, error) {
 	all := SLANotices{Notices: []ticketservice.SLANotice{}}
-	for _, row := range ticketservice.ActorsOpenTickets(v) {
-		state, err := v.Store.View(row.ID)
+	for _, row := range ticketservice.ActorsOpenTickets(r.Services) {
+		state, err := r.Store.View(row.ID)
 		if err != nil {
-			return nil, err
+			return SLANotices{}, err
 		}
 		if state != nil {
-			predicted, next := ticketservice.WithDueSLAEntries(v.Desk, state, v.Now())
-			v.Refresh.Set(next)
-			all.Notices = append(all.Notices, ticketservice.LatestSLANotices(v, predicted)...)
+			predicted, next := ticketservice.WithDueSLAEntries(r.Desk, state, r.Now())
+			r.Refresh.Set(next)
+			all.Notices = append(all.Notices, ticketservice.LatestSLANotices(r.Services, predicted)...)
 		}
 	}
 	slices.SortStableFunc(all.Notices, func(a, b ticketservice.SLANotice) int {
 		return cmp.Or(site.CompareDeadlines(a.Due, b.Due), a.At.Compare(b.At))
 	})
-	return web.Respond(all, nil)
+	return all, nil
 }

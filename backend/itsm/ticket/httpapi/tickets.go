@@ -20,11 +20,8 @@ type startInput struct {
 	AssignOnStart bool `query:"assignOnStart" doc:"also assign an unassigned ticket to you if work starts on it"`
 }
 
-type takeInput struct {
-	web.ByID
-	Body struct {
-		ExpectedAssignee *string `json:"expectedAssignee" doc:"the assignee that was shown, or null"`
-	}
+type TakeInputBody struct {
+	ExpectedAssignee *string `json:"expectedAssignee" doc:"the assignee that was shown, or null"`
 }
 
 type entryInput struct {
@@ -53,92 +50,78 @@ func (s routes) registerTickets(router *web.Router) {
 		func(ctx context.Context, in *site.ListInput) (*web.Body[site.Page], error) {
 			return s.ListPage(ctx, in, ticket.Incident, ticket.Request)
 		})
-	web.Handle(router, http.MethodGet, "/tickets/form", "ticket-form", "Get the form and templates for a new ticket", s.ticketForm)
 	web.Handle(
-		router, http.MethodGet, "/tickets/{id}", "get-ticket", "Get a ticket with its conversation, transitions and SLAs", s.getTicket,
+		router, http.MethodGet, "/tickets/form", "ticket-form", "Get the form and templates for a new ticket",
+		web.WithReadContext(s.Server, getTicketForm),
+	)
+	web.Handle(
+		router, http.MethodGet, "/tickets/{id}", "get-ticket", "Get a ticket with its conversation, transitions and SLAs",
+		web.OfRecord(s.Server, site.AnyKind, getTicket),
 	)
 	web.Handle(
 		router, http.MethodPost, "/tickets/{id}/take", "take-ticket",
-		"Assign a ticket to the user; the first assignment to be committed wins", s.takeTicket,
+		"Assign a ticket to the user; the first assignment to be committed wins", web.WithRecordAndBody(s.Server, site.AnyKind, takeTicket),
 	)
 	web.Handle(
 		router, http.MethodPost, "/tickets/{id}/start", "start-ticket",
-		"Move a new ticket to the status in which it is worked on; any other ticket stays as it is", s.startTicket,
+		"Move a new ticket to the status in which it is worked on; any other ticket stays as it is",
+		web.WithRecord(s.Server, site.AnyKind, startTicket),
 	)
-	web.Handle(router, http.MethodPost, "/tickets/{id}/reply", "reply-ticket", "Reply to the requester",
-		func(ctx context.Context, in *entryInput) (*web.Body[ticketservice.TicketView], error) {
-			return s.addEntry(ctx, trait.FieldReplies, in)
-		})
-	web.Handle(router, http.MethodPost, "/tickets/{id}/note", "note-ticket", "Write an internal note",
-		func(ctx context.Context, in *entryInput) (*web.Body[ticketservice.TicketView], error) {
-			return s.addEntry(ctx, trait.FieldNotes, in)
-		})
+	web.Handle(router, http.MethodPost, "/tickets/{id}/reply", "reply-ticket", "Reply to the requester", s.addEntry(trait.FieldReplies))
+	web.Handle(router, http.MethodPost, "/tickets/{id}/note", "note-ticket", "Write an internal note", s.addEntry(trait.FieldNotes))
 }
 
-func (s routes) getTicket(ctx context.Context, in *web.ByID) (*web.Body[ticketservice.TicketView], error) {
-	v, state, err := s.LoadRecord(ctx, "api.getTicket", in.ID)
-	if err != nil {
-		return nil, err
-	}
-	return web.Respond(BuildTicketView(ctx, v, state))
+func getTicket(ctx context.Context, r *site.ReadContext, state *record.State) (ticketservice.TicketView, error) {
+	return BuildTicketView(ctx, r.Services, state)
 }
 
 // startTicket moves a ticket out of its initial status, if its workflow allows that without further input.
-func (s routes) startTicket(ctx context.Context, in *startInput) (*web.Body[ticketservice.TicketView], error) {
-	v, state, err := s.LoadRecord(ctx, "api.startTicket", in.ID)
+func startTicket(ctx context.Context, r *site.ReadContext, state *record.State, in *startInput) (ticketservice.TicketView, error) {
+	state, err := r.Desk.StartWork(ctx, r.Actor, state.ID, desk.StartOptions{Claims: in.AssignOnStart})
 	if err != nil {
-		return nil, err
+		return ticketservice.TicketView{}, err
 	}
-	if state, err = v.Desk.StartWork(ctx, v.Actor, state.ID, desk.StartOptions{Claims: in.AssignOnStart}); err != nil {
-		return nil, err
-	}
-	return web.Respond(BuildTicketView(ctx, v, state))
+	return BuildTicketView(ctx, r.Services, state)
 }
 
 // takeTicket claims a ticket for the user, on the condition that its assignee is still the one that the client saw.
-func (s routes) takeTicket(ctx context.Context, in *takeInput) (*web.Body[ticketservice.TicketView], error) {
-	v, state, err := s.LoadRecord(ctx, "api.takeTicket", in.ID)
-	if err != nil {
-		return nil, err
-	}
+func takeTicket(ctx context.Context, r *site.ReadContext, state *record.State, in *TakeInputBody) (_ ticketservice.TicketView, err error) {
 	var expected record.ID
-	if in.Body.ExpectedAssignee != nil {
-		if expected, err = site.ParseID(*in.Body.ExpectedAssignee); err != nil {
-			return nil, err
+	if in.ExpectedAssignee != nil {
+		if expected, err = site.ParseID(*in.ExpectedAssignee); err != nil {
+			return ticketservice.TicketView{}, err
 		}
 	}
-	if state, err = v.Desk.Claim(ctx, v.Actor, state.ID, expected); err != nil {
-		return nil, err
+	if state, err = r.Desk.Claim(ctx, r.Actor, state.ID, expected); err != nil {
+		return ticketservice.TicketView{}, err
 	}
-	return web.Respond(BuildTicketView(ctx, v, state))
+	return BuildTicketView(ctx, r.Services, state)
 }
 
-// addEntry saves a reply or an internal note with its files on a ticket, and returns the updated ticket. field names the list to append
-// it to, which decides which of the two it is.
-func (s routes) addEntry(ctx context.Context, field string, in *entryInput) (*web.Body[ticketservice.TicketView], error) {
-	v, state, err := s.LoadRecord(ctx, "api.say", in.ID)
-	if err != nil {
-		return nil, err
-	}
-	var item record.ID
-	if in.Body.Item != "" {
-		if item, err = site.ParseID(in.Body.Item); err != nil {
-			return nil, err
+// addEntry returns a handler that saves a reply or an internal note with its files on a ticket, and returns the updated ticket. field names
+// the list to append it to, which decides which of the two it is.
+func (s routes) addEntry(field string) func(context.Context, *entryInput) (*web.Body[ticketservice.TicketView], error) {
+	return web.WithRecord(s.Server, site.AnyKind, func(
+		ctx context.Context, r *site.ReadContext, state *record.State, in *entryInput,
+	) (view ticketservice.TicketView, err error) {
+		item, err := site.ParseOptionalID(in.Body.Item)
+		if err != nil {
+			return view, err
 		}
-	}
-	files, err := site.ParseFileList(in.Body.Files)
-	if err != nil {
-		return nil, err
-	}
-	if state, err = v.Desk.AddComment(ctx, v.Actor, state.ID, field, in.Body.Text, item, files...); err != nil {
-		return nil, err
-	}
-	return web.Respond(BuildTicketView(ctx, v, state))
+		files, err := site.ParseFileList(in.Body.Files)
+		if err != nil {
+			return view, err
+		}
+		if state, err = r.Desk.AddComment(ctx, r.Actor, state.ID, field, in.Body.Text, item, files...); err != nil {
+			return view, err
+		}
+		return BuildTicketView(ctx, r.Services, state)
+	})
 }
 
-// BuildTicketView returns everything that a ticket's page shows, including SLA clocks, conversation, approval and parked edits. The
-// fields of a moved or merged ticket are read-only. A reader outside a restricted ticket's team gets only its placeholder.
-func BuildTicketView(ctx context.Context, v *site.Services, state *record.State) (ticketservice.TicketView, error) {
+// viewWithoutMail returns what a ticket's page shows apart from email details, including SLA clocks, conversation, approval and parked
+// edits. The fields of a moved or merged ticket are read-only. A reader outside a restricted ticket's team gets only its placeholder.
+func viewWithoutMail(ctx context.Context, v *site.Services, state *record.State) (ticketservice.TicketView, error) {
 	shown := v.RecordView(state)
 	if shown.Placeholder {
 		return ticketservice.TicketView{
@@ -170,12 +153,6 @@ func BuildTicketView(ctx context.Context, v *site.Services, state *record.State)
 	if err := ticketservice.AddMergeInfo(v, state, &view); err != nil {
 		return view, err
 	}
-	if err := markUnsentReplies(v, state, view.Conversation); err != nil {
-		return view, err
-	}
-	if err := addCorrespondence(v, state, &view); err != nil {
-		return view, err
-	}
 	if view.MovedTo, err = ticketservice.MovedTo(v, state); err != nil {
 		return view, err
 	}
@@ -201,26 +178,22 @@ var formFields = []string{
 // defaultChannel is the most common channel of tickets that agents enter by hand.
 const defaultChannel = "phone"
 
-// ticketForm returns the standard and custom fields of a new incident or request, with defaults and templates. The form is empty for
+// getTicketForm returns the standard and custom fields of a new incident or request, with defaults and templates. The form is empty for
 // any other kind.
-func (s routes) ticketForm(ctx context.Context, in *formInput) (*web.Body[TicketForm], error) {
-	v, err := s.Services(ctx, "api.ticketForm")
-	if err != nil {
-		return nil, err
-	}
+func getTicketForm(_ context.Context, r *site.ReadContext, in *formInput) (TicketForm, error) {
 	form := TicketForm{Fields: []site.FormField{}, Templates: []site.FormTemplate{}}
-	kind, known := v.Kinds.Kind(in.Kind)
+	kind, known := r.Kinds.Kind(in.Kind)
 	if !known || !ticket.IsTicket(in.Kind) {
-		return web.Respond(form, nil)
+		return form, nil
 	}
 	var needed []string
-	if machine, ok := v.Desk.Workflow(in.Kind); ok {
+	if machine, ok := r.Desk.Workflow(in.Kind); ok {
 		needed = machine.Required("", machine.Initial())
 	}
 	for _, name := range formFields {
 		if definition, ok := kind.Field(name); ok {
-			field := v.FormField(in.Kind, definition, definition.Required || slices.Contains(needed, name))
-			if preset := v.Desk.DefaultValue(name); preset != "" {
+			field := r.FormField(in.Kind, definition, definition.Required || slices.Contains(needed, name))
+			if preset := r.Desk.DefaultValue(name); preset != "" {
 				field.Default, field.Required = preset, true
 			}
 			byPhone := func(choice site.Choice) bool { return choice.Key == defaultChannel }
@@ -233,10 +206,10 @@ func (s routes) ticketForm(ctx context.Context, in *formInput) (*web.Body[Ticket
 	for _, definition := range kind.Fields {
 		if strings.HasPrefix(definition.Name, record.CustomFieldPrefix) {
 			form.Fields = append(
-				form.Fields, v.FormField(in.Kind, definition, definition.Required || slices.Contains(needed, definition.Name)),
+				form.Fields, r.FormField(in.Kind, definition, definition.Required || slices.Contains(needed, definition.Name)),
 			)
 		}
 	}
-	form.Templates = v.Templates(in.Kind)
-	return web.Respond(form, nil)
+	form.Templates = r.Templates(in.Kind)
+	return form, nil
 }

@@ -4,8 +4,10 @@ import (
 	"context"
 	"net/http"
 
+	"holdfast/backend/engine/record"
 	integrationservice "holdfast/backend/itsm/integration/service"
 	ticketservice "holdfast/backend/itsm/ticket/service"
+	"holdfast/backend/site"
 	"holdfast/backend/web"
 )
 
@@ -24,31 +26,31 @@ type undoMessageInput struct {
 func (s routes) registerUndoMessage(router *web.Router) {
 	web.Handle(
 		router, http.MethodPost, "/tickets/{id}/messages/{item}/undo", "undo-ticket-message",
-		"Retract one's own reply or note, unless it has been emailed", s.undoMessage,
+		"Retract one's own reply or note, unless it has been emailed", web.WithRecord(s.Server, site.AnyKind, undoMessage),
 	)
 }
 
-// undoMessage retracts a message and reverts what was saved with it. A message that has been emailed stays, because its recipients have it.
-func (s routes) undoMessage(ctx context.Context, in *undoMessageInput) (*web.Body[UndoneMessage], error) {
-	v, state, err := s.LoadRecord(ctx, ticketservice.OpUndoMessage, in.ID)
+func undoMessage(ctx context.Context, r *site.ReadContext, state *record.State, in *undoMessageInput) (UndoneMessage, error) {
+	return UndoMessage(ctx, r, state, in.Item)
+}
+
+// UndoMessage retracts a message and reverts what was saved with it. A message that has been emailed stays, because its recipients have it.
+func UndoMessage(ctx context.Context, r *site.ReadContext, state *record.State, item string) (UndoneMessage, error) {
+	entry, err := ticketservice.OwnEntry(state, item, r.Actor.Person)
 	if err != nil {
-		return nil, err
+		return UndoneMessage{}, err
 	}
-	entry, err := ticketservice.OwnEntry(state, in.Item, v.Actor.Person)
-	if err != nil {
-		return nil, err
-	}
-	records, result := v.Desk.Records(), UndoneMessage{Email: ticketservice.EmailSent}
+	records, result := r.Desk.Records(), UndoneMessage{Email: ticketservice.EmailSent}
 	mail := integrationservice.MailOfEntry(records, state, entry)
 	if err := records.Err(); err != nil {
-		return nil, err
+		return UndoneMessage{}, err
 	}
 	if !mail.IsSent {
-		if state, result.KeptEdits, err = ticketservice.RetractEntry(ctx, v, state, entry); err != nil {
-			return nil, err
+		if state, result.KeptEdits, err = ticketservice.RetractEntry(ctx, r.Services, state, entry); err != nil {
+			return UndoneMessage{}, err
 		}
-		result.Email = ticketservice.EmailAfterRetraction(ctx, v, state, entry, mail.DueAt)
+		result.Email = ticketservice.EmailAfterRetraction(ctx, r.Services, state, entry, mail.DueAt)
 	}
-	result.Ticket, err = BuildTicketView(ctx, v, state)
-	return web.Respond(result, err)
+	result.Ticket, err = BuildTicketView(ctx, r.Services, state)
+	return result, err
 }

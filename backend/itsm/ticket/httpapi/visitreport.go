@@ -9,6 +9,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/pdf"
 	ticketservice "holdfast/backend/itsm/ticket/service"
@@ -24,15 +25,23 @@ func (s routes) registerVisitReport(router *web.Router) {
 	)
 }
 
-// visitReport returns a PDF of all visits for a job, with times, work done, parts, photos and signatures.
 func (s routes) visitReport(ctx context.Context, in *web.PDFInput) (*huma.StreamResponse, error) {
 	v, state, localizer, p, err := s.BeginPDF(ctx, "api.visitReport", in)
 	if err != nil {
 		return nil, err
 	}
-	visits, err := ticketservice.BuildJobVisits(v, state)
+	name, p, err := printVisitReport(v, p, state, localizer)
 	if err != nil {
 		return nil, err
+	}
+	return web.DownloadPDF(name, p)
+}
+
+// printVisitReport returns a file name and a PDF of all visits for a job, with times, work done, parts, photos and signatures.
+func printVisitReport(v *site.Services, p *pdf.Document, state *record.State, localizer site.Localizer) (string, *pdf.Document, error) {
+	visits, err := ticketservice.BuildJobVisits(v, state)
+	if err != nil {
+		return "", nil, err
 	}
 	day := v.Now()
 	if len(visits.Visits) > 0 {
@@ -67,5 +76,5 @@ func (s routes) visitReport(ctx context.Context, in *web.PDFInput) (*huma.Stream
 	}
 	ticketservice.PrintPhotos(v, p, state, &visits, localizer)
 	ticketservice.PrintSignatures(v, p, state, &visits, localizer)
-	return web.DownloadPDF(v.NumberOf(state)+" "+visits.Job.Title+" "+day.In(localizer.Location).Format(time.DateOnly), p)
+	return v.NumberOf(state) + " " + visits.Job.Title + " " + day.In(localizer.Location).Format(time.DateOnly), p, nil
 }

@@ -4,7 +4,9 @@ import (
 	"context"
 	"net/http"
 
+	"holdfast/backend/engine/record"
 	ticketservice "holdfast/backend/itsm/ticket/service"
+	"holdfast/backend/site"
 	"holdfast/backend/web"
 )
 
@@ -16,36 +18,25 @@ type dayInput struct {
 func (s routes) registerVisits(router *web.Router) {
 	web.Handle(
 		router, http.MethodGet, "/jobs", "list-jobs",
-		"List the user's open tickets and tasks in the order of today's route", s.listJobs,
+		"List the user's open tickets and tasks in the order of today's route", web.WithReadContext(s.Server, listJobs),
 	)
 	web.Handle(
-		router,
-		http.MethodGet,
-		"/records/{id}/visits",
-		"list-visits",
+		router, http.MethodGet, "/records/{id}/visits", "list-visits",
 		"List a record's visits with times, parts and signatures. To add one, create a record of the kind visit with the record in visit_for",
-		s.listVisits,
+		web.OfRecord(s.Server, site.AnyKind, listVisits),
 	)
 }
 
 // listJobs returns the user's open tickets and tasks, split into today's and the others in the requested time zone.
-func (s routes) listJobs(ctx context.Context, in *dayInput) (*web.Body[ticketservice.DayOfJobs], error) {
-	v, err := s.Services(ctx, "api.listJobs")
+func listJobs(_ context.Context, r *site.ReadContext, in *dayInput) (ticketservice.DayOfJobs, error) {
+	zone, err := r.ZoneByName(in.Zone)
 	if err != nil {
-		return nil, err
+		return ticketservice.DayOfJobs{}, err
 	}
-	zone, err := v.ZoneByName(in.Zone)
-	if err != nil {
-		return nil, err
-	}
-	return web.Respond(ticketservice.JobsForDay(v, v.Now().In(zone)))
+	return ticketservice.JobsForDay(r.Services, r.Now().In(zone))
 }
 
 // listVisits returns the on-site visits of a ticket or task, with their totals, parts and signatures.
-func (s routes) listVisits(ctx context.Context, in *web.ByID) (*web.Body[ticketservice.JobVisits], error) {
-	v, state, err := s.LoadRecord(ctx, "api.listVisits", in.ID)
-	if err != nil {
-		return nil, err
-	}
-	return web.Respond(ticketservice.BuildJobVisits(v, state))
+func listVisits(_ context.Context, r *site.ReadContext, state *record.State) (ticketservice.JobVisits, error) {
+	return ticketservice.BuildJobVisits(r.Services, state)
 }
