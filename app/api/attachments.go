@@ -5,18 +5,13 @@ import (
 	"io"
 	"mime"
 	"net/http"
-	"slices"
-	"strings"
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
 	"github.com/danielgtaylor/huma/v2/adapters/humago"
 
 	"holdfast/app/device/prefs"
-	"holdfast/backend/core/fault"
-	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/attachment"
-	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
 )
@@ -57,14 +52,7 @@ type bytesInput struct {
 
 type attachInput struct {
 	ByItem
-	Body AttachInputBody
-}
-
-type AttachInputBody struct {
-	site.UploadRequest
-	SHA256 string `json:"sha256,omitempty" doc:"the hexadecimal hash of the content; content that does not match is rejected"`
-	Signer string `json:"signer,omitempty" doc:"for a signature: the person who signs"`
-	Signed string `json:"signed,omitempty" doc:"for a signature: the statement returned with the visits"`
+	Body site.AttachInputBody
 }
 
 // registerAttachments adds the routes that list, upload and download attachments, and those of this device's file policy.
@@ -72,7 +60,7 @@ func (s *routes) registerAttachments(router *web.Router) {
 	const itemPath = "/records/{id}/attachments/{item}"
 	web.Handle(
 		router, http.MethodGet, "/records/{id}/attachments", "list-attachments", "List a record's attachments with their download progress",
-		web.OfRecord(s.Server, site.AnyKind, listAttachments),
+		web.OfRecord(s.Server, site.AnyKind, site.ListAttachments),
 	)
 	web.Handle(
 		router, http.MethodPut, itemPath+"/upload", "begin-upload", "Start an upload, or get its progress",
@@ -107,64 +95,13 @@ func (s *routes) registerAttachments(router *web.Router) {
 	)
 }
 
-// listAttachments responds with the files of a record and of the tickets merged into it, oldest first.
-func listAttachments(_ context.Context, r *site.ReadContext, state *record.State) (site.Attachments, error) {
-	view := site.AttachmentList(r.Services, state)
-	merged, err := r.Desk.MergedFrom(state)
-	if err != nil {
-		return site.Attachments{}, err
-	}
-	for _, other := range merged {
-		on := r.Ref(other.ID)
-		for _, file := range site.AttachmentList(r.Services, other).Attachments {
-			file.On = on
-			view.Attachments = append(view.Attachments, file)
-		}
-	}
-	slices.SortStableFunc(view.Attachments, func(a, b site.Attachment) int { return a.At.Compare(b.At) })
-	return view, nil
-}
-
-// findUploadTarget returns a record and the item id of an attachment. The attachment need not exist yet, but a zero item id is
-// fault.Invalid.
-func findUploadTarget(ctx context.Context, r *site.ReadContext, id, itemID string) (*record.State, record.ID, error) {
-	state, err := r.FindAny(ctx, id)
-	if err != nil {
-		return nil, record.ID{}, err
-	}
-	item, err := site.ParseID(itemID)
-	if err == nil && item == (record.ID{}) {
-		err = fault.New(fault.Invalid, "api.upload", i18n.T("api.attachmentID", "The attachment needs its own ID."))
-	}
-	return state, item, err
-}
-
 func beginUpload(ctx context.Context, r *site.ReadContext, in *uploadInput) (site.Upload, error) {
-	return BeginUpload(ctx, r, in.ID, in.Item, &in.Body)
-}
-
-// BeginUpload checks that the actor may attach a file and that it fits on the disk, and responds with the offset at which to start or
-// resume. It stores nothing. A file that is already attached is reported as complete.
-func BeginUpload(ctx context.Context, r *site.ReadContext, id string, itemID string, in *site.UploadRequest) (site.Upload, error) {
-	state, item, err := findUploadTarget(ctx, r, id, itemID)
-	if err != nil {
-		return site.Upload{}, err
-	}
-	f := in.ToFile(item)
-	view := site.Upload{Item: itemID, Name: f.Name, Received: r.Files.UploadedBytes(item)}
-	if _, view.Attached = attachment.Find(state, item); view.Attached {
-		view.Received = f.Size
-		return view, nil
-	}
-	if err := r.Desk.MayAttach(r.Actor, state.ID, f); err != nil {
-		return site.Upload{}, err
-	}
-	return view, r.Files.CheckDiskSpace(f.Size - view.Received)
+	return site.BeginUpload(ctx, r, in.ID, in.Item, &in.Body)
 }
 
 // uploadBytes appends one chunk to an unfinished upload and responds with the number of bytes received so far.
 func uploadBytes(ctx context.Context, r *site.ReadContext, in *bytesInput) (site.Upload, error) {
-	_, item, err := findUploadTarget(ctx, r, in.ID, in.Item)
+	_, item, err := site.FindUploadTarget(ctx, r, in.ID, in.Item)
 	if err != nil {
 		return site.Upload{}, err
 	}
@@ -173,68 +110,21 @@ func uploadBytes(ctx context.Context, r *site.ReadContext, in *bytesInput) (site
 }
 
 func attachUpload(ctx context.Context, r *site.ReadContext, in *attachInput) (site.Attachments, error) {
-	return AttachUpload(ctx, r, in.ID, in.Item, &in.Body)
-}
-
-// AttachUpload finishes an upload, verifies its size and optional SHA-256, attaches the file in one edit and responds with the record's
-// attachments. Repeating it for an attached file changes nothing.
-func AttachUpload(ctx context.Context, r *site.ReadContext, id string, itemID string, in *AttachInputBody) (site.Attachments, error) {
-	const op = "api.attach"
-	state, item, err := findUploadTarget(ctx, r, id, itemID)
-	if err != nil {
-		return site.Attachments{}, err
-	}
-	if _, exists := attachment.Find(state, item); exists {
-		return site.AttachmentList(r.Services, state), nil
-	}
-	f := in.ToFile(item)
-	f.Signer, f.Signed = strings.TrimSpace(in.Signer), in.Signed
-	if err := r.Desk.MayAttach(r.Actor, state.ID, f); err != nil {
-		return site.Attachments{}, err
-	}
-	var want record.Hash
-	if in.SHA256 != "" {
-		if want, err = site.ParseContentHash(op, in.SHA256); err != nil {
-			return site.Attachments{}, err
-		}
-	}
-	if f.Blob, err = r.Files.FinishUpload(ctx, item, f.Size, want); err != nil {
-		return site.Attachments{}, err
-	}
-	if state, err = r.Desk.Attach(ctx, r.Actor, state.ID, f); err != nil {
-		return site.Attachments{}, err
-	}
-	return site.AttachmentList(r.Services, state), nil
+	return site.AttachUpload(ctx, r, in.ID, in.Item, &in.Body)
 }
 
 // cancelUpload discards the chunks received for an unfinished upload.
 func cancelUpload(ctx context.Context, r *site.ReadContext, in *ByItem) (site.Upload, error) {
-	_, item, err := findUploadTarget(ctx, r, in.ID, in.Item)
+	_, item, err := site.FindUploadTarget(ctx, r, in.ID, in.Item)
 	if err != nil {
 		return site.Upload{}, err
 	}
 	return site.Upload{Item: in.Item}, r.Files.AbandonUpload(item)
 }
 
-// findAttachment returns a record and one of its attachments. It fails with fault.NotFound if either is missing.
-func findAttachment(ctx context.Context, r *site.ReadContext, id, itemID string) (*record.State, attachment.File, error) {
-	state, item, err := findUploadTarget(ctx, r, id, itemID)
-	if err != nil {
-		return nil, attachment.File{}, err
-	}
-	f, found := attachment.Find(state, item)
-	if !found {
-		err = fault.New(
-			fault.NotFound, "api.attachment",
-			i18n.T("api.attachmentNotFound", "The record has no such attachment. It may not have synced yet."),
-		)
-	}
-	return state, f, err
-}
-
 // fetchAttachment asks peers for an attachment's content. It responds at once with the record's attachments and their download status.
 func fetchAttachment(ctx context.Context, r *site.ReadContext, in *ByItem) (site.Attachments, error) {
-	state, f, err := findAttachment(ctx, r, in.ID, in.Item)
+	state, f, err := site.FindAttachment(ctx, r, in.ID, in.Item)
 	if err != nil {
 		return site.Attachments{}, err
 	}
@@ -246,7 +136,7 @@ func fetchAttachment(ctx context.Context, r *site.ReadContext, in *ByItem) (site
 
 // attachmentContent streams an attachment, whole or by range. It fails if the content is not on this device.
 func attachmentContent(ctx context.Context, r *site.ReadContext, in *ByItem) (*huma.StreamResponse, error) {
-	_, f, err := findAttachment(ctx, r, in.ID, in.Item)
+	_, f, err := site.FindAttachment(ctx, r, in.ID, in.Item)
 	if err != nil {
 		return nil, err
 	}

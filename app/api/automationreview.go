@@ -3,101 +3,20 @@ package api
 import (
 	"context"
 	"net/http"
-	"slices"
-	"time"
 
-	"holdfast/backend/core/i18n"
-	"holdfast/backend/desk"
-	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
 )
 
-// AutomationReview lists the rules, recurrences and connections that may change protected facts.
-type AutomationReview struct {
-	Items      []ReviewedAutomation `json:"items"`
-	MayConfirm bool                 `json:"mayConfirm"`
-}
-
-// ReviewedAutomation is one rule, recurrence or connection, with the person who is responsible for it.
-type ReviewedAutomation struct {
-	Key         string               `json:"key" doc:"identifies it with its present settings"`
-	Label       string               `json:"label"`
-	Type        i18n.Text            `json:"type" doc:"what it is, such as a rule or a mailbox"`
-	File        string               `json:"file,omitempty" doc:"the configuration file that defines it"`
-	Record      *site.Ref            `json:"record,omitempty" doc:"the record that defines it"`
-	Responsible *site.Ref            `json:"responsible,omitempty"`
-	Facts       []desk.ProtectedFact `json:"facts"`
-	NeedsReview bool                 `json:"needsReview" doc:"it is not confirmed, and no active administrator is responsible for it"`
-	ConfirmedBy *site.Ref            `json:"confirmedBy,omitempty"`
-	ConfirmedAt *time.Time           `json:"confirmedAt,omitempty"`
-}
-
-type ConfirmAutomationInputBody struct {
-	Key      string `json:"key"`
-	Withdraw bool   `json:"withdraw,omitempty" doc:"ends its confirmation instead"`
-}
-
 func (s *routes) registerAutomationReview(router *web.Router) {
 	web.Handle(
 		router, http.MethodGet, "/config/automation-review", "automation-review", "List the automation that may change protected facts",
-		web.WithReadContext(s.Server, func(_ context.Context, r *site.ReadContext, _ *web.None) (AutomationReview, error) {
-			return reviewOf(r), nil
+		web.WithReadContext(s.Server, func(_ context.Context, r *site.ReadContext, _ *web.None) (site.AutomationReview, error) {
+			return site.ReviewAutomation(r), nil
 		}),
 	)
 	web.Handle(
 		router, http.MethodPost, "/config/automation-review", "confirm-automation", "Let a rule or integration change protected facts",
-		web.WithBody(s.Server, confirmAutomation),
+		web.WithBody(s.Server, site.ConfirmAutomation),
 	)
-}
-
-func confirmAutomation(ctx context.Context, r *site.ReadContext, in *ConfirmAutomationInputBody) (AutomationReview, error) {
-	if err := r.Desk.ConfirmWriter(ctx, r.Actor, in.Key, in.Withdraw); err != nil {
-		return AutomationReview{}, err
-	}
-	return reviewOf(r.NewReadContext()), nil
-}
-
-func reviewOf(r *site.ReadContext) AutomationReview {
-	isAdministrator := func(person record.ID) bool { return r.Desk.IsAdministrator(r.Desk.Views(), person) }
-	review := AutomationReview{Items: []ReviewedAutomation{}, MayConfirm: isAdministrator(r.Actor.Person)}
-	var settled []ReviewedAutomation
-	for _, writer := range desk.AutomatedWriters(r.Cache) {
-		item := ReviewedAutomation{
-			Key: writer.Key, Label: writer.Label, File: writer.File, Record: r.Ref(writer.Record), Responsible: r.Ref(writer.Person),
-			Facts: writer.Facts, Type: i18n.T("api.reviewedRule", "Rule"),
-		}
-		if state := r.Cache.Get(writer.Record); state != nil {
-			kind, _ := r.Kinds.Kind(state.Kind)
-			item.Type = i18n.Term(kind.Label)
-		}
-		if confirmation, isConfirmed := writer.Confirmation(r.Cache); isConfirmed {
-			item.ConfirmedBy, item.ConfirmedAt = r.Ref(confirmation.Author), new(confirmation.When().Time())
-		} else {
-			item.NeedsReview = writer.Person != record.ID{} && !isAdministrator(writer.Person)
-		}
-		if item.NeedsReview {
-			review.Items = append(review.Items, item)
-		} else {
-			settled = append(settled, item)
-		}
-	}
-	review.Items = append(review.Items, settled...)
-	return review
-}
-
-// automationReviewChecks tells administrators of the rules and integrations that wait for their review.
-func automationReviewChecks(r *site.ReadContext) []site.Check {
-	if !r.Desk.IsAdministrator(r.Desk.Views(), r.Actor.Person) {
-		return nil
-	}
-	waiting := len(slices.DeleteFunc(reviewOf(r).Items, func(item ReviewedAutomation) bool { return !item.NeedsReview }))
-	if waiting == 0 {
-		return nil
-	}
-	return []site.Check{{Name: "automation_review", Count: waiting, Sentence: i18n.T(
-		"api.checkAutomationReview",
-		"Rules or integrations that wait for an administrator’s review: {{.count}}. Open Configuration → Automation review.",
-		"count", waiting,
-	)}}
 }

@@ -19,7 +19,7 @@ func (s *routes) registerConfigForms(router *web.Router) {
 		web.WithBody(s.Server, readHolidays),
 	)
 	web.Handle(router, http.MethodGet, "/config/removals", "config-removals",
-		"List the statuses and custom fields in use that the draft removes", web.WithoutInput(s.Server, listConfigRemovals))
+		"List the statuses and custom fields in use that the draft removes", web.WithoutInput(s.Server, site.ListConfigRemovals))
 	s.registerRoles(router)
 }
 

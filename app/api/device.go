@@ -7,19 +7,9 @@ import (
 
 	"holdfast/app/device/drafts"
 	"holdfast/app/device/prefs"
-	"holdfast/backend/core/i18n"
-	"holdfast/backend/desk"
-	"holdfast/backend/engine/policy"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
 )
-
-// Me is the current user of this device.
-type Me struct {
-	Person *site.Ref       `json:"person"`
-	Site   string          `json:"site"`
-	May    map[string]bool `json:"may" doc:"the actions that the user's roles allow"`
-}
 
 // Settings holds this device's local preferences.
 type Settings struct {
@@ -37,36 +27,19 @@ type Status struct {
 	Checks  []site.Check   `json:"checks" nullable:"true"`
 }
 
-// DoctorReport holds the results of a full check of this device.
-type DoctorReport struct {
-	Checks []site.Check `json:"checks"`
-}
-
 // registerDevice adds the routes for the current user, local preferences, record metadata, device status and the full data check.
 func (s *routes) registerDevice(router *web.Router) {
-	web.Handle(router, http.MethodGet, "/me", "me", "Get the current user and their permissions", web.WithoutInput(s.Server, getMe))
+	web.Handle(router, http.MethodGet, "/me", "me", "Get the current user and their permissions", web.WithoutInput(s.Server, site.GetMe))
 	web.Handle(router, http.MethodGet, "/prefs", "get-prefs", "Get this device's settings", s.getPrefs)
 	web.Handle(router, http.MethodPut, "/prefs", "put-prefs", "Update this device's settings", s.putPrefs)
 	web.Handle(
-		router, http.MethodGet, "/meta", "meta", "Get the record types, fields, choices and sites", web.WithoutInput(s.Server, getMeta),
+		router, http.MethodGet, "/meta", "meta", "Get the record types, fields, choices and sites",
+		web.WithoutInput(s.Server, site.GetMeta),
 	)
 	web.Handle(
 		router, http.MethodGet, "/status", "status", "Get this device's status and health checks", web.WithoutInput(s.Server, getStatus),
 	)
-	web.Handle(router, http.MethodPost, "/doctor", "doctor", "Verify all data on this device", web.WithoutInput(s.Server, runDoctor))
-}
-
-// getMe responds with the current user, their site, and whether their roles allow each action.
-func getMe(_ context.Context, r *site.ReadContext) (Me, error) {
-	var actions []string
-	for _, action := range append(policy.Actions(), desk.Actions(r.Kinds)...) {
-		actions = append(actions, action.Name)
-	}
-	may, err := r.Desk.May(r.Actor.Person, actions)
-	for action, isAllowed := range may {
-		may[action] = isAllowed || site.IsUnenforced(r.Services, action)
-	}
-	return Me{Person: r.Ref(r.Actor.Person), Site: r.Actor.Site, May: may}, err
+	web.Handle(router, http.MethodPost, "/doctor", "doctor", "Verify all data on this device", web.WithoutInput(s.Server, site.RunDoctor))
 }
 
 // systemLanguage selects the operating system's language. The settings file stores it as "".
@@ -130,46 +103,10 @@ func (s *routes) putPrefs(ctx context.Context, in *prefsInput) (*web.Body[Settin
 
 // getStatus responds with the sync status, record counts, newest backup and health checks, for scripts and monitoring.
 func getStatus(ctx context.Context, r *site.ReadContext) (Status, error) {
-	sync, err := syncStatusView(ctx, r)
+	sync, err := site.SyncStatusView(ctx, r)
 	if err != nil {
 		return Status{}, err
 	}
 	health, err := site.BuildClusterHealth(ctx, r.Services)
 	return Status{sync, r.Tables.Counts(), health.Backup, health.Checks}, err
-}
-
-// runDoctor reads and verifies all stored data and the configuration repository, and responds with the findings, lost attachments and
-// device checks. Damage to the configuration repository is repaired on the way.
-func runDoctor(ctx context.Context, r *site.ReadContext) (DoctorReport, error) {
-	findings, err := r.Store.Verify(ctx)
-	if err != nil {
-		return DoctorReport{}, err
-	}
-	lost, err := lostAttachments(r.Services)
-	if err != nil {
-		return DoctorReport{}, err
-	}
-	findings = append(findings, lost...)
-	report := DoctorReport{Checks: []site.Check{dataIntegrityCheck(len(findings))}}
-	for _, finding := range findings {
-		report.Checks = append(report.Checks, site.Check{Name: "damage", Sentence: finding.What})
-	}
-	health := r.Store.Health()
-	health.TablesDamaged = false // the findings already report it
-	report.Checks = append(report.Checks, site.DeviceChecks(&health)...)
-	configuration, err := r.Config.Verify(ctx)
-	report.Checks = append(report.Checks, configuration...)
-	return report, err
-}
-
-// dataIntegrityCheck returns the summary check of a full data verification, which fails if there were any findings.
-func dataIntegrityCheck(findings int) site.Check {
-	if findings > 0 {
-		return site.Check{
-			Name:     "data",
-			Count:    findings,
-			Sentence: i18n.T("api.checkDataDamaged", "Damaged parts of the stored data: {{.parts}}.", "parts", findings),
-		}
-	}
-	return site.Check{Name: "data", OK: true, Sentence: i18n.T("api.checkDataIntact", "All stored data was read and is intact.")}
 }

@@ -18,7 +18,7 @@ func (s *routes) registerPhone(router *web.Router) {
 	)
 	web.HandleChunk(
 		router, http.MethodPut, "/phone/uploads/{id}", "phone-upload", "Upload the next chunk of an action's file",
-		web.WithIDAndBody(s.Server, uploadFromPhone),
+		web.WithIDAndBody(s.Server, site.UploadFromPhone),
 	)
 	web.HandleStream(
 		router, http.MethodGet, "/phone/pictures/{id}/{item}", "phone-picture", "Download an attached picture, scaled down if it is large",

@@ -4,15 +4,11 @@ import (
 	"cmp"
 	"context"
 	"io"
-	"slices"
-	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/attachment"
-	"holdfast/backend/engine/record"
 	"holdfast/backend/format/tabular"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
@@ -36,7 +32,7 @@ func exportRecords(ctx context.Context, r *site.ReadContext, in *exportRecordsIn
 	if err != nil {
 		return nil, err
 	}
-	columns, err := tableColumns(op, kind, in.Columns, in.Headings)
+	columns, err := site.TableColumns(op, kind, in.Columns, in.Headings)
 	if err != nil {
 		return nil, err
 	}
@@ -72,51 +68,4 @@ func exportRecords(ctx context.Context, r *site.ReadContext, in *exportRecordsIn
 			return table.Close()
 		},
 	)), nil
-}
-
-// tableColumns returns the export columns named in wanted; headings replaces their default headings by position. If wanted is empty, it
-// ignores headings and returns every field that fits in a table, the created and changed times and, for records without numbers, the kind.
-// An unknown column is fault.Invalid.
-func tableColumns(op string, kind *record.Kind, wanted, headings []string) ([]site.TableColumn, error) {
-	var known []site.TableColumn
-	for _, field := range kind.Fields {
-		if field.Rule != record.RuleList && field.Type != record.TypeEntry && !field.Hidden && !record.IsPlacementField(field.Name) {
-			known = append(known, site.TableColumn{Name: field.Name, Heading: kind.ReleasedLabel(field), Label: i18n.Term(field.Label)})
-		}
-	}
-	fields := len(known)
-	known = append(known, site.BuiltInColumns...)
-	for _, counted := range kind.Counted {
-		known = append(known, site.TableColumn{Name: counted.Name, Heading: counted.Label, Label: i18n.Term(counted.Label)})
-	}
-	if len(wanted) == 0 {
-		columns := known[:fields+2] // including the created and changed times
-		if kind.Prefix == "" {      // without record numbers, an import needs the kind
-			columns = append(columns, site.KindColumn)
-		}
-		return inReleasedOrder(kind.Name, columns), nil
-	}
-	columns := make([]site.TableColumn, 0, len(wanted))
-	for i, name := range wanted {
-		at := slices.IndexFunc(known, func(c site.TableColumn) bool { return c.Name == name || c.Name == kind.ResolveFieldName(name) })
-		if at < 0 {
-			names := make([]string, 0, len(known))
-			for _, column := range known {
-				names = append(names, column.Name)
-			}
-			return nil, fault.New(
-				fault.Invalid, op,
-				i18n.T(
-					"api.unknownColumn", "The record type “{{.kind}}” has no column “{{.column}}”. Available: {{.available}}.", "kind",
-					i18n.Term(kind.Label), "column", name, "available", strings.Join(names, ", "),
-				),
-			)
-		}
-		column := known[at]
-		if i < len(headings) {
-			column.Heading, column.Label = headings[i], i18n.Verbatim(headings[i])
-		}
-		columns = append(columns, column)
-	}
-	return columns, nil
 }

@@ -1,106 +1,21 @@
 package api
 
 import (
-	"context"
 	"net/http"
-	"slices"
-	"strings"
 
-	"holdfast/backend/core/i18n"
-	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
-	"holdfast/backend/engine/record"
-	"holdfast/backend/engine/trait"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
 )
-
-// RestrictionOptions is what a form needs to offer the restriction of a record.
-type RestrictionOptions struct {
-	Available bool      `json:"available" doc:"false while a node runs a release that does not know restricted records"`
-	Default   *site.Ref `json:"default,omitempty" doc:"the team to which a new record is restricted unless it names another"`
-}
-
-type restrictionInput struct {
-	Kind     string `query:"kind" doc:"the kind of a new record; without it there is no default"`
-	Category string `query:"category" doc:"the new record's category"`
-	Form     string `query:"form" doc:"the key of the request form from which it is created"`
-}
-
-// TeamReaders says who can read the records that are restricted to a team.
-type TeamReaders struct {
-	Team     site.Ref   `json:"team"`
-	Members  []site.Ref `json:"members" doc:"its active members by name; a membership counts once it is committed"`
-	IsMember bool       `json:"isMember" doc:"the current user is one of them"`
-
-	Outsiders []site.Ref `json:"outsiders,omitempty" doc:"for a member on a shared desktop: its other users who are not members"`
-}
 
 // registerRestriction adds the routes that tell a client whether records can be restricted, and who could then read them.
 func (s *routes) registerRestriction(router *web.Router) {
 	web.Handle(
 		router, http.MethodGet, "/restriction", "restriction-options", "Get whether records can be restricted, and a new record's default",
-		web.WithReadContext(s.Server, restrictionOptions),
+		web.WithReadContext(s.Server, site.GetRestrictionOptions),
 	)
 	web.Handle(
 		router, http.MethodGet, "/teams/{id}/readers", "team-readers", "List who can read the records that are restricted to a team",
-		web.OfRecord(s.Server, identity.Team, teamReaders),
+		web.OfRecord(s.Server, identity.Team, site.ListTeamReaders),
 	)
-}
-
-// restrictionOptions reports whether all nodes know restricted records, and the team to which the described record would be restricted.
-func restrictionOptions(_ context.Context, r *site.ReadContext, in *restrictionInput) (RestrictionOptions, error) {
-	team, err := DefaultRestriction(r.Services, in.Kind, in.Category, in.Form)
-	return RestrictionOptions{Available: r.Desk.Features().IsOn(desk.RestrictedRecords), Default: r.Ref(team)}, err
-}
-
-// DefaultRestriction returns the team to which the configuration restricts a new record, or zero. A request form's category replaces the
-// given one.
-func DefaultRestriction(se *site.Services, kind, category, formKey string) (record.ID, error) {
-	for _, form := range se.Config.Published().Forms() {
-		if form.Key == formKey {
-			category = form.Category
-		}
-	}
-	fields := map[string]record.Value{"category": record.Text(category), trait.FieldForm: record.Text(formKey)}
-	return se.Desk.Restrictions().DefaultRestriction(se.Store, kind, fields)
-}
-
-// teamReaders returns a team's members, sorted by name. It fails with fault.NotFound if the id is not a team's.
-func teamReaders(_ context.Context, r *site.ReadContext, team *record.State) (TeamReaders, error) {
-	people := r.Tables.For(identity.Person).Matching(map[string][]string{identity.FieldTeam: {team.ID.String()}})
-	for _, listed := range team.Refs(identity.FieldMembers) {
-		if !slices.Contains(people, listed) {
-			people = append(people, listed)
-		}
-	}
-	people = slices.DeleteFunc(people, func(person record.ID) bool { return !identity.IsMember(r.Store, person, team.ID) })
-	members := r.Refs(people)
-	slices.SortFunc(members, func(a, b site.Ref) int { return strings.Compare(strings.ToLower(a.Title), strings.ToLower(b.Title)) })
-	readers := TeamReaders{Team: *r.Ref(team.ID), Members: members, IsMember: slices.Contains(people, r.Actor.Person)}
-	if device := site.OwnDesktop(r.Services); device != nil && readers.IsMember {
-		isMember := func(person record.ID) bool { return slices.Contains(people, person) }
-		readers.Outsiders = r.Refs(slices.DeleteFunc(identity.PeopleOf(device), isMember))
-	}
-	return readers, nil
-}
-
-// spaceLabel is SpaceLabel with the team's name as this device knows it.
-func spaceLabel(v *site.Services, space record.Space) i18n.Text {
-	if team := v.Ref(space.Team()); team != nil {
-		return SpaceLabel(space, team.Title)
-	}
-	return SpaceLabel(space, "")
-}
-
-// SpaceLabel names a space for people. A restricted space is named by its site and by team, which is empty if the name is unknown.
-func SpaceLabel(space record.Space, team string) i18n.Text {
-	if !space.IsRestricted() {
-		return i18n.Verbatim(string(space))
-	}
-	within := string(space.Unrestricted())
-	if team == "" {
-		return i18n.T("api.restrictedSpaceUnnamed", "{{.site}}, restricted", "site", within)
-	}
-	return i18n.T("api.restrictedSpace", "{{.site}}, restricted to {{.team}}", "site", within, "team", team)
 }

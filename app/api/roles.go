@@ -1,142 +1,19 @@
 package api
 
 import (
-	"context"
 	"net/http"
-	"slices"
-	"strings"
 
-	"holdfast/backend/core/fault"
-	"holdfast/backend/core/i18n"
-	"holdfast/backend/engine/config"
-	"holdfast/backend/engine/identity"
-	"holdfast/backend/engine/policy"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
 )
-
-// RoleMatrix shows the roles of the configuration draft with their rights.
-type RoleMatrix struct {
-	Roles    []RoleView           `json:"roles" doc:"empty while their files have problems"`
-	Areas    []site.RightArea     `json:"areas"`
-	Rules    map[string]bool      `json:"rules" doc:"whether each access rule, such as change_approval, is turned on"`
-	Problems []site.ConfigProblem `json:"problems"`
-	Followed []i18n.Text          `json:"followed" doc:"after an edit: the rights that changed too, because they are inherited from the edited one"`
-}
-
-// RoleView is one role.
-type RoleView struct {
-	Key         string `json:"key"`
-	Label       string `json:"label"`
-	Description string `json:"description"`
-	Everything  bool   `json:"everything" doc:"it has all rights, including those of later releases"`
-	People      int    `json:"people" doc:"how many people have it"`
-}
-
-// RoleEdit is one edit of the roles matrix.
-type RoleEdit struct {
-	Op          string `json:"op" enum:"grant,revoke,inherit,add,rename,remove,enable,disable"`
-	Role        string `json:"role,omitempty" maxLength:"64" doc:"a role's key"`
-	Name        string `json:"name,omitempty" doc:"for grant and revoke: a right or a wildcard; for inherit: an area; otherwise a rule"`
-	Label       string `json:"label,omitempty" maxLength:"200" doc:"for add and rename"`
-	Description string `json:"description,omitempty" maxLength:"1000" doc:"for add and rename"`
-}
 
 // registerRoles adds the routes that read and edit the roles of the configuration draft.
 func (s *routes) registerRoles(router *web.Router) {
 	web.Handle(
 		router, http.MethodGet, "/config/roles", "role-matrix", "Show the draft's roles and their rights",
-		web.WithoutInput(s.Server, roleMatrix),
+		web.WithoutInput(s.Server, site.BuildRoleMatrix),
 	)
 	web.Handle(
-		router, http.MethodPost, "/config/roles", "edit-roles", "Edit the roles in the draft", web.WithBody(s.Server, editRoles),
+		router, http.MethodPost, "/config/roles", "edit-roles", "Edit the roles in the draft", web.WithBody(s.Server, site.EditRoles),
 	)
-}
-
-// accessRules returns the switches of an Access by their names in the configuration.
-func accessRules(access *config.Access) map[string]*bool {
-	return map[string]*bool{
-		"change_approval": &access.Duties.ChangeApproval, "access_grants": &access.Duties.AccessGrants,
-		"require_permission": &access.Exports.RequirePermission, "shared_approver": &access.Duties.SharedApprover,
-	}
-}
-
-// roleMatrix returns the matrix of the draft.
-func roleMatrix(ctx context.Context, r *site.ReadContext) (RoleMatrix, error) {
-	access, problems, err := r.Config.Access(ctx)
-	matrix := RoleMatrix{
-		Roles: []RoleView{}, Areas: []site.RightArea{}, Rules: map[string]bool{}, Problems: problems, Followed: []i18n.Text{},
-	}
-	if access.Policy == nil {
-		return matrix, err
-	}
-	for _, role := range access.Policy.Roles() {
-		matrix.Roles = append(matrix.Roles, RoleView{
-			Key: role.Key, Label: role.Label, Description: role.Description, Everything: slices.Contains(role.May, policy.Everything),
-			People: len(r.Desk.Having(identity.Person, map[string][]string{identity.FieldRoles: {role.Key}})),
-		})
-	}
-	for name, isOn := range accessRules(&access) {
-		matrix.Rules[name] = *isOn
-	}
-	matrix.Areas = r.RightAreas(access.Policy)
-	return matrix, nil
-}
-
-// editRoles saves one edit of the matrix in the draft, and returns the new matrix.
-func editRoles(ctx context.Context, r *site.ReadContext, in *RoleEdit) (RoleMatrix, error) {
-	followed := []i18n.Text{}
-	err := r.Config.EditAccess(ctx, func(before config.Access) (config.Access, error) {
-		after, err := in.apply(before)
-		if err == nil && (in.Op == "grant" || in.Op == "revoke") && in.Name != policy.Everything {
-			followed = followingRights(before.Policy, after.Policy, in.Role, policy.AreaOf(in.Name))
-		}
-		return after, err
-	})
-	if err != nil {
-		return RoleMatrix{}, err
-	}
-	matrix, err := roleMatrix(ctx, r)
-	matrix.Followed = followed
-	return matrix, err
-}
-
-// apply returns the roles and access rules as they are after the edit, without saving them. It fails with fault.Conflict if a role to add
-// exists already, or one to rename does not.
-func (e *RoleEdit) apply(access config.Access) (_ config.Access, err error) {
-	const op = "api.editRoles"
-	switch roles, label := access.Policy, strings.TrimSpace(e.Label); e.Op {
-	case "grant", "revoke":
-		access.Policy, err = roles.WithRight(e.Role, e.Name, e.Op == "grant")
-	case "inherit":
-		access.Policy, err = roles.WithInheritance(e.Name)
-	case "remove":
-		access.Policy, err = roles.WithoutRole(e.Role)
-	case "add", "rename":
-		if label == "" {
-			return access, fault.New(fault.Invalid, op, i18n.T("api.roleNeedsName", "Enter a name for the role."))
-		}
-		if roles.Has(e.Role) != (e.Op == "rename") {
-			return access, fault.New(fault.Conflict, op, i18n.T("api.rolesChanged", "The roles were changed elsewhere. Reload the page."))
-		}
-		access.Policy, err = roles.WithRole(e.Role, label, strings.TrimSpace(e.Description))
-	default:
-		rule := accessRules(&access)[e.Name]
-		if rule == nil {
-			return access, fault.New(fault.Invalid, op, i18n.T("api.unknownRule", "There is no access rule “{{.name}}”.", "name", e.Name))
-		}
-		*rule = e.Op == "enable"
-	}
-	return access, err
-}
-
-// followingRights returns the labels of the rights outside an area that a role has gained or lost between two policies.
-func followingRights(before, after *policy.Policy, role, area string) []i18n.Text {
-	labels := []i18n.Text{}
-	for _, action := range after.Actions() {
-		if policy.AreaOf(action.Name) != area && (before.Holders(action.Name)[role] == "") != (after.Holders(action.Name)[role] == "") {
-			labels = append(labels, i18n.Term(action.Label))
-		}
-	}
-	return labels
 }

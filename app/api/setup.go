@@ -11,29 +11,22 @@ import (
 
 // Setup says whether this device has a site, and which.
 type Setup struct {
-	Ready              bool      `json:"ready" doc:"false until the first-run setup is complete"`
-	Version            string    `json:"version"`
-	DataFolder         string    `json:"dataFolder"`
-	Zone               string    `json:"zone" doc:"the IANA time zone in which times are shown and read: the site's, or else this computer's"`
-	Person             *site.Ref `json:"person,omitempty"`
-	Site               *SiteName `json:"site,omitempty"`
-	Locked             string    `json:"locked,omitempty" enum:"passphrase_missing,passphrase_wrong,keyring_missing,keyring_changed" doc:"why the data folder is locked; see /setup/unlock"`
-	Wiped              i18n.Text `json:"wiped,omitzero" doc:"a notice that this device's data was erased, and who ordered it"`
-	Recovery           string    `json:"recovery,omitempty" doc:"the recovery code of a folder that was just encrypted; shown only once"`
-	UnconfirmedSecrets bool      `json:"unwritten,omitempty" doc:"secrets created with keep=true are not yet confirmed as written down; see /setup/secrets"`
+	Ready              bool           `json:"ready" doc:"false until the first-run setup is complete"`
+	Version            string         `json:"version"`
+	DataFolder         string         `json:"dataFolder"`
+	Zone               string         `json:"zone" doc:"the IANA time zone in which times are shown and read: the site's, or else this computer's"`
+	Person             *site.Ref      `json:"person,omitempty"`
+	Site               *site.SiteName `json:"site,omitempty"`
+	Locked             string         `json:"locked,omitempty" enum:"passphrase_missing,passphrase_wrong,keyring_missing,keyring_changed" doc:"why the data folder is locked; see /setup/unlock"`
+	Wiped              i18n.Text      `json:"wiped,omitzero" doc:"a notice that this device's data was erased, and who ordered it"`
+	Recovery           string         `json:"recovery,omitempty" doc:"the recovery code of a folder that was just encrypted; shown only once"`
+	UnconfirmedSecrets bool           `json:"unwritten,omitempty" doc:"secrets created with keep=true are not yet confirmed as written down; see /setup/secrets"`
 }
 
 // Secrets holds the recovery secrets that the user must write down. They stay in the data folder until the user confirms that.
 type Secrets struct {
 	RecoveryKey  string `json:"recoveryKey,omitempty" doc:"recovers the cluster when its nodes are lost"`
 	RecoveryCode string `json:"recoveryCode,omitempty" doc:"unlocks the encrypted data folder"`
-}
-
-// SiteName is a site's code and name.
-type SiteName struct {
-	Code string `json:"code"`
-	Name string `json:"name"`
-	Zone string `json:"zone,omitempty" doc:"the site's IANA time zone, returned by /setup; omitted if the site has none"`
 }
 
 type firstSiteInput struct {
@@ -135,7 +128,7 @@ func (s *routes) currentSetup() (Setup, error) {
 
 // describeSite sets the actor's site in setup, and its time zone, or else this computer's.
 func (s *routes) describeSite(setup *Setup, v *site.Services) {
-	setup.Zone, setup.Site = s.program.ComputerZone().String(), &SiteName{Code: v.Actor.Site, Name: v.SiteName(v.Actor.Site)}
+	setup.Zone, setup.Site = s.program.ComputerZone().String(), &site.SiteName{Code: v.Actor.Site, Name: v.SiteName(v.Actor.Site)}
 	if zone, set := v.Desk.SiteZone(v.Actor.Site); set {
 		setup.Zone, setup.Site.Zone = zone.String(), zone.String()
 	}

@@ -3,17 +3,10 @@ package api
 import (
 	"context"
 	"net/http"
-	"slices"
-	"strconv"
 
-	"holdfast/backend/core/i18n"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
-	"holdfast/sync/generation"
 )
-
-// upToDate is the sync state in which a peer has everything that this device has.
-const upToDate = "up_to_date"
 
 // RecoveryKey is the key with which a cluster is recovered when most of its nodes are lost.
 type RecoveryKey struct {
@@ -36,7 +29,7 @@ const (
 // and invites.
 func (s *routes) registerSync(router *web.Router) {
 	s.registerBackups(router)
-	web.Handle(router, http.MethodGet, "/sync", "sync-status", "Get the sync status", web.WithoutInput(s.Server, syncStatusView))
+	web.Handle(router, http.MethodGet, "/sync", "sync-status", "Get the sync status", web.WithoutInput(s.Server, site.SyncStatusView))
 	web.Handle(
 		router, http.MethodPost, "/sync/pause", "sync-pause", "Pause syncing and work offline", web.WithoutInput(s.Server, syncPause),
 	)
@@ -51,15 +44,15 @@ func (s *routes) registerSync(router *web.Router) {
 		"/sync/give-up",
 		"give-up-changes",
 		"Discard edits that are blocked or parked because their record no longer exists",
-		web.WithBody(s.Server, discardEdits),
+		web.WithBody(s.Server, site.DiscardEdits),
 	)
 	web.Handle(
 		router, http.MethodPost, "/sync/retry", "retry-change",
-		"Retry an edit that was not applied, against the current record", web.WithBody(s.Server, retryEdit),
+		"Retry an edit that was not applied, against the current record", web.WithBody(s.Server, site.RetryEdit),
 	)
 	web.Handle(
 		router, http.MethodGet, "/sync/delays", "sync-delays", "List the work that waits for the end of an outage",
-		web.WithoutInput(s.Server, listDelays),
+		web.WithoutInput(s.Server, site.ListDelays),
 	)
 	web.Handle(
 		router, http.MethodGet, "/sync/members", "sync-members", "List the nodes of the Raft cluster",
@@ -76,11 +69,11 @@ func (s *routes) registerSync(router *web.Router) {
 	web.Handle(
 		router, http.MethodGet, "/sync/renumbered", "sync-renumbered",
 		"List the records that were renumbered when the cluster was recovered",
-		web.WithoutInput(s.Server, listRenumbered),
+		web.WithoutInput(s.Server, site.ListRenumbered),
 	)
 	web.Handle(
 		router, http.MethodGet, "/sync/care", "sync-care", "Get the cluster's recovery status and health checks",
-		web.WithoutInput(s.Server, getClusterHealth),
+		web.WithoutInput(s.Server, site.GetClusterHealth),
 	)
 	web.Handle(
 		router,
@@ -109,66 +102,6 @@ func (s *routes) registerSync(router *web.Router) {
 	)
 }
 
-// syncStatusView returns the sync layer's status, completed with the tentative edit count, each space's position, clock and corruption
-// notices, and the number of conflicts to decide. A full disk hides the outage and, unless the device is revoked, replaces the message.
-func syncStatusView(ctx context.Context, r *site.ReadContext) (site.SyncStatus, error) {
-	status := r.Sync.Status()
-	status.Waiting = r.Store.PendingCount()
-	status.Device.Person, status.Device.Site = r.Ref(r.Actor.Person), r.Actor.Site
-	if known := r.DeviceName(r.Device); known.Name != "" { // a device that was just restored has no record yet
-		status.Device.NamedID = known
-	}
-	health := r.Store.Health()
-	if !health.ClockSuspicion.IsZero() {
-		status.Clock = site.ClockStatus{Suspicious: true, Sentence: health.ClockSuspicion}
-	}
-	if status.Disk = site.DiskStatusOf(health.Disk); status.Disk != nil && !status.Revoked {
-		status.Sentence = status.Disk.Sentence
-	}
-	if status.Disk != nil { // the full disk, not the nodes, stops the sync, and the outage notice would claim that work is saved
-		status.Outage = nil
-	}
-	if health.TablesDamaged {
-		status.Notices = append(status.Notices, site.CorruptionCheck)
-	}
-	// incomplete data is not restored automatically
-	incomplete := slices.ContainsFunc(status.Notices, func(notice site.Check) bool { return notice.Name == "incomplete" })
-	if health.Rebuilt != "" && !incomplete {
-		status.Notices = append(
-			status.Notices, site.Check{Name: "rebuilt", Sentence: site.RebuiltMessage(health.Rebuilt), About: health.Rebuilt},
-		)
-	}
-	status.Spaces = []site.SpaceStatus{}
-	for _, f := range r.Store.Frontiers() {
-		status.Spaces = append(status.Spaces, site.SpaceStatus{
-			Space: string(f.Space), Label: spaceLabel(r.Services, f.Space), Generation: generation.Name(f.Generation),
-			Commit: strconv.FormatUint(f.Commit, 10), Digest: f.Digest.String(), Pending: r.Store.PendingIn(f.Space),
-		})
-	}
-	decisions, err := site.CountDecisions(ctx, r.Services)
-	status.Decisions = decisions
-	status.Sentence = appendDecisionCount(status.State, status.Sentence, decisions)
-	return status, err
-}
-
-// appendDecisionCount adds the number of sync conflicts and parked edits to the sync status message, unless it is zero. It replaces the
-// message of a device that is up to date, which can still have conflicts.
-func appendDecisionCount(state string, message i18n.Text, decisions int) i18n.Text {
-	if decisions == 0 {
-		return message
-	}
-	if state == upToDate {
-		message = i18n.T("api.everythingSynced", "Everything is synced.")
-	}
-	return i18n.Join(
-		" ", message,
-		i18n.N(
-			"api.syncConflicts", decisions, "{{.count}} sync conflict needs a decision.",
-			"{{.count}} sync conflicts need a decision.",
-		),
-	)
-}
-
 type BackupInputBody struct {
 	File string `json:"file" doc:"an absolute path on this computer; the file must not exist"`
 }
@@ -193,7 +126,7 @@ func syncPause(ctx context.Context, r *site.ReadContext) (site.SyncStatus, error
 	if err := r.Sync.Pause(); err != nil {
 		return site.SyncStatus{}, err
 	}
-	return syncStatusView(ctx, r)
+	return site.SyncStatusView(ctx, r)
 }
 
 // syncResume resumes synchronisation after a pause, and responds with the sync status.
@@ -201,7 +134,7 @@ func syncResume(ctx context.Context, r *site.ReadContext) (site.SyncStatus, erro
 	if err := r.Sync.Resume(); err != nil {
 		return site.SyncStatus{}, err
 	}
-	return syncStatusView(ctx, r)
+	return site.SyncStatusView(ctx, r)
 }
 
 // listMembers responds with the nodes of the Raft cluster and their health.

@@ -10,7 +10,6 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/site"
@@ -85,7 +84,7 @@ func (p *Phone) Upload(t testing.TB, action PhoneAction, content []byte) {
 	offset := 0
 	for chunk := range slices.Chunk(content, limit.BlobChunkBytes) {
 		body := Fields{"size": len(content), "offset": offset, "data": chunk}
-		Call[api.PhoneUpload](t, p.App, http.MethodPut, "/phone/uploads/"+action.ID, body)
+		Call[site.PhoneUpload](t, p.App, http.MethodPut, "/phone/uploads/"+action.ID, body)
 		offset += len(chunk)
 	}
 }

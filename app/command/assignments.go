@@ -15,7 +15,6 @@ import (
 	"github.com/google/uuid"
 	"github.com/spf13/cobra"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/finding"
 	"holdfast/backend/core/formerlabel"
@@ -104,7 +103,7 @@ func (e *environment) changeCommand() *cobra.Command {
 
 // editRecord saves the field=value arguments in typed as one edit of the record found. It does nothing if there are none, and does not wait
 // for the commit.
-func editRecord(ctx context.Context, conn *client, kind *api.KindDetail, found *api.RecordDetail, typed []string) error {
+func editRecord(ctx context.Context, conn *client, kind *site.KindDetail, found *site.RecordDetail, typed []string) error {
 	if len(typed) == 0 {
 		return nil
 	}
@@ -126,7 +125,7 @@ func (e *environment) printWhenCommitted(ctx context.Context, conn *client, id s
 	if err := e.awaitCommit(ctx, conn); err != nil {
 		return err
 	}
-	var now api.RecordDetail
+	var now site.RecordDetail
 	if err := conn.call(ctx, http.MethodGet, "/records/"+id, nil, &now); err != nil {
 		if restricted, is := errors.AsType[*restrictedRecord](err); is {
 			return printPlaceholder(e, &restricted.placeholder, confirmation)
@@ -158,7 +157,7 @@ type assignment struct {
 
 // parseAssignment parses field=value, field+=value or field-=value. It fails if there is no "=", if the kind has no such field, or if
 // "-=" is used on a field that is not a set.
-func parseAssignment(kind *api.KindDetail, typed string) (assignment, error) {
+func parseAssignment(kind *site.KindDetail, typed string) (assignment, error) {
 	name, word, separated := strings.Cut(typed, "=")
 	a := assignment{value: word}
 	if cut := len(name) - 1; separated && cut > 0 && (name[cut] == '+' || name[cut] == '-') {
@@ -183,7 +182,7 @@ func parseAssignment(kind *api.KindDetail, typed string) (assignment, error) {
 }
 
 // findField returns the index of the field with a name or label, or -1. "title" and "name" both find the kind's title field.
-func findField(kind *api.KindDetail, word string) int {
+func findField(kind *site.KindDetail, word string) int {
 	isNamed := func(f site.FieldMeta) bool {
 		return f.Name == word || f.Name == record.CustomFieldPrefix+word || strings.EqualFold(f.Label, word)
 	}
@@ -206,7 +205,7 @@ func findField(kind *api.KindDetail, word string) int {
 
 // invalidAssignmentError returns the error for a bad field=value argument, typed. If separated is false, the argument has no "=".
 // Otherwise name is not a field of the kind, and the error suggests the most similar one.
-func invalidAssignmentError(kind *api.KindDetail, typed, name string, separated bool) error {
+func invalidAssignmentError(kind *site.KindDetail, typed, name string, separated bool) error {
 	const op = "command.field"
 	names, labels := make([]string, 0, len(kind.Fields)), map[string]string{}
 	for _, field := range kind.Fields {
@@ -243,7 +242,7 @@ func invalidAssignmentError(kind *api.KindDetail, typed, name string, separated 
 	return fault.New(fault.Invalid, op, unknownFieldMessage(kind, name, names))
 }
 
-func unknownFieldMessage(kind *api.KindDetail, name string, available []string) i18n.Text {
+func unknownFieldMessage(kind *site.KindDetail, name string, available []string) i18n.Text {
 	return i18n.T(
 		"command.unknownField", "“{{.kind}}” has no field called “{{.name}}”. Available fields: {{.fields}}.", "kind",
 		i18n.Term(kind.Label), "name", name, "fields", strings.Join(available, ", "),
@@ -251,7 +250,7 @@ func unknownFieldMessage(kind *api.KindDetail, name string, available []string) 
 }
 
 // parseInitialFields converts assignments into the field values of a new record.
-func parseInitialFields(ctx context.Context, conn *client, kind *api.KindDetail, typed []string) (map[string]any, error) {
+func parseInitialFields(ctx context.Context, conn *client, kind *site.KindDetail, typed []string) (map[string]any, error) {
 	fields := map[string]any{}
 	for _, argument := range typed {
 		a, err := parseAssignment(kind, argument)
@@ -294,7 +293,7 @@ func parseInitialFields(ctx context.Context, conn *client, kind *api.KindDetail,
 // buildOperations converts assignments into the operations of an edit. A workflow transition comes last and carries the fields that it
 // requires.
 func buildOperations(
-	ctx context.Context, conn *client, kind *api.KindDetail, found *api.RecordDetail, typed []string,
+	ctx context.Context, conn *client, kind *site.KindDetail, found *site.RecordDetail, typed []string,
 ) ([]site.MutationRequest, error) {
 	var operations []site.MutationRequest
 	var step *site.MutationRequest
@@ -336,7 +335,7 @@ func buildOperations(
 }
 
 // clearSet returns the operations that remove every member of a record's set field.
-func clearSet(found *api.RecordDetail, name string) (removals []site.MutationRequest) {
+func clearSet(found *site.RecordDetail, name string) (removals []site.MutationRequest) {
 	if at := slices.IndexFunc(found.Fields, func(f site.FieldView) bool { return f.Name == name }); at >= 0 {
 		members, _ := found.Fields[at].Value.([]any)
 		for _, member := range members {
@@ -348,23 +347,23 @@ func clearSet(found *api.RecordDetail, name string) (removals []site.MutationReq
 
 // isRequiredByTransition reports whether the transition to a state requires a field. If the state is not directly reachable, it reports
 // whether any transition does.
-func isRequiredByTransition(kind *api.KindDetail, found *api.RecordDetail, state, field string) bool {
+func isRequiredByTransition(kind *site.KindDetail, found *site.RecordDetail, state, field string) bool {
 	if at := findTransition(found, state); at >= 0 {
 		return slices.ContainsFunc(found.Next[at].Required, func(f site.FormField) bool { return f.Name == field })
 	}
-	return slices.ContainsFunc(kind.States, func(s api.StateDetail) bool {
-		return slices.ContainsFunc(s.Steps, func(step api.StateTransition) bool { return slices.Contains(step.Required, field) })
+	return slices.ContainsFunc(kind.States, func(s site.StateDetail) bool {
+		return slices.ContainsFunc(s.Steps, func(step site.StateTransition) bool { return slices.Contains(step.Required, field) })
 	})
 }
 
 // findTransition returns the index of the record's available transition to a state, or -1.
-func findTransition(found *api.RecordDetail, state string) int {
+func findTransition(found *site.RecordDetail, state string) int {
 	return slices.IndexFunc(found.Next, func(s site.Transition) bool { return s.To == state })
 }
 
 // checkReachable refuses a transition to a state that, according to a dry run, cannot be reached from the current one. The leader would
 // only park such an edit for review. It checks nothing if step is not a transition, or if the record offers no transitions at all.
-func checkReachable(ctx context.Context, conn *client, found *api.RecordDetail, step site.MutationRequest) error {
+func checkReachable(ctx context.Context, conn *client, found *site.RecordDetail, step site.MutationRequest) error {
 	if step.Op != string(record.OpTransition) || len(found.Next) == 0 || findTransition(found, step.To) >= 0 {
 		return nil
 	}
@@ -380,7 +379,7 @@ func checkReachable(ctx context.Context, conn *client, found *api.RecordDetail, 
 }
 
 // unreachableStateError lists the transitions that are available instead of the requested one.
-func unreachableStateError(found *api.RecordDetail, step site.MutationRequest) error {
+func unreachableStateError(found *site.RecordDetail, step site.MutationRequest) error {
 	now := ""
 	for _, field := range found.Fields {
 		if field.Name == step.Field {
@@ -403,7 +402,7 @@ func unreachableStateError(found *api.RecordDetail, step site.MutationRequest) e
 }
 
 // withTransitionFieldsHint adds example arguments for the missing fields to the error of a refused transition.
-func withTransitionFieldsHint(err error, found *api.RecordDetail, changes []site.MutationRequest) error {
+func withTransitionFieldsHint(err error, found *site.RecordDetail, changes []site.MutationRequest) error {
 	if err == nil || fault.CodeOf(err) != workflow.FieldMissing {
 		return err
 	}
@@ -435,7 +434,7 @@ func withTransitionFieldsHint(err error, found *api.RecordDetail, changes []site
 }
 
 // withRequiredFieldsHint adds example arguments for the missing fields to the error of a refused new record.
-func withRequiredFieldsHint(err error, kind *api.KindDetail, fields map[string]any) error {
+func withRequiredFieldsHint(err error, kind *site.KindDetail, fields map[string]any) error {
 	if !fault.Is(err, workflow.FieldMissing) {
 		return err
 	}
@@ -476,7 +475,7 @@ func exampleValues(choices []site.Choice) string {
 // operationFor converts an assignment into the operation that suits its field's merge rule: a transition for a state, a text edit for
 // merged text, an add or (with a minus sign) a removal for a set, an append for a list, and otherwise a plain set. The seen edits and the
 // base text come from found, the record as it was fetched.
-func operationFor(a *assignment, value any, found *api.RecordDetail) site.MutationRequest {
+func operationFor(a *assignment, value any, found *site.RecordDetail) site.MutationRequest {
 	operation := site.MutationRequest{Op: string(record.OpSet), Field: a.field.Name, Value: value}
 	at := slices.IndexFunc(found.Fields, func(f site.FieldView) bool { return f.Name == a.field.Name })
 	if at >= 0 {
@@ -609,7 +608,7 @@ func unknownReferenceError(field *site.FieldMeta, word string) error {
 
 // currentPersonID returns the id of the person who uses this device.
 func currentPersonID(ctx context.Context, conn *client) (any, error) {
-	var me api.Me
+	var me site.Me
 	if err := conn.call(ctx, http.MethodGet, "/me", nil, &me); err != nil {
 		return nil, err
 	}
@@ -687,7 +686,7 @@ func resolveRecordID(ctx context.Context, conn *client, word, kind string) (stri
 	if kind != "" {
 		query.Set("kind", kind)
 	}
-	var result api.SearchResult
+	var result site.SearchResult
 	if err := conn.call(ctx, http.MethodGet, "/search?"+query.Encode(), nil, &result); err != nil {
 		return "", err
 	}

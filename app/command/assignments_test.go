@@ -5,7 +5,6 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
@@ -41,7 +40,7 @@ func TestRecordIsFoundByShortNumber(t *testing.T) {
 }
 
 func TestUnknownFieldSuggestsTheNearest(t *testing.T) {
-	kind := &api.KindDetail{}
+	kind := &site.KindDetail{}
 	kind.Label = "Incident"
 	for _, name := range []string{"title", "channel", "resolution_text"} {
 		kind.Fields = append(kind.Fields, site.FieldMeta{Name: name, Label: map[string]string{"resolution_text": "Resolution"}[name]})
@@ -59,7 +58,7 @@ func TestUnknownFieldSuggestsTheNearest(t *testing.T) {
 }
 
 func TestRefusedTransitionExplainsWhatToDo(t *testing.T) {
-	found := &api.RecordDetail{}
+	found := &site.RecordDetail{}
 	found.Fields = []site.FieldView{{Name: "status", Value: "new", Display: "New"}, {Name: "resolution_code"}}
 	found.Next = []site.Transition{
 		{
@@ -89,7 +88,7 @@ func TestRefusedTransitionExplainsWhatToDo(t *testing.T) {
 // Some kinds have a title and others a name. Users should not need to know which.
 func TestTitleAndNameAreUnderstoodForEveryKind(t *testing.T) {
 	for title, label := range map[string]string{"title": "Title", "name": "Name"} {
-		kind := &api.KindDetail{}
+		kind := &site.KindDetail{}
 		kind.Title, kind.Fields = title, []site.FieldMeta{{Name: "class", Label: "Class"}, {Name: title, Label: label}}
 		for _, word := range []string{"title", "name", "Name", "Title"} {
 			if a, err := parseAssignment(kind, word+"=x"); err != nil || a.field.Name != title {
@@ -104,7 +103,7 @@ func TestTitleAndNameAreUnderstoodForEveryKind(t *testing.T) {
 
 // Like the API, commands accept a custom field by its key in the configuration file.
 func TestCustomFieldIsFoundByItsKey(t *testing.T) {
-	kind := &api.KindDetail{}
+	kind := &site.KindDetail{}
 	kind.Fields = []site.FieldMeta{{Name: "title"}, {Name: "own_vendor_case", Label: "Case at the vendor"}}
 	for _, word := range []string{"vendor_case", "own_vendor_case", "Case at the vendor"} {
 		if a, err := parseAssignment(kind, word+"=C-77"); err != nil || a.field.Name != "own_vendor_case" {
@@ -124,9 +123,9 @@ func TestLinkTypeIsParsedOrDefaulted(t *testing.T) {
 			t.Errorf("%q is read as %q %q, want %q", typed, as, word, want)
 		}
 	}
-	ofProblem := []api.LinkType{{As: "relates_to"}, {As: "causes", UsualWith: []string{"incident"}}}
+	ofProblem := []site.LinkType{{As: "relates_to"}, {As: "causes", UsualWith: []string{"incident"}}}
 	for kind, want := range map[string]string{"incident": "caused_by", "asset": "relates_to"} {
-		typed := &api.KindDetail{}
+		typed := &site.KindDetail{}
 		typed.Name = kind
 		if got := defaultLinkType(typed, ofProblem); got != want {
 			t.Errorf("a problem mostly is %q to an %s, want %q", got, kind, want)
@@ -153,7 +152,7 @@ func TestADayIsWrittenWithoutATime(t *testing.T) {
 }
 
 func TestRefusedNewRecordListsMissingFields(t *testing.T) {
-	kind := &api.KindDetail{Asked: []string{"caller", "channel"}}
+	kind := &site.KindDetail{Asked: []string{"caller", "channel"}}
 	kind.Fields = []site.FieldMeta{
 		{Name: "title", Required: true},
 		{Name: "caller"},
@@ -169,7 +168,7 @@ func TestRefusedNewRecordListsMissingFields(t *testing.T) {
 }
 
 func TestValuesAreRemovedOnlyFromSetsOfExistingRecords(t *testing.T) {
-	kind := &api.KindDetail{}
+	kind := &site.KindDetail{}
 	kind.Fields = []site.FieldMeta{
 		{Name: "title", Label: "Title", Rule: string(record.RuleRegister)},
 		{Name: "notes", Label: "Notes", Rule: string(record.RuleList)},
@@ -191,7 +190,7 @@ func TestValuesAreRemovedOnlyFromSetsOfExistingRecords(t *testing.T) {
 }
 
 func TestANoteOnANewRecordIsRefusedWithAdvice(t *testing.T) {
-	kind := &api.KindDetail{}
+	kind := &site.KindDetail{}
 	kind.Fields = []site.FieldMeta{{Name: "notes", Label: "Notes", Rule: string(record.RuleList), Type: string(record.TypeEntry)}}
 	_, err := parseInitialFields(t.Context(), nil, kind, []string{"notes+=Called back"})
 	if err == nil || !strings.Contains(fault.SentenceOf(err), "holdfast change") {
@@ -209,7 +208,7 @@ func TestUnknownReferenceSuggestsOnlyACompleteCommand(t *testing.T) {
 }
 
 func TestAnEmptyValueClearsASet(t *testing.T) {
-	kind, found := &api.KindDetail{}, &api.RecordDetail{}
+	kind, found := &site.KindDetail{}, &site.RecordDetail{}
 	kind.Fields = []site.FieldMeta{{Name: "tags", Label: "Tags", Rule: string(record.RuleSet)}}
 	found.Fields = []site.FieldView{{Name: "tags", Value: []any{"a", "b"}}}
 	got, err := buildOperations(t.Context(), nil, kind, found, []string{"tags=", "tags+="})

@@ -115,7 +115,7 @@ func (e *environment) awaitCommit(ctx context.Context, conn *client) error {
 	if conn.mark != nil {
 		request["mark"] = conn.mark
 	}
-	var result api.CommitWaitResult
+	var result site.CommitWaitResult
 	if err := conn.call(ctx, http.MethodPost, "/sync/settle", request, &result); err != nil {
 		return err
 	}

@@ -104,7 +104,7 @@ func (c *client) inviteeRoleNotice(ctx context.Context, request site.InviteReque
 			"command.inviteeNew", "The new person gets the Technician role, or the Administrator role if the cluster has no people yet.",
 		)
 	}
-	var person api.RecordDetail
+	var person site.RecordDetail
 	if err := c.call(ctx, http.MethodGet, "/records/"+request.Person, nil, &person); err != nil {
 		// The invitation exists and is shown only once, so this must not fail the command.
 		return i18n.T("command.inviteeUnknown", "If the person has no role yet, they get the Technician role by joining.")
@@ -296,7 +296,7 @@ func (e *environment) statusCommand() *cobra.Command {
 					if status.Outage == nil {
 						return
 					}
-					var delays api.Delays
+					var delays site.Delays
 					if err := conn.call(c.Context(), http.MethodGet, "/sync/delays", nil, &delays); err != nil {
 						w.println(fault.MessageOf(err)) // the status is printed already, so the command does not fail
 						return
@@ -405,7 +405,7 @@ func printStatus(w printer, status *api.Status, zone *time.Location, labels kind
 }
 
 // printDelays prints the work that is known to wait for the end of an outage, and whether emergency senders are within reach.
-func printDelays(w printer, delays *api.Delays) {
+func printDelays(w printer, delays *site.Delays) {
 	table := tabwriter.NewWriter(w, 0, 4, 2, ' ', 0)
 	fmt.Fprintln(table, "\n"+w.headings(i18n.T("command.columnDelayed", "Delayed"), i18n.T("command.columnCount", "Count")))
 	for _, delay := range delays.Delays {
@@ -429,7 +429,7 @@ func (e *environment) doctorCommand() *cobra.Command {
 		Use: "doctor", Short: e.text(i18n.T("command.doctorShort", "Check all data on this device")), Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return e.withClient(c.Context(), func(conn *client) error {
-				var report api.DoctorReport
+				var report site.DoctorReport
 				if err := conn.call(c.Context(), http.MethodPost, "/doctor", nil, &report); err != nil {
 					return err
 				}

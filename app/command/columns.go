@@ -5,7 +5,6 @@ import (
 	"strings"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/formerlabel"
 	"holdfast/backend/core/i18n"
@@ -34,7 +33,7 @@ const (
 
 // selectColumns resolves the column names that the user chose among the kind's fields, except lists, and the built-in columns. If none are
 // chosen, it returns the kind's default columns. An unknown name is fault.Invalid.
-func selectColumns(kind *api.KindDetail, chosen []string) ([]column, error) {
+func selectColumns(kind *site.KindDetail, chosen []string) ([]column, error) {
 	known := []column{{name: columnNumber, label: i18n.T("command.columnNumber", "Number")}}
 	add := func(c column) {
 		if !slices.ContainsFunc(known, func(k column) bool { return k.name == c.name }) {

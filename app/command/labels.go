@@ -5,7 +5,6 @@ import (
 	"net/http"
 	"strings"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
@@ -17,7 +16,7 @@ type kindLabels map[string]site.KindView
 // fetchKindLabels fetches the labels of all record types, except for JSON and CSV output. A failure is ignored, because it must not
 // hide the command's result.
 func fetchKindLabels(ctx context.Context, e *environment, conn *client) kindLabels {
-	var all api.KindList
+	var all site.KindList
 	if e.asJSON || e.asCSV || conn.call(ctx, http.MethodGet, "/kinds", nil, &all) != nil {
 		return nil
 	}
@@ -89,11 +88,11 @@ type spaceLabels func(space string) i18n.Text
 // not hide the command's result.
 func newSpaceLabels(ctx context.Context, conn *client) spaceLabels {
 	return func(name string) i18n.Text {
-		var team api.RecordDetail
+		var team site.RecordDetail
 		space := record.Space(name)
 		if space.IsRestricted() && conn.call(ctx, http.MethodGet, "/records/"+space.Team().String(), nil, &team) != nil {
-			return api.SpaceLabel(space, "")
+			return site.SpaceLabel(space, "")
 		}
-		return api.SpaceLabel(space, team.Title)
+		return site.SpaceLabel(space, team.Title)
 	}
 }

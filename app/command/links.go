@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/formerlabel"
 	"holdfast/backend/core/i18n"
@@ -28,7 +27,7 @@ type linkEdit struct {
 // extractLinkEdits separates the link arguments from the others, which it returns unchanged. id is the edited record's, or "" for a new
 // one. Invalid links are reported before anything is changed.
 func extractLinkEdits(
-	ctx context.Context, conn *client, kind *api.KindDetail, id string, typed []string,
+	ctx context.Context, conn *client, kind *site.KindDetail, id string, typed []string,
 ) (links []linkEdit, rest []string, err error) {
 	for _, argument := range typed {
 		a, err := parseAssignment(kind, argument)
@@ -50,13 +49,13 @@ func extractLinkEdits(
 
 // resolveLinkEdits looks up the record that one link argument names, and returns the links to add to or remove from record id without
 // saving them. A removal without a link type covers all links between the two records.
-func resolveLinkEdits(ctx context.Context, conn *client, kind *api.KindDetail, id string, a *assignment) ([]linkEdit, error) {
+func resolveLinkEdits(ctx context.Context, conn *client, kind *site.KindDetail, id string, a *assignment) ([]linkEdit, error) {
 	linkType, word := splitLinkType(a.value)
 	other, err := resolveRecordID(ctx, conn, word, "")
 	if err != nil {
 		return nil, err
 	}
-	var otherLinks api.LinkList
+	var otherLinks site.LinkList
 	if err := conn.call(ctx, http.MethodGet, "/records/"+other+"/links", nil, &otherLinks); fault.Is(err, desk.Restricted) {
 		otherLinks.Links, err = linksSeenFrom(ctx, conn, other, id)
 		if err != nil {
@@ -84,14 +83,14 @@ func resolveLinkEdits(ctx context.Context, conn *client, kind *api.KindDetail, i
 
 // linksSeenFrom returns the links between record id and a restricted record, from the latter's point of view. It reads them from record
 // id, because the restricted one cannot be opened. A new record, whose id is "", has none.
-func linksSeenFrom(ctx context.Context, conn *client, restricted, id string) (links []api.LinkView, err error) {
+func linksSeenFrom(ctx context.Context, conn *client, restricted, id string) (links []site.LinkView, err error) {
 	if id == "" {
 		return nil, nil
 	}
 	own, err := fetchLinks(ctx, conn, id)
 	for _, l := range own {
 		if l.Record.ID == restricted {
-			links = append(links, api.LinkView{As: inverseLinkType(l.As), Record: site.RecordSummary{ID: id}})
+			links = append(links, site.LinkView{As: inverseLinkType(l.As), Record: site.RecordSummary{ID: id}})
 		}
 	}
 	return links, err
@@ -116,7 +115,7 @@ func splitLinkType(typed string) (linkType, word string) {
 
 // defaultLinkType returns the link type to use when the user names none: the usual one from a record of kind to the target record, or
 // else "relates to". targetTypes are the link types that the target offers, from its own point of view.
-func defaultLinkType(kind *api.KindDetail, targetTypes []api.LinkType) string {
+func defaultLinkType(kind *site.KindDetail, targetTypes []site.LinkType) string {
 	for _, meaning := range targetTypes {
 		if slices.Contains(meaning.UsualWith, kind.Name) {
 			return inverseLinkType(meaning.As)

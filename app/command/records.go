@@ -17,7 +17,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/formerlabel"
 	"holdfast/backend/core/i18n"
@@ -134,7 +133,7 @@ func (e *environment) listRecords(ctx context.Context, conn *client, name string
 // checkListExport fails with fault.Forbidden if the site enforces export permissions and the user may not export lists. The operator of a
 // node that belongs to no person needs no permission, and a running Holdfast of an earlier release does not know this one.
 func checkListExport(ctx context.Context, conn *client) error {
-	var me api.Me
+	var me site.Me
 	if err := conn.call(ctx, http.MethodGet, "/me", nil, &me); err != nil {
 		return err
 	}
@@ -148,21 +147,21 @@ func checkListExport(ctx context.Context, conn *client) error {
 }
 
 // fetchList fetches pages until it has all records or has reached the limit.
-func fetchList(ctx context.Context, conn *client, kinds []string, flags listFlags) (*api.RecordList, error) {
+func fetchList(ctx context.Context, conn *client, kinds []string, flags listFlags) (*site.RecordList, error) {
 	if flags.text != "" {
 		if err := conn.awaitSearchIndex(ctx); err != nil {
 			return nil, err
 		}
 	}
 	query := url.Values{"kind": kinds, "filter": flags.filters, "sort": {flags.sort}, "q": {flags.text}}
-	list := &api.RecordList{Records: []site.RecordRow{}}
+	list := &site.RecordList{Records: []site.RecordRow{}}
 	for {
 		size := limit.PageRowsMax
 		if flags.limit > 0 {
 			size = min(size, flags.limit-len(list.Records))
 		}
 		query.Set("limit", strconv.Itoa(size))
-		var page api.RecordList
+		var page site.RecordList
 		if err := conn.call(ctx, http.MethodGet, "/records?"+query.Encode(), nil, &page); err != nil {
 			return nil, err
 		}
@@ -182,8 +181,8 @@ func isTicketsAlias(word string) bool {
 
 // findKind fetches the kinds from the API and finds one by its name in the singular or plural, or by its current, former or translated
 // label. "ticket" and "tickets" find incidents. It fails with fault.Invalid if none matches.
-func findKind(ctx context.Context, conn *client, word string) (*api.KindDetail, error) {
-	var all api.KindList
+func findKind(ctx context.Context, conn *client, word string) (*site.KindDetail, error) {
+	var all site.KindList
 	if err := conn.call(ctx, http.MethodGet, "/kinds", nil, &all); err != nil {
 		return nil, err
 	}
@@ -200,7 +199,7 @@ func findKind(ctx context.Context, conn *client, word string) (*api.KindDetail, 
 		}
 		names = append(names, kind.Name)
 	}
-	if at := slices.IndexFunc(all.Kinds, func(kind api.KindDetail) bool { return isTranslationOf(kind.Label, word) }); at >= 0 {
+	if at := slices.IndexFunc(all.Kinds, func(kind site.KindDetail) bool { return isTranslationOf(kind.Label, word) }); at >= 0 {
 		return &all.Kinds[at], nil
 	}
 	return nil, fault.New(
@@ -310,12 +309,12 @@ func (e *environment) showCommand() *cobra.Command {
 
 // findRecord fetches a record by id, number, former number or title, or else as the only hit of a text search. kind restricts the search
 // unless it is "".
-func findRecord(ctx context.Context, conn *client, word, kind string) (*api.RecordDetail, error) {
+func findRecord(ctx context.Context, conn *client, word, kind string) (*site.RecordDetail, error) {
 	id, err := resolveRecordID(ctx, conn, word, kind)
 	if err != nil {
 		return nil, err
 	}
-	var found api.RecordDetail
+	var found site.RecordDetail
 	return &found, conn.call(ctx, http.MethodGet, "/records/"+id, nil, &found)
 }
 
@@ -345,15 +344,15 @@ func formatValue(value any, locale i18n.Locale, zone *time.Location) string {
 }
 
 // fetchLinks returns a record's links in both directions.
-func fetchLinks(ctx context.Context, conn *client, id string) ([]api.LinkView, error) {
-	var found api.LinkList
+func fetchLinks(ctx context.Context, conn *client, id string) ([]site.LinkView, error) {
+	var found site.LinkList
 	err := conn.call(ctx, http.MethodGet, "/records/"+id+"/links", nil, &found)
 	return found.Links, err
 }
 
 // writeRecord prints a record's number and title, its non-empty fields, links, possible duplicates, conversation and allowed
 // transitions.
-func writeRecord(w printer, found *api.RecordDetail, links []api.LinkView, zone *time.Location) {
+func writeRecord(w printer, found *site.RecordDetail, links []site.LinkView, zone *time.Location) {
 	number := found.Provisional
 	if found.Number != nil {
 		number = *found.Number

@@ -20,6 +20,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/site"
 	"holdfast/sync/enrol"
 )
 
@@ -200,7 +201,7 @@ func printRecovered(w printer, done *recovery.Recovered, numberGap uint32) {
 		i18n.T("command.columnDigest", "Digest"),
 	))
 	for _, s := range done.Spaces {
-		fmt.Fprintf(table, "%s\t%d\t%.16s\n", w.text(api.SpaceLabel(record.Space(s.Space), s.Team)), s.Commit, s.Digest)
+		fmt.Fprintf(table, "%s\t%d\t%.16s\n", w.text(site.SpaceLabel(record.Space(s.Space), s.Team)), s.Commit, s.Digest)
 	}
 	// Flushing only fails if the terminal does.
 	_ = table.Flush()

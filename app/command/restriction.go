@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
@@ -39,7 +38,7 @@ func printPlaceholder(e *environment, placeholder *site.RecordView, confirmation
 
 // withRestrictionColumn appends the column of the team to which a record is restricted, if any of the records is. An import of the list
 // then restricts those records again, and the columns that scripts know keep their places.
-func withRestrictionColumn(kind *api.KindDetail, columns []column, records []site.RecordRow) []column {
+func withRestrictionColumn(kind *site.KindDetail, columns []column, records []site.RecordRow) []column {
 	at := findField(kind, record.FieldRestrictedTo)
 	if at < 0 || !slices.ContainsFunc(records, func(r site.RecordRow) bool { return r.RestrictedTo != nil }) {
 		return columns

@@ -5,7 +5,6 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
@@ -14,7 +13,7 @@ import (
 // Links made from the other record are shown too, and flags read "yes" and not "true".
 func TestARecordIsShownWithAllItsLinks(t *testing.T) {
 	number := "PRB-LYO-00001"
-	found := &api.RecordDetail{}
+	found := &site.RecordDetail{}
 	found.Number, found.Title = &number, "VPN closes"
 	found.Fields = []site.FieldView{
 		{Name: "known_error", Label: "Known error", Type: string(record.TypeFlag), Value: true, Display: "true"},
@@ -23,7 +22,7 @@ func TestARecordIsShownWithAllItsLinks(t *testing.T) {
 	found.DuplicateOf = []site.Ref{{Number: "PRB-LYO-00007", Title: "VPN slow"}}
 	found.CreatedAt = time.Date(2026, 3, 2, 8, 0, 0, 0, time.UTC)
 	found.ChangedAt, found.CreatedBy = found.CreatedAt.Add(time.Hour), &site.Ref{Title: "Ana"}
-	links := []api.LinkView{
+	links := []site.LinkView{
 		{As: "causes", Label: "causes", Record: site.RecordSummary{Number: "INC-LYO-00002", Title: "VPN drops"}},
 		{As: "explained_in", Label: "is explained in", Record: site.RecordSummary{Number: "KB-00003", Title: "VPN"}},
 	}
@@ -58,7 +57,7 @@ func TestARecordIsShownWithAllItsLinks(t *testing.T) {
 }
 
 func TestAWithdrawnReplyIsMarked(t *testing.T) {
-	found := &api.RecordDetail{Conversation: []site.ConversationEntry{
+	found := &site.RecordDetail{Conversation: []site.ConversationEntry{
 		{Kind: "reply", Text: "It is fixed", TakenBack: true}, {Kind: "reply", Text: "It is not"},
 	}}
 	var out strings.Builder

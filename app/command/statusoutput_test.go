@@ -39,7 +39,7 @@ func TestStatusAccountsForAllPendingEditsAndDelayedWork(t *testing.T) {
 	var status api.Status
 	status.Waiting, status.Spaces = 29, []site.SpaceStatus{{Space: "org", Pending: 2}}
 	printStatus(printer{Writer: &out}, &status, time.UTC, labels)
-	printDelays(printer{Writer: &out}, &api.Delays{
+	printDelays(printer{Writer: &out}, &site.Delays{
 		Delays: []site.Delay{
 			{Label: i18n.Verbatim("Unsent pages"), Count: new(3)}, {Label: i18n.Verbatim("Webhooks"), Count: new(0)},
 			{Label: i18n.Verbatim("Webhooks")},

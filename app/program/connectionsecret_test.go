@@ -8,7 +8,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/waittest"
-	integrationapi "holdfast/backend/itsm/integration/httpapi"
+	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/remote/remotetest"
 	"holdfast/backend/site"
 )
@@ -19,7 +19,7 @@ func connect(t testing.TB, p *Program, kind string, fields facts) string {
 	fields["trusted_certificate"], _ = remotetest.Certificate()
 	id := callAPIAndDecode[site.RecordView](t, p, "POST", "/records/"+kind, facts{"fields": fields}).ID
 	waitCommitted(t, p)
-	callAPIAndDecode[integrationapi.ConnectionSecret](t, p, "POST", "/connections/"+id+"/secret", facts{"secret": remotetest.Password})
+	callAPIAndDecode[integrationservice.ConnectionSecret](t, p, "POST", "/connections/"+id+"/secret", facts{"secret": remotetest.Password})
 	waitCommitted(t, p)
 	return id
 }

@@ -62,7 +62,7 @@ func TestAnEditOfALostRecordIsExplainedAndCanBeDiscarded(t *testing.T) {
 	if o, found := p.site.store.Outcome(ids[0]); !found || o.Result != record.Parked {
 		t.Errorf("the outcome is %+v", o)
 	}
-	if review := callAPIAndDecode[api.ConflictReview](t, p, http.MethodGet, "/conflicts", nil); review.Total != 0 {
+	if review := callAPIAndDecode[site.ConflictReview](t, p, http.MethodGet, "/conflicts", nil); review.Total != 0 {
 		t.Errorf("it is still to be looked at: %+v", review)
 	}
 }

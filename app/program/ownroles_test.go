@@ -6,8 +6,8 @@ import (
 	"path/filepath"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/waittest"
+	"holdfast/backend/site"
 )
 
 // breakTables damages a closed folder's database so that it must be rebuilt.
@@ -55,7 +55,7 @@ func TestARebuiltDatabaseLeavesAnOfflineTechnicianTheirRole(t *testing.T) {
 	if err != nil || !may["ticket.create"] || may["device.revoke"] {
 		t.Errorf("a technician may %v: %v", may, err)
 	}
-	if me := callAPIAndDecode[api.Me](t, laptop, http.MethodGet, "/me", nil); me.Person.Title != "Ben" {
+	if me := callAPIAndDecode[site.Me](t, laptop, http.MethodGet, "/me", nil); me.Person.Title != "Ben" {
 		t.Errorf("whoever works here is called %q", me.Person.Title)
 	}
 }

@@ -8,7 +8,6 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/testtier"
 	"holdfast/backend/core/waittest"
 	assetapi "holdfast/backend/itsm/asset/httpapi"
@@ -35,7 +34,7 @@ func TestTheSampleOrganisationTellsOneStory(t *testing.T) {
 			status, _ := getRaw(t, p, "/records?kind=problem&filter=known_error:yes") // refused as long as the list has none
 			return status, status == http.StatusOK && p.site.store.PendingCount() == 0
 		})
-		list := func(query string) (found api.RecordList) {
+		list := func(query string) (found site.RecordList) {
 			t.Helper()
 			status, body := getRaw(t, p, "/records?"+query)
 			if err := json.Unmarshal(body, &found); err != nil || status != http.StatusOK {
@@ -86,7 +85,7 @@ func TestTheSampleOrganisationTellsOneStory(t *testing.T) {
 }
 
 // checkImpact checks what depends on the sample's gateway, and what its incidents depend on.
-func checkImpact(t *testing.T, p *Program, list func(query string) api.RecordList) {
+func checkImpact(t *testing.T, p *Program, list func(query string) site.RecordList) {
 	t.Helper()
 	impactOf := func(id, query string) (found assetapi.ImpactView) {
 		t.Helper()
@@ -129,7 +128,7 @@ func TestTheSamplesPastIsTheSameByItsSeed(t *testing.T) {
 	if _, other := withPast(2, "en"); other == callers {
 		t.Error("two seeds gave the same callers")
 	}
-	count := func(query string) int { return getWhenListed[api.RecordList](t, p, "/records?view=all&"+query).Total }
+	count := func(query string) int { return getWhenListed[site.RecordList](t, p, "/records?view=all&"+query).Total }
 	if people, sites, all := count("kind=person"), count("kind=site"),
 		count("kind=incident&kind=request"); people != 120 || sites != 3 || all < tickets {
 		t.Errorf("%d people at %d sites have %d tickets", people, sites, all)

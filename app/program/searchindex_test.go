@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/backend/engine/search"
+	"holdfast/backend/site"
 	"holdfast/backend/site/broadcast"
 )
 
@@ -76,7 +76,7 @@ func TestACompleteSearchWaitsForARebuild(t *testing.T) {
 		t.Errorf("during the rebuild, the wait returned %v, want the context's error", err)
 	}
 	time.AfterFunc(50*time.Millisecond, release)
-	found := callAPIAndDecode[api.SearchResult](t, p, http.MethodGet, "/search?q=fussmatte&complete=true", nil)
+	found := callAPIAndDecode[site.SearchResult](t, p, http.MethodGet, "/search?q=fussmatte&complete=true", nil)
 	if len(found.Hits) != 1 || found.Hits[0].ID != made.String() {
 		t.Errorf("found %v", found.Hits)
 	}

@@ -8,7 +8,9 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
@@ -256,4 +258,51 @@ type ChangeSummary struct {
 	Emergency bool       `json:"emergency"`
 	Start     *time.Time `json:"start"`
 	Clashes   int        `json:"clashes" doc:"the number of schedule conflicts, while the change awaits approval"`
+}
+
+type VoteInputBody struct {
+	Approve bool   `json:"approve"`
+	Reason  string `json:"reason,omitempty" doc:"required for a rejection"`
+	Round   string `json:"round,omitempty" doc:"the round that was shown; defaults to the current one"`
+	Meeting string `json:"meeting,omitempty" doc:"the CAB meeting in which the vote is cast; its chair votes for all attendees"`
+}
+
+// ListApprovals responds with the records that await the current user's vote, earliest deadline first, or their direct approval.
+func ListApprovals(_ context.Context, r *ReadContext) (PendingApprovals, error) {
+	pending, err := r.PendingApprovals()
+	if err != nil {
+		return PendingApprovals{}, err
+	}
+	pending.Direct, err = directApprovals(r.Services)
+	return pending, err
+}
+
+// CastVote saves the actor's approval or rejection, dismisses their earlier votes that came too late, and responds with the record. A vote
+// cast in a meeting also links the record to that meeting. If the overdue approval has escalated to the actor, their vote decides in place
+// of all approvers, unless they vote for other approvers in that meeting.
+func CastVote(ctx context.Context, r *ReadContext, state *record.State, in *VoteInputBody) (_ RecordView, err error) {
+	ballot := desk.Ballot{Yes: in.Approve, Reason: in.Reason}
+	if ballot.Round, err = ParseOptionalID(in.Round); err != nil {
+		return RecordView{}, err
+	}
+	if in.Meeting != "" {
+		meeting, err := r.FindAny(ctx, in.Meeting)
+		if err != nil {
+			return RecordView{}, err
+		}
+		if !r.Presenter(meeting.Kind).HostsVotes {
+			return RecordView{}, fault.New(fault.NotFound, "api.vote", i18n.T("api.notAMeeting", "This record is not a meeting."))
+		}
+		ballot.Meeting = meeting.ID
+		// The link keeps the record on the agenda after the decision. A member without permission to edit can still vote.
+		if _, err := r.Desk.Link(ctx, r.Actor, meeting.ID, link.RelatesTo, state.ID); err != nil && !fault.Is(err, fault.Forbidden) {
+			return RecordView{}, err
+		}
+	}
+	ballot.Alone = r.Desk.Approvals().IsEscalated(state, r.Actor.Person, r.Now()) &&
+		len(r.Desk.Approvals().RepresentedApprovers(state, ballot.Meeting, r.Actor.Person)) == 0
+	if state, err = r.Desk.Approvals().Vote(ctx, r.Actor, state.ID, ballot); err != nil {
+		return RecordView{}, err
+	}
+	return r.RecordView(state), DismissLateVotes(ctx, r.Services, state)
 }

@@ -5,6 +5,8 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"io"
+	"slices"
+	"strings"
 	"time"
 
 	"holdfast/backend/core/fault"
@@ -117,4 +119,109 @@ func ParseContentHash(op, text string) (record.Hash, error) {
 		)
 	}
 	return record.Hash(raw), nil
+}
+
+type AttachInputBody struct {
+	UploadRequest
+	SHA256 string `json:"sha256,omitempty" doc:"the hexadecimal hash of the content; content that does not match is rejected"`
+	Signer string `json:"signer,omitempty" doc:"for a signature: the person who signs"`
+	Signed string `json:"signed,omitempty" doc:"for a signature: the statement returned with the visits"`
+}
+
+// ListAttachments responds with the files of a record and of the tickets merged into it, oldest first.
+func ListAttachments(_ context.Context, r *ReadContext, state *record.State) (Attachments, error) {
+	view := AttachmentList(r.Services, state)
+	merged, err := r.Desk.MergedFrom(state)
+	if err != nil {
+		return Attachments{}, err
+	}
+	for _, other := range merged {
+		on := r.Ref(other.ID)
+		for _, file := range AttachmentList(r.Services, other).Attachments {
+			file.On = on
+			view.Attachments = append(view.Attachments, file)
+		}
+	}
+	slices.SortStableFunc(view.Attachments, func(a, b Attachment) int { return a.At.Compare(b.At) })
+	return view, nil
+}
+
+// FindUploadTarget returns a record and the item id of an attachment. The attachment need not exist yet, but a zero item id is
+// fault.Invalid.
+func FindUploadTarget(ctx context.Context, r *ReadContext, id, itemID string) (*record.State, record.ID, error) {
+	state, err := r.FindAny(ctx, id)
+	if err != nil {
+		return nil, record.ID{}, err
+	}
+	item, err := ParseID(itemID)
+	if err == nil && item == (record.ID{}) {
+		err = fault.New(fault.Invalid, "api.upload", i18n.T("api.attachmentID", "The attachment needs its own ID."))
+	}
+	return state, item, err
+}
+
+// BeginUpload checks that the actor may attach a file and that it fits on the disk, and responds with the offset at which to start or
+// resume. It stores nothing. A file that is already attached is reported as complete.
+func BeginUpload(ctx context.Context, r *ReadContext, id string, itemID string, in *UploadRequest) (Upload, error) {
+	state, item, err := FindUploadTarget(ctx, r, id, itemID)
+	if err != nil {
+		return Upload{}, err
+	}
+	f := in.ToFile(item)
+	view := Upload{Item: itemID, Name: f.Name, Received: r.Files.UploadedBytes(item)}
+	if _, view.Attached = attachment.Find(state, item); view.Attached {
+		view.Received = f.Size
+		return view, nil
+	}
+	if err := r.Desk.MayAttach(r.Actor, state.ID, f); err != nil {
+		return Upload{}, err
+	}
+	return view, r.Files.CheckDiskSpace(f.Size - view.Received)
+}
+
+// AttachUpload finishes an upload, verifies its size and optional SHA-256, attaches the file in one edit and responds with the record's
+// attachments. Repeating it for an attached file changes nothing.
+func AttachUpload(ctx context.Context, r *ReadContext, id string, itemID string, in *AttachInputBody) (Attachments, error) {
+	const op = "api.attach"
+	state, item, err := FindUploadTarget(ctx, r, id, itemID)
+	if err != nil {
+		return Attachments{}, err
+	}
+	if _, exists := attachment.Find(state, item); exists {
+		return AttachmentList(r.Services, state), nil
+	}
+	f := in.ToFile(item)
+	f.Signer, f.Signed = strings.TrimSpace(in.Signer), in.Signed
+	if err := r.Desk.MayAttach(r.Actor, state.ID, f); err != nil {
+		return Attachments{}, err
+	}
+	var want record.Hash
+	if in.SHA256 != "" {
+		if want, err = ParseContentHash(op, in.SHA256); err != nil {
+			return Attachments{}, err
+		}
+	}
+	if f.Blob, err = r.Files.FinishUpload(ctx, item, f.Size, want); err != nil {
+		return Attachments{}, err
+	}
+	if state, err = r.Desk.Attach(ctx, r.Actor, state.ID, f); err != nil {
+		return Attachments{}, err
+	}
+	return AttachmentList(r.Services, state), nil
+}
+
+// FindAttachment returns a record and one of its attachments. It fails with fault.NotFound if either is missing.
+func FindAttachment(ctx context.Context, r *ReadContext, id, itemID string) (*record.State, attachment.File, error) {
+	state, item, err := FindUploadTarget(ctx, r, id, itemID)
+	if err != nil {
+		return nil, attachment.File{}, err
+	}
+	f, found := attachment.Find(state, item)
+	if !found {
+		err = fault.New(
+			fault.NotFound, "api.attachment",
+			i18n.T("api.attachmentNotFound", "The record has no such attachment. It may not have synced yet."),
+		)
+	}
+	return state, f, err
 }

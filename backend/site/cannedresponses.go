@@ -2,6 +2,7 @@ package site
 
 import (
 	"cmp"
+	"context"
 	"slices"
 
 	"holdfast/backend/core/fault"
@@ -92,4 +93,21 @@ func DescribeMutations(v *Services, kindName string, changes []MutationRequest) 
 		lines = append(lines, describeValue(definition.Label, v.Label(kindName, name, text)))
 	}
 	return lines
+}
+
+// CannedResponses lists the canned responses for one record.
+type CannedResponses struct {
+	Replies []CannedResponse `json:"replies"`
+}
+
+// ListCannedResponses responds with the canned responses for a record's kind, with their placeholders filled in for that record.
+func ListCannedResponses(_ context.Context, r *ReadContext, state *record.State) (CannedResponses, error) {
+	all := CannedResponses{Replies: []CannedResponse{}}
+	resolve := PlaceholderResolver(r.Services, state)
+	for _, reply := range BuildCannedResponses(r.Services, state.Kind) {
+		reply.Text, reply.Effects = automation.ExpandInMarkdown(reply.Text, resolve),
+			DescribeMutations(r.Services, state.Kind, reply.Changes)
+		all.Replies = append(all.Replies, reply)
+	}
+	return all, nil
 }

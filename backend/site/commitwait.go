@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
 )
@@ -74,4 +75,34 @@ func lastOwnEdits(v *Services) ([]record.EditID, error) {
 		}
 	}
 	return last, nil
+}
+
+// CommitWaitResult reports whether this device's edits are committed.
+type CommitWaitResult struct {
+	Committed bool          `json:"agreed" doc:"the leader has committed or parked all edits of this device"`
+	Waiting   int           `json:"waiting" doc:"the number of tentative edits of all devices"`
+	Sentence  i18n.Text     `json:"sentence" doc:"the sync status as text"`
+	Inactive  bool          `json:"inactive,omitempty" doc:"this device's person is inactive, so its edits go to review"`
+	Refused   []RefusedEdit `json:"refused,omitempty" doc:"the edits made after the mark that the leader parked for review"`
+}
+
+type CommitWaitInputBody struct {
+	Seconds int       `json:"seconds,omitempty" minimum:"0" maximum:"600" doc:"how long to wait at most; defaults to 30"`
+	Mark    *EditMark `json:"mark,omitempty" doc:"a mark taken before the edits; if given, the response lists the rejected edits"`
+}
+
+// WaitForCommit waits until this device's edits are committed or the timeout passes, and responds with which happened. If the request
+// has a mark (the device's newest edit ids at an earlier time, from GetEditMark), it also lists the edits since then that were parked.
+func WaitForCommit(ctx context.Context, r *ReadContext, in *CommitWaitInputBody) (CommitWaitResult, error) {
+	timeout := DefaultCommitTimeout
+	if in.Seconds > 0 {
+		timeout = time.Duration(in.Seconds) * time.Second
+	}
+	committed, err := AwaitCommit(ctx, r.Services, timeout)
+	status := r.Sync.Status()
+	result := CommitWaitResult{Committed: committed, Waiting: r.Store.PendingCount(), Sentence: status.Sentence, Inactive: status.Inactive}
+	if err == nil && in.Mark != nil {
+		result.Refused, err = RefusedAfter(ctx, r.Services, in.Mark)
+	}
+	return result, err
 }

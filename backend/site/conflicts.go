@@ -2,6 +2,7 @@ package site
 
 import (
 	"context"
+	"slices"
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -121,4 +122,50 @@ func (se *Services) EditsSinceDecision(ctx context.Context, id record.ID, kind s
 		)
 	}
 	return views, nil
+}
+
+// ConflictReview lists the sync conflicts and parked edits that need a decision.
+type ConflictReview struct {
+	Conflicts []ConflictView `json:"conflicts"`
+	Parked    []ParkedEdit   `json:"parked"`
+	Total     int            `json:"total"`
+
+	DoubleWork []DoubleWork `json:"doubleWork,omitempty" doc:"what people did twice while apart; it counts towards the total"`
+}
+
+type ReviewInput struct {
+	Mine bool `query:"mine"`
+}
+
+// ListConflicts responds with the conflicting fields and the parked edits that the actor can review. With in.Mine it keeps only those
+// that involve the actor or have been escalated to them.
+func ListConflicts(ctx context.Context, r *ReadContext, in *ReviewInput) (ConflictReview, error) {
+	review := ConflictReview{Conflicts: []ConflictView{}, Parked: []ParkedEdit{}}
+	fields, actions, err := OpenConflicts(ctx, r.Services)
+	if err != nil {
+		return ConflictReview{}, err
+	}
+	for _, conflict := range fields {
+		if delivery := PartiesToField(r.Services, conflict).DeliveryAt(r.Services, r.Cache, r.AsOf); delivery.IsDue || !in.Mine {
+			view := BuildConflictView(r.Services, conflict)
+			view.Escalated = delivery.IsEscalated
+			review.Conflicts = append(review.Conflicts, view)
+		}
+	}
+	for _, action := range actions {
+		if delivery := PartiesToAction(r.Services, r.Cache, action).DeliveryAt(r.Services, r.Cache, r.AsOf); delivery.IsDue || !in.Mine {
+			view, err := OpenActionView(ctx, r.Services, action)
+			if err != nil {
+				return ConflictReview{}, err
+			}
+			view.Escalated = delivery.IsEscalated
+			review.Parked = append(review.Parked, view)
+		}
+	}
+	if review.DoubleWork, err = FindDoubleWork(r.Services); err != nil {
+		return ConflictReview{}, err
+	}
+	review.DoubleWork = slices.DeleteFunc(review.DoubleWork, func(w DoubleWork) bool { return in.Mine && !w.Mine && !w.Escalated })
+	review.Total = len(review.Conflicts) + len(review.Parked) + len(review.DoubleWork)
+	return review, nil
 }

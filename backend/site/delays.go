@@ -1,13 +1,18 @@
 package site
 
 import (
+	"cmp"
+	"context"
 	"slices"
+	"strings"
 	"time"
 
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
+	"holdfast/backend/service/approval"
 )
 
 // Outage is a period in which this device has no working leader, so that its edits stay tentative.
@@ -77,4 +82,128 @@ func (r *ReadContext) NamesInReach(devices []*record.State) (names []string) {
 		}
 	}
 	return names
+}
+
+// Delays lists everything that waits for the end of an outage, and what works in the meantime.
+type Delays struct {
+	Delays       []Delay      `json:"delays" doc:"those with waiting items first, then those without a count"`
+	Capabilities []Capability `json:"capabilities"`
+	Revoked      []string     `json:"revoked,omitempty" doc:"the IDs of the revoked devices, which may still be listed as peers"`
+}
+
+// ListDelays returns the work of all areas that waits for a Raft leader, what this device can do without one, and the revoked devices.
+func ListDelays(ctx context.Context, r *ReadContext) (Delays, error) {
+	since := r.AsOf
+	if outage := r.SyncStatus().Outage; outage != nil {
+		since = outage.Since
+	}
+	delays, err := genericDelays(r)
+	if err != nil {
+		return Delays{}, err
+	}
+	capabilities := genericCapabilities(r)
+	for _, module := range r.Extensions.All {
+		if module.Capabilities != nil {
+			capabilities = append(capabilities, module.Capabilities(r)...)
+		}
+		if module.Delays == nil {
+			continue
+		}
+		ofModule, err := module.Delays(ctx, r, since)
+		if err != nil {
+			return Delays{}, err
+		}
+		delays = append(delays, ofModule...)
+	}
+	slices.SortStableFunc(delays, func(a, b Delay) int { return cmp.Compare(a.Rank(), b.Rank()) })
+	view := Delays{Delays: delays, Capabilities: capabilities}
+	for _, device := range r.Cache.Find(identity.Device, nil) {
+		if isRevoked(device) {
+			view.Revoked = append(view.Revoked, record.DeviceID(device.ID).String())
+		}
+	}
+	return view, nil
+}
+
+// isRevoked reports whether a device's record, which may be nil, shows a committed or tentative revocation.
+func isRevoked(device *record.State) bool {
+	return device != nil && device.Shown(identity.FieldRevoked).AsText() != ""
+}
+
+// genericDelays lists the work that waits for a leader and belongs to no ITSM area. It counts tentative edits, provisional numbers,
+// provisional approval decisions and uncommitted spare laptops, and names automation, publishing and invitations without a count.
+func genericDelays(r *ReadContext) ([]Delay, error) {
+	var numbers, approvals int
+	for _, state := range r.TentativeRecords() {
+		if r.Provisional(state) != "" && state.Text(trait.FieldNumber) == "" {
+			numbers++
+		}
+		status := r.Desk.Approvals().ApprovalOf(state, r.Actor.Person)
+		if status != nil && status.Provisional && (!status.Open || status.Result.Outcome != approval.Waiting) ||
+			r.Desk.Approvals().HasProvisionalDirectDecision(state) {
+			approvals++
+		}
+	}
+	devices, err := r.Sync.ProvisionalDevices()
+	devices = slices.DeleteFunc(devices, func(device record.DeviceID) bool { return isRevoked(r.Cache.Get(identity.DeviceRecord(device))) })
+	return []Delay{
+		{Key: "edits", Label: i18n.T("api.delayEdits", "Edits that are waiting for a node"), Count: new(r.Store.PendingCount())},
+		{Key: "numbers", Label: i18n.T("api.delayNumbers", "Records with a provisional number"), Count: &numbers},
+		{Key: "approvals", Label: i18n.T("api.delayApprovals", "Provisional approvals and rejections"), Count: &approvals},
+		{Key: "devices", Label: i18n.T("api.delayDevices", "Spare laptops whose admission is not committed yet"), Count: new(len(devices))},
+		{Key: "automation", Label: i18n.T("api.delayAutomation", "Automation rules, recurring records and automatic closing"), Count: nil},
+		{Key: "configuration", Label: i18n.T("api.delayConfiguration", "Publishing the configuration"), Count: nil},
+		{
+			Key: "invitations", Label: i18n.T("api.delayInvitations", "Joining with an ordinary invitation, and wiping revoked devices"),
+			Count: nil,
+		},
+	}, err
+}
+
+// genericCapabilities lists what every device can do without a leader (edit, show alerts, approve), and says which reachable devices, if
+// any, are authorised to admit spare laptops.
+func genericCapabilities(r *ReadContext) []Capability {
+	admitting := r.NamesInReach(slices.DeleteFunc(r.Cache.Find(identity.Device, nil), func(device *record.State) bool {
+		return !device.Shown(identity.FieldMayAdmit).AsFlag() || isRevoked(device)
+	}))
+	admission := Capability{
+		Key: "spare_laptops",
+		Sentence: i18n.T(
+			"api.cannotAdmit", "Spare laptops can join this site only with the recovery key, because no device within reach may invite them.",
+		),
+	}
+	if !r.IsOutage() {
+		admission.Sentence = i18n.T(
+			"api.cannotAdmitAnywhere",
+			"While the nodes are down, spare laptops can join this site only with the recovery key. "+
+				"To let a laptop invite them, edit it under Sync → Devices.",
+		)
+	}
+	if len(admitting) > 0 {
+		admission.Available = true
+		admission.Sentence = i18n.T(
+			"api.canAdmit", "Spare laptops can be admitted on: {{.devices}}.", "devices", strings.Join(admitting, ", "),
+		)
+	}
+	return []Capability{
+		{
+			Key: "records", Available: true,
+			Sentence: i18n.T(
+				"api.canEdit", "You can work on tickets, changes and continuity plans. Laptops that reach each other keep syncing.",
+			),
+		},
+		{
+			Key: "alerts", Available: true,
+			Sentence: i18n.T(
+				"api.canAlert", "This device shows your on-call pages, SLA warnings, assignments and mentions for the records that it holds.",
+			),
+		},
+		{
+			Key: "approvals", Available: true,
+			Sentence: i18n.T(
+				"api.canApprove", "Approvers can decide on their laptops. Decisions are provisional until they are committed.",
+			),
+		},
+		admission,
+	}
 }

@@ -1,6 +1,7 @@
 package site
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -94,4 +95,21 @@ func doubleWorkView(v *Services, records *desk.RecordCache, rule *doublework.Rul
 func acceptVisibleWork(ctx context.Context, v *Services, saved []record.Draft, ids []record.EditID) {
 	// The edits are saved, so the request must not fail. After an error they are flagged, and a person can accept them.
 	_ = SiteCache[doublework.Index](v).AcceptVisible(ctx, doubleWorkSource(v), v.Desk, saved, ids)
+}
+
+// DoubleWorkList lists the double work that is neither corrected nor accepted.
+type DoubleWorkList struct {
+	DoubleWork []DoubleWork `json:"doubleWork"`
+}
+
+// AcceptDoubleWork marks a finding as intended. It fails with fault.NotFound if the reader has no such finding.
+func AcceptDoubleWork(ctx context.Context, r *ReadContext, finding string) (DoubleWorkList, error) {
+	found, err := FindDoubleWork(r.Services)
+	at := slices.IndexFunc(found, func(w DoubleWork) bool { return w.ID == finding })
+	if at < 0 {
+		message := i18n.T("api.doubleWorkGone", "This duplicate work has been resolved or has changed. Check the sync conflicts again.")
+		return DoubleWorkList{}, cmp.Or[error](err, fault.New(fault.NotFound, "api.acceptDoubleWork", message))
+	}
+	err = found[at].Finding.Accept(ctx, r.Desk, r.Actor)
+	return DoubleWorkList{slices.Delete(found, at, at+1)}, err
 }

@@ -1,9 +1,14 @@
 package site
 
 import (
+	"context"
+	"slices"
 	"strings"
 
+	"holdfast/backend/engine/policy"
+	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 )
 
 // KindView describes a kind to clients.
@@ -66,4 +71,212 @@ func BuildKindView(v *Services, kind *record.Kind) KindView {
 		})
 	}
 	return view
+}
+
+// KindDetail describes a kind of record with its workflow and the filters and sort orders of its lists.
+type KindDetail struct {
+	KindView
+	States        []StateDetail   `json:"states" doc:"empty for a kind without a workflow"`
+	Asked         []string        `json:"asked" doc:"fields that a new record needs"`
+	Filters       []string        `json:"filters" doc:"the fields by which lists can be filtered"`
+	Sorts         []string        `json:"sorts" doc:"the fields by which lists can be sorted"`
+	Dates         []string        `json:"dates" nullable:"true" doc:"the date fields that accept range filters"`
+	NumericFields []string        `json:"figures" doc:"the number and money fields that accept range filters"`
+	Count         int             `json:"count" doc:"the number of records on this device"`
+	May           KindPermissions `json:"may"`
+	Traits        []string        `json:"traits" doc:"the groups of fields and rules that the kind is composed of, such as staged and discussed"`
+	// Templates prefill the form for a new record.
+	Templates []FormTemplate `json:"templates"`
+
+	SharedStatuses []SharedStatus `json:"sharedStatuses,omitempty" doc:"the statuses of all kinds that share its list"`
+}
+
+// KindPermissions says what the current user may do with records of a kind. Individual records may be more restricted.
+type KindPermissions struct {
+	Create bool `json:"create"`
+	Edit   bool `json:"edit"`
+	Import bool `json:"import" doc:"tables can be imported as records of this kind"`
+}
+
+// StateDetail is a workflow state with its outgoing transitions.
+type StateDetail struct {
+	StatusView
+	Initial bool              `json:"initial"`
+	Steps   []StateTransition `json:"steps"`
+}
+
+// StateTransition is a transition to another state.
+type StateTransition struct {
+	To       string   `json:"to"`
+	Label    string   `json:"label"`
+	Required []string `json:"required" doc:"the fields that the transition requires"`
+}
+
+// KindList lists all kinds of records.
+type KindList struct {
+	Kinds []KindDetail `json:"kinds"`
+}
+
+// ListKinds responds with every kind of record: its fields, workflow, filters, sort orders, templates and record count, and the actor's
+// permissions.
+func ListKinds(_ context.Context, r *ReadContext) (KindList, error) {
+	counts := r.Tables.Counts()
+	list := KindList{Kinds: make([]KindDetail, 0, len(r.Kinds))}
+	for i := range r.Kinds {
+		kind := &r.Kinds[i]
+		may, err := r.Desk.RightsIn(r.Actor.Person, kind.Name)
+		if err != nil {
+			return KindList{}, err
+		}
+		table, view := r.Tables.For(kind.Name), BuildKindView(r.Services, kind)
+		for _, counted := range kind.Counted {
+			view.Fields = append(view.Fields, FieldMeta{
+				Name: counted.Name, Label: counted.Label, Type: string(record.TypeInteger), Rule: string(record.RuleCounter),
+				ReadOnly: true,
+			})
+		}
+		may.Create = may.Create && !r.Presenter(kind.Name).CreatedByArea
+		list.Kinds = append(list.Kinds, KindDetail{
+			KindView:       view,
+			States:         workflowStates(r.Services, kind.Name),
+			SharedStatuses: sharedStatuses(r.Services, table.Kinds()),
+			Asked:          requiredFields(r.Services, kind),
+			Filters:        withoutHiddenFields(kind, table.Facets()),
+			Sorts:          withoutInapplicableDue(kind, table.Orders()),
+			Dates:          withoutInapplicableDue(kind, table.Dates()),
+			NumericFields:  append([]string{}, table.NumericFields()...),
+			Count:          counts[kind.Name],
+			May:            KindPermissions{Create: may.Create, Edit: may.Edit, Import: may.Create && r.Extensions.IsImportable(kind)},
+			Traits:         traitsOf(kind),
+			Templates:      r.Templates(kind.Name),
+		})
+	}
+	return list, nil
+}
+
+// requiredFields returns the fields that every new record needs: first those of the kind's definition, then those of its workflow. Fields
+// that the definition requires only while they are shown (ShownWhen) are not taken from it.
+func requiredFields(v *Services, kind *record.Kind) []string {
+	required := []string{}
+	for _, field := range kind.Fields {
+		if field.Required && len(field.ShownWhen) == 0 {
+			required = append(required, field.Name)
+		}
+	}
+	for _, name := range v.Desk.RequiredOnCreation(kind.Name) {
+		if !slices.Contains(required, name) {
+			required = append(required, name)
+		}
+	}
+	return required
+}
+
+// withoutInapplicableDue removes the SLA due date from names if the kind has no SLA targets.
+func withoutInapplicableDue(kind *record.Kind, names []string) []string {
+	if kind.Has(trait.HasSLA) {
+		return names
+	}
+	return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return name == query.OrderDue })
+}
+
+// withoutHiddenFields removes the kind's hidden fields from names.
+func withoutHiddenFields(kind *record.Kind, names []string) []string {
+	return slices.DeleteFunc(slices.Clone(names), func(name string) bool {
+		field, _ := kind.Field(name)
+		return field.Hidden
+	})
+}
+
+// traitsOf returns the names of a kind's traits.
+func traitsOf(kind *record.Kind) []string {
+	traits := make([]string, len(kind.Traits))
+	for i, trait := range kind.Traits {
+		traits[i] = string(trait)
+	}
+	return traits
+}
+
+// workflowStates returns a kind's states in the order of their definition.
+func workflowStates(v *Services, kind string) []StateDetail {
+	states := []StateDetail{}
+	machine, ok := v.Desk.Workflow(kind)
+	if !ok {
+		return states
+	}
+	for _, state := range machine.States() {
+		detail := StateDetail{
+			StatusView: StatusView{Key: state.Key, Label: machine.Label(state.Key), Phase: string(state.Phase)},
+			Initial:    state.Initial,
+			Steps:      []StateTransition{},
+		}
+		for _, step := range machine.Next(state.Key) {
+			detail.Steps = append(
+				detail.Steps,
+				StateTransition{To: step.To, Label: step.Label, Required: append([]string{}, machine.Required(state.Key, step.To)...)},
+			)
+		}
+		states = append(states, detail)
+	}
+	return states
+}
+
+// maxSites limits the number of sites listed.
+const maxSites = 200
+
+// listSiteNames returns the codes and names of up to maxSites sites, sorted by name.
+func listSiteNames(v *Services) ([]SiteName, error) {
+	names := []SiteName{}
+	page, err := v.Tables.For("site").List(query.Request{Order: query.OrderTitle, Limit: maxSites})
+	if err != nil {
+		return nil, err
+	}
+	for _, row := range page.Rows {
+		if state, err := v.Store.View(row.ID); err == nil && state != nil {
+			names = append(names, SiteName{Code: state.Shown("code").AsText(), Name: row.Title})
+		}
+	}
+	return names, nil
+}
+
+// Meta is what a client needs to know to show and edit records.
+type Meta struct {
+	Kinds      []KindView `json:"kinds"`
+	Sites      []SiteName `json:"sites"`
+	AgentRoles []string   `json:"agentRoles,omitempty" doc:"the keys of the roles that may edit tickets"`
+	// Currency is the organisation's currency, which applies to amounts that have none of their own.
+	Currency string `json:"currency,omitempty"`
+
+	Subcategories map[string][]string `json:"subcategories,omitempty" doc:"the names of the subcategories of tickets, by category key"`
+}
+
+// GetMeta responds with what a client needs to show and edit records: every kind with its fields and choices, and the sites.
+func GetMeta(_ context.Context, r *ReadContext) (_ Meta, err error) {
+	meta := Meta{Kinds: make([]KindView, 0, len(r.Kinds))}
+	for i := range r.Kinds {
+		meta.Kinds = append(meta.Kinds, BuildKindView(r.Services, &r.Kinds[i]))
+	}
+	if r.Currency != nil {
+		meta.Currency = r.Currency(r.Config.Published().Configuration())
+	}
+	permissions := r.Desk.Rulebook().Policy
+	for _, role := range permissions.Roles() {
+		if permissions.May([]string{role.Key}, policy.TicketEdit).Allowed {
+			meta.AgentRoles = append(meta.AgentRoles, role.Key)
+		}
+	}
+	meta.Subcategories = map[string][]string{}
+	for _, category := range r.Config.Published().Configuration().Categories {
+		if len(category.Subcategories) > 0 {
+			meta.Subcategories[category.Key] = category.Subcategories
+		}
+	}
+	meta.Sites, err = listSiteNames(r.Services)
+	return meta, err
+}
+
+// SiteName is a site's code and name.
+type SiteName struct {
+	Code string `json:"code"`
+	Name string `json:"name"`
+	Zone string `json:"zone,omitempty" doc:"the site's IANA time zone, returned by /setup; omitted if the site has none"`
 }

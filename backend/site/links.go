@@ -2,12 +2,14 @@ package site
 
 import (
 	"cmp"
+	"context"
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 )
 
 // RecordSummary identifies a record and shows its status.
@@ -87,4 +89,58 @@ func parseLink(definition record.Definition, input any) (record.Value, error) {
 		)
 	}
 	return record.Link{As: as, To: id}.Value(), nil
+}
+
+// LinkView is a linked record with the type of the link.
+type LinkView struct {
+	As     string        `json:"as" doc:"the link type, from the point of view of the requested record"`
+	Label  string        `json:"label" doc:"completes “this record …”"`
+	Record RecordSummary `json:"record"`
+}
+
+// LinkType is a relationship that two records can have.
+type LinkType struct {
+	As        string   `json:"as"`
+	Label     string   `json:"label"`
+	UsualWith []string `json:"usualWith,omitempty" doc:"the kinds for which this link type is typical"`
+}
+
+// LinkList holds a record's links from its own point of view, whichever record stores them.
+type LinkList struct {
+	Links    []LinkView `json:"links"`
+	Meanings []LinkType `json:"meanings" doc:"the link types available for a new link"`
+}
+
+// ListLinks returns a record's links from its own point of view, and the link types available for a new one.
+func ListLinks(_ context.Context, r *ReadContext, state *record.State) (LinkList, error) {
+	list := LinkList{Links: []LinkView{}, Meanings: []LinkType{}}
+	usual := typicalLinkTargets(r.Services, state.Kind)
+	for _, linkType := range r.Desk.LinkTypes(state) {
+		list.Meanings = append(list.Meanings, LinkType{As: linkType.Key, Label: linkType.Label, UsualWith: usual[linkType.Key]})
+	}
+	linked, err := r.Desk.Links(state)
+	if err != nil {
+		return list, err
+	}
+	for _, l := range linked {
+		linkType, _ := link.Of(l.As)
+		list.Links = append(list.Links, LinkView{As: l.As, Label: linkType.Label, Record: r.RecordSummary(l.To)})
+	}
+	return list, nil
+}
+
+// typicalLinkTargets returns, by link type, the kinds to which records of the named kind are typically linked.
+func typicalLinkTargets(v *Services, name string) map[string][]string {
+	kinds := v.Desk.Kinds()
+	usual := map[string][]string{}
+	kind, known := kinds.Kind(name)
+	if !known {
+		return usual
+	}
+	for _, other := range kinds {
+		if as := link.DefaultType(kind, &other); as != link.RelatesTo && other.Has(trait.Linked) {
+			usual[as] = append(usual[as], other.Name)
+		}
+	}
+	return usual
 }

@@ -1,8 +1,11 @@
 package site
 
 import (
+	"context"
 	"slices"
 
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/entryfile"
 	"holdfast/backend/engine/record"
@@ -57,4 +60,28 @@ func parkedFileViews(v *Services, action ParkedAction) (views []ParkedFile) {
 
 func ParkedFileView(v *Services, f *attachment.File) ParkedFile {
 	return ParkedFile{Item: f.ID.String(), Name: f.Name, Media: f.Media, Size: f.Size, State: v.Files.Status(f.Blob).State}
+}
+
+// LoadParkedFile finds a file of an open or settled action that the reader may see. It fails with fault.NotFound.
+func LoadParkedFile(ctx context.Context, v *Services, edit, item string) (*attachment.File, error) {
+	const op = "api.conflictFile"
+	id, err := record.ParseEditID(edit)
+	if err != nil {
+		return nil, err
+	}
+	actions, err := OpenActions(ctx, v)
+	if _, isOpen := ActionsByEdit(actions)[id]; !isOpen && err == nil {
+		actions, _, err = SettledActions(ctx, v)
+	}
+	if err != nil {
+		return nil, err
+	}
+	for _, file := range ActionsByEdit(actions)[id].Files(v) {
+		if file.ID.String() == item {
+			return &file, nil
+		}
+	}
+	return nil, fault.New(
+		fault.NotFound, op, i18n.T("api.conflictFileNotFound", "This file is no longer available here. Ask the person who attached it."),
+	)
 }

@@ -2,6 +2,7 @@ package site
 
 import (
 	"cmp"
+	"context"
 	"io"
 	"slices"
 	"strings"
@@ -181,4 +182,60 @@ func (se *Services) Picture(file *attachment.File, caption string, localizer Loc
 		}
 	}
 	return pdf.Picture{Caption: localizer.Text(i18n.T("api.pictureMissing", "{{.caption}} (not on this device)", "caption", caption))}
+}
+
+// PrintRecord returns a file name and a record as a PDF: its fields, tasks, conversation, pictures and file names, including those of
+// merged tickets. Internal notes and their files appear only if withNotes is set. A kind's presenter can add a section or replace the
+// document.
+func PrintRecord(
+	ctx context.Context, v *Services, p *pdf.Document, state *record.State, localizer Localizer, withNotes bool,
+) (string, *pdf.Document, error) {
+	presenter := v.Presenter(state.Kind)
+	if presenter.PDF != nil {
+		r := v.NewReadContext()
+		name, own, err := presenter.PDF(ctx, r, state.ID.String(), localizer)
+		if err := cmp.Or(r.Cache.Err(), err); err != nil {
+			return "", nil, err
+		}
+		return name, own, nil
+	}
+	view := v.RecordView(state)
+	kind, known := v.Kinds.Kind(state.Kind)
+	if !known {
+		kind = &record.Kind{Name: state.Kind, Label: state.Kind}
+	}
+	p.Title(strings.TrimSpace(localizer.Term(kind.Label)+" "+v.NumberOf(state)), view.Title)
+	if !withNotes { // mentions mostly come from internal notes
+		view.Fields = slices.DeleteFunc(view.Fields, func(field FieldView) bool { return field.Name == trait.FieldMentioned })
+	}
+	merged, err := v.Desk.MergedFrom(state)
+	if err != nil {
+		return "", nil, err
+	}
+	files := NewPDFFiles(v, p, append([]*record.State{state}, merged...), localizer, withNotes)
+	description, _ := kind.Field(trait.FieldDescription)
+	facts, texts := PDFFields(v, kind, &view, localizer)
+	p.Fields(facts)
+	for i, text := range texts {
+		if len(texts) > 1 || i > 0 {
+			p.Heading(text.Name)
+		}
+		files.PrintText(text.Value)
+		if text.Name == localizer.Term(description.Label) {
+			files.PrintPictures(DescriptionFiles(state))
+		}
+		files.PrintPictures(EntryFiles(attachment.Embedded(state.ID, files.Files, text.Value)))
+	}
+	files.PrintPictures(DescriptionFiles(state)) // in case the description has no text
+	if presenter.PDFSection != nil {
+		if err := presenter.PDFSection(ctx, v.NewReadContext(), p, state, localizer); err != nil {
+			return "", nil, err
+		}
+	}
+	if err := v.PrintTasks(p, state, localizer); err != nil {
+		return "", nil, err
+	}
+	PrintConversation(v, p, state, merged, localizer, withNotes, files)
+	files.PrintRemaining(withNotes) // a picture that belongs to no entry has never been shown to the requester
+	return v.NumberOf(state) + " " + view.Title, p, nil
 }

@@ -134,3 +134,59 @@ func (s Settler) Discard(ctx context.Context, op string, ids []record.EditID) er
 	}
 	return nil
 }
+
+type DiscardEditsInputBody struct {
+	Edits []string `json:"edits" minItems:"1" maxItems:"200"`
+}
+
+// DiscardEdits discards edits that cannot be applied because a record is missing, and responds with the remaining tentative edits. It
+// discards nothing if any of them is unknown (fault.NotFound) or is neither parked nor blocked (fault.Conflict).
+func DiscardEdits(ctx context.Context, r *ReadContext, in *DiscardEditsInputBody) (PendingEdits, error) {
+	const op = "api.giveUp"
+	ids, err := ParseEditIDs(in.Edits)
+	if err != nil {
+		return PendingEdits{}, err
+	}
+	if err := WithSettler(ctx, r.Services, func(s Settler) error { return s.Discard(ctx, op, ids) }); err != nil {
+		return PendingEdits{}, err
+	}
+	return BuildPendingEdits(r.Services, pendingEditsShown)
+}
+
+// pendingEditsShown is the number of tentative edits in the response to discarding some.
+const pendingEditsShown = 100
+
+type RetryInputBody struct {
+	Edit string `json:"edit"`
+}
+
+// RetryEdit applies the whole action of a parked edit to the current records, and responds with a reference to the edit's record. An
+// action that is settled already stays as it is.
+func RetryEdit(ctx context.Context, r *ReadContext, in *RetryInputBody) (Ref, error) {
+	const op = "api.retry"
+	ids, err := ParseEditIDs([]string{in.Edit})
+	if err != nil {
+		return Ref{}, err
+	}
+	edit, err := r.Store.Edit(ids[0])
+	if err != nil {
+		return Ref{}, err
+	}
+	if edit == nil {
+		return Ref{}, fault.New(
+			fault.NotFound, op, i18n.T("api.editResolved", "This edit is no longer on this device. It may already have been resolved."),
+		)
+	}
+	if len(edit.Mutations) == 0 {
+		return Ref{}, fault.New(
+			fault.Conflict, op, i18n.T("desk.retryUnreadable", "This edit cannot be read on this device, so it cannot be retried."),
+		)
+	}
+	err = WithSettler(ctx, r.Services, func(s Settler) error {
+		if action, isOpen := s.Open[edit.ID]; isOpen {
+			return s.Apply(ctx, action, nil, nil)
+		}
+		return nil
+	})
+	return *r.Ref(edit.Mutations[0].Record), err
+}

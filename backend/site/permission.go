@@ -1,6 +1,7 @@
 package site
 
 import (
+	"context"
 	"slices"
 
 	"holdfast/backend/core/fault"
@@ -30,4 +31,24 @@ func CheckPermission(v *Services, permission string) error {
 		return fault.New(fault.Forbidden, "api.admit", decision.Reason)
 	}
 	return nil
+}
+
+// Me is the current user of this device.
+type Me struct {
+	Person *Ref            `json:"person"`
+	Site   string          `json:"site"`
+	May    map[string]bool `json:"may" doc:"the actions that the user's roles allow"`
+}
+
+// GetMe responds with the current user, their site, and whether their roles allow each action.
+func GetMe(_ context.Context, r *ReadContext) (Me, error) {
+	var actions []string
+	for _, action := range append(policy.Actions(), desk.Actions(r.Kinds)...) {
+		actions = append(actions, action.Name)
+	}
+	may, err := r.Desk.May(r.Actor.Person, actions)
+	for action, isAllowed := range may {
+		may[action] = isAllowed || IsUnenforced(r.Services, action)
+	}
+	return Me{Person: r.Ref(r.Actor.Person), Site: r.Actor.Site, May: may}, err
 }

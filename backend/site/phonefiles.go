@@ -74,3 +74,40 @@ func AttachFromPhone(ctx context.Context, v *Services, action PhoneAction, file 
 	}
 	return err
 }
+
+// PhoneUpload is the progress of an upload.
+type PhoneUpload struct {
+	Received int64 `json:"received" doc:"bytes received so far; resume at this offset"`
+}
+
+type PhoneUploadInputBody struct {
+	Size   int64  `json:"size" minimum:"0" doc:"of the whole file"`
+	Offset int64  `json:"offset" minimum:"0"`
+	Data   []byte `json:"data" doc:"at most 256 KiB, base64" maxLength:"349528"`
+}
+
+// UploadFromPhone stores a chunk if it continues an action's file, and responds with the number of bytes received so far.
+func UploadFromPhone(ctx context.Context, r *ReadContext, recordID string, chunk *PhoneUploadInputBody) (PhoneUpload, error) {
+	const op = "api.phoneUpload"
+	action, err := ParseID(recordID)
+	if err != nil {
+		return PhoneUpload{}, err
+	}
+	id := PhoneUploadID(r.Services, action)
+	received := r.Files.UploadedBytes(id)
+	if err := CheckPhoneFileSize(chunk.Size); err != nil || len(chunk.Data) == 0 || chunk.Offset != received {
+		return PhoneUpload{received}, err
+	}
+	if received+int64(len(chunk.Data)) > chunk.Size {
+		return PhoneUpload{}, fault.New(
+			fault.Invalid, op, i18n.T("api.phoneUploadTooLong", "The upload is larger than the file's stated size. Attach the file again."),
+		)
+	}
+	if err := r.Files.CheckDiskSpace(chunk.Size - received); err != nil {
+		return PhoneUpload{}, err
+	}
+	if received, err = r.Files.AppendUpload(ctx, id, chunk.Offset, chunk.Data); fault.Is(err, fault.Conflict) {
+		err = nil // a repetition of this request has stored the chunk meanwhile
+	}
+	return PhoneUpload{received}, err
+}

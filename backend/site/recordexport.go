@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/query"
@@ -177,4 +178,51 @@ func (se *Services) ExportValue(kind *record.Kind, definition record.Definition,
 		}
 	}
 	return se.display(kind.Name, definition, value)
+}
+
+// TableColumns returns the export columns named in wanted; headings replaces their default headings by position. If wanted is empty, it
+// ignores headings and returns every field that fits in a table, the created and changed times and, for records without numbers, the kind.
+// An unknown column is fault.Invalid.
+func TableColumns(op string, kind *record.Kind, wanted, headings []string) ([]TableColumn, error) {
+	var known []TableColumn
+	for _, field := range kind.Fields {
+		if field.Rule != record.RuleList && field.Type != record.TypeEntry && !field.Hidden && !record.IsPlacementField(field.Name) {
+			known = append(known, TableColumn{Name: field.Name, Heading: kind.ReleasedLabel(field), Label: i18n.Term(field.Label)})
+		}
+	}
+	fields := len(known)
+	known = append(known, BuiltInColumns...)
+	for _, counted := range kind.Counted {
+		known = append(known, TableColumn{Name: counted.Name, Heading: counted.Label, Label: i18n.Term(counted.Label)})
+	}
+	if len(wanted) == 0 {
+		columns := known[:fields+2] // including the created and changed times
+		if kind.Prefix == "" {      // without record numbers, an import needs the kind
+			columns = append(columns, KindColumn)
+		}
+		return inReleasedOrder(kind.Name, columns), nil
+	}
+	columns := make([]TableColumn, 0, len(wanted))
+	for i, name := range wanted {
+		at := slices.IndexFunc(known, func(c TableColumn) bool { return c.Name == name || c.Name == kind.ResolveFieldName(name) })
+		if at < 0 {
+			names := make([]string, 0, len(known))
+			for _, column := range known {
+				names = append(names, column.Name)
+			}
+			return nil, fault.New(
+				fault.Invalid, op,
+				i18n.T(
+					"api.unknownColumn", "The record type “{{.kind}}” has no column “{{.column}}”. Available: {{.available}}.", "kind",
+					i18n.Term(kind.Label), "column", name, "available", strings.Join(names, ", "),
+				),
+			)
+		}
+		column := known[at]
+		if i < len(headings) {
+			column.Heading, column.Label = headings[i], i18n.Verbatim(headings[i])
+		}
+		columns = append(columns, column)
+	}
+	return columns, nil
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 )
 
 // EditMark separates the edits that this device has made so far from later ones.
@@ -45,4 +46,31 @@ func RefusedAfter(ctx context.Context, v *Services, mark *EditMark) ([]RefusedEd
 		refused = append(refused, edit)
 	}
 	return refused, err
+}
+
+// GetEditMark responds with the id of the newest tentative or parked edit of each incarnation of this device. A script passes the mark
+// to WaitForCommit to learn which of its later edits were refused.
+func GetEditMark(ctx context.Context, r *ReadContext) (EditMark, error) {
+	newest := map[record.Incarnation]record.EditID{}
+	track := func(id record.EditID) {
+		if id.Device == r.Device && id.Sequence > newest[id.Incarnation].Sequence {
+			newest[id.Incarnation] = id
+		}
+	}
+	// Tentative edits come first, so that one that is parked meanwhile is still found.
+	for _, space := range r.Store.Spaces() {
+		for _, edit := range r.Store.PendingAfter(space, store.PendingCursor{}, r.Store.PendingIn(space)) {
+			track(edit.ID)
+		}
+	}
+	parked, err := AllParked(ctx, r.Store)
+	for _, p := range parked {
+		track(p.Edit.ID)
+	}
+	mark := EditMark{After: []string{}}
+	for _, id := range newest {
+		mark.After = append(mark.After, id.String())
+	}
+	slices.Sort(mark.After)
+	return mark, err
 }

@@ -1,10 +1,12 @@
 package site
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
@@ -103,4 +105,54 @@ func mayHoldWithdrawnContent(ctx context.Context, v *Services, p store.ParkedEdi
 		}
 	}
 	return reasonCode(p) == desk.ReasonErased, nil
+}
+
+// SettledConflicts is a page of the parked actions that were applied or dismissed, the last settled first.
+type SettledConflicts struct {
+	Parked []ParkedEdit `json:"parked"`
+	Total  int          `json:"total"`
+}
+
+type SettledConflictsInput struct {
+	Mine   bool   `query:"mine" doc:"only those that the reader made or settled"`
+	Edit   string `query:"edit" doc:"only the action that this edit belongs to"`
+	Offset int    `query:"offset" minimum:"0"`
+	Limit  int    `query:"limit" default:"20" minimum:"1" maximum:"200"`
+}
+
+// ListSettledConflicts responds with the texts, values and files of settled actions, for as long as this device's log has them.
+func ListSettledConflicts(ctx context.Context, r *ReadContext, in *SettledConflictsInput) (SettledConflicts, error) {
+	actions, settledBy, err := SettledActions(ctx, r.Services)
+	if err != nil {
+		return SettledConflicts{}, err
+	}
+	settlementOf := func(a ParkedAction) record.Header { return settledBy[a.Parts[0].Edit.ID] }
+	actions = slices.DeleteFunc(actions, func(a ParkedAction) bool {
+		isMine := func(e *record.Edit) bool {
+			return e.Author == r.Actor.Person || settledBy[e.ID].Author == r.Actor.Person
+		}
+		return in.Mine && !slices.ContainsFunc(a.AllEdits(), isMine) ||
+			in.Edit != "" && !slices.ContainsFunc(a.AllEdits(), func(e *record.Edit) bool { return e.ID.String() == in.Edit })
+	})
+	slices.SortStableFunc(actions, func(a, b ParkedAction) int { return cmp.Compare(settlementOf(b).Time, settlementOf(a).Time) })
+	page := SettledConflicts{Parked: []ParkedEdit{}, Total: len(actions)}
+	actions = actions[min(in.Offset, len(actions)):]
+	for _, action := range actions[:min(in.Limit, len(actions))] {
+		view, err := ActionView(r.Services, action)
+		if err != nil {
+			return SettledConflicts{}, err
+		}
+		view.Reason.Sentence = i18n.Text{} // it is outdated, and may quote other records
+		applied := AppliedEdit(r.Services, action, settledBy)
+		view.Settled = &Settlement{
+			By: r.Ref(settlementOf(action).Author), At: settlementOf(action).Time.Time(), Applied: len(applied.Mutations) > 0,
+		}
+		if view.Settled.Applied {
+			if view.Proposed, err = ProposedValues(r.Services, applied, true); err != nil {
+				return SettledConflicts{}, err
+			}
+		}
+		page.Parked = append(page.Parked, view)
+	}
+	return page, nil
 }

@@ -260,3 +260,36 @@ func editAndDismiss(ctx context.Context, v *Services, intent desk.Intent) (*reco
 	}
 	return v.Desk.Find(OpSettle, intent.Record)
 }
+
+// SettlementResult says what became of one SettlementRequest.
+type SettlementResult struct {
+	Result string      `json:"result" enum:"settled,not_open,refused" doc:"not_open: it was settled before, so nothing was changed"`
+	Reason *ReasonView `json:"reason,omitempty"`
+}
+
+// SettlementResults holds a result for each requested item, in the same order.
+type SettlementResults struct {
+	Results []SettlementResult `json:"results"`
+}
+
+type SettleConflictsInputBody struct {
+	Items []SettlementRequest `json:"items" minItems:"1" maxItems:"2000"`
+}
+
+// SettleConflicts settles the items one after another, so that each is checked against the result of those before it.
+func SettleConflicts(ctx context.Context, r *ReadContext, in *SettleConflictsInputBody) (SettlementResults, error) {
+	var all SettlementResults
+	err := WithSettler(ctx, r.Services, func(s Settler) error {
+		for _, item := range in.Items {
+			result := SettlementResult{Result: "settled"}
+			if wasOpen, err := s.Settle(ctx, &item, len(in.Items) == 1); err != nil {
+				result = SettlementResult{"refused", &ReasonView{Code: string(fault.CodeOf(err)), Sentence: fault.MessageOf(err)}}
+			} else if !wasOpen {
+				result.Result = "not_open"
+			}
+			all.Results = append(all.Results, result)
+		}
+		return nil
+	})
+	return all, err
+}

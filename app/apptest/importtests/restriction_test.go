@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/site"
 )
@@ -25,7 +24,7 @@ func onlyRestrictedIncident(t *testing.T, p *apptest.App, team string) string {
 	t.Helper()
 	path := "/records?kind=incident&filter=restricted_to:" + team
 	p.WaitForText(t, path, `"total":1`)
-	return apptest.Get[api.RecordList](t, p, path).Records[0].ID
+	return apptest.Get[site.RecordList](t, p, path).Records[0].ID
 }
 
 func TestATableRestrictsRecordsButNeverLiftsARestriction(t *testing.T) {

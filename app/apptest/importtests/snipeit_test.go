@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
@@ -112,7 +111,7 @@ func TestANewerSnipeITFileUpdatesImportedValuesAndKeepsEdits(t *testing.T) {
 	const file = "Item name,Username,Seats,Purchase Cost,Manufacturer,Reassignable\nCAD,tom,5,10,Maker,yes\nCAD,eva,5,10,Maker,yes\n"
 	p.ImportTable(t, "", file, site.ImportCorrections{Answers: map[string]string{"cost": "seat"}})
 	p.WaitForText(t, "/licences/positions", `"owned":5,"used":2`)
-	id := apptest.Get[api.RecordList](t, p, "/records?kind=licence").Records[0].ID
+	id := apptest.Get[site.RecordList](t, p, "/records?kind=licence").Records[0].ID
 	p.CommitEdit(t, id, map[string]any{"op": "set", "field": "publisher", "value": "Ours"})
 	if plan := p.ImportDetected(t, strings.ReplaceAll(file, ",5,", ",8,")).Plan; plan.Change != 1 || plan.Kept["publisher"] != 1 {
 		t.Errorf("the newer file gives %+v", plan)
@@ -136,7 +135,7 @@ func TestSnipeITStockFollowsTheFileUntilItMovesInHoldfast(t *testing.T) {
 		p.ImportDetected(t, file+left+"\n")
 		expectRows(t, p, "supply", "title,quantity", "Toner|"+left)
 	}
-	id := apptest.Get[api.RecordList](t, p, "/records?kind=supply").Records[0].ID
+	id := apptest.Get[site.RecordList](t, p, "/records?kind=supply").Records[0].ID
 	p.CommitEdit(t, id, map[string]any{"op": "count", "field": "quantity", "delta": -1})
 	if plan := p.ImportDetected(t, file+"0\n").Plan; plan.Kept["quantity in stock"] != 1 {
 		t.Errorf("after a withdrawal the file gives %+v", plan)

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/site"
@@ -48,7 +47,7 @@ func TestTableOfAnyKindRoundTrips(t *testing.T) {
 	}); unknown < 0 {
 		t.Errorf("nobody says that there is no attic: %+v", imported.Table.Words)
 	}
-	var list api.RecordList
+	var list site.RecordList
 	waittest.For(t, "the two imported problems", func() (any, bool) {
 		_, body := p.Fetch(t, "/records?kind=problem&filter=import:"+imported.ID)
 		return string(body), json.Unmarshal(body, &list) == nil && list.Total == 2
@@ -134,7 +133,7 @@ func TestImportResolvesFormerNumbersOfAnotherSite(t *testing.T) {
 		!strings.Contains(imported.Result.Errors[0].Reason.String(), "PRB-BER-00077") {
 		t.Fatalf("it did %+v", imported.Result)
 	}
-	var found api.SearchResult
+	var found site.SearchResult
 	waittest.For(t, "one hit for the former number", func() (any, bool) {
 		_, body := p.Fetch(t, "/search?q=PRB-BER-00009")
 		return string(body), json.Unmarshal(body, &found) == nil && len(found.Hits) == 1

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/site"
@@ -19,7 +18,7 @@ func TestTicketsOfAnotherSiteAreFoundByTheirOldNumbers(t *testing.T) {
 	line := `{"format":1,"kind":"incident","id":"c5e40cb8-21d5-4f7d-9e1a-000000000042","space":"site:LYO","created":{"at":"2026-03-01T08:00:00.000Z"},
 		"values":[{"field":"title","value":"Printer","rule":"register"},{"field":"number","value":"INC-LYO-00042","rule":"number"}]}`
 	p.Import(t, strings.ReplaceAll(line, "\n", ""))
-	var found api.SearchResult
+	var found site.SearchResult
 	waittest.For(t, "one numbered hit for the former number", func() (any, bool) {
 		_, body := p.Fetch(t, "/search?q=INC-LYO-00042")
 		return string(body), json.Unmarshal(body, &found) == nil && len(found.Hits) == 1 && found.Hits[0].Number != nil
@@ -51,7 +50,7 @@ func TestImportedTicketIsCreatedByItsRequester(t *testing.T) {
 		t.Errorf("an unknown import is answered with %d %s", code, body)
 	}
 	for number, want := range map[string]string{"INC7": "Ben Low", "INC8": ""} {
-		var found api.SearchResult
+		var found site.SearchResult
 		waittest.For(t, "a hit for "+number, func() (any, bool) {
 			_, body := p.Fetch(t, "/search?kind=incident&q="+number)
 			// A provisional number that happens to begin with the same digit ranks lower.

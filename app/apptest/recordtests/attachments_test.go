@@ -37,7 +37,7 @@ func TestAttachmentIsSavedInOneEdit(t *testing.T) {
 		t.Fatalf("attached are %+v", all)
 	}
 	p.WaitCommitted(t)
-	history := apptest.Get[api.History](t, p, "/records/"+id+"/history")
+	history := apptest.Get[site.History](t, p, "/records/"+id+"/history")
 	if last := history.Changes[len(history.Changes)-1]; last.Action != "attach" || last.ToDisplay.String() != "log.txt" ||
 		last.Result == nil ||
 		*last.Result != "applied" {
@@ -63,7 +63,7 @@ func TestAttachmentIsSavedInOneEdit(t *testing.T) {
 	if !bytes.Equal(whole.Body.Bytes(), content) {
 		t.Errorf("%d bytes come back", whole.Body.Len())
 	}
-	if hits := apptest.Get[api.SearchResult](t, p, "/search?q=again.txt").Hits; len(hits) != 1 || hits[0].ID != id {
+	if hits := apptest.Get[site.SearchResult](t, p, "/search?q=again.txt").Hits; len(hits) != 1 || hits[0].ID != id {
 		t.Errorf("the file's name finds %+v", hits)
 	}
 }

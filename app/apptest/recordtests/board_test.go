@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
+	"holdfast/backend/site"
 )
 
 func TestTheTicketBoardOrdersRequestStatusesByPhase(t *testing.T) {
@@ -15,7 +15,7 @@ func TestTheTicketBoardOrdersRequestStatusesByPhase(t *testing.T) {
 	}, "awaiting_approval")
 	p.Settle(t)
 	var columns []string
-	for _, column := range apptest.Get[api.Board](t, p, "/board?kind=incident&kind=request&by=status").Columns {
+	for _, column := range apptest.Get[site.Board](t, p, "/board?kind=incident&kind=request&by=status").Columns {
 		columns = append(columns, column.Key+":"+column.Phase)
 	}
 	got := strings.Join(columns, " ")

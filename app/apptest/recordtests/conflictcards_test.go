@@ -12,7 +12,6 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
@@ -40,7 +39,7 @@ func reconnectWithoutRoles(t *testing.T, ana, ben *apptest.App) {
 // onlyCard returns the reader's single conflict, which must be a parked action.
 func onlyCard(t *testing.T, reader *apptest.App) site.ParkedEdit {
 	t.Helper()
-	review := apptest.Get[api.ConflictReview](t, reader, "/conflicts")
+	review := apptest.Get[site.ConflictReview](t, reader, "/conflicts")
 	if counted := apptest.Get[site.SyncStatus](t, reader, "/sync").Decisions; review.Total != 1 || len(review.Parked) != 1 || counted != 1 {
 		t.Fatalf("%d conflicts are counted: %s", counted, reader.Body(t, "/conflicts"))
 	}
@@ -49,7 +48,7 @@ func onlyCard(t *testing.T, reader *apptest.App) site.ParkedEdit {
 
 func settleAll(t *testing.T, by *apptest.App, want string, items ...site.SettlementRequest) {
 	t.Helper()
-	results := apptest.Post[api.SettlementResults](t, by, "/conflicts/settle", apptest.Fields{"items": items}).Results
+	results := apptest.Post[site.SettlementResults](t, by, "/conflicts/settle", apptest.Fields{"items": items}).Results
 	for i := range items {
 		if results[i].Result != want {
 			t.Fatalf("%+v is %s, want %s: %v", items[i], results[i].Result, want, results[i].Reason)
@@ -202,12 +201,12 @@ func TestTwoPeopleSettleTheSameCard(t *testing.T) {
 			ana, ben, id := resolveAgainstHold(t)
 			job := parkJob(t, ana, ben, apptest.Fields{})
 			ben.GoOffline(t)
-			for _, card := range apptest.Get[api.ConflictReview](t, ben, "/conflicts").Parked {
+			for _, card := range apptest.Get[site.ConflictReview](t, ben, "/conflicts").Parked {
 				settleAll(t, ana, "settled", site.SettlementRequest{Choice: choices[0], Edit: card.Edit})
 				settleAll(t, ben, "settled", site.SettlementRequest{Choice: choices[1], Edit: card.Edit})
 			}
 			if reconnect(t, ana, ben); choices[0] != choices[1] {
-				cards := apptest.Get[api.ConflictReview](t, ben, "/conflicts?mine=true").Parked
+				cards := apptest.Get[site.ConflictReview](t, ben, "/conflicts?mine=true").Parked
 				if status := ana.Record(t, id).Text("status"); len(cards) != 2 || (status == "resolved") != (choices[0] == "apply") {
 					t.Fatalf("it is %s, and Ben sees %s", status, ben.Body(t, "/conflicts"))
 				}
@@ -248,7 +247,7 @@ func TestAConflictGoesToALeadAfterADay(t *testing.T) {
 	expect := func(lead string) {
 		t.Helper()
 		for name, person := range people {
-			isListed := apptest.Get[api.ConflictReview](t, person, "/conflicts?mine=true").Total == 1
+			isListed := apptest.Get[site.ConflictReview](t, person, "/conflicts?mine=true").Total == 1
 			isNotified := apptest.Get[map[string]any](t, person, "/notifications")["conflict"] != nil
 			if isListed != (name == lead) || isNotified != isListed {
 				t.Errorf("it should go to %q, and %s has it listed: %t, notified: %t", lead, name, isListed, isNotified)
@@ -304,7 +303,7 @@ func TestAThousandConflictsAreSettledTogether(t *testing.T) {
 	}
 	reconnect(t, ana, ben)
 	began := time.Now()
-	review := apptest.Get[api.ConflictReview](t, ben, "/conflicts")
+	review := apptest.Get[site.ConflictReview](t, ben, "/conflicts")
 	if t.Log("listed after", time.Since(began)); review.Total != 1000 {
 		t.Fatalf("there are %d conflicts", review.Total)
 	}
@@ -342,7 +341,7 @@ func TestAColleagueReadsWhoLackedPermissionAndThatItWasDismissed(t *testing.T) {
 		t.Errorf("the form lacks the final title: %+v", card.Options.Form)
 	}
 	settleAll(t, ana, "settled", site.SettlementRequest{Choice: "keep", Edit: card.Edit})
-	if apptest.Get[api.SettledConflicts](t, ana, "/conflicts/settled").Parked[0].Settled.Applied {
+	if apptest.Get[site.SettledConflicts](t, ana, "/conflicts/settled").Parked[0].Settled.Applied {
 		t.Error("the dismissed action is shown as applied")
 	}
 }

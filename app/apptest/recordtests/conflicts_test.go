@@ -9,7 +9,6 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/testtier"
 	"holdfast/backend/core/waittest"
@@ -27,7 +26,7 @@ import (
 
 // genericClient creates and edits records using only the metadata that the API publishes about their kinds.
 type genericClient struct {
-	kinds []api.KindDetail
+	kinds []site.KindDetail
 	pairs map[string][2]string // two ids per kind, for use as the values of reference fields
 }
 
@@ -109,7 +108,7 @@ func (c *genericClient) recordPair(t *testing.T, p *apptest.App, kind string) [2
 // create creates a record with the fields that its kind requires, and returns its id.
 func (c *genericClient) create(t *testing.T, p *apptest.App, name string, which int) string {
 	t.Helper()
-	at := slices.IndexFunc(c.kinds, func(k api.KindDetail) bool { return k.Name == name })
+	at := slices.IndexFunc(c.kinds, func(k site.KindDetail) bool { return k.Name == name })
 	kind := c.kinds[at]
 	fields := map[string]any{}
 	for _, field := range kind.Fields {
@@ -124,7 +123,7 @@ func (c *genericClient) create(t *testing.T, p *apptest.App, name string, which 
 func conflictsOf(t *testing.T, p *apptest.App, id record.ID) map[string]site.ConflictView {
 	t.Helper()
 	found := map[string]site.ConflictView{}
-	for _, one := range apptest.Get[api.ConflictReview](t, p, "/conflicts").Conflicts {
+	for _, one := range apptest.Get[site.ConflictReview](t, p, "/conflicts").Conflicts {
 		if one.Record.ID == id.String() {
 			found[one.Field] = one
 		}
@@ -139,7 +138,7 @@ var conflictingRules = []record.Rule{record.RuleRegister, record.RuleText, recor
 func TestEveryConflictIsShownAndCanBeResolved(t *testing.T) {
 	testtier.Slow(t)
 	p := apptest.New(t)
-	c := &genericClient{kinds: apptest.Get[api.KindList](t, p, "/kinds").Kinds, pairs: map[string][2]string{}}
+	c := &genericClient{kinds: apptest.Get[site.KindList](t, p, "/kinds").Kinds, pairs: map[string][2]string{}}
 	for _, kind := range c.kinds {
 		if !kind.May.Create {
 			t.Logf("%s: nobody makes one", kind.Name)
@@ -249,7 +248,7 @@ func TestArchiveConflictCanBeResolved(t *testing.T) {
 // Answering the risk questions of a change one after the other must not cause a conflict.
 func TestRiskAnswersCauseNoConflict(t *testing.T) {
 	p := apptest.New(t)
-	c := &genericClient{kinds: apptest.Get[api.KindList](t, p, "/kinds").Kinds, pairs: map[string][2]string{}}
+	c := &genericClient{kinds: apptest.Get[site.KindList](t, p, "/kinds").Kinds, pairs: map[string][2]string{}}
 	id := c.create(t, p, "change", 0)
 	risk := apptest.Get[changeservice.RiskView](t, p, "/changes/"+id+"/risk")
 	for _, question := range risk.Questions {

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/site"
@@ -34,8 +33,8 @@ func TestCustomFieldBehavesLikeBuiltInField(t *testing.T) {
 		p.Publish(t)
 	}
 	define(customFieldsFile)
-	list := func(filter string) api.RecordList {
-		return apptest.Get[api.RecordList](t, p, "/records?kind=incident"+filter)
+	list := func(filter string) site.RecordList {
+		return apptest.Get[site.RecordList](t, p, "/records?kind=incident"+filter)
 	}
 	listed := func() bool { _, there := list("").Counts["own_floor"]; return there }
 	waittest.True(t, "the custom field to be listed", listed)
@@ -56,7 +55,7 @@ func TestCustomFieldBehavesLikeBuiltInField(t *testing.T) {
 		t.Errorf("found %+v", found)
 	}
 	waittest.Equal(t, "the number of search hits", 1, func() int {
-		return len(apptest.Get[api.SearchResult](t, p, "/search?q=boiler").Hits)
+		return len(apptest.Get[site.SearchResult](t, p, "/search?q=boiler").Hits)
 	})
 	if found := list("&filter=rack_note:Behind+the+boiler").Total; found != 1 {
 		t.Errorf("%d are found by the text of an own field", found)
@@ -87,8 +86,8 @@ func TestTemplatesOfAnyKind(t *testing.T) {
 	}
 	p.Publish(t)
 	waittest.For(t, "the problem template", func() (any, bool) {
-		kinds := apptest.Get[api.KindList](t, p, "/kinds").Kinds
-		templates := kinds[slices.IndexFunc(kinds, func(kind api.KindDetail) bool { return kind.Name == "problem" })].Templates
+		kinds := apptest.Get[site.KindList](t, p, "/kinds").Kinds
+		templates := kinds[slices.IndexFunc(kinds, func(kind site.KindDetail) bool { return kind.Name == "problem" })].Templates
 		return templates, len(templates) == 1 && templates[0].Label == "VPN again" && templates[0].Fields["title"] == "VPN drops"
 	})
 }

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/site"
@@ -19,7 +18,7 @@ func TestCardsAndLinkDefaultsDependOnTheKind(t *testing.T) {
 	laptop := apptest.Post[site.RecordView](t, p, "/records/asset", apptest.CreateBody("name", "nb-1", "class", "laptop", "user", me))
 	var card *site.Row
 	waittest.For(t, "the laptop's card", func() (any, bool) {
-		board := apptest.Get[api.Board](t, p, "/board?kind=asset&by=status")
+		board := apptest.Get[site.Board](t, p, "/board?kind=asset&by=status")
 		for _, column := range board.Columns {
 			for i := range column.Records {
 				if column.Records[i].ID == laptop.ID {
@@ -33,7 +32,7 @@ func TestCardsAndLinkDefaultsDependOnTheKind(t *testing.T) {
 		t.Errorf("the card names %+v", card.User)
 	}
 	problem := apptest.Post[site.RecordView](t, p, "/records/problem", apptest.CreateBody("title", "Batteries swell"))
-	for _, meaning := range apptest.Get[api.LinkList](t, p, "/records/"+problem.ID+"/links").Meanings {
+	for _, meaning := range apptest.Get[site.LinkList](t, p, "/records/"+problem.ID+"/links").Meanings {
 		if slices.Contains(meaning.UsualWith, "incident") != (meaning.As == "causes") {
 			t.Errorf("%+v", meaning)
 		}

@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
+	"holdfast/backend/site"
 )
 
 func TestDateFiltersGroupsBoardsAndCalendars(t *testing.T) {
@@ -18,9 +18,9 @@ func TestDateFiltersGroupsBoardsAndCalendars(t *testing.T) {
 	for title, review := range titles {
 		p.Create(t, "article", apptest.Fields{"title": title, "review_on": review, "tags": []string{"guide"}})
 	}
-	list := func(query string) (string, api.RecordList) {
+	list := func(query string) (string, site.RecordList) {
 		t.Helper()
-		page := apptest.Get[api.RecordList](t, p, "/records?kind=article&sort=review_on&zone=Europe/Berlin&"+query)
+		page := apptest.Get[site.RecordList](t, p, "/records?kind=article&sort=review_on&zone=Europe/Berlin&"+query)
 		var found []string
 		for _, row := range page.Records {
 			found = append(found, row.Title)
@@ -48,7 +48,7 @@ func TestDateFiltersGroupsBoardsAndCalendars(t *testing.T) {
 		t.Errorf("%s; %+v", got, page)
 	}
 
-	kinds := apptest.Get[api.KindList](t, p, "/kinds")
+	kinds := apptest.Get[site.KindList](t, p, "/kinds")
 	for _, kind := range kinds.Kinds {
 		if hasSLA := kind.Name == "incident" || kind.Name == "request"; slices.Contains(kind.Dates, "due") != hasSLA {
 			t.Errorf("%s has the dates %v", kind.Name, kind.Dates)
@@ -59,11 +59,11 @@ func TestDateFiltersGroupsBoardsAndCalendars(t *testing.T) {
 		p.Create(t, "view", apptest.Fields{"title": "Services", "kinds": "service", "for": "person", "shown": shape})
 	}
 
-	board := apptest.Get[api.Board](t, p, "/board?kind=article&by=status&limit=2")
+	board := apptest.Get[site.Board](t, p, "/board?kind=article&by=status&limit=2")
 	if len(board.Columns) < 2 || board.Columns[0].Count != 3 || len(board.Columns[0].Records) != 2 || board.Columns[1].Count != 0 {
 		t.Errorf("the board is %+v", board)
 	}
-	calendar := apptest.Get[api.Calendar](t, p, "/calendar?kind=article&by=review_on&from=2026-03-10&days=30&zone=Europe/Berlin")
+	calendar := apptest.Get[site.Calendar](t, p, "/calendar?kind=article&by=review_on&from=2026-03-10&days=30&zone=Europe/Berlin")
 	at := time.Date(2026, 4, 1, 8, 0, 0, 0, time.UTC)
 	if days := calendar.Days; len(days) != 30 || days[0].Count != 1 || days[22].Day != "2026-04-01" || len(days[22].Records) != 1 ||
 		!days[22].Records[0].At.Equal(at) {

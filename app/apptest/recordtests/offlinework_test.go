@@ -34,7 +34,7 @@ func reuniteWithoutConflict(t *testing.T, ana, ben *apptest.App) {
 	ben.WaitCommitted(t)
 	ana.Settle(t)
 	ben.CatchUpWith(t, ana)
-	if review := apptest.Get[api.ConflictReview](t, ben, "/conflicts"); review.Total > 0 {
+	if review := apptest.Get[site.ConflictReview](t, ben, "/conflicts"); review.Total > 0 {
 		t.Errorf("there are conflicts: %+v", review)
 	}
 }
@@ -47,7 +47,7 @@ func TestALateStartLeavesAResolutionAndStaysInTheHistory(t *testing.T) {
 	if state := ben.Record(t, id); state.Text("status") != "resolved" || state.Text("resolution_text") == "" {
 		t.Errorf("it is %s with the resolution %q", state.Text("status"), state.Text("resolution_text"))
 	}
-	history := apptest.Get[api.History](t, ben, "/records/"+id+"/history").Changes
+	history := apptest.Get[site.History](t, ben, "/records/"+id+"/history").Changes
 	history = slices.DeleteFunc(history, func(row site.HistoryEntry) bool { return row.By.TitleOrEmpty() != "Ben" })
 	if len(history) != 1 || history[0].Field != record.FieldOvertakenStatus || history[0].From != "new" || history[0].To != "in_progress" {
 		t.Fatalf("Ben's history is %+v", history)
@@ -150,7 +150,7 @@ func TestApplyingADecisionKeepsAllItsValuesAndLaterCorrections(t *testing.T) {
 	ana.CommitEdit(t, id, apptest.Fields{"op": "transition", "to": "on_hold", "with": apptest.Fields{"hold_reason": "Do not touch"}})
 	ben.GoOnline(t)
 	ben.WaitCommitted(t)
-	parked := apptest.Get[api.ConflictReview](t, ben, "/conflicts").Parked
+	parked := apptest.Get[site.ConflictReview](t, ben, "/conflicts").Parked
 	if len(parked) != 1 || !parked[0].Decision.CanApply || ana.Record(t, id).Text("cancel_reason") != "" {
 		t.Fatalf("the conflicts are %+v", parked)
 	}

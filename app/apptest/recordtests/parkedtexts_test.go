@@ -6,7 +6,6 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/app/device/datafolder/foldertest"
 	"holdfast/backend/core/waittest"
@@ -52,7 +51,7 @@ func TestTheNotesOfAParkedEditAreErasedWithTheirOriginals(t *testing.T) {
 	ana.CommitEdit(t, id, apptest.Fields{"op": "transition", "to": "on_hold", "with": apptest.Fields{"hold_reason": "Do not touch"}})
 	ben.GoOnline(t)
 	ben.WaitCommitted(t)
-	parked := apptest.Get[api.ConflictReview](t, ben, "/conflicts").Parked
+	parked := apptest.Get[site.ConflictReview](t, ben, "/conflicts").Parked
 	apptest.Post[site.Ref](t, ben, "/sync/retry", apptest.Fields{"edit": parked[0].Edit})
 	reuniteWithoutConflict(t, ana, ben)
 	if files := entryfile.Of(ana.Record(t, id)).Files(reply); len(files) != 2 {

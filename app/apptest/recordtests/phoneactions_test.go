@@ -9,7 +9,6 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/testtier"
 	"holdfast/backend/itsm/integration/integrationtest"
@@ -165,7 +164,7 @@ func TestAStaleTransitionIsParkedAndKeepsItsText(t *testing.T) {
 		apptest.AssertContains(t, s.phone.Request(t, http.MethodPost, resolution.Path(), resolution).Body.String(), "“Cancelled”")
 	}
 	s.RequireStatus(t, s.incident, "cancelled")
-	parked := apptest.Get[api.RecordDetail](t, s.App, "/records/"+s.incident).Parked
+	parked := apptest.Get[site.RecordDetail](t, s.App, "/records/"+s.incident).Parked
 	if len(parked) != 1 || !parked[0].Kept {
 		t.Fatalf("parked: %+v", parked)
 	}
@@ -226,7 +225,7 @@ func TestAnActionThatTwoNodesAcceptCountsOnce(t *testing.T) {
 				t.Errorf("%s: %+v", action.Name, got)
 			}
 		}
-		history := apptest.Get[api.History](t, node, "/records/"+supply+"/history").Changes
+		history := apptest.Get[site.History](t, node, "/records/"+supply+"/history").Changes
 		history = slices.DeleteFunc(history, func(row site.HistoryEntry) bool { return row.Field != "quantity" })
 		stock, notes := node.CommittedRecord(t, supply).Fields["quantity"].Sum, committedNotes(t, node, incident)
 		if stock != 3 || len(history) != 3 || len(notes) != 1 {

@@ -5,7 +5,6 @@ import (
 	"net/http"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
@@ -56,8 +55,8 @@ func TestAnOutsidersRuleLiftsNoRestrictionUntilAnAdministratorConfirmsIt(t *test
 		awaitConfigurationOf(t, ana, manager)
 	}
 	confirm := func(by *apptest.App) int {
-		item := waittest.Len(t, "listed rules", 1, func() []api.ReviewedAutomation {
-			return apptest.Get[api.AutomationReview](t, by, automationReview).Items
+		item := waittest.Len(t, "listed rules", 1, func() []site.ReviewedAutomation {
+			return apptest.Get[site.AutomationReview](t, by, automationReview).Items
 		})[0]
 		if !item.NeedsReview || item.Responsible.Title != "Ben" {
 			t.Errorf("the review lists %+v", item)
@@ -78,7 +77,7 @@ func TestAnOutsidersRuleLiftsNoRestrictionUntilAnAdministratorConfirmsIt(t *test
 			t.Fatalf("the publisher's confirmation gives %d and the administrator's %d", own, other)
 		}
 	}
-	key := apptest.Get[api.AutomationReview](t, ana, automationReview).Items[0].Key
+	key := apptest.Get[site.AutomationReview](t, ana, automationReview).Items[0].Key
 	apptest.Post[any](t, ana, automationReview, apptest.Fields{"key": key, "withdraw": true})
 	ana.Settle(t)
 	ana.Comment(t, id, "replies", "Almost done")
@@ -98,7 +97,7 @@ func TestARuleKeepsDoingOrdinaryWorkAfterItsPublisherHasLeft(t *testing.T) {
 	for _, fields := range []apptest.Fields{{}, {"restricted_to": hr}} {
 		if len(fields) > 0 {
 			apptest.AssertContains(t, failureOfRun(t, ana, ana.CreateIncident(t, fields), 1), "Only a member of its team")
-			key := apptest.Get[api.AutomationReview](t, ana, automationReview).Items[0].Key
+			key := apptest.Get[site.AutomationReview](t, ana, automationReview).Items[0].Key
 			apptest.Post[any](t, ana, automationReview, apptest.Fields{"key": key})
 			ana.Settle(t)
 		}
@@ -124,8 +123,8 @@ func TestAnOutsidersRuleLeavesRestrictedTicketsAloneUntilItIsConfirmed(t *testin
 	if replies := ana.Record(t, id).Fields["replies"].Items; len(replies) > 0 {
 		t.Errorf("the rule has written to the requester: %v", replies)
 	}
-	first := waittest.Len(t, "listed rules", 2, func() []api.ReviewedAutomation {
-		return apptest.Get[api.AutomationReview](t, ana, automationReview).Items
+	first := waittest.Len(t, "listed rules", 2, func() []site.ReviewedAutomation {
+		return apptest.Get[site.AutomationReview](t, ana, automationReview).Items
 	})[0]
 	if first.Label != "Dismiss" || !first.NeedsReview {
 		t.Fatalf("the review begins with %+v", first)

@@ -326,7 +326,7 @@ func TestExportsNeedAPermissionOnceTheConfigurationSaysSo(t *testing.T) {
 		t.Errorf("on a new site, a requester, a technician and a service manager may use %v routes", got)
 	}
 	s.PublishFile(t, "access/exports.yaml", "") // as on a site that an earlier release created
-	if got := allowed(requester); got != 6 || !apptest.Get[api.Me](t, requester, "/me").May["record.export"] {
+	if got := allowed(requester); got != 6 || !apptest.Get[site.Me](t, requester, "/me").May["record.export"] {
 		t.Errorf("without the file, a requester may use %d routes", got)
 	}
 }

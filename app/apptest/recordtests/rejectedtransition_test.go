@@ -4,7 +4,6 @@ import (
 	"net/http"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/site"
 )
@@ -27,7 +26,7 @@ func TestARejectedResolutionNamesTheChosenStatusInTheReadersLanguage(t *testing.
 	ben.WaitCommitted(t)
 
 	const refusal = "The status is now “Cancelled”, so it cannot be changed to “Resolved”."
-	parked := apptest.Get[api.RecordDetail](t, ben, "/records/"+id).Parked
+	parked := apptest.Get[site.RecordDetail](t, ben, "/records/"+id).Parked
 	if len(parked) != 1 || parked[0].Decision == nil || parked[0].Decision.CanApply {
 		t.Fatalf("the parked edits are %+v", parked)
 	}
@@ -35,7 +34,7 @@ func TestARejectedResolutionNamesTheChosenStatusInTheReadersLanguage(t *testing.
 		t, parked[0].Reason.Sentence.String()+parked[0].Options.Refusal.String(),
 		"You resolved this at ", "Ana set the status to “Cancelled”", "“duplicate”", refusal,
 	)
-	if review := apptest.Get[api.ConflictReview](t, ana, "/conflicts?mine=true"); len(review.Parked) != 1 {
+	if review := apptest.Get[site.ConflictReview](t, ana, "/conflicts?mine=true"); len(review.Parked) != 1 {
 		t.Errorf("Ana's conflicts are %+v", review)
 	}
 	ben.AssertRefused(t, "/sync/retry", apptest.Fields{"edit": parked[0].Edit}, refusal)
@@ -53,7 +52,7 @@ func TestARejectedResolutionNamesTheChosenStatusInTheReadersLanguage(t *testing.
 func TestTheHistoryOfAJoinNamesThePersonAndTheDevice(t *testing.T) {
 	ana := apptest.New(t, apptest.Joinable(), apptest.Frozen())
 	ben := ana.AddDesktop(t, "Ben")
-	joined := apptest.Get[api.History](t, ana, "/records/"+ben.Actor().Person.String()+"/history").Changes[0].Joined
+	joined := apptest.Get[site.History](t, ana, "/records/"+ben.Actor().Person.String()+"/history").Changes[0].Joined
 	if joined == nil || joined.Device == "" || joined.Person == nil || joined.Person.Title != "Ben" {
 		t.Errorf("the history says that %+v joined", joined)
 	}

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/site"
@@ -50,11 +49,11 @@ func TestMembersSeeTheTeamOfARestrictedRecord(t *testing.T) {
 	if _, after := member.ExportTable(t, "kind=incident"); !slices.Equal(after[0], append(before[0], "Restricted to")) {
 		t.Errorf("the columns were %q and are now %q", before[0], after[0])
 	}
-	readers := apptest.Get[api.TeamReaders](t, outsider, "/teams/"+team+"/readers")
+	readers := apptest.Get[site.TeamReaders](t, outsider, "/teams/"+team+"/readers")
 	if len(readers.Members) != 1 || readers.Members[0].Title != "Hanna" || readers.IsMember {
 		t.Errorf("for an outsider, the readers are %+v", readers)
 	}
-	if !apptest.Get[api.TeamReaders](t, member, "/teams/"+team+"/readers").IsMember {
+	if !apptest.Get[site.TeamReaders](t, member, "/teams/"+team+"/readers").IsMember {
 		t.Error("a member is told that they are none")
 	}
 }
@@ -115,18 +114,18 @@ func TestAnOutsiderCanCreateARestrictedRecord(t *testing.T) {
 func TestAFormLearnsTheDefaultRestriction(t *testing.T) {
 	p, _, team := withTeamHR(t)
 	p.PublishFile(t, "restrictions/defaults.yaml", "kinds:\n  - {kind: contract, team: HR}\n")
-	options := apptest.Get[api.RestrictionOptions](t, p, "/restriction?kind=contract")
+	options := apptest.Get[site.RestrictionOptions](t, p, "/restriction?kind=contract")
 	if !options.Available || options.Default.ID != team {
 		t.Errorf("the options of a contract are %+v", options)
 	}
-	if options := apptest.Get[api.RestrictionOptions](t, p, "/restriction?kind=incident"); options.Default != nil {
+	if options := apptest.Get[site.RestrictionOptions](t, p, "/restriction?kind=incident"); options.Default != nil {
 		t.Errorf("an incident is restricted to %+v", options.Default)
 	}
 }
 
 func TestTheBulkPreviewSaysWhenARestrictionRemovesTheAssignee(t *testing.T) {
 	outsider, member, team := withTeamHR(t)
-	hanna := apptest.Get[api.TeamReaders](t, member, "/teams/"+team+"/readers").Members[0].ID
+	hanna := apptest.Get[site.TeamReaders](t, member, "/teams/"+team+"/readers").Members[0].ID
 	ids := []string{
 		outsider.CreateIncident(t, apptest.Fields{"assignee": outsider.Actor().Person}),
 		outsider.CreateIncident(t, apptest.Fields{"assignee": hanna}), outsider.CreateIncident(t, apptest.Fields{}),

@@ -90,7 +90,7 @@ func TestLockedComputerRefusesEveryRouteButTheSignIn(t *testing.T) {
 			}
 		}
 	}
-	if me := apptest.Get[api.Me](t, p.As(ana), "/me"); len(paths) < 100 || me.Person.ID != ana {
+	if me := apptest.Get[site.Me](t, p.As(ana), "/me"); len(paths) < 100 || me.Person.ID != ana {
 		t.Errorf("%d paths were tried, and a request with a principal is made by %+v", len(paths), me.Person)
 	}
 }
@@ -196,7 +196,7 @@ func TestPolicyRequiresAPINAndTheRecoveryKeyResetsIt(t *testing.T) {
 	p.AssertRefused(t, "/sign-in", apptest.Fields{"person": ana, "pin": pinOf(ana)}, "sign_in_delayed")
 	p.AssertRefused(t, "/sign-in/pin", apptest.Fields{"person": ana, "pin": pinOf(ana), "code": "a guess"}, "sign_in_code_wrong")
 	choosePIN(t, p, ana, key)
-	apptest.Get[api.Me](t, p, "/me")
+	apptest.Get[site.Me](t, p, "/me")
 }
 
 func TestOnlyAnAdministratorOrThePersonAddsThemToAComputer(t *testing.T) {

@@ -4,7 +4,6 @@ import (
 	"net/http"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/site"
@@ -22,9 +21,9 @@ func TestDocumentsUseAndNameTheSitesZone(t *testing.T) {
 	} {
 		chosen := "?kind=asset&filter=purchased_at:2026-03-10&zone=" + zone
 		waittest.Equal(t, "the number of assets bought that day", 1, func() int {
-			return apptest.Get[api.RecordList](t, p, "/records"+chosen).Total
+			return apptest.Get[site.RecordList](t, p, "/records"+chosen).Total
 		})
-		calendar := apptest.Get[api.Calendar](t, p, "/calendar"+chosen+"&by=purchased_at&from=2026-03-09&days=3")
+		calendar := apptest.Get[site.Calendar](t, p, "/calendar"+chosen+"&by=purchased_at&from=2026-03-09&days=3")
 		if calendar.Zone != want.name || calendar.Days[1].Count != 1 {
 			t.Errorf("the calendar in %s is %+v", want.name, calendar)
 		}

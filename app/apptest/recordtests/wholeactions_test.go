@@ -5,7 +5,6 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/app/device/datafolder/foldertest"
 	"holdfast/backend/core/waittest"
@@ -49,7 +48,7 @@ func TestASecondCheckOutWaitsWithItsReceiptAndSignature(t *testing.T) {
 			ben.Attach(t, receipt, "signature.png", "image/png", apptest.PNG(t))
 			ben.GoOnline(t)
 			ben.Settle(t)
-			review := apptest.Get[api.ConflictReview](t, ben, "/conflicts")
+			review := apptest.Get[site.ConflictReview](t, ben, "/conflicts")
 			if ana.Has(uuid.MustParse(receipt)) || ana.Record(t, asset).Ref("user") != ana.Actor().Person || review.Total != 1 {
 				t.Fatalf("the check-out does not wait as one conflict: %+v", review)
 			}

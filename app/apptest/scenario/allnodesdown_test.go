@@ -13,7 +13,6 @@ import (
 	"holdfast/app/api"
 	continuityservice "holdfast/backend/itsm/continuity/service"
 	"holdfast/backend/itsm/integration/channel"
-	integrationapi "holdfast/backend/itsm/integration/httpapi"
 	integrationservice "holdfast/backend/itsm/integration/service"
 	peopleservice "holdfast/backend/itsm/people/service"
 	"holdfast/backend/remote/channels/channelstest"
@@ -114,7 +113,7 @@ func (o *outageDrill) createRecords(t *testing.T) {
 	o.plan = create("plan", fields{"title": "Power", "owner": o.a.person, "lead_role": role, "restores": []string{o.service}})
 	o.step = create("plan_step", fields{"of_plan": o.plan, "title": "Start the generator", "step_minutes": 10})
 	// The check for an empty plan reads the lists, which can lag behind a save.
-	await(t, "A lists the step", syncTimeout, func() bool { return get[api.RecordList](t, o.a, "/records?kind=plan_step").Total == 1 })
+	await(t, "A lists the step", syncTimeout, func() bool { return get[site.RecordList](t, o.a, "/records?kind=plan_step").Total == 1 })
 	o.a.edit(t, o.plan, site.MutationRequest{Op: "transition", To: "in_force"})
 
 	commit := publishFiles(t, o.a, map[string]func(string) string{"forms/token.yaml": func(string) string { return tokenForm }})
@@ -147,9 +146,9 @@ func (o *outageDrill) createChannels(t *testing.T) {
 	save(o.lateChat)
 
 	awaitConverged(t, o.nodes[0], o.a, o.b)
-	o.b.call(t, http.MethodPut, "/notifications/channels", integrationapi.PagingSteps{Steps: steps}, nil)
+	o.b.call(t, http.MethodPut, "/notifications/channels", integrationservice.PagingSteps{Steps: steps}, nil)
 	bySMS := integrationservice.PagingStep{Channel: o.providers[channel.TwilioSMS].Config.ID.String(), Address: adasPhone}
-	o.a.call(t, http.MethodPut, "/notifications/channels", integrationapi.PagingSteps{Steps: []integrationservice.PagingStep{bySMS}}, nil)
+	o.a.call(t, http.MethodPut, "/notifications/channels", integrationservice.PagingSteps{Steps: []integrationservice.PagingStep{bySMS}}, nil)
 }
 
 func (o *outageDrill) authoriseAdmission(t *testing.T) {

@@ -12,9 +12,9 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
 	migrationservice "holdfast/backend/itsm/migration/service"
 	"holdfast/backend/remote/ticketapi/ticketapitest"
+	"holdfast/backend/site"
 )
 
 var apiTickets = flag.Int("api-tickets", 400, "the number of tickets that the import by API brings, a multiple of 100")
@@ -50,7 +50,7 @@ func TestAnAPIImportSurvivesTwoKills(t *testing.T) {
 	})
 	d := newDesktop("Ana", initSite(t, "LYO", "Ana"))
 	d.start(t)
-	id := mustRunJSON[api.RecordDetail](
+	id := mustRunJSON[site.RecordDetail](
 		t, "new", "api_import", "title=Old desk", "source_tool=servicenow", "url="+tool.URL, "client_id=holdfast", "import_mode=all",
 		"--data", d.folder,
 	).ID
@@ -61,7 +61,7 @@ func TestAnAPIImportSurvivesTwoKills(t *testing.T) {
 		return get[migrationservice.APIImportStatus](t, d, "/api-imports/"+id)
 	}
 	isMostlySaved := func() bool {
-		return get[api.RecordList](t, d, "/records?view=all&kind=incident&limit=1").Total > total*7/10
+		return get[site.RecordList](t, d, "/records?view=all&kind=incident&limit=1").Total > total*7/10
 	}
 	for _, isTime := range []func() bool{isHolding.Load, isMostlySaved} {
 		await(t, "the import is under way", deadline, isTime)

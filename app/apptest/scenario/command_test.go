@@ -187,7 +187,7 @@ func runEachCommand(t *testing.T, folder string) map[string]int {
 	if invite.Text == "" || len(invite.Addresses) == 0 || invite.Role != "desktop" {
 		t.Errorf("the invite is %+v", invite)
 	}
-	for _, check := range mustRunJSON[api.DoctorReport](t, "doctor", "--data", folder).Checks {
+	for _, check := range mustRunJSON[site.DoctorReport](t, "doctor", "--data", folder).Checks {
 		if !check.OK {
 			t.Errorf("the doctor finds %s: %s", check.Name, check.Sentence)
 		}

@@ -8,7 +8,6 @@ import (
 	"sync"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/backend/site"
 )
 
@@ -142,7 +141,7 @@ func (a *acknowledged) checkNotes(t *testing.T, d *device) {
 
 func runCheckup(t *testing.T, d *device) []site.Check {
 	t.Helper()
-	var found api.DoctorReport
+	var found site.DoctorReport
 	d.call(t, http.MethodPost, "/doctor", nil, &found)
 	return found.Checks
 }

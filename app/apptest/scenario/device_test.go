@@ -12,7 +12,6 @@ import (
 	"slices"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/desktop/browser"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
@@ -61,7 +60,7 @@ func (d *device) connect(t *testing.T, file string) {
 		d.http.Transport = transport
 	}
 	t.Cleanup(d.http.CloseIdleConnections)
-	var me api.Me
+	var me site.Me
 	if err := d.try(http.MethodGet, "/me", nil, &me); err == nil && me.Person != nil {
 		d.person = me.Person.ID
 	}

@@ -12,7 +12,6 @@ import (
 	"syscall"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/testtier"
 	continuityapi "holdfast/backend/itsm/continuity/httpapi"
 	continuityservice "holdfast/backend/itsm/continuity/service"
@@ -148,7 +147,7 @@ func TestFullDisk(t *testing.T) {
 			t.Errorf("%d of %d steps are open, or the committed ticket is gone", open, len(steps))
 		}
 		await(t, "the search finds the ticket from the journal", syncTimeout, func() bool {
-			hits := get[api.SearchResult](t, d, "/search?q=basement").Hits
+			hits := get[site.SearchResult](t, d, "/search?q=basement").Hits
 			return slices.ContainsFunc(hits, func(hit site.SearchHit) bool { return hit.ID == tentative })
 		})
 		d.call(t, "GET", "/records/"+plan.ID+"/paper", nil, nil)

@@ -155,7 +155,7 @@ func checkIncident(t *testing.T, d *device) {
 		t.Errorf("INC0000045 is %s and was created at %v", view.Status.Key, view.CreatedAt)
 	}
 	var moments []string
-	for _, change := range get[api.History](t, d, "/records/"+id+"/history").Changes {
+	for _, change := range get[site.History](t, d, "/records/"+id+"/history").Changes {
 		if change.Field != "status" {
 			continue
 		}
@@ -204,7 +204,7 @@ func testExport(t *testing.T, folder string) {
 		_, waiting, err := d.frontiers()
 		return err == nil && waiting == 0
 	})
-	importer := get[api.Me](t, d, "/me").Person.ID
+	importer := get[site.Me](t, d, "/me").Person.ID
 	there := map[any]string{}
 	sites := 0
 	for _, line := range readExport(t, empty) {

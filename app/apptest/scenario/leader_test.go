@@ -8,7 +8,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"holdfast/app/api"
+	"holdfast/backend/site"
 )
 
 // Half of the thousand edits create a ticket, and half add a note to one of a few tickets.
@@ -90,7 +90,7 @@ func checkNotes(t *testing.T, d *device, ticket int, id string) {
 		t.Errorf("ticket %d has %d notes, want %d", ticket, len(said), want)
 	}
 	commits := map[string]string{}
-	for _, change := range get[api.History](t, d, "/records/"+id+"/history").Changes {
+	for _, change := range get[site.History](t, d, "/records/"+id+"/history").Changes {
 		if change.Commit == nil {
 			t.Errorf("edit %s of ticket %d has no outcome", change.Edit, ticket)
 			continue

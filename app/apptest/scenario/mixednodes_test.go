@@ -6,7 +6,6 @@ import (
 	"slices"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/backend/site"
 )
 
@@ -103,7 +102,7 @@ func upgradeNodesOneByOne(t *testing.T, old string) {
 			t.Errorf("%q has no number", view.Title)
 		}
 	}
-	if review := get[api.ConflictReview](t, c.a, "/conflicts"); review.Total > 0 {
+	if review := get[site.ConflictReview](t, c.a, "/conflicts"); review.Total > 0 {
 		t.Errorf("these wait for a decision: %+v", review)
 	}
 	if warned() {

@@ -7,7 +7,6 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
 )
@@ -42,7 +41,7 @@ func (c *cluster) testOffline(t *testing.T, first, second *device) {
 	awaitIncidentCount(t, c.a, before+offlineTickets+2*offlineNew)
 	checkDenseNumbers(t, c.a, siteCode)
 	for _, d := range []*device{c.nodes[0], c.a, c.b} {
-		review := get[api.ConflictReview](t, d, "/conflicts")
+		review := get[site.ConflictReview](t, d, "/conflicts")
 		for i, id := range tickets {
 			c.checkMerged(t, d, i, id)
 			c.checkReview(t, d, &review, i, id)
@@ -91,7 +90,7 @@ func (c *cluster) editConcurrently(t *testing.T, i int, id string) {
 	t.Helper()
 	for n, d := range c.editOrder(i) {
 		d.set(t, id, "title", titleBy(d, i))
-		d.set(t, id, "assignee", get[api.Me](t, d, "/me").Person.ID)
+		d.set(t, id, "assignee", get[site.Me](t, d, "/me").Person.ID)
 		d.set(t, id, "urgency", urgencyBy(n))
 		d.addComment(t, id, "reply", "Reply by "+d.name)
 		d.addComment(t, id, "note", "Note by "+d.name)
@@ -143,7 +142,7 @@ func (c *cluster) checkMerged(t *testing.T, d *device, i int, id string) {
 	earlier, later := c.editOrder(i)[0], c.editOrder(i)[1]
 	for field, values := range map[string][2]any{
 		"title":    {titleBy(earlier, i), titleBy(later, i)},
-		"assignee": {get[api.Me](t, earlier, "/me").Person.ID, get[api.Me](t, later, "/me").Person.ID},
+		"assignee": {get[site.Me](t, earlier, "/me").Person.ID, get[site.Me](t, later, "/me").Person.ID},
 		"urgency":  {urgencyBy(0), urgencyBy(1)},
 	} {
 		shown := fieldOf(t, &view.RecordView, field)
@@ -197,7 +196,7 @@ func (c *cluster) checkDescription(t *testing.T, d *device, i int, view *tickets
 }
 
 // checkReview checks that every losing value is in the list of sync conflicts.
-func (c *cluster) checkReview(t *testing.T, d *device, review *api.ConflictReview, i int, id string) {
+func (c *cluster) checkReview(t *testing.T, d *device, review *site.ConflictReview, i int, id string) {
 	t.Helper()
 	var fields []string
 	for _, conflict := range review.Conflicts {
@@ -223,7 +222,7 @@ func (c *cluster) checkReview(t *testing.T, d *device, review *api.ConflictRevie
 }
 
 // checkParked checks that the transition of the desktop that reconnected second is parked.
-func (c *cluster) checkParked(t *testing.T, d *device, review *api.ConflictReview, id string, second *device) {
+func (c *cluster) checkParked(t *testing.T, d *device, review *site.ConflictReview, id string, second *device) {
 	t.Helper()
 	status, typed := "resolved", "The caller gave up, says B"
 	if second == c.a {

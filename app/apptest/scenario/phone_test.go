@@ -11,7 +11,7 @@ import (
 	"github.com/google/uuid"
 
 	integrationservice "holdfast/backend/itsm/integration/service"
-	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
 )
@@ -69,8 +69,8 @@ func checkReceivesPhoneEdits(t *testing.T, phone, node, current, old *device) {
 		}
 	}
 	status := fieldOf(t, new(current.ticket(t, ticket).RecordView), "status")
-	first := queue("note", ticketapi.PhoneCommentInput{Text: "On site"})
-	second := queue("note", ticketapi.PhoneCommentInput{Text: "Replaced the dock"})
+	first := queue("note", ticketservice.PhoneCommentInput{Text: "On site"})
+	second := queue("note", ticketservice.PhoneCommentInput{Text: "Replaced the dock"})
 	start := queue("transition", site.PhoneTransitionInput{From: status.Value.(string), To: "in_progress", Seen: status.Seen})
 	old.set(t, ticket, "location", "Building 2")
 	awaitConverged(t, node, current, old)

@@ -10,7 +10,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/porttest"
 	governanceservice "holdfast/backend/itsm/governance/service"
-	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/site"
 )
 
@@ -84,7 +84,7 @@ func syncReleasedDesktop(t *testing.T, program string) {
 			return get[site.ConfigStatus](t, d, "/config").Commit == commit
 		})
 	}
-	if !slices.ContainsFunc(get[api.Meta](t, old, "/meta").Kinds, hasAllHandsPriority) {
+	if !slices.ContainsFunc(get[site.Meta](t, old, "/meta").Kinds, hasAllHandsPriority) {
 		t.Error("the old desktop says that it follows, and calls the priority as before")
 	}
 
@@ -112,7 +112,7 @@ func syncReleasedDesktop(t *testing.T, program string) {
 	if floor := fieldOf(t, new(c.a.ticket(t, ticket.ID).RecordView), "own_floor"); floor.Value != "Cellar" {
 		t.Errorf("the field of one's own is %v after the old desktop changed another one", floor.Value)
 	}
-	if links := get[api.LinkList](t, c.a, "/records/"+ticket.ID+"/links").Links; len(links) != 1 || links[0].Record.ID != problem.ID {
+	if links := get[site.LinkList](t, c.a, "/records/"+ticket.ID+"/links").Links; len(links) != 1 || links[0].Record.ID != problem.ID {
 		t.Errorf("the links are %+v", links)
 	}
 	mine := old.create(t, map[string]any{"title": "From the old desktop"})
@@ -129,9 +129,9 @@ func syncReleasedDesktop(t *testing.T, program string) {
 }
 
 // sideMessage is the request for an email that starts a side conversation.
-var sideMessage = ticketapi.EmailRequest{
+var sideMessage = integrationservice.EmailRequest{
 	Recipients: site.Recipients{To: []site.Recipient{{Address: "support@supplier.example"}}}, Text: "Is the gateway faulty?",
-	Side: &ticketapi.SideRequest{Subject: "Gateway"},
+	Side: &integrationservice.SideRequest{Subject: "Gateway"},
 }
 
 // checkReadsNewMailFeatures starts a side conversation and adds a Graph mailbox. The old desktop takes the message for an internal note.

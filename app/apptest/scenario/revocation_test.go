@@ -50,12 +50,12 @@ func TestDevicesAreRevoked(t *testing.T) {
 	if !founder.hasRecord(known) {
 		t.Error("work that was agreed before went with its device")
 	}
-	for _, card := range get[api.ConflictReview](t, founder, "/conflicts").Parked {
+	for _, card := range get[site.ConflictReview](t, founder, "/conflicts").Parked {
 		founder.call(t, http.MethodPost, "/conflicts/settle", map[string]any{
 			"items": []site.SettlementRequest{{Choice: "keep", Edit: card.Edit}},
-		}, &api.SettlementResults{})
+		}, &site.SettlementResults{})
 	}
-	if settled := get[api.SettledConflicts](t, founder, "/conflicts/settled").Parked; len(settled) != 1 || settled[0].Record.ID != left {
+	if settled := get[site.SettledConflicts](t, founder, "/conflicts/settled").Parked; len(settled) != 1 || settled[0].Record.ID != left {
 		t.Errorf("the settled edits are %+v, want the leaver's only", settled)
 	}
 
@@ -91,7 +91,7 @@ func (d *device) revokeDeviceOf(t *testing.T, person, as, why string, more ...st
 func (d *device) parkedCodes(t *testing.T) map[string]string {
 	t.Helper()
 	codes := map[string]string{}
-	for _, p := range get[api.ConflictReview](t, d, "/conflicts").Parked {
+	for _, p := range get[site.ConflictReview](t, d, "/conflicts").Parked {
 		codes[p.Record.ID] = p.Reason.Code
 	}
 	return codes

@@ -10,7 +10,6 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/backend/site"
 )
 
@@ -149,7 +148,7 @@ func (c *cluster) testClaim(t *testing.T) {
 	await(t, "B's claim is agreed", syncTimeout, func() bool { return c.isSynced(c.b) })
 	c.a.resume(t)
 	awaitConverged(t, c.allDevices()...)
-	want := get[api.Me](t, c.b, "/me").Person.ID
+	want := get[site.Me](t, c.b, "/me").Person.ID
 	for _, d := range c.allDevices() {
 		view := d.ticket(t, id)
 		assignee := fieldOf(t, &view.RecordView, "assignee")
@@ -208,7 +207,7 @@ func (c *cluster) testNodesDown(t *testing.T) {
 	awaitConverged(t, append(slices.Clone(c.nodes), c.b)...)
 	c.a.start(t)
 	awaitConverged(t, c.allDevices()...)
-	author := get[api.Me](t, c.a, "/me").Person.ID
+	author := get[site.Me](t, c.a, "/me").Person.ID
 	for _, d := range c.allDevices() {
 		shown := d.ticket(t, view.ID)
 		if shown.Number == nil || shown.Pending != 0 {

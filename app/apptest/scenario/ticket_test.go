@@ -11,7 +11,6 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
 )
@@ -103,7 +102,7 @@ func (d *device) anyValidValue(t *testing.T, field *site.FormField) any {
 	case len(field.Choices) > 0:
 		return field.Choices[0].Key
 	case field.Type == "ref" && (field.Name == "assignee" || field.Name == "caller"):
-		return get[api.Me](t, d, "/me").Person.ID
+		return get[site.Me](t, d, "/me").Person.ID
 	case field.Type == "ref":
 		rows := d.list(t, "/"+field.Name+"s")
 		if len(rows) == 0 {
@@ -156,7 +155,7 @@ func awaitIncidentCount(t *testing.T, d *device, want int) {
 func awaitSearchHit(t *testing.T, d *device, query, id string) {
 	t.Helper()
 	await(t, d.name+" finds "+id+" by "+query, syncTimeout, func() bool {
-		hits := get[api.SearchResult](t, d, "/search?q="+url.QueryEscape(query)).Hits
+		hits := get[site.SearchResult](t, d, "/search?q="+url.QueryEscape(query)).Hits
 		return slices.ContainsFunc(hits, func(hit site.SearchHit) bool { return hit.ID == id })
 	})
 }

@@ -9,7 +9,6 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/diskfile/diskfiletest"
 	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 	ticketservice "holdfast/backend/itsm/ticket/service"
@@ -81,7 +80,7 @@ func TestATicketIsMovedToAnotherSite(t *testing.T) {
 		view := berlin.ticket(t, newTicketID)
 		return slices.Contains(commentsOn(&view, "note"), "Anything new?")
 	})
-	if c.b.hasRecord(newTicketID) || len(get[api.SearchResult](t, c.b, "/search?q="+berlinOnlyWord).Hits) > 0 {
+	if c.b.hasRecord(newTicketID) || len(get[site.SearchResult](t, c.b, "/search?q="+berlinOnlyWord).Hits) > 0 {
 		t.Error("B sees what belongs to Berlin")
 	}
 	c.b.running.kill(t)

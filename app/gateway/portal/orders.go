@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"slices"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/catalog"
 	catalogservice "holdfast/backend/itsm/catalog/service"
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/form"
+	"holdfast/backend/site"
 )
 
 // question is a form question with the visitor's current answer and its validation message.
@@ -90,6 +90,6 @@ func summaryQuestion(f *catalogservice.RequestForm) string {
 
 // isRestrictedByDefault reports whether the configuration restricts the requests from a form to a team.
 func (v *visit) isRestrictedByDefault(formKey string) bool {
-	team, err := api.DefaultRestriction(v.services, ticket.Request, "", formKey)
+	team, err := site.DefaultRestriction(v.services, ticket.Request, "", formKey)
 	return err == nil && team != record.ID{} // an unknown team is reported when the form is submitted
 }

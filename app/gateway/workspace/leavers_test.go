@@ -13,7 +13,6 @@ import (
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/desktest"
-	integrationapi "holdfast/backend/itsm/integration/httpapi"
 	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/itsm/monitoring/alert"
 	monitoringservice "holdfast/backend/itsm/monitoring/service"
@@ -27,7 +26,7 @@ func (s phoneSite) issueToken(issuer *apptest.App, title string) (id, secret str
 	id = s.add("script_token", apptest.Fields{
 		"title": title, "acts_as": s.agent, "token_rights": "read", "token_until": s.Clock.Now().AddDate(0, 1, 0).Format(time.RFC3339),
 	})
-	secret = apptest.Post[integrationapi.ConnectionSecret](s.t, issuer, "/connections/"+id+"/secret", apptest.Fields{"secret": ""}).Secret
+	secret = apptest.Post[integrationservice.ConnectionSecret](s.t, issuer, "/connections/"+id+"/secret", apptest.Fields{"secret": ""}).Secret
 	s.sync()
 	return id, secret
 }
@@ -39,10 +38,10 @@ func (s phoneSite) expectToken(secret string, works bool) {
 	}
 }
 
-func (s phoneSite) leftBehind(about string, want int) []integrationapi.LeaverCredential {
+func (s phoneSite) leftBehind(about string, want int) []integrationservice.LeaverCredential {
 	s.t.Helper()
 	s.sync()
-	all := apptest.Get[integrationapi.LeaverCredentials](s.t, s.App, "/leaver-credentials?about="+about).Credentials
+	all := apptest.Get[integrationservice.LeaverCredentials](s.t, s.App, "/leaver-credentials?about="+about).Credentials
 	if len(all) != want {
 		s.t.Fatalf("want %d credentials, got %+v", want, all)
 	}

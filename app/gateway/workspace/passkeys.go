@@ -54,7 +54,7 @@ type storedPasskey struct {
 // passkeysOf reads a person's passkeys.
 func (v *visit) passkeysOf(person *record.State) *passkeyOwner {
 	owner := &passkeyOwner{person: person}
-	for _, method := range integrationservice.SignInMethods(v.records, person.ID) {
+	for _, method := range integrationservice.FindSignInMethods(v.records, person.ID) {
 		var stored storedPasskey
 		if method.Text(connection.FieldMethodType) != connection.MethodPasskey ||
 			json.Unmarshal([]byte(method.Text(connection.FieldCredential)), &stored) != nil {

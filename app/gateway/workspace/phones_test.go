@@ -14,7 +14,6 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/integration/connection"
-	integrationapi "holdfast/backend/itsm/integration/httpapi"
 	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/site"
 )
@@ -71,7 +70,7 @@ func (s phoneSite) pairedPhone() (*browser, string) {
 func (s phoneSite) expectPhones(listed, active int) {
 	s.t.Helper()
 	s.sync()
-	all := apptest.Get[integrationapi.PairedPhones](s.t, s.App, "/phones").Phones
+	all := apptest.Get[integrationservice.PairedPhones](s.t, s.App, "/phones").Phones
 	own := integrationservice.ActivePhones(s.Desk().Records(), uuid.MustParse(s.agent), s.Clock.Now())
 	if len(all) != listed || len(own) != active {
 		s.t.Errorf("%d phones are listed and %d are active, want %d and %d", len(all), len(own), listed, active)

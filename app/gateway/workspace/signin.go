@@ -238,7 +238,7 @@ func (v *visit) signInByAddress(user signin.Claims, next string) error {
 	isAtIssuer := func(method *record.State) bool {
 		return strings.HasPrefix(method.Text(connection.FieldCredential), issuer+" ")
 	}
-	if !user.HasVerifiedEmail() || slices.ContainsFunc(integrationservice.SignInMethods(v.records, person.ID), isAtIssuer) {
+	if !user.HasVerifiedEmail() || slices.ContainsFunc(integrationservice.FindSignInMethods(v.records, person.ID), isAtIssuer) {
 		return errNotLinked
 	}
 	draft, method, err := v.records.Desk().CreationDraft(desk.Actor{}, desk.Creation{

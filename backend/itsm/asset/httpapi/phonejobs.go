@@ -12,7 +12,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/asset"
 	assetservice "holdfast/backend/itsm/asset/service"
-	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/itsm/ticket/visit"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
@@ -57,7 +57,7 @@ type PhoneBookingInput struct {
 // bookPartFromPhone changes a consumable's stock and the visit's parts together.
 func (s routes) bookPartFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneBookingInput) error {
 	const op = "api.bookPartFromPhone"
-	usedFor, err := ticketapi.LoadVisit(ctx, v, action.Record)
+	usedFor, err := ticketservice.LoadVisit(ctx, v, action.Record)
 	if err != nil {
 		return err
 	}
@@ -89,7 +89,7 @@ type PhoneAssetLinkInput struct {
 
 // linkAssetFromPhone links an asset to a job, unless the two are already linked in any way.
 func (s routes) linkAssetFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneAssetLinkInput) error {
-	job, err := ticketapi.LoadJob(ctx, v, action.Record.String())
+	job, err := ticketservice.LoadJob(ctx, v, action.Record.String())
 	if err != nil {
 		return err
 	}

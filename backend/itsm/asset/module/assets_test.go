@@ -12,7 +12,6 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
@@ -31,7 +30,7 @@ func readTestdata(t *testing.T, name string) string {
 // listAssets returns the display values of the assets that match a filter, by asset name.
 func listAssets(t *testing.T, p *apptest.App, filter string) map[string]map[string]string {
 	t.Helper()
-	var list api.RecordList
+	var list site.RecordList
 	_, body := p.Fetch(t, "/records?kind=asset&view=all&limit=200"+filter)
 	if err := json.Unmarshal(body, &list); err != nil {
 		t.Fatal(err, string(body))
@@ -214,13 +213,13 @@ func TestAssetWorkflowAndLinkRules(t *testing.T) {
 	if link(laptop.ID, "runs_on", host.ID)/100 == 2 {
 		t.Error("a laptop runs on a server")
 	}
-	var links api.LinkList
+	var links site.LinkList
 	waittest.For(t, "a link of the server", func() (any, bool) {
-		links = apptest.Get[api.LinkList](t, p, "/records/"+host.ID+"/links")
+		links = apptest.Get[site.LinkList](t, p, "/records/"+host.ID+"/links")
 		return links.Links, len(links.Links) > 0
 	})
 	if len(links.Links) != 1 || links.Links[0].As != "hosts" ||
-		slices.ContainsFunc(links.Meanings, func(m api.LinkType) bool { return m.As == "runs_on" }) {
+		slices.ContainsFunc(links.Meanings, func(m site.LinkType) bool { return m.As == "runs_on" }) {
 		t.Errorf("the server is linked as %+v", links)
 	}
 }

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/testinput"
 	"holdfast/backend/site"
@@ -59,7 +58,7 @@ func TestConsumablesBecomeSuppliesAndAreCountedOnce(t *testing.T) {
 		t.Fatalf("it creates %v", created)
 	}
 	p.ImportDetected(t, file)
-	id := apptest.Get[api.RecordList](t, p, "/records?kind=supply").Records[0].ID
+	id := apptest.Get[site.RecordList](t, p, "/records?kind=supply").Records[0].ID
 	p.CommitEdit(t, id, map[string]any{"op": "count", "field": "quantity", "delta": -1})
 	if plan := p.ImportDetected(t, strings.Replace(file, ",50,", ",48,", 1)).Plan; plan.Kept["quantity in stock"] != 1 {
 		t.Errorf("another quantity would do %+v", plan)

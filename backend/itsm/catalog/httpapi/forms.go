@@ -6,7 +6,7 @@ import (
 
 	"holdfast/backend/engine/record"
 	catalogservice "holdfast/backend/itsm/catalog/service"
-	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	integrationservice "holdfast/backend/itsm/integration/service"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
@@ -109,7 +109,7 @@ func (s routes) submitForm(ctx context.Context, in *requestInput) (*web.Body[tic
 	if err != nil {
 		return nil, err
 	}
-	return web.Respond(ticketapi.BuildTicketView(ctx, v, state))
+	return web.Respond(integrationservice.BuildTicketView(ctx, v, state))
 }
 
 // IncompleteAnswers is the current version of a request's form, with the answers that are still valid.
@@ -149,5 +149,5 @@ func (s routes) completeAnswers(ctx context.Context, in *completeAnswersInput) (
 	if request, err = catalogservice.CompleteAnswers(ctx, v.Desk, v.Actor, request, in.Body.Answers); err != nil {
 		return nil, err
 	}
-	return web.Respond(ticketapi.BuildTicketView(ctx, v, request))
+	return web.Respond(integrationservice.BuildTicketView(ctx, v, request))
 }

@@ -11,7 +11,6 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/app/gateway"
 	"holdfast/backend/core/fault"
@@ -109,7 +108,7 @@ func TestOverdueApprovalIsEscalated(t *testing.T) {
 		"op": "add", "field": "assets", "value": ana.Create(t, "asset", map[string]any{"name": "pbx", "class": "server"}),
 	})
 	ana.WaitForStatus(t, id, "authorize")
-	if since := apptest.Get[api.RecordDetail](t, ana, "/records/"+id).SinceDecided; len(since) != 1 || since[0].Now != "pbx" {
+	if since := apptest.Get[site.RecordDetail](t, ana, "/records/"+id).SinceDecided; len(since) != 1 || since[0].Now != "pbx" {
 		t.Errorf("as the difference it shows %+v", since)
 	}
 }
@@ -126,7 +125,7 @@ func TestIncidentCausedByChangeRaisesRiskOfTheNext(t *testing.T) {
 	server := p.Create(t, "asset", map[string]any{"name": "srv-1", "class": "server"})
 	guest := p.Create(t, "asset", map[string]any{"name": "vm-1", "class": "virtual_machine", "user": mia})
 	link := func(from, as, to string) {
-		apptest.Post[api.LinkList](t, p, "/records/"+from+"/links", map[string]any{"as": as, "to": to})
+		apptest.Post[site.LinkList](t, p, "/records/"+from+"/links", map[string]any{"as": as, "to": to})
 		p.WaitCommitted(t)
 		p.AwaitLists(t.Context())
 	}
@@ -269,7 +268,7 @@ func TestStaleVoteIsParkedUntilItIsCastAgain(t *testing.T) {
 	ana.WaitCommitted(t)
 	ben.GoOnline(t)
 	ben.WaitCommitted(t)
-	parked := func() []site.ParkedEdit { return apptest.Get[api.RecordDetail](t, ben, "/records/"+id).Parked }
+	parked := func() []site.ParkedEdit { return apptest.Get[site.RecordDetail](t, ben, "/records/"+id).Parked }
 	if got := parked(); len(got) != 1 || len(got[0].Changed) != 1 || got[0].Changed[0].Now != "Other firmware" {
 		t.Fatalf("parked is %+v", got)
 	}
@@ -307,7 +306,7 @@ func TestEmergencyCABApprovesOfflineAndReviewIsDueInFiveWorkingDays(t *testing.T
 	cem.WaitForStatus(t, id, "authorize")
 	dora.WaitForStatus(t, id, "authorize")
 	waittest.Equal(t, "the number of votes that Dora sees", 1, func() int {
-		return apptest.Get[api.RecordDetail](t, dora, "/records/"+id).Approval.Groups[0].Yes
+		return apptest.Get[site.RecordDetail](t, dora, "/records/"+id).Approval.Groups[0].Yes
 	})
 	dora.ApprovePending(t)
 	ben.WaitForStatus(t, id, "scheduled")
@@ -318,7 +317,7 @@ func TestEmergencyCABApprovesOfflineAndReviewIsDueInFiveWorkingDays(t *testing.T
 
 	ana.GoOnline(t)
 	ben.WaitCommitted(t)
-	if detail := apptest.Get[api.RecordDetail](t, ben, "/records/"+id); len(detail.Parked) > 0 || detail.Approval.Outcome != "approved" {
+	if detail := apptest.Get[site.RecordDetail](t, ben, "/records/"+id); len(detail.Parked) > 0 || detail.Approval.Outcome != "approved" {
 		t.Errorf("the node comes to %+v, and parks %+v", detail.Approval, detail.Parked)
 	}
 	if due := apptest.Get[changeapi.DueReviews](t, ben, "/changes/reviews").Reviews; len(due) != 1 ||

@@ -9,7 +9,6 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	continuityapi "holdfast/backend/itsm/continuity/httpapi"
@@ -56,7 +55,7 @@ func (o *outageOffice) connect(laptops ...*responder) {
 	for _, laptop := range laptops {
 		laptop.CatchUpWith(o.t, o.leader)
 		laptop.Settle(o.t)
-		if review := apptest.Get[api.ConflictReview](o.t, laptop.App, "/conflicts"); review.Total > len(review.DoubleWork) {
+		if review := apptest.Get[site.ConflictReview](o.t, laptop.App, "/conflicts"); review.Total > len(review.DoubleWork) {
 			o.t.Errorf("there are conflicts: %+v", review)
 		}
 	}
@@ -67,7 +66,7 @@ func (o *outageOffice) awaitDoubleWork(count int) {
 	o.t.Helper()
 	for _, device := range []*apptest.App{o.leader, o.ben.App, o.cem.App} {
 		waittest.Equal(o.t, "cases of double work", count, func() int {
-			return len(apptest.Get[api.ConflictReview](o.t, device, "/conflicts").DoubleWork)
+			return len(apptest.Get[site.ConflictReview](o.t, device, "/conflicts").DoubleWork)
 		})
 	}
 }

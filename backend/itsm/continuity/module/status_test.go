@@ -8,7 +8,6 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
@@ -137,7 +136,7 @@ func TestSearchRanksEndedOutagesBelowOpenTickets(t *testing.T) {
 	const path = "/search?q=intranet"
 	p.WaitForText(t, path, "Ended")
 	var statuses []string
-	for _, hit := range apptest.Get[api.SearchResult](t, p, path).Hits {
+	for _, hit := range apptest.Get[site.SearchResult](t, p, path).Hits {
 		statuses = append(statuses, hit.Status)
 	}
 	if want := []string{"Unavailable", "New", "Ended"}; !slices.Equal(statuses, want) {

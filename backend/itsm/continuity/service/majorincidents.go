@@ -126,7 +126,7 @@ func MajorTickets(d *desk.Desk, state *record.State) (tickets []*record.State, e
 			continue
 		}
 		for _, parent := range []*record.State{member.ticket, member.State} {
-			children, err := ticketservice.ChildTickets(d, parent)
+			children, err := ticketservice.ChildrenOf(d, parent)
 			records.Fail(err)
 			for _, related := range slices.Insert(children, 0, member.ticket) {
 				if !seen[related.ID] {

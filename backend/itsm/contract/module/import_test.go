@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/site"
@@ -25,7 +24,7 @@ func TestContractListIsImported(t *testing.T) {
 		imported.Result.Create["contract"] != 2 || imported.Result.Create["supplier"] != 2 {
 		t.Fatalf("it did %+v %+v", imported.Plan, imported.Result)
 	}
-	var found api.RecordList
+	var found site.RecordList
 	waittest.For(t, "the two imported contracts", func() (any, bool) {
 		_, body := p.Fetch(t, "/records?kind=contract&view=all&sort=title")
 		return string(body), json.Unmarshal(body, &found) == nil && found.Total == 2

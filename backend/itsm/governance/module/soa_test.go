@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/itsm/governance"
 	governanceservice "holdfast/backend/itsm/governance/service"
@@ -45,7 +44,7 @@ func TestTwoPeopleStartTheSameSoAEntryOfflineAndLoseNothing(t *testing.T) {
 	ben.GoOnline(t)
 	ben.WaitCommitted(t)
 	for _, p := range []*apptest.App{ana, ben} {
-		if review := apptest.Get[api.ConflictReview](t, p, "/conflicts"); len(review.Parked) != 0 || len(review.Conflicts) != 1 {
+		if review := apptest.Get[site.ConflictReview](t, p, "/conflicts"); len(review.Parked) != 0 || len(review.Conflicts) != 1 {
 			t.Errorf("only the justification should need a decision: %+v", review)
 		}
 		want := governance.SoASummary{Total: 93, Undecided: 92, Applicable: 1, Planned: 1}

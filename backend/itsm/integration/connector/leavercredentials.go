@@ -17,7 +17,7 @@ func (c *Connector) revokeLapsedCredentials(ctx context.Context) error {
 // describeLeaverCredentials returns, by inactive person, the text that lists the credentials which they leave behind.
 func (c *Connector) describeLeaverCredentials(ctx context.Context) (map[record.ID]string, error) {
 	records, texts := c.desk.CommittedRecords(), map[record.ID]string{}
-	all := integrationservice.LeaverCredentials(ctx, records, c.Store, c.Services.Now())
+	all := integrationservice.FindLeaverCredentials(ctx, records, c.Store, c.Services.Now())
 	for _, credential := range all {
 		if texts[credential.Issuer] == "" {
 			texts[credential.Issuer] = integrationservice.DescribeCredentials(records, all, credential.Issuer)

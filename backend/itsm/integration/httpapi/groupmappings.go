@@ -1,15 +1,9 @@
 package httpapi
 
 import (
-	"context"
 	"net/http"
-	"slices"
-	"strings"
 
-	"holdfast/backend/itsm/integration/connection"
 	integrationservice "holdfast/backend/itsm/integration/service"
-	"holdfast/backend/itsm/people"
-	"holdfast/backend/site"
 	"holdfast/backend/web"
 )
 
@@ -21,27 +15,6 @@ func (s routes) registerGroupMappings(router *web.Router) {
 	)
 	web.Handle(
 		router, http.MethodPut, "/connections/{id}/groups", "set-group-mappings", "Replace the group mappings of a directory",
-		web.WithIDAndBody(s.Server, setGroupMappings),
+		web.WithIDAndBody(s.Server, integrationservice.SetGroupMappings),
 	)
-}
-
-// setGroupMappings replaces a directory's group mappings, which makes the leader sync it at once. Lines for the same group are combined.
-func setGroupMappings(
-	ctx context.Context, r *site.ReadContext, recordID string, in *integrationservice.GroupMappings,
-) (integrationservice.GroupMappings, error) {
-	directory, err := integrationservice.FindDirectory(ctx, r, recordID)
-	if err != nil {
-		return integrationservice.GroupMappings{}, err
-	}
-	mappings := people.GroupMappings{}
-	for _, mapping := range in.Mappings {
-		grants, err := integrationservice.GrantsOf(ctx, r, &mapping)
-		if err != nil {
-			return integrationservice.GroupMappings{}, err
-		}
-		group := strings.TrimSpace(mapping.Group)
-		mappings[group] = slices.Compact(slices.Sorted(slices.Values(append(mappings[group], grants...))))
-	}
-	_, err = r.Edit(ctx, directory.ID, "edit", directory.SetMutation(connection.FieldGroupMappings, mappings.Encode()))
-	return integrationservice.GroupMappingsView(mappings), err
 }

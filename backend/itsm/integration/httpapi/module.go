@@ -3,31 +3,12 @@
 package httpapi
 
 import (
-	"holdfast/backend/core/feature"
-	"holdfast/backend/itsm/integration/connection"
-	integrationservice "holdfast/backend/itsm/integration/service"
-	"holdfast/backend/site"
 	"holdfast/backend/web"
 )
 
 // Module returns what the integration area adds to the API.
 func Module() web.Module {
 	return web.Module{Routes: register, Classes: routeClasses}
-}
-
-// Extension returns what the area tells the generic views and operations about its records.
-func Extension() site.Extension {
-	return site.Extension{
-		Delays:        integrationservice.ListDelays,
-		Capabilities:  integrationservice.ListCapabilities,
-		DescribeEntry: integrationservice.DescribeGroupMappings,
-		Brand:         integrationservice.BrandLetterhead,
-		Checks:        leaverCredentialChecks,
-		Kinds: map[string]site.Presenter{
-			connection.KindEntra:           {Needs: feature.Feature{Since: "0.3.0"}, Validate: integrationservice.ValidateCloudDirectory},
-			connection.KindGoogleDirectory: {Needs: feature.Feature{Since: "0.3.0"}, Validate: integrationservice.ValidateCloudDirectory},
-		},
-	}
 }
 
 // routes carries the handlers of this package.

@@ -8,16 +8,16 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/integration/connection"
-	integrationapi "holdfast/backend/itsm/integration/httpapi"
 	"holdfast/backend/itsm/integration/integrationtest"
+	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/remote/graph/graphtest"
+	"holdfast/backend/site"
 )
 
 func addManager(t *testing.T, p *apptest.App) string {
@@ -27,15 +27,15 @@ func addManager(t *testing.T, p *apptest.App) string {
 }
 
 // reviewOf returns a connection's entry in the automation review.
-func reviewOf(t *testing.T, p *apptest.App, id string) api.ReviewedAutomation {
+func reviewOf(t *testing.T, p *apptest.App, id string) site.ReviewedAutomation {
 	t.Helper()
-	return waittest.For(t, "the connection's review", func() (api.ReviewedAutomation, bool) {
-		for _, item := range apptest.Get[api.AutomationReview](t, p, "/config/automation-review").Items {
+	return waittest.For(t, "the connection's review", func() (site.ReviewedAutomation, bool) {
+		for _, item := range apptest.Get[site.AutomationReview](t, p, "/config/automation-review").Items {
 			if item.Record != nil && item.Record.ID == id {
 				return item, true
 			}
 		}
-		return api.ReviewedAutomation{}, false
+		return site.ReviewedAutomation{}, false
 	})
 }
 
@@ -163,7 +163,7 @@ func TestAManagersTokenForSomebodyElseStaysWithinTheirAuthority(t *testing.T) {
 	})
 	generate := func(issuer *apptest.App) string {
 		defer p.WaitCommitted(t)
-		return apptest.Post[integrationapi.ConnectionSecret](t, issuer, "/connections/"+id+"/secret", apptest.Fields{}).Secret
+		return apptest.Post[integrationservice.ConnectionSecret](t, issuer, "/connections/"+id+"/secret", apptest.Fields{}).Secret
 	}
 	authenticate := func(token string) http.Handler {
 		handler, err := p.AuthenticateScript(token)

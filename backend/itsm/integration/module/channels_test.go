@@ -10,7 +10,6 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/itsm/integration/channel"
 	"holdfast/backend/itsm/integration/connection"
-	integrationapi "holdfast/backend/itsm/integration/httpapi"
 	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/remote/channels/channelstest"
 )
@@ -72,13 +71,13 @@ func TestAChannelIsSavedAndTestedFromADesktop(t *testing.T) {
 	node.Edit(t, admin, apptest.Fields{"op": "add", "field": "roles", "value": "administrator"})
 	node.WaitCommitted(t)
 	desktop.CatchUpWith(t, node)
-	if !apptest.Post[integrationapi.TestMessageResult](t, desktop, path+"/test", test).Queued {
+	if !apptest.Post[integrationservice.TestMessageResult](t, desktop, path+"/test", test).Queued {
 		t.Error("a desktop that is no emergency sender has the secret")
 	}
 	apptest.AssertContains(t, sms.WaitFor(t, 1)[0].Text, "Test message from Holdfast")
 
 	saveChannel(t, desktop, sms, identity.DeviceRecord(desktop.Services().Device).String())
-	if apptest.Post[integrationapi.TestMessageResult](t, desktop, path+"/test", test).Queued || len(sms.Received()) != 2 {
+	if apptest.Post[integrationservice.TestMessageResult](t, desktop, path+"/test", test).Queued || len(sms.Received()) != 2 {
 		t.Error("an emergency sender does not send the test message itself")
 	}
 	sms.SetFailing(true)

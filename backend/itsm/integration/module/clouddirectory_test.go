@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/identity"
@@ -16,6 +15,7 @@ import (
 	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/remote/clouddirectory/googletest"
 	"holdfast/backend/remote/graph/graphtest"
+	"holdfast/backend/site"
 )
 
 // connectTenant starts a tenant with the accounts user1 to user3, and connects a new site to it as a dry run.
@@ -74,7 +74,7 @@ func waitForSyncedPeople(t *testing.T, p *apptest.App, want string) {
 		slices.Sort(lines)
 		return strings.Join(lines, "; ")
 	})
-	if review := apptest.Get[api.ConflictReview](t, p, "/conflicts"); review.Total > 0 {
+	if review := apptest.Get[site.ConflictReview](t, p, "/conflicts"); review.Total > 0 {
 		t.Errorf("these wait for review: %+v", review)
 	}
 }

@@ -17,8 +17,8 @@ import (
 	"holdfast/app/gateway"
 	"holdfast/backend/core/testinput"
 	"holdfast/backend/engine/record"
-	integrationapi "holdfast/backend/itsm/integration/httpapi"
 	"holdfast/backend/itsm/integration/integrationtest"
+	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/remote/remotetest"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
@@ -102,7 +102,7 @@ func TestScriptTokenEnforcesRightsAndExpiry(t *testing.T) {
 	id := p.Create(t, "script_token", apptest.Fields{
 		"title": "Backup", "acts_as": robot, "token_rights": "write", "token_until": p.Clock.Now().Add(time.Hour),
 	})
-	token := apptest.Post[integrationapi.ConnectionSecret](t, p, "/connections/"+id+"/secret", apptest.Fields{}).Secret
+	token := apptest.Post[integrationservice.ConnectionSecret](t, p, "/connections/"+id+"/secret", apptest.Fields{}).Secret
 	p.WaitCommitted(t)
 	server := httptest.NewServer(gateway.Scripts(p.AuthenticateScript))
 	defer server.Close()

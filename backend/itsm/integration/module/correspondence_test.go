@@ -13,7 +13,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/mail"
 	"holdfast/backend/itsm/integration/integrationtest"
-	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	integrationservice "holdfast/backend/itsm/integration/service"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/service/sla"
 	"holdfast/backend/site"
@@ -56,7 +56,7 @@ func (e *emailTicket) view() ticketservice.TicketView {
 }
 
 // save stores an email, and returns its id once it is committed and has the given number of deliveries.
-func (e *emailTicket) save(deliveries int, request ticketapi.EmailRequest) string {
+func (e *emailTicket) save(deliveries int, request integrationservice.EmailRequest) string {
 	e.t.Helper()
 	request.Item = uuid.NewString()
 	e.Clock.Advance(time.Second)
@@ -75,7 +75,7 @@ func (e *emailTicket) flush() []string {
 }
 
 // send sends an email that must leave as exactly one mail, and returns that with the server's list of its recipients.
-func (e *emailTicket) send(request ticketapi.EmailRequest) (sent *mail.Mail, envelope string) {
+func (e *emailTicket) send(request integrationservice.EmailRequest) (sent *mail.Mail, envelope string) {
 	e.t.Helper()
 	e.save(len(request.To)+len(request.Cc)+len(request.Bcc), request)
 	out := e.flush()
@@ -111,7 +111,7 @@ func TestAReplyIsOneMailAndReplyAllFollowsTheConversation(t *testing.T) {
 	e := newEmailTicket(t, "To: help@northlake.example\r\nCc: tom@k.example, ida@k.example\r\n")
 	eva := recipients("eva@k.example")
 	apptest.AssertContains(t, listed(e.view().Correspondence.ReplyAll), "eva@k.example |", " tom@k.example", " ida@k.example")
-	sent, envelope := e.send(ticketapi.EmailRequest{Text: "Which tray?", Recipients: site.Recipients{
+	sent, envelope := e.send(integrationservice.EmailRequest{Text: "Which tray?", Recipients: site.Recipients{
 		To: eva, Cc: recipients("tom@k.example Max@k.example unknown@k.example"), Bcc: recipients("audit@k.example"),
 	}})
 	if envelope != "eva@k.example, tom@k.example, max@k.example, audit@k.example" || len(sent.Cc) != 3 || sent.Automatic {
@@ -154,7 +154,7 @@ func TestAReplyIsOneMailAndReplyAllFollowsTheConversation(t *testing.T) {
 func TestOnlyARefusedRecipientIsRetried(t *testing.T) {
 	e := newEmailTicket(t, "")
 	e.SMTP.Respond(t, "RCPT-busy@k.example", "451 4.2.1 Try again later")
-	e.save(2, ticketapi.EmailRequest{
+	e.save(2, integrationservice.EmailRequest{
 		Text: "Hello", Recipients: site.Recipients{To: recipients("eva@k.example"), Cc: recipients("busy@k.example")},
 	})
 	e.Clock.Advance(time.Minute)
@@ -181,18 +181,18 @@ func TestASideConversationStaysHiddenAndThreadsBack(t *testing.T) {
 	e.Set(t, e.id, "assignee", e.Actor().Person.String())
 	e.CommitEdit(t, e.id, apptest.Fields{"op": "transition", "to": "on_hold", "with": apptest.Fields{"hold_reason": "Supplier"}})
 	log := e.AttachItem(t, e.id, "log.txt", "text/plain", []byte("E42"))
-	sent, envelope := e.send(ticketapi.EmailRequest{
+	sent, envelope := e.send(integrationservice.EmailRequest{
 		Text: "Please repair it", Files: []string{log}, Recipients: site.Recipients{To: recipients("support@v.example")},
-		Side: &ticketapi.SideRequest{Subject: "Roller", Forwarded: "The tray squeaks"},
+		Side: &integrationservice.SideRequest{Subject: "Roller", Forwarded: "The tray squeaks"},
 	})
 	if envelope != "support@v.example" || len(sent.Files) != 1 || len(sent.References) > 0 {
 		t.Errorf("it went to %s: %+v", envelope, sent)
 	}
 	apptest.AssertContains(t, sent.Text, "Please repair it", "The tray squeaks", "Kind regards")
 	apptest.AssertOmits(t, sent.Subject+sent.Text, "Scanner", "payslip", "eva@")
-	other, _ := e.send(ticketapi.EmailRequest{
+	other, _ := e.send(integrationservice.EmailRequest{
 		Text: "Is it leased?", Recipients: site.Recipients{To: recipients("lease@w.example")},
-		Side: &ticketapi.SideRequest{Subject: "Lease"},
+		Side: &integrationservice.SideRequest{Subject: "Lease"},
 	})
 
 	e.receive("support@v.example", "In-Reply-To: <"+sent.ID+">\r\nCc: eva@k.example, boss@v.example", "It costs 400")
@@ -218,14 +218,14 @@ func TestASideConversationStaysHiddenAndThreadsBack(t *testing.T) {
 	}
 	e.WaitForText(t, "/notifications", `"occasion":"reply"`)
 
-	next, _ := e.send(ticketapi.EmailRequest{
-		Text: "Go ahead", Recipients: sides[0].ReplyAll, Side: &ticketapi.SideRequest{ID: sides[0].ID},
+	next, _ := e.send(integrationservice.EmailRequest{
+		Text: "Go ahead", Recipients: sides[0].ReplyAll, Side: &integrationservice.SideRequest{ID: sides[0].ID},
 	})
 	if !strings.HasSuffix(next.Subject, "[CASE-1234567] Roller") || len(slices.Compact(slices.Clone(next.References))) != 4 ||
 		!slices.Contains(next.References, sent.ID) {
 		t.Errorf("%+v", next)
 	}
-	reply, _ := e.send(ticketapi.EmailRequest{Text: "A technician is coming", Recipients: site.Recipients{To: recipients("eva@k.example")}})
+	reply, _ := e.send(integrationservice.EmailRequest{Text: "A technician is coming", Recipients: site.Recipients{To: recipients("eva@k.example")}})
 	if slices.ContainsFunc(reply.References, func(id string) bool { return slices.Contains(next.References, id) }) {
 		t.Errorf("the requester's mail refers to %v", reply.References)
 	}
@@ -239,14 +239,14 @@ func TestASideConversationStaysHiddenAndThreadsBack(t *testing.T) {
 func TestAnUndoneOrErasedEmailIsNotSent(t *testing.T) {
 	e := newEmailTicket(t, "")
 	to := site.Recipients{To: recipients("eva@k.example"), Cc: recipients("max@k.example"), Bcc: recipients("audit@k.example")}
-	undone := e.save(3, ticketapi.EmailRequest{Text: "Wrong ticket", Recipients: to})
+	undone := e.save(3, integrationservice.EmailRequest{Text: "Wrong ticket", Recipients: to})
 	e.CommitMutations(t, uuid.MustParse(e.id), record.Mutation{
 		Op: record.OpAppend, Field: trait.FieldReplies, Value: trait.Retraction(uuid.MustParse(undone)),
 	})
 	e.WaitForDeliveries(t, "dropped", 3)
 	e.requireReplyAll("eva@k.example |")
 
-	erased := e.save(3, ticketapi.EmailRequest{Text: "A password", Recipients: to})
+	erased := e.save(3, integrationservice.EmailRequest{Text: "A password", Recipients: to})
 	found := e.Body(t, "/personal-data?also=max@k.example")
 	apptest.AssertContains(t, found, erased)
 	apptest.AssertOmits(t, found, "audit@")
@@ -262,12 +262,12 @@ func TestAnUndoneOrErasedEmailIsNotSent(t *testing.T) {
 		t.Errorf("%q", out)
 	}
 
-	for why, request := range map[string]ticketapi.EmailRequest{
+	for why, request := range map[string]integrationservice.EmailRequest{
 		"is not a valid email address": {Text: "x", Recipients: site.Recipients{To: recipients("a@k.example,b@k.example")}},
 		"own mailboxes":                {Text: "x", Recipients: site.Recipients{Cc: recipients("HELP@northlake.example")}},
 		"at least one recipient":       {Text: "x"},
-		"Enter a subject":              {Text: "x", Recipients: to, Side: &ticketapi.SideRequest{}},
-		"no such side conversation":    {Text: "x", Recipients: to, Side: &ticketapi.SideRequest{ID: uuid.NewString()}},
+		"Enter a subject":              {Text: "x", Recipients: to, Side: &integrationservice.SideRequest{}},
+		"no such side conversation":    {Text: "x", Recipients: to, Side: &integrationservice.SideRequest{ID: uuid.NewString()}},
 	} {
 		e.AssertRefused(t, "/tickets/"+e.id+"/emails", request, why)
 	}
@@ -275,9 +275,9 @@ func TestAnUndoneOrErasedEmailIsNotSent(t *testing.T) {
 
 func TestASideConversationFollowsAMerge(t *testing.T) {
 	e := newEmailTicket(t, "")
-	sent, _ := e.send(ticketapi.EmailRequest{
+	sent, _ := e.send(integrationservice.EmailRequest{
 		Text: "Please repair it", Recipients: site.Recipients{To: recipients("support@v.example")},
-		Side: &ticketapi.SideRequest{Subject: "Roller"},
+		Side: &integrationservice.SideRequest{Subject: "Roller"},
 	})
 	target := e.Receive(t, integrationtest.Message("tom@k.example", "Subject: Same here", "x"))[1].ID.String()
 	e.Merge(t, uuid.MustParse(e.id), target)

@@ -3,11 +3,11 @@ package module_test
 import (
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/itsm/integration/integrationtest"
 	"holdfast/backend/remote/remotetest"
+	"holdfast/backend/site"
 )
 
 func TestADirectoryNamesSharedAddressesAndDeactivatesExpiredAccounts(t *testing.T) {
@@ -48,13 +48,13 @@ func TestADirectoryLeavesTheLastAdministratorActive(t *testing.T) {
 	apptest.Parallel(t)
 	server := remotetest.StartLDAP(t, 1, remotetest.Account("boss", "Boss", "boss@northlake.example", "shadowExpire: 18262"))
 	p := apptest.New(t, apptest.Frozen())
-	p.Set(t, apptest.Get[api.Me](t, p, "/me").Person.ID, "email", "boss@northlake.example")
+	p.Set(t, apptest.Get[site.Me](t, p, "/me").Person.ID, "email", "boss@northlake.example")
 	p.WaitCommitted(t)
 	integrationtest.Connect(t, p, "directory", apptest.Fields{
 		"url": "ldap://" + server.Address, "account": remotetest.Reader, "search_base": remotetest.Base, "applies": true,
 	})
 	p.WaitForText(t, "/connections", "The last active administrator has left the directory")
-	if review := apptest.Get[api.ConflictReview](t, p, "/conflicts"); review.Total > 0 {
+	if review := apptest.Get[site.ConflictReview](t, p, "/conflicts"); review.Total > 0 {
 		t.Errorf("these wait for review: %+v", review)
 	}
 }

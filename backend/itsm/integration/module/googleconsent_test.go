@@ -7,7 +7,7 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/waittest"
-	integrationapi "holdfast/backend/itsm/integration/httpapi"
+	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/remote"
 	"holdfast/backend/remote/remotetest"
 )
@@ -21,9 +21,9 @@ func consentMailbox(t *testing.T, p *apptest.App, google *remotetest.Google) (id
 	})
 }
 
-func startConsent(t *testing.T, p *apptest.App, id, clientSecret string) integrationapi.GoogleConsentPage {
+func startConsent(t *testing.T, p *apptest.App, id, clientSecret string) integrationservice.GoogleConsentPage {
 	t.Helper()
-	return apptest.Post[integrationapi.GoogleConsentPage](t, p, "/connections/"+id+"/google-consent", apptest.Fields{
+	return apptest.Post[integrationservice.GoogleConsentPage](t, p, "/connections/"+id+"/google-consent", apptest.Fields{
 		"clientSecret": clientSecret,
 	})
 }
@@ -35,7 +35,7 @@ func TestGoogleConsentSignsInUntilItIsRevoked(t *testing.T) {
 	id := consentMailbox(t, p, google)
 	page := startConsent(t, p, id, remotetest.GoogleClientSecret)
 	isGranted := func() bool {
-		return apptest.Post[integrationapi.GoogleConsentResult](t, p, "/connections/"+id+"/google-consent/finish", apptest.Fields{}).Granted
+		return apptest.Post[integrationservice.GoogleConsentResult](t, p, "/connections/"+id+"/google-consent/finish", apptest.Fields{}).Granted
 	}
 	if !page.Listening || isGranted() {
 		t.Fatalf("before the browser has returned: %+v", page)
@@ -103,6 +103,6 @@ func TestGoogleConsentFromAnotherComputerIsPastedAndChecked(t *testing.T) {
 	browser.AssertRefused(t, finish, beforeEdit, "settings have changed")
 	apptest.AssertContains(t, p.Body(t, "/connections"), `"hasSecret":false`)
 
-	apptest.Post[integrationapi.GoogleConsentResult](t, browser, finish, consent(remotetest.GoogleClientSecret, remotetest.GoogleChoice{}))
+	apptest.Post[integrationservice.GoogleConsentResult](t, browser, finish, consent(remotetest.GoogleClientSecret, remotetest.GoogleChoice{}))
 	p.WaitForText(t, "/connections", `"hasSecret":true`)
 }

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/identity"
@@ -60,7 +59,7 @@ func assertGrantsAreNamed(t *testing.T, p *apptest.App, person string) {
 		"/history?limit=200": {"Technician", "User 1", "User 5"}, "/records/" + person + "/history": {"Technician"},
 	} {
 		var shown []string
-		for _, change := range apptest.Get[api.History](t, p, path).Changes {
+		for _, change := range apptest.Get[site.History](t, p, path).Changes {
 			if change.Field == identity.FieldDirectoryGrants {
 				shown = append(shown, change.ToDisplay.String())
 			}
@@ -75,7 +74,7 @@ func assertGrantsAreNamed(t *testing.T, p *apptest.App, person string) {
 func assertListedInTeam(t *testing.T, p *apptest.App, person, team string) {
 	t.Helper()
 	var shown []string
-	for _, row := range apptest.Get[api.RecordList](t, p, "/records?kind=person&view=all&fields=-").Records {
+	for _, row := range apptest.Get[site.RecordList](t, p, "/records?kind=person&view=all&fields=-").Records {
 		for _, other := range row.OtherTeams {
 			shown = append(shown, row.Title+": "+other.Title)
 		}
@@ -142,7 +141,7 @@ func TestDirectoryGroupsGiveRolesAndTeams(t *testing.T) {
 	waitForAccess(t, p, all)
 	p.Set(t, id, "leavers_allowed", 5)
 	waitForAccess(t, p, "user1: technician HR; user3: technician")
-	if review := apptest.Get[api.ConflictReview](t, p, "/conflicts"); review.Total > 0 {
+	if review := apptest.Get[site.ConflictReview](t, p, "/conflicts"); review.Total > 0 {
 		t.Errorf("these wait for review: %+v", review)
 	}
 }

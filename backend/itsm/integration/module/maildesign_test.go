@@ -20,7 +20,6 @@ import (
 	integrationapi "holdfast/backend/itsm/integration/httpapi"
 	"holdfast/backend/itsm/integration/integrationtest"
 	integrationservice "holdfast/backend/itsm/integration/service"
-	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 	"holdfast/backend/remote/remotetest"
 	"holdfast/backend/site"
 )
@@ -73,7 +72,7 @@ func TestMailsRepeatOnlyWhatTheirRecipientMaySee(t *testing.T) {
 func TestAMailToSeveralPeopleRepeatsOnlyWhatAllOfThemHaveReceived(t *testing.T) {
 	e := newEmailTicket(t, "")
 	send := func(text, to, cc, bcc string) string {
-		request := ticketapi.EmailRequest{Text: text}
+		request := integrationservice.EmailRequest{Text: text}
 		request.To, request.Cc, request.Bcc = recipients(to), recipients(cc), recipients(bcc)
 		e.save(len(request.To)+len(request.Cc)+len(request.Bcc), request)
 		return mail.Read([]byte(e.flush()[0])).Text
@@ -108,7 +107,7 @@ func TestAnAgentsNotificationHasTheFactsInTheirLanguageAndZone(t *testing.T) {
 func TestTheBrandingFallsBackToThePortalAndTheLetterhead(t *testing.T) {
 	p := apptest.New(t)
 	preview := func() string {
-		return apptest.Post[integrationapi.MailPreview](t, p, "/mail/preview", apptest.Fields{"template": "receipt", "language": "en"}).HTML
+		return apptest.Post[integrationservice.MailPreview](t, p, "/mail/preview", apptest.Fields{"template": "receipt", "language": "en"}).HTML
 	}
 	p.Create(t, "portal", apptest.Fields{"title": "Help", "house_colour": "teal"})
 	p.PublishFile(t, "paper/letterhead.yaml", "organisation: Northlake Ltd\n")

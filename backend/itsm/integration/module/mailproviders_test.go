@@ -11,8 +11,8 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/identity"
-	integrationapi "holdfast/backend/itsm/integration/httpapi"
 	"holdfast/backend/itsm/integration/integrationtest"
+	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/remote/remotetest"
 )
 
@@ -22,7 +22,7 @@ func readThroughProxy(t *testing.T, server *remotetest.IMAP, respond func(comman
 	p := apptest.New(t, apptest.Frozen())
 	id := p.Create(t, "mailbox", apptest.Fields{"title": "IT", "email": "help@northlake.example", "imap_server": server.Proxy(t, respond)})
 	p.WaitCommitted(t)
-	apptest.Post[integrationapi.ConnectionSecret](t, p, "/connections/"+id+"/secret", apptest.Fields{"secret": remotetest.Password})
+	apptest.Post[integrationservice.ConnectionSecret](t, p, "/connections/"+id+"/secret", apptest.Fields{"secret": remotetest.Password})
 	return p
 }
 

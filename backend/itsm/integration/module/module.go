@@ -14,7 +14,7 @@ func Module() area.Module {
 	return area.Module{
 		Desk:      integrationservice.Module(),
 		API:       integrationapi.Module(),
-		Extension: integrationapi.Extension(),
+		Extension: integrationservice.Extension(),
 		Config:    []config.Section{integrationconfig.Section()},
 	}
 }

@@ -16,7 +16,6 @@ import (
 	"holdfast/backend/format/mail"
 	"holdfast/backend/itsm/integration/integrationtest"
 	integrationservice "holdfast/backend/itsm/integration/service"
-	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 	"holdfast/backend/remote/remotetest"
 	"holdfast/backend/site"
 )
@@ -24,10 +23,10 @@ import (
 const copiesTom = "To: help@northlake.example\r\nCc: tom@k.example\r\n"
 
 // replyAll returns a reply to the proposed recipients, and to further addresses in Cc.
-func (e *emailTicket) replyAll(text, cc string) ticketapi.EmailRequest {
+func (e *emailTicket) replyAll(text, cc string) integrationservice.EmailRequest {
 	all := e.view().Correspondence.ReplyAll
 	all.Cc = append(all.Cc, recipients(cc)...)
-	return ticketapi.EmailRequest{Text: text, Recipients: all}
+	return integrationservice.EmailRequest{Text: text, Recipients: all}
 }
 
 // flushUntil lets mail go out until there are count emails, and returns them by the server's list of their recipients.
@@ -180,7 +179,7 @@ func TestEachPartyOfAMergeGetsOnlyItsOwnReplies(t *testing.T) {
 	apptest.AssertOmits(t, out["eva@k.example"]+out["carl@c.example"], "b.example", "Hello Bea")
 	e.Receive(t, integrationtest.Message("boss@b.example", "In-Reply-To: <"+mail.Read([]byte(toBea)).ID+">", "From the boss"))
 
-	sent, envelope := e.send(ticketapi.EmailRequest{
+	sent, envelope := e.send(integrationservice.EmailRequest{
 		Text: "Only for Bea", Recipients: site.Recipients{To: recipients("bea@b.example"), Cc: recipients("new@b.example")},
 	})
 	if watchers := e.Record(t, all[1].ID.String()).Refs(trait.FieldWatchers); len(watchers) > 0 {
@@ -190,7 +189,7 @@ func TestEachPartyOfAMergeGetsOnlyItsOwnReplies(t *testing.T) {
 		t.Errorf("%q went to %s", sent.Subject, envelope)
 	}
 	e.requireReplyAll("eva@k.example bea@b.example carl@c.example | new@b.example")
-	toOthers := ticketapi.EmailRequest{Text: "x", Recipients: site.Recipients{To: recipients("new@b.example")}}
+	toOthers := integrationservice.EmailRequest{Text: "x", Recipients: site.Recipients{To: recipients("new@b.example")}}
 	e.AssertRefused(t, "/tickets/"+target+"/emails", toOthers, "at least one of their requesters")
 
 	integrationtest.Connect(t, e.App, "portal", apptest.Fields{})
@@ -263,10 +262,10 @@ func TestAnOutdatedNodeAllowsOnlyRepliesToTheRequesterAndWatchers(t *testing.T) 
 		}
 	}
 	e.AssertRefused(t, "/records/asset_model", apptest.CreateBody("title", "T14"), "Not upgraded yet: Basement.")
-	side := ticketapi.EmailRequest{
-		Text: "x", Recipients: site.Recipients{To: recipients("support@v.example")}, Side: &ticketapi.SideRequest{Subject: "Roller"},
+	side := integrationservice.EmailRequest{
+		Text: "x", Recipients: site.Recipients{To: recipients("support@v.example")}, Side: &integrationservice.SideRequest{Subject: "Roller"},
 	}
-	for _, request := range []ticketapi.EmailRequest{e.replyAll("Unchanged", ""), side} {
+	for _, request := range []integrationservice.EmailRequest{e.replyAll("Unchanged", ""), side} {
 		e.AssertRefused(t, "/tickets/"+e.id+"/emails", request, "Update all sync nodes first. Not upgraded yet: Basement.")
 	}
 	e.id = plain

@@ -6,7 +6,6 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
@@ -58,7 +57,7 @@ func TestOutageModeShowsAFailedDeliveryUntilOneSucceeds(t *testing.T) {
 	saveChannel(t, node, chat, node)
 	putOnCall(t, node, apptest.Fields{"channel": chat.Config.ID.String(), "address": "U0FIRST000", "afterMinutes": 0})
 	showsFailure := func() bool {
-		all := apptest.Get[api.Delays](t, node, "/sync/delays").Capabilities
+		all := apptest.Get[site.Delays](t, node, "/sync/delays").Capabilities
 		return slices.ContainsFunc(all, func(c site.Capability) bool { return !c.Failure.IsZero() })
 	}
 	chat.SetFailing(true)

@@ -7,7 +7,6 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
@@ -35,7 +34,7 @@ func waitForDelays(t *testing.T, p *apptest.App, want map[string]int) {
 	t.Helper()
 	waittest.Equal(t, "the delayed work", fmt.Sprint(want), func() string {
 		got := map[string]int{}
-		for _, delay := range apptest.Get[api.Delays](t, p, "/sync/delays").Delays {
+		for _, delay := range apptest.Get[site.Delays](t, p, "/sync/delays").Delays {
 			if _, wanted := want[delay.Key]; wanted && delay.Count != nil {
 				got[delay.Key] = *delay.Count
 			}

@@ -74,8 +74,8 @@ func IsSafeToMatch(records *desk.RecordCache, person *record.State) bool {
 	})
 }
 
-// SignInMethods returns a person's passkeys, linked accounts, phones and links, oldest first.
-func SignInMethods(records *desk.RecordCache, person record.ID) []*record.State {
+// FindSignInMethods returns a person's passkeys, linked accounts, phones and links, oldest first.
+func FindSignInMethods(records *desk.RecordCache, person record.ID) []*record.State {
 	return slices.DeleteFunc(records.Referring(connection.KindSignInMethod, identity.FieldPerson, person), func(method *record.State) bool {
 		return method.Ref(identity.FieldPerson) != person // the query tables include tentative edits
 	})

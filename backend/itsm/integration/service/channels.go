@@ -1,6 +1,7 @@
 package service
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"maps"
@@ -181,4 +182,41 @@ func NewChannelSecret(credential string) channel.Secret {
 	secret := channel.Secret{Credential: strings.TrimSpace(credential), AckKey: make([]byte, channel.AckKeyBytes)}
 	rand.Read(secret.AckKey)
 	return secret
+}
+
+// SaveChannel creates the notification channel with the id or replaces its settings, after checking them, and returns it. A secret in the
+// request replaces the stored one and voids earlier acknowledgement links. Settings and secret are saved in one edit, because new settings
+// can make the old secret unusable.
+func SaveChannel(
+	ctx context.Context, r *site.ReadContext, recordID string, in *SaveChannelRequest,
+) (ChannelView, error) {
+	id, err := site.ParseID(recordID)
+	state := r.Cache.Get(id)
+	if state != nil {
+		_, err = r.Find(ctx, channel.Kind, recordID)
+	}
+	c, configErr := RequestedConfig(r, in, state)
+	if err := cmp.Or(err, configErr); err != nil {
+		return ChannelView{}, err
+	}
+	drafts, err := ChannelDrafts(r, id, state, c, in.Settings.Paused)
+	if err != nil {
+		return ChannelView{}, err
+	}
+	if in.Secret != nil {
+		secret, err := SecretDrafts(
+			r, PlannedChannel(id, c), NewChannelSecret(*in.Secret).Encode(),
+		)
+		if err != nil {
+			return ChannelView{}, err
+		}
+		drafts = append(drafts, secret...)
+	}
+	if err := SaveAsOneEdit(ctx, r, drafts); err != nil {
+		return ChannelView{}, err
+	}
+	if state, err = r.Desk.Find("api.saveChannel", id); err != nil {
+		return ChannelView{}, err
+	}
+	return BuildChannelView(r.Desk.Records(), state), nil
 }

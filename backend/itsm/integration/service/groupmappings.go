@@ -1,6 +1,7 @@
 package service
 
 import (
+	"context"
 	"slices"
 	"strings"
 
@@ -12,6 +13,8 @@ import (
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/people"
+	"holdfast/backend/site"
 )
 
 // directoryPermission returns the permission that a mutation of a directory needs beyond the usual one: mapping groups grants roles, and
@@ -56,4 +59,25 @@ func guardMappedDirectory(c *desk.GuardContext) (*record.Reason, error) {
 		)), nil
 	}
 	return nil, nil
+}
+
+// SetGroupMappings replaces a directory's group mappings, which makes the leader sync it at once. Lines for the same group are combined.
+func SetGroupMappings(
+	ctx context.Context, r *site.ReadContext, recordID string, in *GroupMappings,
+) (GroupMappings, error) {
+	directory, err := FindDirectory(ctx, r, recordID)
+	if err != nil {
+		return GroupMappings{}, err
+	}
+	mappings := people.GroupMappings{}
+	for _, mapping := range in.Mappings {
+		grants, err := GrantsOf(ctx, r, &mapping)
+		if err != nil {
+			return GroupMappings{}, err
+		}
+		group := strings.TrimSpace(mapping.Group)
+		mappings[group] = slices.Compact(slices.Sorted(slices.Values(append(mappings[group], grants...))))
+	}
+	_, err = r.Edit(ctx, directory.ID, "edit", directory.SetMutation(connection.FieldGroupMappings, mappings.Encode()))
+	return GroupMappingsView(mappings), err
 }

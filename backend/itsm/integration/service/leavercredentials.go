@@ -28,8 +28,8 @@ type HistoryReader interface {
 	History(ctx context.Context, id record.ID) ([]record.Change, error)
 }
 
-// LeaverCredentials returns what inactive people issued and may be in use.
-func LeaverCredentials(ctx context.Context, records *desk.RecordCache, from HistoryReader, now time.Time) (all []Credential) {
+// FindLeaverCredentials returns what inactive people issued and may be in use.
+func FindLeaverCredentials(ctx context.Context, records *desk.RecordCache, from HistoryReader, now time.Time) (all []Credential) {
 	for _, holder := range secretHolders(records) {
 		if until := holder.Time(alert.FieldTokenUntil); (until.IsZero() || now.Before(until)) && !isUnused(records.Desk(), holder) {
 			all = append(all, Credential{

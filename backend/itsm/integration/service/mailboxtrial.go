@@ -3,9 +3,15 @@ package service
 import (
 	"context"
 	"slices"
+	"strings"
 	"time"
 
+	"github.com/google/uuid"
+
+	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/format/mail"
 	"holdfast/backend/itsm/integration/connection"
 	"holdfast/backend/site"
 )
@@ -69,4 +75,37 @@ func MailboxTestView(directions []string, request connection.TestRequest, result
 		}
 	}
 	return view
+}
+
+// MailboxTestRequest starts the test of a mailbox.
+type MailboxTestRequest struct {
+	To string `json:"to,omitempty" maxLength:"254" doc:"the recipient of a test email; without one, none is sent"`
+}
+
+// RequestMailboxTest saves a request for the leader, whose network, proxy and certificates are the ones that real mail depends on.
+func RequestMailboxTest(
+	ctx context.Context, r *site.ReadContext, mailbox *record.State, in *MailboxTestRequest,
+) (MailboxTest, error) {
+	const op = "api.testMailbox"
+	request := connection.TestRequest{ID: uuid.NewString(), To: strings.TrimSpace(in.To), Language: site.RequestLocale(ctx).Tag()}
+	if request.To != "" && !mail.IsAddress(request.To) {
+		return MailboxTest{}, fault.New(fault.Invalid, op, i18n.T(
+			"integration.invalidTestRecipient", "Enter one email address as the recipient of the test email, or leave it empty.",
+		))
+	}
+	if len(connection.Jobs(mailbox)) == 0 {
+		return MailboxTest{}, fault.New(fault.Invalid, op, i18n.T(
+			"integration.nothingToTest", "The mailbox has no server. Enter an IMAP server, an SMTP server or both.",
+		))
+	}
+	drafts, err := BookkeepingDrafts(
+		r, mailbox, connection.KindProgress, connection.ProgressID(mailbox.ID, connection.TestRequestJob),
+		connection.FieldPosition, connection.EncodePosition(request),
+	)
+	if err != nil {
+		return MailboxTest{}, err
+	}
+	return MailboxTestView(
+		connection.Jobs(mailbox), request, connection.TestResult{},
+	), SaveAsOneEdit(ctx, r, drafts)
 }

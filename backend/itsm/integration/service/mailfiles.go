@@ -1,13 +1,17 @@
 package service
 
 import (
+	"bytes"
 	"context"
 	"io"
+	"slices"
+	"sync"
 	"time"
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/mail"
@@ -73,4 +77,74 @@ func ReadMailFile(v *site.Services, file *attachment.File) (m *mail.Mail, err er
 		m, file.Media, err = mail.ReadFile(raw)
 	}
 	return m, err
+}
+
+// MailFileResults has one result for each file, in the order of the request.
+type MailFileResults struct {
+	Results []MailFileResult `json:"results"`
+}
+
+type MailFilesInputBody struct {
+	Files []UploadedMailFile `json:"files" minItems:"1" maxItems:"50"`
+}
+
+// mailFileLock is held while files become tickets, because what a file becomes depends on those before it.
+type mailFileLock struct{ sync.Mutex }
+
+// CheckMayCreateTickets fails with fault.Forbidden unless the actor may create tickets.
+func CheckMayCreateTickets(v *site.Services) error {
+	may, err := v.Desk.May(v.Actor.Person, []string{policy.TicketCreate})
+	if err == nil && !may[policy.TicketCreate] {
+		err = fault.New(fault.Forbidden, "api.mailFiles", i18n.T(
+			"mailFile.forbidden", "You do not have permission to create tickets. Ask an administrator for it.",
+		))
+	}
+	return err
+}
+
+// AddMailFiles turns the files into tickets, the oldest mail first, so that an answer finds the ticket of the mail that it answers. A file
+// that fails does not affect the others.
+func AddMailFiles(ctx context.Context, r *site.ReadContext, in *MailFilesInputBody) (_ MailFileResults, err error) {
+	if err := CheckMayCreateTickets(r.Services); err != nil {
+		return MailFileResults{}, err
+	}
+	adding := site.SiteCache[mailFileLock](r.Services)
+	adding.Lock()
+	defer adding.Unlock()
+	type readable struct {
+		result *MailFileResult
+		file   attachment.File
+		date   time.Time
+	}
+	var waiting []readable
+	results := make([]MailFileResult, len(in.Files))
+	for i, uploaded := range in.Files {
+		results[i].Name = uploaded.Name
+		if file, date, err := FinishMailFile(ctx, r.Services, uploaded); err != nil {
+			results[i].Fail(err)
+		} else {
+			waiting = append(waiting, readable{&results[i], file, date})
+		}
+	}
+	slices.SortStableFunc(waiting, func(a, b readable) int { return a.date.Compare(b.date) })
+	files := MailFiles{
+		Desk: r.Desk, Actor: r.Actor, Numbered: r.RecordByNumber,
+		PutBlob: func(content []byte) (record.Hash, error) {
+			blob, _, err := r.Store.Blobs().Put(ctx, bytes.NewReader(content))
+			return blob, err
+		},
+	}
+	for _, one := range waiting {
+		var ticketID record.ID
+		m, err := ReadMailFile(r.Services, &one.file) // again, so that only one mail is in memory at a time
+		if err == nil {
+			one.result.Outcome, ticketID, err = files.Add(ctx, m, one.file)
+		}
+		if err != nil {
+			one.result.Fail(err)
+		} else {
+			one.result.Ticket = RefToNewTicket(r.Services, ticketID)
+		}
+	}
+	return MailFileResults{results}, nil
 }

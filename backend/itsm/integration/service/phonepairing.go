@@ -30,7 +30,7 @@ type PhonePairing struct {
 	Expires time.Time `json:"expires,omitzero" required:"false"`
 }
 
-// MissingForPhone returns the value of PairedPhones.Missing for a person. access is nil if browser access is off.
+// MissingForPhone returns the value of FindPairedPhones.Missing for a person. access is nil if browser access is off.
 func MissingForPhone(r *site.ReadContext, access *record.State, person record.ID) string {
 	switch {
 	case access == nil:
@@ -81,4 +81,40 @@ func OwnPairing(ctx context.Context, v *site.Services) (PhonePairing, error) {
 		return PhonePairing{}, records.Err()
 	}
 	return PhonePairing{Name: phone.Text(trait.FieldTitle), Expires: connection.PhoneExpiry(access, phone)}, nil
+}
+
+// PairedPhones lists the phones that have not been revoked.
+type PairedPhones struct {
+	Missing string        `json:"missing,omitempty" enum:"browserAccess,phones,role" doc:"why the caller cannot pair a phone"`
+	Phones  []PairedPhone `json:"phones"`
+}
+
+// PairedPhone is a phone that runs the phone app. Archiving its record revokes it.
+type PairedPhone struct {
+	ID      string    `json:"id"`
+	Name    string    `json:"name"`
+	Person  *site.Ref `json:"person,omitempty"`
+	Issuer  *site.Ref `json:"issuer,omitempty" doc:"who created the pairing link; omitted if the person did"`
+	Paired  time.Time `json:"paired"`
+	Expires time.Time `json:"expires,omitzero" required:"false" doc:"the end of its session; omitted while it may not sync for another reason"`
+}
+
+// ListPhones returns everybody's phones. Like the list of devices, it is no secret from colleagues.
+func ListPhones(_ context.Context, r *site.ReadContext) (PairedPhones, error) {
+	access := ActiveBrowserAccess(r.Cache)
+	list := PairedPhones{Missing: MissingForPhone(r, access, r.Actor.Person), Phones: []PairedPhone{}}
+	for _, phone := range FindPairedPhones(r.Cache) {
+		person := phone.Ref(identity.FieldPerson)
+		view := PairedPhone{
+			ID: phone.ID.String(), Name: phone.Text(trait.FieldTitle), Person: r.Ref(person), Paired: connection.PairedAt(phone),
+		}
+		if phone.Created.Author != person {
+			view.Issuer = r.Ref(phone.Created.Author)
+		}
+		if MissingForPhone(r, access, person) == "" {
+			view.Expires = connection.PhoneExpiry(access, phone)
+		}
+		list.Phones = append(list.Phones, view)
+	}
+	return list, nil
 }

@@ -85,3 +85,27 @@ func TestPhonePush(ctx context.Context, r *site.ReadContext) (PhonePush, error) 
 	}
 	return GetPhonePush(ctx, r.Services)
 }
+
+// PhonePushSubscription is a browser's push subscription.
+type PhonePushSubscription struct {
+	Endpoint   string `json:"endpoint,omitempty" maxLength:"2048" doc:"omit it to turn push notifications off"`
+	PublicKey  string `json:"p256dh,omitempty" maxLength:"100"`
+	AuthSecret string `json:"auth,omitempty" maxLength:"100"`
+}
+
+// SetPhonePush saves or removes the calling phone's subscription.
+func SetPhonePush(ctx context.Context, r *site.ReadContext, in *PhonePushSubscription) (PhonePush, error) {
+	access, phone, err := PushTarget(ctx, r)
+	var subscription connection.PushSubscription
+	if err == nil && in.Endpoint != "" {
+		subscription = connection.PushSubscription{Endpoint: in.Endpoint, PublicKey: in.PublicKey, AuthSecret: in.AuthSecret}
+		err = subscription.Validate(access.Texts(connection.FieldPushHosts))
+	}
+	if err == nil {
+		err = SavePushSubscription(ctx, r.Desk, phone, subscription)
+	}
+	if err != nil {
+		return PhonePush{}, err
+	}
+	return GetPhonePush(ctx, r.Services)
+}

@@ -9,8 +9,8 @@ import (
 	"holdfast/backend/itsm/integration/connection"
 )
 
-// PairedPhones returns everybody's phones that have not been revoked, oldest first. Their sessions may have expired.
-func PairedPhones(records *desk.RecordCache) []*record.State {
+// FindPairedPhones returns everybody's phones that have not been revoked, oldest first. Their sessions may have expired.
+func FindPairedPhones(records *desk.RecordCache) []*record.State {
 	return slices.DeleteFunc(records.Find(connection.KindSignInMethod, nil), func(method *record.State) bool {
 		return !connection.IsPhone(method) || connection.IsRevoked(method)
 	})
@@ -22,7 +22,7 @@ func ActivePhones(records *desk.RecordCache, person record.ID, now time.Time) []
 	if !connection.AllowsPhones(access) || !MayUseBrowser(records.Desk(), records.Get(person)) {
 		return nil
 	}
-	return slices.DeleteFunc(SignInMethods(records, person), func(method *record.State) bool {
+	return slices.DeleteFunc(FindSignInMethods(records, person), func(method *record.State) bool {
 		return !connection.IsPhone(method) || connection.IsRevoked(method) || !now.Before(connection.PhoneExpiry(access, method))
 	})
 }

@@ -3,6 +3,7 @@ package service
 import (
 	"cmp"
 	"context"
+	"strings"
 
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -35,4 +36,25 @@ func SignatureView(ctx context.Context, r *site.ReadContext, me *record.State, t
 	}
 	standard := mailcontent.DefaultSignature(site.RequestLocale(ctx), me.Text(identity.FieldTitle), mailbox)
 	return MailSignature{Text: text, Default: markdown.Unescape(standard), HTML: r.Markdown.HTML(cmp.Or(text, standard))}
+}
+
+// MailSignatureRequest sets the user's signature.
+type MailSignatureRequest struct {
+	Text string `json:"text" maxLength:"2000" doc:"Markdown; empty for the default"`
+}
+
+func PutSignature(ctx context.Context, r *site.ReadContext, in *MailSignatureRequest) (MailSignature, error) {
+	me, err := r.Find(ctx, identity.Person, r.Actor.Person.String())
+	if err != nil {
+		return MailSignature{}, err
+	}
+	text := strings.TrimSpace(in.Text)
+	var value record.Value
+	if text != "" {
+		value = record.Text(text)
+	}
+	if text != me.Text(identity.FieldSignature) {
+		_, err = r.Edit(ctx, me.ID, "edit", me.SetMutation(identity.FieldSignature, value))
+	}
+	return SignatureView(ctx, r, me, text), err
 }

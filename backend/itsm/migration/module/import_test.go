@@ -7,7 +7,6 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/testtier"
 	"holdfast/backend/core/waittest"
@@ -365,7 +364,7 @@ func TestAnOutsidersImportChangesARestrictedRequesterOnlyOnceConfirmed(t *testin
 	if s.ticket(1).Ref(trait.FieldCaller) != requester {
 		t.Fatal("the import changed the requester")
 	}
-	for _, item := range apptest.Get[api.AutomationReview](t, s.App, "/config/automation-review").Items {
+	for _, item := range apptest.Get[site.AutomationReview](t, s.App, "/config/automation-review").Items {
 		apptest.Post[any](t, s.App, "/config/automation-review", apptest.Fields{"key": item.Key})
 	}
 	waittest.True(t, "the new requester", func() bool { return s.ticket(1).Ref(trait.FieldCaller) != requester })

@@ -5,25 +5,16 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"slices"
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/desk"
-	"holdfast/backend/engine/identity"
-	"holdfast/backend/engine/record"
 	"holdfast/backend/format/icalendar"
 	"holdfast/backend/itsm/people/rota"
 	peopleservice "holdfast/backend/itsm/people/service"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
 )
-
-type RotationOrderInputBody struct {
-	Members []string `json:"members" minItems:"1" doc:"the members' ids; omitted members follow in their current order"`
-}
 
 // registerOnCall adds the routes that return who is on call, set a rotation's order, and export the shifts as iCalendar.
 func (s routes) registerOnCall(router *web.Router) {
@@ -32,34 +23,12 @@ func (s routes) registerOnCall(router *web.Router) {
 		web.WithoutInput(s.Server, peopleservice.GetOnCall),
 	)
 	web.Handle(router, http.MethodPut, "/on-call/{id}/order", "set-rota-order", "Set the rotation order of an on-call schedule",
-		web.WithRecordAndBody(s.Server, rota.Kind, setRotationOrder))
+		web.WithRecordAndBody(s.Server, rota.Kind, peopleservice.SetRotationOrder))
 	web.HandleDownload(
 		router, peopleservice.OnCallCalendarPath, "on-call-calendar", "Download the shifts from one month ago to six months ahead",
 		"text/calendar",
 		web.WithDocument(s.Server, onCallCalendar),
 	)
-}
-
-// setRotationOrder saves the order in which a rota's members take shifts. It fails with fault.Invalid for a non-member or a repeated
-// member.
-func setRotationOrder(ctx context.Context, r *site.ReadContext, state *record.State, in *RotationOrderInputBody) (site.RecordView, error) {
-	order, err := site.ParseIDs(in.Members)
-	if err != nil {
-		return site.RecordView{}, err
-	}
-	for i, id := range order {
-		if !slices.Contains(state.Refs(identity.FieldMembers), id) || slices.Contains(order[:i], id) {
-			return site.RecordView{}, fault.New(
-				fault.Invalid, "api.setRotationOrder",
-				i18n.T(
-					"people.invalidRotationOrder",
-					"The rotation order can contain only members of the on-call schedule, and each member only once.",
-				),
-			)
-		}
-	}
-	edit := desk.Intent{Record: state.ID, Mutations: []record.Mutation{state.SetMutation(rota.FieldOrder, rota.EncodeOrder(order))}}
-	return r.RecordResponse(r.Desk.Edit(ctx, r.Actor, edit))
 }
 
 // onCallCalendar returns an iCalendar feed of all on-call shifts from a month ago to six months ahead.

@@ -19,7 +19,7 @@ import (
 	"holdfast/backend/itsm/people/notification"
 	"holdfast/backend/itsm/people/paging"
 	peopleservice "holdfast/backend/itsm/people/service"
-	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
 // leaderAndLaptop returns a leader and Ben's laptop, which is up to date. Ben is on call, followed by the leader's user Ana.
@@ -260,7 +260,7 @@ func TestLaptopAlertsKeepTheirIDsWhenCommitted(t *testing.T) {
 				occasions, ids = append(occasions, one.Occasion), append(ids, one.ID)
 			}
 		}
-		for _, one := range apptest.Get[ticketapi.SLANotices](t, p, "/clock-notices").Notices {
+		for _, one := range apptest.Get[ticketservice.SLANotices](t, p, "/clock-notices").Notices {
 			occasions, ids = append(occasions, "clock "+one.Step), append(ids, one.ID)
 		}
 		slices.Sort(occasions)

@@ -6,7 +6,6 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
@@ -37,7 +36,7 @@ func TestPrimaryTeamAndMembersFollowEachOther(t *testing.T) {
 	if lists(network) || !lists(field) || !lists(board) {
 		t.Errorf("after the move, Network lists her: %t, Field: %t, Board: %t", lists(network), lists(field), lists(board))
 	}
-	list := apptest.Get[api.RecordList](t, p, "/records?kind=person&view=all&filter=team:"+board)
+	list := apptest.Get[site.RecordList](t, p, "/records?kind=person&view=all&filter=team:"+board)
 	if list.Total != 1 || !slices.Contains(list.Counts["team"], site.FacetCount{Key: board, Label: "Board", Count: 1}) {
 		t.Errorf("the filter by a further team finds %d people, with the counts %+v", list.Total, list.Counts["team"])
 	}
@@ -90,7 +89,7 @@ func TestMembershipChangesShowOffline(t *testing.T) {
 	ben.GoOnline(t)
 	ben.Settle(t)
 	expect("Eva", "")
-	if review := apptest.Get[api.ConflictReview](t, ben, "/conflicts"); review.Total > 0 {
+	if review := apptest.Get[site.ConflictReview](t, ben, "/conflicts"); review.Total > 0 {
 		t.Errorf("these wait for review: %+v", review)
 	}
 }

@@ -148,3 +148,13 @@ func recentRowsForActor(r *site.ReadContext) (rows []query.Row) {
 	rows = slices.CompactFunc(rows, func(a, b query.Row) bool { return a.ID == b.ID })
 	return rows[:min(len(rows), maxRecordsScanned)]
 }
+
+// PutPreferences checks the time zone and saves the notification preferences on the user's person record.
+func PutPreferences(ctx context.Context, r *site.ReadContext, in *notification.Preferences) (notification.Preferences, error) {
+	me, findErr := r.Find(ctx, identity.Person, r.Actor.Person.String())
+	_, err := r.ZoneByName(in.Zone)
+	if err = cmp.Or(findErr, err); err == nil {
+		_, err = r.Edit(ctx, me.ID, "edit", me.SetMutation(identity.FieldNotificationPreferences, in.Value()))
+	}
+	return *in, err
+}

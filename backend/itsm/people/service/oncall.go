@@ -2,10 +2,14 @@ package service
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"time"
 
+	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/people/rota"
 	"holdfast/backend/service/sla"
@@ -95,4 +99,30 @@ func spanViews(spans []sla.Span) []ShiftView {
 		views = append(views, ShiftView{Start: span.From, End: span.To})
 	}
 	return views
+}
+
+type RotationOrderInputBody struct {
+	Members []string `json:"members" minItems:"1" doc:"the members' ids; omitted members follow in their current order"`
+}
+
+// SetRotationOrder saves the order in which a rota's members take shifts. It fails with fault.Invalid for a non-member or a repeated
+// member.
+func SetRotationOrder(ctx context.Context, r *site.ReadContext, state *record.State, in *RotationOrderInputBody) (site.RecordView, error) {
+	order, err := site.ParseIDs(in.Members)
+	if err != nil {
+		return site.RecordView{}, err
+	}
+	for i, id := range order {
+		if !slices.Contains(state.Refs(identity.FieldMembers), id) || slices.Contains(order[:i], id) {
+			return site.RecordView{}, fault.New(
+				fault.Invalid, "api.setRotationOrder",
+				i18n.T(
+					"people.invalidRotationOrder",
+					"The rotation order can contain only members of the on-call schedule, and each member only once.",
+				),
+			)
+		}
+	}
+	edit := desk.Intent{Record: state.ID, Mutations: []record.Mutation{state.SetMutation(rota.FieldOrder, rota.EncodeOrder(order))}}
+	return r.RecordResponse(r.Desk.Edit(ctx, r.Actor, edit))
 }

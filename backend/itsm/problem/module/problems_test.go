@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	problemapi "holdfast/backend/itsm/problem/httpapi"
@@ -40,7 +39,7 @@ func TestFromSimilarIncidentsToAKnownError(t *testing.T) {
 		"incidents": []string{found.Incidents[0].ID, found.Incidents[1].ID},
 	})
 	waittest.Equal(t, "the number of problem candidates", 0, func() int { return len(candidates()) })
-	if links := apptest.Get[api.LinkList](t, p, "/records/"+found.Incidents[0].ID+"/links").Links; len(links) != 1 ||
+	if links := apptest.Get[site.LinkList](t, p, "/records/"+found.Incidents[0].ID+"/links").Links; len(links) != 1 ||
 		links[0].Record.ID != problem.ID ||
 		links[0].As != "caused_by" {
 		t.Errorf("the incident's links are %+v", links)
@@ -77,7 +76,7 @@ func TestFromSimilarIncidentsToAKnownError(t *testing.T) {
 	later := apptest.Post[site.RecordView](
 		t, p, "/records/incident", apptest.CreateBody("title", "VPN down", "caller", me, "channel", "phone"),
 	)
-	apptest.Post[api.LinkList](t, p, "/records/"+later.ID+"/links", map[string]string{"as": "caused_by", "to": problem.ID})
+	apptest.Post[site.LinkList](t, p, "/records/"+later.ID+"/links", map[string]string{"as": "caused_by", "to": problem.ID})
 	waittest.Equal(t, "the number of requesters to notify", 1, func() int { return len(sending().To) })
 	if result := apptest.Post[problemapi.WorkaroundSent](t, p, "/problems/"+problem.ID+"/workaround", map[string]any{}); result.Told != 1 {
 		t.Errorf("%d callers were told, only the later one had not been", result.Told)

@@ -33,22 +33,7 @@ func (s routes) registerReports(router *web.Router) {
 }
 
 func getReport(ctx context.Context, r *site.ReadContext, in *reportInput, localizer site.Localizer) (reportingservice.Report, error) {
-	return CheckedReport(ctx, r, in.Name, in.ReportParams, in.DrillDown, localizer)
-}
-
-// CheckedReport validates the request's options and computes the named metric.
-func CheckedReport(
-	ctx context.Context, r *site.ReadContext, name string, params reportingservice.ReportParams, drill reportingservice.DrillDown, localizer site.Localizer,
-) (reportingservice.Report, error) {
-	if err := reportingservice.CheckReportOptions(reportingservice.KnownMetrics(r), name, params, drill); err != nil {
-		return reportingservice.Report{}, err
-	}
-	warnings := reportingservice.DropIgnoredOptions(
-		reportingservice.KnownMetrics(r), name, &params, &drill, localizer.Text,
-	)
-	report, err := reportingservice.ComputeReport(ctx, r, name, params, drill, localizer)
-	report.Warnings = append(warnings, report.Warnings...)
-	return report, err
+	return reportingservice.CheckedReport(ctx, r, in.Name, in.ReportParams, in.DrillDown, localizer)
 }
 
 // listFields describes the fields of a metric or of an aggregate's kind. It does not wait for the metric cache.

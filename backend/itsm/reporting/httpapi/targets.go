@@ -1,15 +1,9 @@
 package httpapi
 
 import (
-	"cmp"
 	"context"
 	"net/http"
 
-	"holdfast/backend/core/fault"
-	"holdfast/backend/core/i18n"
-	"holdfast/backend/desk"
-	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/reporting"
 	reportingservice "holdfast/backend/itsm/reporting/service"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
@@ -49,30 +43,5 @@ func getGauge(ctx context.Context, r *site.ReadContext, in *web.LocalizedByID, l
 }
 
 func measureImprovement(ctx context.Context, r *site.ReadContext, in *measureInput, localizer site.Localizer) (site.RecordView, error) {
-	return MeasureImprovement(ctx, r, in.ID, in.Body.As, localizer)
-}
-
-// MeasureImprovement computes an improvement's metric and saves the value in the record as its baseline or result. It fails with
-// fault.Invalid if the period has no data.
-func MeasureImprovement(
-	ctx context.Context, r *site.ReadContext, id string, field string, localizer site.Localizer,
-) (site.RecordView, error) {
-	state, err := r.Find(ctx, reporting.KindImprovement, id)
-	if err != nil {
-		return site.RecordView{}, err
-	}
-	report, err := reportingservice.ComputeReport(
-		ctx, r, state.Text(reporting.FieldMetric), reportingservice.ReportParamsOf(state), reportingservice.DrillDown{}, localizer,
-	)
-	if err != nil || report.Total == nil {
-		return site.RecordView{}, cmp.Or[error](
-			err,
-			fault.New(
-				fault.Invalid, "api.measure",
-				i18n.T("reporting.nothingToMeasure", "There is no data to measure in this period. Choose a longer period."),
-			),
-		)
-	}
-	measured := state.SetMutation(field, record.Text(report.Text+" ("+report.Period+")"))
-	return r.RecordResponse(r.Desk.Edit(ctx, r.Actor, desk.Intent{Record: state.ID, Mutations: []record.Mutation{measured}}))
+	return reportingservice.MeasureImprovement(ctx, r, in.ID, in.Body.As, localizer)
 }

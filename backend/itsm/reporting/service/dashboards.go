@@ -8,6 +8,7 @@ import (
 	"github.com/goccy/go-yaml"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/policy"
@@ -109,4 +110,39 @@ func WriteDashboardFiles(ctx context.Context, r *site.ReadContext, message strin
 	}
 	// A publication that is waiting for the leader needs nothing more from the user.
 	return DashboardSaved{slices.Contains([]string{"published", "merged", "waiting"}, publication.State)}, err
+}
+
+// SaveDashboard validates a dashboard and writes it to the configuration. One that needs the extended file leaves its basic file as it is,
+// so that devices with an older release keep the last version that they can show.
+func SaveDashboard(
+	ctx context.Context, r *site.ReadContext, key string, dashboard metrics.Dashboard,
+) (DashboardSaved, error) {
+	text, err := yaml.Marshal(dashboard)
+	if err := cmp.Or(checkDashboard(ctx, r, dashboard), err); err != nil {
+		return DashboardSaved{}, err
+	}
+	basic, extended := config.DashboardPaths(key)
+	edits := []config.FileEdit{{Path: extended, Content: string(text)}}
+	if config.IsBasicDashboard(dashboard) {
+		edits = []config.FileEdit{{Path: basic, Content: string(text)}, {Path: extended}}
+	}
+	return WriteDashboardFiles(ctx, r, "Dashboard "+dashboard.Label, edits)
+}
+
+// DeleteDashboard removes a dashboard's files from the configuration. It fails with fault.NotFound if there are none.
+func DeleteDashboard(ctx context.Context, r *site.ReadContext, key string) (DashboardSaved, error) {
+	drafted, err := DraftDashboards(ctx, r)
+	if err != nil {
+		return DashboardSaved{}, err
+	}
+	at := IndexOfDashboard(drafted, key)
+	if at < 0 {
+		return DashboardSaved{}, fault.New(fault.NotFound, "api.deleteDashboard", i18n.T(
+			"reporting.dashboardNotStored", "This dashboard is not stored in the configuration, so it cannot be deleted.",
+		))
+	}
+	basic, extended := config.DashboardPaths(key)
+	return WriteDashboardFiles(
+		ctx, r, "Delete dashboard "+drafted[at].Label, []config.FileEdit{{Path: basic}, {Path: extended}},
+	)
 }

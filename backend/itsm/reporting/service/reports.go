@@ -45,3 +45,18 @@ func (p *ReportParams) SetGroupings(by []string) {
 	}
 	p.By = strings.Join(by, ",")
 }
+
+// CheckedReport validates the request's options and computes the named metric.
+func CheckedReport(
+	ctx context.Context, r *site.ReadContext, name string, params ReportParams, drill DrillDown, localizer site.Localizer,
+) (Report, error) {
+	if err := CheckReportOptions(KnownMetrics(r), name, params, drill); err != nil {
+		return Report{}, err
+	}
+	warnings := DropIgnoredOptions(
+		KnownMetrics(r), name, &params, &drill, localizer.Text,
+	)
+	report, err := ComputeReport(ctx, r, name, params, drill, localizer)
+	report.Warnings = append(warnings, report.Warnings...)
+	return report, err
+}

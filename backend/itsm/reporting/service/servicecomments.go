@@ -4,9 +4,12 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 	"time"
 
+	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/reporting"
 	"holdfast/backend/service/metrics"
 	"holdfast/backend/site"
@@ -97,4 +100,33 @@ func (s *reportScope) CommentView(subject reporting.CommentSubject, state *recor
 		view.Byline = site.JoinNonEmpty(", ", s.Ref(origin.Author).TitleOrEmpty(), s.localizer.Date(origin.When().Time()))
 	}
 	return view
+}
+
+// SaveReportComment creates or edits the comment's record. It writes nothing if the text is unchanged.
+func SaveReportComment(
+	ctx context.Context, r *site.ReadContext, in *CommentParams, typed string, localizer site.Localizer,
+) (ReportComment, error) {
+	scope, err := in.Scope(ctx, r, localizer)
+	if err != nil {
+		return ReportComment{}, err
+	}
+	subject, before, text := scope.CommentSubject(), scope.Comment(), strings.TrimSpace(typed)
+	state := r.Cache.Get(subject.ID())
+	switch {
+	case text == before.Text:
+	case state == nil:
+		title := strings.Join(append([]string{localizer.Text(ServiceReportText), before.Period}, scope.Labels...), " · ")
+		fields := map[string]record.Value{
+			trait.FieldTitle: record.Text(title), reporting.FieldComment: record.Text(text), reporting.FieldFrom: record.Text(subject.From),
+			reporting.FieldTo: record.Text(subject.To), reporting.FieldCommentScope: record.Text(subject.Scope),
+		}
+		state, err = r.Desk.Create(ctx, r.Actor, desk.Creation{ID: subject.ID(), Kind: reporting.KindComment, Fields: fields})
+	default:
+		mutations := []record.Mutation{state.SetMutation(reporting.FieldComment, record.Text(text))}
+		if state.Archived {
+			mutations = slices.Insert(mutations, 0, record.Mutation{Op: record.OpRestore, Seen: state.SeenAll()})
+		}
+		state, err = r.Desk.Edit(ctx, r.Actor, desk.Intent{Record: state.ID, Mutations: mutations})
+	}
+	return scope.CommentView(subject, state), err
 }

@@ -1,12 +1,15 @@
 package service
 
 import (
+	"cmp"
 	"context"
 	"regexp"
 	"slices"
 	"strings"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/reporting"
 	"holdfast/backend/service/metrics"
@@ -89,4 +92,29 @@ var decimalValue = regexp.MustCompile(`^(\d+)[.,](\d{1,2}\D*|\d+\s*%)$`)
 func localizeDecimal(typed string, localizer site.Localizer) string {
 	separator := strings.Trim(localizer.Number(0, 1), "0")
 	return decimalValue.ReplaceAllString(typed, "${1}"+separator+"${2}")
+}
+
+// MeasureImprovement computes an improvement's metric and saves the value in the record as its baseline or result. It fails with
+// fault.Invalid if the period has no data.
+func MeasureImprovement(
+	ctx context.Context, r *site.ReadContext, id string, field string, localizer site.Localizer,
+) (site.RecordView, error) {
+	state, err := r.Find(ctx, reporting.KindImprovement, id)
+	if err != nil {
+		return site.RecordView{}, err
+	}
+	report, err := ComputeReport(
+		ctx, r, state.Text(reporting.FieldMetric), ReportParamsOf(state), DrillDown{}, localizer,
+	)
+	if err != nil || report.Total == nil {
+		return site.RecordView{}, cmp.Or[error](
+			err,
+			fault.New(
+				fault.Invalid, "api.measure",
+				i18n.T("reporting.nothingToMeasure", "There is no data to measure in this period. Choose a longer period."),
+			),
+		)
+	}
+	measured := state.SetMutation(field, record.Text(report.Text+" ("+report.Period+")"))
+	return r.RecordResponse(r.Desk.Edit(ctx, r.Actor, desk.Intent{Record: state.ID, Mutations: []record.Mutation{measured}}))
 }

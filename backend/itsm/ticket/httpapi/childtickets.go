@@ -5,23 +5,10 @@ import (
 	"net/http"
 
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/ticket"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
 )
-
-// ChildTicket is a ticket that is part of another, such as one report of a major incident.
-type ChildTicket struct {
-	site.RecordSummary
-	Caller string `json:"caller,omitempty"`
-	Place  string `json:"place,omitempty" doc:"the ticket's location, or else its site"`
-}
-
-// ChildTickets lists the children of a ticket.
-type ChildTickets struct {
-	Parts []ChildTicket `json:"parts"`
-}
 
 type ReplyToChildrenInputBody struct {
 	Text    string `json:"text" doc:"the reply to the requesters"`
@@ -34,33 +21,13 @@ type ReplyToChildrenInputBody struct {
 func (s routes) registerChildTickets(router *web.Router) {
 	web.Handle(
 		router, http.MethodGet, "/tickets/{id}/parts", "list-parts", "List a ticket's child tickets",
-		web.OfRecord(s.Server, site.AnyKind, listChildTickets),
+		web.OfRecord(s.Server, site.AnyKind, ticketservice.ListChildTickets),
 	)
 	web.Handle(
 		router, http.MethodPost, "/tickets/{id}/parts/answer", "answer-parts",
 		"Reply to the requesters of all open child tickets, and optionally resolve the tickets; undo-changes reverts it",
 		web.WithRecordAndBody(s.Server, site.AnyKind, replyToChildren),
 	)
-}
-
-// listChildTickets returns a ticket's children with their requesters and locations.
-func listChildTickets(_ context.Context, r *site.ReadContext, state *record.State) (ChildTickets, error) {
-	children, err := ticketservice.ChildTickets(r.Desk, state)
-	if err != nil {
-		return ChildTickets{}, err
-	}
-	list := ChildTickets{Parts: []ChildTicket{}}
-	for _, child := range children {
-		view := ChildTicket{
-			RecordSummary: r.RecordSummary(child.ID), Caller: site.RequesterName(r.Services, child),
-			Place: child.Shown(ticket.FieldLocation).AsText(),
-		}
-		if view.Place == "" {
-			view.Place = child.Space.Site()
-		}
-		list.Parts = append(list.Parts, view)
-	}
-	return list, nil
 }
 
 // replyToChildren sends one reply on all open child tickets, and optionally on the parent, and resolves them if a resolution code is

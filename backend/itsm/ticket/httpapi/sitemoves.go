@@ -3,11 +3,9 @@ package httpapi
 import (
 	"context"
 	"net/http"
-	"slices"
 
-	"holdfast/backend/core/fault"
-	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
+	integrationservice "holdfast/backend/itsm/integration/service"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
@@ -42,29 +40,9 @@ func listMoveTargets(_ context.Context, r *site.ReadContext) (MoveTargets, error
 }
 
 func moveTicket(ctx context.Context, r *site.ReadContext, state *record.State, in *MoveInputBody) (ticketservice.TicketView, error) {
-	state, err := moveToSyncedSite(ctx, r.Services, state.ID, in.Site)
+	state, err := ticketservice.MoveToSyncedSite(ctx, r.Services, state.ID, in.Site)
 	if err != nil {
 		return ticketservice.TicketView{}, err
 	}
-	return BuildTicketView(ctx, r.Services, state)
-}
-
-// moveToSyncedSite moves a ticket to another site. It fails with fault.Forbidden unless that site is among this device's BuildMoveTargets.
-func moveToSyncedSite(ctx context.Context, v *site.Services, id record.ID, code string) (*record.State, error) {
-	targets, err := ticketservice.BuildMoveTargets(v)
-	if err != nil {
-		return nil, err
-	}
-	if !slices.ContainsFunc(targets, func(p ticketservice.MoveTarget) bool { return p.Code == code }) {
-		return nil, fault.New(
-			fault.Forbidden,
-			"api.moveTicket",
-			i18n.T(
-				"ticket.moveSiteNotSynced",
-				"This device does not sync the site {{.site}}, so it cannot move tickets there. Ask an administrator to add the site to this device.",
-				"site", code,
-			),
-		)
-	}
-	return ticketservice.MoveTicket(ctx, v.Desk, v.Actor, id, code)
+	return integrationservice.BuildTicketView(ctx, r.Services, state)
 }

@@ -3,12 +3,11 @@ package httpapi
 import (
 	"context"
 	"net/http"
-	"slices"
-	"strings"
 
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
+	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/itsm/ticket"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
@@ -33,17 +32,6 @@ type entryInput struct {
 	}
 }
 
-type formInput struct {
-	Kind     string `query:"kind" default:"incident"`
-	Template string `query:"template"`
-}
-
-// TicketForm is the form of a new ticket.
-type TicketForm struct {
-	Fields    []site.FormField    `json:"fields"`
-	Templates []site.FormTemplate `json:"templates"`
-}
-
 // registerTickets adds the routes that list and return tickets and the new-ticket form, take a ticket, and add a reply or an internal note.
 func (s routes) registerTickets(router *web.Router) {
 	web.Handle(router, http.MethodGet, "/tickets", "list-tickets", "List incidents and requests with filters, sorting and counts",
@@ -52,7 +40,7 @@ func (s routes) registerTickets(router *web.Router) {
 		})
 	web.Handle(
 		router, http.MethodGet, "/tickets/form", "ticket-form", "Get the form and templates for a new ticket",
-		web.WithReadContext(s.Server, getTicketForm),
+		web.WithReadContext(s.Server, ticketservice.GetTicketForm),
 	)
 	web.Handle(
 		router, http.MethodGet, "/tickets/{id}", "get-ticket", "Get a ticket with its conversation, transitions and SLAs",
@@ -72,7 +60,7 @@ func (s routes) registerTickets(router *web.Router) {
 }
 
 func getTicket(ctx context.Context, r *site.ReadContext, state *record.State) (ticketservice.TicketView, error) {
-	return BuildTicketView(ctx, r.Services, state)
+	return integrationservice.BuildTicketView(ctx, r.Services, state)
 }
 
 // startTicket moves a ticket out of its initial status, if its workflow allows that without further input.
@@ -81,7 +69,7 @@ func startTicket(ctx context.Context, r *site.ReadContext, state *record.State, 
 	if err != nil {
 		return ticketservice.TicketView{}, err
 	}
-	return BuildTicketView(ctx, r.Services, state)
+	return integrationservice.BuildTicketView(ctx, r.Services, state)
 }
 
 // takeTicket claims a ticket for the user, on the condition that its assignee is still the one that the client saw.
@@ -95,7 +83,7 @@ func takeTicket(ctx context.Context, r *site.ReadContext, state *record.State, i
 	if state, err = r.Desk.Claim(ctx, r.Actor, state.ID, expected); err != nil {
 		return ticketservice.TicketView{}, err
 	}
-	return BuildTicketView(ctx, r.Services, state)
+	return integrationservice.BuildTicketView(ctx, r.Services, state)
 }
 
 // addEntry returns a handler that saves a reply or an internal note with its files on a ticket, and returns the updated ticket. field names
@@ -115,101 +103,6 @@ func (s routes) addEntry(field string) func(context.Context, *entryInput) (*web.
 		if state, err = r.Desk.AddComment(ctx, r.Actor, state.ID, field, in.Body.Text, item, files...); err != nil {
 			return view, err
 		}
-		return BuildTicketView(ctx, r.Services, state)
+		return integrationservice.BuildTicketView(ctx, r.Services, state)
 	})
-}
-
-// viewWithoutMail returns what a ticket's page shows apart from email details, including SLA clocks, conversation, approval and parked
-// edits. The fields of a moved or merged ticket are read-only. A reader outside a restricted ticket's team gets only its placeholder.
-func viewWithoutMail(ctx context.Context, v *site.Services, state *record.State) (ticketservice.TicketView, error) {
-	shown := v.RecordView(state)
-	if shown.Placeholder {
-		return ticketservice.TicketView{
-			RecordView: shown, Next: []site.Transition{}, Conversation: []site.ConversationEntry{}, Parked: []site.ParkedEdit{},
-			Clocks: []ticketservice.SLAClock{},
-		}, nil
-	}
-	status := state.Shown(trait.FieldStatus).AsText()
-	view := ticketservice.TicketView{
-		RecordView: shown,
-		Status:     site.StatusView{Key: status, Label: v.Label(state.Kind, trait.FieldStatus, status), Phase: v.Desk.PhaseOf(state)},
-		Priority:   v.PriorityView(state),
-		Clocks:     ticketservice.SlaClocks(v, state),
-	}
-	view.Cost, view.AnswerPrices = ticketservice.RequestCost(v, state)
-	steps, err := v.Desk.OfferedTransitionsAt(state, trait.FieldStatus, v.Actor.Person, v.Now())
-	if err != nil {
-		return view, err
-	}
-	view.Next = v.TransitionViews(state.Kind, steps)
-	if view.CanAccept, err = v.Desk.CanAccept(state, v.Actor.Person); err != nil {
-		return view, err
-	}
-	view.Approval, view.Unasked = v.ApprovalView(state), v.Desk.Approvals().IsUnasked(state)
-	view.DirectApproval = ticketservice.BuildDirectApproval(v, state)
-	view.DirectDecision = v.Desk.Approvals().HasProvisionalDirectDecision(state)
-	view.Description = v.RenderMarkdown(state.Text("description"))
-	view.Conversation, view.Files = v.Conversation(state), site.DescriptionFiles(state)
-	if err := ticketservice.AddMergeInfo(v, state, &view); err != nil {
-		return view, err
-	}
-	if view.MovedTo, err = ticketservice.MovedTo(v, state); err != nil {
-		return view, err
-	}
-	for i := range view.Fields {
-		view.Fields[i].ReadOnly = view.Fields[i].ReadOnly || view.MovedTo != nil || view.MergedInto != nil
-	}
-	if view.MovedFrom, err = ticketservice.MovedFrom(v, state); err != nil {
-		return view, err
-	}
-	if view.SinceDecided, err = v.EditsSinceDecision(ctx, state.ID, state.Kind, nil); err != nil {
-		return view, err
-	}
-	view.Parked, err = v.ParkedEdits(ctx, state.ID)
-	return view, err
-}
-
-// formFields are the fields of a new ticket, in form order.
-var formFields = []string{
-	trait.FieldTitle, trait.FieldCaller, trait.FieldDescription, ticket.FieldChannel, trait.FieldService, ticket.FieldCategory,
-	trait.FieldImpact, trait.FieldUrgency, trait.FieldTeam, trait.FieldAssignee, ticket.FieldLocation, trait.FieldTags,
-}
-
-// defaultChannel is the most common channel of tickets that agents enter by hand.
-const defaultChannel = "phone"
-
-// getTicketForm returns the standard and custom fields of a new incident or request, with defaults and templates. The form is empty for
-// any other kind.
-func getTicketForm(_ context.Context, r *site.ReadContext, in *formInput) (TicketForm, error) {
-	form := TicketForm{Fields: []site.FormField{}, Templates: []site.FormTemplate{}}
-	kind, known := r.Kinds.Kind(in.Kind)
-	if !known || !ticket.IsTicket(in.Kind) {
-		return form, nil
-	}
-	var needed []string
-	if machine, ok := r.Desk.Workflow(in.Kind); ok {
-		needed = machine.Required("", machine.Initial())
-	}
-	for _, name := range formFields {
-		if definition, ok := kind.Field(name); ok {
-			field := r.FormField(in.Kind, definition, definition.Required || slices.Contains(needed, name))
-			if preset := r.Desk.DefaultValue(name); preset != "" {
-				field.Default, field.Required = preset, true
-			}
-			byPhone := func(choice site.Choice) bool { return choice.Key == defaultChannel }
-			if name == ticket.FieldChannel && slices.ContainsFunc(field.Choices, byPhone) {
-				field.Default = defaultChannel
-			}
-			form.Fields = append(form.Fields, field)
-		}
-	}
-	for _, definition := range kind.Fields {
-		if strings.HasPrefix(definition.Name, record.CustomFieldPrefix) {
-			form.Fields = append(
-				form.Fields, r.FormField(in.Kind, definition, definition.Required || slices.Contains(needed, definition.Name)),
-			)
-		}
-	}
-	form.Templates = r.Templates(in.Kind)
-	return form, nil
 }

@@ -6,13 +6,13 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/engine/record"
-	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
 )
 
-func childTickets(t *testing.T, p *apptest.App, id record.ID) []ticketapi.ChildTicket {
+func childTickets(t *testing.T, p *apptest.App, id record.ID) []ticketservice.ChildTicket {
 	t.Helper()
-	var list ticketapi.ChildTickets
+	var list ticketservice.ChildTickets
 	answer := p.Request(t, "GET", "/tickets/"+id.String()+"/parts", nil)
 	if err := json.Unmarshal(answer.Body.Bytes(), &list); err != nil || answer.Code != 200 {
 		t.Fatalf("the parts answered %d: %s", answer.Code, answer.Body)

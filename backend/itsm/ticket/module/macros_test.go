@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
@@ -17,7 +16,7 @@ import (
 // The macros of the starter configuration are bound to the keys 1 to 3.
 func TestMacroEditsManyTicketsAndIsUndoneInOneStep(t *testing.T) {
 	p := apptest.New(t)
-	var offered api.Macros
+	var offered site.Macros
 	if err := json.Unmarshal(
 		p.Request(t, "GET", "/macros?kind=incident", nil).Body.Bytes(), &offered,
 	); err != nil || len(offered.Macros) != 3 {

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/site"
 )
@@ -23,7 +22,7 @@ func TestIncidentsAndRequestsShareColumnsAndBulkEdits(t *testing.T) {
 	p.Settle(t)
 
 	var columns []string
-	for _, column := range apptest.Get[api.Board](t, p, "/board?kind=incident&kind=request&by=status&shared=true").Columns {
+	for _, column := range apptest.Get[site.Board](t, p, "/board?kind=incident&kind=request&by=status&shared=true").Columns {
 		columns = append(columns, fmt.Sprint(column.Key, " ", column.Count, "/", len(column.Records)))
 	}
 	want := []string{

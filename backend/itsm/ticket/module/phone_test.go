@@ -12,7 +12,7 @@ import (
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/itsm/asset"
 	assetapi "holdfast/backend/itsm/asset/httpapi"
-	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	integrationservice "holdfast/backend/itsm/integration/service"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/itsm/ticket/visit"
 	"holdfast/backend/site"
@@ -54,8 +54,8 @@ func (c *technician) assertRefused(name, id string, input apptest.Fields, want s
 	c.phone.AssertRefused(c.t, action.Path(), action, want)
 }
 
-func (c *technician) jobs() ticketapi.PhoneJobs {
-	return apptest.PhoneData[ticketapi.PhoneJobs](c.t, c.phone, "jobs")
+func (c *technician) jobs() ticketservice.PhoneJobs {
+	return apptest.PhoneData[ticketservice.PhoneJobs](c.t, c.phone, "jobs")
 }
 
 func (c *technician) onPhone(id string) ticketservice.PhoneJob {
@@ -170,7 +170,7 @@ func TestPhoneReplyGoesToAllAndStartsWork(t *testing.T) {
 	id := p.CreateIncident(t, apptest.Fields{"caller": eva, "assignee": c.me})
 	p.Settle(t)
 	apptest.Post[ticketservice.TicketView](t, p, "/tickets/"+id+
-		"/emails", ticketapi.EmailRequest{Text: "Received", Recipients: site.Recipients{
+		"/emails", integrationservice.EmailRequest{Text: "Received", Recipients: site.Recipients{
 		To: []site.Recipient{{Address: "eva@example.org"}}, Cc: []site.Recipient{{Address: "gate@example.org"}},
 	}})
 	c.sendTwice("note", id, apptest.Fields{"text": "Bring a ladder"})
@@ -305,7 +305,7 @@ func TestPhoneJobsAreBoundedAndStable(t *testing.T) {
 	}
 	planned := c.desktop.Create(t, "task", apptest.Fields{"title": "Planned", "assignee": c.me, "start": time.Now().AddDate(0, 0, 3)})
 	c.desktop.Settle(t)
-	first := apptest.Get[web.PhoneData[ticketapi.PhoneJobs]](t, c.phone.App, "/phone/data/jobs")
+	first := apptest.Get[web.PhoneData[ticketservice.PhoneJobs]](t, c.phone.App, "/phone/data/jobs")
 	if got := first.Data; len(got.Jobs) != 105 || got.Omitted != 2 || got.Jobs[0].ID != planned {
 		t.Errorf("the phone has %d jobs, beginning with %q, and lacks %d", len(got.Jobs), got.Jobs[0].Title, got.Omitted)
 	}

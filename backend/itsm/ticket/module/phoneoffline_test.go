@@ -9,7 +9,6 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/desk"
 	"holdfast/backend/site"
@@ -211,7 +210,7 @@ func TestSuccessiveDecisionsOnAPhoneWaitAsOneConflict(t *testing.T) {
 		}
 		c.desktop.Settle(t)
 		apptest.AssertContains(t, fmt.Sprint(apptest.PhoneData[any](t, c.phone, "jobs")), "holdReason:Do not touch")
-		cards := apptest.Get[api.ConflictReview](t, c.desktop, "/conflicts").Parked
+		cards := apptest.Get[site.ConflictReview](t, c.desktop, "/conflicts").Parked
 		if len(cards) != 1 {
 			t.Fatalf("%v gives %d conflicts", steps, len(cards))
 		}
@@ -255,7 +254,7 @@ func TestAPhoneLearnsThatItsConflictWasSettled(t *testing.T) {
 				t.Fatalf("%s: the action is %+v, want it settled: %t", choice, result, isSettled)
 			}
 			c.desktop.Settle(t)
-			for _, card := range apptest.Get[api.ConflictReview](t, c.desktop, "/conflicts").Parked {
+			for _, card := range apptest.Get[site.ConflictReview](t, c.desktop, "/conflicts").Parked {
 				items := []site.SettlementRequest{{Choice: choice, Edit: card.Edit}}
 				apptest.Post[any](t, c.desktop, "/conflicts/settle", apptest.Fields{"items": items})
 			}

@@ -8,7 +8,6 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/desk"
 	"holdfast/backend/site"
@@ -38,7 +37,7 @@ func (c *technician) sendExpecting(state string, actions ...apptest.PhoneAction)
 func (c *technician) onlyCard() site.ParkedEdit {
 	c.t.Helper()
 	c.desktop.Settle(c.t)
-	cards := apptest.Get[api.RecordDetail](c.t, c.desktop, "/records/"+c.job).Parked
+	cards := apptest.Get[site.RecordDetail](c.t, c.desktop, "/records/"+c.job).Parked
 	if len(cards) != 1 {
 		c.t.Fatalf("the job has the cards %+v, want one", cards)
 	}

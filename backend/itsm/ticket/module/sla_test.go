@@ -12,7 +12,6 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/ticket"
-	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/service/sla"
 )
@@ -84,7 +83,7 @@ func TestSLARemindersAreRecordedOnce(t *testing.T) {
 	assertReminders(1)
 	assertNotices := func(want string) {
 		t.Helper()
-		notices := apptest.Get[ticketapi.SLANotices](t, p, "/clock-notices")
+		notices := apptest.Get[ticketservice.SLANotices](t, p, "/clock-notices")
 		got := ""
 		for _, one := range notices.Notices {
 			got += one.Clock + " " + one.Step + ";"

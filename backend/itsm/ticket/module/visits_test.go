@@ -10,7 +10,6 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/itsm/asset"
@@ -28,7 +27,7 @@ func TestFieldVisitsEndInASignedReport(t *testing.T) {
 	caller := p.Create(t, "person", map[string]any{"title": "Zoë Łukasik", "phone": "+33 4 55 50 01 17", "site": "LYO"})
 	printer := p.Create(t, "asset", map[string]any{"name": "Printer at the gate", "class": "printer"})
 	link := func(id string) {
-		apptest.Post[api.LinkList](t, p, "/records/"+id+"/links", map[string]any{"as": "relates_to", "to": printer})
+		apptest.Post[site.LinkList](t, p, "/records/"+id+"/links", map[string]any{"as": "relates_to", "to": printer})
 	}
 	before := p.Create(t, "incident", map[string]any{
 		"title": "Paper jam", "caller": caller, "channel": "phone", "resolution_text": "Changed the **roller**",
@@ -139,6 +138,6 @@ func TestAVisitReportNamesOnlyLinkedDevices(t *testing.T) {
 	if strings.Contains(p.PDFText(t, job+"/visits/report", "unlinked"), "Laptop 17") {
 		t.Error("the report names a device that the ticket is not about")
 	}
-	apptest.Post[api.LinkList](t, p, job+"/links", map[string]any{"as": "relates_to", "to": laptop})
+	apptest.Post[site.LinkList](t, p, job+"/links", map[string]any{"as": "relates_to", "to": laptop})
 	apptest.AssertContainsVerbatim(t, p.PDFText(t, job+"/visits/report", "linked"), "Laptop 17")
 }

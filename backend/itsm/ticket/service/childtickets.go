@@ -12,10 +12,11 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/site"
 )
 
-// ChildTickets returns the unarchived child tickets of a record, such as a major incident, in the order in which they were linked.
-func ChildTickets(d *desk.Desk, parent *record.State) ([]*record.State, error) {
+// ChildrenOf returns the unarchived child tickets of a record, such as a major incident, in the order in which they were linked.
+func ChildrenOf(d *desk.Desk, parent *record.State) ([]*record.State, error) {
 	links, err := d.Links(parent)
 	if err != nil {
 		return nil, err
@@ -57,7 +58,7 @@ func ReplyToChildren(
 	if answer.Text = strings.TrimSpace(answer.Text); answer.Text == "" {
 		return nil, fault.New(workflow.FieldMissing, op, i18n.T("ticket.childReplyMissing", "Enter a reply to the requesters."))
 	}
-	children, err := ChildTickets(d, parent)
+	children, err := ChildrenOf(d, parent)
 	if err != nil {
 		return nil, err
 	}
@@ -107,4 +108,36 @@ func ResolveChild(d *desk.Desk, parent, child *record.State, answer ChildReply) 
 		}
 	}
 	return record.Mutation{}, false
+}
+
+// ChildTicket is a ticket that is part of another, such as one report of a major incident.
+type ChildTicket struct {
+	site.RecordSummary
+	Caller string `json:"caller,omitempty"`
+	Place  string `json:"place,omitempty" doc:"the ticket's location, or else its site"`
+}
+
+// ChildTickets lists the children of a ticket.
+type ChildTickets struct {
+	Parts []ChildTicket `json:"parts"`
+}
+
+// ListChildTickets returns a ticket's children with their requesters and locations.
+func ListChildTickets(_ context.Context, r *site.ReadContext, state *record.State) (ChildTickets, error) {
+	children, err := ChildrenOf(r.Desk, state)
+	if err != nil {
+		return ChildTickets{}, err
+	}
+	list := ChildTickets{Parts: []ChildTicket{}}
+	for _, child := range children {
+		view := ChildTicket{
+			RecordSummary: r.RecordSummary(child.ID), Caller: site.RequesterName(r.Services, child),
+			Place: child.Shown(ticket.FieldLocation).AsText(),
+		}
+		if view.Place == "" {
+			view.Place = child.Space.Site()
+		}
+		list.Parts = append(list.Parts, view)
+	}
+	return list, nil
 }

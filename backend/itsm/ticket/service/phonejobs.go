@@ -5,11 +5,13 @@ import (
 	"slices"
 
 	"holdfast/backend/core/clock"
+	"holdfast/backend/desk"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/itsm/ticket/correspondence"
 	"holdfast/backend/itsm/ticket/visit"
 	"holdfast/backend/service/task"
 	"holdfast/backend/site"
@@ -116,4 +118,49 @@ func jobsUnderWay(v *site.Services) map[record.ID]bool {
 		}
 	}
 	return jobs
+}
+
+// PhoneJobs holds a person's tickets and tasks for their phone, which decides by itself which of them are today's.
+type PhoneJobs struct {
+	Jobs       []PhoneJob                           `json:"jobs" doc:"sorted by time and location"`
+	Omitted    int                                  `json:"omitted" doc:"the number of unfinished jobs beyond the limit"`
+	FormFields map[string]map[string]PhoneFormField `json:"formFields" doc:"by kind and name, the fields that the jobs ask for"`
+
+	DoubleWork []site.DoubleWork `json:"doubleWork,omitempty" doc:"what the person did twice with somebody, or what concerns these jobs"`
+}
+
+// ReplyAddresser returns whom a reply to all is mailed to. The integration area knows that, and depends on this package.
+type ReplyAddresser func(*desk.RecordCache, *record.State) correspondence.Header
+
+// BuildPhoneJobs builds the dataset "jobs".
+func BuildPhoneJobs(v *site.Services, replyTo ReplyAddresser) (PhoneJobs, error) {
+	ids, omitted := SelectPhoneJobs(v)
+	data := PhoneJobs{Jobs: []PhoneJob{}, Omitted: omitted, FormFields: PhoneForms{}}
+	var route []JobView
+	byID := map[string]PhoneJob{}
+	for _, id := range ids {
+		state, err := v.Store.View(id)
+		if err != nil {
+			return data, err
+		}
+		if state == nil || state.Archived {
+			continue
+		}
+		job, err := buildPhoneJob(v, state, data.FormFields, replyTo)
+		if err != nil {
+			return data, err
+		}
+		route, byID[job.ID] = append(route, job.JobView), job
+	}
+	for _, stop := range InRouteOrder(route) {
+		data.Jobs = append(data.Jobs, byID[stop.ID])
+	}
+	found, err := site.FindDoubleWork(v)
+	data.DoubleWork = slices.DeleteFunc(found, func(work site.DoubleWork) bool {
+		return !work.Mine && !slices.ContainsFunc(work.Records, func(r site.RecordSummary) bool { return byID[r.ID].Assigned })
+	})
+	for i := range data.DoubleWork {
+		AddJobsThatUsedStock(v, &data.DoubleWork[i], data.Jobs)
+	}
+	return data, err
 }

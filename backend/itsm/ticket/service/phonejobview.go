@@ -1,12 +1,16 @@
 package service
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/itsm/ticket/visit"
+	"holdfast/backend/service/task"
 	"holdfast/backend/site"
 )
 
@@ -146,4 +150,48 @@ func (job *PhoneJob) AddFiles(state *record.State, withMerged []*record.State) {
 	}
 	slices.Reverse(job.Files)
 	slices.Reverse(job.Signatures)
+}
+
+// buildPhoneJob builds a job's view, and adds the fields that its transitions ask for to forms.
+func buildPhoneJob(
+	v *site.Services, state *record.State, forms PhoneForms, replyTo ReplyAddresser,
+) (PhoneJob, error) {
+	visits, err := BuildJobVisits(v, state)
+	if err != nil {
+		return PhoneJob{}, err
+	}
+	records := v.Desk.Records()
+	job := PhoneJob{
+		JobView: visits.Job, Assigned: state.Ref(trait.FieldAssignee) == v.Actor.Person, RestrictedTo: v.Ref(state.RestrictedTo()),
+		Description: v.RenderMarkdown(state.Text(trait.FieldDescription)), Devices: []PhoneJobAsset{},
+		HoldReason: state.Text(trait.FieldHoldReason), OpenQuestions: v.Desk.Approvals().OpenQuestions(state),
+		Entries: slices.DeleteFunc(visits.Entries, func(entry TimeEntry) bool { return !entry.Mine }),
+	}
+	if start, end := ticket.SlotFields(state.Kind); job.Start != nil {
+		slot := visit.NewSlot(state.Time(start), state.Time(end))
+		job.End = &slot.End
+	}
+	if key := state.Text(trait.FieldPriority); key != "" {
+		job.Priority = &site.Choice{Key: key, Label: v.Label(state.Kind, trait.FieldPriority, key)}
+	}
+	if parent := records.Get(state.Ref(task.FieldFor)); parent != nil {
+		job.AboutDescription = v.RenderMarkdown(parent.Text(trait.FieldDescription))
+	}
+	for _, device := range visits.Devices {
+		job.Devices = append(
+			job.Devices, PhoneJobAsset{DeviceAtJob: device, ResolutionHTML: v.RenderMarkdown(device.Resolution)},
+		)
+	}
+	withMerged := []*record.State{state}
+	if ticket.IsTicket(state.Kind) {
+		withMerged = WithMerged(records, state)
+		header := replyTo(records, state)
+		for _, recipient := range header.Recipients() {
+			job.ReplyTo = append(job.ReplyTo, cmp.Or(recipient.Name, recipient.Email))
+		}
+	}
+	job.AddConversation(v, withMerged)
+	job.AddFiles(state, withMerged)
+	err = cmp.Or(job.AddVisits(v, visits.Visits), job.AddWorkflow(v, state, forms), records.Err())
+	return job, err
 }

@@ -2,8 +2,11 @@ package service
 
 import (
 	"cmp"
+	"context"
 	"slices"
 
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
@@ -108,4 +111,24 @@ func MovedFrom(v *site.Services, state *record.State) (*TicketMove, error) {
 		from.Ticket, from.Number = v.Ref(old), row.Number
 	}
 	return from, nil
+}
+
+// MoveToSyncedSite moves a ticket to another site. It fails with fault.Forbidden unless that site is among this device's BuildMoveTargets.
+func MoveToSyncedSite(ctx context.Context, v *site.Services, id record.ID, code string) (*record.State, error) {
+	targets, err := BuildMoveTargets(v)
+	if err != nil {
+		return nil, err
+	}
+	if !slices.ContainsFunc(targets, func(p MoveTarget) bool { return p.Code == code }) {
+		return nil, fault.New(
+			fault.Forbidden,
+			"api.moveTicket",
+			i18n.T(
+				"ticket.moveSiteNotSynced",
+				"This device does not sync the site {{.site}}, so it cannot move tickets there. Ask an administrator to add the site to this device.",
+				"site", code,
+			),
+		)
+	}
+	return MoveTicket(ctx, v.Desk, v.Actor, id, code)
 }

@@ -2,6 +2,7 @@ package service
 
 import (
 	"cmp"
+	"context"
 	"slices"
 	"time"
 
@@ -158,4 +159,30 @@ func clockLabel(metric, party string) i18n.Text {
 		return label
 	}
 	return i18n.Verbatim(cmp.Or(party, metric))
+}
+
+// SLANotices lists the user's SLA notices.
+type SLANotices struct {
+	Notices []SLANotice `json:"notices"`
+}
+
+// ListSLANotices returns the latest SLA warnings and breaches of the user's open tickets and of their teams' unassigned ones, earliest
+// deadline first, whether or not the leader has recorded them. Clients are told to fetch again when the next one falls due.
+func ListSLANotices(_ context.Context, r *site.ReadContext) (SLANotices, error) {
+	all := SLANotices{Notices: []SLANotice{}}
+	for _, row := range ActorsOpenTickets(r.Services) {
+		state, err := r.Store.View(row.ID)
+		if err != nil {
+			return SLANotices{}, err
+		}
+		if state != nil {
+			predicted, next := WithDueSLAEntries(r.Desk, state, r.Now())
+			r.Refresh.Set(next)
+			all.Notices = append(all.Notices, LatestSLANotices(r.Services, predicted)...)
+		}
+	}
+	slices.SortStableFunc(all.Notices, func(a, b SLANotice) int {
+		return cmp.Or(site.CompareDeadlines(a.Due, b.Due), a.At.Compare(b.At))
+	})
+	return all, nil
 }

@@ -3,6 +3,7 @@ package service
 import (
 	"context"
 
+	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/site"
 )
@@ -22,4 +23,11 @@ func GetSurvey(ctx context.Context, r *site.ReadContext, id string) (Survey, err
 	}
 	rating, origin := ticket.LatestRating(state)
 	return Survey{IsRateable(r.Desk, state), rating, r.Ref(origin.Author)}, nil
+}
+
+// AnswerSurvey records a satisfaction rating on a ticket, entered by the user.
+func AnswerSurvey(ctx context.Context, r *site.ReadContext, state *record.State, in *ticket.Rating) (Survey, error) {
+	return Survey{
+		Open: true, Rating: in, By: r.Ref(r.Actor.Person),
+	}, Rate(ctx, r.Desk, r.Actor, state, in)
 }

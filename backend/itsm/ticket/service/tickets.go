@@ -1,10 +1,12 @@
 package service
 
 import (
+	"context"
 	"time"
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/service/sla"
 	"holdfast/backend/site"
 )
@@ -66,4 +68,54 @@ func SlaClocks(v *site.Services, state *record.State) []SLAClock {
 		clocks = append(clocks, view)
 	}
 	return clocks
+}
+
+// ViewWithoutMail returns what a ticket's page shows apart from email details, including SLA clocks, conversation, approval and parked
+// edits. The fields of a moved or merged ticket are read-only. A reader outside a restricted ticket's team gets only its placeholder.
+func ViewWithoutMail(ctx context.Context, v *site.Services, state *record.State) (TicketView, error) {
+	shown := v.RecordView(state)
+	if shown.Placeholder {
+		return TicketView{
+			RecordView: shown, Next: []site.Transition{}, Conversation: []site.ConversationEntry{}, Parked: []site.ParkedEdit{},
+			Clocks: []SLAClock{},
+		}, nil
+	}
+	status := state.Shown(trait.FieldStatus).AsText()
+	view := TicketView{
+		RecordView: shown,
+		Status:     site.StatusView{Key: status, Label: v.Label(state.Kind, trait.FieldStatus, status), Phase: v.Desk.PhaseOf(state)},
+		Priority:   v.PriorityView(state),
+		Clocks:     SlaClocks(v, state),
+	}
+	view.Cost, view.AnswerPrices = RequestCost(v, state)
+	steps, err := v.Desk.OfferedTransitionsAt(state, trait.FieldStatus, v.Actor.Person, v.Now())
+	if err != nil {
+		return view, err
+	}
+	view.Next = v.TransitionViews(state.Kind, steps)
+	if view.CanAccept, err = v.Desk.CanAccept(state, v.Actor.Person); err != nil {
+		return view, err
+	}
+	view.Approval, view.Unasked = v.ApprovalView(state), v.Desk.Approvals().IsUnasked(state)
+	view.DirectApproval = BuildDirectApproval(v, state)
+	view.DirectDecision = v.Desk.Approvals().HasProvisionalDirectDecision(state)
+	view.Description = v.RenderMarkdown(state.Text("description"))
+	view.Conversation, view.Files = v.Conversation(state), site.DescriptionFiles(state)
+	if err := AddMergeInfo(v, state, &view); err != nil {
+		return view, err
+	}
+	if view.MovedTo, err = MovedTo(v, state); err != nil {
+		return view, err
+	}
+	for i := range view.Fields {
+		view.Fields[i].ReadOnly = view.Fields[i].ReadOnly || view.MovedTo != nil || view.MergedInto != nil
+	}
+	if view.MovedFrom, err = MovedFrom(v, state); err != nil {
+		return view, err
+	}
+	if view.SinceDecided, err = v.EditsSinceDecision(ctx, state.ID, state.Kind, nil); err != nil {
+		return view, err
+	}
+	view.Parked, err = v.ParkedEdits(ctx, state.ID)
+	return view, err
 }

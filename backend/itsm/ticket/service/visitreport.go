@@ -2,6 +2,7 @@ package service
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -173,4 +174,46 @@ func signedLine(line visit.StatementLine, localizer site.Localizer) string {
 		}
 	}
 	return strings.Join(append(parts, line.Parts...), " · ")
+}
+
+// PrintVisitReport returns a file name and a PDF of all visits for a job, with times, work done, parts, photos and signatures.
+func PrintVisitReport(v *site.Services, p *pdf.Document, state *record.State, localizer site.Localizer) (string, *pdf.Document, error) {
+	visits, err := BuildJobVisits(v, state)
+	if err != nil {
+		return "", nil, err
+	}
+	day := v.Now()
+	if len(visits.Visits) > 0 {
+		if first := visits.Visits[0]; VisitStart(&first) != nil {
+			day = *VisitStart(&first)
+		}
+	}
+	p.Title(strings.TrimSpace(localizer.Text(i18n.T("visit.report", "Visit report"))+" "+v.NumberOf(state)), visits.Job.Title)
+	p.Fields(JobFacts(&visits, localizer, day))
+	if text := state.Shown(trait.FieldDescription).AsText(); text != "" {
+		p.Heading(localizer.Text(i18n.T("visit.description", "Reported issue")))
+		p.Markdown(v.Desk.Approvals().FormOf(state).Display(text, localizer.Locale), true)
+	}
+	PrintTimes(p, &visits, localizer, day)
+	PrintTimeEntries(p, &visits, localizer)
+	PrintWork(v, p, state, &visits, localizer)
+	if len(visits.Parts) > 0 {
+		p.Heading(localizer.Text(i18n.T("visit.partsUsed", "Parts used")))
+		table := pdf.Table{
+			Headings: []string{localizer.Text(i18n.T("visit.quantity", "Quantity")), localizer.Text(i18n.T("visit.part", "Part"))},
+		}
+		for _, text := range visits.Parts {
+			amount, name, _ := strings.Cut(text, " × ")
+			if value, err := strconv.ParseFloat(amount, 64); err == nil {
+				if _, decimals, isFraction := strings.Cut(amount, "."); isFraction {
+					amount = localizer.Number(value, len(decimals))
+				}
+			}
+			table.Rows = append(table.Rows, []string{amount, name})
+		}
+		p.Table(table)
+	}
+	PrintPhotos(v, p, state, &visits, localizer)
+	PrintSignatures(v, p, state, &visits, localizer)
+	return v.NumberOf(state) + " " + visits.Job.Title + " " + day.In(localizer.Location).Format(time.DateOnly), p, nil
 }

@@ -1,4 +1,4 @@
-package api
+package site
 
 import (
 	"cmp"
@@ -9,7 +9,6 @@ import (
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/site"
 )
 
 // ConfigRemovals lists what publishing the draft would remove from existing records.
@@ -20,17 +19,17 @@ type ConfigRemovals struct {
 
 // ConfigRemoval is a status or a custom field that records use and the draft lacks.
 type ConfigRemoval struct {
-	Kind     string     `json:"kind"`
-	Key      string     `json:"key"`
-	Label    string     `json:"label"`
-	Records  int        `json:"records" doc:"the number of records that use it, among those that you can read on this device"`
-	Examples []site.Ref `json:"examples" doc:"up to five of these records"`
+	Kind     string `json:"kind"`
+	Key      string `json:"key"`
+	Label    string `json:"label"`
+	Records  int    `json:"records" doc:"the number of records that use it, among those that you can read on this device"`
+	Examples []Ref  `json:"examples" doc:"up to five of these records"`
 }
 
 const removalExamplesMax = 5
 
-// listConfigRemovals fails if the draft has errors.
-func listConfigRemovals(ctx context.Context, r *site.ReadContext) (ConfigRemovals, error) {
+// ListConfigRemovals fails if the draft has errors.
+func ListConfigRemovals(ctx context.Context, r *ReadContext) (ConfigRemovals, error) {
 	all := ConfigRemovals{Statuses: []ConfigRemoval{}, Fields: []ConfigRemoval{}}
 	draft, _, err := r.Config.DraftDesks(ctx, "", "")
 	if err != nil {
@@ -48,7 +47,7 @@ func listConfigRemovals(ctx context.Context, r *site.ReadContext) (ConfigRemoval
 }
 
 // removedStatuses returns the statuses of a kind that records are in and the draft's workflow lacks.
-func removedStatuses(v *site.Services, draft *desk.Desk, kind string) (removed []ConfigRemoval) {
+func removedStatuses(v *Services, draft *desk.Desk, kind string) (removed []ConfigRemoval) {
 	published, hasWorkflow := v.Desk.Workflow(kind)
 	if !hasWorkflow {
 		return nil
@@ -78,7 +77,7 @@ func removedStatuses(v *site.Services, draft *desk.Desk, kind string) (removed [
 
 // removedFields returns the custom fields that have values and that the draft's definition of a kind lacks. For each removed field it reads
 // all records of the kind, because the lists do not index every type of field.
-func removedFields(ctx context.Context, v *site.Services, drafted *record.Kind) (removed []ConfigRemoval, err error) {
+func removedFields(ctx context.Context, v *Services, drafted *record.Kind) (removed []ConfigRemoval, err error) {
 	for _, field := range v.Desk.Rulebook().Fields[drafted.Name] {
 		if _, kept := drafted.Field(field.Name); kept {
 			continue
@@ -100,8 +99,8 @@ func removedFields(ctx context.Context, v *site.Services, drafted *record.Kind) 
 	return removed, nil
 }
 
-func newConfigRemoval(v *site.Services, kind, key, label string, ids []record.ID) ConfigRemoval {
-	removal := ConfigRemoval{Kind: kind, Key: key, Label: label, Records: len(ids), Examples: []site.Ref{}}
+func newConfigRemoval(v *Services, kind, key, label string, ids []record.ID) ConfigRemoval {
+	removal := ConfigRemoval{Kind: kind, Key: key, Label: label, Records: len(ids), Examples: []Ref{}}
 	for _, id := range ids[:min(len(ids), removalExamplesMax)] {
 		removal.Examples = append(removal.Examples, *v.Ref(id))
 	}

@@ -1,4 +1,4 @@
-package api
+package site
 
 import (
 	"bytes"
@@ -7,7 +7,6 @@ import (
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/site"
 )
 
 // directApprovalsMax limits how many tickets of one status are read for the list of direct approvals.
@@ -15,8 +14,8 @@ const directApprovalsMax = 50
 
 // directApprovals returns the oldest tickets that await approval without configured approvers, and that the actor's roles may approve.
 // The actor's own requests are left out.
-func directApprovals(v *site.Services) ([]site.PendingDirectApproval, error) {
-	var all []site.PendingDirectApproval
+func directApprovals(v *Services) ([]PendingDirectApproval, error) {
+	var all []PendingDirectApproval
 	for _, kind := range v.Kinds {
 		machine, hasWorkflow := v.Desk.Workflow(kind.Name)
 		if !hasWorkflow || !kind.Has(trait.HasApprovals) || !v.Desk.RulesOf(kind.Name).IsTicket {
@@ -40,7 +39,7 @@ func directApprovals(v *site.Services) ([]site.PendingDirectApproval, error) {
 					return nil, err
 				}
 				if state != nil && v.Desk.Approvals().IsUnasked(state) && state.Shown(trait.FieldCaller).AsRef() != v.Actor.Person {
-					all = append(all, site.PendingDirectApproval{Ref: *v.Ref(id), Requester: site.RequesterName(v, state)})
+					all = append(all, PendingDirectApproval{Ref: *v.Ref(id), Requester: RequesterName(v, state)})
 				}
 			}
 		}

@@ -1,4 +1,4 @@
-package api
+package site
 
 import (
 	"slices"
@@ -7,7 +7,6 @@ import (
 
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/search"
-	"holdfast/backend/site"
 )
 
 func TestSnippetHighlightsMatches(t *testing.T) {
@@ -30,7 +29,7 @@ func TestSnippetHighlightsMatches(t *testing.T) {
 			strings.Repeat("nothing ", 4) + "the <mark>printer</mark> jams" + strings.Repeat(" nothing", 13),
 		},
 	} {
-		if got := site.Snippet(c.text, c.request); got != c.want {
+		if got := Snippet(c.text, c.request); got != c.want {
 			t.Errorf("%q in %.40q shows\n%s, want\n%s", c.request, c.text, got, c.want)
 		}
 	}

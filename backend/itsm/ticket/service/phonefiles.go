@@ -1,4 +1,4 @@
-package httpapi
+package service
 
 import (
 	"context"
@@ -15,7 +15,7 @@ type PhonePhotoInput struct {
 	File site.PhoneFile `json:"file"`
 }
 
-func photoFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhonePhotoInput) error {
+func PhotoFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhonePhotoInput) error {
 	if _, err := LoadJob(ctx, v, action.Record.String()); err != nil {
 		return err
 	}
@@ -29,8 +29,8 @@ type PhoneSignatureInput struct {
 	Visits []visit.StatementLine `json:"visits" minItems:"1" doc:"the visits as the customer saw them"`
 }
 
-// signatureFromPhone attaches a signature that is bound to what the phone showed, whatever the visits hold on this node.
-func signatureFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneSignatureInput) error {
+// SignatureFromPhone attaches a signature that is bound to what the phone showed, whatever the visits hold on this node.
+func SignatureFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneSignatureInput) error {
 	if _, err := LoadJob(ctx, v, action.Record.String()); err != nil {
 		return err
 	}

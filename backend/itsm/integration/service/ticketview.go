@@ -1,4 +1,4 @@
-package httpapi
+package service
 
 import (
 	"context"
@@ -10,7 +10,6 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/integration/connection"
-	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/itsm/people/notification"
 	"holdfast/backend/itsm/ticket/correspondence"
 	ticketservice "holdfast/backend/itsm/ticket/service"
@@ -22,13 +21,13 @@ func addCorrespondence(v *site.Services, state *record.State, view *ticketservic
 	records := v.Desk.Records()
 	tickets := ticketservice.WithMerged(records, state)
 	view.Correspondence = &ticketservice.Correspondence{
-		CanSend:  len(integrationservice.OutgoingMailboxes(records)) > 0,
-		ReplyAll: ticketservice.RecipientsView(integrationservice.ReplyRecipients(records, state)),
+		CanSend:  len(OutgoingMailboxes(records)) > 0,
+		ReplyAll: ticketservice.RecipientsView(ReplyRecipients(records, state)),
 	}
 	for _, side := range correspondence.SideConversations(correspondence.Messages(tickets...)) {
 		view.Correspondence.SideConversations = append(view.Correspondence.SideConversations, ticketservice.SideConversation{
 			ID: side.ID.String(), Subject: side.Subject(),
-			ReplyAll: ticketservice.RecipientsView(integrationservice.SideRecipients(records, state, &side)),
+			ReplyAll: ticketservice.RecipientsView(SideRecipients(records, state, &side)),
 		})
 	}
 	mails, unsent := map[string]*site.EntryMail{}, map[string]bool{}
@@ -43,7 +42,7 @@ func addCorrespondence(v *site.Services, state *record.State, view *ticketservic
 		}
 	}
 	if len(view.Conversation) > 0 {
-		for _, id := range integrationservice.UnsentReplies(records, state, v.Now()) {
+		for _, id := range UnsentReplies(records, state, v.Now()) {
 			unsent[id.String()] = true
 		}
 		for _, member := range tickets {
@@ -68,7 +67,7 @@ func entryMail(records *desk.RecordCache, state *record.State, m *correspondence
 	position, waiting := 0, 0
 	for _, list := range [][]site.Recipient{view.To, view.Cc, view.Bcc} {
 		for i := range list {
-			if delivery := records.Get(integrationservice.AddressedDeliveryID(state.ID, m.ID, position)); delivery != nil {
+			if delivery := records.Get(AddressedDeliveryID(state.ID, m.ID, position)); delivery != nil {
 				if list[i].Delivery = delivery.Text(connection.FieldDeliveryStatus); list[i].Delivery == connection.Waiting {
 					waiting++
 				}
@@ -94,7 +93,7 @@ func addNotified(records *desk.RecordCache, state *record.State, mails map[strin
 			mails[item] = &site.EntryMail{Outgoing: true}
 		}
 		recipient := site.Recipient{
-			Name: person.Text(trait.FieldTitle), Address: integrationservice.DeliveryAddress(records, delivery, person), Delivery: status,
+			Name: person.Text(trait.FieldTitle), Address: DeliveryAddress(records, delivery, person), Delivery: status,
 		}
 		if strings.EqualFold(recipient.Name, person.Text(identity.FieldEmail)) && recipient.Name != record.Removed {
 			recipient.Name = recipient.Address // a person without a name is titled with their current address
@@ -110,7 +109,7 @@ func addNotified(records *desk.RecordCache, state *record.State, mails map[strin
 
 // BuildTicketView returns everything that a ticket's page shows, with the recipients and the delivery status of its messages.
 func BuildTicketView(ctx context.Context, v *site.Services, state *record.State) (ticketservice.TicketView, error) {
-	view, err := viewWithoutMail(ctx, v, state)
+	view, err := ticketservice.ViewWithoutMail(ctx, v, state)
 	if err != nil || view.Placeholder {
 		return view, err
 	}

@@ -1,4 +1,4 @@
-package api
+package site
 
 import (
 	"context"
@@ -7,24 +7,23 @@ import (
 
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
-	"holdfast/backend/site"
 )
 
 // RecordList is one page of records of a kind, with facet counts.
 type RecordList struct {
-	Records  []site.RecordRow             `json:"records"`
-	Total    int                          `json:"total"`
-	Offset   int                          `json:"offset" doc:"the number of records before this page"`
-	Next     *string                      `json:"next" doc:"the cursor of the next page, or null"`
-	Counts   map[string][]site.FacetCount `json:"counts" doc:"by field: how many records have each value"`
-	Groups   []site.FacetCount            `json:"groups,omitempty" doc:"for a grouped list: the groups in order, with their sizes"`
-	LeftOut  []string                     `json:"leftOut,omitempty" doc:"filters that were ignored because they are no longer valid"`
-	Zone     string                       `json:"zone" doc:"the time zone in which the days of filters begin and end"`
-	Revision string                       `json:"revision"`
+	Records  []RecordRow             `json:"records"`
+	Total    int                     `json:"total"`
+	Offset   int                     `json:"offset" doc:"the number of records before this page"`
+	Next     *string                 `json:"next" doc:"the cursor of the next page, or null"`
+	Counts   map[string][]FacetCount `json:"counts" doc:"by field: how many records have each value"`
+	Groups   []FacetCount            `json:"groups,omitempty" doc:"for a grouped list: the groups in order, with their sizes"`
+	LeftOut  []string                `json:"leftOut,omitempty" doc:"filters that were ignored because they are no longer valid"`
+	Zone     string                  `json:"zone" doc:"the time zone in which the days of filters begin and end"`
+	Revision string                  `json:"revision"`
 }
 
-type recordsInput struct {
-	site.RecordSelection
+type RecordsInput struct {
+	RecordSelection
 	Fields []string `query:"fields,explode" doc:"the fields whose values are returned; - for none; defaults to all"`
 	Group  string   `query:"group" doc:"a single-valued field to group by; the sort order applies within each group"`
 	Sort   string   `query:"sort" doc:"a field, with - before it for descending" default:"-changedAt"`
@@ -34,26 +33,26 @@ type recordsInput struct {
 	Limit  int      `query:"limit" default:"50" minimum:"1" maximum:"200"`
 }
 
-// listRecords responds with one filtered, sorted and optionally grouped page of records, with the requested field values and facet
+// ListRecords responds with one filtered, sorted and optionally grouped page of records, with the requested field values and facet
 // counts.
-func listRecords(ctx context.Context, r *site.ReadContext, in *recordsInput) (RecordList, error) {
+func ListRecords(ctx context.Context, r *ReadContext, in *RecordsInput) (RecordList, error) {
 	const op = "api.listRecords"
 	kind, q, ignored, err := r.BuildQuery(ctx, op, &in.RecordSelection)
 	if err != nil {
 		return RecordList{}, err
 	}
 	if in.Group != "" {
-		q.GroupBy, q.Groups = in.Group, site.OrderedGroupKeys(r.Services, kind.Name, in.Group)
+		q.GroupBy, q.Groups = in.Group, OrderedGroupKeys(r.Services, kind.Name, in.Group)
 	}
 	table := r.Tables.For(kind.Name)
-	q.Order, q.Descending = site.ParseSort(table, in.Sort)
+	q.Order, q.Descending = ParseSort(table, in.Sort)
 	q.Offset, q.Limit = in.Offset, in.Limit
 	if in.Cursor != "" {
-		if q.Offset, err = site.ParseCursor(op, in.Cursor); err != nil {
+		if q.Offset, err = ParseCursor(op, in.Cursor); err != nil {
 			return RecordList{}, err
 		}
 	}
-	if q.Around, err = site.ParseOptionalID(in.Around); err != nil {
+	if q.Around, err = ParseOptionalID(in.Around); err != nil {
 		return RecordList{}, err
 	}
 	page, err := table.List(q)
@@ -64,22 +63,22 @@ func listRecords(ctx context.Context, r *site.ReadContext, in *recordsInput) (Re
 	if len(in.Kind) == 1 {
 		delete(shown.Facets, query.FacetKind)
 	}
-	site.AddImportFacet(r.Services, in.Filter, shown.Total, shown.Facets)
+	AddImportFacet(r.Services, in.Filter, shown.Total, shown.Facets)
 	zone, err := r.ZoneByName(in.Zone)
 	if err != nil {
 		return RecordList{}, err
 	}
 	list := RecordList{
-		Records: make([]site.RecordRow, 0, len(shown.Rows)), Total: shown.Total, Offset: shown.Offset, Next: shown.Next,
+		Records: make([]RecordRow, 0, len(shown.Rows)), Total: shown.Total, Offset: shown.Offset, Next: shown.Next,
 		Counts: shown.Facets, Revision: shown.Revision, LeftOut: ignored, Zone: zone.String(),
 	}
 	for _, group := range page.Groups {
-		list.Groups = append(list.Groups, site.FacetCount{
+		list.Groups = append(list.Groups, FacetCount{
 			Key: group.Key, Label: r.FacetLabel(kind.Name, in.Group, group.Key), Count: group.Count,
 		})
 	}
 	for i, row := range shown.Rows {
-		full, err := site.RowWithValues(r.Services, row, page.Rows[i].ID, in.Fields)
+		full, err := RowWithValues(r.Services, row, page.Rows[i].ID, in.Fields)
 		if err != nil {
 			return RecordList{}, err
 		}
@@ -93,8 +92,8 @@ func listRecords(ctx context.Context, r *site.ReadContext, in *recordsInput) (Re
 
 // addOtherTeams adds to rows of people the teams that list them as members, other than their primary team. A directory group gives
 // membership without setting a primary team.
-func addOtherTeams(v *site.Services, people []site.RecordRow) error {
-	rows := make(map[string]*site.RecordRow, len(people))
+func addOtherTeams(v *Services, people []RecordRow) error {
+	rows := make(map[string]*RecordRow, len(people))
 	for i := range people {
 		rows[people[i].ID] = &people[i]
 	}
@@ -113,7 +112,7 @@ func addOtherTeams(v *site.Services, people []site.RecordRow) error {
 		}
 	}
 	for _, row := range rows {
-		slices.SortFunc(row.OtherTeams, func(a, b site.Ref) int { return strings.Compare(a.Title, b.Title) })
+		slices.SortFunc(row.OtherTeams, func(a, b Ref) int { return strings.Compare(a.Title, b.Title) })
 	}
 	return nil
 }

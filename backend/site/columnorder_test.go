@@ -1,4 +1,4 @@
-package api
+package site
 
 import (
 	"strings"
@@ -18,7 +18,7 @@ func TestNewFieldsFollowAllReleasedColumns(t *testing.T) {
 		for name := range strings.FieldsSeq(c.fields) {
 			kind.Fields = append(kind.Fields, record.Definition{Name: name, Rule: record.RuleRegister, Type: record.TypeText})
 		}
-		columns, err := tableColumns("test", &kind, nil, nil)
+		columns, err := TableColumns("test", &kind, nil, nil)
 		var names []string
 		for _, column := range columns {
 			names = append(names, column.Name)

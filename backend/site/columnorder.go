@@ -1,4 +1,4 @@
-package api
+package site
 
 import (
 	_ "embed"
@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"holdfast/backend/engine/record"
-	"holdfast/backend/site"
 )
 
 //go:embed columnorder.txt
@@ -29,9 +28,9 @@ func columnOrder(kind string) []string {
 // fields follow them, wherever a kind or a trait defines them.
 //
 // The restriction is left to WithRestrictionColumn, unless other columns follow it: their positions must not depend on the records.
-func inReleasedOrder(kind string, columns []site.TableColumn) []site.TableColumn {
+func inReleasedOrder(kind string, columns []TableColumn) []TableColumn {
 	order := columnOrder(kind)
-	position := func(column site.TableColumn) int {
+	position := func(column TableColumn) int {
 		name := column.Name
 		if strings.HasPrefix(name, record.CustomFieldPrefix) {
 			name = customColumns
@@ -44,7 +43,7 @@ func inReleasedOrder(kind string, columns []site.TableColumn) []site.TableColumn
 		}
 		return len(order)
 	}
-	slices.SortStableFunc(columns, func(a, b site.TableColumn) int { return position(a) - position(b) })
+	slices.SortStableFunc(columns, func(a, b TableColumn) int { return position(a) - position(b) })
 	if last := len(columns) - 1; columns[last].Name == record.FieldRestrictedTo {
 		return columns[:last]
 	}

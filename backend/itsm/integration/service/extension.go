@@ -1,0 +1,22 @@
+package service
+
+import (
+	"holdfast/backend/core/feature"
+	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/site"
+)
+
+// Extension returns what the area tells the generic views and operations about its records.
+func Extension() site.Extension {
+	return site.Extension{
+		Delays:        ListDelays,
+		Capabilities:  ListCapabilities,
+		DescribeEntry: DescribeGroupMappings,
+		Brand:         BrandLetterhead,
+		Checks:        leaverCredentialChecks,
+		Kinds: map[string]site.Presenter{
+			connection.KindEntra:           {Needs: feature.Feature{Since: "0.3.0"}, Validate: ValidateCloudDirectory},
+			connection.KindGoogleDirectory: {Needs: feature.Feature{Since: "0.3.0"}, Validate: ValidateCloudDirectory},
+		},
+	}
+}

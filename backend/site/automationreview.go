@@ -1,0 +1,87 @@
+package site
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/record"
+)
+
+// AutomationReview lists the rules, recurrences and connections that may change protected facts.
+type AutomationReview struct {
+	Items      []ReviewedAutomation `json:"items"`
+	MayConfirm bool                 `json:"mayConfirm"`
+}
+
+// ReviewedAutomation is one rule, recurrence or connection, with the person who is responsible for it.
+type ReviewedAutomation struct {
+	Key         string               `json:"key" doc:"identifies it with its present settings"`
+	Label       string               `json:"label"`
+	Type        i18n.Text            `json:"type" doc:"what it is, such as a rule or a mailbox"`
+	File        string               `json:"file,omitempty" doc:"the configuration file that defines it"`
+	Record      *Ref                 `json:"record,omitempty" doc:"the record that defines it"`
+	Responsible *Ref                 `json:"responsible,omitempty"`
+	Facts       []desk.ProtectedFact `json:"facts"`
+	NeedsReview bool                 `json:"needsReview" doc:"it is not confirmed, and no active administrator is responsible for it"`
+	ConfirmedBy *Ref                 `json:"confirmedBy,omitempty"`
+	ConfirmedAt *time.Time           `json:"confirmedAt,omitempty"`
+}
+
+type ConfirmAutomationInputBody struct {
+	Key      string `json:"key"`
+	Withdraw bool   `json:"withdraw,omitempty" doc:"ends its confirmation instead"`
+}
+
+func ConfirmAutomation(ctx context.Context, r *ReadContext, in *ConfirmAutomationInputBody) (AutomationReview, error) {
+	if err := r.Desk.ConfirmWriter(ctx, r.Actor, in.Key, in.Withdraw); err != nil {
+		return AutomationReview{}, err
+	}
+	return ReviewAutomation(r.NewReadContext()), nil
+}
+
+func ReviewAutomation(r *ReadContext) AutomationReview {
+	isAdministrator := func(person record.ID) bool { return r.Desk.IsAdministrator(r.Desk.Views(), person) }
+	review := AutomationReview{Items: []ReviewedAutomation{}, MayConfirm: isAdministrator(r.Actor.Person)}
+	var settled []ReviewedAutomation
+	for _, writer := range desk.AutomatedWriters(r.Cache) {
+		item := ReviewedAutomation{
+			Key: writer.Key, Label: writer.Label, File: writer.File, Record: r.Ref(writer.Record), Responsible: r.Ref(writer.Person),
+			Facts: writer.Facts, Type: i18n.T("api.reviewedRule", "Rule"),
+		}
+		if state := r.Cache.Get(writer.Record); state != nil {
+			kind, _ := r.Kinds.Kind(state.Kind)
+			item.Type = i18n.Term(kind.Label)
+		}
+		if confirmation, isConfirmed := writer.Confirmation(r.Cache); isConfirmed {
+			item.ConfirmedBy, item.ConfirmedAt = r.Ref(confirmation.Author), new(confirmation.When().Time())
+		} else {
+			item.NeedsReview = writer.Person != record.ID{} && !isAdministrator(writer.Person)
+		}
+		if item.NeedsReview {
+			review.Items = append(review.Items, item)
+		} else {
+			settled = append(settled, item)
+		}
+	}
+	review.Items = append(review.Items, settled...)
+	return review
+}
+
+// automationReviewChecks tells administrators of the rules and integrations that wait for their review.
+func automationReviewChecks(r *ReadContext) []Check {
+	if !r.Desk.IsAdministrator(r.Desk.Views(), r.Actor.Person) {
+		return nil
+	}
+	waiting := len(slices.DeleteFunc(ReviewAutomation(r).Items, func(item ReviewedAutomation) bool { return !item.NeedsReview }))
+	if waiting == 0 {
+		return nil
+	}
+	return []Check{{Name: "automation_review", Count: waiting, Sentence: i18n.T(
+		"api.checkAutomationReview",
+		"Rules or integrations that wait for an administrator’s review: {{.count}}. Open Configuration → Automation review.",
+		"count", waiting,
+	)}}
+}

@@ -1,0 +1,87 @@
+package site
+
+import (
+	"context"
+	"slices"
+
+	"holdfast/backend/core/limit"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+)
+
+type RecentActivityInput struct {
+	Limit int `query:"limit" default:"50" minimum:"1" maximum:"200"`
+}
+
+// ActivityEntry is a history entry with its record.
+type ActivityEntry struct {
+	HistoryEntry
+	Record Ref `json:"record"`
+}
+
+// RecentActivity lists the newest history entries of all records, newest first.
+type RecentActivity struct {
+	Changes []ActivityEntry `json:"changes"`
+}
+
+// ListRecentActivity responds with the newest history entries of the most recently edited records, newest first. It leaves out the kinds
+// that KindsHiddenFromActivity names, the entries that a record's own history leaves out, and those that hint at a restricted record.
+func ListRecentActivity(ctx context.Context, r *ReadContext, in *RecentActivityInput) (RecentActivity, error) {
+	newest := RecentActivity{Changes: []ActivityEntry{}}
+	for _, row := range r.Tables.Newest(min(in.Limit, limit.PageRowsMax), KindsHiddenFromActivity(r.Services)...) {
+		changes, err := r.Store.History(ctx, row.ID)
+		if err != nil {
+			return RecentActivity{}, err
+		}
+		for i := range changes {
+			if !isShownInHistory(r.Services, row.Kind, &changes[i]) {
+				continue
+			}
+			if entry := BuildHistoryEntry(r.Services, row.Kind, &changes[i]); !hintsAtRestrictedRecord(row.Kind, &entry) {
+				newest.Changes = append(newest.Changes, ActivityEntry{entry, *r.Ref(row.ID)})
+			}
+		}
+	}
+	slices.SortStableFunc(newest.Changes, func(a, b ActivityEntry) int { return b.At.Compare(a.At) })
+	newest.Changes = newest.Changes[:min(len(newest.Changes), in.Limit)]
+	return newest, nil
+}
+
+// hintsAtRestrictedRecord reports whether the time of a history entry could link a restricted record to a team or person. This covers a
+// team's first restriction, and to the people whom an email or the portal adds or updates.
+func hintsAtRestrictedRecord(kind string, entry *HistoryEntry) bool {
+	return entry.Field == identity.FieldHoldsRestricted || kind == identity.Person && (entry.Action == "mail" || entry.Action == "portal")
+}
+
+// History is a record's history, newest last.
+type History struct {
+	Changes []HistoryEntry `json:"changes"`
+}
+
+// RecordHistory responds with who changed which field of a record, when and on which device, newest last.
+func RecordHistory(ctx context.Context, r *ReadContext, state *record.State) (History, error) {
+	changes, err := r.Store.History(ctx, state.ID)
+	if err != nil {
+		return History{}, err
+	}
+	history := History{Changes: make([]HistoryEntry, 0, len(changes))}
+	for i := range changes {
+		if isShownInHistory(r.Services, state.Kind, &changes[i]) {
+			history.Changes = append(history.Changes, BuildHistoryEntry(r.Services, state.Kind, &changes[i]))
+		}
+	}
+	return history, nil
+}
+
+// isShownInHistory reports whether people should see a history row. It is false for the engine's bookkeeping of restricted records, and for
+// a provisional approval that has since been committed, because the deciding vote's rows show the real transition.
+// Hidden and routine fields are left out too.
+func isShownInHistory(v *Services, kindName string, change *record.Change) bool {
+	if kind, known := v.Kinds.Kind(kindName); known {
+		if field, _ := kind.Field(change.Field); field.Hidden || field.Routine {
+			return false
+		}
+	}
+	return !desk.IsCommittedAdvance(change) && !record.IsPlacementField(change.Field)
+}

@@ -1,0 +1,57 @@
+package site
+
+import (
+	"context"
+
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+)
+
+// RecordDetail is a record with its available transitions, rendered texts and conversation.
+type RecordDetail struct {
+	RecordView
+	Next         []Transition        `json:"next" doc:"the available transitions; empty for a kind without a workflow"`
+	HTML         map[string]string   `json:"html" doc:"by field: texts in Markdown, rendered and sanitised"`
+	Conversation []ConversationEntry `json:"conversation" doc:"replies and notes, oldest first"`
+	Priority     *PriorityView       `json:"priority,omitempty" doc:"absent for a kind without priorities"`
+	Parked       []ParkedEdit        `json:"parked" doc:"edits to the record that could not be applied"`
+	Approval     *ApprovalView       `json:"approval,omitempty" doc:"the approvers and their votes"`
+	Unasked      bool                `json:"approvalUnasked,omitempty" doc:"it awaits approval, but no approvers are configured, so nobody was notified"`
+	SinceDecided []DifferenceView    `json:"sinceDecided,omitempty" doc:"what changed after the last decision on it"`
+}
+
+// GetRecord responds with a record and its details: rendered texts, conversation, available transitions, approval, priority and parked
+// edits. A record of an unknown kind gets only its summary and conversation.
+func GetRecord(ctx context.Context, r *ReadContext, state *record.State) (_ RecordDetail, err error) {
+	detail := RecordDetail{
+		RecordView: r.RecordView(state), Next: []Transition{}, HTML: map[string]string{}, Conversation: r.Conversation(state),
+	}
+	kind, known := r.Kinds.Kind(state.Kind)
+	if !known {
+		return detail, nil
+	}
+	for _, definition := range kind.Fields {
+		if text := state.Shown(definition.Name).AsText(); definition.Type == record.TypeMarkdown && text != "" {
+			detail.HTML[definition.Name] = r.RenderMarkdown(text)
+		}
+	}
+	if field := StateField(kind); field != "" {
+		steps, err := r.Desk.OfferedTransitionsAt(state, field, r.Actor.Person, r.Now())
+		if err != nil {
+			return RecordDetail{}, err
+		}
+		detail.Next = r.TransitionViews(state.Kind, steps)
+	}
+	if kind.Has(trait.HasApprovals) {
+		detail.Approval, detail.Unasked = r.ApprovalView(state), r.Desk.Approvals().IsUnasked(state)
+		if detail.SinceDecided, err = r.EditsSinceDecision(ctx, state.ID, state.Kind, nil); err != nil {
+			return RecordDetail{}, err
+		}
+	}
+	if kind.Has(trait.Prioritised) {
+		priority := r.PriorityView(state)
+		detail.Priority = &priority
+	}
+	detail.Parked, err = r.ParkedEdits(ctx, state.ID)
+	return detail, err
+}
