@@ -13,7 +13,16 @@ func (s *routes) registerAutomation(router *web.Router) {
 	web.Handle(router, http.MethodPost, "/config/rehearsal", "config-rehearsal",
 		"Dry-run an unsaved automation rule against past records",
 		web.WithReadContext(s.Server, dryRunRule))
-	s.registerAutomationReview(router)
+	web.Handle(
+		router, http.MethodGet, "/config/automation-review", "automation-review", "List the automation that may change protected facts",
+		web.WithReadContext(s.Server, func(_ context.Context, r *site.ReadContext, _ *web.None) (site.AutomationReview, error) {
+			return site.ReviewAutomation(r), nil
+		}),
+	)
+	web.Handle(
+		router, http.MethodPost, "/config/automation-review", "confirm-automation", "Let a rule or integration change protected facts",
+		web.WithBody(s.Server, site.ConfirmAutomation),
+	)
 }
 
 // dryRunRule responds with the records on which the submitted automation rule would have fired in the past. Nothing is saved.

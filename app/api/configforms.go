@@ -20,7 +20,13 @@ func (s *routes) registerConfigForms(router *web.Router) {
 	)
 	web.Handle(router, http.MethodGet, "/config/removals", "config-removals",
 		"List the statuses and custom fields in use that the draft removes", web.WithoutInput(s.Server, site.ListConfigRemovals))
-	s.registerRoles(router)
+	web.Handle(
+		router, http.MethodGet, "/config/roles", "role-matrix", "Show the draft's roles and their rights",
+		web.WithoutInput(s.Server, site.BuildRoleMatrix),
+	)
+	web.Handle(
+		router, http.MethodPost, "/config/roles", "edit-roles", "Edit the roles in the draft", web.WithBody(s.Server, site.EditRoles),
+	)
 }
 
 type ConfigFormInputBody struct {

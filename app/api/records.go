@@ -5,6 +5,7 @@ import (
 	"net/http"
 
 	"holdfast/backend/desk"
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
@@ -24,8 +25,7 @@ type EditInputBody struct {
 	AssignOnStart bool `json:"assignOnStart,omitempty" doc:"also assign an unassigned ticket to you if the edit starts or resolves it"`
 }
 
-// registerRecords adds the routes that list the kinds; list, export, create, read and edit records of any kind; permanently erase a text or
-// entry; and return a record's history.
+// registerRecords adds the routes that list the kinds, and those that read, create, edit and restrict records of any kind.
 func (s *routes) registerRecords(router *web.Router) {
 	web.Handle(
 		router, http.MethodGet, "/kinds", "list-kinds", "List the record types with their fields, workflows and permitted actions",
@@ -63,6 +63,27 @@ func (s *routes) registerRecords(router *web.Router) {
 	web.Handle(
 		router, http.MethodGet, "/records/{id}/history", "record-history", "Get a record's edit history with authors, times and devices",
 		web.OfRecord(s.Server, site.AnyKind, site.RecordHistory),
+	)
+	web.Handle(
+		router, http.MethodPost, "/records/changes", "change-records", "Apply or preview a bulk edit",
+		web.WithBody(s.Server, site.BulkEdit),
+	)
+	web.Handle(
+		router, http.MethodPost, "/records/changes/undo", "undo-changes",
+		"Undo a bulk edit, except where records were edited since", web.WithBody(s.Server, site.UndoBulkEdit),
+	)
+	web.Handle(
+		router, http.MethodGet, "/records/{id}/replies", "ready-replies", "List the canned responses, filled in for a record",
+		web.OfRecord(s.Server, site.AnyKind, site.ListCannedResponses),
+	)
+	web.Handle(router, http.MethodGet, "/macros", "list-macros", "List the macros", web.WithReadContext(s.Server, site.ListMacros))
+	web.Handle(
+		router, http.MethodGet, "/restriction", "restriction-options", "Get whether records can be restricted, and a new record's default",
+		web.WithReadContext(s.Server, site.GetRestrictionOptions),
+	)
+	web.Handle(
+		router, http.MethodGet, "/teams/{id}/readers", "team-readers", "List who can read the records that are restricted to a team",
+		web.OfRecord(s.Server, identity.Team, site.ListTeamReaders),
 	)
 }
 

@@ -100,6 +100,14 @@ func (s *routes) registerSync(router *web.Router) {
 		router, http.MethodPost, "/sync/invites/{id}/withdraw", "withdraw-invite", "Withdraw an unused invitation",
 		web.WithReadContext(s.Server, withdrawInvite),
 	)
+	web.Handle(
+		router, http.MethodPost, "/sync/settle", "settle", "Wait until this device's edits are committed",
+		web.WithBody(s.Server, site.WaitForCommit),
+	)
+	web.Handle(
+		router, http.MethodGet, "/sync/edit-mark", "edit-mark", "Mark the edits that this device has made so far",
+		web.WithoutInput(s.Server, site.GetEditMark),
+	)
 }
 
 type BackupInputBody struct {

@@ -2,12 +2,10 @@ package httpapi
 
 import (
 	"context"
-	"net/http"
 
 	"holdfast/backend/format/mail"
 	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/site"
-	"holdfast/backend/web"
 )
 
 type mailFileChunkInput struct {
@@ -17,18 +15,6 @@ type mailFileChunkInput struct {
 		Offset int64  `json:"offset" minimum:"0"`
 		Data   []byte `json:"data" doc:"at most 256 KiB, base64" maxLength:"349528"`
 	}
-}
-
-// registerMailFiles adds the routes that upload .eml and .msg files and create tickets from them.
-func (s routes) registerMailFiles(router *web.Router) {
-	web.Handle(
-		router, http.MethodPut, "/mail-files/{item}", "upload-mail-file", "Upload the next chunk of an .eml or .msg file",
-		web.WithReadContext(s.Server, uploadMailFile),
-	)
-	web.Handle(
-		router, http.MethodPost, "/mail-files", "add-mail-files", "Create tickets from uploaded .eml and .msg files",
-		web.WithBody(s.Server, integrationservice.AddMailFiles),
-	)
 }
 
 // uploadMailFile appends one chunk to a file. A file that is empty or too large is refused at once.

@@ -11,27 +11,6 @@ func Module() web.Module {
 	return web.Module{Routes: register, Classes: routeClasses}
 }
 
-// routes carries the handlers of this package.
-type routes struct{ *web.Server }
-
-// register adds all of the area's routes.
-func register(router *web.Router, server *web.Server) {
-	s := routes{server}
-	s.registerConnections(router)
-	s.registerMailboxTest(router)
-	s.registerGoogleConsent(router)
-	s.registerGroupMappings(router)
-	s.registerChannels(router)
-	s.registerAlertLog(router)
-	s.registerPhonePush(router)
-	s.registerMailFiles(router)
-	s.registerSignInMethods(router)
-	s.registerLeaverCredentials(router)
-	s.registerPhonePairing(router)
-	s.registerMailDesign(router)
-	s.registerSignature(router)
-}
-
 // routeClasses says who may call each of these routes.
 var routeClasses = web.RouteClasses{
 	web.ForBrowser: {

@@ -2,14 +2,12 @@ package httpapi
 
 import (
 	"context"
-	"net/http"
 
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	peopleservice "holdfast/backend/itsm/people/service"
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/site"
-	"holdfast/backend/web"
 )
 
 // PageAcknowledgement is the result of acknowledging a page.
@@ -19,19 +17,6 @@ type PageAcknowledgement struct {
 
 type pagePath struct {
 	Incident string `path:"incident" doc:"the incident's id"`
-}
-
-// registerPages adds the routes that acknowledge a page and list the answered ones.
-func (s routes) registerPages(router *web.Router) {
-	web.Handle(
-		router, http.MethodGet, "/pages/answers", "page-answers",
-		"List the unassigned incidents for which paging has stopped, and who stopped it", web.WithoutInput(s.Server, peopleservice.ListPageAnswers),
-	)
-	web.Handle(
-		router, http.MethodPost, "/pages/{incident}/acknowledge", "acknowledge-page",
-		"Acknowledge an incident's page, which stops the escalation and assigns the incident to the user",
-		web.WithReadContext(s.Server, acknowledgePage),
-	)
 }
 
 // acknowledgePage acknowledges an incident's on-call page as the user, which stops the escalation and assigns the incident to them. It

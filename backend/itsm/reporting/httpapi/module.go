@@ -8,21 +8,6 @@ func Module() web.Module {
 	return web.Module{Routes: register, Classes: routeClasses}
 }
 
-// routes carries the handlers of this package.
-type routes struct{ *web.Server }
-
-// register adds all of the area's routes.
-func register(router *web.Router, server *web.Server) {
-	s := routes{server}
-	s.registerDashboards(router)
-	s.registerProposals(router)
-	s.registerReportComments(router)
-	s.registerReportFiles(router)
-	s.registerReports(router)
-	s.registerSavedReports(router)
-	s.registerTargets(router)
-}
-
 // routeClasses says who may call each of these routes.
 var routeClasses = web.RouteClasses{
 	web.ForBrowser: {

@@ -18,14 +18,6 @@ func (in *reportFileInput) Resolve(ctx huma.Context) []error {
 	return resolveGroupings(ctx, &in.ReportParams)
 }
 
-// registerReportFiles adds the route to download a metric or the service report as a file.
-func (s routes) registerReportFiles(router *web.Router) {
-	web.HandleDownload(
-		router, "/reports/{name}/file", "report-file", "Download a metric or the service report as a file", site.MediaPDF,
-		web.WithDocument(s.Server, downloadReport),
-	)
-}
-
 // downloadReport validates the options and returns a metric or the service report as a PDF, CSV or XLSX download.
 func downloadReport(
 	ctx context.Context, r *site.ReadContext, input *reportFileInput, localizer site.Localizer,

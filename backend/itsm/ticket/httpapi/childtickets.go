@@ -2,12 +2,10 @@ package httpapi
 
 import (
 	"context"
-	"net/http"
 
 	"holdfast/backend/engine/record"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
-	"holdfast/backend/web"
 )
 
 type ReplyToChildrenInputBody struct {
@@ -15,19 +13,6 @@ type ReplyToChildrenInputBody struct {
 	Resolve string `json:"resolve,omitempty" doc:"a resolution code with which to resolve them; if omitted, they stay open"`
 	Itself  bool   `json:"itself,omitempty" doc:"include the parent ticket"`
 	Dry     bool   `json:"dry,omitempty" doc:"report what would happen, and change nothing"`
-}
-
-// registerChildTickets adds the routes that list a ticket's child tickets, and reply to or resolve all of them at once.
-func (s routes) registerChildTickets(router *web.Router) {
-	web.Handle(
-		router, http.MethodGet, "/tickets/{id}/parts", "list-parts", "List a ticket's child tickets",
-		web.OfRecord(s.Server, site.AnyKind, ticketservice.ListChildTickets),
-	)
-	web.Handle(
-		router, http.MethodPost, "/tickets/{id}/parts/answer", "answer-parts",
-		"Reply to the requesters of all open child tickets, and optionally resolve the tickets; undo-changes reverts it",
-		web.WithRecordAndBody(s.Server, site.AnyKind, replyToChildren),
-	)
 }
 
 // replyToChildren sends one reply on all open child tickets, and optionally on the parent, and resolves them if a resolution code is

@@ -8,27 +8,6 @@ func Module() web.Module {
 	return web.Module{Routes: register, Classes: routeClasses}
 }
 
-// routes carries the handlers of this package.
-type routes struct{ *web.Server }
-
-// register adds all of the area's routes.
-func register(router *web.Router, server *web.Server) {
-	s := routes{server}
-	s.registerCorrespondence(router)
-	s.registerDispatch(router)
-	s.registerHandover(router)
-	s.registerChildTickets(router)
-	s.registerPhone(router)
-	s.registerSiteMoves(router)
-	s.registerSLANotices(router)
-	s.registerSLAPreview(router)
-	s.registerSurveys(router)
-	s.registerTickets(router)
-	s.registerUndoMessage(router)
-	s.registerVisitReport(router)
-	s.registerVisits(router)
-}
-
 // routeClasses says who may call each of these routes.
 var routeClasses = web.RouteClasses{
 	web.ForBrowser: {

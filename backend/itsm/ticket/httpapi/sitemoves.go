@@ -2,13 +2,11 @@ package httpapi
 
 import (
 	"context"
-	"net/http"
 
 	"holdfast/backend/engine/record"
 	integrationservice "holdfast/backend/itsm/integration/service"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
-	"holdfast/backend/web"
 )
 
 // MoveTargets lists the sites to which this device can move tickets.
@@ -18,19 +16,6 @@ type MoveTargets struct {
 
 type MoveInputBody struct {
 	Site string `json:"site" minLength:"1" maxLength:"32" doc:"the code of the site"`
-}
-
-// registerSiteMoves adds the routes that list the sites to which this device may move tickets, and move one.
-func (s routes) registerSiteMoves(router *web.Router) {
-	web.Handle(
-		router, http.MethodGet, "/places", "list-places", "List the sites to which this device may move tickets",
-		web.WithoutInput(s.Server, listMoveTargets),
-	)
-	web.Handle(
-		router, http.MethodPost, "/tickets/{id}/move", "move-ticket",
-		"Move a ticket to another site; later replies and notes are forwarded to it",
-		web.WithRecordAndBody(s.Server, site.AnyKind, moveTicket),
-	)
 }
 
 // listMoveTargets returns the sites to which this device may move tickets.
