@@ -9,7 +9,6 @@ import (
 	"net/http"
 	"slices"
 	"strings"
-	"text/tabwriter"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -237,8 +236,7 @@ func describeAPIImport(status *migrationservice.APIImportStatus) i18n.Text {
 }
 
 func writeReconciliation(w printer, tool string, r *migration.ImportReconciliation) {
-	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(table, w.headings(i18n.T("migration.countHeadings", "Reconciliation\tTickets\tReplies\tNotes\tAttachments\tHash")))
+	table := w.table(i18n.T("migration.countHeadings", "Reconciliation\tTickets\tReplies\tNotes\tAttachments\tHash"))
 	row := func(name string, c migration.ImportCounts) {
 		fmt.Fprintf(table, "%s\t%d\t%d\t%d\t%d\t%.16s\n", name, c.Tickets, c.Replies, c.Notes, c.Attachments, c.Hash)
 	}

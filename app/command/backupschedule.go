@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"net/http"
-	"text/tabwriter"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -217,11 +216,10 @@ func printStoredBackups(w printer, list []site.StoredBackup, zone *time.Location
 		w.println(i18n.T("backup.listEmpty", "The target contains no scheduled backups. Subfolders are not searched."))
 		return
 	}
-	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(table, w.headings(
+	table := w.table(
 		i18n.T("backup.columnCreated", "Created"), i18n.T("backup.columnSize", "Size"), i18n.T("backup.columnVerified", "Verified"),
 		i18n.T("backup.columnLocation", "Location"),
-	))
+	)
 	for _, b := range list {
 		created := formatWithZone(b.At, w.locale, zone)
 		fmt.Fprintf(table, "%s\t%s\t%s\t%s\n", created, w.size(b.Bytes), w.text(yesNo(b.Verified)), b.Location)

@@ -9,7 +9,6 @@ import (
 	"net/url"
 	"slices"
 	"strings"
-	"text/tabwriter"
 	"time"
 
 	"github.com/google/uuid"
@@ -219,15 +218,14 @@ func (e *environment) membersCommand() *cobra.Command {
 
 // printMembers prints the nodes as a table, followed by any notice, such as that there is no leader.
 func printMembers(w printer, members site.Members) {
-	table := tabwriter.NewWriter(w, 0, 4, 2, ' ', 0)
-	fmt.Fprintln(table, w.headings(
+	table := w.table(
 		i18n.T("command.columnID", "ID"),
 		i18n.T("command.columnName", "Name"),
 		i18n.T("command.columnAddress", "Address"),
 		i18n.T("command.columnVoter", "Voter"),
 		i18n.T("command.columnLeader", "Leader"),
 		i18n.T("command.columnReachable", "Reachable"),
-	))
+	)
 	for _, m := range members.Members {
 		fmt.Fprintf(
 			table, "%s\t%s\t%s\t%s\t%s\t%s\n", m.ID, m.Name, m.Address, w.text(yesNo(m.Voter)),
@@ -351,14 +349,13 @@ func printStatus(w printer, status *api.Status, zone *time.Location, labels kind
 		}
 	}
 	fmt.Fprintln(w)
-	table := tabwriter.NewWriter(w, 0, 4, 2, ' ', 0)
-	fmt.Fprintln(table, w.headings(
+	table := w.table(
 		i18n.T("command.columnSpace", "Space"),
 		i18n.T("command.columnGeneration", "Generation"),
 		i18n.T("command.columnCommit", "Commit"),
 		i18n.T("command.columnPending", "Pending"),
 		i18n.T("command.columnDigest", "Digest"),
-	))
+	)
 	unlisted := status.Waiting // a space is only listed after its first commit
 	for _, s := range status.Spaces {
 		name := cmp.Or(w.text(s.Label), s.Space) // a running Holdfast of an earlier release sends no label
@@ -406,7 +403,7 @@ func printStatus(w printer, status *api.Status, zone *time.Location, labels kind
 
 // printDelays prints the work that is known to wait for the end of an outage, and whether emergency senders are within reach.
 func printDelays(w printer, delays *site.Delays) {
-	table := tabwriter.NewWriter(w, 0, 4, 2, ' ', 0)
+	table := w.table()
 	fmt.Fprintln(table, "\n"+w.headings(i18n.T("command.columnDelayed", "Delayed"), i18n.T("command.columnCount", "Count")))
 	for _, delay := range delays.Delays {
 		if delay.Count != nil && *delay.Count > 0 {
@@ -435,7 +432,7 @@ func (e *environment) doctorCommand() *cobra.Command {
 				}
 				unhealthy := slices.ContainsFunc(report.Checks, func(check site.Check) bool { return !check.OK })
 				err := e.print(report, func(w printer) {
-					table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+					table := w.table()
 					defer table.Flush()
 					for _, check := range report.Checks {
 						fmt.Fprintf(

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"net/url"
 	"strings"
-	"text/tabwriter"
 
 	"github.com/spf13/cobra"
 
@@ -34,7 +33,7 @@ func (e *environment) coverageCommand() *cobra.Command {
 // writeCoverage prints a row for each framework entry with the record kinds, controls and evidence that cover it, then the counts by
 // tier.
 func writeCoverage(w printer, coverage *governanceservice.FrameworkCoverage, kinds kindLabels) {
-	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	table := w.table()
 	defer table.Flush()
 	tierLabels := map[string]string{}
 	for _, tier := range coverage.Tiers {

@@ -7,7 +7,6 @@ import (
 	"net/url"
 	"slices"
 	"strings"
-	"text/tabwriter"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -140,8 +139,7 @@ func (e *environment) devicesCommand() *cobra.Command {
 
 // printDevices prints a table of the devices with their role, person, sites, enrolment time, revocation and version.
 func printDevices(w printer, devices *api.Devices, zone *time.Location) {
-	table := tabwriter.NewWriter(w, 0, 4, 2, ' ', 0)
-	fmt.Fprintln(table, w.headings(
+	table := w.table(
 		i18n.T("command.columnID", "ID"),
 		i18n.T("command.columnName", "Name"),
 		i18n.T("command.columnRole", "Role"),
@@ -150,7 +148,7 @@ func printDevices(w printer, devices *api.Devices, zone *time.Location) {
 		i18n.T("command.columnJoined", "Joined"),
 		i18n.T("command.columnRevoked", "Revoked"),
 		i18n.T("command.columnVersion", "Version"),
-	))
+	)
 	for _, d := range devices.Devices {
 		person := ""
 		if d.Person != nil {

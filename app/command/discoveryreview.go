@@ -7,7 +7,6 @@ import (
 	"net/http"
 	"slices"
 	"strings"
-	"text/tabwriter"
 
 	"github.com/spf13/cobra"
 
@@ -150,11 +149,10 @@ func writeDiscoveryFindings(w printer, findings []discoveryservice.DiscoveryFind
 		w.println(i18n.T("netscan.noFindings", "There are no findings in this list."))
 		return
 	}
-	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(table, w.headings(
+	table := w.table(
 		i18n.Term("Status"), i18n.Term("IP address"), i18n.Term("Name"), i18n.T("netscan.typeHeading", "Type"),
 		i18n.T("netscan.detailsHeading", "Details"),
-	))
+	)
 	for _, f := range findings {
 		details := []string{f.Model, w.text(f.Problem)}
 		if f.Asset != nil && f.Asset.Title != f.Name {

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
-	"text/tabwriter"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -117,7 +116,7 @@ func printHealth(w printer, report *healthmonitor.HealthReport) {
 // printHealthChecks prints a heading and a table of checks.
 func printHealthChecks(w printer, heading i18n.Text, checks []healthmonitor.HealthCheck) {
 	w.println(heading)
-	table := tabwriter.NewWriter(w, 0, 4, 2, ' ', 0)
+	table := w.table()
 	defer table.Flush()
 	for _, check := range checks {
 		result := "-"

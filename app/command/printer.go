@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"strings"
+	"text/tabwriter"
 
 	"holdfast/backend/core/i18n"
 )
@@ -30,6 +31,15 @@ func (p printer) printIndented(text i18n.Text) { fmt.Fprintln(p, "  "+p.text(tex
 // headings returns the heading row of a table for a tabwriter.
 func (p printer) headings(columns ...i18n.Text) string {
 	return strings.ToUpper(p.text(i18n.Join("\t", columns...)))
+}
+
+// table returns a writer that aligns tab-separated cells, and begins with the headings if there are any. The caller flushes it.
+func (p printer) table(headings ...i18n.Text) *tabwriter.Writer {
+	table := tabwriter.NewWriter(p, 0, 0, 2, ' ', 0)
+	if len(headings) > 0 {
+		fmt.Fprintln(table, p.headings(headings...))
+	}
+	return table
 }
 
 // size formats a number of bytes with a decimal unit that suits it, such as "7.3 kB".

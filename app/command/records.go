@@ -12,7 +12,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"text/tabwriter"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -224,7 +223,7 @@ func pluralKindName(kind string) string {
 
 // writeTable prints records in aligned columns under upper-case labels, with times in zone.
 func writeTable(w printer, columns []column, records []site.RecordRow, zone *time.Location, kinds kindLabels) {
-	out := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	out := w.table()
 	defer out.Flush()
 	line := func(text func(column) string) {
 		cells := make([]string, 0, len(columns))
@@ -358,7 +357,7 @@ func writeRecord(w printer, found *site.RecordDetail, links []site.LinkView, zon
 		number = *found.Number
 	}
 	fmt.Fprintln(w, strings.TrimSpace(number+"  "+found.Title))
-	out := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	out := w.table()
 	opened := formatMinute(&found.CreatedAt, w.locale, zone)
 	if found.CreatedBy != nil && opened != "" {
 		opened = w.text(i18n.T("command.openedBy", "{{.at}} by {{.person}}", "at", opened, "person", found.CreatedBy.Title))

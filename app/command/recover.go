@@ -8,7 +8,6 @@ import (
 	"net/http"
 	"os"
 	"strings"
-	"text/tabwriter"
 
 	"github.com/spf13/cobra"
 
@@ -194,12 +193,11 @@ func printRecovered(w printer, done *recovery.Recovered, numberGap uint32) {
 		"command.recovered", "{{.cluster}} was recovered on this device, in generation {{.generation}}.\n", "cluster", done.Cluster,
 		"generation", done.Generation,
 	))
-	table := tabwriter.NewWriter(w, 0, 4, 2, ' ', 0)
-	fmt.Fprintln(table, w.headings(
+	table := w.table(
 		i18n.T("command.columnSpace", "Space"),
 		i18n.T("command.columnCommit", "Commit"),
 		i18n.T("command.columnDigest", "Digest"),
-	))
+	)
 	for _, s := range done.Spaces {
 		fmt.Fprintf(table, "%s\t%d\t%.16s\n", w.text(site.SpaceLabel(record.Space(s.Space), s.Team)), s.Commit, s.Digest)
 	}

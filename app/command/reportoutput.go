@@ -10,7 +10,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"text/tabwriter"
 	"time"
 
 	"holdfast/backend/core/i18n"
@@ -49,7 +48,7 @@ func printReportFields(ctx context.Context, e *environment, conn *client, path s
 		return err
 	}
 	return e.print(list, func(w printer) {
-		table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+		table := w.table()
 		defer table.Flush()
 		for _, field := range list.Fields {
 			fmt.Fprintf(table, "%s\t%s\t%s\n", field.Name, field.Type, site.JoinNonEmpty(" › ", field.Via, field.Label))
@@ -102,7 +101,7 @@ func (e *environment) printMetric(ctx context.Context, conn *client, path string
 		return csv.NewWriter(e.Stdout).WriteAll(reportCSVRows(&report))
 	}
 	return e.print(report, func(w printer) {
-		table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+		table := w.table()
 		defer table.Flush()
 		heading := append([]string{cmp.Or(report.Subject, report.Label), report.Period}, report.Where...)
 		fmt.Fprintf(table, "%s: %s\n", strings.Join(heading, ", "), report.Text)

@@ -2,7 +2,6 @@ package command
 
 import (
 	"fmt"
-	"text/tabwriter"
 
 	"github.com/spf13/cobra"
 
@@ -25,12 +24,11 @@ func risksCommand(e *environment) *cobra.Command {
 
 // writeRisks prints each risk with its inherent and residual rating.
 func writeRisks(w printer, register *governanceservice.RiskRegister) {
-	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	defer table.Flush()
-	fmt.Fprintln(table, w.headings(
+	table := w.table(
 		i18n.Term("Risk"), i18n.Term("Status"), i18n.T("riskregister.inherent", "Inherent risk"),
 		i18n.T("riskregister.residual", "Residual risk"), i18n.Term("Owner"),
-	))
+	)
+	defer table.Flush()
 	for _, risk := range register.Risks {
 		fmt.Fprintf(
 			table, "%s\t%s\t%s\t%s\t%s\n", numberAndTitle(risk.Record), w.text(i18n.Term(risk.Record.StatusLabel)),

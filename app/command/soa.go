@@ -2,7 +2,6 @@ package command
 
 import (
 	"fmt"
-	"text/tabwriter"
 
 	"github.com/spf13/cobra"
 
@@ -25,9 +24,8 @@ func soaCommand(e *environment) *cobra.Command {
 
 // writeSoA prints the decision on each control of Annex A, then the status of the statement.
 func writeSoA(w printer, statement *governanceservice.SoA) {
-	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	table := w.table(i18n.Term("Number"), i18n.Term("Applicability"), i18n.Term("Implementation status"), i18n.Term("Title"))
 	defer table.Flush()
-	fmt.Fprintln(table, w.headings(i18n.Term("Number"), i18n.Term("Applicability"), i18n.Term("Implementation status"), i18n.Term("Title")))
 	for _, entry := range statement.Entries {
 		fmt.Fprintf(table, "%s\t%s\t%s\t%s\n", entry.Number, entry.ApplicabilityLabel, entry.StatusLabel, entry.Title)
 	}
