@@ -147,15 +147,13 @@ func (v *visit) submitVote() error {
 		v.ErrorMessage = i18n.T("portal.alreadyDecided", "This no longer awaits your decision. It may have been decided in the meantime.")
 		return v.recordPage()
 	}
-	ballot := desk.Ballot{
-		Round: round, Yes: v.FormValue("vote") == "yes", Reason: v.FormValue("reason"), Alone: page.Asked.Approval.Escalated,
-	}
-	if _, err := v.services.Desk.Approvals().Vote(v.r.Context(), v.services.Actor, page.ID, ballot); err != nil {
+	ballot := site.VoteInputBody{Round: round.String(), Approve: v.FormValue("vote") == "yes", Reason: v.FormValue("reason")}
+	if _, err := site.CastVote(v.r.Context(), v.services.NewReadContext(), v.records.Get(page.ID), &ballot); err != nil {
 		v.ErrorMessage = fault.MessageOf(err)
 		v.NoticeInPage = fault.CodeOf(err) == desk.ReasonMissing // beside the field for the reason
 		return v.recordPage()
 	}
-	if ballot.Yes {
+	if ballot.Approve {
 		return v.redirect("records/" + page.ID.String() + "?sent=approved")
 	}
 	return v.redirect("records/" + page.ID.String() + "?sent=rejected")
