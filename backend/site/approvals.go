@@ -267,7 +267,7 @@ type VoteInputBody struct {
 	Meeting string `json:"meeting,omitempty" doc:"the CAB meeting in which the vote is cast; its chair votes for all attendees"`
 }
 
-// ListApprovals responds with the records that await the current user's vote, earliest deadline first, or their direct approval.
+// ListApprovals returns the records that await the current user's vote, earliest deadline first, or their direct approval.
 func ListApprovals(_ context.Context, r *ReadContext) (PendingApprovals, error) {
 	pending, err := r.PendingApprovals()
 	if err != nil {
@@ -277,7 +277,7 @@ func ListApprovals(_ context.Context, r *ReadContext) (PendingApprovals, error) 
 	return pending, err
 }
 
-// CastVote saves the actor's approval or rejection, dismisses their earlier votes that came too late, and responds with the record. A vote
+// CastVote saves the actor's approval or rejection, dismisses their earlier votes that came too late, and returns the record. A vote
 // cast in a meeting also links the record to that meeting. If the overdue approval has escalated to the actor, their vote decides in place
 // of all approvers, unless they vote for other approvers in that meeting.
 func CastVote(ctx context.Context, r *ReadContext, state *record.State, in *VoteInputBody) (_ RecordView, err error) {

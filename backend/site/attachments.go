@@ -128,7 +128,7 @@ type AttachInputBody struct {
 	Signed string `json:"signed,omitempty" doc:"for a signature: the statement returned with the visits"`
 }
 
-// ListAttachments responds with the files of a record and of the tickets merged into it, oldest first.
+// ListAttachments returns the files of a record and of the tickets merged into it, oldest first.
 func ListAttachments(_ context.Context, r *ReadContext, state *record.State) (Attachments, error) {
 	view := AttachmentList(r.Services, state)
 	merged, err := r.Desk.MergedFrom(state)
@@ -160,7 +160,7 @@ func FindUploadTarget(ctx context.Context, r *ReadContext, id, itemID string) (*
 	return state, item, err
 }
 
-// BeginUpload checks that the actor may attach a file and that it fits on the disk, and responds with the offset at which to start or
+// BeginUpload checks that the actor may attach a file and that it fits on the disk, and returns the offset at which to start or
 // resume. It stores nothing. A file that is already attached is reported as complete.
 func BeginUpload(ctx context.Context, r *ReadContext, id string, itemID string, in *UploadRequest) (Upload, error) {
 	state, item, err := FindUploadTarget(ctx, r, id, itemID)
@@ -179,7 +179,7 @@ func BeginUpload(ctx context.Context, r *ReadContext, id string, itemID string, 
 	return view, r.Files.CheckDiskSpace(f.Size - view.Received)
 }
 
-// AttachUpload finishes an upload, verifies its size and optional SHA-256, attaches the file in one edit and responds with the record's
+// AttachUpload finishes an upload, verifies its size and optional SHA-256, attaches the file in one edit and returns the record's
 // attachments. Repeating it for an attached file changes nothing.
 func AttachUpload(ctx context.Context, r *ReadContext, id string, itemID string, in *AttachInputBody) (Attachments, error) {
 	const op = "api.attach"

@@ -100,7 +100,7 @@ type CannedResponses struct {
 	Replies []CannedResponse `json:"replies"`
 }
 
-// ListCannedResponses responds with the canned responses for a record's kind, with their placeholders filled in for that record.
+// ListCannedResponses returns the canned responses for a record's kind, with their placeholders filled in for that record.
 func ListCannedResponses(_ context.Context, r *ReadContext, state *record.State) (CannedResponses, error) {
 	all := CannedResponses{Replies: []CannedResponse{}}
 	resolve := PlaceholderResolver(r.Services, state)

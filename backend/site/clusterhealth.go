@@ -283,7 +283,7 @@ type RenumberedRecords struct {
 	Records []Renumbering `json:"records"`
 }
 
-// ListRenumbered responds with the records whose number changed in a disaster recovery, and their former numbers. It leaves out numbers
+// ListRenumbered returns the records whose number changed in a disaster recovery, and their former numbers. It leaves out numbers
 // without the code of the record's site, such as those from before a move. An organisation-wide record is listed with any former number.
 func ListRenumbered(_ context.Context, r *ReadContext) (RenumberedRecords, error) {
 	list := RenumberedRecords{Records: []Renumbering{}}
@@ -304,7 +304,7 @@ func numbersOfSite(site string, numbers []string) []string {
 	return slices.DeleteFunc(slices.Clone(numbers), func(number string) bool { return !strings.Contains(number, "-"+site+"-") })
 }
 
-// GetClusterHealth responds with the cluster's recovery and backup status and all its health checks, followed by those of
+// GetClusterHealth returns the cluster's recovery and backup status and all its health checks, followed by those of
 // the areas. The status route leaves the latter out, because scripts take a failed check there for a fault of the device.
 func GetClusterHealth(ctx context.Context, r *ReadContext) (ClusterHealth, error) {
 	health, err := BuildClusterHealth(ctx, r.Services)

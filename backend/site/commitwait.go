@@ -91,7 +91,7 @@ type CommitWaitInputBody struct {
 	Mark    *EditMark `json:"mark,omitempty" doc:"a mark taken before the edits; if given, the response lists the rejected edits"`
 }
 
-// WaitForCommit waits until this device's edits are committed or the timeout passes, and responds with which happened. If the request
+// WaitForCommit waits until this device's edits are committed or the timeout passes, and returns which happened. If the request
 // has a mark (the device's newest edit ids at an earlier time, from GetEditMark), it also lists the edits since then that were parked.
 func WaitForCommit(ctx context.Context, r *ReadContext, in *CommitWaitInputBody) (CommitWaitResult, error) {
 	timeout := DefaultCommitTimeout

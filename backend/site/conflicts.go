@@ -137,7 +137,7 @@ type ReviewInput struct {
 	Mine bool `query:"mine"`
 }
 
-// ListConflicts responds with the conflicting fields and the parked edits that the actor can review. With in.Mine it keeps only those
+// ListConflicts returns the conflicting fields and the parked edits that the actor can review. With in.Mine it keeps only those
 // that involve the actor or have been escalated to them.
 func ListConflicts(ctx context.Context, r *ReadContext, in *ReviewInput) (ConflictReview, error) {
 	review := ConflictReview{Conflicts: []ConflictView{}, Parked: []ParkedEdit{}}

@@ -14,7 +14,7 @@ type DoctorReport struct {
 	Checks []Check `json:"checks"`
 }
 
-// RunDoctor reads and verifies all stored data and the configuration repository, and responds with the findings, lost attachments and
+// RunDoctor reads and verifies all stored data and the configuration repository, and returns the findings, lost attachments and
 // device checks. Damage to the configuration repository is repaired on the way.
 func RunDoctor(ctx context.Context, r *ReadContext) (DoctorReport, error) {
 	findings, err := r.Store.Verify(ctx)

@@ -25,7 +25,7 @@ type RecentActivity struct {
 	Changes []ActivityEntry `json:"changes"`
 }
 
-// ListRecentActivity responds with the newest history entries of the most recently edited records, newest first. It leaves out the kinds
+// ListRecentActivity returns the newest history entries of the most recently edited records, newest first. It leaves out the kinds
 // that KindsHiddenFromActivity names, the entries that a record's own history leaves out, and those that hint at a restricted record.
 func ListRecentActivity(ctx context.Context, r *ReadContext, in *RecentActivityInput) (RecentActivity, error) {
 	newest := RecentActivity{Changes: []ActivityEntry{}}
@@ -59,7 +59,7 @@ type History struct {
 	Changes []HistoryEntry `json:"changes"`
 }
 
-// RecordHistory responds with who changed which field of a record, when and on which device, newest last.
+// RecordHistory returns who changed which field of a record, when and on which device, newest last.
 func RecordHistory(ctx context.Context, r *ReadContext, state *record.State) (History, error) {
 	changes, err := r.Store.History(ctx, state.ID)
 	if err != nil {

@@ -117,7 +117,7 @@ type KindList struct {
 	Kinds []KindDetail `json:"kinds"`
 }
 
-// ListKinds responds with every kind of record: its fields, workflow, filters, sort orders, templates and record count, and the actor's
+// ListKinds returns every kind of record: its fields, workflow, filters, sort orders, templates and record count, and the actor's
 // permissions.
 func ListKinds(_ context.Context, r *ReadContext) (KindList, error) {
 	counts := r.Tables.Counts()
@@ -249,7 +249,7 @@ type Meta struct {
 	Subcategories map[string][]string `json:"subcategories,omitempty" doc:"the names of the subcategories of tickets, by category key"`
 }
 
-// GetMeta responds with what a client needs to show and edit records: every kind with its fields and choices, and the sites.
+// GetMeta returns what a client needs to show and edit records: every kind with its fields and choices, and the sites.
 func GetMeta(_ context.Context, r *ReadContext) (_ Meta, err error) {
 	meta := Meta{Kinds: make([]KindView, 0, len(r.Kinds))}
 	for i := range r.Kinds {

@@ -66,7 +66,7 @@ type MacrosInput struct {
 	Kind []string `query:"kind,explode" minItems:"1" doc:"the kinds of the selected records"`
 }
 
-// ListMacros responds with the published macros for the requested kinds, each with a description of its edits.
+// ListMacros returns the published macros for the requested kinds, each with a description of its edits.
 func ListMacros(_ context.Context, r *ReadContext, in *MacrosInput) (Macros, error) {
 	all := Macros{Macros: []Macro{}}
 	for _, macro := range automation.MacrosFor(r.Config.Published().Macros(), in.Kind) {

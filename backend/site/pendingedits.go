@@ -139,7 +139,7 @@ type DiscardEditsInputBody struct {
 	Edits []string `json:"edits" minItems:"1" maxItems:"200"`
 }
 
-// DiscardEdits discards edits that cannot be applied because a record is missing, and responds with the remaining tentative edits. It
+// DiscardEdits discards edits that cannot be applied because a record is missing, and returns the remaining tentative edits. It
 // discards nothing if any of them is unknown (fault.NotFound) or is neither parked nor blocked (fault.Conflict).
 func DiscardEdits(ctx context.Context, r *ReadContext, in *DiscardEditsInputBody) (PendingEdits, error) {
 	const op = "api.giveUp"
@@ -160,7 +160,7 @@ type RetryInputBody struct {
 	Edit string `json:"edit"`
 }
 
-// RetryEdit applies the whole action of a parked edit to the current records, and responds with a reference to the edit's record. An
+// RetryEdit applies the whole action of a parked edit to the current records, and returns a reference to the edit's record. An
 // action that is settled already stays as it is.
 func RetryEdit(ctx context.Context, r *ReadContext, in *RetryInputBody) (Ref, error) {
 	const op = "api.retry"

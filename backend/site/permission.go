@@ -40,7 +40,7 @@ type Me struct {
 	May    map[string]bool `json:"may" doc:"the actions that the user's roles allow"`
 }
 
-// GetMe responds with the current user, their site, and whether their roles allow each action.
+// GetMe returns the current user, their site, and whether their roles allow each action.
 func GetMe(_ context.Context, r *ReadContext) (Me, error) {
 	var actions []string
 	for _, action := range append(policy.Actions(), desk.Actions(r.Kinds)...) {

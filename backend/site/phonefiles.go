@@ -86,7 +86,7 @@ type PhoneUploadInputBody struct {
 	Data   []byte `json:"data" doc:"at most 256 KiB, base64" maxLength:"349528"`
 }
 
-// UploadFromPhone stores a chunk if it continues an action's file, and responds with the number of bytes received so far.
+// UploadFromPhone stores a chunk if it continues an action's file, and returns the number of bytes received so far.
 func UploadFromPhone(ctx context.Context, r *ReadContext, recordID string, chunk *PhoneUploadInputBody) (PhoneUpload, error) {
 	const op = "api.phoneUpload"
 	action, err := ParseID(recordID)

@@ -22,7 +22,7 @@ type CreateInputBody struct {
 	StartWork bool `json:"startWork,omitempty" doc:"move a ticket that is created with an assignee out of its initial status"`
 }
 
-// CreateRecord creates a record of a kind from the given fields, together with its template's tasks, and responds with it. If a field
+// CreateRecord creates a record of a kind from the given fields, together with its template's tasks, and returns it. If a field
 // names the template, that also fills the empty fields. A new site without a time zone gets this computer's.
 func CreateRecord(ctx context.Context, r *ReadContext, kindName string, in *CreateInputBody) (_ RecordView, err error) {
 	creation := desk.Creation{

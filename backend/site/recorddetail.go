@@ -20,7 +20,7 @@ type RecordDetail struct {
 	SinceDecided []DifferenceView    `json:"sinceDecided,omitempty" doc:"what changed after the last decision on it"`
 }
 
-// GetRecord responds with a record and its details: rendered texts, conversation, available transitions, approval, priority and parked
+// GetRecord returns a record and its details: rendered texts, conversation, available transitions, approval, priority and parked
 // edits. A record of an unknown kind gets only its summary and conversation.
 func GetRecord(ctx context.Context, r *ReadContext, state *record.State) (_ RecordDetail, err error) {
 	detail := RecordDetail{

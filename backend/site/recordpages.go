@@ -33,7 +33,7 @@ type RecordsInput struct {
 	Limit  int      `query:"limit" default:"50" minimum:"1" maximum:"200"`
 }
 
-// ListRecords responds with one filtered, sorted and optionally grouped page of records, with the requested field values and facet
+// ListRecords returns one filtered, sorted and optionally grouped page of records, with the requested field values and facet
 // counts.
 func ListRecords(ctx context.Context, r *ReadContext, in *RecordsInput) (RecordList, error) {
 	const op = "api.listRecords"

@@ -48,7 +48,7 @@ func RefusedAfter(ctx context.Context, v *Services, mark *EditMark) ([]RefusedEd
 	return refused, err
 }
 
-// GetEditMark responds with the id of the newest tentative or parked edit of each incarnation of this device. A script passes the mark
+// GetEditMark returns the id of the newest tentative or parked edit of each incarnation of this device. A script passes the mark
 // to WaitForCommit to learn which of its later edits were refused.
 func GetEditMark(ctx context.Context, r *ReadContext) (EditMark, error) {
 	newest := map[record.Incarnation]record.EditID{}

@@ -201,7 +201,7 @@ type SearchInput struct {
 	Complete bool `query:"complete" doc:"wait until the index has every record; by default, a search during a rebuild may miss some"`
 }
 
-// SearchRecords responds with the best full-text matches and their snippets. Kinds that are hidden from search are left out unless
+// SearchRecords returns the best full-text matches and their snippets. Kinds that are hidden from search are left out unless
 // requested, and a bare number ranks the preferred kinds first among equal scores. The whole number of a restricted record finds its
 // placeholder.
 func SearchRecords(ctx context.Context, r *ReadContext, in *SearchInput) (_ SearchResult, err error) {

@@ -120,7 +120,7 @@ type SettledConflictsInput struct {
 	Limit  int    `query:"limit" default:"20" minimum:"1" maximum:"200"`
 }
 
-// ListSettledConflicts responds with the texts, values and files of settled actions, for as long as this device's log has them.
+// ListSettledConflicts returns the texts, values and files of settled actions, for as long as this device's log has them.
 func ListSettledConflicts(ctx context.Context, r *ReadContext, in *SettledConflictsInput) (SettledConflicts, error) {
 	actions, settledBy, err := SettledActions(ctx, r.Services)
 	if err != nil {

@@ -148,7 +148,9 @@ func (o *outageDrill) createChannels(t *testing.T) {
 	awaitConverged(t, o.nodes[0], o.a, o.b)
 	o.b.call(t, http.MethodPut, "/notifications/channels", integrationservice.PagingSteps{Steps: steps}, nil)
 	bySMS := integrationservice.PagingStep{Channel: o.providers[channel.TwilioSMS].Config.ID.String(), Address: adasPhone}
-	o.a.call(t, http.MethodPut, "/notifications/channels", integrationservice.PagingSteps{Steps: []integrationservice.PagingStep{bySMS}}, nil)
+	o.a.call(
+		t, http.MethodPut, "/notifications/channels", integrationservice.PagingSteps{Steps: []integrationservice.PagingStep{bySMS}}, nil,
+	)
 }
 
 func (o *outageDrill) authoriseAdmission(t *testing.T) {

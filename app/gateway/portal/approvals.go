@@ -148,7 +148,7 @@ func (v *visit) submitVote() error {
 		return v.recordPage()
 	}
 	ballot := site.VoteInputBody{Round: round.String(), Approve: v.FormValue("vote") == "yes", Reason: v.FormValue("reason")}
-	if _, err := site.CastVote(v.r.Context(), v.services.NewReadContext(), v.records.Get(page.ID), &ballot); err != nil {
+	if _, err := site.CastVote(v.r.Context(), v.services.NewReadContext(), page.state, &ballot); err != nil {
 		v.ErrorMessage = fault.MessageOf(err)
 		v.NoticeInPage = fault.CodeOf(err) == desk.ReasonMissing // beside the field for the reason
 		return v.recordPage()

@@ -225,7 +225,9 @@ func TestASideConversationStaysHiddenAndThreadsBack(t *testing.T) {
 		!slices.Contains(next.References, sent.ID) {
 		t.Errorf("%+v", next)
 	}
-	reply, _ := e.send(integrationservice.EmailRequest{Text: "A technician is coming", Recipients: site.Recipients{To: recipients("eva@k.example")}})
+	reply, _ := e.send(integrationservice.EmailRequest{
+		Text: "A technician is coming", Recipients: site.Recipients{To: recipients("eva@k.example")},
+	})
 	if slices.ContainsFunc(reply.References, func(id string) bool { return slices.Contains(next.References, id) }) {
 		t.Errorf("the requester's mail refers to %v", reply.References)
 	}

@@ -35,7 +35,9 @@ func TestGoogleConsentSignsInUntilItIsRevoked(t *testing.T) {
 	id := consentMailbox(t, p, google)
 	page := startConsent(t, p, id, remotetest.GoogleClientSecret)
 	isGranted := func() bool {
-		return apptest.Post[integrationservice.GoogleConsentResult](t, p, "/connections/"+id+"/google-consent/finish", apptest.Fields{}).Granted
+		return apptest.Post[integrationservice.GoogleConsentResult](
+			t, p, "/connections/"+id+"/google-consent/finish", apptest.Fields{},
+		).Granted
 	}
 	if !page.Listening || isGranted() {
 		t.Fatalf("before the browser has returned: %+v", page)
@@ -103,6 +105,8 @@ func TestGoogleConsentFromAnotherComputerIsPastedAndChecked(t *testing.T) {
 	browser.AssertRefused(t, finish, beforeEdit, "settings have changed")
 	apptest.AssertContains(t, p.Body(t, "/connections"), `"hasSecret":false`)
 
-	apptest.Post[integrationservice.GoogleConsentResult](t, browser, finish, consent(remotetest.GoogleClientSecret, remotetest.GoogleChoice{}))
+	apptest.Post[integrationservice.GoogleConsentResult](
+		t, browser, finish, consent(remotetest.GoogleClientSecret, remotetest.GoogleChoice{}),
+	)
 	p.WaitForText(t, "/connections", `"hasSecret":true`)
 }

@@ -263,7 +263,8 @@ func TestAnOutdatedNodeAllowsOnlyRepliesToTheRequesterAndWatchers(t *testing.T) 
 	}
 	e.AssertRefused(t, "/records/asset_model", apptest.CreateBody("title", "T14"), "Not upgraded yet: Basement.")
 	side := integrationservice.EmailRequest{
-		Text: "x", Recipients: site.Recipients{To: recipients("support@v.example")}, Side: &integrationservice.SideRequest{Subject: "Roller"},
+		Text: "x", Recipients: site.Recipients{To: recipients("support@v.example")},
+		Side: &integrationservice.SideRequest{Subject: "Roller"},
 	}
 	for _, request := range []integrationservice.EmailRequest{e.replyAll("Unchanged", ""), side} {
 		e.AssertRefused(t, "/tickets/"+e.id+"/emails", request, "Update all sync nodes first. Not upgraded yet: Basement.")

@@ -30,7 +30,7 @@ type PhonePairing struct {
 	Expires time.Time `json:"expires,omitzero" required:"false"`
 }
 
-// MissingForPhone returns the value of FindPairedPhones.Missing for a person. access is nil if browser access is off.
+// MissingForPhone returns the value of PairedPhones.Missing for a person. access is nil if browser access is off.
 func MissingForPhone(r *site.ReadContext, access *record.State, person record.ID) string {
 	switch {
 	case access == nil:
