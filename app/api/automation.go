@@ -12,13 +12,20 @@ import (
 func (s *routes) registerAutomation(router *web.Router) {
 	web.Handle(router, http.MethodPost, "/config/rehearsal", "config-rehearsal",
 		"Dry-run an unsaved automation rule against past records",
-		s.dryRunRule)
-	s.registerAutomationReview(router)
+		web.WithReadContext(s.Server, dryRunRule))
+	web.Handle(
+		router, http.MethodGet, "/config/automation-review", "automation-review", "List the automation that may change protected facts",
+		web.WithReadContext(s.Server, func(_ context.Context, r *site.ReadContext, _ *web.None) (site.AutomationReview, error) {
+			return site.ReviewAutomation(r), nil
+		}),
+	)
+	web.Handle(
+		router, http.MethodPost, "/config/automation-review", "confirm-automation", "Let a rule or integration change protected facts",
+		web.WithBody(s.Server, site.ConfirmAutomation),
+	)
 }
 
 // dryRunRule responds with the records on which the submitted automation rule would have fired in the past. Nothing is saved.
-func (s *routes) dryRunRule(ctx context.Context, in *web.ConfigEffectsInput) (*web.Body[site.RuleDryRun], error) {
-	return withConfiguration(ctx, s, "api.configRehearsal", func(c site.Configuration) (site.RuleDryRun, error) {
-		return c.DryRunRule(ctx, in.Body.Path, in.Body.Text, in.Body.All)
-	})
+func dryRunRule(ctx context.Context, r *site.ReadContext, in *web.ConfigEffectsInput) (site.RuleDryRun, error) {
+	return r.Config.DryRunRule(ctx, in.Body.Path, in.Body.Text, in.Body.All)
 }

@@ -1,135 +1,38 @@
 package api
 
 import (
-	"context"
 	"net/http"
-	"slices"
 
-	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/attachment"
-	"holdfast/backend/engine/identity"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
 )
-
-// ConflictReview lists the sync conflicts and parked edits that need a decision.
-type ConflictReview struct {
-	Conflicts []site.ConflictView `json:"conflicts"`
-	Parked    []site.ParkedEdit   `json:"parked"`
-	Total     int                 `json:"total"`
-
-	DoubleWork []site.DoubleWork `json:"doubleWork,omitempty" doc:"what people did twice while apart; it counts towards the total"`
-}
-
-type reviewInput struct {
-	Mine bool `query:"mine"`
-}
 
 // registerConflictsAndActivity adds the routes that list and settle sync conflicts, and the recent activity on all records.
 func (s *routes) registerConflictsAndActivity(router *web.Router) {
 	web.Handle(
 		router, http.MethodGet, "/conflicts", "list-conflicts", "List sync conflicts and edits that were not applied",
-		s.listConflicts,
+		web.WithReadContext(s.Server, site.ListConflicts),
 	)
-	web.Handle(router, http.MethodPost, "/conflicts/settle", "settle-conflicts", "Settle one or many sync conflicts", s.settleConflicts)
+	web.Handle(
+		router, http.MethodPost, "/conflicts/settle", "settle-conflicts", "Settle one or many sync conflicts",
+		web.WithBody(s.Server, site.SettleConflicts),
+	)
 	web.Handle(
 		router, http.MethodGet, "/conflicts/settled", "list-settled-conflicts", "List the parked edits that were applied or dismissed",
-		s.listSettledConflicts,
+		web.WithReadContext(s.Server, site.ListSettledConflicts),
 	)
 	web.Handle(
 		router, http.MethodPost, "/conflicts/files/{item}/fetch", "fetch-conflict-file", "Fetch a parked edit's file from another device",
-		s.fetchParkedFile,
+		web.WithReadContext(s.Server, fetchParkedFile),
 	)
 	web.HandleStream(
 		router, http.MethodGet, "/conflicts/files/{item}/content", "conflict-file-content", "Download a parked edit's file",
-		attachment.OctetStream, s.parkedFileContent,
+		attachment.OctetStream, web.WithDownload(s.Server, parkedFileContent),
 	)
-	web.Handle(router, http.MethodGet, "/history", "history", "List the latest edits of all records", s.listRecentActivity)
+	web.Handle(
+		router, http.MethodGet, "/history", "history", "List the latest edits of all records",
+		web.WithReadContext(s.Server, site.ListRecentActivity),
+	)
 	s.registerDoubleWork(router)
-}
-
-// listConflicts responds with the conflicting fields and the parked edits that the actor can review. With in.Mine it keeps only those
-// that involve the actor or have been escalated to them.
-func (s *routes) listConflicts(ctx context.Context, in *reviewInput) (*web.Body[ConflictReview], error) {
-	v, err := s.Services(ctx, "api.review")
-	if err != nil {
-		return nil, err
-	}
-	review := ConflictReview{Conflicts: []site.ConflictView{}, Parked: []site.ParkedEdit{}}
-	fields, actions, err := site.OpenConflicts(ctx, v)
-	if err != nil {
-		return nil, err
-	}
-	records, now := v.Desk.Records(), v.Now()
-	for _, conflict := range fields {
-		if delivery := site.PartiesToField(v, conflict).DeliveryAt(v, records, now); delivery.IsDue || !in.Mine {
-			view := site.BuildConflictView(v, conflict)
-			view.Escalated = delivery.IsEscalated
-			review.Conflicts = append(review.Conflicts, view)
-		}
-	}
-	for _, action := range actions {
-		if delivery := site.PartiesToAction(v, records, action).DeliveryAt(v, records, now); delivery.IsDue || !in.Mine {
-			view, err := site.OpenActionView(ctx, v, action)
-			if err != nil {
-				return nil, err
-			}
-			view.Escalated = delivery.IsEscalated
-			review.Parked = append(review.Parked, view)
-		}
-	}
-	if review.DoubleWork, err = site.FindDoubleWork(v); err != nil {
-		return nil, err
-	}
-	review.DoubleWork = slices.DeleteFunc(review.DoubleWork, func(w site.DoubleWork) bool { return in.Mine && !w.Mine && !w.Escalated })
-	review.Total = len(review.Conflicts) + len(review.Parked) + len(review.DoubleWork)
-	return web.Respond(review, records.Err())
-}
-
-type recentActivityInput struct {
-	Limit int `query:"limit" default:"50" minimum:"1" maximum:"200"`
-}
-
-// ActivityEntry is a history entry with its record.
-type ActivityEntry struct {
-	site.HistoryEntry
-	Record site.Ref `json:"record"`
-}
-
-// RecentActivity lists the newest history entries of all records, newest first.
-type RecentActivity struct {
-	Changes []ActivityEntry `json:"changes"`
-}
-
-// listRecentActivity responds with the newest history entries of the most recently edited records, newest first. It leaves out the kinds
-// that KindsHiddenFromActivity names, the entries that a record's own history leaves out, and those that hint at a restricted record.
-func (s *routes) listRecentActivity(ctx context.Context, in *recentActivityInput) (*web.Body[RecentActivity], error) {
-	v, err := s.Services(ctx, "api.newest")
-	if err != nil {
-		return nil, err
-	}
-	newest := RecentActivity{Changes: []ActivityEntry{}}
-	for _, row := range v.Tables.Newest(min(in.Limit, limit.PageRowsMax), site.KindsHiddenFromActivity(v)...) {
-		changes, err := v.Store.History(ctx, row.ID)
-		if err != nil {
-			return nil, err
-		}
-		for i := range changes {
-			if !isShownInHistory(v, row.Kind, &changes[i]) {
-				continue
-			}
-			if entry := site.BuildHistoryEntry(v, row.Kind, &changes[i]); !hintsAtRestrictedRecord(row.Kind, &entry) {
-				newest.Changes = append(newest.Changes, ActivityEntry{entry, *v.Ref(row.ID)})
-			}
-		}
-	}
-	slices.SortStableFunc(newest.Changes, func(a, b ActivityEntry) int { return b.At.Compare(a.At) })
-	newest.Changes = newest.Changes[:min(len(newest.Changes), in.Limit)]
-	return web.Respond(newest, nil)
-}
-
-// hintsAtRestrictedRecord reports whether the time of a history entry could link a restricted record to a team or person. This covers a
-// team's first restriction, and to the people whom an email or the portal adds or updates.
-func hintsAtRestrictedRecord(kind string, entry *site.HistoryEntry) bool {
-	return entry.Field == identity.FieldHoldsRestricted || kind == identity.Person && (entry.Action == "mail" || entry.Action == "portal")
 }

@@ -4,23 +4,12 @@ import (
 	"cmp"
 	"context"
 	"net/http"
-	"strconv"
 
 	"holdfast/app/device/drafts"
 	"holdfast/app/device/prefs"
-	"holdfast/backend/core/i18n"
-	"holdfast/backend/desk"
-	"holdfast/backend/engine/policy"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
 )
-
-// Me is the current user of this device.
-type Me struct {
-	Person *site.Ref       `json:"person"`
-	Site   string          `json:"site"`
-	May    map[string]bool `json:"may" doc:"the actions that the user's roles allow"`
-}
 
 // Settings holds this device's local preferences.
 type Settings struct {
@@ -38,36 +27,19 @@ type Status struct {
 	Checks  []site.Check   `json:"checks" nullable:"true"`
 }
 
-// DoctorReport holds the results of a full check of this device.
-type DoctorReport struct {
-	Checks []site.Check `json:"checks"`
-}
-
 // registerDevice adds the routes for the current user, local preferences, record metadata, device status and the full data check.
 func (s *routes) registerDevice(router *web.Router) {
-	web.Handle(router, http.MethodGet, "/me", "me", "Get the current user and their permissions", s.me)
+	web.Handle(router, http.MethodGet, "/me", "me", "Get the current user and their permissions", web.WithoutInput(s.Server, site.GetMe))
 	web.Handle(router, http.MethodGet, "/prefs", "get-prefs", "Get this device's settings", s.getPrefs)
 	web.Handle(router, http.MethodPut, "/prefs", "put-prefs", "Update this device's settings", s.putPrefs)
-	web.Handle(router, http.MethodGet, "/meta", "meta", "Get the record types, fields, choices and sites", s.meta)
-	web.Handle(router, http.MethodGet, "/status", "status", "Get this device's status and health checks", s.status)
-	web.Handle(router, http.MethodPost, "/doctor", "doctor", "Verify all data on this device", s.doctor)
-}
-
-// me responds with the current user, their site, and whether their roles allow each action.
-func (s *routes) me(ctx context.Context, _ *web.None) (*web.Body[Me], error) {
-	v, err := s.Services(ctx, "api.me")
-	if err != nil {
-		return nil, err
-	}
-	var actions []string
-	for _, action := range append(policy.Actions(), desk.Actions(v.Kinds)...) {
-		actions = append(actions, action.Name)
-	}
-	may, err := v.Desk.May(v.Actor.Person, actions)
-	for action, isAllowed := range may {
-		may[action] = isAllowed || site.IsUnenforced(v, action)
-	}
-	return web.Respond(Me{Person: v.Ref(v.Actor.Person), Site: v.Actor.Site, May: may}, err)
+	web.Handle(
+		router, http.MethodGet, "/meta", "meta", "Get the record types, fields, choices and sites",
+		web.WithoutInput(s.Server, site.GetMeta),
+	)
+	web.Handle(
+		router, http.MethodGet, "/status", "status", "Get this device's status and health checks", web.WithoutInput(s.Server, getStatus),
+	)
+	web.Handle(router, http.MethodPost, "/doctor", "doctor", "Verify all data on this device", web.WithoutInput(s.Server, site.RunDoctor))
 }
 
 // systemLanguage selects the operating system's language. The settings file stores it as "".
@@ -129,58 +101,12 @@ func (s *routes) putPrefs(ctx context.Context, in *prefsInput) (*web.Body[Settin
 	return s.getPrefs(ctx, nil)
 }
 
-// status responds with the sync status, record counts, newest backup and health checks, for scripts and monitoring.
-func (s *routes) status(ctx context.Context, _ *web.None) (*web.Body[Status], error) {
-	v, err := s.Services(ctx, "api.status")
+// getStatus responds with the sync status, record counts, newest backup and health checks, for scripts and monitoring.
+func getStatus(ctx context.Context, r *site.ReadContext) (Status, error) {
+	sync, err := site.SyncStatusView(ctx, r)
 	if err != nil {
-		return nil, err
+		return Status{}, err
 	}
-	sync, err := syncStatusView(ctx, v)
-	if err != nil {
-		return nil, err
-	}
-	health, err := site.BuildClusterHealth(ctx, v)
-	return web.Respond(Status{sync, v.Tables.Counts(), health.Backup, health.Checks}, err)
+	health, err := site.BuildClusterHealth(ctx, r.Services)
+	return Status{sync, r.Tables.Counts(), health.Backup, health.Checks}, err
 }
-
-// doctor reads and verifies all stored data and the configuration repository, and responds with the findings, lost attachments and
-// device checks. Damage to the configuration repository is repaired on the way.
-func (s *routes) doctor(ctx context.Context, _ *web.None) (*web.Body[DoctorReport], error) {
-	v, err := s.Services(ctx, "api.doctor")
-	if err != nil {
-		return nil, err
-	}
-	findings, err := v.Store.Verify(ctx)
-	if err != nil {
-		return nil, err
-	}
-	lost, err := lostAttachments(v)
-	if err != nil {
-		return nil, err
-	}
-	findings = append(findings, lost...)
-	report := DoctorReport{Checks: []site.Check{dataIntegrityCheck(v, len(findings))}}
-	for _, finding := range findings {
-		report.Checks = append(report.Checks, site.Check{Name: "damage", Sentence: finding.What})
-	}
-	health := v.Store.Health()
-	health.TablesDamaged = false // the findings already report it
-	report.Checks = append(report.Checks, site.DeviceChecks(&health)...)
-	configuration, err := v.Config.Verify(ctx)
-	report.Checks = append(report.Checks, configuration...)
-	return web.Respond(report, err)
-}
-
-// dataIntegrityCheck returns the summary check of a full data verification, which fails if there were any findings.
-func dataIntegrityCheck(v *site.Services, findings int) site.Check {
-	if findings > 0 {
-		return site.Check{
-			Name:     "data",
-			Count:    findings,
-			Sentence: i18n.T("api.checkDataDamaged", "Damaged parts of the stored data: {{.parts}}.", "parts", findings),
-		}
-	}
-	return site.Check{Name: "data", OK: true, Sentence: i18n.T("api.checkDataIntact", "All stored data was read and is intact.")}
-}
-
-func formatUint(n uint64) string { return strconv.FormatUint(n, 10) }

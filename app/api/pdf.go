@@ -1,18 +1,13 @@
 package api
 
 import (
-	"cmp"
 	"context"
 	"slices"
-	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/engine/attachment"
-	"holdfast/backend/engine/record"
-	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/pdf"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
@@ -26,88 +21,37 @@ type runbookPDFInput struct {
 // registerPDFs adds the routes that export a record or a runbook as a PDF.
 func (s *routes) registerPDFs(router *web.Router) {
 	web.HandleDownload(router, "/records/{id}/paper", "record-paper", "Export a record as a PDF", site.MediaPDF, s.recordPDF)
-	web.HandleDownload(router, "/runbooks/paper", "runbook-paper", "Export a runbook as a PDF", site.MediaPDF, s.runbookPDF)
+	web.HandleDownload(
+		router, "/runbooks/paper", "runbook-paper", "Export a runbook as a PDF", site.MediaPDF, web.WithDocument(s.Server, runbookPDF),
+	)
 }
 
-// recordPDF responds with a record as a PDF: its fields, tasks, conversation, pictures and file names, including those of merged tickets.
-// Internal notes and their files appear only with in.Notes. A kind's presenter can add a section or replace the document.
 func (s *routes) recordPDF(ctx context.Context, in *web.PDFInput) (*huma.StreamResponse, error) {
 	v, state, localizer, p, err := s.BeginPDF(ctx, "api.recordPaper", in)
 	if err != nil {
 		return nil, err
 	}
-	presenter := v.Presenter(state.Kind)
-	if presenter.PDF != nil {
-		r := v.NewReadContext()
-		name, own, err := presenter.PDF(ctx, r, in.ID, localizer)
-		if err := cmp.Or(r.Cache.Err(), err); err != nil {
-			return nil, err
-		}
-		return web.DownloadPDF(name, own)
-	}
-	view := v.RecordView(state)
-	kind, known := v.Kinds.Kind(state.Kind)
-	if !known {
-		kind = &record.Kind{Name: state.Kind, Label: state.Kind}
-	}
-	p.Title(strings.TrimSpace(localizer.Term(kind.Label)+" "+v.NumberOf(state)), view.Title)
-	if !in.Notes { // mentions mostly come from internal notes
-		view.Fields = slices.DeleteFunc(view.Fields, func(field site.FieldView) bool { return field.Name == trait.FieldMentioned })
-	}
-	merged, err := v.Desk.MergedFrom(state)
+	name, p, err := site.PrintRecord(ctx, v, p, state, localizer, in.Notes)
 	if err != nil {
 		return nil, err
 	}
-	files := site.NewPDFFiles(v, p, append([]*record.State{state}, merged...), localizer, in.Notes)
-	description, _ := kind.Field(trait.FieldDescription)
-	facts, texts := site.PDFFields(v, kind, &view, localizer)
-	p.Fields(facts)
-	for i, text := range texts {
-		if len(texts) > 1 || i > 0 {
-			p.Heading(text.Name)
-		}
-		files.PrintText(text.Value)
-		if text.Name == localizer.Term(description.Label) {
-			files.PrintPictures(site.DescriptionFiles(state))
-		}
-		files.PrintPictures(site.EntryFiles(attachment.Embedded(state.ID, files.Files, text.Value)))
-	}
-	files.PrintPictures(site.DescriptionFiles(state)) // in case the description has no text
-	if presenter.PDFSection != nil {
-		if err := presenter.PDFSection(ctx, v.NewReadContext(), p, state, localizer); err != nil {
-			return nil, err
-		}
-	}
-	if err := v.PrintTasks(p, state, localizer); err != nil {
-		return nil, err
-	}
-	site.PrintConversation(v, p, state, merged, localizer, in.Notes, files)
-	files.PrintRemaining(in.Notes) // a picture that belongs to no entry has never been shown to the requester
-	return web.DownloadPDF(v.NumberOf(state)+" "+view.Title, p)
+	return web.DownloadPDF(name, p)
 }
 
 // runbookPDF responds with a published runbook as a PDF, or fails with fault.NotFound.
-func (s *routes) runbookPDF(ctx context.Context, in *runbookPDFInput) (*huma.StreamResponse, error) {
+func runbookPDF(ctx context.Context, r *site.ReadContext, in *runbookPDFInput, localizer site.Localizer) (*huma.StreamResponse, error) {
 	const op = "api.runbookPaper"
-	v, err := s.Services(ctx, op)
+	runbooks, err := r.Config.Runbooks(ctx)
 	if err != nil {
 		return nil, err
 	}
-	localizer, err := in.Localizer(v)
-	if err != nil {
-		return nil, err
-	}
-	runbooks, err := v.Config.Runbooks(ctx)
-	if err != nil {
-		return nil, err
-	}
-	at := slices.IndexFunc(runbooks, func(r site.Runbook) bool { return r.Path == in.Path })
+	at := slices.IndexFunc(runbooks, func(book site.Runbook) bool { return book.Path == in.Path })
 	if at < 0 {
 		return nil, fault.New(
 			fault.NotFound, op, i18n.T("api.unknownRunbook", "There is no published runbook at {{.path}}.", "path", in.Path),
 		)
 	}
-	letterhead, err := v.Letterhead(runbooks[at].Title, "", localizer)
+	letterhead, err := r.Letterhead(runbooks[at].Title, "", localizer)
 	if err != nil {
 		return nil, err
 	}

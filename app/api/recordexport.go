@@ -4,15 +4,11 @@ import (
 	"cmp"
 	"context"
 	"io"
-	"slices"
-	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/attachment"
-	"holdfast/backend/engine/record"
 	"holdfast/backend/format/tabular"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
@@ -30,33 +26,29 @@ type exportRecordsInput struct {
 }
 
 // exportRecords responds with all pages of a record list as a CSV, XLSX or PDF download, in the requested columns, order and time zone.
-func (s *routes) exportRecords(ctx context.Context, in *exportRecordsInput) (*huma.StreamResponse, error) {
+func exportRecords(ctx context.Context, r *site.ReadContext, in *exportRecordsInput) (*huma.StreamResponse, error) {
 	const op = "api.exportRecords"
-	v, err := s.Services(ctx, op)
+	kind, q, _, err := r.BuildQuery(ctx, op, &in.RecordSelection)
 	if err != nil {
 		return nil, err
 	}
-	kind, q, _, err := v.BuildQuery(ctx, op, &in.RecordSelection)
+	columns, err := site.TableColumns(op, kind, in.Columns, in.Headings)
 	if err != nil {
 		return nil, err
 	}
-	columns, err := tableColumns(op, kind, in.Columns, in.Headings)
+	zone, err := r.ZoneByName(in.Zone)
 	if err != nil {
 		return nil, err
 	}
-	zone, err := v.ZoneByName(in.Zone)
+	q.Order, q.Descending = site.ParseSort(r.Tables.For(kind.Name), in.Sort)
+	ids, err := site.AllIDs(r.Tables.For(kind.Name), q)
 	if err != nil {
 		return nil, err
 	}
-	q.Order, q.Descending = site.ParseSort(v.Tables.For(kind.Name), in.Sort)
-	ids, err := site.AllIDs(v.Tables.For(kind.Name), q)
-	if err != nil {
-		return nil, err
-	}
-	columns = site.WithRestrictionColumn(v, kind, columns, ids)
+	columns = site.WithRestrictionColumn(r.Services, kind, columns, ids)
 	localizer := site.Localizer{Locale: i18n.For(in.Language), Location: zone, Overrides: site.ParseOverrides(in.Words)}
 	if in.Format == "pdf" {
-		return exportListPDF(ctx, v, kind, in, columns, ids, localizer)
+		return exportListPDF(ctx, r.Services, kind, in, columns, ids, localizer)
 	}
 	newWriter, media := tabular.NewCSVWriter, "text/csv; charset=utf-8"
 	if in.Format == "xlsx" {
@@ -70,57 +62,10 @@ func (s *routes) exportRecords(ctx context.Context, in *exportRecordsInput) (*hu
 			if err != nil {
 				return err
 			}
-			if err := site.WriteTable(ctx, v, table, columns, ids, localizer); err != nil {
+			if err := site.WriteTable(ctx, r.Services, table, columns, ids, localizer); err != nil {
 				return err
 			}
 			return table.Close()
 		},
 	)), nil
-}
-
-// tableColumns returns the export columns named in wanted; headings replaces their default headings by position. If wanted is empty, it
-// ignores headings and returns every field that fits in a table, the created and changed times and, for records without numbers, the kind.
-// An unknown column is fault.Invalid.
-func tableColumns(op string, kind *record.Kind, wanted, headings []string) ([]site.TableColumn, error) {
-	var known []site.TableColumn
-	for _, field := range kind.Fields {
-		if field.Rule != record.RuleList && field.Type != record.TypeEntry && !field.Hidden && !record.IsPlacementField(field.Name) {
-			known = append(known, site.TableColumn{Name: field.Name, Heading: kind.ReleasedLabel(field), Label: i18n.Term(field.Label)})
-		}
-	}
-	fields := len(known)
-	known = append(known, site.BuiltInColumns...)
-	for _, counted := range kind.Counted {
-		known = append(known, site.TableColumn{Name: counted.Name, Heading: counted.Label, Label: i18n.Term(counted.Label)})
-	}
-	if len(wanted) == 0 {
-		columns := known[:fields+2] // including the created and changed times
-		if kind.Prefix == "" {      // without record numbers, an import needs the kind
-			columns = append(columns, site.KindColumn)
-		}
-		return inReleasedOrder(kind.Name, columns), nil
-	}
-	columns := make([]site.TableColumn, 0, len(wanted))
-	for i, name := range wanted {
-		at := slices.IndexFunc(known, func(c site.TableColumn) bool { return c.Name == name || c.Name == kind.ResolveFieldName(name) })
-		if at < 0 {
-			names := make([]string, 0, len(known))
-			for _, column := range known {
-				names = append(names, column.Name)
-			}
-			return nil, fault.New(
-				fault.Invalid, op,
-				i18n.T(
-					"api.unknownColumn", "The record type “{{.kind}}” has no column “{{.column}}”. Available: {{.available}}.", "kind",
-					i18n.Term(kind.Label), "column", name, "available", strings.Join(names, ", "),
-				),
-			)
-		}
-		column := known[at]
-		if i < len(headings) {
-			column.Heading, column.Label = headings[i], i18n.Verbatim(headings[i])
-		}
-		columns = append(columns, column)
-	}
-	return columns, nil
 }

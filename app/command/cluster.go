@@ -9,7 +9,6 @@ import (
 	"net/url"
 	"slices"
 	"strings"
-	"text/tabwriter"
 	"time"
 
 	"github.com/google/uuid"
@@ -104,7 +103,7 @@ func (c *client) inviteeRoleNotice(ctx context.Context, request site.InviteReque
 			"command.inviteeNew", "The new person gets the Technician role, or the Administrator role if the cluster has no people yet.",
 		)
 	}
-	var person api.RecordDetail
+	var person site.RecordDetail
 	if err := c.call(ctx, http.MethodGet, "/records/"+request.Person, nil, &person); err != nil {
 		// The invitation exists and is shown only once, so this must not fail the command.
 		return i18n.T("command.inviteeUnknown", "If the person has no role yet, they get the Technician role by joining.")
@@ -219,15 +218,14 @@ func (e *environment) membersCommand() *cobra.Command {
 
 // printMembers prints the nodes as a table, followed by any notice, such as that there is no leader.
 func printMembers(w printer, members site.Members) {
-	table := tabwriter.NewWriter(w, 0, 4, 2, ' ', 0)
-	fmt.Fprintln(table, w.headings(
+	table := w.table(
 		i18n.T("command.columnID", "ID"),
 		i18n.T("command.columnName", "Name"),
 		i18n.T("command.columnAddress", "Address"),
 		i18n.T("command.columnVoter", "Voter"),
 		i18n.T("command.columnLeader", "Leader"),
 		i18n.T("command.columnReachable", "Reachable"),
-	))
+	)
 	for _, m := range members.Members {
 		fmt.Fprintf(
 			table, "%s\t%s\t%s\t%s\t%s\t%s\n", m.ID, m.Name, m.Address, w.text(yesNo(m.Voter)),
@@ -296,7 +294,7 @@ func (e *environment) statusCommand() *cobra.Command {
 					if status.Outage == nil {
 						return
 					}
-					var delays api.Delays
+					var delays site.Delays
 					if err := conn.call(c.Context(), http.MethodGet, "/sync/delays", nil, &delays); err != nil {
 						w.println(fault.MessageOf(err)) // the status is printed already, so the command does not fail
 						return
@@ -351,14 +349,13 @@ func printStatus(w printer, status *api.Status, zone *time.Location, labels kind
 		}
 	}
 	fmt.Fprintln(w)
-	table := tabwriter.NewWriter(w, 0, 4, 2, ' ', 0)
-	fmt.Fprintln(table, w.headings(
+	table := w.table(
 		i18n.T("command.columnSpace", "Space"),
 		i18n.T("command.columnGeneration", "Generation"),
 		i18n.T("command.columnCommit", "Commit"),
 		i18n.T("command.columnPending", "Pending"),
 		i18n.T("command.columnDigest", "Digest"),
-	))
+	)
 	unlisted := status.Waiting // a space is only listed after its first commit
 	for _, s := range status.Spaces {
 		name := cmp.Or(w.text(s.Label), s.Space) // a running Holdfast of an earlier release sends no label
@@ -405,8 +402,8 @@ func printStatus(w printer, status *api.Status, zone *time.Location, labels kind
 }
 
 // printDelays prints the work that is known to wait for the end of an outage, and whether emergency senders are within reach.
-func printDelays(w printer, delays *api.Delays) {
-	table := tabwriter.NewWriter(w, 0, 4, 2, ' ', 0)
+func printDelays(w printer, delays *site.Delays) {
+	table := w.table()
 	fmt.Fprintln(table, "\n"+w.headings(i18n.T("command.columnDelayed", "Delayed"), i18n.T("command.columnCount", "Count")))
 	for _, delay := range delays.Delays {
 		if delay.Count != nil && *delay.Count > 0 {
@@ -429,13 +426,13 @@ func (e *environment) doctorCommand() *cobra.Command {
 		Use: "doctor", Short: e.text(i18n.T("command.doctorShort", "Check all data on this device")), Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return e.withClient(c.Context(), func(conn *client) error {
-				var report api.DoctorReport
+				var report site.DoctorReport
 				if err := conn.call(c.Context(), http.MethodPost, "/doctor", nil, &report); err != nil {
 					return err
 				}
 				unhealthy := slices.ContainsFunc(report.Checks, func(check site.Check) bool { return !check.OK })
 				err := e.print(report, func(w printer) {
-					table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+					table := w.table()
 					defer table.Flush()
 					for _, check := range report.Checks {
 						fmt.Fprintf(

@@ -9,7 +9,6 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
 )
 
@@ -33,26 +32,6 @@ func (s *Server) ListPage(ctx context.Context, in *site.ListInput, kind string, 
 // ByID is the path parameter that identifies a record.
 type ByID struct {
 	ID string `path:"id" format:"uuid"`
-}
-
-// LoadRecord returns the site's services and the record with the id in text. A missing record fails as in NotFoundError, and
-// one that the reader may not see with desk.Restricted.
-func (s *Server) LoadRecord(ctx context.Context, op, text string) (*site.Services, *record.State, error) {
-	v, err := s.Services(ctx, op)
-	if err != nil {
-		return nil, nil, err
-	}
-	id, err := site.ParseID(text)
-	if err != nil {
-		return nil, nil, err
-	}
-	state, err := v.Store.View(id)
-	if err == nil && state == nil {
-		err = v.NotFoundError(ctx, op, id)
-	} else if err == nil {
-		err = site.CheckReadable(v, op, state)
-	}
-	return v, state, err
 }
 
 // Host is the running program, which provides the services of its site.

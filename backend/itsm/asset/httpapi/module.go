@@ -138,8 +138,8 @@ func register(router *web.Router, s *web.Server) {
 	web.HandlePhoneAction(router, "asset-location", "Correct the location of an asset", assetservice.CorrectLocation)
 
 	web.HandlePhoneData(router, "parts", "Get the consumables that can be used on a visit", assetservice.BuildPhoneParts)
-	web.HandlePhoneAction(router, "book-part", "Take a visit's part from stock, or return it", routes{s}.bookPartFromPhone)
-	web.HandlePhoneAction(router, "link-asset", "Link a scanned asset to a job", routes{s}.linkAssetFromPhone)
+	web.HandlePhoneAction(router, "book-part", "Take a visit's part from stock, or return it", bookPartFromPhone)
+	web.HandlePhoneAction(router, "link-asset", "Link a scanned asset to a job", linkAssetFromPhone)
 }
 
 // routeClasses says who may call each of these routes.

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	assetservice "holdfast/backend/itsm/asset/service"
-	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
 )
 
@@ -15,18 +15,18 @@ type PhoneBookingInput struct {
 }
 
 // bookPartFromPhone changes a consumable's stock and the visit's parts together.
-func (s routes) bookPartFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneBookingInput) error {
-	usedFor, err := ticketapi.LoadVisit(ctx, s.Server, action.Record)
+func bookPartFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneBookingInput) error {
+	usedFor, err := ticketservice.LoadVisit(ctx, v, action.Record)
 	if err != nil {
 		return err
 	}
 	return assetservice.BookPart(ctx, v.NewReadContext(), usedFor, in.Supply, in.Used)
 }
 
-func (s routes) linkAssetFromPhone(
+func linkAssetFromPhone(
 	ctx context.Context, v *site.Services, action site.PhoneAction, in *assetservice.PhoneAssetLinkInput,
 ) error {
-	job, err := ticketapi.LoadJob(ctx, s.Server, action.Record.String())
+	job, err := ticketservice.LoadJob(ctx, v, action.Record.String())
 	if err != nil {
 		return err
 	}

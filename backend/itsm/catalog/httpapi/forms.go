@@ -4,7 +4,7 @@ import (
 	"context"
 
 	catalogservice "holdfast/backend/itsm/catalog/service"
-	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	integrationservice "holdfast/backend/itsm/integration/service"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
 )
@@ -44,7 +44,7 @@ func submitForm(ctx context.Context, r *site.ReadContext, in *catalogservice.Req
 	if err != nil {
 		return none, err
 	}
-	return ticketapi.BuildTicketView(ctx, r.Services, state)
+	return integrationservice.BuildTicketView(ctx, r.Services, state)
 }
 
 // IncompleteAnswers is the current version of a request's form, with the answers that are still valid.
@@ -84,5 +84,5 @@ func completeAnswers(ctx context.Context, r *site.ReadContext, in *completeAnswe
 	if request, err = catalogservice.CompleteAnswers(ctx, r.Desk, r.Actor, request, in.Body.Answers); err != nil {
 		return none, err
 	}
-	return ticketapi.BuildTicketView(ctx, r.Services, request)
+	return integrationservice.BuildTicketView(ctx, r.Services, request)
 }

@@ -1,15 +1,8 @@
 package httpapi
 
 import (
-	"cmp"
 	"context"
-	"net/http"
 
-	"holdfast/backend/core/fault"
-	"holdfast/backend/core/i18n"
-	"holdfast/backend/desk"
-	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/reporting"
 	reportingservice "holdfast/backend/itsm/reporting/service"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
@@ -23,22 +16,6 @@ type measureInput struct {
 	}
 }
 
-// registerTargets adds the routes that list service targets with their attainment, return a record's metric, and measure an improvement.
-func (s routes) registerTargets(router *web.Router) {
-	web.Handle(
-		router, http.MethodGet, "/targets", "list-targets", "List the agreed targets and whether they are met",
-		web.WithReadContext(s.Server, web.Localized(reportingservice.ListTargets)),
-	)
-	web.Handle(
-		router, http.MethodGet, "/records/{id}/gauge", "gauge", "Compute a record's metric and compare it with its target",
-		web.WithReadContext(s.Server, web.Localized(getGauge)),
-	)
-	web.Handle(
-		router, http.MethodPost, "/improvements/{id}/measure", "measure", "Save the metric's current value as the baseline or the result",
-		web.WithReadContext(s.Server, web.Localized(measureImprovement)),
-	)
-}
-
 // getGauge evaluates the metric that a record of any kind specifies against that record's target.
 func getGauge(ctx context.Context, r *site.ReadContext, in *web.LocalizedByID, localizer site.Localizer) (reportingservice.Gauge, error) {
 	state, err := r.FindAny(ctx, in.ID)
@@ -48,25 +25,6 @@ func getGauge(ctx context.Context, r *site.ReadContext, in *web.LocalizedByID, l
 	return reportingservice.ComputeGauge(ctx, r, state, reportingservice.ReportParamsOf(state), localizer), nil
 }
 
-// measureImprovement computes an improvement's metric and saves the value in the record as its baseline or result. It fails with
-// fault.Invalid if the period has no data.
 func measureImprovement(ctx context.Context, r *site.ReadContext, in *measureInput, localizer site.Localizer) (site.RecordView, error) {
-	state, err := r.Find(ctx, reporting.KindImprovement, in.ID)
-	if err != nil {
-		return site.RecordView{}, err
-	}
-	report, err := reportingservice.ComputeReport(
-		ctx, r, state.Text(reporting.FieldMetric), reportingservice.ReportParamsOf(state), reportingservice.DrillDown{}, localizer,
-	)
-	if err != nil || report.Total == nil {
-		return site.RecordView{}, cmp.Or[error](
-			err,
-			fault.New(
-				fault.Invalid, "api.measure",
-				i18n.T("reporting.nothingToMeasure", "There is no data to measure in this period. Choose a longer period."),
-			),
-		)
-	}
-	measured := state.SetMutation(in.Body.As, record.Text(report.Text+" ("+report.Period+")"))
-	return r.RecordResponse(r.Desk.Edit(ctx, r.Actor, desk.Intent{Record: state.ID, Mutations: []record.Mutation{measured}}))
+	return reportingservice.MeasureImprovement(ctx, r, in.ID, in.Body.As, localizer)
 }

@@ -2,70 +2,23 @@ package httpapi
 
 import (
 	"context"
-	"strconv"
-	"strings"
-	"time"
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/core/i18n"
-	"holdfast/backend/engine/trait"
-	"holdfast/backend/format/pdf"
 	ticketservice "holdfast/backend/itsm/ticket/service"
-	"holdfast/backend/site"
 	"holdfast/backend/web"
 )
 
-// registerVisitReport adds the route to print the report of a record's field visits.
-func (s routes) registerVisitReport(router *web.Router) {
-	web.HandleDownload(
-		router, "/records/{id}/visits/report", "visit-report",
-		"Download the visit report for a record, with times, parts, photos and signatures", site.MediaPDF, s.visitReport,
-	)
-}
-
-// visitReport returns a PDF of all visits for a job, with times, work done, parts, photos and signatures.
-func (s routes) visitReport(ctx context.Context, in *web.PDFInput) (*huma.StreamResponse, error) {
-	v, state, localizer, p, err := s.BeginPDF(ctx, "api.visitReport", in)
-	if err != nil {
-		return nil, err
-	}
-	visits, err := ticketservice.BuildJobVisits(v, state)
-	if err != nil {
-		return nil, err
-	}
-	day := v.Now()
-	if len(visits.Visits) > 0 {
-		if first := visits.Visits[0]; ticketservice.VisitStart(&first) != nil {
-			day = *ticketservice.VisitStart(&first)
+func visitReport(s *web.Server) func(context.Context, *web.PDFInput) (*huma.StreamResponse, error) {
+	return func(ctx context.Context, in *web.PDFInput) (*huma.StreamResponse, error) {
+		v, state, localizer, p, err := s.BeginPDF(ctx, "api.visitReport", in)
+		if err != nil {
+			return nil, err
 		}
-	}
-	p.Title(strings.TrimSpace(localizer.Text(i18n.T("visit.report", "Visit report"))+" "+v.NumberOf(state)), visits.Job.Title)
-	p.Fields(ticketservice.JobFacts(&visits, localizer, day))
-	if text := state.Shown(trait.FieldDescription).AsText(); text != "" {
-		p.Heading(localizer.Text(i18n.T("visit.description", "Reported issue")))
-		p.Markdown(v.Desk.Approvals().FormOf(state).Display(text, localizer.Locale), true)
-	}
-	ticketservice.PrintTimes(p, &visits, localizer, day)
-	ticketservice.PrintTimeEntries(p, &visits, localizer)
-	ticketservice.PrintWork(v, p, state, &visits, localizer)
-	if len(visits.Parts) > 0 {
-		p.Heading(localizer.Text(i18n.T("visit.partsUsed", "Parts used")))
-		table := pdf.Table{
-			Headings: []string{localizer.Text(i18n.T("visit.quantity", "Quantity")), localizer.Text(i18n.T("visit.part", "Part"))},
+		name, p, err := ticketservice.PrintVisitReport(v, p, state, localizer)
+		if err != nil {
+			return nil, err
 		}
-		for _, text := range visits.Parts {
-			amount, name, _ := strings.Cut(text, " × ")
-			if value, err := strconv.ParseFloat(amount, 64); err == nil {
-				if _, decimals, isFraction := strings.Cut(amount, "."); isFraction {
-					amount = localizer.Number(value, len(decimals))
-				}
-			}
-			table.Rows = append(table.Rows, []string{amount, name})
-		}
-		p.Table(table)
+		return web.DownloadPDF(name, p)
 	}
-	ticketservice.PrintPhotos(v, p, state, &visits, localizer)
-	ticketservice.PrintSignatures(v, p, state, &visits, localizer)
-	return web.DownloadPDF(v.NumberOf(state)+" "+visits.Job.Title+" "+day.In(localizer.Location).Format(time.DateOnly), p)
 }
