@@ -1,3 +1,5 @@
+import { diffArrays } from 'diff';
+
 /** A run of text in a diff: unchanged, added or removed. */
 export interface DiffSegment {
   op: ' ' | '+' | '-';
@@ -11,8 +13,8 @@ interface Word {
   whole: string;
 }
 
-/** The largest LCS table to compute. For larger texts, everything between the common prefix and suffix counts as changed. */
-const cellsMax = 4_000_000;
+/** The most pairs of words to compare. For larger texts, everything between the common prefix and suffix counts as changed. */
+const pairsMax = 4_000_000;
 
 /** Splits a text into words with their trailing whitespace. Leading whitespace is a word of its own. */
 function tokenise(text: string): Word[] {
@@ -23,7 +25,7 @@ function tokenise(text: string): Word[] {
 
 /**
  * Maps each word of the older text to its index in the newer one, or to -1, using the longest common subsequence. If
- * that needs a table of more than `cellsMax` cells, only the common prefix and suffix are matched.
+ * that may compare more than `pairsMax` pairs, only the common prefix and suffix are matched.
  */
 function alignWords(older: readonly Word[], newer: readonly Word[]): number[] {
   const found = older.map(() => -1);
@@ -33,21 +35,14 @@ function alignWords(older: readonly Word[], newer: readonly Word[]): number[] {
   let [oldEnd, newEnd] = [older.length, newer.length];
   while (oldEnd > start && newEnd > start && older[oldEnd - 1]?.key === newer[newEnd - 1]?.key)
     found[--oldEnd] = --newEnd;
-  const [rows, columns] = [oldEnd - start, newEnd - start];
-  if (rows === 0 || columns === 0 || rows * columns > cellsMax) return found;
-  const width = columns + 1;
-  const longest = new Uint16Array((rows + 1) * width);
-  const at = (i: number, j: number) => longest[i * width + j] ?? 0;
-  for (let i = rows - 1; i >= 0; i--) {
-    for (let j = columns - 1; j >= 0; j--) {
-      longest[i * width + j] =
-        older[start + i]?.key === newer[start + j]?.key ? at(i + 1, j + 1) + 1 : Math.max(at(i + 1, j), at(i, j + 1));
-    }
-  }
-  for (let i = 0, j = 0; i < rows && j < columns;) {
-    if (older[start + i]?.key === newer[start + j]?.key) found[start + i++] = start + j++;
-    else if (at(i + 1, j) >= at(i, j + 1)) i++;
-    else j++;
+  if ((oldEnd - start) * (newEnd - start) > pairsMax) return found;
+  const keys = (words: readonly Word[], end: number) => words.slice(start, end).map(({ key }) => key);
+  const changes = diffArrays(keys(older, oldEnd), keys(newer, newEnd));
+  let [i, j] = [start, start];
+  for (const { added, removed, count } of changes) {
+    if (added) j += count;
+    else if (removed) i += count;
+    else for (let n = 0; n < count; n++) found[i++] = j++;
   }
   return found;
 }
