@@ -2,13 +2,10 @@
 import type {
   WriteBundleRequest,
   MutationRequest,
-  Choice,
   FieldValue,
   FieldView,
   FilePolicy,
-  FormState,
   ImportRequest,
-  LinkType,
   RecordList,
   EntryInputBody,
 } from './api.gen';
@@ -45,9 +42,6 @@ export type Mutation =
 
 export type FieldType = FieldView['type'];
 export type FieldRule = FieldView['rule'];
-export type Phase = NonNullable<Choice['phase']>;
-export type Meaning = Pick<LinkType, 'as' | 'label'>;
-export type AnswerError = FormState['wrong'][string];
 export type FileRetention = FilePolicy['keep'];
 export type BundleCommits = NonNullable<WriteBundleRequest['commits']>;
 export type ImportFormat = ImportRequest['as'];

@@ -92,7 +92,7 @@ function CopyTextButton({ label, value }: { label: string; value: string }) {
     <CopyButton value={value}>
       {({ copied, copy }) => (
         <Button variant="default" onClick={copy}>
-          {copied ? t.changes.copied : label}
+          {copied ? t.common.copied : label}
         </Button>
       )}
     </CopyButton>

@@ -1,7 +1,7 @@
 import { Button, Checkbox, FileButton, Group as Row } from '@mantine/core';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
-import type { Holiday } from '@/bridge/api.gen';
+import type { Holiday, Holidays } from '@/bridge/api.gen';
 import { dayOf } from '@/lib/days';
 import { decodeTextFile } from '@/lib/textEncoding';
 import { useNow } from '@/state/clock';
@@ -11,12 +11,6 @@ import { Dialog } from '@/ui/Dialog';
 import { type UpdateValue, getMappings, type Mapping, getString } from './formValue';
 import classes from './sla.module.css';
 
-interface ParsedHolidays {
-  days: Holiday[];
-  left: number;
-  lastYear: number | undefined;
-}
-
 /**
  * A button that reads holidays from an iCalendar file and opens a dialog for choosing which of them to add to the
  * business calendar. It warns if all chosen days are in the past.
@@ -24,7 +18,7 @@ interface ParsedHolidays {
 export function HolidayFile({ change }: { change: UpdateValue }) {
   const t = useText();
   const today = dayOf(useNow());
-  const [parsed, setParsed] = useState<ParsedHolidays | null>(null);
+  const [parsed, setParsed] = useState<Holidays | null>(null);
   const [chosen, setChosen] = useState<ReadonlySet<Holiday>>(new Set());
   const loadFile = async (file: File | null) => {
     if (file === null) return;

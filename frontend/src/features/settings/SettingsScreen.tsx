@@ -240,7 +240,7 @@ function About() {
   const folder = setup?.dataFolder ?? '';
   const copy = () => {
     navigator.clipboard.writeText(folder).then(() => {
-      toast({ tone: 'good', message: t.settings.copied });
+      toast({ tone: 'good', message: t.common.copied });
     }, toastError);
   };
   const facts: [name: string, value: ReactNode][] = [

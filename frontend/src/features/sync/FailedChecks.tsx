@@ -36,7 +36,7 @@ export function FailedChecks({ checks, mayManage, mayCreateKey, openTab, open, r
   if (failed.length === 0) return null;
   const copy = (check: Check) => {
     navigator.clipboard.writeText(`${check.sentence} (${check.name})`).then(() => {
-      toast({ tone: 'good', message: t.clusterHealth.copied });
+      toast({ tone: 'good', message: t.common.copied });
     }, toastError);
   };
   const remedyActions: Record<Remedy, (check: Check) => void> = {

@@ -580,7 +580,6 @@ export interface Messages {
     sendNotice: string;
     copyText: string;
     copyAddresses: string;
-    copied: string;
     rowsBy: string;
     groupings: {
       services: string;
@@ -855,7 +854,6 @@ export interface Messages {
     health: string;
     healthy: string;
     problemCount: (values: { count: number }) => string;
-    copied: string;
     checkAgain: string;
     title: string;
     hint: string;
@@ -939,8 +937,6 @@ export interface Messages {
     draftDiskFull: string;
     draftNotSaved: string;
     discardDraft: string;
-    required: string;
-    optional: string;
     nothingFound: string;
     typeToSearch: string;
     unknownPerson: string;
@@ -955,9 +951,7 @@ export interface Messages {
     saveHint: string;
     timeOf: (values: { label: string }) => string;
     saveHintLong: string;
-    undone: string;
     nothingToUndo: string;
-    records: (values: { count: number }) => string;
     selected: (values: { count: number }) => string;
     write: string;
     preview: string;
@@ -975,12 +969,10 @@ export interface Messages {
     removeFilter: (values: { name: string }) => string;
     actions: string;
     name: string;
-    code: string;
     minutes: string;
     download: string;
     choose: string;
     retireConfirm: string;
-    of: string;
     quoted: (values: { text: string }) => string;
     controlKey: string;
     clearSelection: string;
@@ -1022,7 +1014,6 @@ export interface Messages {
     message: string;
     messageHint: string;
     messageMissing: string;
-    publishing: string;
     discard: string;
     confirmDiscard: (values: { count: number }) => string;
     nothingTitle: string;
@@ -1076,8 +1067,6 @@ export interface Messages {
       removed: string;
       changed: string;
     };
-    before: string;
-    after: string;
     showChanges: string;
     revert: string;
     confirmRevert: string;
@@ -1085,7 +1074,6 @@ export interface Messages {
     noHistory: string;
     noDifference: string;
     chooseVersion: string;
-    published: string;
     notPublished: string;
     versions: string;
     runbookEmpty: string;
@@ -2740,7 +2728,6 @@ export interface Messages {
     historyEntries: string;
     none: string;
     files: string;
-    why: string;
     skipReasons: string;
     errors: (values: { count: number }) => string;
     errorsHint: string;
@@ -5354,7 +5341,6 @@ export interface Messages {
     version: string;
     dataFolder: string;
     copy: string;
-    copied: string;
     site: string;
     device: string;
     person: string;
@@ -5465,15 +5451,12 @@ export interface Messages {
     previous: string;
     select: string;
     openRow: string;
-    first: string;
-    last: string;
     resolveSelected: string;
     editRow: string;
     assign: string;
     status: string;
     reply: string;
     note: string;
-    take: string;
     print: string;
     zoom: {
       in: string;
@@ -5864,7 +5847,6 @@ export interface Messages {
     site: string;
     enrolled: string;
     lastSeen: string;
-    revoked: string;
     devicesEmpty: string;
     member: string;
     voter: string;
@@ -5898,7 +5880,6 @@ export interface Messages {
     addresses: string;
     done: string;
     embeddedHint: string;
-    waitingCount: (values: { count: number }) => string;
     initialSync: string;
     downloaded: (values: { count: number; total: number }) => string;
     downloadRate: (values: { duration: string; perSecond: number }) => string;
@@ -6058,7 +6039,6 @@ export interface Messages {
     accept: string;
     acceptHint: string;
     assignToMe: string;
-    taken: string;
     assignToMeHint: string;
     changeStatus: string;
     moveTo: (values: { status: string }) => string;
@@ -6076,7 +6056,6 @@ export interface Messages {
       breached: string;
       cancelled: string;
     };
-    lateBy: (values: { time: string }) => string;
     provisionalHint: string;
     createdBy: (values: { person: string }) => string;
     articlesForText: string;
@@ -6106,8 +6085,6 @@ export interface Messages {
     sinceDecided: string;
     dismiss: string;
     useText: string;
-    watchers: string;
-    imported: string;
     historyEmpty: string;
     fieldCount: (values: { count: number }) => string;
     andMore: string;
@@ -6119,7 +6096,6 @@ export interface Messages {
       poison: string;
     };
     device: string;
-    template: string;
     priorityWhy: string;
     priorityChosen: string;
     priorityOverride: string;
@@ -6128,14 +6104,11 @@ export interface Messages {
     dueReset: string;
     more: string;
     fewer: string;
-    saved: string;
     transitionTitle: (values: { status: string }) => string;
     previous: string;
     next: string;
     copyLink: string;
-    nobody: string;
     reason: string;
-    counted: string;
     holdReasonHidden: string;
     notSentYet: string;
     sendAndSetStatus: string;
@@ -6190,9 +6163,7 @@ export interface Messages {
     category: string;
     site: string;
     service: string;
-    tags: string;
     kind: string;
-    caller: string;
     incident: string;
     request: string;
     emptyOpen: string;
