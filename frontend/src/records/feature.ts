@@ -172,6 +172,11 @@ export function standardRoutes(path: string): Required<Pick<KindConfig, 'list' |
   return { list: { to: path }, page: `${path}/$id`, form: { to: `${path}/new` } };
 }
 
+/** Configures a built-in kind with the messages of its name, and the conventional routes under a base path. */
+export function standardKind(kind: keyof Catalogue['kinds'], icon: Icon, path: string) {
+  return { kind, icon, texts: (t: Catalogue): KindTexts => t.kinds[kind], ...standardRoutes(path) };
+}
+
 /** Returns the navigation entry for the list of a kind. */
 export function listEntry({ kind, list, texts, icon }: KindConfig): NavEntry {
   return { ...list, label: (t) => texts(t).plural, synonyms: (t) => lookUp(t.synonyms.kinds, kind) ?? '', icon };

@@ -1,5 +1,5 @@
 import { IconDevices } from '@tabler/icons-react';
-import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
+import { standardKind, type Feature, type KindConfig } from '@/records/feature';
 import { lazyComponents } from '@/records/lazyComponents';
 import { recordScreens } from '@/records/page/screens';
 
@@ -18,10 +18,7 @@ const {
 } = lazyComponents(() => import('./components'));
 
 const assets: KindConfig = {
-  kind: 'asset',
-  icon: IconDevices,
-  texts: (t) => t.kinds.asset,
-  ...standardRoutes('/assets'),
+  ...standardKind('asset', IconDevices, '/assets'),
   inNewMenu: true,
   columns: ['number', 'title', 'class', 'status', 'user', 'location', 'asset_tag', 'serial'],
   filters: ['status', 'class', 'location', 'user'],

@@ -1,17 +1,14 @@
 import { IconLayoutGrid } from '@tabler/icons-react';
 import { firstParam } from '@/lib/search';
 import type { Catalogue } from '@/lib/i18n';
-import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
+import { standardKind, type Feature, type KindConfig } from '@/records/feature';
 import { lazyComponents } from '@/records/lazyComponents';
 import { recordScreens } from '@/records/page/screens';
 
 const { NewServiceScreen, RequestScreen, ServiceCard, ServiceScreen } = lazyComponents(() => import('./components'));
 
 const services: KindConfig = {
-  kind: 'service',
-  icon: IconLayoutGrid,
-  texts: (t) => t.kinds.service,
-  ...standardRoutes('/catalogue'),
+  ...standardKind('service', IconLayoutGrid, '/catalogue'),
   inNewMenu: true,
   columns: ['number', 'title', 'stage', 'category', 'owner', 'team', 'changedAt'],
   start: { view: 'all', sort: 'title', as: 'cards' },

@@ -1,6 +1,6 @@
 import { IconReplace } from '@tabler/icons-react';
 import { ChangeNav } from '@/entities/change/ChangeNav';
-import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
+import { standardKind, type Feature, type KindConfig } from '@/records/feature';
 import { lazyComponents } from '@/records/lazyComponents';
 import { recordScreens } from '@/records/page/screens';
 
@@ -8,10 +8,7 @@ const { Announcement, BackoutPlan, ChangeOutcome, RiskAssessment, ScheduleConfli
   lazyComponents(() => import('./components'));
 
 const changes: KindConfig = {
-  kind: 'change',
-  icon: IconReplace,
-  texts: (t) => t.kinds.change,
-  ...standardRoutes('/changes'),
+  ...standardKind('change', IconReplace, '/changes'),
   inNewMenu: true,
   tracksTime: true,
   columns: ['number', 'title', 'status', 'type', 'risk', 'start', 'implementer'],

@@ -11,7 +11,7 @@ import {
 import type { ComponentType } from 'react';
 import { MessageLog } from '@/entities/connection/MessageLog';
 import type { Catalogue } from '@/lib/i18n';
-import { type Feature, type KindConfig, listEntry, standardRoutes } from '@/records/feature';
+import { type Feature, type KindConfig, listEntry, standardKind, standardRoutes } from '@/records/feature';
 import { lazyComponents } from '@/records/lazyComponents';
 import { recordScreens } from '@/records/page/screens';
 
@@ -35,20 +35,14 @@ const {
 const list = { to: '/connections' };
 
 const mailboxes: KindConfig = {
-  kind: 'mailbox',
-  icon: IconMail,
-  texts: (t) => t.kinds.mailbox,
-  ...standardRoutes('/connections/mailboxes'),
+  ...standardKind('mailbox', IconMail, '/connections/mailboxes'),
   alwaysShownFields: ['restrict_tickets_to', 'paused'],
   topSections: [ConnectionStatus, SecretInput, MailboxTestSection, MessageLog],
   list,
 };
 
 const portals: KindConfig = {
-  kind: 'portal',
-  icon: IconWorld,
-  texts: (t) => t.kinds.portal,
-  ...standardRoutes('/connections/portals'),
+  ...standardKind('portal', IconWorld, '/connections/portals'),
   formFields: [
     'title',
     'description',
@@ -67,10 +61,7 @@ const portals: KindConfig = {
 const phoneFields = ['allow_phones', 'phone_session_days', 'phone_restricted', 'phone_push'];
 
 const browserAccess: KindConfig = {
-  kind: 'browser_access',
-  icon: IconBrowser,
-  texts: (t) => t.kinds.browser_access,
-  ...standardRoutes('/connections/browser-access'),
+  ...standardKind('browser_access', IconBrowser, '/connections/browser-access'),
   formFields: [
     'title',
     'url',
@@ -133,10 +124,7 @@ const googleDirectories: KindConfig = {
 };
 
 const webhooks: KindConfig = {
-  kind: 'webhook',
-  icon: IconWebhook,
-  texts: (t) => t.kinds.webhook,
-  ...standardRoutes('/connections/webhooks'),
+  ...standardKind('webhook', IconWebhook, '/connections/webhooks'),
   formFields: ['title', 'url', 'hook_kinds'],
   initial: { hook_kinds: ['incident', 'request'] },
   alwaysShownFields: ['hook_teams', 'paused'],
@@ -145,10 +133,7 @@ const webhooks: KindConfig = {
 };
 
 const channels: KindConfig = {
-  kind: 'channel',
-  icon: IconBellRinging,
-  texts: (t) => t.kinds.channel,
-  ...standardRoutes('/connections/channels'),
+  ...standardKind('channel', IconBellRinging, '/connections/channels'),
   topSections: [ConnectionStatus, ChannelSettingsSection, TestMessage, MessageLog],
   sectionFields: [
     'channel_type',
@@ -171,10 +156,7 @@ const channels: KindConfig = {
 };
 
 const tokens: KindConfig = {
-  kind: 'script_token',
-  icon: IconKey,
-  texts: (t) => t.kinds.script_token,
-  ...standardRoutes('/connections/tokens'),
+  ...standardKind('script_token', IconKey, '/connections/tokens'),
   formFields: ['title', 'acts_as', 'token_rights', 'token_kinds', 'token_restricted', 'token_until'],
   columns: ['title', 'acts_as', 'token_rights', 'token_until'],
   initial: { token_rights: 'read' },

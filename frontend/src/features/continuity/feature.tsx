@@ -1,6 +1,6 @@
 import { IconFirstAidKit, IconHourglass, IconLifebuoy, IconPhoneCall, IconPlugConnectedX } from '@tabler/icons-react';
 import { ContinuityNav } from '@/entities/continuity/ContinuityNav';
-import { type Feature, type KindConfig, listEntry, standardRoutes } from '@/records/feature';
+import { type Feature, type KindConfig, listEntry, standardKind } from '@/records/feature';
 import { lazyComponents } from '@/records/lazyComponents';
 import { recordScreens } from '@/records/page/screens';
 import { impactFields } from './impactGrades';
@@ -12,10 +12,7 @@ const { ContactsScreen, EmergencyPackScreen, ImpactAnalysis, OfflineScreen, Over
 const analysisFields = ['service', 'bia_asset', 'rto_minutes', 'rpo_minutes', 'bia_needs', 'hourly_loss'];
 
 const analyses: KindConfig = {
-  kind: 'bia',
-  icon: IconHourglass,
-  texts: (t) => t.kinds.bia,
-  ...standardRoutes('/continuity/analyses'),
+  ...standardKind('bia', IconHourglass, '/continuity/analyses'),
   columns: ['number', 'title', 'service', 'rto_minutes', 'rpo_minutes', 'owner'],
   formFields: ['title', ...analysisFields, 'least_service'],
   alwaysShownFields: analysisFields,
@@ -25,10 +22,7 @@ const analyses: KindConfig = {
 };
 
 const roles: KindConfig = {
-  kind: 'plan_role',
-  icon: IconPhoneCall,
-  texts: (t) => t.kinds.plan_role,
-  ...standardRoutes('/continuity/contacts'),
+  ...standardKind('plan_role', IconPhoneCall, '/continuity/contacts'),
   formFields: ['title', 'held_by', 'role_deputy', 'called_by', 'hotline'],
   alwaysShownFields: ['hotline'],
 };

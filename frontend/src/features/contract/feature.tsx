@@ -1,5 +1,5 @@
 import { IconBuildingStore, IconFileText, IconKey } from '@tabler/icons-react';
-import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
+import { standardKind, type Feature, type KindConfig } from '@/records/feature';
 import { lazyComponents } from '@/records/lazyComponents';
 import { BillingHistory } from '@/entities/reports/BillingHistory';
 import { recordScreens } from '@/records/page/screens';
@@ -9,10 +9,7 @@ const { ContractNav, ContractTerms, LicencePosition, RenewalsScreen, SupplierSco
 );
 
 const contracts: KindConfig = {
-  kind: 'contract',
-  icon: IconFileText,
-  texts: (t) => t.kinds.contract,
-  ...standardRoutes('/contracts'),
+  ...standardKind('contract', IconFileText, '/contracts'),
   inNewMenu: true,
   formFields: [
     'title',
@@ -37,10 +34,7 @@ const contracts: KindConfig = {
 };
 
 const licences: KindConfig = {
-  kind: 'licence',
-  icon: IconKey,
-  texts: (t) => t.kinds.licence,
-  ...standardRoutes('/licences'),
+  ...standardKind('licence', IconKey, '/licences'),
   inNewMenu: true,
   formFields: [
     'title',
@@ -65,10 +59,7 @@ const licences: KindConfig = {
 };
 
 const suppliers: KindConfig = {
-  kind: 'supplier',
-  icon: IconBuildingStore,
-  texts: (t) => t.kinds.supplier,
-  ...standardRoutes('/suppliers'),
+  ...standardKind('supplier', IconBuildingStore, '/suppliers'),
   inNewMenu: true,
   columns: ['number', 'title', 'owner', 'phone', 'email', 'customer_number'],
   listHeader: ContractNav,

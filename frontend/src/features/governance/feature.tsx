@@ -16,7 +16,7 @@ import {
   IconUserCheck,
   IconZoomCheck,
 } from '@tabler/icons-react';
-import { type Feature, type KindConfig, listEntry, standardRoutes } from '@/records/feature';
+import { type Feature, type KindConfig, listEntry, standardKind } from '@/records/feature';
 import { lazyComponents } from '@/records/lazyComponents';
 import { ListButton } from '@/records/page/ListButton';
 import { recordScreens } from '@/records/page/screens';
@@ -43,10 +43,7 @@ const {
 } = lazyComponents(() => import('./components'));
 
 const risks: KindConfig = {
-  kind: 'risk',
-  icon: IconFlame,
-  texts: (t) => t.kinds.risk,
-  ...standardRoutes('/governance/risks'),
+  ...standardKind('risk', IconFlame, '/governance/risks'),
   formFields: ['title', 'likelihood', 'risk_impact', 'owner', 'service', 'risk_loss', 'risk_rate'],
   columns: ['number', 'title', 'status', 'likelihood', 'risk_impact', 'owner'],
   filters: ['owner', 'service'],
@@ -57,19 +54,13 @@ const risks: KindConfig = {
 };
 
 const alternatives: KindConfig = {
-  kind: 'risk_alternative',
-  icon: IconArrowsSplit,
-  texts: (t) => t.kinds.risk_alternative,
-  ...standardRoutes('/governance/alternatives'),
+  ...standardKind('risk_alternative', IconArrowsSplit, '/governance/alternatives'),
   columns: ['title', 'of_risk', 'alternative_cost'],
   alwaysShownFields: ['alternative_cost', 'risk_loss', 'risk_rate'],
 };
 
 const controls: KindConfig = {
-  kind: 'control',
-  icon: IconShieldCheck,
-  texts: (t) => t.kinds.control,
-  ...standardRoutes('/governance/controls'),
+  ...standardKind('control', IconShieldCheck, '/governance/controls'),
   formFields: ['title', 'owner', 'serves', 'indicator', 'test_months', 'maturity', 'maturity_aim'],
   columns: ['number', 'title', 'serves', 'maturity', 'owner'],
   filters: ['owner', 'maturity'],
@@ -80,19 +71,13 @@ const controls: KindConfig = {
 };
 
 const evidence: KindConfig = {
-  kind: 'evidence',
-  icon: IconFileCheck,
-  texts: (t) => t.kinds.evidence,
-  ...standardRoutes('/governance/evidence'),
+  ...standardKind('evidence', IconFileCheck, '/governance/evidence'),
   columns: ['title', 'of_control', 'test_result', 'tested_on'],
   alwaysShownFields: ['valid_until'],
 };
 
 const accesses: KindConfig = {
-  kind: 'access',
-  icon: IconKey,
-  texts: (t) => t.kinds.access,
-  ...standardRoutes('/governance/accesses'),
+  ...standardKind('access', IconKey, '/governance/accesses'),
   formFields: ['access_holder', 'of_right', 'valid_until', 'description'],
   columns: ['number', 'title', 'status', 'valid_until'],
   filters: ['status', 'access_holder', 'of_right'],
@@ -102,10 +87,7 @@ const accesses: KindConfig = {
 };
 
 const rights: KindConfig = {
-  kind: 'access_right',
-  icon: IconLockAccess,
-  texts: (t) => t.kinds.access_right,
-  ...standardRoutes('/governance/rights'),
+  ...standardKind('access_right', IconLockAccess, '/governance/rights'),
   formFields: ['title', 'service', 'of_asset', 'owner', 'team', 'excludes'],
   columns: ['title', 'service', 'of_asset', 'owner'],
   alwaysShownFields: ['team', 'excludes'],
@@ -114,20 +96,14 @@ const rights: KindConfig = {
 };
 
 const reviews: KindConfig = {
-  kind: 'access_review',
-  icon: IconUserCheck,
-  texts: (t) => t.kinds.access_review,
-  ...standardRoutes('/governance/reviews'),
+  ...standardKind('access_review', IconUserCheck, '/governance/reviews'),
   formFields: ['title', 'due_on', 'owner', 'service'],
   columns: ['title', 'status', 'due_on', 'owner'],
   topSections: [AccessReview],
 };
 
 const audits: KindConfig = {
-  kind: 'audit',
-  icon: IconZoomCheck,
-  texts: (t) => t.kinds.audit,
-  ...standardRoutes('/governance/audits'),
+  ...standardKind('audit', IconZoomCheck, '/governance/audits'),
   formFields: ['title', 'audited_from', 'audited_until', 'owner', 'auditor', 'controls', 'sample_lists', 'sample_seed'],
   initial: { sample_lists: ['change', 'access'] },
   columns: ['number', 'title', 'status', 'audited_until', 'owner'],
@@ -137,19 +113,13 @@ const audits: KindConfig = {
 };
 
 const findings: KindConfig = {
-  kind: 'finding',
-  icon: IconFlag,
-  texts: (t) => t.kinds.finding,
-  ...standardRoutes('/governance/findings'),
+  ...standardKind('finding', IconFlag, '/governance/findings'),
   columns: ['number', 'title', 'status', 'finding_grade', 'due_on', 'owner'],
   alwaysShownFields: ['due_on'],
 };
 
 const policies: KindConfig = {
-  kind: 'policy',
-  icon: IconFileCertificate,
-  texts: (t) => t.kinds.policy,
-  ...standardRoutes('/governance/policies'),
+  ...standardKind('policy', IconFileCertificate, '/governance/policies'),
   formFields: ['title', 'policy_text', 'owner', 'review_on', 'must_read_teams', 'must_read'],
   columns: ['number', 'title', 'review_on', 'owner'],
   alwaysShownFields: ['policy_text', 'must_read_teams', 'must_read', 'review_on'],
@@ -157,10 +127,7 @@ const policies: KindConfig = {
 };
 
 const obligations: KindConfig = {
-  kind: 'obligation',
-  icon: IconGavel,
-  texts: (t) => t.kinds.obligation,
-  ...standardRoutes('/governance/obligations'),
+  ...standardKind('obligation', IconGavel, '/governance/obligations'),
   formFields: ['title', 'obligation_basis', 'clause', 'owner', 'review_on', 'controls', 'policies'],
   columns: ['title', 'clause', 'controls', 'review_on', 'owner'],
   alwaysShownFields: ['controls', 'policies', 'review_on'],
@@ -169,10 +136,7 @@ const obligations: KindConfig = {
 };
 
 const processing: KindConfig = {
-  kind: 'processing',
-  icon: IconDatabase,
-  texts: (t) => t.kinds.processing,
-  ...standardRoutes('/governance/processing'),
+  ...standardKind('processing', IconDatabase, '/governance/processing'),
   formFields: [
     'title',
     'processing_purpose',
@@ -189,10 +153,7 @@ const processing: KindConfig = {
 };
 
 const breaches: KindConfig = {
-  kind: 'data_breach',
-  icon: IconShieldExclamation,
-  texts: (t) => t.kinds.data_breach,
-  ...standardRoutes('/governance/breaches'),
+  ...standardKind('data_breach', IconShieldExclamation, '/governance/breaches'),
   formFields: ['title', 'aware_at', 'of_incident', 'data_subjects', 'data_categories', 'description'],
   columns: ['number', 'title', 'status', 'report_by', 'owner'],
   alwaysShownFields: ['people_told_at'],
@@ -201,10 +162,7 @@ const breaches: KindConfig = {
 };
 
 const retention: KindConfig = {
-  kind: 'retention_rule',
-  icon: IconEraser,
-  texts: (t) => t.kinds.retention_rule,
-  ...standardRoutes('/governance/retention'),
+  ...standardKind('retention_rule', IconEraser, '/governance/retention'),
   formFields: ['title', 'retained_list', 'retained_months', 'owner', 'review_on'],
   initial: { retained_list: 'incident' },
   columns: ['title', 'retained_list', 'retained_months'],

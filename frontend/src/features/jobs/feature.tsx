@@ -1,7 +1,7 @@
 import { IconCalendarUser, IconRoute } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
-import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
+import { standardKind, type Feature, type KindConfig } from '@/records/feature';
 import { lazyComponents } from '@/records/lazyComponents';
 import { NavCount } from '@/ui/NavCount';
 import { recordScreens } from '@/records/page/screens';
@@ -10,10 +10,7 @@ const { DayScreen, DispatchScreen, JobScreen } = lazyComponents(() => import('./
 
 /** Visits are recorded in the field or logged as time entries, and their list serves as the timesheet. */
 const visits: KindConfig = {
-  kind: 'visit',
-  icon: IconRoute,
-  texts: (t) => t.kinds.visit,
-  ...standardRoutes('/visits'),
+  ...standardKind('visit', IconRoute, '/visits'),
   columns: ['title', 'technician', 'set_off_at', 'arrived_at', 'left_at', 'travel_minutes', 'work_minutes', 'parts'],
 };
 

@@ -1,16 +1,13 @@
 import { IconBook2 } from '@tabler/icons-react';
 import type { Catalogue } from '@/lib/i18n';
-import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
+import { standardKind, type Feature, type KindConfig } from '@/records/feature';
 import { lazyComponents } from '@/records/lazyComponents';
 import { recordScreens } from '@/records/page/screens';
 
 const { ArticleScreen, NewArticleScreen } = lazyComponents(() => import('./components'));
 
 const articles: KindConfig = {
-  kind: 'article',
-  icon: IconBook2,
-  texts: (t) => t.kinds.article,
-  ...standardRoutes('/knowledge'),
+  ...standardKind('article', IconBook2, '/knowledge'),
   inNewMenu: true,
   columns: ['number', 'title', 'category', 'status', 'changedAt'],
   start: { view: 'all', sort: '-changedAt' },

@@ -1,16 +1,13 @@
 import { IconSpeakerphone } from '@tabler/icons-react';
 import { ContinuityNav } from '@/entities/continuity/ContinuityNav';
-import { type Feature, type KindConfig, listEntry, standardRoutes } from '@/records/feature';
+import { type Feature, type KindConfig, listEntry, standardKind } from '@/records/feature';
 import { lazyComponents } from '@/records/lazyComponents';
 import { recordScreens } from '@/records/page/screens';
 
 const { CommandPanel } = lazyComponents(() => import('./components'));
 
 const majors: KindConfig = {
-  kind: 'major_incident',
-  icon: IconSpeakerphone,
-  texts: (t) => t.kinds.major_incident,
-  ...standardRoutes('/continuity/majors'),
+  ...standardKind('major_incident', IconSpeakerphone, '/continuity/majors'),
   tracksTime: true,
   columns: ['number', 'title', 'status', 'major_lead'],
   formFields: ['title', 'of_incident'],

@@ -1,16 +1,13 @@
 import { IconGavel } from '@tabler/icons-react';
 import { ChangeNav } from '@/entities/change/ChangeNav';
-import { listEntry, standardRoutes, type Feature, type KindConfig } from '@/records/feature';
+import { listEntry, standardKind, type Feature, type KindConfig } from '@/records/feature';
 import { lazyComponents } from '@/records/lazyComponents';
 import { recordScreens } from '@/records/page/screens';
 
 const { Agenda } = lazyComponents(() => import('./components'));
 
 const meetings: KindConfig = {
-  kind: 'meeting',
-  icon: IconGavel,
-  texts: (t) => t.kinds.meeting,
-  ...standardRoutes('/meetings'),
+  ...standardKind('meeting', IconGavel, '/meetings'),
   columns: ['number', 'title', 'status', 'start', 'chair'],
   formFields: ['title', 'start', 'chair', 'least_risk', 'agenda_services'],
   topSections: [Agenda],

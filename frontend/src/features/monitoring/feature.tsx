@@ -1,5 +1,5 @@
 import { IconActivityHeartbeat, IconFilter, IconRadar, IconWebhook } from '@tabler/icons-react';
-import { type Feature, type KindConfig, listEntry, standardRoutes } from '@/records/feature';
+import { type Feature, type KindConfig, listEntry, standardKind } from '@/records/feature';
 import { lazyComponents } from '@/records/lazyComponents';
 import { recordScreens } from '@/records/page/screens';
 import { covers, rotas } from './rotas';
@@ -23,10 +23,7 @@ const alerts: KindConfig = {
 };
 
 const checks: KindConfig = {
-  kind: 'check',
-  icon: IconRadar,
-  texts: (t) => t.kinds.check,
-  ...standardRoutes('/monitoring/checks'),
+  ...standardKind('check', IconRadar, '/monitoring/checks'),
   formFields: [
     'title',
     'check_method',
@@ -51,10 +48,7 @@ const histories: KindConfig = {
 };
 
 const sources: KindConfig = {
-  kind: 'alert_source',
-  icon: IconWebhook,
-  texts: (t) => t.kinds.alert_source,
-  ...standardRoutes('/monitoring/sources'),
+  ...standardKind('alert_source', IconWebhook, '/monitoring/sources'),
   columns: ['title', 'team', 'token_until'],
   formFields: ['title', 'team'],
   alwaysShownFields: ['token_until'],
@@ -63,10 +57,7 @@ const sources: KindConfig = {
 };
 
 const rules: KindConfig = {
-  kind: 'alert_rule',
-  icon: IconFilter,
-  texts: (t) => t.kinds.alert_rule,
-  ...standardRoutes('/monitoring/rules'),
+  ...standardKind('alert_rule', IconFilter, '/monitoring/rules'),
   columns: ['title', ...classificationFields],
   formFields: ['title', 'rule_when', ...classificationFields],
   alwaysShownFields: ['rule_when'],

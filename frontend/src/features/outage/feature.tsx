@@ -1,5 +1,5 @@
 import { IconHeartRateMonitor } from '@tabler/icons-react';
-import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
+import { standardKind, type Feature, type KindConfig } from '@/records/feature';
 import { lazyComponents } from '@/records/lazyComponents';
 import { recordScreens } from '@/records/page/screens';
 
@@ -8,10 +8,7 @@ const { StatusScreen } = lazyComponents(() => import('./components'));
 const timeFields = ['start', 'expected_back', 'next_update', 'end'];
 
 const outages: KindConfig = {
-  kind: 'outage',
-  icon: IconHeartRateMonitor,
-  texts: (t) => t.kinds.outage,
-  ...standardRoutes('/continuity/status'),
+  ...standardKind('outage', IconHeartRateMonitor, '/continuity/status'),
   formFields: ['title', 'services', 'extent', 'public_message', ...timeFields],
   initial: { extent: 'down' },
   alwaysShownFields: timeFields,

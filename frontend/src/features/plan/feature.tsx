@@ -1,16 +1,13 @@
 import { IconRoute, IconStairs, IconUrgent } from '@tabler/icons-react';
 import { ContinuityNav } from '@/entities/continuity/ContinuityNav';
-import { type Feature, type KindConfig, listEntry, standardRoutes } from '@/records/feature';
+import { type Feature, type KindConfig, listEntry, standardKind } from '@/records/feature';
 import { lazyComponents } from '@/records/lazyComponents';
 import { recordScreens } from '@/records/page/screens';
 
 const { EventProgress, PlanOverview } = lazyComponents(() => import('./components'));
 
 const plans: KindConfig = {
-  kind: 'plan',
-  icon: IconRoute,
-  texts: (t) => t.kinds.plan,
-  ...standardRoutes('/continuity/plans'),
+  ...standardKind('plan', IconRoute, '/continuity/plans'),
   columns: ['number', 'title', 'status', 'applies_at', 'owner'],
   formFields: ['title', 'restores', 'rto_minutes', 'applies_at', 'owner', 'description'],
   alwaysShownFields: ['restores', 'rto_minutes', 'take_up_minutes', 'exercise_months'],

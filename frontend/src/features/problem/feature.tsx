@@ -1,15 +1,12 @@
 import { IconZoomExclamation } from '@tabler/icons-react';
-import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
+import { standardKind, type Feature, type KindConfig } from '@/records/feature';
 import { lazyComponents } from '@/records/lazyComponents';
 import { recordScreens } from '@/records/page/screens';
 
 const { CandidatesScreen, IncidentActions, ProblemListLinks } = lazyComponents(() => import('./components'));
 
 const problems: KindConfig = {
-  kind: 'problem',
-  icon: IconZoomExclamation,
-  texts: (t) => t.kinds.problem,
-  ...standardRoutes('/problems'),
+  ...standardKind('problem', IconZoomExclamation, '/problems'),
   inNewMenu: true,
   tracksTime: true,
   columns: ['number', 'title', 'status', 'priority', 'owner', 'service', 'known_error'],

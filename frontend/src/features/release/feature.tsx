@@ -1,14 +1,11 @@
 import { IconPackages } from '@tabler/icons-react';
 import { ChangeNav } from '@/entities/change/ChangeNav';
-import { listEntry, standardRoutes, type Feature, type KindConfig } from '@/records/feature';
+import { listEntry, standardKind, type Feature, type KindConfig } from '@/records/feature';
 import { recordScreens } from '@/records/page/screens';
 import { GenerateReleaseNotes } from './GenerateReleaseNotes';
 
 const releases: KindConfig = {
-  kind: 'release',
-  icon: IconPackages,
-  texts: (t) => t.kinds.release,
-  ...standardRoutes('/releases'),
+  ...standardKind('release', IconPackages, '/releases'),
   inNewMenu: true,
   columns: ['number', 'title', 'status', 'owner', 'services', 'start', 'changedAt'],
   formFields: ['title', 'owner', 'team', 'description', 'services', 'changes', 'fixes', 'start', 'end'],

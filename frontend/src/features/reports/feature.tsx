@@ -12,7 +12,7 @@ import {
   IconTrendingUp,
 } from '@tabler/icons-react';
 import { Navigate } from '@tanstack/react-router';
-import { type Feature, type KindConfig, listEntry, standardRoutes } from '@/records/feature';
+import { type Feature, type KindConfig, listEntry, standardKind } from '@/records/feature';
 import { genericKindConfig } from '@/records/kinds';
 import { lazyComponents } from '@/records/lazyComponents';
 import { BillingHistory } from '@/entities/reports/BillingHistory';
@@ -36,10 +36,7 @@ const {
 } = lazyComponents(() => import('./components'));
 
 const targets: KindConfig = {
-  kind: 'service_target',
-  icon: IconTarget,
-  texts: (t) => t.kinds.service_target,
-  ...standardRoutes('/figures/targets'),
+  ...standardKind('service_target', IconTarget, '/figures/targets'),
   formFields: ['title', 'figure', 'target', 'figure_period', 'service', 'customer', 'team'],
   initial: { figure: 'sla', target: '95 %', figure_period: '30d' },
   alwaysShownFields: ['target'],
@@ -47,10 +44,7 @@ const targets: KindConfig = {
 };
 
 const reports: KindConfig = {
-  kind: 'report',
-  icon: IconReport,
-  texts: (t) => t.kinds.report,
-  ...standardRoutes('/figures/reports'),
+  ...standardKind('report', IconReport, '/figures/reports'),
   columns: ['title', 'figure', 'figure_period', 'report_schedule'],
   filters: ['service', 'customer'],
   alwaysShownFields: ['watchers'],
@@ -61,10 +55,7 @@ const reports: KindConfig = {
 };
 
 const improvements: KindConfig = {
-  kind: 'improvement',
-  icon: IconTrendingUp,
-  texts: (t) => t.kinds.improvement,
-  ...standardRoutes('/figures/improvements'),
+  ...standardKind('improvement', IconTrendingUp, '/figures/improvements'),
   formFields: ['title', 'description', 'figure', 'target', 'service', 'owner', 'review_on'],
   columns: ['number', 'title', 'status', 'figure', 'target', 'measured_result', 'owner'],
   filters: ['owner', 'service'],
@@ -79,10 +70,7 @@ const improvements: KindConfig = {
 };
 
 const customers: KindConfig = {
-  kind: 'customer',
-  icon: IconHeartHandshake,
-  texts: (t) => t.kinds.customer,
-  ...standardRoutes('/figures/customers'),
+  ...standardKind('customer', IconHeartHandshake, '/figures/customers'),
   formFields: ['title', 'services', 'charged_from', 'customer_contacts', 'members', 'customer_groups', 'owner'],
   columns: ['title', 'services', 'owner', 'review_on'],
   listHeader: ReportsNav,
@@ -93,10 +81,7 @@ const customers: KindConfig = {
 };
 
 const reviews: KindConfig = {
-  kind: 'service_review',
-  icon: IconMessages,
-  texts: (t) => t.kinds.service_review,
-  ...standardRoutes('/figures/reviews'),
+  ...standardKind('service_review', IconMessages, '/figures/reviews'),
   formFields: ['title', 'customer', 'service', 'owner', 'review_on'],
   columns: ['title', 'status', 'customer', 'service', 'review_on'],
   alwaysShownFields: ['review_minutes'],
@@ -105,10 +90,7 @@ const reviews: KindConfig = {
 };
 
 const budgets: KindConfig = {
-  kind: 'budget',
-  icon: IconCoins,
-  texts: (t) => t.kinds.budget,
-  ...standardRoutes('/figures/budgets'),
+  ...standardKind('budget', IconCoins, '/figures/budgets'),
   formFields: ['title', 'service', 'amount', 'valid_from', 'for_months', 'hourly_rate', 'charged_by'],
   initial: { for_months: 12, charged_by: 'equally' },
   columns: ['title', 'service', 'amount', 'valid_from', 'for_months'],
@@ -120,10 +102,7 @@ const budgets: KindConfig = {
 };
 
 const expenses: KindConfig = {
-  kind: 'expense',
-  icon: IconReceipt,
-  texts: (t) => t.kinds.expense,
-  ...standardRoutes('/figures/expenses'),
+  ...standardKind('expense', IconReceipt, '/figures/expenses'),
   formFields: ['title', 'service', 'amount', 'currency', 'paid_on', 'for_months'],
   columns: ['title', 'service', 'amount', 'currency', 'paid_on'],
   listHeader: ReportsNav,
@@ -131,30 +110,21 @@ const expenses: KindConfig = {
 };
 
 const rates: KindConfig = {
-  kind: 'exchange_rate',
-  icon: IconArrowsExchange,
-  texts: (t) => t.kinds.exchange_rate,
-  ...standardRoutes('/figures/rates'),
+  ...standardKind('exchange_rate', IconArrowsExchange, '/figures/rates'),
   formFields: ['currency', 'unit_worth', 'valid_from'],
   columns: ['title', 'unit_worth', 'valid_from'],
   listHeader: ReportsNav,
 };
 
 const labourRates: KindConfig = {
-  kind: 'labour_rate',
-  icon: IconClockDollar,
-  texts: (t) => t.kinds.labour_rate,
-  ...standardRoutes('/figures/hourly-rates'),
+  ...standardKind('labour_rate', IconClockDollar, '/figures/hourly-rates'),
   formFields: ['title', 'hourly_rate', 'valid_from'],
   columns: ['title', 'hourly_rate', 'valid_from'],
   listHeader: ReportsNav,
 };
 
 const measurements: KindConfig = {
-  kind: 'measurement',
-  icon: IconGauge,
-  texts: (t) => t.kinds.measurement,
-  ...standardRoutes('/figures/measurements'),
+  ...standardKind('measurement', IconGauge, '/figures/measurements'),
   formFields: ['title', 'service', 'measured_at', 'milliseconds'],
   columns: ['title', 'service', 'measured_at', 'milliseconds'],
   listHeader: ReportsNav,

@@ -1,5 +1,5 @@
 import { IconBarcode, IconBuildingWarehouse, IconDevices, IconPackage, IconSignature } from '@tabler/icons-react';
-import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
+import { standardKind, type Feature, type KindConfig } from '@/records/feature';
 import { lazyComponents } from '@/records/lazyComponents';
 import { BillingHistory } from '@/entities/reports/BillingHistory';
 import { recordScreens } from '@/records/page/screens';
@@ -7,19 +7,13 @@ import { recordScreens } from '@/records/page/screens';
 const { NewStocktakeScreen, StockScreen, StocktakeScreen, SupplyStock } = lazyComponents(() => import('./components'));
 
 const stocktakes: KindConfig = {
-  kind: 'stocktake',
-  icon: IconBarcode,
-  texts: (t) => t.kinds.stocktake,
-  ...standardRoutes('/stocktakes'),
+  ...standardKind('stocktake', IconBarcode, '/stocktakes'),
   inNewMenu: true,
   columns: ['title', 'status', 'createdAt', 'changedAt'],
 };
 
 const supplies: KindConfig = {
-  kind: 'supply',
-  icon: IconPackage,
-  texts: (t) => t.kinds.supply,
-  ...standardRoutes('/supplies'),
+  ...standardKind('supply', IconPackage, '/supplies'),
   columns: ['title', 'location', 'quantity', 'minimum', 'order_number', 'supplier'],
   formFields: ['title', 'location', 'quantity', 'minimum', 'price', 'order_number', 'supplier'],
   sections: [SupplyStock, BillingHistory],
@@ -28,10 +22,7 @@ const supplies: KindConfig = {
 };
 
 const models: KindConfig = {
-  kind: 'asset_model',
-  icon: IconDevices,
-  texts: (t) => t.kinds.asset_model,
-  ...standardRoutes('/asset-models'),
+  ...standardKind('asset_model', IconDevices, '/asset-models'),
   columns: ['title', 'class', 'manufacturer', 'model_number', 'life_months'],
   formFields: ['title', 'class', 'manufacturer', 'model_number', 'life_months'],
   imported: true,

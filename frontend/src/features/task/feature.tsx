@@ -1,13 +1,10 @@
 import { IconArrowsExchange, IconChecklist } from '@tabler/icons-react';
-import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
+import { standardKind, type Feature, type KindConfig } from '@/records/feature';
 import { recordScreens } from '@/records/page/screens';
 
 /** Tasks are created on the pages of other records, so their list has no navigation entry of its own. */
 const tasks: KindConfig = {
-  kind: 'task',
-  icon: IconChecklist,
-  texts: (t) => t.kinds.task,
-  ...standardRoutes('/tasks'),
+  ...standardKind('task', IconChecklist, '/tasks'),
   inOtherKinds: true,
   tracksTime: true,
   columns: ['number', 'title', 'status', 'assignee', 'team', 'due_on', 'task_for'],
@@ -15,10 +12,7 @@ const tasks: KindConfig = {
 
 /** Shift handover notes appear at the top of My work until they are accepted. This list also holds the earlier ones. */
 const handovers: KindConfig = {
-  kind: 'handover',
-  icon: IconArrowsExchange,
-  texts: (t) => t.kinds.handover,
-  ...standardRoutes('/handovers'),
+  ...standardKind('handover', IconArrowsExchange, '/handovers'),
   inOtherKinds: true,
   columns: ['title', 'status', 'team', 'assignee', 'changedAt'],
 };
