@@ -1,12 +1,13 @@
 import { Button } from '@mantine/core';
 import { IconBellRinging } from '@tabler/icons-react';
-import { useMutation, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import type { OpenPage } from '@/bridge/api.gen';
 import { connectionQueries } from '@/bridge/connections';
 import { post } from '@/bridge/http';
 import { RecordLink } from '@/records/links';
 import { useText } from '@/state/language';
-import { toast, toastError } from '@/state/toasts';
+import { toast } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import classes from './pageBanner.module.css';
 
 const linesMax = 3;
@@ -32,8 +33,7 @@ export function PageBanner() {
 /** Shows one on-call page with a link to its incident, and a button that acknowledges it and reports the result in a toast. */
 function PageLine({ page: { record, failure } }: { page: OpenPage }) {
   const t = useText();
-  const acknowledging = useMutation({
-    mutationFn: () => post('/pages/{incident}/acknowledge', { path: { incident: record.id } }),
+  const acknowledging = useAction(() => post('/pages/{incident}/acknowledge', { path: { incident: record.id } }), {
     onSuccess: ({ assignee }) => {
       toast({
         tone: 'good',
@@ -41,7 +41,6 @@ function PageLine({ page: { record, failure } }: { page: OpenPage }) {
           assignee === undefined ? t.pages.acknowledged : t.pages.acknowledgedAndAssigned({ name: assignee.title }),
       });
     },
-    onError: toastError,
   });
   return (
     <div className={classes.line}>
@@ -49,13 +48,7 @@ function PageLine({ page: { record, failure } }: { page: OpenPage }) {
       <strong>{t.notifications.occasions.call_out}</strong>
       <RecordLink record={record}>{[record.number, record.title].filter(Boolean).join(' ')}</RecordLink>
       {failure !== undefined && <span>{failure}</span>}
-      <Button
-        size="xs"
-        loading={acknowledging.isPending}
-        onClick={() => {
-          acknowledging.mutate();
-        }}
-      >
+      <Button size="xs" loading={acknowledging.isPending} onClick={acknowledging.run}>
         {t.pages.acknowledge}
       </Button>
     </div>

@@ -1,9 +1,9 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
 import type { LeaverCredential } from '@/bridge/api.gen';
 import { connectionApi, connectionQueries } from '@/bridge/connections';
 import { keys } from '@/bridge/keys';
 import { useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import shared from '@/ui/area.module.css';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 import { Section } from '@/ui/page';
@@ -32,9 +32,7 @@ function CredentialLine({ credential }: { credential: LeaverCredential }) {
   const { id, label, issuer, person, suspended, revokesDevice } = credential;
   const messages = useText().leaverCredentials;
   const client = useQueryClient();
-  const settle = useMutation({
-    mutationFn: (decision: 'adopt' | 'revoke') => connectionApi.settleLeaverCredential(id, decision),
-    onError: toastError,
+  const settle = useAction((decision: 'adopt' | 'revoke') => connectionApi.settleLeaverCredential(id, decision), {
     onSettled: () => client.invalidateQueries({ queryKey: keys.searches }),
   });
   return (

@@ -1,5 +1,4 @@
 import { Button, Group, Image, Stack } from '@mantine/core';
-import { useMutation } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
 import type { PairedPhones, PairingLink } from '@/bridge/api.gen';
@@ -8,7 +7,7 @@ import { formatClockTime } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
-import { toastError } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { Dialog } from '@/ui/Dialog';
 import { Secret } from '@/ui/Secret';
 
@@ -18,11 +17,7 @@ export function PairPhone({ person, list }: { person: string; list: PairedPhones
   const now = useNow();
   const isAdministrator = useMay('role.grant');
   const [isOpen, setOpen] = useState(false);
-  const link = useMutation({
-    mutationFn: () => connectionApi.createPairingLink(person),
-    onError: toastError,
-    gcTime: 0,
-  });
+  const link = useAction(() => connectionApi.createPairingLink(person), { gcTime: 0 });
   const missing = list?.missing;
   const paired = list?.phones.find(({ id }) => id === link.data?.phone);
   const open = () => {
@@ -43,7 +38,7 @@ export function PairPhone({ person, list }: { person: string; list: PairedPhones
     return (
       <Group justify="space-between">
         {link.isSuccess && <p>{t.pairedPhones.codeExpired}</p>}
-        <Button onClick={() => link.mutate()}>{t.pairedPhones.newCode}</Button>
+        <Button onClick={link.run}>{t.pairedPhones.newCode}</Button>
       </Group>
     );
   };

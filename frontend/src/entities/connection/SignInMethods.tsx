@@ -1,12 +1,12 @@
 import { Button, Group, Stack } from '@mantine/core';
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
 import type { SignInMethod } from '@/bridge/api.gen';
 import { connectionApi, connectionQueries } from '@/bridge/connections';
 import { inBrowserSession } from '@/lib/browserSession';
 import { saveEdit } from '@/state/edits';
 import { useText } from '@/state/language';
 import { useMay, useMyself } from '@/state/metadata';
-import { toastError } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import shared from '@/ui/area.module.css';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 import { Section } from '@/ui/page';
@@ -23,10 +23,8 @@ export function SignInMethods({ person }: { person: string }) {
   const mayManage = useMay('role.grant') || isOwn;
   const { data } = useQuery({ ...connectionQueries.signInMethods(person), enabled: mayManage });
   const mutationFn = () => connectionApi.createSetupLink(person);
-  const link = useMutation({ mutationFn, onError: toastError, gcTime: 0 });
-  const addHere = useMutation({
-    mutationFn,
-    onError: toastError,
+  const link = useAction(mutationFn, { gcTime: 0 });
+  const addHere = useAction(mutationFn, {
     onSuccess: ({ url }) => {
       location.assign(`${url}?next=${encodeURIComponent(location.pathname)}`);
     },
@@ -56,22 +54,11 @@ export function SignInMethods({ person }: { person: string }) {
         {data.address !== undefined && (
           <Group gap="xs">
             {isOwn && inBrowserSession() && (
-              <Button
-                disabled={addHere.isPending}
-                onClick={() => {
-                  addHere.mutate();
-                }}
-              >
+              <Button disabled={addHere.isPending} onClick={addHere.run}>
                 {messages.addPasskey}
               </Button>
             )}
-            <Button
-              variant="default"
-              disabled={link.isPending}
-              onClick={() => {
-                link.mutate();
-              }}
-            >
+            <Button variant="default" disabled={link.isPending} onClick={link.run}>
               {messages.createLink}
             </Button>
           </Group>

@@ -1,12 +1,12 @@
 import { Button } from '@mantine/core';
-import { useMutation, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { api } from '@/bridge/api';
 import type { Proposal } from '@/bridge/api.gen';
 import { reportQueries } from '@/bridge/reports';
 import { formatPercentages } from '@/lib/numbers';
 import { useLanguage, useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import shared from '@/ui/area.module.css';
 import { mayCreate, useKind, useRecordPath } from '@/records/kinds';
 import classes from './reports.module.css';
@@ -28,10 +28,8 @@ export function SuggestedRecords({
   const pathOf = useRecordPath();
   const may = mayCreate(useKind(kind));
   const proposals = useQuery(reportQueries.proposals(route, language)).data?.proposals ?? [];
-  const creation = useMutation({
-    mutationFn: ({ id, fields }: Proposal) => api.create(kind, { id, fields }),
+  const creation = useAction(({ id, fields }: Proposal) => api.create(kind, { id, fields }), {
     onSuccess: (created) => navigate({ to: pathOf(created) }),
-    onError: toastError,
   });
   if (proposals.length === 0 || !may) return null;
   return (

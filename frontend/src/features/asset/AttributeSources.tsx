@@ -1,5 +1,5 @@
 import { Button } from '@mantine/core';
-import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { useQueryClient } from '@tanstack/react-query';
 import type { AssetAttribute, AssetInventory, RecordDetail } from '@/bridge/api.gen';
 import { post } from '@/bridge/http';
 import { keys } from '@/bridge/keys';
@@ -8,7 +8,8 @@ import { formatNumber } from '@/lib/numbers';
 import { formatDateOrTime } from '@/lib/time';
 import { useKind } from '@/records/kinds';
 import { useLanguage, useText } from '@/state/language';
-import { toast, toastError } from '@/state/toasts';
+import { toast } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { RelativeTime } from '@/ui/RelativeTime';
 import classes from './inventory.module.css';
 import { InventoryTable, Observation } from './InventoryTable';
@@ -49,16 +50,15 @@ function Values({ record, attribute }: { record: RecordDetail; attribute: AssetA
   const client = useQueryClient();
   const mayEdit = useKind(record.kind).detail?.may.edit === true && !record.archived;
   const name = t.term(attribute.label);
-  const adoption = useMutation({
-    mutationFn: () => post('/assets/{id}/adopt', { path: { id: record.id }, body: { field: attribute.field } }),
-    onSuccess: async () => {
-      await client.invalidateQueries({ queryKey: keys.record(record.id) });
-      toast({ tone: 'good', message: t.inventory.adopted({ name }) });
+  const adoption = useAction(
+    () => post('/assets/{id}/adopt', { path: { id: record.id }, body: { field: attribute.field } }),
+    {
+      onSuccess: async () => {
+        await client.invalidateQueries({ queryKey: keys.record(record.id) });
+        toast({ tone: 'good', message: t.inventory.adopted({ name }) });
+      },
     },
-    onError: (error) => {
-      toastError(error);
-    },
-  });
+  );
   return (
     <>
       {displayValue(t, language, attribute.type, attribute.value)}
@@ -74,9 +74,7 @@ function Values({ record, attribute }: { record: RecordDetail; attribute: AssetA
               variant="default"
               aria-label={t.inventory.adoptFor({ name })}
               loading={adoption.isPending}
-              onClick={() => {
-                adoption.mutate();
-              }}
+              onClick={adoption.run}
             >
               {t.inventory.adopt}
             </Button>

@@ -1,9 +1,9 @@
 import { Button } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
-import { useState } from 'react';
 import { api } from '@/bridge/api';
 import { useLanguage, useText } from '@/state/language';
-import { toast, toastError } from '@/state/toasts';
+import { toast } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 
 interface AssetRef {
   id: string;
@@ -18,21 +18,13 @@ export function MergeButton({ asset, into }: { asset: AssetRef; into: AssetRef }
   const t = useText();
   const language = useLanguage();
   const client = useQueryClient();
-  const [busy, setBusy] = useState(false);
-  const merge = async () => {
-    setBusy(true);
-    try {
-      await api.mergeAsset(asset.id, into.id, language);
-      await client.invalidateQueries();
-      toast({ tone: 'good', message: t.stock.merged({ archived: asset.title, kept: into.title }) });
-    } catch (error) {
-      toastError(error);
-    } finally {
-      setBusy(false);
-    }
-  };
+  const merge = useAction(async () => {
+    await api.mergeAsset(asset.id, into.id, language);
+    await client.invalidateQueries();
+    toast({ tone: 'good', message: t.stock.merged({ archived: asset.title, kept: into.title }) });
+  });
   return (
-    <Button variant="default" size="compact-sm" loading={busy} onClick={() => void merge()}>
+    <Button variant="default" size="compact-sm" loading={merge.isPending} onClick={merge.run}>
       {t.stock.mergeInto({ name: into.title })}
     </Button>
   );

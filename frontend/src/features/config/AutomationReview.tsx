@@ -1,6 +1,6 @@
 import { Box } from '@mantine/core';
 import { IconAlertTriangle } from '@tabler/icons-react';
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { ReviewedAutomation } from '@/bridge/api.gen';
 import { get, post } from '@/bridge/http';
@@ -8,7 +8,7 @@ import { keys } from '@/bridge/keys';
 import { lookUp } from '@/lib/i18n';
 import { RecordLink } from '@/records/links';
 import { useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import area from '@/ui/area.module.css';
 import { ToneBadge } from '@/ui/badges';
 import { ConfirmButton } from '@/ui/ConfirmButton';
@@ -54,11 +54,10 @@ export function AutomationReviewScreen() {
 function ReviewRow({ item, mayConfirm }: { item: ReviewedAutomation; mayConfirm: boolean }) {
   const texts = useText().automationReview;
   const client = useQueryClient();
-  const confirmation = useMutation({
-    mutationFn: (withdraw: boolean) => post('/config/automation-review', { body: { key: item.key, withdraw } }),
-    onSettled: () => client.invalidateQueries({ queryKey: keys.syncAll }),
-    onError: toastError,
-  });
+  const confirmation = useAction(
+    (withdraw: boolean) => post('/config/automation-review', { body: { key: item.key, withdraw } }),
+    { onSettled: () => client.invalidateQueries({ queryKey: keys.syncAll }) },
+  );
   const facts = item.facts.map((fact) => lookUp(texts.facts, fact) ?? fact).join(', ');
   return (
     <li>

@@ -1,10 +1,11 @@
-import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { useQueryClient } from '@tanstack/react-query';
 import { use } from 'react';
 import { api } from '@/bridge/api';
 import { keys } from '@/bridge/keys';
 import { dropDraft } from '@/state/drafts';
 import { useText } from '@/state/language';
-import { toast, toastError } from '@/state/toasts';
+import { toast } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 import { DraftFiles } from './fileNames';
 import { folderOf, slaOptionsPath } from './topicList';
@@ -16,8 +17,8 @@ export function DeleteButton({ path, name, onDeleted }: { path: string; name: st
   const client = useQueryClient();
   const files = use(DraftFiles);
   const exists = (candidate: string) => files.some((file) => file.path === candidate);
-  const deleting = useMutation({
-    mutationFn: async () => {
+  const deleting = useAction(
+    async () => {
       for (const part of folderOf(path) === 'sla/' ? [path, slaOptionsPath(path)] : [path]) {
         // The query goes first, because the change event would otherwise fetch the deleted file again.
         client.removeQueries({ queryKey: keys.configFile(part, '') });
@@ -28,13 +29,14 @@ export function DeleteButton({ path, name, onDeleted }: { path: string; name: st
         dropDraft(draftKey(part));
       }
     },
-    onSuccess: async () => {
-      await client.invalidateQueries({ queryKey: keys.configAll });
-      toast({ tone: 'good', message: t.config.removed });
-      onDeleted();
+    {
+      onSuccess: async () => {
+        await client.invalidateQueries({ queryKey: keys.configAll });
+        toast({ tone: 'good', message: t.config.removed });
+        onDeleted();
+      },
     },
-    onError: toastError,
-  });
+  );
   return (
     <ConfirmButton
       variant="subtle"

@@ -1,6 +1,6 @@
 import { Button, TextInput } from '@mantine/core';
 import { IconGitCommit } from '@tabler/icons-react';
-import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { ConfigStatus, Publication } from '@/bridge/api.gen';
@@ -9,7 +9,7 @@ import { keys } from '@/bridge/keys';
 import { useDraftText } from '@/state/drafts';
 import { useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
-import { toastError } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 import { Empty } from '@/ui/states';
 import { Form, SubmitButton, useForm } from '@/ui/Form';
@@ -95,8 +95,8 @@ function PublishForm({ state, setOutcome }: Pick<DraftChangesProps, 'state' | 's
     }
   };
   const form = useForm(() => publish({}));
-  const accept = useMutation({ mutationFn: () => publish({ acceptOthers: true }), onError: toastError });
-  const discard = useMutation({ mutationFn: () => api.discard(), onError: toastError, onSettled: refresh });
+  const accept = useAction(() => publish({ acceptOthers: true }));
+  const discard = useAction(() => api.discard(), { onSettled: refresh });
   return (
     <Form form={form} noValidate className={classes.publish} disabled={hasProblems}>
       {canPublish && (
@@ -119,22 +119,13 @@ function PublishForm({ state, setOutcome }: Pick<DraftChangesProps, 'state' | 's
           label={t.config.discard}
           message={t.config.confirmDiscard({ count: state.draft.changed })}
           danger
-          onConfirm={() => {
-            discard.mutate();
-          }}
+          onConfirm={discard.run}
         />
       </div>
       {othersEdits !== null && (
         <div role="alert">
           <p>{othersEdits}</p>
-          <Button
-            variant="default"
-            loading={accept.isPending}
-            disabled={hasProblems || blank}
-            onClick={() => {
-              accept.mutate();
-            }}
-          >
+          <Button variant="default" loading={accept.isPending} disabled={hasProblems || blank} onClick={accept.run}>
             {t.config.publishOthers}
           </Button>
         </div>

@@ -1,9 +1,8 @@
 import { Button } from '@mantine/core';
-import { useMutation } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { api } from '@/bridge/api';
 import { useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { useRecordPath } from '@/records/kinds';
 import { Table } from '@/ui/Table';
@@ -16,10 +15,7 @@ import classes from './sla.module.css';
 export function DryRun({ path, text, invalid }: { path: string; text: string; invalid: boolean }) {
   const t = useText();
   const pathOf = useRecordPath();
-  const run = useMutation({
-    mutationFn: (all: boolean) => api.dryRunAutomation({ path, text, all }),
-    onError: toastError,
-  });
+  const run = useAction((all: boolean) => api.dryRunAutomation({ path, text, all }));
   const result = run.data;
   return (
     <section className={classes.section} aria-label={t.automation.dryRun}>

@@ -1,5 +1,5 @@
 import { Button } from '@mantine/core';
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Activity, useRef, useState } from 'react';
 import { api } from '@/bridge/api';
 import type { ConfigFile, ConfigFileInfo, ConfigProblem, ConfigStatus } from '@/bridge/api.gen';
@@ -7,7 +7,8 @@ import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { useDraft, useDraftWarning } from '@/state/drafts';
 import { useText } from '@/state/language';
-import { toast, toastError } from '@/state/toasts';
+import { toast } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { Loaded } from '@/ui/states';
 import { SegmentedControl } from '@/ui/SegmentedControl';
 import type { Jump } from '@/records/editor/CodeEditor';
@@ -65,8 +66,7 @@ function withFile(files: ConfigFileInfo[], path: string, text: string): ConfigFi
 function useSaveFile(path: string, onSaved: (text: string, commit: string) => void) {
   const t = useText();
   const client = useQueryClient();
-  return useMutation({
-    mutationFn: (body: { text: string; base: string }) => api.saveConfigFile(path, body),
+  return useAction((body: { text: string; base: string }) => api.saveConfigFile(path, body), {
     onSuccess: ({ problems, notices, commit }, { text }) => {
       if (text === '') client.removeQueries({ queryKey: keys.configFile(path, '') });
       else
@@ -86,7 +86,6 @@ function useSaveFile(path: string, onSaved: (text: string, commit: string) => vo
       if (text === '') toast({ tone: 'good', message: t.config.removed });
       else if ((problems ?? []).length === 0) toast({ tone: 'good', message: t.config.saved });
     },
-    onError: toastError,
   });
 }
 

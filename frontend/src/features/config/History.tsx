@@ -1,4 +1,4 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { ConfigCommit, ConfigStatus } from '@/bridge/api.gen';
@@ -6,7 +6,8 @@ import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { formatDateTime, parseInstant } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
-import { toast, toastError } from '@/state/toasts';
+import { toast } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 import { Empty, Loaded } from '@/ui/states';
@@ -75,14 +76,12 @@ interface VersionProps {
 function Version({ commit, before, shown, compare, reverted }: VersionProps) {
   const t = useText();
   const client = useQueryClient();
-  const revert = useMutation({
-    mutationFn: () => api.revert(commit.hash),
+  const revert = useAction(() => api.revert(commit.hash), {
     onSuccess: () => {
       toast({ tone: 'good', message: t.config.reverted });
       void client.invalidateQueries({ queryKey: keys.configAll });
       reverted();
     },
-    onError: toastError,
   });
   const summary = (
     <>
@@ -113,9 +112,7 @@ function Version({ commit, before, shown, compare, reverted }: VersionProps) {
           message={t.config.confirmRevert}
           objectName={commit.message}
           variant="subtle"
-          onConfirm={() => {
-            revert.mutate();
-          }}
+          onConfirm={revert.run}
         />
       )}
     </div>

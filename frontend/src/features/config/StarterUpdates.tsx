@@ -1,9 +1,9 @@
 import { Button } from '@mantine/core';
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
 import { keys } from '@/bridge/keys';
 import { useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import classes from './config.module.css';
 import { useFileTitle } from './fileNames';
 
@@ -13,10 +13,8 @@ export function StarterUpdates() {
   const titleOf = useFileTitle();
   const client = useQueryClient();
   const { data } = useQuery({ queryKey: keys.starterUpdates, queryFn: ({ signal }) => api.starterUpdates(signal) });
-  const applyUpdates = useMutation({
-    mutationFn: api.applyStarterUpdates,
+  const applyUpdates = useAction(api.applyStarterUpdates, {
     onSuccess: () => client.invalidateQueries({ queryKey: keys.configAll }),
-    onError: toastError,
   });
   const files = data?.files ?? [];
   if (files.length === 0) return null;
@@ -29,14 +27,7 @@ export function StarterUpdates() {
         ))}
       </ul>
       {files.includes('rights/roles.yaml') && <p>{t.starterUpdates.roles}</p>}
-      <Button
-        variant="default"
-        size="compact-sm"
-        loading={applyUpdates.isPending}
-        onClick={() => {
-          applyUpdates.mutate();
-        }}
-      >
+      <Button variant="default" size="compact-sm" loading={applyUpdates.isPending} onClick={applyUpdates.run}>
         {t.starterUpdates.addToDraft}
       </Button>
     </section>

@@ -1,6 +1,6 @@
 import { Button, Group, TextInput } from '@mantine/core';
 import { IconX } from '@tabler/icons-react';
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
 import type { GroupMapping } from '@/bridge/api.gen';
 import { put } from '@/bridge/http';
 import { liveQuery } from '@/bridge/liveQuery';
@@ -10,7 +10,8 @@ import type { SectionProps } from '@/records/feature';
 import { useDraft } from '@/state/drafts';
 import { useText } from '@/state/language';
 import { choicesOf, useMay, useMeta } from '@/state/metadata';
-import { toast, toastError } from '@/state/toasts';
+import { toast } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { Section } from '@/ui/page';
 import { IconButton } from '@/ui/buttons';
 import { MultiSelect } from '@/ui/inputs/Select';
@@ -28,15 +29,16 @@ export function GroupMappings({ record }: SectionProps) {
   const stored = liveQuery('/connections/{id}/groups', { path });
   const saved = useQuery(stored).data?.mappings;
   const [typed, setTyped, discard] = useDraft<readonly GroupMapping[] | null>(`groups/${record.id}`, null, isMappings);
-  const saving = useMutation({
-    mutationFn: (mappings: readonly GroupMapping[]) => put('/connections/{id}/groups', { path, body: { mappings } }),
-    onSuccess: (next) => {
-      client.setQueryData(stored.queryKey, next);
-      discard();
-      toast({ tone: 'good', message: t.groupMappings.saved });
+  const saving = useAction(
+    (mappings: readonly GroupMapping[]) => put('/connections/{id}/groups', { path, body: { mappings } }),
+    {
+      onSuccess: (next) => {
+        client.setQueryData(stored.queryKey, next);
+        discard();
+        toast({ tone: 'good', message: t.groupMappings.saved });
+      },
     },
-    onError: toastError,
-  });
+  );
   if (saved === undefined) return null;
   const lines = typed ?? saved ?? [];
   return (

@@ -1,10 +1,9 @@
 import { Button, Stack } from '@mantine/core';
-import { useMutation } from '@tanstack/react-query';
 import { connectionApi } from '@/bridge/connections';
 import { SecretForm } from '@/entities/connection/SecretForm';
 import { useText } from '@/state/language';
 import { rawText } from '@/state/mutations';
-import { toastError } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 import type { SectionProps } from '@/records/feature';
 import { mayCreate, useKind } from '@/records/kinds';
@@ -79,11 +78,7 @@ export function GeneratedSecret(props: SectionProps) {
   const isToken = props.record.kind === 'script_token';
   const messages = isToken ? connections.token : connections;
   const { has, may } = useSecret(props);
-  const setting = useMutation({
-    mutationFn: () => connectionApi.setSecret(props.record.id),
-    onError: toastError,
-    gcTime: 0,
-  });
+  const setting = useAction(() => connectionApi.setSecret(props.record.id), { gcTime: 0 });
   const generate = () => {
     setting.mutate();
   };

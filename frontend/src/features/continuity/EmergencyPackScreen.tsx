@@ -1,6 +1,6 @@
 import { Button, Checkbox, Group, Stack, TextInput } from '@mantine/core';
 import { IconAlertTriangle } from '@tabler/icons-react';
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { PackSettings } from '@/bridge/api.gen';
 import { continuityApi, continuityFiles, continuityQueries } from '@/bridge/continuity';
@@ -10,9 +10,10 @@ import { formatDateTime } from '@/lib/time';
 import { siteZone } from '@/lib/zone';
 import { useLanguage, useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
-import { toast, toastError } from '@/state/toasts';
+import { toast } from '@/state/toasts';
 import { ContinuityPage } from '@/entities/continuity/ContinuityNav';
 import { savePdf } from '@/records/pdf/savePdf';
+import { useAction } from '@/state/useAction';
 import { ToneBadge } from '@/ui/badges';
 import { Loaded } from '@/ui/states';
 import { Select } from '@/ui/inputs/Select';
@@ -50,14 +51,12 @@ function PackSettingsForm({ settings: { written, trouble, ...saved } }: { settin
   const change = (more: PackSettings) => {
     setChanged({ ...changed, ...more });
   };
-  const save = useMutation({
-    mutationFn: () => continuityApi.savePackSettings({ ...settings, language, zone: siteZone() }),
+  const save = useAction(() => continuityApi.savePackSettings({ ...settings, language, zone: siteZone() }), {
     onSuccess: async () => {
       await client.invalidateQueries({ queryKey: keys.searches });
       setChanged({});
       toast({ tone: 'good', message: messages.saved });
     },
-    onError: toastError,
   });
   const hasUnsavedEncryption =
     (settings.encrypted ?? false) !== (saved.encrypted ?? false) || (settings.passphrase ?? '') !== '';
@@ -143,14 +142,7 @@ function PackSettingsForm({ settings: { written, trouble, ...saved } }: { settin
               change({ folder: event.currentTarget.value });
             }}
           />
-          <Button
-            variant="default"
-            mr="auto"
-            disabled={save.isPending}
-            onClick={() => {
-              save.mutate();
-            }}
-          >
+          <Button variant="default" mr="auto" disabled={save.isPending} onClick={save.run}>
             {messages.saveSettings}
           </Button>
           {written !== undefined && (

@@ -2,7 +2,6 @@ import { Button } from '@mantine/core';
 import { IconRefresh } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
-import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { TermsView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
@@ -15,11 +14,11 @@ import { updateCachedRecord } from '@/state/edits';
 import { useLanguage, useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
 import { rawText } from '@/state/mutations';
-import { toastError } from '@/state/toasts';
 import type { SectionProps } from '@/records/feature';
 import { type MetricSummaryItem, MetricSummary } from '@/entities/reports/MetricSummary';
 import { useRecordPath } from '@/records/kinds';
 import { numberOf, RecordLink } from '@/records/links';
+import { useAction } from '@/state/useAction';
 import { StatusBadge } from '@/ui/badges';
 import { Section } from '@/ui/page';
 import classes from './contract.module.css';
@@ -40,22 +39,15 @@ export function ContractTerms({ record, edits }: SectionProps) {
   const navigate = useNavigate();
   const pathOf = useRecordPath();
   const canCreate = useMay('contract.create');
-  const [busy, setBusy] = useState(false);
   const { data: terms } = useQuery(queries.contractTerms(record.id));
+  const renew = useAction(async () => {
+    const next = await api.renewContract(record.id, siteZone());
+    updateCachedRecord(client, next);
+    await navigate({ to: pathOf(next) });
+  });
   if (terms === undefined) return null;
   const status = rawText(record.fields.find((field) => field.name === 'status')?.value);
   const ended = endedStatuses.includes(status);
-  const renew = async () => {
-    setBusy(true);
-    try {
-      const next = await api.renewContract(record.id, siteZone());
-      updateCachedRecord(client, next);
-      await navigate({ to: pathOf(next) });
-    } catch (error) {
-      toastError(error);
-    }
-    setBusy(false);
-  };
   const giveNotice = () => {
     const seen = record.fields.find((field) => field.name === 'notice_given_on')?.seen ?? [];
     void edits.save('edit', [{ op: 'set', field: 'notice_given_on', value: dayOf(new Date()), seen }]);
@@ -73,9 +65,9 @@ export function ContractTerms({ record, edits }: SectionProps) {
             <Button
               size="compact-sm"
               variant="default"
-              loading={busy}
+              loading={renew.isPending}
               leftSection={<IconRefresh size={15} stroke={1.5} aria-hidden />}
-              onClick={() => void renew()}
+              onClick={renew.run}
             >
               {t.contracts.renew}
             </Button>

@@ -1,6 +1,6 @@
 import { Alert, Group, Stack, TextInput } from '@mantine/core';
 import { IconRadar2 } from '@tabler/icons-react';
-import { useMutation, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { DiscoveryFinding, DiscoveryReview } from '@/bridge/api.gen';
 import { post } from '@/bridge/http';
@@ -8,7 +8,8 @@ import { liveQuery } from '@/bridge/liveQuery';
 import { firstParam } from '@/lib/search';
 import type { ScreenProps } from '@/records/feature';
 import { useText } from '@/state/language';
-import { toast, toastError } from '@/state/toasts';
+import { toast } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { AreaPage } from '@/ui/area';
 import { Empty, Loaded } from '@/ui/states';
 import { SegmentedControl } from '@/ui/SegmentedControl';
@@ -37,12 +38,10 @@ export function FindingsScreen({ search, setSearch }: ScreenProps) {
   const messages = t.discovery.review;
   const query = useQuery(liveQuery('/discovery/findings', {}));
   const [filter, setFilter] = useState('');
-  const reviewing = useMutation({
-    mutationFn: (body: DiscoveryReview) => post('/discovery/findings/review', { body }),
+  const reviewing = useAction((body: DiscoveryReview) => post('/discovery/findings/review', { body }), {
     onSuccess: ({ done }, { decision }) => {
       if (done > 0) toast({ tone: 'good', message: messages.done[decision]({ count: done }) });
     },
-    onError: toastError,
     onSettled: () => query.refetch(),
   });
   const failures = reviewing.data?.failures ?? [];

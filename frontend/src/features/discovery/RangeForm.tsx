@@ -1,11 +1,10 @@
 import { Checkbox, Group, Textarea, TextInput } from '@mantine/core';
-import { useMutation } from '@tanstack/react-query';
 import { type ChangeEvent, useState } from 'react';
 import type { DiscoveryChoice, DiscoveryRange, DiscoveryRanges, DiscoverySettings } from '@/bridge/api.gen';
 import { post, put } from '@/bridge/http';
 import { newId } from '@/lib/ids';
 import { useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 import { Form, useForm } from '@/ui/Form';
 import { MultiSelect, Select } from '@/ui/inputs/Select';
@@ -39,11 +38,7 @@ export function RangeForm({ list, saved, onClose }: RangeFormProps) {
       }).then(onClose),
     { inlineError: true },
   );
-  const archiving = useMutation({
-    mutationFn: () => post('/discovery/ranges/{id}/archive', { path: { id } }),
-    onSuccess: onClose,
-    onError: toastError,
-  });
+  const archiving = useAction(() => post('/discovery/ranges/{id}/archive', { path: { id } }), { onSuccess: onClose });
   const change = (changed: Partial<DiscoverySettings>) => {
     setEdited({ ...edited, ...changed });
   };
@@ -81,9 +76,7 @@ export function RangeForm({ list, saved, onClose }: RangeFormProps) {
             variant="subtle"
             label={messages.archive}
             message={messages.archiveWarning}
-            onConfirm={() => {
-              archiving.mutate();
-            }}
+            onConfirm={archiving.run}
           />
         )
       }

@@ -1,12 +1,12 @@
 import { Alert, Button, Group, Stack } from '@mantine/core';
 import { IconRadar2 } from '@tabler/icons-react';
-import { useMutation, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { DiscoveryRange, DiscoveryRanges } from '@/bridge/api.gen';
 import { post } from '@/bridge/http';
 import { liveQuery } from '@/bridge/liveQuery';
 import { useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { AreaPage } from '@/ui/area';
 import { Section } from '@/ui/page';
 import { Empty, Loaded } from '@/ui/states';
@@ -46,10 +46,7 @@ export function RangesScreen() {
 function RangeSection({ range, list }: { range: DiscoveryRange; list: DiscoveryRanges }) {
   const messages = useText().discovery;
   const { id, settings, scans } = range;
-  const starting = useMutation({
-    mutationFn: (here: boolean) => post('/discovery/ranges/{id}/scans', { path: { id }, body: { here } }),
-    onError: toastError,
-  });
+  const starting = useAction((here: boolean) => post('/discovery/ranges/{id}/scans', { path: { id }, body: { here } }));
   const node = list.nodes.find(({ value }) => value === settings.node);
   const mayStart = list.mayScan && settings.enabled === true;
   const facts = [

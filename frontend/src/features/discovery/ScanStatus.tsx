@@ -1,10 +1,9 @@
 import { Alert, Button, Group, Progress } from '@mantine/core';
 import { IconAlertTriangle, IconCheck, IconClock, IconRadar2, IconX } from '@tabler/icons-react';
-import { useMutation } from '@tanstack/react-query';
 import type { DiscoveryScan } from '@/bridge/api.gen';
 import { post } from '@/bridge/http';
 import { useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { ToneBadge } from '@/ui/badges';
 import { RelativeTime } from '@/ui/RelativeTime';
 
@@ -22,10 +21,7 @@ export const isActive = ({ status }: DiscoveryScan) => status === 'queued' || st
 export function ScanStatus({ scan, mayCancel }: { scan: DiscoveryScan; mayCancel: boolean }) {
   const messages = useText().discovery.scan;
   const { id, status, done, total, found, withSnmp } = scan;
-  const cancelling = useMutation({
-    mutationFn: () => post('/discovery/scans/{id}/cancel', { path: { id } }),
-    onError: toastError,
-  });
+  const cancelling = useAction(() => post('/discovery/scans/{id}/cancel', { path: { id } }));
   const elapsedMinutes = (Date.parse(scan.updated) - Date.parse(scan.started ?? scan.updated)) / 60_000;
   return (
     <>
@@ -44,13 +40,7 @@ export function ScanStatus({ scan, mayCancel }: { scan: DiscoveryScan; mayCancel
           )}
         </span>
         {mayCancel && isActive(scan) && (
-          <Button
-            size="compact-sm"
-            variant="default"
-            onClick={() => {
-              cancelling.mutate();
-            }}
-          >
+          <Button size="compact-sm" variant="default" onClick={cancelling.run}>
             {messages.cancel}
           </Button>
         )}

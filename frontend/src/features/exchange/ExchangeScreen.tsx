@@ -1,6 +1,5 @@
 import { Button, FileButton } from '@mantine/core';
 import { IconDownload, IconFile } from '@tabler/icons-react';
-import { useMutation } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
@@ -13,9 +12,10 @@ import { dayOf } from '@/lib/days';
 import { beginImport, currentImport, rememberImport, type ImportUpload, importUpload } from '@/state/imports';
 import { useLanguage, useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
-import { toast, toastError } from '@/state/toasts';
+import { toast } from '@/state/toasts';
 import { useDroppedFiles } from '@/records/attachments/useDroppedFiles';
 import { useImportableKinds } from '@/records/kinds';
+import { useAction } from '@/state/useAction';
 import { Page, Section } from '@/ui/page';
 import { Form, SubmitButton, useForm } from '@/ui/Form';
 import { Select } from '@/ui/inputs/Select';
@@ -178,8 +178,8 @@ function ImportFileForm() {
 function ExportSection() {
   const t = useText();
   const mayExport = useMay('record.export');
-  const run = useMutation({
-    mutationFn: async () => {
+  const exporting = useAction(
+    async () => {
       const name = `holdfast-${dayOf(new Date())}.jsonl`;
       // A browser session cannot ask how large the node's attachments are, and the file is built in memory.
       const includeFiles = !inBrowserSession() && (await api.filePolicy()).figures.bytes <= maxAttachmentBytes;
@@ -193,11 +193,12 @@ function ExportSection() {
         'application/x-ndjson',
       );
     },
-    onSuccess: (savedPath) => {
-      if (savedPath !== null) toast({ tone: 'good', message: t.importExport.exported({ path: savedPath }) });
+    {
+      onSuccess: (savedPath) => {
+        if (savedPath !== null) toast({ tone: 'good', message: t.importExport.exported({ path: savedPath }) });
+      },
     },
-    onError: toastError,
-  });
+  );
   if (!mayExport) return <p className="muted">{t.importExport.exportNotAllowed}</p>;
   return (
     <div className={classes.form}>
@@ -206,12 +207,10 @@ function ExportSection() {
         <Button
           variant="default"
           leftSection={<IconDownload size={16} stroke={1.5} aria-hidden />}
-          onClick={() => {
-            run.mutate();
-          }}
-          loading={run.isPending}
+          onClick={exporting.run}
+          loading={exporting.isPending}
         >
-          {run.isPending ? t.importExport.exporting : t.importExport.exportButton}
+          {exporting.isPending ? t.importExport.exporting : t.importExport.exportButton}
         </Button>
       </div>
     </div>

@@ -1,6 +1,6 @@
 import { Button, Textarea } from '@mantine/core';
 import { IconAlertTriangle, IconCircleCheck, IconPlayerStop } from '@tabler/icons-react';
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { type KeyboardEvent, useEffect, useState } from 'react';
 import { api } from '@/bridge/api';
@@ -12,7 +12,8 @@ import { useDraftText } from '@/state/drafts';
 import { isBusy } from '@/state/imports';
 import { useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
-import { toast, toastError } from '@/state/toasts';
+import { toast } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { ToneBadge } from '@/ui/badges';
 import { Loaded } from '@/ui/states';
 import { Table } from '@/ui/Table';
@@ -50,12 +51,10 @@ export function ImportProgress({ id, startOver }: { id: string; startOver: () =>
     retry: false,
     refetchInterval: (q) => (isBusy(q.state.data) ? pollMs : false),
   });
-  const jobAction = useMutation({
-    mutationFn: (request: () => Promise<Import>) => request(),
+  const jobAction = useAction((request: () => Promise<Import>) => request(), {
     onSuccess: (job) => {
       client.setQueryData(keys.importJob(id), job);
     },
-    onError: toastError,
   });
   const isJobGone = query.error instanceof ApiError && query.error.code === 'not_found';
   const { gone } = t.importExport;

@@ -1,12 +1,11 @@
 import { Button, Group } from '@mantine/core';
-import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { RecordSummary } from '@/bridge/api.gen';
 import { governanceApi } from '@/bridge/governance';
 import type { BodyOf } from '@/bridge/http';
 import { useLanguage, useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
-import { toastError } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import classes from './governance.module.css';
 import { PrivacyProgress } from './PrivacyProgress';
 import { NumberedRecordLink } from './RecordLines';
@@ -20,13 +19,14 @@ export function AskTeams({ types, about }: { types: readonly RequestType[]; abou
   const language = useLanguage();
   const mayErase = useMay('record.redact');
   const [opened, setOpened] = useState<Partial<Record<RequestType, RecordSummary>>>({});
-  const { mutate, isPending } = useMutation({
-    mutationFn: (type: RequestType) => governanceApi.openPrivacyRequest({ ...about, type }, language),
-    onSuccess: (request, type) => {
-      setOpened((before) => ({ ...before, [type]: request }));
+  const { mutate, isPending } = useAction(
+    (type: RequestType) => governanceApi.openPrivacyRequest({ ...about, type }, language),
+    {
+      onSuccess: (request, type) => {
+        setOpened((before) => ({ ...before, [type]: request }));
+      },
     },
-    onError: toastError,
-  });
+  );
   return (
     <div className={classes.told}>
       <p>{t.governance.requestHint}</p>

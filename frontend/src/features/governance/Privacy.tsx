@@ -1,5 +1,5 @@
 import { Anchor, Button, Checkbox, Group, TextInput } from '@mantine/core';
-import { useMutation, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { ErasureTarget, PersonalData, PersonalDataMatch } from '@/bridge/api.gen';
 import { governanceApi, governanceFiles } from '@/bridge/governance';
@@ -8,7 +8,7 @@ import { fieldLabel } from '@/lib/i18n';
 import { firstParam } from '@/lib/search';
 import { useLanguage, useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
-import { toastError } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { AreaPage } from '@/ui/area';
 import shared from '@/ui/area.module.css';
 import { saveAttachment } from '@/records/attachments/saveAttachment';
@@ -57,16 +57,14 @@ export function OccurrenceList({
   // "Select all" skips unreadable files, such as pictures on other people's records. The user must check and select those.
   const certain = removable.filter((occurrence) => occurrence.how !== 'unread');
   // The person's own record is erased last, so that it still holds the search terms if the erasure fails halfway.
-  const { mutate: remove, isPending } = useMutation({
-    mutationFn: async () =>
-      erase?.(
-        removable
-          .filter((occurrence) => selected.includes(occurrence))
-          .reverse()
-          .map(({ record, field, item = '', how }) => ({ record: record.id, field, item, former: how === 'former' })),
-      ),
-    onError: toastError,
-  });
+  const { mutate: remove, isPending } = useAction(async () =>
+    erase?.(
+      removable
+        .filter((occurrence) => selected.includes(occurrence))
+        .reverse()
+        .map(({ record, field, item = '', how }) => ({ record: record.id, field, item, former: how === 'former' })),
+    ),
+  );
   return (
     <>
       <p role="status" className={classes.told}>
@@ -145,12 +143,10 @@ export function PrivacyScreen({ search, setSearch }: ScreenProps) {
     mutate,
     reset,
     isPending,
-  } = useMutation({
-    mutationFn: () => governanceApi.findPersonalData(person, extraTerms, language),
+  } = useAction(() => governanceApi.findPersonalData(person, extraTerms, language), {
     onSuccess: (result) => {
       setNames(result.names);
     },
-    onError: toastError,
   });
   const maySearch = useMay('personal_data.search');
   const ready = maySearch && (person !== '' || extraTerms.length > 0);

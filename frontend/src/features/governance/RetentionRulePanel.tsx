@@ -1,13 +1,12 @@
 import { Button, Group } from '@mantine/core';
-import { useMutation } from '@tanstack/react-query';
 import { useEffect, useRef, useState } from 'react';
 import type { RetentionDryRun } from '@/bridge/api.gen';
 import { governanceApi } from '@/bridge/governance';
 import { formatDate } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
 import type { SectionProps } from '@/records/feature';
 import { fieldNamed } from '@/records/page/RecordPage';
+import { useAction } from '@/state/useAction';
 import { AskTeams } from './AskTeams';
 import { RecordLines } from './RecordLines';
 import { ErasureReceipt, ErasureStatus } from './ErasureStatus';
@@ -34,23 +33,20 @@ function RetentionRun({ rule }: { rule: string }) {
   const abortRef = useRef<AbortController>(null);
   const stop = () => abortRef.current?.abort();
   useEffect(() => () => abortRef.current?.abort(), []);
-  const dryRun = useMutation({ mutationFn: governanceApi.dryRunRetentionRule, onSuccess: setRun, onError: toastError });
-  const erasure = useMutation({
-    mutationFn: (first: RetentionDryRun) => {
-      abortRef.current = new AbortController();
-      const onRound = (erasedCount: number, remaining: RetentionDryRun) => {
-        setRemoved((before) => before + erasedCount);
-        setRun(remaining);
-      };
-      return applyRetentionInBatches({
-        rule,
-        language,
-        confirmedDryRun: first,
-        signal: abortRef.current.signal,
-        onRound,
-      });
-    },
-    onError: toastError,
+  const dryRun = useAction(governanceApi.dryRunRetentionRule, { onSuccess: setRun });
+  const erasure = useAction((first: RetentionDryRun) => {
+    abortRef.current = new AbortController();
+    const onRound = (erasedCount: number, remaining: RetentionDryRun) => {
+      setRemoved((before) => before + erasedCount);
+      setRun(remaining);
+    };
+    return applyRetentionInBatches({
+      rule,
+      language,
+      confirmedDryRun: first,
+      signal: abortRef.current.signal,
+      onRound,
+    });
   });
   return (
     <div>

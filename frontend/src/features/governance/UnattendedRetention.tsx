@@ -1,8 +1,8 @@
 import { Button, Group } from '@mantine/core';
-import { useMutation, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { governanceApi, governanceQueries } from '@/bridge/governance';
 import { useLanguage, useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 import type { SectionProps } from '@/records/feature';
 import { PrivacyProgress } from './PrivacyProgress';
@@ -12,10 +12,9 @@ export function UnattendedRetention({ record }: SectionProps) {
   const t = useText();
   const language = useLanguage();
   const { settings, unattended } = useQuery(governanceQueries.privacyStatus(record.id)).data ?? {};
-  const { mutate, isPending } = useMutation({
-    mutationFn: (approved: string) => governanceApi.setUnattended(record.id, approved, language),
-    onError: toastError,
-  });
+  const { mutate, isPending } = useAction((approved: string) =>
+    governanceApi.setUnattended(record.id, approved, language),
+  );
   return (
     <div>
       <PrivacyProgress record={record} />

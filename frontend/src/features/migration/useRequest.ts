@@ -1,14 +1,10 @@
-import { useMutation } from '@tanstack/react-query';
 import type { APIImportRequest } from '@/bridge/api.gen';
 import { post } from '@/bridge/http';
-import { toastError } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 
 /** Returns a function that makes the click handler for a request to the leader. */
 export function useRequest(id: string) {
-  const { mutate } = useMutation({
-    mutationFn: (body: APIImportRequest) => post('/api-imports/{id}/requests', { path: { id }, body }),
-    onError: toastError,
-  });
+  const { mutate } = useAction((body: APIImportRequest) => post('/api-imports/{id}/requests', { path: { id }, body }));
   return (action: APIImportRequest['action']) => () => {
     mutate({ action });
   };

@@ -1,13 +1,13 @@
 import { Button, Group } from '@mantine/core';
 import { IconArrowDown, IconArrowUp } from '@tabler/icons-react';
-import { useMutation, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { connectionApi, connectionQueries } from '@/bridge/connections';
 import { formatDateTime } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
 import type { SectionProps } from '@/records/feature';
 import { useKind } from '@/records/kinds';
+import { useAction } from '@/state/useAction';
 import { Section } from '@/ui/page';
 import { IconButton } from '@/ui/buttons';
 
@@ -22,9 +22,7 @@ export function RotationOrder({ record }: SectionProps) {
   const mayEdit = useKind(record.kind).detail?.may.edit === true;
   const query = useQuery(connectionQueries.onCall());
   const [draft, setDraft] = useState<readonly string[]>([]);
-  const saving = useMutation({
-    mutationFn: (members: readonly string[]) => connectionApi.setRotaOrder(record.id, members),
-    onError: toastError,
+  const saving = useAction((members: readonly string[]) => connectionApi.setRotaOrder(record.id, members), {
     onSuccess: async () => {
       await query.refetch();
       setDraft([]);

@@ -1,9 +1,8 @@
 import { Button, Stack } from '@mantine/core';
-import { useMutation } from '@tanstack/react-query';
 import { apiBase } from '@/bridge/http';
 import { createSourceToken } from '@/bridge/monitoring';
 import { useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 import type { SectionProps } from '@/records/feature';
 import { Section } from '@/ui/page';
@@ -18,7 +17,7 @@ import { ZabbixDownload } from './ZabbixDownload';
 export function SourceSetup({ record }: SectionProps) {
   const t = useText();
   const messages = t.monitoring;
-  const createToken = useMutation({ mutationFn: () => createSourceToken(record.id), onError: toastError, gcTime: 0 });
+  const createToken = useAction(() => createSourceToken(record.id), { gcTime: 0 });
   const token = fieldNamed(record, 'source_token');
   const generate = () => {
     createToken.mutate();

@@ -1,5 +1,5 @@
 import { Button } from '@mantine/core';
-import { useMutation, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
 import type { RecoveryStep, EventView } from '@/bridge/api.gen';
 import { continuityFiles } from '@/bridge/continuity';
@@ -7,7 +7,7 @@ import { queries } from '@/bridge/queries';
 import { newId } from '@/lib/ids';
 import { formatDurationMinutes } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import shared from '@/ui/area.module.css';
 import { numberOf, RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
@@ -53,14 +53,12 @@ function LateStep({ id, event, step }: { id: string; event: EventView; step: Rec
   ]
     .filter(Boolean)
     .join(' · ');
-  const createTask = useMutation({
-    mutationFn: () =>
-      api.create('task', {
-        id: newId(),
-        fields: { title, description: reason, task_for: id, assignee: step.people[0]?.id ?? null },
-      }),
-    onError: toastError,
-  });
+  const createTask = useAction(() =>
+    api.create('task', {
+      id: newId(),
+      fields: { title, description: reason, task_for: id, assignee: step.people[0]?.id ?? null },
+    }),
+  );
   return (
     <li>
       <div className={shared.wide}>
@@ -72,9 +70,7 @@ function LateStep({ id, event, step }: { id: string; event: EventView; step: Rec
           size="compact-sm"
           variant="default"
           disabled={createTask.isPending || createTask.isSuccess}
-          onClick={() => {
-            createTask.mutate();
-          }}
+          onClick={createTask.run}
         >
           {t.plans.improve}
         </Button>

@@ -1,5 +1,5 @@
 import { Button, Group, Kbd, TextInput } from '@mantine/core';
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { RecoveryStep, StepUpdateRequest } from '@/bridge/api.gen';
 import { continuityApi, continuityQueries } from '@/bridge/continuity';
@@ -8,12 +8,12 @@ import { fromLocalInput, formatDurationMinutes, toLocalInput } from '@/lib/time'
 import { useDraftText } from '@/state/drafts';
 import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
-import { toastError } from '@/state/toasts';
 import { ContactLine } from '@/entities/continuity/ContactLine';
 import { RefInput } from '@/records/fields/RefInput';
 import { Html } from '@/records/Html';
 import { StepBadges } from '@/entities/continuity/StepBadges';
 import { isRepeatedClick } from '@/lib/clicks';
+import { useAction } from '@/state/useAction';
 import { Form, SubmitButton, useForm } from '@/ui/Form';
 import { isOpen } from './GanttChart';
 import classes from './plan.module.css';
@@ -35,14 +35,12 @@ export function StepCard({ event, step, keyboard = false }: StepCardProps) {
   const note = useDraftText(`${event}/tick-${step.key.replace(/.*\//, '')}`, '');
   const [backdatedTo, setBackdatedTo] = useState<string | null>(null);
   const [performer, setPerformer] = useState<{ id: string; title: string } | undefined>(step.people[0]);
-  const recordProgress = useMutation({
-    mutationFn: (tick: StepUpdateRequest) => continuityApi.recordStep(event, tick),
+  const recordProgress = useAction((tick: StepUpdateRequest) => continuityApi.recordStep(event, tick), {
     onSuccess: (view, sent) => {
       note.dropSent(sent.text ?? '');
       setBackdatedTo(null);
       client.setQueryData(continuityQueries.event(event).queryKey, view);
     },
-    onError: toastError,
   });
   const submitProgress = (what: StepUpdateRequest['what'], answer = '') => {
     const backdated = fromLocalInput(backdatedTo ?? '');

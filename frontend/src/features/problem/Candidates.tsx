@@ -2,13 +2,13 @@ import { Button } from '@mantine/core';
 import { IconZoomQuestion } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Link, useNavigate } from '@tanstack/react-router';
-import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { ProblemCandidate } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { updateCachedRecord } from '@/state/edits';
 import { useText } from '@/state/language';
-import { toast, toastError } from '@/state/toasts';
+import { toast } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { useRecordPath } from '@/records/kinds';
 import { numberOf, RecordLink } from '@/records/links';
@@ -67,7 +67,6 @@ function CandidateGroup({ group }: { group: ProblemCandidate }) {
   const client = useQueryClient();
   const navigate = useNavigate();
   const pathOf = useRecordPath();
-  const [busy, setBusy] = useState(false);
   const title = [
     t.problems.incidentCount({ count: group.incidents.length }),
     group.service?.title ?? '',
@@ -75,18 +74,12 @@ function CandidateGroup({ group }: { group: ProblemCandidate }) {
   ]
     .filter((part) => part !== '')
     .join(' · ');
-  const createProblem = async () => {
-    setBusy(true);
-    try {
-      const problem = await api.createProblem(group.incidents.map((incident) => incident.id));
-      updateCachedRecord(client, problem);
-      toast({ tone: 'good', message: t.problems.created({ title: problem.title }) });
-      await navigate({ to: pathOf(problem) });
-    } catch (error) {
-      toastError(error);
-      setBusy(false);
-    }
-  };
+  const createProblem = useAction(async () => {
+    const problem = await api.createProblem(group.incidents.map((incident) => incident.id));
+    updateCachedRecord(client, problem);
+    toast({ tone: 'good', message: t.problems.created({ title: problem.title }) });
+    await navigate({ to: pathOf(problem) });
+  });
   return (
     <section className={classes.group} aria-label={title}>
       <div className={classes.head}>
@@ -94,7 +87,7 @@ function CandidateGroup({ group }: { group: ProblemCandidate }) {
         <span className="faint">
           <RelativeTime at={group.to} />
         </span>
-        <Button size="compact-sm" loading={busy} onClick={() => void createProblem()}>
+        <Button size="compact-sm" loading={createProblem.isPending} onClick={createProblem.run}>
           {t.problems.create}
         </Button>
       </div>

@@ -10,7 +10,8 @@ import { useStore } from '@/lib/store';
 import { useText } from '@/state/language';
 import { recentlyOpened } from '@/state/recent';
 import { useShortcuts } from '@/state/shortcuts';
-import { toast, toastError } from '@/state/toasts';
+import { toast } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { Dialog } from '@/ui/Dialog';
 import type { SectionProps } from '@/records/feature';
 import { useRecordPath } from '@/records/kinds';
@@ -60,38 +61,32 @@ export function IncidentActions({ record }: SectionProps) {
 function SendWorkaround({ problem, text }: { problem: string; text: string }) {
   const t = useText();
   const client = useQueryClient();
-  const [busy, setBusy] = useState(false);
   const [previewing, setPreviewing] = useState(false);
   const [typed, setTyped] = useState<string | null>(null);
   const [excluded, setExcluded] = useState<readonly string[]>([]);
   const { data } = useQuery(queries.workaround(problem, text));
-  const count = data?.to.length ?? 0;
+  const recipients = data?.to ?? [];
+  const count = recipients.length;
   const openPreview = () => {
     setPreviewing(true);
   };
   useShortcuts(
     text === '' || count === 0 ? [] : [{ keys: '', label: t.problems.send, group: 'ticket', run: openPreview }],
   );
-  if (data === undefined) return null;
-  if (count === 0) return <p className="faint">{t.problems.alreadySent({ count: data.told })}</p>;
   const message = typed ?? text;
-  const selectedIncidents = data.to
+  const selectedIncidents = recipients
     .filter(({ incident }) => !excluded.includes(incident.id))
     .map(({ incident }) => incident.id);
-  const send = async () => {
-    setBusy(true);
-    try {
-      const { told } = await api.sendWorkaround(problem, { text: message, incidents: selectedIncidents });
-      setPreviewing(false);
-      setTyped(null);
-      toast({ tone: 'good', message: t.problems.sent({ count: told }) });
-      void client.invalidateQueries({ queryKey: keys.tickets });
-      for (const { incident } of data.to) void client.invalidateQueries({ queryKey: keys.record(incident.id) });
-    } catch (error) {
-      toastError(error);
-    }
-    setBusy(false);
-  };
+  const send = useAction(async () => {
+    const { told } = await api.sendWorkaround(problem, { text: message, incidents: selectedIncidents });
+    setPreviewing(false);
+    setTyped(null);
+    toast({ tone: 'good', message: t.problems.sent({ count: told }) });
+    void client.invalidateQueries({ queryKey: keys.tickets });
+    for (const { incident } of recipients) void client.invalidateQueries({ queryKey: keys.record(incident.id) });
+  });
+  if (data === undefined) return null;
+  if (count === 0) return <p className="faint">{t.problems.alreadySent({ count: data.told })}</p>;
   return (
     <div className={classes.send}>
       <Tooltip label={t.problems.noWorkaround} disabled={text !== ''}>
@@ -134,9 +129,9 @@ function SendWorkaround({ problem, text }: { problem: string; text: string }) {
         <Group justify="flex-end" mt="md">
           <Button
             data-autofocus
-            loading={busy}
+            loading={send.isPending}
             disabled={selectedIncidents.length === 0 || message.trim() === ''}
-            onClick={() => void send()}
+            onClick={send.run}
           >
             {t.problems.sendTo({ count: selectedIncidents.length })}
           </Button>

@@ -1,6 +1,6 @@
 import { Button, Group, TextInput } from '@mantine/core';
 import { IconArrowLeft, IconArrowRight, IconPencil, IconX } from '@tabler/icons-react';
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { Dashboard, Tile as TileData } from '@/bridge/api.gen';
 import { post } from '@/bridge/http';
@@ -8,7 +8,8 @@ import { reportApi, reportQueries } from '@/bridge/reports';
 import { newId } from '@/lib/ids';
 import { useLanguage, useText } from '@/state/language';
 import { choicesOf, useMeta } from '@/state/metadata';
-import { toast, toastError } from '@/state/toasts';
+import { toast } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 import { IconButton } from '@/ui/buttons';
 import { MultiSelect, Select } from '@/ui/inputs/Select';
@@ -35,16 +36,16 @@ export function DashboardEditor({ dashboard, onDone }: { dashboard: Dashboard; o
   const isNewTile = !slots.some(({ id }) => id === edited?.id);
   const periods = useQuery(reportQueries.all(useLanguage())).data?.periods ?? [];
   const [dragged, setDragged] = useState('');
-  const saving = useMutation({
-    mutationFn: (key: string) =>
-      reportApi.saveDashboard({ key, label, period, roles, tiles: slots.map(({ tile }) => tile) }),
-    onSuccess: async ({ published }, key) => {
-      await client.invalidateQueries();
-      toast({ tone: 'good', message: published ? messages.published : messages.drafted });
-      onDone(key);
+  const saving = useAction(
+    (key: string) => reportApi.saveDashboard({ key, label, period, roles, tiles: slots.map(({ tile }) => tile) }),
+    {
+      onSuccess: async ({ published }, key) => {
+        await client.invalidateQueries();
+        toast({ tone: 'good', message: published ? messages.published : messages.drafted });
+        onDone(key);
+      },
     },
-    onError: toastError,
-  });
+  );
   const without = (id: string) => slots.filter((slot) => slot.id !== id);
   const move = (id: string, to: number) => {
     setSlots(without(id).toSpliced(Math.max(to, 0), 0, ...slots.filter((slot) => slot.id === id)));
@@ -200,14 +201,12 @@ function DeleteButton({ dashboardKey: key, onDone }: { dashboardKey: string; onD
   const t = useText();
   const client = useQueryClient();
   const list = useQuery(reportQueries.dashboards()).data;
-  const deleting = useMutation({
-    mutationFn: () => post('/dashboards/{key}/delete', { path: { key } }),
+  const deleting = useAction(() => post('/dashboards/{key}/delete', { path: { key } }), {
     onSuccess: async ({ published }) => {
       toast({ tone: 'good', message: published ? t.reports.published : t.charts.deletionDrafted });
       onDone(key);
       await client.invalidateQueries();
     },
-    onError: toastError,
   });
   if (list?.stored.includes(key) !== true) return null;
   return (
@@ -216,9 +215,7 @@ function DeleteButton({ dashboardKey: key, onDone }: { dashboardKey: string; onD
       danger
 
       disabled={deleting.isPending}
-      onConfirm={() => {
-        deleting.mutate();
-      }}
+      onConfirm={deleting.run}
     />
   );
 }

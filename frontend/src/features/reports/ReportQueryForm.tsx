@@ -1,7 +1,7 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { reportQueries, type ReportQuery, withoutCell } from '@/bridge/reports';
 import { useLanguage, useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { LoadingLines } from '@/ui/states';
 import classes from './builder/builder.module.css';
 import { ComparisonControls } from './builder/ComparisonControls';
@@ -31,12 +31,10 @@ export function ReportQueryForm({ value: query, onChange, withPeriod = false }: 
     if (list !== undefined) onChange(withConsistentOptions(list, withoutCell({ ...query, ...change })));
   };
   // The new subject's fields decide which options stay, so they are loaded first.
-  const changeSubject = useMutation({
-    mutationFn: (subject: Subject) => client.fetchQuery(reportQueries.fields(subject, language)),
+  const changeSubject = useAction((subject: Subject) => client.fetchQuery(reportQueries.fields(subject, language)), {
     onSuccess: (loaded, subject) => {
       if (list !== undefined) set(withSubject(list, query, subject, loaded.fields));
     },
-    onError: toastError,
   });
   if (list === undefined || fieldsQuery.isPending) return <LoadingLines />;
   const fields = fieldsQuery.data?.fields ?? [];

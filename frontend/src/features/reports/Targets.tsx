@@ -1,12 +1,12 @@
 import { Button, Group } from '@mantine/core';
-import { useMutation, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { Gauge } from '@/bridge/api.gen';
 import type { ReportQuery } from '@/bridge/reports';
 import { reportApi, reportQueries } from '@/bridge/reports';
 import { formatPercentages, formatTypedDecimal } from '@/lib/numbers';
 import { useLanguage, useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { AreaPage } from '@/ui/area';
 import shared from '@/ui/area.module.css';
 import type { SectionProps } from '@/records/feature';
@@ -117,10 +117,7 @@ export function RecordMetric({ record }: SectionProps) {
   const gauge = useQuery(reportQueries.gauge(record.id, language)).data;
   const status = fieldNamed(record, 'status')?.value;
   const resultField = status === 'proposed' ? 'baseline' : 'measured_result';
-  const measuring = useMutation({
-    mutationFn: () => reportApi.measure(record.id, resultField, language),
-    onError: toastError,
-  });
+  const measuring = useAction(() => reportApi.measure(record.id, resultField, language));
   if (gauge === undefined) return null;
   return (
     <Section title={t.fields.figure} hint={gauge.report?.period}>
@@ -132,12 +129,7 @@ export function RecordMetric({ record }: SectionProps) {
           </>
         )}
         {gauge.report !== undefined && (status === 'proposed' || status === 'under_way') && (
-          <Button
-            variant="default"
-            onClick={() => {
-              measuring.mutate();
-            }}
-          >
+          <Button variant="default" onClick={measuring.run}>
             {t.reports.measure[resultField]}
           </Button>
         )}

@@ -1,9 +1,9 @@
 import { Button, Textarea } from '@mantine/core';
-import { useMutation } from '@tanstack/react-query';
 import { helpApi } from '@/bridge/help';
 import { saveText } from '@/bridge/window';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { Dialog } from '@/ui/Dialog';
 import { Section } from '@/ui/page';
 
@@ -12,12 +12,7 @@ const fileName = 'holdfast-diagnostics.txt';
 /** A button that generates the diagnostics report and shows it in a dialog, from which the user can save exactly that text to a file. */
 export function Diagnostics() {
   const t = useText();
-  const { data, mutate, reset, isPending } = useMutation({
-    mutationFn: helpApi.diagnostics,
-    onError: (error) => {
-      toastError(error);
-    },
-  });
+  const { data, mutate, reset, isPending } = useAction(helpApi.diagnostics);
   const text = data?.text ?? '';
   const save = () => {
     saveText(

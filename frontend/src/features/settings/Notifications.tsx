@@ -1,11 +1,11 @@
 import { Checkbox, Group, TextInput } from '@mantine/core';
-import { useMutation, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { connectionApi, connectionQueries } from '@/bridge/connections';
 import type { Preferences } from '@/bridge/api.gen';
 import { siteZone } from '@/lib/zone';
 import { useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { Table } from '@/ui/Table';
 import { Section } from '@/ui/page';
 import { BrowserPermission } from './BrowserPermission';
@@ -18,11 +18,7 @@ export function Notifications() {
   const messages = useText().notifications;
   const { data } = useQuery(connectionQueries.notifications());
   const [chosen, setChosen] = useState<Preferences>();
-  const saving = useMutation({
-    mutationFn: connectionApi.saveNotificationSettings,
-    onError: toastError,
-    scope: { id: 'wishes' },
-  });
+  const saving = useAction(connectionApi.saveNotificationSettings, { scope: { id: 'wishes' } });
   if (data === undefined) return null;
   const preferences = chosen ?? data.wishes;
   const off = preferences.off ?? [];

@@ -1,5 +1,5 @@
 import { Button, Group, Stack } from '@mantine/core';
-import { keepPreviousData, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { keepPreviousData, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { Device, Ref } from '@/bridge/api.gen';
 import { loaderOf, post } from '@/bridge/http';
@@ -9,6 +9,7 @@ import { RefInput } from '@/records/fields/RefInput';
 import { useLanguage, useText } from '@/state/language';
 import { useMay, useMyself } from '@/state/metadata';
 import { toastError } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 import { Dialog } from '@/ui/Dialog';
 import { Secret } from '@/ui/Secret';
@@ -58,16 +59,16 @@ function People({ device, isHere }: { device: Device; isHere: boolean }) {
     placeholderData: keepPreviousData,
   });
   const refresh = () => client.invalidateQueries({ queryKey: keys.devices });
-  const issue = useMutation({
-    mutationFn: ({ id }: Person) =>
-      post('/sync/devices/{id}/people/{person}/code', { path: { id: device.id, person: id } }),
-    gcTime: 0,
-    onSuccess: () => {
-      setNewcomer(null);
-      return refresh();
+  const issue = useAction(
+    ({ id }: Person) => post('/sync/devices/{id}/people/{person}/code', { path: { id: device.id, person: id } }),
+    {
+      gcTime: 0,
+      onSuccess: () => {
+        setNewcomer(null);
+        return refresh();
+      },
     },
-    onError: toastError,
-  });
+  );
   const remove = ({ id }: Person) => {
     issue.reset();
     post('/sync/devices/{id}/people/{person}/remove', { path: { id: device.id, person: id } }).then(

@@ -12,6 +12,7 @@ import { formatFileSize } from '@/lib/fileSize';
 import { dayOf } from '@/lib/days';
 import { useLanguage, useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { Dialog } from '@/ui/Dialog';
 import { ToneBadge } from '@/ui/badges';
 import { Form, useForm } from '@/ui/Form';
@@ -161,25 +162,18 @@ function ExportForm({
 function SaveBundle({ id, result, close }: { id: string; result: BundleWriteResult; close: () => void }) {
   const t = useText();
   const language = useLanguage();
-  const [busy, setBusy] = useState(false);
   const parts = result.parts ?? [];
   const bytes = parts.reduce((all, part) => all + part, 0);
-  const save = () => {
-    setBusy(true);
+  const save = useAction(async () => {
     const name = `holdfast-${dayOf(new Date())}.bundle`;
-    saveDownloads(
+    const savedPath = await saveDownloads(
       { title: t.bundles.writeTitle, name, kind: t.bundles.kind, extensions: [] },
       parts.map((_, i) => api.bundlePartUrl(id, i + 1)),
-    )
-      .then((savedPath) => {
-        if (savedPath === null) return;
-        toast({ tone: 'good', message: t.bundles.saved({ path: savedPath }) });
-        close();
-      }, toastError)
-      .finally(() => {
-        setBusy(false);
-      });
-  };
+    );
+    if (savedPath === null) return;
+    toast({ tone: 'good', message: t.bundles.saved({ path: savedPath }) });
+    close();
+  });
   return (
     <div>
       <div role="status">
@@ -200,7 +194,7 @@ function SaveBundle({ id, result, close }: { id: string; result: BundleWriteResu
       )}
       <p className="muted">{t.bundles.readers({ count: result.readers })}</p>
       <Group mt="lg">
-        <Button onClick={save} loading={busy} data-autofocus>
+        <Button onClick={save.run} loading={save.isPending} data-autofocus>
           {t.bundles.save({ count: parts.length })}
         </Button>
         <Button variant="default" onClick={close}>

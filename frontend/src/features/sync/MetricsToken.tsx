@@ -1,9 +1,9 @@
 import { Button, Group, Stack } from '@mantine/core';
-import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { useQueryClient } from '@tanstack/react-query';
 import { post } from '@/bridge/http';
 import { keys } from '@/bridge/keys';
 import { useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 import { Section } from '@/ui/page';
 import { Secret } from '@/ui/Secret';
@@ -12,14 +12,10 @@ import { Secret } from '@/ui/Secret';
 export function MetricsToken({ exists }: { exists: boolean }) {
   const t = useText();
   const client = useQueryClient();
-  const request = useMutation({
-    mutationFn: (action: 'create' | 'revoke') =>
-      action === 'create' ? post('/health/token') : post('/health/token/revoke'),
-    onSuccess: () => client.invalidateQueries({ queryKey: keys.nodeHealth }),
-    onError: (error) => {
-      toastError(error);
-    },
-  });
+  const request = useAction(
+    (action: 'create' | 'revoke') => (action === 'create' ? post('/health/token') : post('/health/token/revoke')),
+    { onSuccess: () => client.invalidateQueries({ queryKey: keys.nodeHealth }) },
+  );
   const create = () => {
     request.mutate('create');
   };

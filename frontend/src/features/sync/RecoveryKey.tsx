@@ -5,6 +5,7 @@ import { api } from '@/bridge/api';
 import { keys } from '@/bridge/keys';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { Dialog } from '@/ui/Dialog';
 import { Secret } from '@/ui/Secret';
 
@@ -16,21 +17,13 @@ export function RecoveryKey({ opened, replacing, close }: { opened: boolean; rep
   const t = useText();
   const client = useQueryClient();
   const [key, setKey] = useState('');
-  const [busy, setBusy] = useState(false);
   const [written, setWritten] = useState(false);
-  const createKey = () => {
-    setBusy(true);
-    api
-      .createRecoveryKey()
-      .then((created) => {
-        setWritten(false);
-        setKey(created.key);
-        return client.invalidateQueries({ queryKey: keys.clusterHealth });
-      }, toastError)
-      .finally(() => {
-        setBusy(false);
-      });
-  };
+  const createKey = useAction(async () => {
+    const created = await api.createRecoveryKey();
+    setWritten(false);
+    setKey(created.key);
+    await client.invalidateQueries({ queryKey: keys.clusterHealth });
+  });
   const confirmSaved = () => {
     api.confirmSecretsSaved().then(() => {
       setKey('');
@@ -72,7 +65,7 @@ export function RecoveryKey({ opened, replacing, close }: { opened: boolean; rep
         <>
           {replacing && <p>{t.clusterHealth.confirmNewKey}</p>}
           <Group mt="lg">
-            <Button onClick={createKey} loading={busy} data-autofocus>
+            <Button onClick={createKey.run} loading={createKey.isPending} data-autofocus>
               {replacing ? t.clusterHealth.newKey : t.clusterHealth.createKey}
             </Button>
             <Button variant="default" onClick={close}>

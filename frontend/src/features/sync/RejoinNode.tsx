@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { Device } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { Dialog } from '@/ui/Dialog';
 import classes from './sync.module.css';
 
@@ -25,18 +25,10 @@ export function RejoinNode({ device, close }: { device: Device | null; close: ()
 function RejoinSteps({ device, close }: { device: Device; close: () => void }) {
   const t = useText();
   const [command, setCommand] = useState('');
-  const [busy, setBusy] = useState(false);
-  const createCommand = () => {
-    setBusy(true);
-    api
-      .invite({ role: 'node' })
-      .then((invite) => {
-        setCommand(`holdfast rejoin ${invite.text ?? ''}`);
-      }, toastError)
-      .finally(() => {
-        setBusy(false);
-      });
-  };
+  const createCommand = useAction(async () => {
+    const invite = await api.invite({ role: 'node' });
+    setCommand(`holdfast rejoin ${invite.text ?? ''}`);
+  });
   return (
     <>
       <p>{command === '' ? t.deviceSites.rejoinHint : t.deviceSites.rejoinSteps({ name: device.name })}</p>
@@ -48,7 +40,7 @@ function RejoinSteps({ device, close }: { device: Device; close: () => void }) {
       {command !== '' && <p className={`muted ${classes.after ?? ''}`}>{t.deviceSites.rejoinFolder}</p>}
       <Group mt="lg">
         {command === '' ? (
-          <Button onClick={createCommand} loading={busy} data-autofocus>
+          <Button onClick={createCommand.run} loading={createCommand.isPending} data-autofocus>
             {t.deviceSites.createCommand}
           </Button>
         ) : (

@@ -1,13 +1,13 @@
 import { Button, Code, Group, Stack } from '@mantine/core';
 import { IconAlertTriangle, IconRefresh } from '@tabler/icons-react';
-import { useMutation, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { SoftwareUpdates, UpdateResult } from '@/bridge/api.gen';
 import { post } from '@/bridge/http';
 import { updatesQuery } from '@/bridge/updates';
 import { useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
-import { toastError } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 import { Dialog } from '@/ui/Dialog';
 import { ToneBadge } from '@/ui/badges';
@@ -25,11 +25,7 @@ export function Updates() {
   const mayManage = useMay('cluster.manage');
   const [isAdding, setAdding] = useState(false);
   const [result, setResult] = useState<UpdateResult | null>(null);
-  const action = useMutation({
-    mutationFn: (request: () => Promise<unknown>) => request(),
-    onError: toastError,
-    onSettled: () => query.refetch(),
-  });
+  const action = useAction((request: () => Promise<unknown>) => request(), { onSettled: () => query.refetch() });
   const close = () => {
     setAdding(false);
     setResult(null);

@@ -7,7 +7,8 @@ import { bulkEdit, toastRefusals } from '@/state/bulk';
 import { useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
 import { useShortcuts } from '@/state/shortcuts';
-import { toast, toastError } from '@/state/toasts';
+import { toast } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { ButtonTooltip } from '@/ui/ButtonTooltip';
 import { Dialog } from '@/ui/Dialog';
 import { numberOf, RecordLink } from '@/records/links';
@@ -51,26 +52,19 @@ export function MergeButton({ ticket }: { ticket: TicketView }) {
 function UndoMerge({ ticket }: { ticket: Parameters<typeof numberOf>[0] & { id: string } }) {
   const t = useText();
   const client = useQueryClient();
-  const [busy, setBusy] = useState(false);
   const canEdit = useMay('ticket.edit');
-  const undo = async () => {
-    setBusy(true);
-    try {
-      const result = await bulkEdit(
-        client,
-        { records: [ticket.id] },
-        { action: 'unmerge', changes: [{ op: 'set', field: 'merged_into', value: null, seen: [] }] },
-      );
-      toastRefusals(result);
-      if (result.refused === 0) toast({ tone: 'good', message: t.ticketMerge.undone({ number: numberOf(ticket) }) });
-    } catch (error) {
-      toastError(error);
-    }
-    setBusy(false);
-  };
+  const undo = useAction(async () => {
+    const result = await bulkEdit(
+      client,
+      { records: [ticket.id] },
+      { action: 'unmerge', changes: [{ op: 'set', field: 'merged_into', value: null, seen: [] }] },
+    );
+    toastRefusals(result);
+    if (result.refused === 0) toast({ tone: 'good', message: t.ticketMerge.undone({ number: numberOf(ticket) }) });
+  });
   if (!canEdit) return null;
   return (
-    <Button variant="subtle" size="compact-xs" loading={busy} onClick={() => void undo()}>
+    <Button variant="subtle" size="compact-xs" loading={undo.isPending} onClick={undo.run}>
       {t.ticketMerge.undo}
     </Button>
   );

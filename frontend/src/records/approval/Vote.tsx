@@ -1,5 +1,5 @@
 import { Button, TextInput } from '@mantine/core';
-import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { ApprovalView } from '@/bridge/api.gen';
@@ -8,7 +8,8 @@ import { updateCachedRecord } from '@/state/edits';
 import { useText } from '@/state/language';
 import { useIsOutage } from '@/state/outage';
 import { useShortcuts } from '@/state/shortcuts';
-import { toast, toastError } from '@/state/toasts';
+import { toast } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import classes from './approval.module.css';
 import { KeyHint } from '@/ui/KeyHint';
 import { revealForm } from '@/ui/reveal';
@@ -39,7 +40,7 @@ export function Vote({ id, recordName, approval, keyboard = false, meeting }: Vo
     const message = approves ? confirmations.approved : confirmations.rejected;
     toast({ tone: 'good', message: recordName === undefined ? message : `${recordName}: ${message}` });
   };
-  const approving = useMutation({ mutationFn: () => vote(true), onError: toastError });
+  const approving = useAction(() => vote(true));
   const form = useForm(() => reason.trim() !== '' && vote(false));
   const approve = () => {
     if (!approving.isPending && !form.pending) approving.mutate();

@@ -1,13 +1,13 @@
 import { Button, Group } from '@mantine/core';
 import { IconCopy } from '@tabler/icons-react';
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { DoubleWork } from '@/bridge/api.gen';
 import { get, post } from '@/bridge/http';
 import { keys } from '@/bridge/keys';
 import { useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
-import { toastError } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { Dialog } from '@/ui/Dialog';
 import classes from '../fields/property.module.css';
 import { numberOf, RecordLink } from '../links';
@@ -28,11 +28,7 @@ export function DoubleWorkNotices({ id }: { id: string }) {
 export function DoubleWorkCard({ work, shownOn }: { work: DoubleWork; shownOn?: string }) {
   const t = useText();
   const client = useQueryClient();
-  const accept = useMutation({
-    mutationFn: () => post('/double-work/{finding}/accept', { path: { finding: work.id } }),
-    onError: (error) => {
-      toastError(error);
-    },
+  const accept = useAction(() => post('/double-work/{finding}/accept', { path: { finding: work.id } }), {
     onSettled: () => client.invalidateQueries({ queryKey: keys.allConflicts }),
   });
   const incidents = work.records.filter(({ kind }) => kind === 'incident').map(({ id }) => id);
@@ -54,14 +50,7 @@ export function DoubleWorkCard({ work, shownOn }: { work: DoubleWork; shownOn?: 
       <Group gap={6}>
         {work.type === 'major_incident' && incidents.length > 1 && <MergeTicketsButton ids={incidents} />}
         {work.refusal === undefined && (
-          <Button
-            size="compact-xs"
-            variant="default"
-            loading={accept.isPending}
-            onClick={() => {
-              accept.mutate();
-            }}
-          >
+          <Button size="compact-xs" variant="default" loading={accept.isPending} onClick={accept.run}>
             {t.doubleWork.keepBoth}
           </Button>
         )}

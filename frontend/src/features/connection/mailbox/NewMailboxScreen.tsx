@@ -1,5 +1,5 @@
 import { Button, Group, Radio, Stack } from '@mantine/core';
-import { useMutation, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
 import type { ConnectionView } from '@/bridge/api.gen';
@@ -7,7 +7,7 @@ import { connectionApi, connectionQueries } from '@/bridge/connections';
 import { mayCreate, useKind, useRecordPath } from '@/records/kinds';
 import { useDraft } from '@/state/drafts';
 import { useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { Page, Section } from '@/ui/page';
 import { Loaded } from '@/ui/states';
 import { TextButton } from '@/ui/buttons';
@@ -158,11 +158,7 @@ function TestAndActivate({ draft, onDraft, runner, onDone }: StepProps & { runne
     await navigate({ to: pathOf({ id, kind: 'mailbox' }) });
     onDone();
   };
-  const activating = useMutation({
-    mutationFn: () => updateMailbox(id, { paused: false }),
-    onSuccess: leave,
-    onError: toastError,
-  });
+  const activating = useAction(() => updateMailbox(id, { paused: false }), { onSuccess: leave });
   return (
     <div>
       {draft.provider === 'google_consent' && (
@@ -181,13 +177,7 @@ function TestAndActivate({ draft, onDraft, runner, onDone }: StepProps & { runne
       </Section>
       <p>{messages.stillPaused}</p>
       <Group mt="sm">
-        <Button
-          variant={passed ? 'filled' : 'default'}
-          loading={activating.isPending}
-          onClick={() => {
-            activating.mutate();
-          }}
-        >
+        <Button variant={passed ? 'filled' : 'default'} loading={activating.isPending} onClick={activating.run}>
           {passed ? messages.activate : messages.activateUntested}
         </Button>
         <Button
