@@ -111,7 +111,11 @@ export function Loaded<T>({
   const { code, message } = describeError(query.error);
   if (code === 'restricted') return <Empty screen={screen} compact={!screen} title={message} />;
   if (query.data !== undefined) return <>{children(query.data)}</>;
-  if (query.error !== null && query.error !== undefined)
-    return <ErrorState error={query.error} retry={() => void query.refetch()} screen={screen} />;
-  return <LoadingLines {...(lines === undefined ? {} : { count: lines })} />;
+  return <NotLoaded query={query} lines={lines} screen={screen} />;
+}
+
+/** Stands in for a query's missing data with its error, or else with a loading skeleton of `lines` lines. */
+export function NotLoaded({ query, lines, screen }: { query: Loadable<unknown>; lines?: number; screen?: boolean }) {
+  if (query.error === null || query.error === undefined) return <LoadingLines count={lines} />;
+  return <ErrorState error={query.error} retry={() => void query.refetch()} screen={screen} />;
 }

@@ -1,4 +1,4 @@
-import { Button, CopyButton, Textarea } from '@mantine/core';
+import { Button, Textarea } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { IconSpeakerphone } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
@@ -8,6 +8,7 @@ import { queries } from '@/bridge/queries';
 import { siteZone } from '@/lib/zone';
 import { useDraftText } from '@/state/drafts';
 import { useLanguage, useText } from '@/state/language';
+import { CopyTextButton } from '@/ui/CopyTextButton';
 import { Dialog } from '@/ui/Dialog';
 import type { SectionProps } from '@/records/feature';
 import { useKind } from '@/records/kinds';
@@ -82,19 +83,5 @@ function AnnouncementForm({ id, notice, done }: { id: string; notice: ChangeNoti
           : t.changes.noticeRecipients({ count: notice.people.length, names: names.join(', ') })}
       </span>
     </Form>
-  );
-}
-
-/** A button that copies `value` to the clipboard and briefly confirms it. */
-function CopyTextButton({ label, value }: { label: string; value: string }) {
-  const t = useText();
-  return (
-    <CopyButton value={value}>
-      {({ copied, copy }) => (
-        <Button variant="default" onClick={copy}>
-          {copied ? t.common.copied : label}
-        </Button>
-      )}
-    </CopyButton>
   );
 }

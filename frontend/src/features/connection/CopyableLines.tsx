@@ -1,11 +1,9 @@
-import { Button, CopyButton } from '@mantine/core';
 import { Fragment } from 'react';
-import { useText } from '@/state/language';
+import { CopyTextButton } from '@/ui/CopyTextButton';
 import classes from './setup.module.css';
 
 /** Shows each line of a text as a block of its own, which wraps only between words, and a button that copies them all. */
 export function CopyableLines({ text }: { text: string }) {
-  const t = useText();
   return (
     <div className={classes.commands}>
       {text.split('\n').map((line) => (
@@ -18,13 +16,7 @@ export function CopyableLines({ text }: { text: string }) {
           ))}
         </code>
       ))}
-      <CopyButton value={text}>
-        {({ copied, copy }) => (
-          <Button size="compact-xs" variant="default" onClick={copy}>
-            {copied ? t.common.copied : t.common.copy}
-          </Button>
-        )}
-      </CopyButton>
+      <CopyTextButton size="compact-xs" value={text} />
     </div>
   );
 }

@@ -1,4 +1,4 @@
-import { Button, CopyButton, Group, Stack } from '@mantine/core';
+import { Button, Group, Stack } from '@mantine/core';
 import { IconCheck } from '@tabler/icons-react';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
@@ -17,6 +17,7 @@ import { Html } from '@/records/Html';
 import { mayCreate, useKind } from '@/records/kinds';
 import { RecordLink } from '@/records/links';
 import { ToneBadge } from '@/ui/badges';
+import { CopyTextButton } from '@/ui/CopyTextButton';
 import { Section } from '@/ui/page';
 import { savePdf } from '@/records/pdf/savePdf';
 import { fieldNamed } from '@/records/page/RecordPage';
@@ -103,15 +104,7 @@ export function StatusScreen() {
             </Section>
             <Section
               title={messages.announcement}
-              action={
-                <CopyButton value={text}>
-                  {({ copied, copy }) => (
-                    <Button size="compact-sm" variant="default" onClick={copy}>
-                      {copied ? t.common.copied : messages.copy}
-                    </Button>
-                  )}
-                </CopyButton>
-              }
+              action={<CopyTextButton size="compact-sm" value={text} label={messages.copy} />}
             >
               <p className={shared.said}>{text}</p>
             </Section>

@@ -1,4 +1,4 @@
-import { Button, CopyButton, Textarea } from '@mantine/core';
+import { Button, Textarea } from '@mantine/core';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
@@ -11,6 +11,7 @@ import { useLanguage, useText } from '@/state/language';
 import { useMay, useMyself } from '@/state/metadata';
 import { asList } from '@/state/mutations';
 import { toastError } from '@/state/toasts';
+import { CopyTextButton } from '@/ui/CopyTextButton';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 import { RefInput } from '@/records/fields/RefInput';
@@ -224,9 +225,7 @@ function CreatedInvite({ invite, close }: { invite: Invite; close: () => void })
           {t.sync.expires} <Expiry invite={invite} /> · {t.sync.addresses} {(invite.addresses ?? []).join(', ')}
         </p>
         <div style={{ display: 'flex', gap: 8, marginTop: 8 }}>
-          <CopyButton value={text}>
-            {({ copied, copy }) => <Button onClick={copy}>{copied ? t.common.copied : t.common.copy}</Button>}
-          </CopyButton>
+          <CopyTextButton variant="filled" value={text} />
           <Button variant="default" onClick={close}>
             {t.sync.done}
           </Button>

@@ -1,4 +1,4 @@
-import { Button, CopyButton, Group } from '@mantine/core';
+import { Group } from '@mantine/core';
 import { IconFileOff } from '@tabler/icons-react';
 import { useQueryClient } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
@@ -8,6 +8,7 @@ import { inBrowserSession } from '@/lib/browserSession';
 import { actionLabel, fieldLabel } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
+import { CopyTextButton } from '@/ui/CopyTextButton';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 import classes from '@/records/fields/property.module.css';
@@ -72,15 +73,7 @@ export function OrphanedEdits({ edits, blockedCount }: { edits: PendingEdit[]; b
             objectName={title}
           />
         )}
-        {enteredText !== '' && (
-          <CopyButton value={enteredText}>
-            {({ copied, copy }) => (
-              <Button size="compact-xs" variant="default" onClick={copy}>
-                {copied ? t.common.copied : t.pendingEdits.copyText}
-              </Button>
-            )}
-          </CopyButton>
-        )}
+        {enteredText !== '' && <CopyTextButton size="compact-xs" value={enteredText} label={t.pendingEdits.copyText} />}
       </Group>
     </div>
   );

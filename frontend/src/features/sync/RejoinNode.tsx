@@ -1,9 +1,10 @@
-import { Button, Code, CopyButton, Group } from '@mantine/core';
+import { Button, Code, Group } from '@mantine/core';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { Device } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { useAction } from '@/state/useAction';
+import { CopyTextButton } from '@/ui/CopyTextButton';
 import { Dialog } from '@/ui/Dialog';
 import classes from './sync.module.css';
 
@@ -44,9 +45,7 @@ function RejoinSteps({ device, close }: { device: Device; close: () => void }) {
             {t.deviceSites.createCommand}
           </Button>
         ) : (
-          <CopyButton value={command}>
-            {({ copied, copy }) => <Button onClick={copy}>{copied ? t.common.copied : t.common.copy}</Button>}
-          </CopyButton>
+          <CopyTextButton variant="filled" value={command} />
         )}
         <Button variant="default" onClick={close}>
           {command === '' ? t.common.cancel : t.sync.done}

@@ -2,12 +2,13 @@ import { Button } from '@mantine/core';
 import { Link } from 'wouter';
 import { useStore } from '@/lib/store';
 import { useText } from '@/state/language';
+import { CopyTextButton } from '@/ui/CopyTextButton';
 import { stored } from '../database';
 import { drafts, saveDraft } from '../drafts';
 import { hasFailed, needsAttention } from '../outbox';
 import { connection, isSyncing } from '../sync';
 import { syncNow } from '../syncSchedule';
-import { ActionCard, CopyText, Discard } from '../ui/ActionCard';
+import { ActionCard, Discard } from '../ui/ActionCard';
 import { Buttons, Card, Section, TypedText } from '../ui/layout';
 import { Screen } from '../ui/Screen';
 import { InstallationNotices } from './Notices';
@@ -52,7 +53,7 @@ export function OutboxScreen() {
                 <Button variant="default" component={Link} href={screen}>
                   {t.common.open}
                 </Button>
-                {value === text && <CopyText text={text} />}
+                {value === text && <CopyTextButton value={text} />}
                 <Discard discard={() => saveDraft(key, '')} />
               </Buttons>
             </Card>

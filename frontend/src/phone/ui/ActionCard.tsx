@@ -1,5 +1,6 @@
-import { Button, CopyButton } from '@mantine/core';
+import { Button } from '@mantine/core';
 import { useLanguage, useText } from '@/state/language';
+import { CopyTextButton } from '@/ui/CopyTextButton';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { type StoredAction, write } from '../database';
 import { deleteAction, hasFailed, updateAction, useActionFile } from '../outbox';
@@ -36,26 +37,13 @@ export function ActionCard({ action }: { action: StoredAction }) {
                 {t.common.retry}
               </Button>
             )}
-            {text !== '' && <CopyText text={text} />}
+            {text !== '' && <CopyTextButton value={text} />}
             {fileName !== undefined && <SaveFile id={id} name={fileName} />}
             <Discard discard={() => void write((transaction) => deleteAction(transaction, id))} />
           </Buttons>
         </>
       )}
     </Card>
-  );
-}
-
-export function CopyText({ text }: { text: string }) {
-  const t = useText();
-  return (
-    <CopyButton value={text}>
-      {({ copied, copy }) => (
-        <Button variant="default" onClick={copy}>
-          {copied ? t.common.copied : t.common.copy}
-        </Button>
-      )}
-    </CopyButton>
   );
 }
 

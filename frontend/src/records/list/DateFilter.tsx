@@ -1,11 +1,10 @@
 import { Button, Group, Popover, Stack, TextInput } from '@mantine/core';
-import { IconChevronDown } from '@tabler/icons-react';
 import { formatCalendarDay } from '@/lib/days';
 import type { Catalogue } from '@/lib/i18n';
 import { numericDate } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { TextButton } from '@/ui/buttons';
-import { DropdownPanel } from '@/ui/dropdowns';
+import { FilterPanel, type RangeFilterProps } from './FilterPanel';
 
 /** Relative date ranges in the API's filter syntax. */
 const presetRanges = {
@@ -42,20 +41,11 @@ export function formatDateRange(t: Catalogue, language: string, span: string): s
     : `${formatFilterDay(language, from)} – ${formatFilterDay(language, to)}`;
 }
 
-interface DateFilterProps {
-  label: string;
-  /** the range in the API's filter syntax, or empty for no filter */
-  span: string;
-  onChange: (span: string) => void;
-  /** opens the popover initially, for a filter that was just added */
-  open?: boolean;
-}
-
 /**
  * A list filter whose popover sets a date range from two date inputs or a preset, or clears it. `span` is the range as
  * "from..to", with either end optional, or '' for no filter. With `open`, the popover starts open.
  */
-export function DateFilter({ label, span, onChange, open = false }: DateFilterProps) {
+export function DateFilter({ label, span, onChange, open = false }: RangeFilterProps) {
   const t = useText();
   const language = useLanguage();
   const [from = '', to = from] = span.split('..');
@@ -64,19 +54,11 @@ export function DateFilter({ label, span, onChange, open = false }: DateFilterPr
     onChange(first === '' && last === '' ? '' : `${first}..${last}`);
   };
   return (
-    <DropdownPanel
-      position="bottom-start"
+    <FilterPanel
+      label={label}
+      summary={span !== '' && formatDateRange(t, language, span)}
+      maxWidth={300}
       defaultOpened={open}
-      button={
-        <Button
-          variant={span === '' ? 'default' : 'light'}
-          size="compact-sm"
-          rightSection={<IconChevronDown size={14} stroke={1.5} aria-hidden />}
-          maw={300}
-        >
-          {span === '' ? label : `${label}: ${formatDateRange(t, language, span)}`}
-        </Button>
-      }
     >
       <Popover.Dropdown p={10}>
         <Stack gap={6} role="group" aria-label={label}>
@@ -126,6 +108,6 @@ export function DateFilter({ label, span, onChange, open = false }: DateFilterPr
           )}
         </Stack>
       </Popover.Dropdown>
-    </DropdownPanel>
+    </FilterPanel>
   );
 }

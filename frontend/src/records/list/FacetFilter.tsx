@@ -1,5 +1,4 @@
-import { Button, Checkbox, Popover, TextInput } from '@mantine/core';
-import { IconChevronDown } from '@tabler/icons-react';
+import { Checkbox, Popover, TextInput } from '@mantine/core';
 import { useState } from 'react';
 import type { FacetCount } from '@/bridge/api.gen';
 import { formatLocale, labelFromKey } from '@/lib/i18n';
@@ -7,7 +6,7 @@ import { isId } from '@/lib/ids';
 import { useLanguage, useText } from '@/state/language';
 import { useTitles } from '@/records/fields/RefInput';
 import { TextButton } from '@/ui/buttons';
-import { DropdownPanel } from '@/ui/dropdowns';
+import { FilterPanel } from './FilterPanel';
 import classes from './records.module.css';
 
 const minFacetsForSearch = 9;
@@ -61,20 +60,7 @@ export function FacetFilter({
   const shown = all.filter((facet) => facet.label.toLowerCase().includes(typed.toLowerCase()));
   const names = chosen.map((key) => all.find((facet) => facet.key === key)?.label ?? key).join(', ');
   return (
-    <DropdownPanel
-      position="bottom-start"
-      defaultOpened={open}
-      button={
-        <Button
-          variant={chosen.length > 0 ? 'light' : 'default'}
-          size="compact-sm"
-          rightSection={<IconChevronDown size={14} stroke={1.5} aria-hidden />}
-          maw={260}
-        >
-          {names === '' ? label : `${label}: ${names}`}
-        </Button>
-      }
-    >
+    <FilterPanel label={label} summary={chosen.length > 0 && names} maxWidth={260} defaultOpened={open}>
       <Popover.Dropdown p={8} w={260}>
         {all.length >= minFacetsForSearch && (
           <TextInput
@@ -117,6 +103,6 @@ export function FacetFilter({
           </TextButton>
         )}
       </Popover.Dropdown>
-    </DropdownPanel>
+    </FilterPanel>
   );
 }

@@ -127,54 +127,19 @@ export const FilterBar = memo(function FilterBar(props: FilterBarProps) {
         />
       )}
       {shown.map((field) => {
+        const common = { label: filterName(t, kind, field), open: field === added };
+        const chosen = query.filters[field] ?? [];
+        const choose = (values: string[]) => {
+          onChange(withFilter(query, field, values));
+        };
         const refers = refFields.find((definition) => definition.name === field);
         if (refers !== undefined)
-          return (
-            <RefFilter
-              key={field}
-              label={filterName(t, kind, field)}
-              target={refers.target ?? ''}
-              chosen={query.filters[field] ?? []}
-              onChange={(ids) => {
-                onChange(withFilter(query, field, ids));
-              }}
-              open={field === added}
-            />
-          );
-        if (numberFields.includes(field))
-          return (
-            <NumberRangeFilter
-              key={field}
-              label={filterName(t, kind, field)}
-              span={query.filters[field]?.[0] ?? ''}
-              onChange={(span) => {
-                onChange(withFilter(query, field, span === '' ? [] : [span]));
-              }}
-              open={field === added}
-            />
-          );
-        return dates.includes(field) ? (
-          <DateFilter
-            key={field}
-            label={filterName(t, kind, field)}
-            span={query.filters[field]?.[0] ?? ''}
-            onChange={(span) => {
-              onChange(withFilter(query, field, span === '' ? [] : [span]));
-            }}
-            open={field === added}
-          />
-        ) : (
-          <FacetFilter
-            key={field}
-            label={filterName(t, kind, field)}
-            {...facetOptions(t, kind, field, facets[field] ?? [])}
-            chosen={query.filters[field] ?? []}
-            onChange={(keys) => {
-              onChange(withFilter(query, field, keys));
-            }}
-            open={field === added}
-          />
-        );
+          return <RefFilter key={field} {...common} target={refers.target ?? ''} chosen={chosen} onChange={choose} />;
+        const range = { span: chosen[0] ?? '', onChange: (span: string) => choose(span === '' ? [] : [span]) };
+        if (numberFields.includes(field)) return <NumberRangeFilter key={field} {...common} {...range} />;
+        if (dates.includes(field)) return <DateFilter key={field} {...common} {...range} />;
+        const options = facetOptions(t, kind, field, facets[field] ?? []);
+        return <FacetFilter key={field} {...common} {...options} chosen={chosen} onChange={choose} />;
       })}
       {hidden.length > 0 && (
         <DropdownMenu

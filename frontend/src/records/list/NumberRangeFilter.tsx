@@ -1,11 +1,10 @@
 import { Button, Group, Popover, Stack, TextInput } from '@mantine/core';
-import { IconChevronDown } from '@tabler/icons-react';
 import { useState } from 'react';
 import { type Catalogue, formatLocale } from '@/lib/i18n';
 import { moneyScale, parseAmount } from '@/lib/money';
 import { useLanguage, useText } from '@/state/language';
 import { TextButton } from '@/ui/buttons';
-import { DropdownPanel } from '@/ui/dropdowns';
+import { FilterPanel, type RangeFilterProps } from './FilterPanel';
 
 /** The API's filter value for records without a number. */
 const noValue = '-';
@@ -27,48 +26,31 @@ export function parseRangeBound(text: string, language: string): string | null {
   return String(hundredths / moneyScale);
 }
 
-interface NumberRangeFilterProps {
-  label: string;
-  /** the range in the API's filter syntax, or empty for no filter */
-  span: string;
-  onChange: (span: string) => void;
-  /** opens the popover initially, for a filter that was just added */
-  open?: boolean;
-}
-
 /**
  * Filters a list by a range of numbers or amounts. `span` is "from..to" with either end optional, "-" for records
  * without a value, or '' for no filter. With `open`, the popover starts open.
  */
-export function NumberRangeFilter({ label, span, onChange, open = false }: NumberRangeFilterProps) {
+export function NumberRangeFilter({ label, span, onChange, open = false }: RangeFilterProps) {
   const t = useText();
   const language = useLanguage();
   return (
-    <DropdownPanel
-      position="bottom-start"
+    <FilterPanel
+      label={label}
+      summary={span !== '' && formatNumberRange(t, language, span)}
+      maxWidth={300}
       defaultOpened={open}
-      button={
-        <Button
-          variant={span === '' ? 'default' : 'light'}
-          size="compact-sm"
-          rightSection={<IconChevronDown size={14} stroke={1.5} aria-hidden />}
-          maw={300}
-        >
-          {span === '' ? label : `${label}: ${formatNumberRange(t, language, span)}`}
-        </Button>
-      }
     >
       <Popover.Dropdown p={10}>
         <Bounds label={label} span={span} onChange={onChange} />
       </Popover.Dropdown>
-    </DropdownPanel>
+    </FilterPanel>
   );
 }
 
 /**
  * The inputs for a range's bounds, with buttons for "no value" and for clearing. The range is reported only while both bounds are valid.
  */
-function Bounds({ label, span, onChange }: Omit<NumberRangeFilterProps, 'open'>) {
+function Bounds({ label, span, onChange }: Omit<RangeFilterProps, 'open'>) {
   const t = useText();
   const language = useLanguage();
   const shown = (bound: string) => (bound === '' ? '' : Number(bound).toLocaleString(formatLocale(language)));

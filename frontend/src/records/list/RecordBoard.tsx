@@ -12,7 +12,7 @@ import { useKind, useRecordPath } from '@/records/kinds';
 import { numberOf, rowClickTarget } from '@/records/links';
 import { Initials, PriorityBadge, StatusBadge } from '@/ui/badges';
 import { PendingDot } from '@/ui/PendingDot';
-import { ErrorState, LoadingLines } from '@/ui/states';
+import { NotLoaded } from '@/ui/states';
 import classes from './board.module.css';
 import { inPhaseOrder, isCrowded } from './boardLayout';
 import { DueDate } from './columns';
@@ -127,12 +127,7 @@ export function RecordBoard(props: ListLayoutProps) {
       <p className="srOnly" id="board-hint">
         {t.records.boardHint}
       </p>
-      {board.data === undefined &&
-        (board.error === null ? (
-          <LoadingLines count={10} />
-        ) : (
-          <ErrorState error={board.error} retry={() => void board.refetch()} />
-        ))}
+      {board.data === undefined && <NotLoaded query={board} lines={10} />}
       {head.data?.total === 0 && <NoRecords {...props} />}
       {/* Key events bubble up from the cards, which are links. */}
       {/* oxlint-disable-next-line jsx-a11y/no-static-element-interactions */}

@@ -16,7 +16,7 @@ import { toast } from '@/state/toasts';
 import { useRecordPath } from '@/records/kinds';
 import { numberOf, rowClickTarget } from '@/records/links';
 import { PriorityBadge } from '@/ui/badges';
-import { ErrorState, LoadingLines } from '@/ui/states';
+import { NotLoaded } from '@/ui/states';
 import { IconButton } from '@/ui/buttons';
 import { SegmentedControl } from '@/ui/SegmentedControl';
 import classes from './calendar.module.css';
@@ -177,12 +177,7 @@ export function RecordCalendar(props: ListLayoutProps) {
       <p className="srOnly" id="calendar-hint">
         {movable ? t.records.calendarHint : t.records.calendarFixed}
       </p>
-      {calendar.data === undefined &&
-        (calendar.error === null ? (
-          <LoadingLines count={10} />
-        ) : (
-          <ErrorState error={calendar.error} retry={() => void calendar.refetch()} />
-        ))}
+      {calendar.data === undefined && <NotLoaded query={calendar} lines={10} />}
       <div className={classes.weekdays} aria-hidden>
         {days.slice(0, 7).map(({ day }) => (
           <span key={day}>{formatCalendarDay(day, language, { weekday: 'short' })}</span>

@@ -10,7 +10,7 @@ import { pageRows } from '@/state/pages';
 import type { RowProps } from '@/records/feature';
 import { useRecordPath } from '@/records/kinds';
 import { rowClickTarget } from '@/records/links';
-import { ErrorState, LoadingLines } from '@/ui/states';
+import { NotLoaded } from '@/ui/states';
 import classes from './cards.module.css';
 import { NoRecords } from './NoRecords';
 import { RecordsFrame, type ListLayoutProps } from './RecordsFrame';
@@ -76,12 +76,7 @@ export function RecordCards({ card: Card, ...props }: ListLayoutProps & { card: 
       searchBox={searchBox}
       actions={rows.length > 0 && <ExportButton title={title} kinds={kinds} request={request} columns={seen} />}
     >
-      {total === undefined &&
-        (first.error === null ? (
-          <LoadingLines count={10} />
-        ) : (
-          <ErrorState error={first.error} retry={() => void first.refetch()} />
-        ))}
+      {total === undefined && <NotLoaded query={first} lines={10} />}
       {total === 0 && <NoRecords {...props} />}
       {rows.length > 0 && (
         // Key events bubble up from the cards, which are links.

@@ -1,10 +1,9 @@
-import { Button, Popover } from '@mantine/core';
-import { IconChevronDown } from '@tabler/icons-react';
+import { Popover } from '@mantine/core';
 import { useState } from 'react';
 import { useText } from '@/state/language';
 import { RefInput, useTitles } from '@/records/fields/RefInput';
 import { TextButton } from '@/ui/buttons';
-import { DropdownPanel } from '@/ui/dropdowns';
+import { FilterPanel } from './FilterPanel';
 
 interface RefFilterProps {
   label: string;
@@ -23,21 +22,7 @@ export function RefFilter({ label, target, chosen, onChange, open = false }: Ref
   const titles = useTitles(chosen);
   const names = chosen.map((id) => titles.get(id) ?? id).join(', ');
   return (
-    <DropdownPanel
-      position="bottom-start"
-      opened={opened}
-      onChange={setOpened}
-      button={
-        <Button
-          variant={chosen.length > 0 ? 'light' : 'default'}
-          size="compact-sm"
-          rightSection={<IconChevronDown size={14} stroke={1.5} aria-hidden />}
-          maw={260}
-        >
-          {names === '' ? label : `${label}: ${names}`}
-        </Button>
-      }
-    >
+    <FilterPanel label={label} summary={chosen.length > 0 && names} maxWidth={260} opened={opened} onChange={setOpened}>
       <Popover.Dropdown p={8} w={280}>
         <RefInput
           label={label}
@@ -61,6 +46,6 @@ export function RefFilter({ label, target, chosen, onChange, open = false }: Ref
           </TextButton>
         )}
       </Popover.Dropdown>
-    </DropdownPanel>
+    </FilterPanel>
   );
 }

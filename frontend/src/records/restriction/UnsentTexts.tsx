@@ -1,8 +1,9 @@
-import { Button, CopyButton, Group, Stack, Textarea } from '@mantine/core';
+import { Button, Group, Stack, Textarea } from '@mantine/core';
 import { useState } from 'react';
 import { dropDraft } from '@/state/drafts';
 import { useText } from '@/state/language';
 import type { UnsentText } from '@/state/unsentTexts';
+import { CopyTextButton } from '@/ui/CopyTextButton';
 
 /** Shows drafts whose form the user can no longer open, so that they can be copied or discarded. */
 export function UnsentTexts({ texts }: { texts: readonly UnsentText[] }) {
@@ -18,13 +19,7 @@ export function UnsentTexts({ texts }: { texts: readonly UnsentText[] }) {
         <Stack key={key} gap="xs">
           <Textarea label={labels[purpose] ?? t.signIn.unsaved.title} value={text} readOnly rows={5} />
           <Group gap="xs">
-            <CopyButton value={text}>
-              {({ copied, copy }) => (
-                <Button variant="default" onClick={copy}>
-                  {copied ? t.common.copied : t.common.copy}
-                </Button>
-              )}
-            </CopyButton>
+            <CopyTextButton value={text} />
             <Button
               variant="subtle"
               color="gray"
