@@ -8,11 +8,10 @@ import type { RecordEdits } from '@/state/edits';
 import { useLanguage, useText } from '@/state/language';
 import { useMay, useMyself } from '@/state/metadata';
 import { asList } from '@/state/mutations';
-import { Dialog } from '@/ui/Dialog';
 import { DateInput } from '@/ui/inputs/DateInput';
 import { Section } from '@/ui/page';
 import { IconButton } from '@/ui/buttons';
-import { Form, SubmitButton, useForm } from '@/ui/Form';
+import { FormDialog, SubmitButton, useForm } from '@/ui/Form';
 import classes from './people.module.css';
 
 interface AbsencesProps {
@@ -106,29 +105,27 @@ function AbsenceDialog({ today, save, close }: AbsenceDialogProps) {
     if (firstError === undefined && lastError === undefined && (await save({ first, last }))) close();
   });
   return (
-    <Dialog opened onClose={close} title={t.routing.addAbsence}>
-      <Form form={form} noValidate>
-        <Group grow align="start">
-          <DateInput
-            label={t.routing.firstDay}
-            value={first}
-            onChange={setFirst}
-            error={form.tried ? firstError : undefined}
-          />
-          <DateInput
-            label={t.routing.lastDay}
-            value={last}
-            onChange={setLast}
-            error={form.tried ? lastError : undefined}
-          />
-        </Group>
-        <Group justify="end" gap={8} mt="md">
-          <Button variant="subtle" color="gray" onClick={close}>
-            {t.common.cancel}
-          </Button>
-          <SubmitButton>{t.routing.saveAbsence}</SubmitButton>
-        </Group>
-      </Form>
-    </Dialog>
+    <FormDialog onClose={close} title={t.routing.addAbsence} form={form} noValidate>
+      <Group grow align="start">
+        <DateInput
+          label={t.routing.firstDay}
+          value={first}
+          onChange={setFirst}
+          error={form.tried ? firstError : undefined}
+        />
+        <DateInput
+          label={t.routing.lastDay}
+          value={last}
+          onChange={setLast}
+          error={form.tried ? lastError : undefined}
+        />
+      </Group>
+      <Group justify="end" gap={8} mt="md">
+        <Button variant="subtle" color="gray" onClick={close}>
+          {t.common.cancel}
+        </Button>
+        <SubmitButton>{t.routing.saveAbsence}</SubmitButton>
+      </Group>
+    </FormDialog>
   );
 }

@@ -7,10 +7,9 @@ import { newId } from '@/lib/ids';
 import { updateCachedRecord } from '@/state/edits';
 import { useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
-import { Dialog } from '@/ui/Dialog';
 import { FieldInput } from '@/records/fields/FieldInput';
 import { resolveFieldSpec } from '@/records/fields/spec';
-import { Form, SubmitButton, useForm } from '@/ui/Form';
+import { FormDialog, SubmitButton, useForm } from '@/ui/Form';
 import classes from './stock.module.css';
 
 /**
@@ -36,19 +35,24 @@ export function NewDevice({ code, location, close }: { code: string; location: s
     close();
   });
   return (
-    <Dialog opened onClose={close} title={t.stock.addTitle({ code })} size="sm">
-      <Form form={form} className={classes.form} disabled={name.trim() === '' || assetClass === null}>
-        <TextInput
-          label={t.stock.name}
-          required
-          value={name}
-          onChange={(event) => {
-            setName(event.currentTarget.value);
-          }}
-        />
-        <FieldInput spec={classField} value={assetClass} onChange={setAssetClass} />
-        <SubmitButton>{t.common.add}</SubmitButton>
-      </Form>
-    </Dialog>
+    <FormDialog
+      onClose={close}
+      title={t.stock.addTitle({ code })}
+      size="sm"
+      form={form}
+      className={classes.form}
+      disabled={name.trim() === '' || assetClass === null}
+    >
+      <TextInput
+        label={t.stock.name}
+        required
+        value={name}
+        onChange={(event) => {
+          setName(event.currentTarget.value);
+        }}
+      />
+      <FieldInput spec={classField} value={assetClass} onChange={setAssetClass} />
+      <SubmitButton>{t.common.add}</SubmitButton>
+    </FormDialog>
   );
 }

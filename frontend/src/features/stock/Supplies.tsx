@@ -7,7 +7,6 @@ import type { SupplyView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { bookSupply } from '@/state/supplies';
-import { Dialog } from '@/ui/Dialog';
 import type { SectionProps } from '@/records/feature';
 import { RefInput } from '@/records/fields/RefInput';
 import { RecordLink } from '@/records/links';
@@ -16,7 +15,7 @@ import { Section } from '@/ui/page';
 import { PendingDot } from '@/ui/PendingDot';
 import { Empty, Loaded } from '@/ui/states';
 import { WholeNumberInput } from '@/ui/inputs/NumberInputs';
-import { Form, SubmitButton, useForm } from '@/ui/Form';
+import { FormDialog, SubmitButton, useForm } from '@/ui/Form';
 import classes from './stock.module.css';
 
 /** A stock movement of a supply. The sign is 1 to add items and -1 to take them out. */
@@ -128,33 +127,33 @@ function BookingDialog({ supply, sign, close }: Booking & { close: () => void })
     if (await bookSupply(client, t, supply, body)) close();
   });
   return (
-    <Dialog
-      opened
+    <FormDialog
       onClose={close}
       size="sm"
       title={sign < 0 ? t.stock.issueTitle({ name: supply.title }) : t.stock.receiveTitle({ name: supply.title })}
+      form={form}
+      className={classes.form}
+      disabled={amount === null}
     >
-      <Form form={form} className={classes.form} disabled={amount === null}>
-        <WholeNumberInput
-          label={t.stock.quantity}
-          error={tooFew && t.stock.tooFew({ count: supply.quantity })}
-          upTo={1_000_000}
-          value={amount}
-          onChange={setAmount}
-        />
-        <RefInput
-          label={sign < 0 ? t.stock.usedFor : t.stock.returnedFrom}
-          target={['incident', 'request', 'task', 'problem']}
-          value={usedFor.id === '' ? null : usedFor.id}
-          display={usedFor.title}
-          onChange={(id, title) => {
-            setUsedFor({ id: id ?? '', title: title ?? '' });
-          }}
-        />
-        <SubmitButton>
-          {tooFew ? t.stock.issueAnyway : sign < 0 ? t.stock.submitIssue : t.stock.submitReceive}
-        </SubmitButton>
-      </Form>
-    </Dialog>
+      <WholeNumberInput
+        label={t.stock.quantity}
+        error={tooFew && t.stock.tooFew({ count: supply.quantity })}
+        upTo={1_000_000}
+        value={amount}
+        onChange={setAmount}
+      />
+      <RefInput
+        label={sign < 0 ? t.stock.usedFor : t.stock.returnedFrom}
+        target={['incident', 'request', 'task', 'problem']}
+        value={usedFor.id === '' ? null : usedFor.id}
+        display={usedFor.title}
+        onChange={(id, title) => {
+          setUsedFor({ id: id ?? '', title: title ?? '' });
+        }}
+      />
+      <SubmitButton>
+        {tooFew ? t.stock.issueAnyway : sign < 0 ? t.stock.submitIssue : t.stock.submitReceive}
+      </SubmitButton>
+    </FormDialog>
   );
 }

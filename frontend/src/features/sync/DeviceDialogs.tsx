@@ -6,26 +6,11 @@ import type { Device, Member } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
-import { Dialog } from '@/ui/Dialog';
-import { Form, useForm } from '@/ui/Form';
+import { FormDialog, useForm } from '@/ui/Form';
 import { Select } from '@/ui/inputs/Select';
 
-/** A dialog that edits a device's name, its sites, and whether it may admit spare laptops. */
-export function DeviceSitesDialog({ device, close }: { device: Device | null; close: () => void }) {
-  const t = useText();
-  return (
-    <Dialog
-      opened={device !== null}
-      onClose={close}
-      title={device === null ? '' : t.deviceSites.title({ name: device.name })}
-    >
-      {device !== null && <SitesForm key={device.id} device={device} close={close} />}
-    </Dialog>
-  );
-}
-
 /** Edits a device's settings. They are saved in separate requests, so the name stays saved if the sites are refused. */
-function SitesForm({ device, close }: { device: Device; close: () => void }) {
+export function DeviceSitesDialog({ device, close }: { device: Device; close: () => void }) {
   const t = useText();
   const client = useQueryClient();
   const [name, setName] = useState(device.name);
@@ -44,7 +29,14 @@ function SitesForm({ device, close }: { device: Device; close: () => void }) {
     await client.invalidateQueries({ queryKey: keys.syncAll });
   });
   return (
-    <Form form={form} disabled={site === '' || name.trim() === ''} submitLabel={t.deviceSites.save} onCancel={close}>
+    <FormDialog
+      title={t.deviceSites.title({ name: device.name })}
+      onClose={close}
+      form={form}
+      disabled={site === '' || name.trim() === ''}
+      submitLabel={t.deviceSites.save}
+      onCancel={close}
+    >
       <TextInput
         label={t.deviceSites.name}
         description={t.deviceSites.nameHint}
@@ -83,26 +75,12 @@ function SitesForm({ device, close }: { device: Device; close: () => void }) {
           }}
         />
       )}
-    </Form>
+    </FormDialog>
   );
 }
 
 /** A dialog that changes a node's address in the Raft cluster. */
-export function MemberAddressDialog({ member, close }: { member: Member | null; close: () => void }) {
-  const t = useText();
-  return (
-    <Dialog
-      opened={member !== null}
-      onClose={close}
-      title={member === null ? '' : t.deviceSites.addressTitle({ name: member.name })}
-    >
-      {member !== null && <AddressForm key={member.id} member={member} close={close} />}
-    </Dialog>
-  );
-}
-
-/** Asks for a cluster member's new address and saves it. */
-function AddressForm({ member, close }: { member: Member; close: () => void }) {
+export function MemberAddressDialog({ member, close }: { member: Member; close: () => void }) {
   const t = useText();
   const client = useQueryClient();
   const [address, setAddress] = useState(member.address);
@@ -112,7 +90,14 @@ function AddressForm({ member, close }: { member: Member; close: () => void }) {
     await client.invalidateQueries({ queryKey: keys.syncAll });
   });
   return (
-    <Form form={form} disabled={address.trim() === ''} submitLabel={t.deviceSites.save} onCancel={close}>
+    <FormDialog
+      title={t.deviceSites.addressTitle({ name: member.name })}
+      onClose={close}
+      form={form}
+      disabled={address.trim() === ''}
+      submitLabel={t.deviceSites.save}
+      onCancel={close}
+    >
       <TextInput
         label={t.sync.address}
         description={t.deviceSites.addressHint}
@@ -123,6 +108,6 @@ function AddressForm({ member, close }: { member: Member; close: () => void }) {
           setAddress(event.currentTarget.value);
         }}
       />
-    </Form>
+    </FormDialog>
   );
 }

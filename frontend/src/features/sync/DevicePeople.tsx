@@ -19,7 +19,7 @@ import classes from './sync.module.css';
 type Person = Pick<Ref, 'id' | 'title'>;
 
 interface DevicePeopleProps {
-  device: Device | null;
+  device: Device;
   ownDeviceId: string;
   close: () => void;
 }
@@ -28,13 +28,8 @@ interface DevicePeopleProps {
 export function DevicePeopleDialog({ device, ownDeviceId, close }: DevicePeopleProps) {
   const t = useText();
   return (
-    <Dialog
-      opened={device !== null}
-      onClose={close}
-      size="lg"
-      title={device === null ? '' : t.devicePeople.title({ name: device.name })}
-    >
-      {device !== null && <People key={device.id} device={device} isHere={device.id === ownDeviceId} />}
+    <Dialog opened onClose={close} size="lg" title={t.devicePeople.title({ name: device.name })}>
+      <People device={device} isHere={device.id === ownDeviceId} />
     </Dialog>
   );
 }

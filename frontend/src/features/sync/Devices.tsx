@@ -208,32 +208,18 @@ export function Devices({ ownDeviceId }: { ownDeviceId: string }) {
           )
         }
       </Loaded>
-      <DeviceSitesDialog
-        device={editing}
-        close={() => {
-          setEditing(null);
-        }}
-      />
-      <DevicePeopleDialog
-        device={sharing}
-        ownDeviceId={ownDeviceId}
-        close={() => {
-          setSharing(null);
-        }}
-      />
-      <RejoinNode
-        device={rejoining}
-        close={() => {
-          setRejoining(null);
-        }}
-      />
-      <RevokeDevice
-        device={revoking}
-        admitted={all.filter((device) => revoking !== null && device.admittedOn === revoking.id && !isRevoked(device))}
-        close={() => {
-          setRevoking(null);
-        }}
-      />
+      {editing !== null && <DeviceSitesDialog device={editing} close={() => setEditing(null)} />}
+      {sharing !== null && (
+        <DevicePeopleDialog device={sharing} ownDeviceId={ownDeviceId} close={() => setSharing(null)} />
+      )}
+      {rejoining !== null && <RejoinNode device={rejoining} close={() => setRejoining(null)} />}
+      {revoking !== null && (
+        <RevokeDevice
+          device={revoking}
+          admitted={all.filter((device) => device.admittedOn === revoking.id && !isRevoked(device))}
+          close={() => setRevoking(null)}
+        />
+      )}
     </>
   );
 }
@@ -400,12 +386,7 @@ export function ClusterMembers({ report }: { report?: HealthReport | undefined }
           )
         }
       </Loaded>
-      <MemberAddressDialog
-        member={readdressing}
-        close={() => {
-          setReaddressing(null);
-        }}
-      />
+      {readdressing !== null && <MemberAddressDialog member={readdressing} close={() => setReaddressing(null)} />}
       <Dialog
         opened={removing !== null}
         onClose={() => {

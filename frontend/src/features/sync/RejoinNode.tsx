@@ -9,21 +9,7 @@ import { Dialog } from '@/ui/Dialog';
 import classes from './sync.module.css';
 
 /** Generates the command, including an invite, that lets a node left behind by a recovery rejoin the cluster. */
-export function RejoinNode({ device, close }: { device: Device | null; close: () => void }) {
-  const t = useText();
-  return (
-    <Dialog
-      opened={device !== null}
-      onClose={close}
-      title={device === null ? '' : t.deviceSites.rejoinTitle({ name: device.name })}
-    >
-      {device !== null && <RejoinSteps key={device.id} device={device} close={close} />}
-    </Dialog>
-  );
-}
-
-/** Creates a node invite on request and shows the `holdfast rejoin` command to run on that node. */
-function RejoinSteps({ device, close }: { device: Device; close: () => void }) {
+export function RejoinNode({ device, close }: { device: Device; close: () => void }) {
   const t = useText();
   const [command, setCommand] = useState('');
   const createCommand = useAction(async () => {
@@ -31,7 +17,7 @@ function RejoinSteps({ device, close }: { device: Device; close: () => void }) {
     setCommand(`holdfast rejoin ${invite.text ?? ''}`);
   });
   return (
-    <>
+    <Dialog opened onClose={close} title={t.deviceSites.rejoinTitle({ name: device.name })}>
       <p>{command === '' ? t.deviceSites.rejoinHint : t.deviceSites.rejoinSteps({ name: device.name })}</p>
       {command !== '' && (
         <Code block mt="sm" style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>
@@ -51,6 +37,6 @@ function RejoinSteps({ device, close }: { device: Device; close: () => void }) {
           {command === '' ? t.common.cancel : t.sync.done}
         </Button>
       </Group>
-    </>
+    </Dialog>
   );
 }

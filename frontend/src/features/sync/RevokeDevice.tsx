@@ -5,39 +5,13 @@ import { api } from '@/bridge/api';
 import type { Device } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { useText } from '@/state/language';
-import { Dialog } from '@/ui/Dialog';
-import { Form, useForm } from '@/ui/Form';
-
-/**
- * A dialog that revokes a device, asking for the reason and whether to wipe its data. `admitted` are the unrevoked spare laptops that it
- * has admitted.
- */
-export function RevokeDevice({
-  device,
-  admitted,
-  close,
-}: {
-  device: Device | null;
-  admitted: Device[];
-  close: () => void;
-}) {
-  const t = useText();
-  return (
-    <Dialog
-      opened={device !== null}
-      onClose={close}
-      title={device === null ? '' : t.revocation.title({ name: device.name })}
-    >
-      {device !== null && <RevokeForm key={device.id} device={device} admitted={admitted} close={close} />}
-    </Dialog>
-  );
-}
+import { FormDialog, useForm } from '@/ui/Form';
 
 /**
  * Revokes a device as no longer in use or as compromised, with a required reason and an optional wipe of its data. It
  * warns that, of the spare laptops that the device has `admitted`, only the provisional ones lose access with it.
  */
-function RevokeForm({ device, admitted, close }: { device: Device; admitted: Device[]; close: () => void }) {
+export function RevokeDevice({ device, admitted, close }: { device: Device; admitted: Device[]; close: () => void }) {
   const t = useText();
   const client = useQueryClient();
   const [as, setAs] = useState<'left' | 'compromised'>('left');
@@ -49,7 +23,9 @@ function RevokeForm({ device, admitted, close }: { device: Device; admitted: Dev
     await client.invalidateQueries({ queryKey: keys.syncAll });
   });
   return (
-    <Form
+    <FormDialog
+      title={t.revocation.title({ name: device.name })}
+      onClose={close}
       form={form}
       disabled={reason.trim() === ''}
       submitLabel={t.revocation.revoke}
@@ -96,6 +72,6 @@ function RevokeForm({ device, admitted, close }: { device: Device; admitted: Dev
           setWipe(event.currentTarget.checked);
         }}
       />
-    </Form>
+    </FormDialog>
   );
 }
