@@ -1,7 +1,7 @@
 import { TextInput } from '@mantine/core';
+import { useDisclosure, useInputState } from '@mantine/hooks';
 import { IconEraser } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { useState } from 'react';
 import { api } from '@/bridge/api';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
@@ -23,35 +23,17 @@ interface EraseButtonProps {
 /** Permanently erases a text, or a list entry and its file, after asking for a reason. Hidden from users without the permission. */
 export function EraseButton(props: EraseButtonProps) {
   const t = useText();
-  const [open, setOpen] = useState(false);
+  const [open, { open: show, close }] = useDisclosure();
   const canErase = useQuery(queries.me()).data?.may['record.redact'] === true;
   if (!canErase) return null;
   const label = t.erasure.open({ name: props.contentName });
   return (
     <>
-      <IconButton
-        size={24}
-        aria-label={label}
-        title={label}
-        onClick={() => {
-          setOpen(true);
-        }}
-      >
+      <IconButton size={24} aria-label={label} title={label} onClick={show}>
         <IconEraser size={15} stroke={1.5} />
       </IconButton>
-      <Dialog
-        opened={open}
-        onClose={() => {
-          setOpen(false);
-        }}
-        title={t.erasure.title({ name: props.contentName })}
-      >
-        <EraseForm
-          {...props}
-          close={() => {
-            setOpen(false);
-          }}
-        />
+      <Dialog opened={open} onClose={close} title={t.erasure.title({ name: props.contentName })}>
+        <EraseForm {...props} close={close} />
       </Dialog>
     </>
   );
@@ -61,7 +43,7 @@ export function EraseButton(props: EraseButtonProps) {
 function EraseForm({ record, field, item, close }: EraseButtonProps & { close: () => void }) {
   const t = useText();
   const client = useQueryClient();
-  const [reason, setReason] = useState('');
+  const [reason, setReason] = useInputState('');
   const form = useForm(async () => {
     await api.eraseContent(record, { field, why: reason.trim(), ...(item === undefined ? {} : { item }) });
     close();
@@ -87,9 +69,7 @@ function EraseForm({ record, field, item, close }: EraseButtonProps & { close: (
         maxLength={500}
         required
         data-autofocus
-        onChange={(event) => {
-          setReason(event.currentTarget.value);
-        }}
+        onChange={setReason}
       />
     </Form>
   );

@@ -1,6 +1,6 @@
 import { TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { useState } from 'react';
 import type { PairedPhone } from '@/bridge/api.gen';
 import { connectionQueries } from '@/bridge/connections';
 import { formatDate, formatDateTime, parseInstant } from '@/lib/time';
@@ -47,7 +47,7 @@ export function OwnPhones() {
 
 function PhoneList({ phones }: { phones: readonly PairedPhone[] }) {
   const t = useText();
-  const [search, setSearch] = useState('');
+  const [search, setSearch] = useInputState('');
   const found = phones.filter(({ name, person }) =>
     `${name} ${person?.title ?? ''}`.toLowerCase().includes(search.trim().toLowerCase()),
   );
@@ -62,7 +62,7 @@ function PhoneList({ phones }: { phones: readonly PairedPhone[] }) {
           aria-label={t.pairedPhones.find}
           placeholder={t.pairedPhones.find}
           value={search}
-          onChange={(event) => setSearch(event.currentTarget.value)}
+          onChange={setSearch}
         />
       )}
       {found.length === 0 && <p className="muted">{t.common.nothingFound}</p>}

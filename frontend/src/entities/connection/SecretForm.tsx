@@ -1,5 +1,5 @@
 import { Group, TextInput } from '@mantine/core';
-import { useState } from 'react';
+import { useInputState } from '@mantine/hooks';
 import { useText } from '@/state/language';
 import { Form, SubmitButton, useForm } from '@/ui/Form';
 
@@ -14,7 +14,7 @@ interface SecretFormProps {
 /** A form for one secret. The typed text is never saved as a draft, so it does not reach the disk unencrypted. */
 export function SecretForm({ label, submitLabel, has, save }: SecretFormProps) {
   const messages = useText().connections;
-  const [typed, setTyped] = useState('');
+  const [typed, setTyped] = useInputState('');
   const form = useForm(async () => {
     await save(typed);
     setTyped('');
@@ -30,9 +30,7 @@ export function SecretForm({ label, submitLabel, has, save }: SecretFormProps) {
           label={label}
           description={has ? messages.kept : messages.sealed}
           value={typed}
-          onChange={(event) => {
-            setTyped(event.currentTarget.value);
-          }}
+          onChange={setTyped}
         />
         <SubmitButton variant={has ? 'default' : 'filled'}>{submitLabel}</SubmitButton>
       </Group>

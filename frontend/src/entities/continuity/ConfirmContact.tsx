@@ -1,5 +1,5 @@
 import { Group, TextInput } from '@mantine/core';
-import { useState } from 'react';
+import { useInputState } from '@mantine/hooks';
 import { continuityApi } from '@/bridge/continuity';
 import type { EmergencyContact } from '@/bridge/api.gen';
 import { formatDate } from '@/lib/time';
@@ -10,7 +10,7 @@ import { Form, SubmitButton, useForm } from '@/ui/Form';
 export function ConfirmContact({ contact }: { contact: EmergencyContact }) {
   const t = useText();
   const language = useLanguage();
-  const [phone, setPhone] = useState(contact.phone);
+  const [phone, setPhone] = useInputState(contact.phone);
   const form = useForm(() => continuityApi.confirmContact(phone));
   const hint =
     contact.stale || contact.confirmed === undefined
@@ -25,9 +25,7 @@ export function ConfirmContact({ contact }: { contact: EmergencyContact }) {
           description={hint}
           inputWrapperOrder={['label', 'description', 'input']}
           value={phone}
-          onChange={(event) => {
-            setPhone(event.currentTarget.value);
-          }}
+          onChange={setPhone}
         />
         <SubmitButton variant={contact.stale ? 'filled' : 'default'}>{t.continuity.confirm}</SubmitButton>
       </Group>

@@ -1,5 +1,5 @@
 import { Button } from '@mantine/core';
-import { useState } from 'react';
+import { useDisclosure } from '@mantine/hooks';
 import { lazyComponents } from '@/records/lazyComponents';
 import { useText } from '@/state/language';
 import { Dialog } from '@/ui/Dialog';
@@ -15,26 +15,16 @@ interface HandoverButtonProps extends HandoverDetails {
 /** Opens the dialog for handing out or taking back devices against a signature. */
 export function HandoverButton({ label, disabled = false, ...handover }: HandoverButtonProps) {
   const t = useText();
-  const [open, setOpen] = useState(false);
+  const [open, { open: show, close }] = useDisclosure();
   const out = handover.direction === 'out';
   const [only] = handover.devices;
   const what =
     handover.devices.length === 1 && only !== undefined
       ? only.title
       : t.stock.devices({ count: handover.devices.length });
-  const close = () => {
-    setOpen(false);
-  };
   return (
     <>
-      <Button
-        variant="default"
-        size="compact-sm"
-        disabled={disabled}
-        onClick={() => {
-          setOpen(true);
-        }}
-      >
+      <Button variant="default" size="compact-sm" disabled={disabled} onClick={show}>
         {label ?? (out ? t.stock.checkOut : t.stock.checkIn)}
       </Button>
       <Dialog

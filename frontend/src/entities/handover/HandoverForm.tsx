@@ -1,4 +1,5 @@
 import { Button, Group, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useQueryClient } from '@tanstack/react-query';
 import { useRef, useState } from 'react';
 import { api } from '@/bridge/api';
@@ -33,7 +34,7 @@ export function HandoverForm({ direction, devices, person, close }: HandoverDeta
   const [id] = useState(newId);
   const [signer, setSigner] = useState(person);
   const [until, setUntil] = useState('');
-  const [location, setLocation] = useState('');
+  const [location, setLocation] = useInputState('');
   const out = direction === 'out';
 
   const form = useForm(async () => {
@@ -91,14 +92,7 @@ export function HandoverForm({ direction, devices, person, close }: HandoverDeta
       {out ? (
         <DateInput label={t.stock.until} description={t.stock.untilHint} value={until} onChange={setUntil} />
       ) : (
-        <TextInput
-          label={t.stock.newLocation}
-          value={location}
-          maxLength={200}
-          onChange={(event) => {
-            setLocation(event.currentTarget.value);
-          }}
-        />
+        <TextInput label={t.stock.newLocation} value={location} maxLength={200} onChange={setLocation} />
       )}
       <SignaturePad ref={pad} label={t.stock.signHere} />
       <span className="faint">{t.stock.signHint}</span>

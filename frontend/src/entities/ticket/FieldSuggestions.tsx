@@ -1,8 +1,7 @@
 import { Button, UnstyledButton } from '@mantine/core';
-import { useDebouncedValue } from '@mantine/hooks';
+import { useDebouncedValue, useDisclosure } from '@mantine/hooks';
 import { IconChevronDown, IconChevronRight } from '@tabler/icons-react';
 import { keepPreviousData, type QueryClient, queryOptions, useQuery } from '@tanstack/react-query';
-import { useState } from 'react';
 import type { FieldSuggestion, TicketView } from '@/bridge/api.gen';
 import { loaderOf } from '@/bridge/http';
 import { keys } from '@/bridge/keys';
@@ -85,7 +84,7 @@ interface SuggestionLineProps extends Pick<FieldSuggestionsProps, 'onAccept'> {
 /** Shows one suggested value, how many similar tickets have it and, on request, which ones. */
 function SuggestionLine({ suggestion, label, onAccept }: SuggestionLineProps) {
   const t = useText();
-  const [expanded, setExpanded] = useState(false);
+  const [expanded, { toggle: toggleExpanded }] = useDisclosure();
   const { field, display, agreeing, compared } = suggestion;
   const named = { field: label, value: field === 'category' ? t.term(display) : display };
   const Chevron = expanded ? IconChevronDown : IconChevronRight;
@@ -102,13 +101,7 @@ function SuggestionLine({ suggestion, label, onAccept }: SuggestionLineProps) {
       >
         {t.routing.accept}
       </Button>
-      <UnstyledButton
-        className={`muted ${classes.reason ?? ''}`}
-        aria-expanded={expanded}
-        onClick={() => {
-          setExpanded(!expanded);
-        }}
-      >
+      <UnstyledButton className={`muted ${classes.reason ?? ''}`} aria-expanded={expanded} onClick={toggleExpanded}>
         <Chevron size={14} stroke={1.5} aria-hidden />
         {t.routing.agreement({ agreeing: String(agreeing.length), compared })}
       </UnstyledButton>

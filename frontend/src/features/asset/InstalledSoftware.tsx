@@ -1,6 +1,6 @@
 import { TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { IconX } from '@tabler/icons-react';
-import { useState } from 'react';
 import { useText } from '@/state/language';
 import type { SectionProps } from '@/records/feature';
 import { Section } from '@/ui/page';
@@ -19,9 +19,9 @@ const collapsedCount = 12;
  */
 export function InstalledSoftware({ record, edits }: SectionProps) {
   const t = useText();
-  const [search, setSearch] = useState('');
-  const [name, setName] = useState('');
-  const [version, setVersion] = useState('');
+  const [search, setSearch] = useInputState('');
+  const [name, setName] = useInputState('');
+  const [version, setVersion] = useInputState('');
   const field = record.fields.find((candidate) => candidate.name === 'software');
   const form = useForm(async () => {
     const parts = [name, version].map((part) => part.replaceAll(separator, ' ').trim());
@@ -46,9 +46,7 @@ export function InstalledSoftware({ record, edits }: SectionProps) {
           aria-label={t.contracts.find}
           placeholder={t.contracts.find}
           value={search}
-          onChange={(event) => {
-            setSearch(event.currentTarget.value);
-          }}
+          onChange={setSearch}
         />
       )}
       {all.length === 0 && <p className="faint">{t.contracts.noSoftware}</p>}
@@ -82,18 +80,14 @@ export function InstalledSoftware({ record, edits }: SectionProps) {
             aria-label={t.contracts.program}
             placeholder={t.contracts.program}
             value={name}
-            onChange={(event) => {
-              setName(event.currentTarget.value);
-            }}
+            onChange={setName}
           />
           <TextInput
             size="xs"
             aria-label={t.contracts.version}
             placeholder={t.contracts.version}
             value={version}
-            onChange={(event) => {
-              setVersion(event.currentTarget.value);
-            }}
+            onChange={setVersion}
           />
           <SubmitButton size="xs" variant="default">
             {t.contracts.add}

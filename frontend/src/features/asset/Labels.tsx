@@ -1,4 +1,5 @@
 import { Button } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
 import { siteZone } from '@/lib/zone';
@@ -18,19 +19,10 @@ const isSheet = (key: string | null): key is Sheet => key !== null && key in lab
 /** A button that opens the dialog for printing labels for the selected assets. */
 export function PrintLabelsButton({ target, count }: BulkActionProps) {
   const t = useText();
-  const [open, setOpen] = useState(false);
-  const close = () => {
-    setOpen(false);
-  };
+  const [open, { open: show, close }] = useDisclosure();
   return (
     <>
-      <Button
-        variant="default"
-        size="compact-sm"
-        onClick={() => {
-          setOpen(true);
-        }}
-      >
+      <Button variant="default" size="compact-sm" onClick={show}>
         {t.stock.labels}
       </Button>
       <Dialog opened={open} onClose={close} title={t.stock.labelsTitle({ count })} size="sm">

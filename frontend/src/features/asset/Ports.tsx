@@ -1,5 +1,5 @@
 import { TextInput } from '@mantine/core';
-import { useState } from 'react';
+import { useInputState } from '@mantine/hooks';
 import type { AssetInventory, AssetNeighbour, AssetPort } from '@/bridge/api.gen';
 import { formatLocale, lookUp } from '@/lib/i18n';
 import { RecordLink } from '@/records/links';
@@ -22,7 +22,7 @@ const searchText = ({ name, description, mac, addresses = [], vlans = [], neighb
 export function Ports({ inventory }: { inventory: AssetInventory }) {
   const texts = useText().inventory;
   const locale = formatLocale(useLanguage());
-  const [search, setSearch] = useState('');
+  const [search, setSearch] = useInputState('');
   const all = inventory.ports ?? [];
   const matches = all
     .filter((port) => searchText(port).includes(search.trim().toLowerCase()))
@@ -38,9 +38,7 @@ export function Ports({ inventory }: { inventory: AssetInventory }) {
       aria-label={texts.findPort}
       placeholder={texts.findPort}
       value={search}
-      onChange={(event) => {
-        setSearch(event.currentTarget.value);
-      }}
+      onChange={setSearch}
     />
   );
   return (

@@ -1,4 +1,5 @@
 import { Button, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { IconChevronLeft, IconChevronRight } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
@@ -51,7 +52,7 @@ export function ScheduleScreen({ search, setSearch }: ScreenProps) {
     queryKey: keys.changeSchedule(first, end, by),
     queryFn: ({ signal }) => api.changeSchedule({ from: from.toISOString(), to: to.toISOString(), by }, signal),
   });
-  const [searchText, setSearchText] = useState('');
+  const [searchText, setSearchText] = useInputState('');
   const updateSearch = (next: Record<string, string>) => {
     setSearch({ span, by, at, ...next });
   };
@@ -118,9 +119,7 @@ export function ScheduleScreen({ search, setSearch }: ScreenProps) {
           aria-label={t.changes.find}
           placeholder={t.changes.find}
           value={searchText}
-          onChange={(event) => {
-            setSearchText(event.currentTarget.value);
-          }}
+          onChange={setSearchText}
         />
       </Legend>
       {data === undefined && error !== null && <ErrorState error={error} retry={() => void refetch()} />}

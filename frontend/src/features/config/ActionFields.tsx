@@ -1,5 +1,5 @@
 import { Textarea } from '@mantine/core';
-import { useState } from 'react';
+import { useInputState } from '@mantine/hooks';
 import type { KindDetail } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { Select } from '@/ui/inputs/Select';
@@ -83,7 +83,7 @@ export function CommitTextarea({
   value: string;
   commit: (text: string) => void;
 }) {
-  const [typed, setTyped] = useState<string | null>(null);
+  const [typed, setTyped] = useInputState<string | null>(null);
   return (
     <Textarea
       size="xs"
@@ -92,9 +92,7 @@ export function CommitTextarea({
       minRows={2}
       maxRows={8}
       value={typed ?? value}
-      onChange={(event) => {
-        setTyped(event.currentTarget.value);
-      }}
+      onChange={setTyped}
       onBlur={() => {
         const text = (typed ?? value).trim();
         if (text !== value.trim()) commit(text === '' ? '' : `${text}\n`);

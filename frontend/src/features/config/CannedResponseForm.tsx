@@ -1,5 +1,6 @@
 import { Button, Checkbox, Textarea } from '@mantine/core';
-import { useRef, useState } from 'react';
+import { useInputState } from '@mantine/hooks';
+import { useRef } from 'react';
 import type { KindDetail } from '@/bridge/api.gen';
 import { fieldLabel, labelFromKey } from '@/lib/i18n';
 import { useText } from '@/state/language';
@@ -138,7 +139,7 @@ function FieldValue({ name, kind, value, commit }: FieldValueProps) {
 function ResponseTextarea({ value, commit }: { value: string; commit: (text: string) => void }) {
   const t = useText();
   const field = useRef<HTMLTextAreaElement>(null);
-  const [typed, setTyped] = useState<string | null>(null);
+  const [typed, setTyped] = useInputState<string | null>(null);
   const text = typed ?? value;
   const insert = (name: string) => {
     const at = field.current?.selectionStart ?? text.length;
@@ -156,9 +157,7 @@ function ResponseTextarea({ value, commit }: { value: string; commit: (text: str
         minRows={6}
         maxRows={16}
         value={text}
-        onChange={(event) => {
-          setTyped(event.currentTarget.value);
-        }}
+        onChange={setTyped}
         onBlur={() => {
           if (typed !== null && typed !== value) commit(typed.includes('\n') ? `${typed.trimEnd()}\n` : typed);
           setTyped(null);

@@ -1,7 +1,7 @@
 import { Button, TextInput } from '@mantine/core';
+import { useDisclosure, useInputState } from '@mantine/hooks';
 import { IconPlus } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
-import { useState } from 'react';
 import { queries } from '@/bridge/queries';
 import { configPathFor, normaliseConfigPath } from '@/lib/configPath';
 import { useText } from '@/state/language';
@@ -18,26 +18,17 @@ export function NewFileButton({ label, folder }: { label: string; folder: string
   const t = useText();
   const open = useOpenFile();
   const files = useQuery(queries.config()).data?.files ?? [];
-  const [isAsking, setAsking] = useState(false);
-  const [typed, setTyped] = useState('');
+  const [isAsking, { open: startAsking, close }] = useDisclosure();
+  const [typed, setTyped] = useInputState('');
   const asksForPath = folder === '';
   const path = asksForPath ? normaliseConfigPath(typed) : configPathFor(folder, typed);
   const [invalid, taken] = asksForPath
     ? [t.config.invalidPath, t.config.fileExists]
     : [t.config.invalidName, t.config.nameExists];
   const error = !pathPattern.test(path) ? invalid : files.some((file) => file.path === path) ? taken : undefined;
-  const close = () => {
-    setAsking(false);
-  };
   return (
     <>
-      <Button
-        variant="default"
-        leftSection={<IconPlus size={14} stroke={1.5} aria-hidden />}
-        onClick={() => {
-          setAsking(true);
-        }}
-      >
+      <Button variant="default" leftSection={<IconPlus size={14} stroke={1.5} aria-hidden />} onClick={startAsking}>
         {label}
       </Button>
       <NamingDialog
@@ -58,9 +49,7 @@ export function NewFileButton({ label, folder }: { label: string; folder: string
             autoComplete="off"
             spellCheck={false}
             error={shownError}
-            onChange={(event) => {
-              setTyped(event.currentTarget.value);
-            }}
+            onChange={setTyped}
           />
         )}
       </NamingDialog>

@@ -1,6 +1,6 @@
 import { Checkbox, UnstyledButton } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
 import { IconChevronDown, IconChevronRight, IconPencil } from '@tabler/icons-react';
-import { useState } from 'react';
 import type { Right, RightArea, RoleEdit, RoleMatrix, RoleView } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { TextButton } from '@/ui/buttons';
@@ -85,7 +85,7 @@ interface AreaRowsProps {
 /** The row of an area, which grants or revokes all of its rights, followed by one row for each right while it is open. */
 function AreaRows({ area, roles, startsOpen, save }: AreaRowsProps) {
   const t = useText();
-  const [isOpen, setOpen] = useState(startsOpen);
+  const [isOpen, { toggle }] = useDisclosure(startsOpen);
   const Chevron = isOpen ? IconChevronDown : IconChevronRight;
   const inherits = area.rights.some((right) => right.inheritedFrom !== undefined);
   const countHeld = (role: RoleView) => area.rights.filter((right) => role.key in right.holders).length;
@@ -93,13 +93,7 @@ function AreaRows({ area, roles, startsOpen, save }: AreaRowsProps) {
     <tbody>
       <tr>
         <th scope="row">
-          <UnstyledButton
-            className={classes.area ?? ''}
-            aria-expanded={isOpen}
-            onClick={() => {
-              setOpen(!isOpen);
-            }}
-          >
+          <UnstyledButton className={classes.area ?? ''} aria-expanded={isOpen} onClick={toggle}>
             <Chevron size={14} stroke={1.5} aria-hidden /> {area.label}
           </UnstyledButton>{' '}
           {inherits && <span className={classes.note}>{t.roles.inherited}</span>}

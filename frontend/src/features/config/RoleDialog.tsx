@@ -1,5 +1,5 @@
 import { TextInput } from '@mantine/core';
-import { useState } from 'react';
+import { useInputState } from '@mantine/hooks';
 import type { RoleEdit, RoleView } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { ConfirmButton } from '@/ui/ConfirmButton';
@@ -20,8 +20,8 @@ interface RoleDialogProps {
 /** Adds, renames or removes a role. A role keeps its key, because people's records store it. */
 export function RoleDialog({ role, takenKeys, save, isSaving, onClose }: RoleDialogProps) {
   const t = useText();
-  const [label, setLabel] = useState(t.term(role?.label ?? ''));
-  const [description, setDescription] = useState(t.term(role?.description ?? ''));
+  const [label, setLabel] = useInputState(t.term(role?.label ?? ''));
+  const [description, setDescription] = useInputState(t.term(role?.description ?? ''));
   const form = useForm(() => {
     const key = role?.key ?? uniqueKey(label.slice(0, keyLengthMax), takenKeys);
     save({ op: role === undefined ? 'add' : 'rename', role: key, label, description });
@@ -48,20 +48,8 @@ export function RoleDialog({ role, takenKeys, save, isSaving, onClose }: RoleDia
         )
       }
     >
-      <TextInput
-        label={t.common.name}
-        value={label}
-        onChange={(event) => {
-          setLabel(event.currentTarget.value);
-        }}
-      />
-      <TextInput
-        label={t.roles.description}
-        value={description}
-        onChange={(event) => {
-          setDescription(event.currentTarget.value);
-        }}
-      />
+      <TextInput label={t.common.name} value={label} onChange={setLabel} />
+      <TextInput label={t.roles.description} value={description} onChange={setDescription} />
     </FormDialog>
   );
 }

@@ -1,4 +1,5 @@
 import { Button, Checkbox, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { RoleEdit, RoleMatrix, RoleView } from '@/bridge/api.gen';
@@ -36,7 +37,7 @@ export function Roles({ open }: { open: (path: string, line: number) => void }) 
 function Editor({ matrix }: { matrix: RoleMatrix }) {
   const t = useText();
   const client = useQueryClient();
-  const [filter, setFilter] = useState('');
+  const [filter, setFilter] = useInputState('');
   const [edited, setEdited] = useState<RoleView | 'new' | null>(null);
   const saving = useMutation({
     scope: { id: 'roles' }, // Edits reach the draft in the order of the clicks.
@@ -76,9 +77,7 @@ function Editor({ matrix }: { matrix: RoleMatrix }) {
             aria-label={t.roles.filter}
             placeholder={t.roles.filter}
             value={filter}
-            onChange={(event) => {
-              setFilter(event.currentTarget.value);
-            }}
+            onChange={setFilter}
           />
           <Button
             size="xs"

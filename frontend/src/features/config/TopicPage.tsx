@@ -1,7 +1,8 @@
 import { Button } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
 import { IconPlus } from '@tabler/icons-react';
 import { Link } from '@tanstack/react-router';
-import { useReducer, useState } from 'react';
+import { useReducer } from 'react';
 import type { ConfigStatus } from '@/bridge/api.gen';
 import { lookUp } from '@/lib/i18n';
 import { useLanguage, useText } from '@/state/language';
@@ -26,13 +27,10 @@ export function TopicPage({ topic }: { topic: Topic }) {
   const t = useText();
   const language = useLanguage();
   const open = useOpenFile();
-  const [isAdding, setAdding] = useState(false);
+  const [isAdding, { open: add, close: stopAdding }] = useDisclosure();
   // Deleting an entry that was never saved changes no query, so nothing else would draw the list again.
   const [, redraw] = useReducer((count: number) => count + 1, 0);
   const addLabel = lookUp(t.configPages.add, topic.id) ?? t.common.add;
-  const add = () => {
-    setAdding(true);
-  };
   return (
     <ConfigPage
       title={t.configTopics[topic.id]}
@@ -74,9 +72,7 @@ export function TopicPage({ topic }: { topic: Topic }) {
                 topic={topic}
                 title={addLabel}
                 entries={paths.map((path) => ({ path, name: nameOf(path) }))}
-                onClose={() => {
-                  setAdding(false);
-                }}
+                onClose={stopAdding}
               />
             )}
           </>

@@ -1,4 +1,5 @@
 import { Checkbox, Textarea, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useState } from 'react';
 import type { ChannelDevice, ChannelSettings } from '@/bridge/api.gen';
 import { channelApi } from '@/bridge/channels';
@@ -29,8 +30,8 @@ export function ChannelForm({ id, saved, devices, onSaved, onCancel }: ChannelFo
   const settings: ChannelSettings = { ...(saved ?? { name: '', type, ...providerForms[type].initial }), ...edited };
   // A device that has been revoked is no longer offered, and saving removes it.
   const senders = (settings.senders ?? []).filter((sender) => devices.some((device) => device.id === sender));
-  const [secret, setSecret] = useState('');
-  const [replacesSecret, setReplacesSecret] = useState(saved === undefined);
+  const [secret, setSecret] = useInputState('');
+  const [replacesSecret, setReplacesSecret] = useInputState(saved === undefined);
   const change = (changed: Partial<ChannelSettings>) => {
     setEdited({ ...edited, ...changed });
   };
@@ -104,13 +105,7 @@ export function ChannelForm({ id, saved, devices, onSaved, onCancel }: ChannelFo
         </>
       )}
       {saved !== undefined && (
-        <Checkbox
-          label={messages.replaceSecret}
-          checked={replacesSecret}
-          onChange={(event) => {
-            setReplacesSecret(event.currentTarget.checked);
-          }}
-        />
+        <Checkbox label={messages.replaceSecret} checked={replacesSecret} onChange={setReplacesSecret} />
       )}
       {replacesSecret && (
         <TextInput
@@ -120,9 +115,7 @@ export function ChannelForm({ id, saved, devices, onSaved, onCancel }: ChannelFo
           label={messages.fields[providerForms[type].secret]}
           description={messages.secretHint}
           value={secret}
-          onChange={(event) => {
-            setSecret(event.currentTarget.value);
-          }}
+          onChange={setSecret}
         />
       )}
       {type !== 'modem' && (

@@ -1,4 +1,5 @@
 import { Alert, Button, Group, Stack, TextInput } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
@@ -61,14 +62,11 @@ function useChannel(id: string) {
 export function ChannelSettingsSection({ record }: SectionProps) {
   const messages = useText().channels;
   const { query, channel, devices, mayManage } = useChannel(record.id);
-  const [editing, setEditing] = useState(false);
+  const [editing, { toggle }] = useDisclosure();
   if (channel === undefined)
     return query.isError && <ErrorState error={query.error} retry={() => void query.refetch()} />;
   const { type, senders = [], modemDevice } = channel.settings;
   const names = devices.filter(({ id }) => senders.includes(id) || id === modemDevice).map(({ name }) => name);
-  const toggle = () => {
-    setEditing(!editing);
-  };
   return (
     <Section
       title={messages.settings}

@@ -1,5 +1,5 @@
 import { Button } from '@mantine/core';
-import { useState } from 'react';
+import { useDisclosure } from '@mantine/hooks';
 import type { DeviceRun, NameSample } from '@/bridge/api.gen';
 import { fieldLabel } from '@/lib/i18n';
 import type { SectionProps } from '@/records/feature';
@@ -105,7 +105,7 @@ const collator = new Intl.Collator(undefined, { numeric: true });
 /** Lists names alphabetically, at first only a few. `count` includes those that the run has not stored. */
 function Names({ names, count, onePerLine }: { names: readonly string[]; count: number; onePerLine: boolean }) {
   const t = useText();
-  const [isExpanded, setExpanded] = useState(false);
+  const [isExpanded, { toggle: toggleExpanded }] = useDisclosure();
   const shown = [...names].sort(collator.compare).slice(0, isExpanded ? undefined : collapsedNames);
   return (
     <div>
@@ -114,15 +114,7 @@ function Names({ names, count, onePerLine }: { names: readonly string[]; count: 
         <span className="muted"> {t.cloudDirectories.more({ count: count - shown.length })}</span>
       )}
       {names.length > collapsedNames && (
-        <Button
-          size="compact-sm"
-          variant="subtle"
-          ml="xs"
-          aria-expanded={isExpanded}
-          onClick={() => {
-            setExpanded(!isExpanded);
-          }}
-        >
+        <Button size="compact-sm" variant="subtle" ml="xs" aria-expanded={isExpanded} onClick={toggleExpanded}>
           {isExpanded ? t.cloudDirectories.showFewer : t.common.showMore}
         </Button>
       )}

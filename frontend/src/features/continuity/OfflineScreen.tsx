@@ -1,7 +1,7 @@
 import { Button, Group } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
-import { useState } from 'react';
 import { continuityFiles, continuityQueries } from '@/bridge/continuity';
 import type { SyncStatus } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
@@ -105,10 +105,7 @@ function PaperTicketNumbers({ isOutage }: { isOutage: boolean }) {
   const t = useText();
   const language = useLanguage();
   const keeper = useQuery(continuityQueries.numberKeeper()).data;
-  const [entering, setEntering] = useState(false);
-  const close = () => {
-    setEntering(false);
-  };
+  const [entering, { open: startEntering, close }] = useDisclosure();
   const configuredFields = (useKind('incident').detail?.asked ?? []).filter((name) => name !== 'caller');
   const required = [...new Set(['paper_number', 'title', 'caller_name', ...configuredFields])];
   return (
@@ -120,12 +117,7 @@ function PaperTicketNumbers({ isOutage }: { isOutage: boolean }) {
         <Button variant="default" onClick={() => void savePdf(t, t.offline.numbers, continuityFiles.numbers(language))}>
           {t.offline.print}
         </Button>
-        <Button
-          variant="default"
-          onClick={() => {
-            setEntering(true);
-          }}
-        >
+        <Button variant="default" onClick={startEntering}>
           {t.offline.enter}
         </Button>
       </Group>

@@ -1,7 +1,7 @@
 import { Alert, Group, Stack, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { IconRadar2 } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
-import { useState } from 'react';
 import type { DiscoveryFinding, DiscoveryReview } from '@/bridge/api.gen';
 import { post } from '@/bridge/http';
 import { liveQuery } from '@/bridge/liveQuery';
@@ -37,7 +37,7 @@ export function FindingsScreen({ search, setSearch }: ScreenProps) {
   const t = useText();
   const messages = t.discovery.review;
   const query = useQuery(liveQuery('/discovery/findings', {}));
-  const [filter, setFilter] = useState('');
+  const [filter, setFilter] = useInputState('');
   const reviewing = useAction((body: DiscoveryReview) => post('/discovery/findings/review', { body }), {
     onSuccess: ({ done }, { decision }) => {
       if (done > 0) toast({ tone: 'good', message: messages.done[decision]({ count: done }) });
@@ -76,9 +76,7 @@ export function FindingsScreen({ search, setSearch }: ScreenProps) {
                   aria-label={messages.filter}
                   placeholder={messages.filter}
                   value={filter}
-                  onChange={(event) => {
-                    setFilter(event.currentTarget.value);
-                  }}
+                  onChange={setFilter}
                 />
               </Group>
               {failures.length > 0 && (

@@ -1,7 +1,7 @@
 import { Alert, Group, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { IconSitemap } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
-import { useState } from 'react';
 import { liveQuery } from '@/bridge/liveQuery';
 import { firstParam } from '@/lib/search';
 import type { ScreenProps } from '@/records/feature';
@@ -19,7 +19,7 @@ export function MapScreen({ search, setSearch }: ScreenProps) {
   const site = firstParam(search['site']);
   const query = useQuery(liveQuery('/discovery/map', { query: { site } }));
   const sites = useQuery(liveQuery('/discovery/ranges', {})).data?.sites ?? [];
-  const [typed, setTyped] = useState('');
+  const [typed, setTyped] = useInputState('');
   const wanted = typed.trim().toLowerCase();
   const { devices = [], links = [], truncated = false } = query.data ?? {};
   const hits = devices
@@ -50,9 +50,7 @@ export function MapScreen({ search, setSearch }: ScreenProps) {
         aria-label={messages.find}
         placeholder={messages.find}
         value={typed}
-        onChange={(event) => {
-          setTyped(event.currentTarget.value);
-        }}
+        onChange={setTyped}
       />
     </Group>
   );

@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
 import { useNavigate } from '@tanstack/react-router';
-import { useState } from 'react';
 import type { Values } from '@/bridge/types';
 import { useText } from '@/state/language';
 import { CreateForm } from '@/records/form/CreateForm';
@@ -35,20 +35,11 @@ export function AddRecordButton({
   const kind = useKind(kindName);
   const navigate = useNavigate();
   const pathOf = useRecordPath();
-  const [opened, setOpened] = useState(false);
-  const close = () => {
-    setOpened(false);
-  };
+  const [opened, { open, close }] = useDisclosure();
   if (!mayCreate(kind)) return null;
   return (
     <>
-      <Button
-        size="compact-sm"
-        variant="default"
-        onClick={() => {
-          setOpened(true);
-        }}
-      >
+      <Button size="compact-sm" variant="default" onClick={open}>
         {kind.texts(t).create}
       </Button>
       {opened && (

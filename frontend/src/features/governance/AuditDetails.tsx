@@ -1,6 +1,6 @@
 import { Button, Checkbox } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useMutation, useQuery } from '@tanstack/react-query';
-import { useState } from 'react';
 import { governanceFiles, governanceQueries } from '@/bridge/governance';
 import { useLanguage, useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
@@ -17,7 +17,7 @@ export function AuditDetails({ record }: SectionProps) {
   const language = useLanguage();
   const mayExport = useMay('audit_pack.export');
   const audit = useQuery(governanceQueries.audit(record.id)).data;
-  const [withRestricted, setWithRestricted] = useState(false);
+  const [withRestricted, setWithRestricted] = useInputState(false);
   const saving = useMutation({
     mutationFn: () =>
       savePdf(
@@ -49,13 +49,7 @@ export function AuditDetails({ record }: SectionProps) {
           <p className="muted">
             {t.governance.packHint} <code>{verifyCommand}</code>
           </p>
-          <Checkbox
-            label={t.governance.packRestricted}
-            checked={withRestricted}
-            onChange={(event) => {
-              setWithRestricted(event.currentTarget.checked);
-            }}
-          />
+          <Checkbox label={t.governance.packRestricted} checked={withRestricted} onChange={setWithRestricted} />
         </Section>
       )}
       <Section

@@ -1,7 +1,7 @@
 import { Group, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
-import { useState } from 'react';
 import type { RequirementCoverage } from '@/bridge/api.gen';
 import { governanceFiles, governanceQueries } from '@/bridge/governance';
 import { firstParam } from '@/lib/search';
@@ -83,7 +83,7 @@ export function CoverageScreen({ search, setSearch }: ScreenProps) {
   const language = useLanguage();
   const name = firstParam(search['framework']) || 'cobit';
   const query = useQuery({ ...governanceQueries.coverage(name, language), placeholderData: keepPreviousData });
-  const [filterText, setFilterText] = useState('');
+  const [filterText, setFilterText] = useInputState('');
   return (
     <AreaPage
       title={t.governance.coverage}
@@ -108,13 +108,7 @@ export function CoverageScreen({ search, setSearch }: ScreenProps) {
                 }}
                 fit
               />
-              <TextInput
-                label={t.governance.filter}
-                value={filterText}
-                onChange={(event) => {
-                  setFilterText(event.currentTarget.value);
-                }}
-              />
+              <TextInput label={t.governance.filter} value={filterText} onChange={setFilterText} />
             </Group>
             <p className={classes.told}>
               {t.governance.entries({ count: entries.length })}:{' '}

@@ -1,4 +1,5 @@
 import { Anchor, Button, Checkbox, Group, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { ErasureTarget, PersonalData, PersonalDataMatch } from '@/bridge/api.gen';
@@ -133,7 +134,7 @@ export function PrivacyScreen({ search, setSearch }: ScreenProps) {
   const language = useLanguage();
   const person = firstParam(search['person']);
   const name = useQuery({ ...queries.basicRecord(person), enabled: person !== '' }).data?.title;
-  const [typed, setTyped] = useState('');
+  const [typed, setTyped] = useInputState('');
   const [removed, setRemoved] = useState<number>();
   // The names outlast an erasure, after which the person's record no longer has them.
   const [names, setNames] = useState<string[]>();
@@ -191,9 +192,7 @@ export function PrivacyScreen({ search, setSearch }: ScreenProps) {
           onKeyDown={(event) => {
             if (event.key === 'Enter' && ready && !isPending) find();
           }}
-          onChange={(event) => {
-            setTyped(event.currentTarget.value);
-          }}
+          onChange={setTyped}
         />
         <Button disabled={!ready} loading={isPending} onClick={find}>
           {t.governance.find}

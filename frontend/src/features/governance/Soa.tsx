@@ -1,4 +1,5 @@
 import { Group, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { SoA, SoAEntry } from '@/bridge/api.gen';
@@ -95,7 +96,7 @@ function ThemeSection({ theme, entries, mayEdit }: { theme: string; entries: rea
 function Entries({ entries }: { entries: readonly SoAEntry[] }) {
   const t = useText();
   const mayEdit = useKind('soa_entry').detail?.may.edit === true;
-  const [text, setText] = useState('');
+  const [text, setText] = useInputState('');
   // The entries that matched when the filter was chosen stay, so that none disappears while it is being filled in.
   const [filter, setFilter] = useState({ key: 'all', matched: new Set<string>() });
   const matching = (key: string) => entries.filter((entry) => matches(entry, key));
@@ -119,13 +120,7 @@ function Entries({ entries }: { entries: readonly SoAEntry[] }) {
           }}
           fit
         />
-        <TextInput
-          label={t.governance.filter}
-          value={text}
-          onChange={(event) => {
-            setText(event.currentTarget.value);
-          }}
-        />
+        <TextInput label={t.governance.filter} value={text} onChange={setText} />
         {mayEdit && undecided.length > 1 && (
           <ConfirmButton
             label={t.soa.markApplicable({ count: undecided.length })}

@@ -1,4 +1,5 @@
 import { Alert, Button, Group, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { IconAlertTriangle } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useRef, useState } from 'react';
@@ -45,7 +46,7 @@ function SignatureForm({ visits: liveVisits, close }: { visits: JobVisits; close
   const pad = useRef<SignaturePadHandle>(null);
   // Takes a snapshot, so that a colleague's edit that arrives while the customer reads is not part of what they sign.
   const [visits] = useState(liveVisits);
-  const [signer, setSigner] = useState(visits.job.contact?.name ?? '');
+  const [signer, setSigner] = useInputState(visits.job.contact?.name ?? '');
   const form = useForm(async () => {
     const name = signer.trim();
     const picture = (await pad.current?.picture()) ?? (await renderTypedSignature(name));
@@ -69,16 +70,7 @@ function SignatureForm({ visits: liveVisits, close }: { visits: JobVisits; close
       <WorkSummary visits={visits} />
       <SignaturePad ref={pad} label={t.visits.signHere} />
       <span className="faint">{t.visits.signHint}</span>
-      <TextInput
-        size="md"
-        label={t.visits.signer}
-        required
-        maxLength={100}
-        value={signer}
-        onChange={(event) => {
-          setSigner(event.currentTarget.value);
-        }}
-      />
+      <TextInput size="md" label={t.visits.signer} required maxLength={100} value={signer} onChange={setSigner} />
       <Group justify="space-between">
         <Button size="md" variant="default" onClick={() => pad.current?.clear()}>
           {t.visits.clear}

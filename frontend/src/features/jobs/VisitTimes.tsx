@@ -1,7 +1,7 @@
 import { Alert } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
 import { IconAlertTriangle, IconPencil } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
-import { useState } from 'react';
 import type { JobVisits, VisitView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { formatClockTime, parseInstant } from '@/lib/time';
@@ -41,7 +41,7 @@ function VisitRow({ visit }: { visit: VisitView }) {
   const t = useText();
   const language = useLanguage();
   const now = useNow();
-  const [open, setOpen] = useState(false);
+  const [open, { toggle }] = useDisclosure();
   const formatTime = (at: string | null) => {
     const instant = parseInstant(at);
     return instant === null ? '–' : formatClockTime(instant, now, language);
@@ -64,9 +64,7 @@ function VisitRow({ visit }: { visit: VisitView }) {
           size={44}
           aria-label={t.visits.correct({ name: technicianName })}
           aria-expanded={open}
-          onClick={() => {
-            setOpen(!open);
-          }}
+          onClick={toggle}
         >
           <IconPencil size={18} stroke={1.5} />
         </IconButton>

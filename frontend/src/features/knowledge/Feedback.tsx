@@ -1,4 +1,5 @@
 import { Button, Textarea, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { IconThumbDown, IconThumbUp } from '@tabler/icons-react';
 import { useState } from 'react';
 import type { ArticleView, ArticleFeedback } from '@/bridge/api.gen';
@@ -77,7 +78,7 @@ function CommentForm({
   done: () => void;
 }) {
   const t = useText();
-  const [text, setText] = useState('');
+  const [text, setText] = useInputState('');
   const owner = fieldNamed(article, 'owner')?.display ?? '';
   const form = useForm(async () => {
     const value = { text: text.trim(), helped };
@@ -97,9 +98,7 @@ function CommentForm({
         autoFocus
         minRows={2}
         maxRows={8}
-        onChange={(event) => {
-          setText(event.currentTarget.value);
-        }}
+        onChange={setText}
       />
       <SubmitButton size="compact-sm">{t.knowledgeReview.send}</SubmitButton>{' '}
       <Button size="compact-sm" variant="subtle" color="gray" onClick={done}>
@@ -149,7 +148,7 @@ function FeedbackComments({ comments, edits }: { comments: readonly ArticleFeedb
 /** Marks a reader's comment as answered, with an optional reply. */
 function ReplyToComment({ comment, edits }: { comment: ArticleFeedback; edits: RecordEdits }) {
   const t = useText();
-  const [text, setText] = useState('');
+  const [text, setText] = useInputState('');
   const form = useForm(() => {
     const value = { text: text.trim(), answers: comment.item };
     return edits.save('reply', [{ op: 'append', field: 'feedback', value }]);
@@ -161,9 +160,7 @@ function ReplyToComment({ comment, edits }: { comment: ArticleFeedback; edits: R
         aria-label={t.knowledgeReview.answerTo({ text: comment.text })}
         placeholder={t.knowledgeReview.answer}
         value={text}
-        onChange={(event) => {
-          setText(event.currentTarget.value);
-        }}
+        onChange={setText}
       />
       <SubmitButton size="compact-sm" variant="default">
         {t.knowledgeReview.done}

@@ -1,7 +1,7 @@
 import { Button, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
-import { useState } from 'react';
 import { helpQueries } from '@/bridge/help';
 import { inBrowserSession } from '@/lib/browserSession';
 import { useLanguage, useText } from '@/state/language';
@@ -18,7 +18,7 @@ export function Contents() {
   const t = useText();
   const language = useLanguage();
   const isAdministrator = useMay('config.publish');
-  const [search, setSearch] = useState('');
+  const [search, setSearch] = useInputState('');
   const query = useQuery(helpQueries.pages(language, search.trim()));
   return (
     <Page
@@ -49,9 +49,7 @@ export function Contents() {
         aria-label={t.help.find}
         placeholder={t.help.find}
         value={search}
-        onChange={(event) => {
-          setSearch(event.currentTarget.value);
-        }}
+        onChange={setSearch}
       />
       <Loaded query={query}>
         {({ pages }) =>

@@ -1,4 +1,5 @@
 import { Badge, Button, Group } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
 import { IconX } from '@tabler/icons-react';
 import { useState } from 'react';
 import type { FieldView } from '@/bridge/api.gen';
@@ -26,18 +27,12 @@ export function Absences({ person, field, edits }: AbsencesProps) {
   const t = useText();
   const language = useLanguage();
   const [mayAssign, me] = [useMay('ticket.assign'), useMyself()];
-  const [adding, setAdding] = useState(false);
+  const [adding, { open: startAdding, close: stopAdding }] = useDisclosure();
   const [today] = useState(() => dayOf(new Date()));
   const mayEdit = mayAssign || me?.id === person;
   const absences = upcomingAbsences(asList(field.value), today);
   const addButton = (
-    <Button
-      size="compact-sm"
-      variant="default"
-      onClick={() => {
-        setAdding(true);
-      }}
-    >
+    <Button size="compact-sm" variant="default" onClick={startAdding}>
       {t.routing.addAbsence}
     </Button>
   );
@@ -78,9 +73,7 @@ export function Absences({ person, field, edits }: AbsencesProps) {
         <AbsenceDialog
           today={today}
           save={(absence) => edits.save('edit', [{ op: 'add', field: field.name, value: encodeAbsence(absence) }])}
-          close={() => {
-            setAdding(false);
-          }}
+          close={stopAdding}
         />
       )}
     </Section>

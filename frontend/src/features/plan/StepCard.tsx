@@ -1,4 +1,5 @@
 import { Button, Group, Kbd, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { RecoveryStep, StepUpdateRequest } from '@/bridge/api.gen';
@@ -33,7 +34,7 @@ export function StepCard({ event, step, keyboard = false }: StepCardProps) {
   const t = useText();
   const client = useQueryClient();
   const note = useDraftText(`${event}/tick-${step.key.replace(/.*\//, '')}`, '');
-  const [backdatedTo, setBackdatedTo] = useState<string | null>(null);
+  const [backdatedTo, setBackdatedTo] = useInputState<string | null>(null);
   const [performer, setPerformer] = useState<{ id: string; title: string } | undefined>(step.people[0]);
   const recordProgress = useAction((tick: StepUpdateRequest) => continuityApi.recordStep(event, tick), {
     onSuccess: (view, sent) => {
@@ -104,14 +105,7 @@ export function StepCard({ event, step, keyboard = false }: StepCardProps) {
             {t.plans.earlier}
           </Button>
         ) : (
-          <TextInput
-            type="datetime-local"
-            aria-label={t.plans.when}
-            value={backdatedTo}
-            onChange={(input) => {
-              setBackdatedTo(input.currentTarget.value);
-            }}
-          />
+          <TextInput type="datetime-local" aria-label={t.plans.when} value={backdatedTo} onChange={setBackdatedTo} />
         )}
       </Group>
       {backdatedTo !== null && (

@@ -1,4 +1,5 @@
 import { Button, Checkbox, Group, Tooltip } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
 import { IconSpeakerphone } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
@@ -61,15 +62,12 @@ export function IncidentActions({ record }: SectionProps) {
 function SendWorkaround({ problem, text }: { problem: string; text: string }) {
   const t = useText();
   const client = useQueryClient();
-  const [previewing, setPreviewing] = useState(false);
+  const [previewing, { open: openPreview, close: stopPreviewing }] = useDisclosure();
   const [typed, setTyped] = useState<string | null>(null);
   const [excluded, setExcluded] = useState<readonly string[]>([]);
   const { data } = useQuery(queries.workaround(problem, text));
   const recipients = data?.to ?? [];
   const count = recipients.length;
-  const openPreview = () => {
-    setPreviewing(true);
-  };
   useShortcuts(
     text === '' || count === 0 ? [] : [{ keys: '', label: t.problems.send, group: 'ticket', run: openPreview }],
   );
@@ -79,7 +77,7 @@ function SendWorkaround({ problem, text }: { problem: string; text: string }) {
     .map(({ incident }) => incident.id);
   const send = useAction(async () => {
     const { told } = await api.sendWorkaround(problem, { text: message, incidents: selectedIncidents });
-    setPreviewing(false);
+    stopPreviewing();
     setTyped(null);
     toast({ tone: 'good', message: t.problems.sent({ count: told }) });
     void client.invalidateQueries({ queryKey: keys.tickets });
@@ -101,14 +99,7 @@ function SendWorkaround({ problem, text }: { problem: string; text: string }) {
         </Button>
       </Tooltip>
       <span className="muted">{t.problems.sendHint({ count })}</span>
-      <Dialog
-        opened={previewing}
-        onClose={() => {
-          setPreviewing(false);
-        }}
-        title={t.problems.sendTitle}
-        size="lg"
-      >
+      <Dialog opened={previewing} onClose={stopPreviewing} title={t.problems.sendTitle} size="lg">
         <MarkdownEditor label={t.problems.message} showLabel value={message} onChange={setTyped} minRows={3} />
         <ul className={classes.callers}>
           {data.to.map(({ incident, caller }) => (

@@ -1,4 +1,5 @@
 import { Button, Group, Stack, TextInput } from '@mantine/core';
+import { useDisclosure, useInputState } from '@mantine/hooks';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
@@ -21,18 +22,10 @@ interface AddToDashboardProps {
 /** A button that adds a report as a tile to an existing or a new dashboard. */
 export function AddToDashboard(props: AddToDashboardProps) {
   const t = useText();
-  const [opened, setOpened] = useState(false);
-  const close = () => {
-    setOpened(false);
-  };
+  const [opened, { open, close }] = useDisclosure();
   return (
     <>
-      <Button
-        variant="default"
-        onClick={() => {
-          setOpened(true);
-        }}
-      >
+      <Button variant="default" onClick={open}>
         {t.charts.addToDashboard}
       </Button>
       <Dialog opened={opened} title={t.charts.addToDashboard} onClose={close}>
@@ -49,7 +42,7 @@ function AddForm({ question, title, onClose }: AddToDashboardProps & { onClose: 
   // The whole dashboard is saved, so a cached one could undo a colleague's edit.
   const all = useQuery({ ...reportQueries.dashboards(), staleTime: 0 }).data?.dashboards ?? [];
   const [key, setKey] = useState('');
-  const [name, setName] = useState('');
+  const [name, setName] = useInputState('');
   const [settings, setSettings] = useState({
     title: '',
     width: question.by?.includes(',') === true ? 2 : 1,
@@ -93,14 +86,7 @@ function AddForm({ question, title, onClose }: AddToDashboardProps & { onClose: 
           onChange={setKey}
         />
         {existing === undefined && (
-          <TextInput
-            required
-            label={t.charts.dashboardName}
-            value={name}
-            onChange={(event) => {
-              setName(event.currentTarget.value);
-            }}
-          />
+          <TextInput required label={t.charts.dashboardName} value={name} onChange={setName} />
         )}
         <TileSettings value={settings} onChange={setSettings} defaultTitle={title} />
         <FormError error={form.error} />

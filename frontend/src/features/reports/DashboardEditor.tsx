@@ -1,4 +1,5 @@
 import { Button, Group, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { IconArrowLeft, IconArrowRight, IconPencil, IconX } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -28,7 +29,7 @@ export function DashboardEditor({ dashboard, onDone }: { dashboard: Dashboard; o
   const messages = t.reports;
   const meta = useMeta();
   const client = useQueryClient();
-  const [label, setLabel] = useState(dashboard.label);
+  const [label, setLabel] = useInputState(dashboard.label);
   const [roles, setRoles] = useState(dashboard.roles ?? []);
   const [slots, setSlots] = useState(() => (dashboard.tiles ?? []).map((tile) => ({ id: newId(), tile })));
   const [period, setPeriod] = useState(dashboard.period);
@@ -57,13 +58,7 @@ export function DashboardEditor({ dashboard, onDone }: { dashboard: Dashboard; o
   return (
     <>
       <Group align="end" gap="sm">
-        <TextInput
-          label={t.fields.title}
-          value={t.term(label)}
-          onChange={(event) => {
-            setLabel(event.currentTarget.value);
-          }}
-        />
+        <TextInput label={t.fields.title} value={t.term(label)} onChange={setLabel} />
         <Select
           label={messages.period}
           value={period}

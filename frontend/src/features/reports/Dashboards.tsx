@@ -1,4 +1,5 @@
 import { Button, Group } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { reportQueries } from '@/bridge/reports';
@@ -25,7 +26,7 @@ export function DashboardsScreen({ search, setSearch }: ScreenProps) {
   const t = useText();
   const query = useQuery(reportQueries.dashboards());
   const [table, setTable] = useState(false);
-  const [editing, setEditing] = useState(false);
+  const [editing, { open: startEditing, close: stopEditing }] = useDisclosure();
   const all = query.data?.dashboards ?? [];
   const dashboard = all.find(({ key }) => key === search['board']) ?? all[0];
   const time = {
@@ -49,12 +50,7 @@ export function DashboardsScreen({ search, setSearch }: ScreenProps) {
       >
         {t.reports.wall}
       </Button>
-      <Button
-        variant="default"
-        onClick={() => {
-          setEditing(true);
-        }}
-      >
+      <Button variant="default" onClick={startEditing}>
         {t.reports.arrange}
       </Button>
     </>
@@ -69,7 +65,7 @@ export function DashboardsScreen({ search, setSearch }: ScreenProps) {
             <DashboardEditor
               dashboard={dashboard}
               onDone={(board) => {
-                setEditing(false);
+                stopEditing();
                 setSearch({ board, where });
               }}
             />

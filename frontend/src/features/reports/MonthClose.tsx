@@ -1,4 +1,5 @@
 import { Button, Group, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { IconLock, IconLockOpen } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -183,21 +184,13 @@ function ClosePreview({ isFirst, ...form }: MonthFormProps & { isFirst: boolean 
 /** Asks for the reason, and reopens a month. */
 function ReopenForm(form: MonthFormProps) {
   const t = useText();
-  const [reason, setReason] = useState('');
+  const [reason, setReason] = useInputState('');
   const reopen = useMonthEvent(financeApi.reopen, form);
   const saving = useForm(() => reopen(reason));
   return (
     <Form form={saving}>
       <p className={classes.intro}>{t.finance.reopenHint}</p>
-      <TextInput
-        label={t.finance.reason}
-        required
-        maxLength={500}
-        value={reason}
-        onChange={(event) => {
-          setReason(event.currentTarget.value);
-        }}
-      />
+      <TextInput label={t.finance.reason} required maxLength={500} value={reason} onChange={setReason} />
       <Group justify="flex-end" mt="md">
         <Button variant="default" onClick={form.onDone}>
           {t.common.cancel}

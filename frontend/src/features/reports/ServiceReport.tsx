@@ -1,5 +1,5 @@
 import { Button, Group, Stack, TextInput } from '@mantine/core';
-import { useDisclosure } from '@mantine/hooks';
+import { useDisclosure, useInputState } from '@mantine/hooks';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { urlOf } from '@/bridge/http';
@@ -70,7 +70,7 @@ function ServiceReportForm({
   const [language, setLanguage] = useState<string>(useLanguage());
   const [chosenSections, setSections] = useState<(typeof sectionChoices)[number]>();
   const [format, setFormat] = useState<(typeof formats)[number]>('pdf');
-  const [title, setTitle] = useState('');
+  const [title, setTitle] = useInputState('');
   const scope = { period: from + to === '' ? period : 'all', from, to, where };
   const sections = chosenSections ?? (findScopeId(where, 'service') === undefined ? 'service' : 'none');
   const comment = useOwnerComment(scope);
@@ -104,9 +104,7 @@ function ServiceReportForm({
           label={t.serviceReport.title}
           placeholder={t.reports.serviceReport}
           value={title}
-          onChange={(event) => {
-            setTitle(event.currentTarget.value);
-          }}
+          onChange={setTitle}
         />
       </Group>
       <Group align="start" gap="sm" grow>

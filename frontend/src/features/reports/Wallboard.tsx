@@ -1,5 +1,5 @@
 import { Checkbox } from '@mantine/core';
-import { useViewportSize } from '@mantine/hooks';
+import { useDisclosure, useViewportSize } from '@mantine/hooks';
 import { IconChevronLeft, IconChevronRight, IconX } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
@@ -37,7 +37,7 @@ export function Wallboard({
   const t = useText();
   const language = useLanguage();
   const [turn, setTurn] = useState(0);
-  const [paused, setPaused] = useState(false);
+  const [paused, { toggle: togglePaused }] = useDisclosure();
   const viewport = useViewportSize();
   const [width, height] = [viewport.width || innerWidth, viewport.height || innerHeight];
   const periods = useQuery(reportQueries.all(language)).data?.periods;
@@ -98,13 +98,7 @@ export function Wallboard({
           {page && page.length > 1 && (
             <span className="muted">{t.charts.page({ number: page.number, total: page.length })}</span>
           )}
-          <Checkbox
-            label={t.reports.pauseRotation}
-            checked={paused}
-            onChange={() => {
-              setPaused(!paused);
-            }}
-          />
+          <Checkbox label={t.reports.pauseRotation} checked={paused} onChange={togglePaused} />
           {buttons.map(({ label, Icon, run }) => (
             <IconButton key={label} aria-label={label} onClick={run}>
               <Icon aria-hidden />

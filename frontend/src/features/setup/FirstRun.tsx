@@ -1,4 +1,5 @@
 import { Button, Checkbox, TextInput, Textarea, UnstyledButton } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { IconArrowLeft, IconBuilding, IconTicket, type Icon } from '@tabler/icons-react';
 import { useEffect, useState } from 'react';
 import { api } from '@/bridge/api';
@@ -303,7 +304,7 @@ function JoinForm({ onReady, back }: FormProps) {
     { invite: '', person: '', device: '', encrypt: false },
     isJoinDraft,
   );
-  const [someoneNew, setSomeoneNew] = useState(false);
+  const [someoneNew, setSomeoneNew] = useInputState(false);
   const lock = useUnlockMethod(form.encrypt);
   const saving = useForm(
     async () => {
@@ -372,13 +373,7 @@ function JoinForm({ onReady, back }: FormProps) {
       />
       <SetupError problem={saving.error} messageOverrides={{ keyring_missing: t.setup.noKeyring }} />
       {(someoneNew || saving.error?.code === 'person_known') && (
-        <Checkbox
-          label={t.setup.someoneNew}
-          checked={someoneNew}
-          onChange={(e) => {
-            setSomeoneNew(e.currentTarget.checked);
-          }}
-        />
+        <Checkbox label={t.setup.someoneNew} checked={someoneNew} onChange={setSomeoneNew} />
       )}
       {saving.pending && (
         <p className="muted" role="status">

@@ -1,7 +1,8 @@
 import { Checkbox } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { IconKey } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useRef } from 'react';
 import { api } from '@/bridge/api';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
@@ -40,7 +41,7 @@ interface SecretsProps {
  */
 function Secrets({ code, siteKey, onContinue }: SecretsProps) {
   const t = useText();
-  const [written, setWritten] = useState(false);
+  const [written, setWritten] = useInputState(false);
   const title = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     title.current?.focus();
@@ -67,9 +68,7 @@ function Secrets({ code, siteKey, onContinue }: SecretsProps) {
         <Checkbox
           label={both ? t.setup.secretsWritten : t.setup.recoveryWritten}
           checked={written}
-          onChange={(e) => {
-            setWritten(e.currentTarget.checked);
-          }}
+          onChange={setWritten}
         />
         <div className={classes.actions}>
           <SubmitButton size="sm">{t.setup.openApp}</SubmitButton>

@@ -1,4 +1,5 @@
 import { Button, UnstyledButton } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
 import { IconLock } from '@tabler/icons-react';
 import { useQueryClient } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
@@ -26,7 +27,7 @@ interface SignInScreenProps {
 export function SignInScreen({ status, onSignedIn }: SignInScreenProps) {
   const t = useText();
   const [chosen, setChosen] = useState(status.suggested);
-  const [isResetting, setResetting] = useState(false);
+  const [isResetting, { open: startResetting, close: stopResetting }] = useDisclosure();
   const isShared = status.people.length > 1;
   const account = isShared ? status.people.find(({ id }) => id === chosen) : status.people[0];
   useEffect(() => {
@@ -39,7 +40,7 @@ export function SignInScreen({ status, onSignedIn }: SignInScreenProps) {
   const showPeople = isShared
     ? () => {
         setChosen(undefined);
-        setResetting(false);
+        stopResetting();
       }
     : undefined;
   const intro = () => {
@@ -56,14 +57,7 @@ export function SignInScreen({ status, onSignedIn }: SignInScreenProps) {
         {account === undefined ? (
           <People people={status.people} choose={setChosen} />
         ) : account.hasPin && !isResetting ? (
-          <EnterPin
-            account={account}
-            onSignedIn={onSignedIn}
-            showPeople={showPeople}
-            reset={() => {
-              setResetting(true);
-            }}
-          />
+          <EnterPin account={account} onSignedIn={onSignedIn} showPeople={showPeople} reset={startResetting} />
         ) : (
           <div className={classes.form}>
             <ChoosePinForm
@@ -71,13 +65,7 @@ export function SignInScreen({ status, onSignedIn }: SignInScreenProps) {
               person={account.id}
               proof={account.hasPin || account.needsCode ? 'code' : 'none'}
               onChosen={onSignedIn}
-              onCancel={
-                isResetting
-                  ? () => {
-                      setResetting(false);
-                    }
-                  : showPeople
-              }
+              onCancel={isResetting ? stopResetting : showPeople}
             />
           </div>
         )}

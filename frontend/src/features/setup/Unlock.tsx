@@ -1,4 +1,5 @@
 import { Button, PasswordInput, TextInput } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
 import { IconLock } from '@tabler/icons-react';
 import { useEffect, useState } from 'react';
 import { api } from '@/bridge/api';
@@ -21,13 +22,10 @@ interface UnlockProps {
  */
 export function Unlock({ setup, onReady }: UnlockProps) {
   const t = useText();
-  const [byCode, setByCode] = useState(setup.locked === 'keyring_changed');
+  const [byCode, { toggle: toggleMethod }] = useDisclosure(setup.locked === 'keyring_changed');
   useEffect(() => {
     setWindowTitle(`${t.unlock.title} · Holdfast`);
   }, [t]);
-  const toggleMethod = () => {
-    setByCode(!byCode);
-  };
   return (
     <main className={classes.screen}>
       <div className={classes.panel}>

@@ -1,4 +1,5 @@
 import { TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
@@ -21,7 +22,7 @@ export function NewDevice({ code, location, close }: { code: string; location: s
   const meta = useMeta();
   const client = useQueryClient();
   const [id] = useState(newId);
-  const [name, setName] = useState('');
+  const [name, setName] = useInputState('');
   const [assetClass, setAssetClass] = useState<FieldValue>(null);
   const classField = resolveFieldSpec(t, meta, 'asset', {
     name: 'class',
@@ -43,14 +44,7 @@ export function NewDevice({ code, location, close }: { code: string; location: s
       className={classes.form}
       disabled={name.trim() === '' || assetClass === null}
     >
-      <TextInput
-        label={t.stock.name}
-        required
-        value={name}
-        onChange={(event) => {
-          setName(event.currentTarget.value);
-        }}
-      />
+      <TextInput label={t.stock.name} required value={name} onChange={setName} />
       <FieldInput spec={classField} value={assetClass} onChange={setAssetClass} />
       <SubmitButton>{t.common.add}</SubmitButton>
     </FormDialog>

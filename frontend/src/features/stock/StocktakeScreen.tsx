@@ -1,4 +1,5 @@
 import { Button, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { IconCircleCheck } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { type KeyboardEvent, useRef, useState } from 'react';
@@ -46,7 +47,7 @@ function StocktakePage({ id, stocktake }: { id: string; stocktake: Stocktake }) 
   const client = useQueryClient();
   const toastWithUndo = useToastWithUndo();
   const scanInput = useRef<HTMLInputElement>(null);
-  const [code, setCode] = useState('');
+  const [code, setCode] = useInputState('');
   const [last, setLast] = useState<ScanResult | null>(null);
   const [chosen, setChosen] = useState('');
   const [adding, setAdding] = useState<string | null>(null);
@@ -162,9 +163,7 @@ function StocktakePage({ id, stocktake }: { id: string; stocktake: Stocktake }) 
             autoComplete="off"
             maxLength={200}
             onKeyDown={onKeyDown}
-            onChange={(event) => {
-              setCode(event.currentTarget.value);
-            }}
+            onChange={setCode}
           />
           <Camera onCode={(read) => void scan({ code: read })} />
         </Form>

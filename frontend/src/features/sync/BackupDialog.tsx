@@ -1,4 +1,5 @@
 import { Button, Group, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { IconCircleCheck } from '@tabler/icons-react';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -54,7 +55,7 @@ function BackupForm({ suggestedPath, close }: { suggestedPath: string; close: ()
   const t = useText();
   const language = useLanguage();
   const client = useQueryClient();
-  const [file, setFile] = useState(suggestedPath);
+  const [file, setFile] = useInputState(suggestedPath);
   const [result, setResult] = useState<Backup | null>(null);
   const form = useForm(async () => {
     setResult(await api.backUp(file.trim()));
@@ -96,9 +97,7 @@ function BackupForm({ suggestedPath, close }: { suggestedPath: string; close: ()
         label={t.clusterHealth.file}
         description={t.clusterHealth.fileHint}
         value={file}
-        onChange={(event) => {
-          setFile(event.currentTarget.value);
-        }}
+        onChange={setFile}
         required
         withAsterisk={false}
         disabled={form.pending}

@@ -1,4 +1,5 @@
 import { Group, Switch } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useState } from 'react';
 import { useText } from '@/state/language';
 import { SegmentedControl } from '@/ui/SegmentedControl';
@@ -11,7 +12,7 @@ const lists = ['open', 'settled'] as const;
 export function Conflicts() {
   const t = useText();
   const [list, setList] = useState<(typeof lists)[number]>('open');
-  const [mine, setMine] = useState(false);
+  const [mine, setMine] = useInputState(false);
   return (
     <>
       <Group mb="md">
@@ -21,13 +22,7 @@ export function Conflicts() {
           value={list}
           onChange={setList}
         />
-        <Switch
-          label={t.sync.onlyMine}
-          checked={mine}
-          onChange={(e) => {
-            setMine(e.currentTarget.checked);
-          }}
-        />
+        <Switch label={t.sync.onlyMine} checked={mine} onChange={setMine} />
       </Group>
       {list === 'open' ? <OpenConflicts mine={mine} /> : <SettledConflicts mine={mine} />}
     </>

@@ -1,4 +1,5 @@
 import { Checkbox, TagsInput, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
@@ -13,10 +14,10 @@ import { Select } from '@/ui/inputs/Select';
 export function DeviceSitesDialog({ device, close }: { device: Device; close: () => void }) {
   const t = useText();
   const client = useQueryClient();
-  const [name, setName] = useState(device.name);
+  const [name, setName] = useInputState(device.name);
   const [site, setSite] = useState(device.site ?? '');
   const [sites, setSites] = useState<string[]>(device.sites ?? []);
-  const [mayAdmit, setMayAdmit] = useState(device.mayAdmit === true);
+  const [mayAdmit, setMayAdmit] = useInputState(device.mayAdmit === true);
   const known = (useQuery(queries.places()).data?.places ?? []).map((place) => place.code);
   const codes = [...new Set([...known, site, ...sites].filter((code) => code !== ''))];
   const additionalSites = sites.filter((code) => code !== site);
@@ -45,9 +46,7 @@ export function DeviceSitesDialog({ device, close }: { device: Device; close: ()
         required
         withAsterisk={false}
         data-autofocus
-        onChange={(event) => {
-          setName(event.currentTarget.value);
-        }}
+        onChange={setName}
       />
       <Select
         label={t.deviceSites.home}
@@ -70,9 +69,7 @@ export function DeviceSitesDialog({ device, close }: { device: Device; close: ()
           label={t.admission.mayAdmit}
           description={t.admission.mayAdmitHint}
           checked={mayAdmit}
-          onChange={(event) => {
-            setMayAdmit(event.currentTarget.checked);
-          }}
+          onChange={setMayAdmit}
         />
       )}
     </FormDialog>
@@ -83,7 +80,7 @@ export function DeviceSitesDialog({ device, close }: { device: Device; close: ()
 export function MemberAddressDialog({ member, close }: { member: Member; close: () => void }) {
   const t = useText();
   const client = useQueryClient();
-  const [address, setAddress] = useState(member.address);
+  const [address, setAddress] = useInputState(member.address);
   const form = useForm(async () => {
     await api.setAddress(member.id, address.trim());
     close();
@@ -104,9 +101,7 @@ export function MemberAddressDialog({ member, close }: { member: Member; close: 
         value={address}
         required
         data-autofocus
-        onChange={(event) => {
-          setAddress(event.currentTarget.value);
-        }}
+        onChange={setAddress}
       />
     </FormDialog>
   );

@@ -1,4 +1,5 @@
 import { Button, Group, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { IconClockExclamation, IconAlertTriangle, IconCircleCheck, IconCrown } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -51,7 +52,7 @@ export function Devices({ ownDeviceId }: { ownDeviceId: string }) {
   const [editing, setEditing] = useState<Device | null>(null);
   const [revoking, setRevoking] = useState<Device | null>(null);
   const [rejoining, setRejoining] = useState<Device | null>(null);
-  const [search, setSearch] = useState('');
+  const [search, setSearch] = useInputState('');
   const all = query.data?.devices ?? [];
   const found = all.filter((device) => matches(device, search.trim().toLowerCase()));
   const paging = useShowMore(found, pageSize);
@@ -77,9 +78,7 @@ export function Devices({ ownDeviceId }: { ownDeviceId: string }) {
                   aria-label={t.sync.findDevice}
                   placeholder={t.sync.findDevice}
                   value={search}
-                  onChange={(event) => {
-                    setSearch(event.currentTarget.value);
-                  }}
+                  onChange={setSearch}
                 />
               )}
               {found.length === 0 ? (

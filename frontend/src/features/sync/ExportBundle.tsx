@@ -1,4 +1,5 @@
 import { Button, Checkbox, Group, Progress, Radio } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { IconCircleCheck } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useRef, useState } from 'react';
@@ -97,7 +98,7 @@ function ExportForm({
   const devices = useQuery(queries.devices());
   const [recipient, setRecipient] = useState('');
   const [commits, setCommits] = useState<BundleCommits>('lacking');
-  const [files, setFiles] = useState(true);
+  const [files, setFiles] = useInputState(true);
   const [size, setSize] = useState<(typeof sizes)[number]>('0');
   const form = useForm(() =>
     start({
@@ -140,13 +141,7 @@ function ExportForm({
           <Radio key={option} value={option} mt="xs" label={t.bundles.commits[option]} />
         ))}
       </Radio.Group>
-      <Checkbox
-        label={t.bundles.files}
-        checked={files}
-        onChange={(event) => {
-          setFiles(event.currentTarget.checked);
-        }}
-      />
+      <Checkbox label={t.bundles.files} checked={files} onChange={setFiles} />
       <Select
         label={t.bundles.partSize}
         description={t.bundles.sizeHint}

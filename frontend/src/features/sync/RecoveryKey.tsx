@@ -1,4 +1,5 @@
 import { Button, Checkbox, Group } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
@@ -17,7 +18,7 @@ export function RecoveryKey({ opened, replacing, close }: { opened: boolean; rep
   const t = useText();
   const client = useQueryClient();
   const [key, setKey] = useState('');
-  const [written, setWritten] = useState(false);
+  const [written, setWritten] = useInputState(false);
   const createKey = useAction(async () => {
     const created = await api.createRecoveryKey();
     setWritten(false);
@@ -46,15 +47,7 @@ export function RecoveryKey({ opened, replacing, close }: { opened: boolean; rep
         <>
           <Secret label={t.clusterHealth.key} value={key} />
           <p className="muted">{t.clusterHealth.keyKeep}</p>
-          <Checkbox
-            mt="md"
-            label={t.clusterHealth.written}
-            checked={written}
-            onChange={(event) => {
-              setWritten(event.currentTarget.checked);
-            }}
-            data-autofocus
-          />
+          <Checkbox mt="md" label={t.clusterHealth.written} checked={written} onChange={setWritten} data-autofocus />
           <Group mt="lg">
             <Button onClick={confirmSaved} disabled={!written}>
               {t.clusterHealth.keyDone}

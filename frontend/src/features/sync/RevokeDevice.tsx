@@ -1,4 +1,5 @@
 import { Checkbox, Radio, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
@@ -15,8 +16,8 @@ export function RevokeDevice({ device, admitted, close }: { device: Device; admi
   const t = useText();
   const client = useQueryClient();
   const [as, setAs] = useState<'left' | 'compromised'>('left');
-  const [reason, setReason] = useState('');
-  const [wipe, setWipe] = useState(false);
+  const [reason, setReason] = useInputState('');
+  const [wipe, setWipe] = useInputState(false);
   const form = useForm(async () => {
     await api.revokeDevice(device.id, { as, why: reason.trim(), wipe });
     close();
@@ -60,18 +61,9 @@ export function RevokeDevice({ device, admitted, close }: { device: Device; admi
         maxLength={500}
         required
         data-autofocus
-        onChange={(event) => {
-          setReason(event.currentTarget.value);
-        }}
+        onChange={setReason}
       />
-      <Checkbox
-        label={t.revocation.wipe}
-        description={t.revocation.wipeHint}
-        checked={wipe}
-        onChange={(event) => {
-          setWipe(event.currentTarget.checked);
-        }}
-      />
+      <Checkbox label={t.revocation.wipe} description={t.revocation.wipeHint} checked={wipe} onChange={setWipe} />
     </FormDialog>
   );
 }

@@ -1,6 +1,6 @@
 import { Button, Group } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { useState } from 'react';
 import type { BackupStatus } from '@/bridge/api.gen';
 import { loaderOf, post } from '@/bridge/http';
 import { keys } from '@/bridge/keys';
@@ -71,7 +71,7 @@ export function ScheduledBackups({ isNode, editing, setEditing }: ScheduledBacku
 /** Shows the target and the next run, with buttons to run it now, list the backups and turn the schedule off. */
 function ActiveSchedule({ status, onChange }: { status: BackupStatus; onChange: (status: BackupStatus) => void }) {
   const t = useText();
-  const [listing, setListing] = useState(false);
+  const [listing, { open: startListing, close: stopListing }] = useDisclosure();
   return (
     <>
       {t.backups.interval({ hours: status.schedule.everyHours })} · <NextRun status={status} />
@@ -87,13 +87,7 @@ function ActiveSchedule({ status, onChange }: { status: BackupStatus; onChange: 
         >
           {t.backups.run}
         </Button>
-        <Button
-          variant="default"
-          size="compact-sm"
-          onClick={() => {
-            setListing(true);
-          }}
-        >
+        <Button variant="default" size="compact-sm" onClick={startListing}>
           {t.backups.list}
         </Button>
         <ConfirmButton
@@ -106,14 +100,7 @@ function ActiveSchedule({ status, onChange }: { status: BackupStatus; onChange: 
           }}
         />
       </Group>
-      <Dialog
-        opened={listing}
-        onClose={() => {
-          setListing(false);
-        }}
-        title={t.backups.stored}
-        size="xl"
-      >
+      <Dialog opened={listing} onClose={stopListing} title={t.backups.stored} size="xl">
         {listing && <StoredBackups />}
       </Dialog>
     </>

@@ -1,4 +1,5 @@
 import { PasswordInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useState } from 'react';
 import type { InviteRequest, Invites } from '@/bridge/api.gen';
 import { RefInput } from '@/records/fields/RefInput';
@@ -20,7 +21,7 @@ interface SpareInviteFormProps {
 export function SpareInviteForm({ method, create }: SpareInviteFormProps) {
   const t = useText();
   const [person, setPerson] = useState<{ id: string; name: string } | null>(null);
-  const [recoveryKey, setRecoveryKey] = useState('');
+  const [recoveryKey, setRecoveryKey] = useInputState('');
   const needsKey = method === 'recovery_key';
   const form = useForm(
     async () => {
@@ -63,9 +64,7 @@ export function SpareInviteForm({ method, create }: SpareInviteFormProps) {
             error={form.error !== null}
             styles={{ innerInput: { fontFamily: 'var(--hf-code)' } }}
             value={recoveryKey}
-            onChange={(event) => {
-              setRecoveryKey(event.currentTarget.value);
-            }}
+            onChange={setRecoveryKey}
           />
         )}
         <SubmitButton>{t.sync.createInvite}</SubmitButton>

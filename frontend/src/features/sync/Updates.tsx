@@ -1,4 +1,5 @@
 import { Button, Code, Group, Stack } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
 import { IconAlertTriangle, IconRefresh } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -23,11 +24,11 @@ export function Updates() {
   // Commands change the keys and the program without an event.
   const query = useQuery({ ...updatesQuery, refetchOnMount: 'always', refetchOnWindowFocus: 'always' });
   const mayManage = useMay('cluster.manage');
-  const [isAdding, setAdding] = useState(false);
+  const [isAdding, { open: startAdding, close: stopAdding }] = useDisclosure();
   const [result, setResult] = useState<UpdateResult | null>(null);
   const action = useAction((request: () => Promise<unknown>) => request(), { onSettled: () => query.refetch() });
   const close = () => {
-    setAdding(false);
+    stopAdding();
     setResult(null);
   };
   return (
@@ -45,14 +46,7 @@ export function Updates() {
               title={t.updates.kind.plural}
               action={
                 mayManage && (
-                  <Button
-                    size="xs"
-                    variant="default"
-                    ml="auto"
-                    onClick={() => {
-                      setAdding(true);
-                    }}
-                  >
+                  <Button size="xs" variant="default" ml="auto" onClick={startAdding}>
                     {t.updates.kind.create}
                   </Button>
                 )

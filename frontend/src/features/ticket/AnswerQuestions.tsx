@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { useState } from 'react';
 import type { IncompleteAnswers } from '@/bridge/api.gen';
 import { loaderOf, post } from '@/bridge/http';
 import { keys } from '@/bridge/keys';
@@ -23,25 +23,16 @@ const isAnswers = (value: unknown): value is Answers =>
 /** Opens the current form of a request that has open questions. The draft survives closing the dialog. */
 export function AnswerQuestions({ id }: { id: string }) {
   const t = useText();
-  const [isOpen, setOpen] = useState(false);
+  const [isOpen, { open, close }] = useDisclosure();
   const query = useQuery({
     queryKey: [...keys.configAll, 'answers', id],
     queryFn: loaderOf('/tickets/{id}/answers', { path: { id } }),
     enabled: isOpen,
   });
-  const close = () => {
-    setOpen(false);
-  };
   if (!useMay('ticket.edit')) return null;
   return (
     <>
-      <Button
-        size="compact-xs"
-        mt={6}
-        onClick={() => {
-          setOpen(true);
-        }}
-      >
+      <Button size="compact-xs" mt={6} onClick={open}>
         {t.pendingEdits.answerQuestions}
       </Button>
       <Dialog opened={isOpen} onClose={close} title={t.pendingEdits.answerQuestions}>

@@ -1,7 +1,6 @@
 import { Button, Checkbox, Textarea } from '@mantine/core';
-import { useDebouncedValue } from '@mantine/hooks';
+import { useDebouncedValue, useDisclosure } from '@mantine/hooks';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { ChildTicket, TicketView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
@@ -28,17 +27,11 @@ const isOpen = ({ statusPhase }: ChildTicket): boolean => statusPhase === 'open'
 /** Lists a ticket's child tickets and offers to reply to or resolve all open ones at once. */
 export function ChildTickets({ ticket }: { ticket: TicketView }) {
   const t = useText();
-  const [dialogOpen, setDialogOpen] = useState(false);
+  const [dialogOpen, { open: openDialog, close }] = useDisclosure();
   const canEdit = useMay('ticket.edit') && !isWorkedOnElsewhere(ticket) && !ticket.archived;
   const children = useQuery(queries.childTickets(ticket.id)).data?.parts ?? [];
   const open = children.filter(isOpen);
   const canReply = canEdit && open.length > 0;
-  const openDialog = () => {
-    setDialogOpen(true);
-  };
-  const close = () => {
-    setDialogOpen(false);
-  };
   useShortcuts(canReply ? [{ keys: '', label: t.childTickets.answer, group: 'ticket', run: openDialog }] : []);
   if (children.length === 0) return null;
   return (

@@ -1,5 +1,5 @@
 import { Group } from '@mantine/core';
-import { useState } from 'react';
+import { useDisclosure } from '@mantine/hooks';
 import type { TicketView } from '@/bridge/api.gen';
 import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
@@ -9,19 +9,14 @@ import { TextButton } from '@/ui/buttons';
 /** Lets the user override a ticket's due time, or return to the one computed from its SLA. */
 export function DueTime({ ticket, edits }: { ticket: TicketView; edits: RecordEdits }) {
   const t = useText();
-  const [open, setOpen] = useState(false);
+  const [open, { open: show, close }] = useDisclosure();
   const due = ticket.fields.find((field) => field.name === 'due_set');
   const reason = ticket.fields.find((field) => field.name === 'due_reason');
   if (due === undefined || reason === undefined) return null;
   const isOverridden = due.value !== null && due.value !== '';
   return (
     <Group gap={8} ml={-8}>
-      <TextButton
-        neutral
-        onClick={() => {
-          setOpen(true);
-        }}
-      >
+      <TextButton neutral onClick={show}>
         {t.ticket.dueOverride}
       </TextButton>
       {isOverridden && (
@@ -40,9 +35,7 @@ export function DueTime({ ticket, edits }: { ticket: TicketView; edits: RecordEd
           edits={edits}
           shown={due}
           reason={reason}
-          close={() => {
-            setOpen(false);
-          }}
+          close={close}
         />
       )}
     </Group>

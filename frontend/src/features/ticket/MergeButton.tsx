@@ -1,7 +1,7 @@
 import { Alert, Button } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
 import { IconArrowMerge } from '@tabler/icons-react';
 import { useQueryClient } from '@tanstack/react-query';
-import { useState } from 'react';
 import type { TicketView } from '@/bridge/api.gen';
 import { bulkEdit, toastRefusals } from '@/state/bulk';
 import { useText } from '@/state/language';
@@ -24,14 +24,8 @@ import classes from './ticket.module.css';
  */
 export function MergeButton({ ticket }: { ticket: TicketView }) {
   const t = useText();
-  const [open, setOpen] = useState(false);
+  const [open, { open: show, close }] = useDisclosure();
   const canMerge = useMay('ticket.edit') && !ticket.archived && !isWorkedOnElsewhere(ticket);
-  const show = () => {
-    setOpen(true);
-  };
-  const close = () => {
-    setOpen(false);
-  };
   useShortcuts(canMerge ? [{ keys: '', label: t.ticketMerge.open, group: 'ticket', run: show }] : []);
   if (!canMerge) return null;
   return (

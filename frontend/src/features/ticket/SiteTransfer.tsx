@@ -1,4 +1,5 @@
 import { Alert } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
 import { IconArrowRight, IconBuildingCommunity } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -22,7 +23,7 @@ import { Select } from '@/ui/inputs/Select';
  */
 export function TransferButton({ ticket }: { ticket: TicketView }) {
   const t = useText();
-  const [open, setOpen] = useState(false);
+  const [open, { open: show, close }] = useDisclosure();
   const hasPermission = [useMay('ticket.edit'), useMay('ticket.create')].every(Boolean);
   const places = (useQuery(queries.places()).data?.places ?? []).filter((place) => place.code !== ticket.site);
   const canTransfer = hasPermission && places.length > 0 && !ticket.archived && !isSet(ticket.movedTo);
@@ -33,9 +34,7 @@ export function TransferButton({ ticket }: { ticket: TicketView }) {
             keys: '',
             label: t.siteTransfer.open,
             group: 'ticket',
-            run: () => {
-              setOpen(true);
-            },
+            run: show,
           },
         ]
       : [],
@@ -44,29 +43,12 @@ export function TransferButton({ ticket }: { ticket: TicketView }) {
   return (
     <>
       <ButtonTooltip label={t.siteTransfer.open}>
-        <IconButton
-          aria-label={t.siteTransfer.open}
-          onClick={() => {
-            setOpen(true);
-          }}
-        >
+        <IconButton aria-label={t.siteTransfer.open} onClick={show}>
           <IconBuildingCommunity size={18} stroke={1.5} />
         </IconButton>
       </ButtonTooltip>
-      <Dialog
-        opened={open}
-        onClose={() => {
-          setOpen(false);
-        }}
-        title={t.siteTransfer.title({ number: numberOf(ticket) })}
-      >
-        <TransferForm
-          ticket={ticket}
-          sites={places}
-          close={() => {
-            setOpen(false);
-          }}
-        />
+      <Dialog opened={open} onClose={close} title={t.siteTransfer.title({ number: numberOf(ticket) })}>
+        <TransferForm ticket={ticket} sites={places} close={close} />
       </Dialog>
     </>
   );

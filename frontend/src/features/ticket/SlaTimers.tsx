@@ -1,3 +1,4 @@
+import { useDisclosure } from '@mantine/hooks';
 import {
   IconAlertTriangle,
   IconCircleCheck,
@@ -6,7 +7,6 @@ import {
   IconPlayerPause,
   type Icon,
 } from '@tabler/icons-react';
-import { useState } from 'react';
 import type { SLAClock as SlaClock } from '@/bridge/api.gen';
 import { parseInstant } from '@/lib/time';
 import { useNow } from '@/state/clock';
@@ -83,7 +83,7 @@ function SlaTarget({ timers, start }: { timers: readonly SlaClock[]; start: stri
 function SlaTimer({ timer, start }: { timer: SlaClock; start: string }) {
   const t = useText();
   const now = useNow();
-  const [open, setOpen] = useState(false);
+  const [open, { toggle }] = useDisclosure();
   const due = parseInstant(timer.due);
   const atRisk = timer.state === 'running' && due !== null && due.getTime() - now.getTime() < atRiskMs;
   const [baseTone, StateIcon] = appearance[timer.state];
@@ -102,14 +102,7 @@ function SlaTimer({ timer, start }: { timer: SlaClock; start: string }) {
         <div className={classes.fill} style={{ width: `${String(Math.round(fraction * 100))}%` }} />
       </div>
       {timer.explain !== '' && (
-        <button
-          type="button"
-          className={classes.why}
-          aria-expanded={open}
-          onClick={() => {
-            setOpen(!open);
-          }}
-        >
+        <button type="button" className={classes.why} aria-expanded={open} onClick={toggle}>
           {t.ticket.why}
         </button>
       )}

@@ -1,4 +1,5 @@
 import { Button, Group, Radio, Textarea } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { reportApi, reportQueries } from '@/bridge/reports';
@@ -13,18 +14,12 @@ import { FormDialog, useForm } from '@/ui/Form';
 export function Survey({ id, mayRecord }: { id: string; mayRecord: boolean }) {
   const messages = useText().reports;
   const { open = false, rating, by } = useQuery(reportQueries.survey(id)).data ?? {};
-  const [dialogOpen, setDialogOpen] = useState(false);
+  const [dialogOpen, { open: openDialog, close: closeDialog }] = useDisclosure();
   if (!open || (rating === undefined && !mayRecord)) return null;
   return (
     <Section title={messages.survey} hint={by?.title}>
       {rating === undefined ? (
-        <Button
-          size="compact-sm"
-          variant="default"
-          onClick={() => {
-            setDialogOpen(true);
-          }}
-        >
+        <Button size="compact-sm" variant="default" onClick={openDialog}>
           {messages.ask}
         </Button>
       ) : (
@@ -38,14 +33,7 @@ export function Survey({ id, mayRecord }: { id: string; mayRecord: boolean }) {
             .join(' · ')}
         </p>
       )}
-      {dialogOpen && rating === undefined && (
-        <SurveyDialog
-          id={id}
-          onClose={() => {
-            setDialogOpen(false);
-          }}
-        />
-      )}
+      {dialogOpen && rating === undefined && <SurveyDialog id={id} onClose={closeDialog} />}
     </Section>
   );
 }

@@ -1,5 +1,5 @@
 import { Button } from '@mantine/core';
-import { useState } from 'react';
+import { useDisclosure } from '@mantine/hooks';
 import { lazyComponents } from '@/records/lazyComponents';
 import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
@@ -10,13 +10,7 @@ const { ShiftNoteForm } = lazyComponents(() => import('./components'), { core: t
 /** Opens a form for a handover note to the next shift, prefilled with the tickets that need attention. */
 export function ShiftHandover() {
   const t = useText();
-  const [open, setOpen] = useState(false);
-  const show = () => {
-    setOpen(true);
-  };
-  const close = () => {
-    setOpen(false);
-  };
+  const [open, { open: show, close }] = useDisclosure();
   useShortcuts([{ keys: '', label: t.shiftHandover.open, group: 'list', run: show }]);
   return (
     <>

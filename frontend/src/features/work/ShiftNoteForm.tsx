@@ -1,4 +1,5 @@
 import { Textarea } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useRef, useState } from 'react';
 import { api } from '@/bridge/api';
@@ -23,7 +24,7 @@ export function ShiftNoteForm({ close }: { close: () => void }) {
   const [chosen, setTeam] = useState<string | null>(null);
   const team = chosen ?? teams[0]?.id ?? '';
   const { data } = useQuery(queries.handoverTickets(team));
-  const [editedText, setEditedText] = useState<string | null>(null);
+  const [editedText, setEditedText] = useInputState<string | null>(null);
   const text = editedText ?? (data === undefined ? '' : handoverLines(t, language, data, now));
   const id = useRef(newId()); // Generated once, so that a retry creates no duplicate note.
   const form = useForm(async () => {
@@ -58,9 +59,7 @@ export function ShiftNoteForm({ close }: { close: () => void }) {
         minRows={6}
         maxRows={18}
         data-autofocus
-        onChange={(event) => {
-          setEditedText(event.currentTarget.value);
-        }}
+        onChange={setEditedText}
       />
     </Form>
   );

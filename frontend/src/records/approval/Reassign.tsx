@@ -1,4 +1,5 @@
 import { Button } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
@@ -20,10 +21,7 @@ interface ReassignProps {
 /** Lets an administrator pass one approver's pending approval on to another person, or assign a missing approver. */
 export function Reassign({ id, approver }: ReassignProps) {
   const labels = useText().requests;
-  const [opened, setOpened] = useState(false);
-  const close = () => {
-    setOpened(false);
-  };
+  const [opened, { open, close }] = useDisclosure();
   const title = approver === undefined ? labels.assign : labels.reassignFrom({ name: approver.title });
   return (
     <>
@@ -31,9 +29,7 @@ export function Reassign({ id, approver }: ReassignProps) {
         size="compact-xs"
         variant={approver === undefined ? 'default' : 'subtle'}
         aria-label={title}
-        onClick={() => {
-          setOpened(true);
-        }}
+        onClick={open}
       >
         {approver === undefined ? labels.assign : labels.reassign}
       </Button>

@@ -1,6 +1,6 @@
 import { Button, TextInput } from '@mantine/core';
+import { useDisclosure, useInputState } from '@mantine/hooks';
 import { useQueryClient } from '@tanstack/react-query';
-import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { ApprovalView } from '@/bridge/api.gen';
 import { isRepeatedClick } from '@/lib/clicks';
@@ -32,8 +32,8 @@ export function Vote({ id, recordName, approval, keyboard = false, meeting }: Vo
   const t = useText();
   const client = useQueryClient();
   const confirmations = useIsOutage() ? t.requests.provisionalVote : t.requests;
-  const [refusing, setRefusing] = useState(false);
-  const [reason, setReason] = useState('');
+  const [refusing, { open: refuse, close: stopRefusing }] = useDisclosure();
+  const [reason, setReason] = useInputState('');
   const vote = async (approves: boolean) => {
     const ballot = { approve: approves, reason: approves ? '' : reason, round: approval.round };
     updateCachedRecord(client, await api.vote(id, meeting === undefined ? ballot : { ...ballot, meeting }));
@@ -44,9 +44,6 @@ export function Vote({ id, recordName, approval, keyboard = false, meeting }: Vo
   const form = useForm(() => reason.trim() !== '' && vote(false));
   const approve = () => {
     if (!approving.isPending && !form.pending) approving.mutate();
-  };
-  const refuse = () => {
-    setRefusing(true);
   };
   useShortcuts(
     keyboard
@@ -67,22 +64,13 @@ export function Vote({ id, recordName, approval, keyboard = false, meeting }: Vo
           placeholder={t.requests.reason}
           autoFocus
           value={reason}
-          onChange={(event) => {
-            setReason(event.currentTarget.value);
-          }}
+          onChange={setReason}
           error={form.tried && reason.trim() === '' ? t.requests.reasonMissing : undefined}
         />
         <SubmitButton size="compact-sm" color="red">
           {t.requests.reject}
         </SubmitButton>
-        <Button
-          size="compact-sm"
-          variant="subtle"
-          color="gray"
-          onClick={() => {
-            setRefusing(false);
-          }}
-        >
+        <Button size="compact-sm" variant="subtle" color="gray" onClick={stopRefusing}>
           {t.common.back}
         </Button>
       </Form>

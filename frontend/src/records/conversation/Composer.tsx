@@ -1,4 +1,5 @@
 import { Button, Kbd } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
 import { IconEye } from '@tabler/icons-react';
 import { useQueryClient } from '@tanstack/react-query';
 import { type KeyboardEvent, type ReactNode, type SyntheticEvent, useEffect, useRef, useState } from 'react';
@@ -141,7 +142,7 @@ export function Composer({
   const [draft, setDraft] = useDraft<Draft>(draftKey, emptyDraft, isDraft);
   const [busy, setBusy] = useState(false);
   const [additions, setAdditions] = useState(0);
-  const [showsPreview, setShowsPreview] = useState(false);
+  const [showsPreview, { toggle: togglePreview }] = useDisclosure();
   const box = useRef<TextBox>(null);
   const section = useRef<HTMLElement>(null);
   const focusesHeader = email?.focusesHeader === true;
@@ -273,9 +274,7 @@ export function Composer({
             aria-label={t.common.preview}
             title={t.common.preview}
             aria-pressed={showsPreview}
-            onClick={() => {
-              setShowsPreview(!showsPreview);
-            }}
+            onClick={togglePreview}
           >
             <IconEye size={16} stroke={1.5} aria-hidden />
           </IconButton>

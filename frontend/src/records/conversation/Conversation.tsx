@@ -1,6 +1,7 @@
+import { useDisclosure } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { IconChevronDown, IconChevronRight } from '@tabler/icons-react';
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import type { HistoryEntry, ConversationEntry, SideConversation } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { isErased } from '@/lib/erased';
@@ -193,19 +194,12 @@ function Message({ id, entry, isRevealed, subject, actions }: MessageProps) {
 /** A collapsible list of the edits that were made between two messages. */
 function EventGroup({ rows, history }: { rows: HistoryEntry[]; history: readonly HistoryEntry[] }) {
   const t = useText();
-  const [open, setOpen] = useState(false);
+  const [open, { toggle }] = useDisclosure();
   const edits = groupByEdit(rows);
   const Arrow = open ? IconChevronDown : IconChevronRight;
   return (
     <li className={classes.events}>
-      <button
-        type="button"
-        className={classes.eventsButton}
-        aria-expanded={open}
-        onClick={() => {
-          setOpen(!open);
-        }}
-      >
+      <button type="button" className={classes.eventsButton} aria-expanded={open} onClick={toggle}>
         <Arrow size={13} stroke={1.5} aria-hidden /> {t.ticket.events({ count: edits.length })}
       </button>
       {open && (

@@ -1,4 +1,5 @@
 import { Button, Group } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
 import { IconHandStop } from '@tabler/icons-react';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
@@ -50,7 +51,7 @@ function applyLabel(t: Catalogue, { decision, mine }: ParkedEdit): string {
 function SettleButtons({ parked, useText: takeText }: ParkedCardProps) {
   const t = useText();
   const { settle, progress } = useSettlement();
-  const [isEditing, setEditing] = useState(false);
+  const [isEditing, { open: startEditing, close: stopEditing }] = useDisclosure();
   const [refusal, setRefusal] = useState<string>();
   const [noteId] = useState(newId); // a second click then adds no second note
   const { options = { keep: false, apply: false }, edit, record } = parked;
@@ -81,10 +82,7 @@ function SettleButtons({ parked, useText: takeText }: ParkedCardProps) {
       {refusal !== undefined && <div role="alert">{refusal}</div>}
       <Group gap={6}>
         {options.apply && button('apply', applyLabel(t, parked), () => void choose('apply'))}
-        {(options.form ?? options.replies) !== undefined &&
-          button('edit', t.conflicts.editAndApply, () => {
-            setEditing(true);
-          })}
+        {(options.form ?? options.replies) !== undefined && button('edit', t.conflicts.editAndApply, startEditing)}
         {options.keep && button('keep', keepLabel, () => void choose('keep'))}
         {typed !== '' &&
           !parked.kept &&
@@ -94,14 +92,7 @@ function SettleButtons({ parked, useText: takeText }: ParkedCardProps) {
                 takeText(typed);
               }))}
       </Group>
-      {isEditing && (
-        <CorrectionForm
-          parked={parked}
-          close={() => {
-            setEditing(false);
-          }}
-        />
-      )}
+      {isEditing && <CorrectionForm parked={parked} close={stopEditing} />}
     </>
   );
 }

@@ -1,5 +1,5 @@
 import { Button, Textarea } from '@mantine/core';
-import { useState } from 'react';
+import { useInputState } from '@mantine/hooks';
 import { diffWords, mergeWords, type DiffSegment } from '@/lib/wordDiff';
 import { useText } from '@/state/language';
 import { RelativeTime } from '@/ui/RelativeTime';
@@ -31,7 +31,7 @@ export function TextMerge({ label, current, others, resolve }: TextMergeProps) {
     },
     { text: textOf(current), clashes: 0 },
   );
-  const [text, setText] = useState<string | null>(null);
+  const [text, setText] = useInputState<string | null>(null);
   return (
     <>
       <div className={classes.columns}>
@@ -70,9 +70,7 @@ export function TextMerge({ label, current, others, resolve }: TextMergeProps) {
         autosize
         minRows={3}
         maxRows={14}
-        onChange={(event) => {
-          setText(event.currentTarget.value);
-        }}
+        onChange={setText}
       />
       <Button
         size="compact-xs"

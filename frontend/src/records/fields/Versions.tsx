@@ -1,4 +1,5 @@
 import { Button } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { queries } from '@/bridge/queries';
@@ -14,30 +15,16 @@ import classes from './textMerge.module.css';
 /** A button that opens a side-by-side comparison of a text's versions. Hidden until there are two. */
 export function CompareVersionsButton({ id, field, label }: { id: string; field: string; label: string }) {
   const t = useText();
-  const [opened, setOpened] = useState(false);
+  const [opened, { open, close }] = useDisclosure();
   const { data } = useQuery(queries.history(id));
   const versions = versionsOf(data?.changes ?? [], field);
   if (versions.length < 2) return null;
   return (
     <div>
-      <Button
-        variant="subtle"
-        color="gray"
-        size="compact-sm"
-        onClick={() => {
-          setOpened(true);
-        }}
-      >
+      <Button variant="subtle" color="gray" size="compact-sm" onClick={open}>
         {t.knowledgeReview.compare({ count: versions.length })}
       </Button>
-      <Dialog
-        opened={opened}
-        onClose={() => {
-          setOpened(false);
-        }}
-        title={t.knowledgeReview.versionsOf({ label })}
-        size="xl"
-      >
+      <Dialog opened={opened} onClose={close} title={t.knowledgeReview.versionsOf({ label })} size="xl">
         <Comparison versions={versions} />
       </Dialog>
     </div>

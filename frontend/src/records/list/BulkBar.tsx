@@ -1,4 +1,5 @@
 import { Button, Menu, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { IconChevronDown, IconX } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
@@ -325,18 +326,11 @@ export function BulkBar(props: BulkProps) {
 /** Asks for one tag and submits it trimmed, unless it is blank. */
 function TagForm({ initial, submit }: { initial: string; submit: (word: string) => Promise<void> }) {
   const t = useText();
-  const [word, setWord] = useState(initial);
+  const [word, setWord] = useInputState(initial);
   const form = useForm(() => submit(word.trim()));
   return (
     <Form form={form} disabled={word.trim() === ''} submitLabel={t.common.add}>
-      <TextInput
-        label={t.tickets.tagName}
-        value={word}
-        onChange={(e) => {
-          setWord(e.currentTarget.value);
-        }}
-        data-autofocus
-      />
+      <TextInput label={t.tickets.tagName} value={word} onChange={setWord} data-autofocus />
     </Form>
   );
 }

@@ -1,5 +1,5 @@
 import { Checkbox, Popover, TextInput } from '@mantine/core';
-import { useState } from 'react';
+import { useInputState } from '@mantine/hooks';
 import type { FacetCount } from '@/bridge/api.gen';
 import { formatLocale, labelFromKey } from '@/lib/i18n';
 import { isId } from '@/lib/ids';
@@ -42,7 +42,7 @@ export function FacetFilter({
 }: FacetFilterProps) {
   const t = useText();
   const language = useLanguage();
-  const [typed, setTyped] = useState('');
+  const [typed, setTyped] = useInputState('');
   const unlisted = chosen.filter((key) => !facets.some((facet) => facet.key === key));
   const titles = useTitles(isReference ? unlisted.filter(isId) : []);
   const missing = unlisted.map((key) => ({
@@ -67,9 +67,7 @@ export function FacetFilter({
             aria-label={t.common.searchIn({ label })}
             placeholder={t.common.search}
             value={typed}
-            onChange={(e) => {
-              setTyped(e.currentTarget.value);
-            }}
+            onChange={setTyped}
             mb={6}
             data-autofocus
           />

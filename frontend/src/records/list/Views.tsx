@@ -1,4 +1,5 @@
 import { Button, Checkbox, Menu, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { IconCheck, IconChevronDown, IconPencil, IconPin, IconTrash } from '@tabler/icons-react';
 import { useState } from 'react';
 import {
@@ -235,23 +236,16 @@ function ViewForm({
 }) {
   const t = useText();
   const mayShare = useMay('ticket.edit');
-  const [title, setTitle] = useState(view?.title ?? '');
+  const [title, setTitle] = useInputState(view?.title ?? '');
   const [audience, setAudience] = useState<Audience>(view?.for ?? 'person');
   const [team, setTeam] = useState<string | null>(view?.team ?? null);
   const [teamName, setTeamName] = useState(view?.teamName ?? '');
-  const [isDefault, setIsDefault] = useState(view?.usual ?? false);
+  const [isDefault, setIsDefault] = useInputState(view?.usual ?? false);
   const isComplete = title.trim() !== '' && (audience !== 'team' || team !== null);
   const form = useForm(() => submit({ title: title.trim(), for: audience, team, usual: isDefault }));
   return (
     <Form form={form} disabled={!isComplete} submitLabel={t.common.save}>
-      <TextInput
-        label={t.records.view.name}
-        value={title}
-        onChange={(e) => {
-          setTitle(e.currentTarget.value);
-        }}
-        data-autofocus
-      />
+      <TextInput label={t.records.view.name} value={title} onChange={setTitle} data-autofocus />
       {mayShare && (
         <SegmentedControl
           aria-label={t.records.view.for}
@@ -278,13 +272,7 @@ function ViewForm({
           }}
         />
       )}
-      <Checkbox
-        label={t.records.view.makeDefault}
-        checked={isDefault}
-        onChange={(e) => {
-          setIsDefault(e.currentTarget.checked);
-        }}
-      />
+      <Checkbox label={t.records.view.makeDefault} checked={isDefault} onChange={setIsDefault} />
     </Form>
   );
 }

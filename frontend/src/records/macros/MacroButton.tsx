@@ -1,3 +1,4 @@
+import { useDisclosure } from '@mantine/hooks';
 import { IconBolt } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -25,7 +26,7 @@ export function MacroButton({ record }: { record: RecordView }) {
   const client = useQueryClient();
   const toastWithUndo = useToastWithUndo();
   const macros = useQuery(queries.macros([record.kind])).data ?? [];
-  const [open, setOpen] = useState(false);
+  const [open, { open: show, close }] = useDisclosure();
   const [busy, setBusy] = useState(false);
   const [pending, setPending] = useState<{ macro: Macro; team: Ref } | null>(null);
   const offered = macros.length > 0 && !record.archived;
@@ -54,7 +55,7 @@ export function MacroButton({ record }: { record: RecordView }) {
       toastError(error);
     }
     setBusy(false);
-    setOpen(false);
+    close();
   };
   const run = async (macro: Macro) => {
     const category = restrictingCategory(record, macro.category ?? '');
@@ -64,16 +65,13 @@ export function MacroButton({ record }: { record: RecordView }) {
         category === '' ? undefined : (await client.fetchQuery(optionsQuery({ kind: record.kind, category }))).default;
       if (team === undefined) await apply(macro);
       else {
-        setOpen(false);
+        close();
         setPending({ macro, team });
       }
     } catch (error) {
       toastError(error);
     }
     setBusy(false);
-  };
-  const show = () => {
-    setOpen(true);
   };
   useShortcuts(
     offered
@@ -96,13 +94,7 @@ export function MacroButton({ record }: { record: RecordView }) {
           <IconBolt size={18} stroke={1.5} />
         </IconButton>
       </ButtonTooltip>
-      <Dialog
-        opened={open}
-        onClose={() => {
-          setOpen(false);
-        }}
-        title={t.macros.open}
-      >
+      <Dialog opened={open} onClose={close} title={t.macros.open}>
         <p className="muted" style={{ marginBottom: 8 }}>
           {t.macros.hint}
         </p>

@@ -1,7 +1,7 @@
 import { Button, Group } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
 import { IconCopy } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { useState } from 'react';
 import type { DoubleWork } from '@/bridge/api.gen';
 import { get, post } from '@/bridge/http';
 import { keys } from '@/bridge/keys';
@@ -61,20 +61,12 @@ export function DoubleWorkCard({ work, shownOn }: { work: DoubleWork; shownOn?: 
 
 function MergeTicketsButton({ ids }: { ids: readonly string[] }) {
   const t = useText();
-  const [open, setOpen] = useState(false);
+  const [open, { open: show, close }] = useDisclosure();
   const mayMerge = useMay('ticket.edit');
-  const close = () => {
-    setOpen(false);
-  };
   if (!mayMerge) return null;
   return (
     <>
-      <Button
-        size="compact-xs"
-        onClick={() => {
-          setOpen(true);
-        }}
-      >
+      <Button size="compact-xs" onClick={show}>
         {t.doubleWork.merge}
       </Button>
       <Dialog opened={open} onClose={close} title={t.doubleWork.merge}>

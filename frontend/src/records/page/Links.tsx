@@ -1,4 +1,5 @@
 import { Button, Group } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
 import { IconLock, IconPlus, IconX } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -61,7 +62,7 @@ export function Links({
   const t = useText();
   const kind = useKind(record.kind);
   const { data } = useQuery(queries.links(record.id));
-  const [adding, setAdding] = useState(false);
+  const [adding, { open: startAdding, close: stopAdding }] = useDisclosure();
   const editLink = useLinking(record.id);
   const changeable = mayEdit && !record.archived && kind.detail?.traits.includes(linked) === true;
   useShortcuts(
@@ -71,9 +72,7 @@ export function Links({
             keys: 'l',
             label: t.links.add,
             group: 'ticket',
-            run: () => {
-              setAdding(true);
-            },
+            run: startAdding,
           },
         ]
       : [],
@@ -99,14 +98,7 @@ export function Links({
       <div className={classes.head}>
         <h2>{t.links.title}</h2>
         {changeable && !adding && (
-          <IconButton
-            size={24}
-            aria-label={t.links.add}
-            title={t.links.add}
-            onClick={() => {
-              setAdding(true);
-            }}
-          >
+          <IconButton size={24} aria-label={t.links.add} title={t.links.add} onClick={startAdding}>
             <IconPlus size={15} stroke={1.5} />
           </IconButton>
         )}
@@ -138,16 +130,7 @@ export function Links({
           </div>
         );
       })}
-      {adding && (
-        <LinkForm
-          record={record}
-          linkTypes={data.meanings}
-          link={editLink}
-          close={() => {
-            setAdding(false);
-          }}
-        />
-      )}
+      {adding && <LinkForm record={record} linkTypes={data.meanings} link={editLink} close={stopAdding} />}
     </section>
   );
 }

@@ -1,7 +1,8 @@
 import { Button, Checkbox, TextInput } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
 import { IconArrowDown, IconArrowUp, IconPlus, IconClock } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { Fragment, type KeyboardEvent, useRef, useState } from 'react';
+import { Fragment, type KeyboardEvent, useRef } from 'react';
 import { api } from '@/bridge/api';
 import type { RecordView, TaskView } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
@@ -110,7 +111,7 @@ function TaskRow({ task: item, mayEdit, checklist, up, down }: TaskRowProps) {
   const now = useNow();
   const language = useLanguage();
   const client = useQueryClient();
-  const [open, setOpen] = useState(false);
+  const [open, { toggle }] = useDisclosure();
   const due = parseInstant(item.dueOn);
   const finished = isTaskFinished(item);
   const assignedTo = [item.assignee?.title, item.team?.title].filter(Boolean).join(' · ');
@@ -158,9 +159,7 @@ function TaskRow({ task: item, mayEdit, checklist, up, down }: TaskRowProps) {
               size={22}
               aria-label={t.tasks.details({ title: item.title })}
               aria-expanded={open}
-              onClick={() => {
-                setOpen(!open);
-              }}
+              onClick={toggle}
             >
               <IconClock size={14} stroke={1.5} />
             </IconButton>

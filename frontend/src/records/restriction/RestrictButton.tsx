@@ -1,4 +1,5 @@
 import { Group, Radio } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
 import { IconLock, IconLockOpen } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -19,7 +20,7 @@ import { RestrictionEffects, RestrictionWarning } from './TeamReaders';
 /** Opens the dialog that restricts a record, gives it to another team or lifts its restriction. Hidden if the user cannot do that. */
 export function RestrictButton({ record }: { record: RecordView }) {
   const t = useText();
-  const [opened, setOpened] = useState(false);
+  const [opened, { open, close }] = useDisclosure();
   const field = record.fields.find(({ name }) => name === restrictionField);
   const isOffered = field !== undefined && field.readOnly !== true;
   const isRestricted = rawText(field?.value) !== '';
@@ -27,12 +28,6 @@ export function RestrictButton({ record }: { record: RecordView }) {
   const kindTeam = useQuery({ ...optionsQuery({ kind: record.kind }), enabled: isOffered && isRestricted }).data
     ?.default;
   const label = isRestricted ? t.restriction.change : t.restriction.restrict;
-  const open = () => {
-    setOpened(true);
-  };
-  const close = () => {
-    setOpened(false);
-  };
   useShortcuts(isOffered ? [{ keys: '', label, group: 'ticket', run: open }] : []);
   if (!isOffered) return null;
   const Lock = isRestricted ? IconLock : IconLockOpen;

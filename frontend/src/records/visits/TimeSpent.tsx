@@ -1,4 +1,5 @@
 import { Button } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
 import { IconPencil, IconTrash } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useRef, useState } from 'react';
@@ -85,7 +86,7 @@ interface EntryProps {
 function Entry({ entry, entries, mayChange, record }: EntryProps) {
   const t = useText();
   const language = useLanguage();
-  const [isOpen, setOpen] = useState(false);
+  const [isOpen, { close, toggle }] = useDisclosure();
   const editButton = useRef<HTMLButtonElement>(null);
   const [duration, date] = [formatDurationMinutes(t, entry.minutes), formatIsoDay(entry.day, language)];
   return (
@@ -103,9 +104,7 @@ function Entry({ entry, entries, mayChange, record }: EntryProps) {
               size={24}
               aria-label={t.timeEntries.correct({ duration, date })}
               aria-expanded={isOpen}
-              onClick={() => {
-                setOpen(!isOpen);
-              }}
+              onClick={toggle}
             >
               <IconPencil size={15} stroke={1.5} />
             </IconButton>
@@ -126,7 +125,7 @@ function Entry({ entry, entries, mayChange, record }: EntryProps) {
           autoFocus
           save={(values, before) => entries.correct(before, values)}
           close={() => {
-            setOpen(false);
+            close();
             editButton.current?.focus();
           }}
         />

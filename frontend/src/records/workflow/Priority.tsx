@@ -1,5 +1,5 @@
 import { Group } from '@mantine/core';
-import { useState } from 'react';
+import { useDisclosure } from '@mantine/hooks';
 import type { PriorityView, RecordView } from '@/bridge/api.gen';
 import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
@@ -29,7 +29,7 @@ export function Priority({
   mayOverride: boolean;
 }) {
   const t = useText();
-  const [open, setOpen] = useState(false);
+  const [open, { open: show, close }] = useDisclosure();
   const priorityField = record.fields.find((field) => field.name === 'priority');
   const reason = record.fields.find((field) => field.name === 'priority_reason');
   const changeable = mayOverride && priorityField !== undefined && reason !== undefined;
@@ -40,9 +40,7 @@ export function Priority({
             keys: '',
             label: t.ticket.priorityOverride,
             group: 'ticket',
-            run: () => {
-              setOpen(true);
-            },
+            run: show,
           },
         ]
       : [],
@@ -67,12 +65,7 @@ export function Priority({
       </span>
       {changeable && (
         <Group gap={8} ml={-8}>
-          <TextButton
-            neutral
-            onClick={() => {
-              setOpen(true);
-            }}
-          >
+          <TextButton neutral onClick={show}>
             {t.ticket.priorityOverride}
           </TextButton>
           {priority.overridden && (
@@ -90,9 +83,7 @@ export function Priority({
           edits={edits}
           shown={priorityField}
           reason={reason}
-          close={() => {
-            setOpen(false);
-          }}
+          close={close}
         />
       )}
     </div>

@@ -1,4 +1,5 @@
 import { Alert, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { ExampleMail, TestMail } from '@/bridge/api.gen';
@@ -13,7 +14,7 @@ const pollMs = 1000;
 /** Has the leader send an example email to an address, and shows what the mail server answered. */
 export function TestSend({ example }: { example: ExampleMail }) {
   const messages = useText().mailDesign.test;
-  const [to, setTo] = useState('');
+  const [to, setTo] = useInputState('');
   const [requested, setRequested] = useState<TestMail>();
   const form = useForm(
     async () => {
@@ -49,9 +50,7 @@ export function TestSend({ example }: { example: ExampleMail }) {
           autoComplete="email"
           maxLength={254}
           value={to}
-          onChange={(event) => {
-            setTo(event.currentTarget.value);
-          }}
+          onChange={setTo}
         />
         <SubmitButton size="xs" variant="default">
           {messages.send}

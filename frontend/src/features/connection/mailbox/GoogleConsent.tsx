@@ -1,4 +1,5 @@
 import { Anchor, Group, Stack, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useMutation } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
 import type { GoogleConsentPage } from '@/bridge/api.gen';
@@ -22,7 +23,7 @@ interface GoogleConsentProps {
 export function GoogleConsent({ id, isConnected, onGranted }: GoogleConsentProps) {
   const t = useText();
   const messages = t.mailboxSetup.consent;
-  const [clientSecret, setClientSecret] = useState('');
+  const [clientSecret, setClientSecret] = useInputState('');
   const [granted, setGranted] = useState(false);
   const [page, setPage] = useState<GoogleConsentPage>();
   const form = useForm(
@@ -47,9 +48,7 @@ export function GoogleConsent({ id, isConnected, onGranted }: GoogleConsentProps
             label={t.connections.secrets.client}
             description={isConnected ? messages.kept : t.connections.sealed}
             value={clientSecret}
-            onChange={(event) => {
-              setClientSecret(event.currentTarget.value);
-            }}
+            onChange={setClientSecret}
           />
           <SubmitButton variant={isConnected ? 'default' : 'filled'}>{messages.signIn}</SubmitButton>
         </Group>
@@ -76,7 +75,7 @@ export function GoogleConsent({ id, isConnected, onGranted }: GoogleConsentProps
 /** Waits for the browser to return from Google, and takes the address that it ended on if it runs on another computer. */
 function PendingConsent({ id, page, onGranted }: { id: string; page: GoogleConsentPage; onGranted: () => void }) {
   const messages = useText().mailboxSetup.consent;
-  const [address, setAddress] = useState('');
+  const [address, setAddress] = useInputState('');
   const finish = async (pasted: string) => {
     if ((await connectionApi.finishGoogleConsent(id, pasted)).granted) onGranted();
   };
@@ -108,9 +107,7 @@ function PendingConsent({ id, page, onGranted }: { id: string; page: GoogleConse
             label={messages.address}
             description={page.listening ? messages.addressIfRemote : messages.addressHint}
             value={address}
-            onChange={(event) => {
-              setAddress(event.currentTarget.value);
-            }}
+            onChange={setAddress}
           />
           <SubmitButton variant="default">{messages.finish}</SubmitButton>
         </Group>

@@ -1,4 +1,5 @@
 import { Alert, Button, Group, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { IconAlertTriangle } from '@tabler/icons-react';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -39,7 +40,7 @@ export function PlanForm({ job, day, team, mayPlan, savePlan, close }: PlanFormP
   const [technician, setTechnician] = useState(job.assignee?.id ?? null);
   const [typedName, setTypedName] = useState<string | null>(null);
   const [date, setDate] = useState(initialStart.slice(0, 10));
-  const [time, setTime] = useState(initialStart.slice(11));
+  const [time, setTime] = useInputState(initialStart.slice(11));
   const [minutes, setMinutes] = useState<number | null>(
     saved === null ? usualMinutes : Math.round((saved.end - saved.start) / minuteMs),
   );
@@ -98,15 +99,7 @@ export function PlanForm({ job, day, team, mayPlan, savePlan, close }: PlanFormP
       />
       <Group grow align="flex-start" gap="xs">
         <DateInput label={t.dispatch.date} required value={date} onChange={setDate} />
-        <TextInput
-          type="time"
-          label={t.dispatch.start}
-          required
-          value={time}
-          onChange={(event) => {
-            setTime(event.currentTarget.value);
-          }}
-        />
+        <TextInput type="time" label={t.dispatch.start} required value={time} onChange={setTime} />
         <MinutesInput
           label={t.timeEntries.duration}
           required

@@ -1,4 +1,5 @@
 import { Button, Group } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { queries } from '@/bridge/queries';
@@ -36,7 +37,7 @@ export function ReportBuilder({ search, setSearch }: ScreenProps) {
   const t = useText();
   const language = useLanguage();
   const [table, setTable] = useState(false);
-  const [isSaving, setSaving] = useState(false);
+  const [isSaving, { open: startSaving, close: stopSaving }] = useDisclosure();
   const maySave = mayCreate(useKind('report'));
   const chosen = readQuery(search);
   const metrics = useQuery(reportQueries.all(language));
@@ -61,15 +62,7 @@ export function ReportBuilder({ search, setSearch }: ScreenProps) {
         result.data !== undefined && (
           <>
             <AddToDashboard question={whole} title={title} />
-            {maySave && (
-              <Button
-                onClick={() => {
-                  setSaving(true);
-                }}
-              >
-                {t.savedReports.saveOrSchedule}
-              </Button>
-            )}
+            {maySave && <Button onClick={startSaving}>{t.savedReports.saveOrSchedule}</Button>}
           </>
         )
       }
@@ -121,9 +114,7 @@ export function ReportBuilder({ search, setSearch }: ScreenProps) {
         question={whole}
         title={title}
         record={saved?.kind === 'report' ? saved : undefined}
-        onClose={() => {
-          setSaving(false);
-        }}
+        onClose={stopSaving}
       />
     </Page>
   );

@@ -1,4 +1,5 @@
 import { Alert, Button, Group, Stack, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { RecordView } from '@/bridge/api.gen';
@@ -77,7 +78,7 @@ function SaveReportForm({ question, title, record: current, delivery, onClose }:
     language: stored('language') || (delivery?.language ?? language),
   });
   const schedule = settings.report_schedule;
-  const [typedName, setTypedName] = useState<string>();
+  const [typedName, setTypedName] = useInputState<string | null>(null);
   const suggested = useTranslatedName(question, title, schedule === '' ? language : settings.language);
   const reportName = typedName ?? suggested ?? '';
   const isUnnamed = reportName.trim() === '';
@@ -109,14 +110,7 @@ function SaveReportForm({ question, title, record: current, delivery, onClose }:
   return (
     <Form form={form} disabled={isUnnamed}>
       <Stack gap="sm">
-        <TextInput
-          label={t.common.name}
-          required
-          value={reportName}
-          onChange={(event) => {
-            setTypedName(event.currentTarget.value);
-          }}
-        />
+        <TextInput label={t.common.name} required value={reportName} onChange={setTypedName} />
         {query.figure === serviceReport && (
           <Group gap="xs" grow>
             {(['service', 'customer'] as const).map((kind) => (
