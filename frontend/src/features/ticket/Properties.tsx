@@ -24,6 +24,7 @@ import { sectionIds } from './SectionLinks';
 import { SlaTimers } from './SlaTimers';
 import { DueTime } from './DueTime';
 import { Attachments } from '@/records/attachments/Attachments';
+import layout from '@/records/page/RecordPage.module.css';
 import { Tasks } from '@/records/page/Tasks';
 import { Links } from '@/records/page/Links';
 import { CategoryProperty } from '@/records/restriction/CategoryProperty';
@@ -117,7 +118,7 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
   const mayChange = mayEdit && !isWorkedOnElsewhere(ticket);
   const status = fieldsByName.get('status');
   return (
-    <aside className={classes.side} aria-label={t.ticket.properties}>
+    <aside className={`${layout.side ?? ''} ${classes.side ?? ''}`} aria-label={t.ticket.properties}>
       <div className={classes.group}>
         <div className={classes.statusRow}>
           {isWorkedOnElsewhere(ticket) ? (

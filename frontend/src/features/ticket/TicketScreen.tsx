@@ -21,6 +21,7 @@ import { describeEdit, pushFollowUp } from '@/state/undo';
 import { ButtonTooltip } from '@/ui/ButtonTooltip';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { ApprovalCard } from '@/records/approval/ApprovalCard';
+import layout from '@/records/page/RecordPage.module.css';
 import { RecordPager } from '@/records/page/RecordPager';
 import { EditsSinceDecision } from '@/records/approval/EditsSinceDecision';
 import { ParkedCard } from '@/records/fields/ParkedCard';
@@ -221,11 +222,11 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
   };
 
   return (
-    <div className={classes.page}>
+    <div className={layout.page}>
       <TicketToolbar ticket={ticket} number={number} conflicts={conflicts} />
-      <div className={classes.columns}>
+      <div className={layout.columns}>
         <div className={classes.work}>
-          <div className={classes.scroll}>
+          <div className={layout.scroll}>
             <article className={classes.main}>
               <div>
                 {title !== undefined && (
