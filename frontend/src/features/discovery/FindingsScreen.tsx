@@ -1,14 +1,15 @@
 import { Alert, Group, Stack, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { IconRadar2 } from '@tabler/icons-react';
-import { useMutation, useQuery } from '@tanstack/react-query';
-import { useState } from 'react';
+import { useQuery } from '@tanstack/react-query';
 import type { DiscoveryFinding, DiscoveryReview } from '@/bridge/api.gen';
 import { post } from '@/bridge/http';
 import { liveQuery } from '@/bridge/liveQuery';
 import { firstParam } from '@/lib/search';
 import type { ScreenProps } from '@/records/feature';
 import { useText } from '@/state/language';
-import { toast, toastError } from '@/state/toasts';
+import { toast } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { AreaPage } from '@/ui/area';
 import { Empty, Loaded } from '@/ui/states';
 import { SegmentedControl } from '@/ui/SegmentedControl';
@@ -36,13 +37,11 @@ export function FindingsScreen({ search, setSearch }: ScreenProps) {
   const t = useText();
   const messages = t.discovery.review;
   const query = useQuery(liveQuery('/discovery/findings', {}));
-  const [filter, setFilter] = useState('');
-  const reviewing = useMutation({
-    mutationFn: (body: DiscoveryReview) => post('/discovery/findings/review', { body }),
+  const [filter, setFilter] = useInputState('');
+  const reviewing = useAction((body: DiscoveryReview) => post('/discovery/findings/review', { body }), {
     onSuccess: ({ done }, { decision }) => {
       if (done > 0) toast({ tone: 'good', message: messages.done[decision]({ count: done }) });
     },
-    onError: toastError,
     onSettled: () => query.refetch(),
   });
   const failures = reviewing.data?.failures ?? [];
@@ -77,9 +76,7 @@ export function FindingsScreen({ search, setSearch }: ScreenProps) {
                   aria-label={messages.filter}
                   placeholder={messages.filter}
                   value={filter}
-                  onChange={(event) => {
-                    setFilter(event.currentTarget.value);
-                  }}
+                  onChange={setFilter}
                 />
               </Group>
               {failures.length > 0 && (

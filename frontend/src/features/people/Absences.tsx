@@ -1,4 +1,5 @@
 import { Badge, Button, Group } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
 import { IconX } from '@tabler/icons-react';
 import { useState } from 'react';
 import type { FieldView } from '@/bridge/api.gen';
@@ -8,11 +9,10 @@ import type { RecordEdits } from '@/state/edits';
 import { useLanguage, useText } from '@/state/language';
 import { useMay, useMyself } from '@/state/metadata';
 import { asList } from '@/state/mutations';
-import { Dialog } from '@/ui/Dialog';
 import { DateInput } from '@/ui/inputs/DateInput';
 import { Section } from '@/ui/page';
 import { IconButton } from '@/ui/buttons';
-import { Form, SubmitButton, useForm } from '@/ui/Form';
+import { FormDialog, SubmitButton, useForm } from '@/ui/Form';
 import classes from './people.module.css';
 
 interface AbsencesProps {
@@ -27,18 +27,12 @@ export function Absences({ person, field, edits }: AbsencesProps) {
   const t = useText();
   const language = useLanguage();
   const [mayAssign, me] = [useMay('ticket.assign'), useMyself()];
-  const [adding, setAdding] = useState(false);
+  const [adding, { open: startAdding, close: stopAdding }] = useDisclosure();
   const [today] = useState(() => dayOf(new Date()));
   const mayEdit = mayAssign || me?.id === person;
   const absences = upcomingAbsences(asList(field.value), today);
   const addButton = (
-    <Button
-      size="compact-sm"
-      variant="default"
-      onClick={() => {
-        setAdding(true);
-      }}
-    >
+    <Button size="compact-sm" variant="default" onClick={startAdding}>
       {t.routing.addAbsence}
     </Button>
   );
@@ -79,9 +73,7 @@ export function Absences({ person, field, edits }: AbsencesProps) {
         <AbsenceDialog
           today={today}
           save={(absence) => edits.save('edit', [{ op: 'add', field: field.name, value: encodeAbsence(absence) }])}
-          close={() => {
-            setAdding(false);
-          }}
+          close={stopAdding}
         />
       )}
     </Section>
@@ -106,29 +98,27 @@ function AbsenceDialog({ today, save, close }: AbsenceDialogProps) {
     if (firstError === undefined && lastError === undefined && (await save({ first, last }))) close();
   });
   return (
-    <Dialog opened onClose={close} title={t.routing.addAbsence}>
-      <Form form={form} noValidate>
-        <Group grow align="start">
-          <DateInput
-            label={t.routing.firstDay}
-            value={first}
-            onChange={setFirst}
-            error={form.tried ? firstError : undefined}
-          />
-          <DateInput
-            label={t.routing.lastDay}
-            value={last}
-            onChange={setLast}
-            error={form.tried ? lastError : undefined}
-          />
-        </Group>
-        <Group justify="end" gap={8} mt="md">
-          <Button variant="subtle" color="gray" onClick={close}>
-            {t.common.cancel}
-          </Button>
-          <SubmitButton>{t.routing.saveAbsence}</SubmitButton>
-        </Group>
-      </Form>
-    </Dialog>
+    <FormDialog onClose={close} title={t.routing.addAbsence} form={form} noValidate>
+      <Group grow align="start">
+        <DateInput
+          label={t.routing.firstDay}
+          value={first}
+          onChange={setFirst}
+          error={form.tried ? firstError : undefined}
+        />
+        <DateInput
+          label={t.routing.lastDay}
+          value={last}
+          onChange={setLast}
+          error={form.tried ? lastError : undefined}
+        />
+      </Group>
+      <Group justify="end" gap={8} mt="md">
+        <Button variant="subtle" color="gray" onClick={close}>
+          {t.common.cancel}
+        </Button>
+        <SubmitButton>{t.routing.saveAbsence}</SubmitButton>
+      </Group>
+    </FormDialog>
   );
 }

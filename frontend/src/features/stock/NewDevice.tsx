@@ -1,4 +1,5 @@
 import { TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
@@ -7,10 +8,9 @@ import { newId } from '@/lib/ids';
 import { updateCachedRecord } from '@/state/edits';
 import { useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
-import { Dialog } from '@/ui/Dialog';
 import { FieldInput } from '@/records/fields/FieldInput';
 import { resolveFieldSpec } from '@/records/fields/spec';
-import { Form, SubmitButton, useForm } from '@/ui/Form';
+import { FormDialog, SubmitButton, useForm } from '@/ui/Form';
 import classes from './stock.module.css';
 
 /**
@@ -22,7 +22,7 @@ export function NewDevice({ code, location, close }: { code: string; location: s
   const meta = useMeta();
   const client = useQueryClient();
   const [id] = useState(newId);
-  const [name, setName] = useState('');
+  const [name, setName] = useInputState('');
   const [assetClass, setAssetClass] = useState<FieldValue>(null);
   const classField = resolveFieldSpec(t, meta, 'asset', {
     name: 'class',
@@ -36,19 +36,17 @@ export function NewDevice({ code, location, close }: { code: string; location: s
     close();
   });
   return (
-    <Dialog opened onClose={close} title={t.stock.addTitle({ code })} size="sm">
-      <Form form={form} className={classes.form} disabled={name.trim() === '' || assetClass === null}>
-        <TextInput
-          label={t.stock.name}
-          required
-          value={name}
-          onChange={(event) => {
-            setName(event.currentTarget.value);
-          }}
-        />
-        <FieldInput spec={classField} value={assetClass} onChange={setAssetClass} />
-        <SubmitButton>{t.common.add}</SubmitButton>
-      </Form>
-    </Dialog>
+    <FormDialog
+      onClose={close}
+      title={t.stock.addTitle({ code })}
+      size="sm"
+      form={form}
+      className={classes.form}
+      disabled={name.trim() === '' || assetClass === null}
+    >
+      <TextInput label={t.stock.name} required value={name} onChange={setName} />
+      <FieldInput spec={classField} value={assetClass} onChange={setAssetClass} />
+      <SubmitButton>{t.common.add}</SubmitButton>
+    </FormDialog>
   );
 }

@@ -1,4 +1,5 @@
 import { Checkbox, TagsInput, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
@@ -6,32 +7,17 @@ import type { Device, Member } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
-import { Dialog } from '@/ui/Dialog';
-import { Form, useForm } from '@/ui/Form';
+import { FormDialog, useForm } from '@/ui/Form';
 import { Select } from '@/ui/inputs/Select';
 
-/** A dialog that edits a device's name, its sites, and whether it may admit spare laptops. */
-export function DeviceSitesDialog({ device, close }: { device: Device | null; close: () => void }) {
-  const t = useText();
-  return (
-    <Dialog
-      opened={device !== null}
-      onClose={close}
-      title={device === null ? '' : t.deviceSites.title({ name: device.name })}
-    >
-      {device !== null && <SitesForm key={device.id} device={device} close={close} />}
-    </Dialog>
-  );
-}
-
 /** Edits a device's settings. They are saved in separate requests, so the name stays saved if the sites are refused. */
-function SitesForm({ device, close }: { device: Device; close: () => void }) {
+export function DeviceSitesDialog({ device, close }: { device: Device; close: () => void }) {
   const t = useText();
   const client = useQueryClient();
-  const [name, setName] = useState(device.name);
+  const [name, setName] = useInputState(device.name);
   const [site, setSite] = useState(device.site ?? '');
   const [sites, setSites] = useState<string[]>(device.sites ?? []);
-  const [mayAdmit, setMayAdmit] = useState(device.mayAdmit === true);
+  const [mayAdmit, setMayAdmit] = useInputState(device.mayAdmit === true);
   const known = (useQuery(queries.places()).data?.places ?? []).map((place) => place.code);
   const codes = [...new Set([...known, site, ...sites].filter((code) => code !== ''))];
   const additionalSites = sites.filter((code) => code !== site);
@@ -44,7 +30,14 @@ function SitesForm({ device, close }: { device: Device; close: () => void }) {
     await client.invalidateQueries({ queryKey: keys.syncAll });
   });
   return (
-    <Form form={form} disabled={site === '' || name.trim() === ''} submitLabel={t.deviceSites.save} onCancel={close}>
+    <FormDialog
+      title={t.deviceSites.title({ name: device.name })}
+      onClose={close}
+      form={form}
+      disabled={site === '' || name.trim() === ''}
+      submitLabel={t.deviceSites.save}
+      onCancel={close}
+    >
       <TextInput
         label={t.deviceSites.name}
         description={t.deviceSites.nameHint}
@@ -53,9 +46,7 @@ function SitesForm({ device, close }: { device: Device; close: () => void }) {
         required
         withAsterisk={false}
         data-autofocus
-        onChange={(event) => {
-          setName(event.currentTarget.value);
-        }}
+        onChange={setName}
       />
       <Select
         label={t.deviceSites.home}
@@ -78,51 +69,40 @@ function SitesForm({ device, close }: { device: Device; close: () => void }) {
           label={t.admission.mayAdmit}
           description={t.admission.mayAdmitHint}
           checked={mayAdmit}
-          onChange={(event) => {
-            setMayAdmit(event.currentTarget.checked);
-          }}
+          onChange={setMayAdmit}
         />
       )}
-    </Form>
+    </FormDialog>
   );
 }
 
 /** A dialog that changes a node's address in the Raft cluster. */
-export function MemberAddressDialog({ member, close }: { member: Member | null; close: () => void }) {
-  const t = useText();
-  return (
-    <Dialog
-      opened={member !== null}
-      onClose={close}
-      title={member === null ? '' : t.deviceSites.addressTitle({ name: member.name })}
-    >
-      {member !== null && <AddressForm key={member.id} member={member} close={close} />}
-    </Dialog>
-  );
-}
-
-/** Asks for a cluster member's new address and saves it. */
-function AddressForm({ member, close }: { member: Member; close: () => void }) {
+export function MemberAddressDialog({ member, close }: { member: Member; close: () => void }) {
   const t = useText();
   const client = useQueryClient();
-  const [address, setAddress] = useState(member.address);
+  const [address, setAddress] = useInputState(member.address);
   const form = useForm(async () => {
     await api.setAddress(member.id, address.trim());
     close();
     await client.invalidateQueries({ queryKey: keys.syncAll });
   });
   return (
-    <Form form={form} disabled={address.trim() === ''} submitLabel={t.deviceSites.save} onCancel={close}>
+    <FormDialog
+      title={t.deviceSites.addressTitle({ name: member.name })}
+      onClose={close}
+      form={form}
+      disabled={address.trim() === ''}
+      submitLabel={t.deviceSites.save}
+      onCancel={close}
+    >
       <TextInput
         label={t.sync.address}
         description={t.deviceSites.addressHint}
         value={address}
         required
         data-autofocus
-        onChange={(event) => {
-          setAddress(event.currentTarget.value);
-        }}
+        onChange={setAddress}
       />
-    </Form>
+    </FormDialog>
   );
 }

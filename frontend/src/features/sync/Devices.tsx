@@ -1,4 +1,5 @@
 import { Button, Group, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { IconClockExclamation, IconAlertTriangle, IconCircleCheck, IconCrown } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -51,7 +52,7 @@ export function Devices({ ownDeviceId }: { ownDeviceId: string }) {
   const [editing, setEditing] = useState<Device | null>(null);
   const [revoking, setRevoking] = useState<Device | null>(null);
   const [rejoining, setRejoining] = useState<Device | null>(null);
-  const [search, setSearch] = useState('');
+  const [search, setSearch] = useInputState('');
   const all = query.data?.devices ?? [];
   const found = all.filter((device) => matches(device, search.trim().toLowerCase()));
   const paging = useShowMore(found, pageSize);
@@ -77,9 +78,7 @@ export function Devices({ ownDeviceId }: { ownDeviceId: string }) {
                   aria-label={t.sync.findDevice}
                   placeholder={t.sync.findDevice}
                   value={search}
-                  onChange={(event) => {
-                    setSearch(event.currentTarget.value);
-                  }}
+                  onChange={setSearch}
                 />
               )}
               {found.length === 0 ? (
@@ -208,32 +207,18 @@ export function Devices({ ownDeviceId }: { ownDeviceId: string }) {
           )
         }
       </Loaded>
-      <DeviceSitesDialog
-        device={editing}
-        close={() => {
-          setEditing(null);
-        }}
-      />
-      <DevicePeopleDialog
-        device={sharing}
-        ownDeviceId={ownDeviceId}
-        close={() => {
-          setSharing(null);
-        }}
-      />
-      <RejoinNode
-        device={rejoining}
-        close={() => {
-          setRejoining(null);
-        }}
-      />
-      <RevokeDevice
-        device={revoking}
-        admitted={all.filter((device) => revoking !== null && device.admittedOn === revoking.id && !isRevoked(device))}
-        close={() => {
-          setRevoking(null);
-        }}
-      />
+      {editing !== null && <DeviceSitesDialog device={editing} close={() => setEditing(null)} />}
+      {sharing !== null && (
+        <DevicePeopleDialog device={sharing} ownDeviceId={ownDeviceId} close={() => setSharing(null)} />
+      )}
+      {rejoining !== null && <RejoinNode device={rejoining} close={() => setRejoining(null)} />}
+      {revoking !== null && (
+        <RevokeDevice
+          device={revoking}
+          admitted={all.filter((device) => device.admittedOn === revoking.id && !isRevoked(device))}
+          close={() => setRevoking(null)}
+        />
+      )}
     </>
   );
 }
@@ -400,12 +385,7 @@ export function ClusterMembers({ report }: { report?: HealthReport | undefined }
           )
         }
       </Loaded>
-      <MemberAddressDialog
-        member={readdressing}
-        close={() => {
-          setReaddressing(null);
-        }}
-      />
+      {readdressing !== null && <MemberAddressDialog member={readdressing} close={() => setReaddressing(null)} />}
       <Dialog
         opened={removing !== null}
         onClose={() => {

@@ -1,10 +1,12 @@
 import { Button, Checkbox, Group } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
 import { keys } from '@/bridge/keys';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { Dialog } from '@/ui/Dialog';
 import { Secret } from '@/ui/Secret';
 
@@ -16,21 +18,13 @@ export function RecoveryKey({ opened, replacing, close }: { opened: boolean; rep
   const t = useText();
   const client = useQueryClient();
   const [key, setKey] = useState('');
-  const [busy, setBusy] = useState(false);
-  const [written, setWritten] = useState(false);
-  const createKey = () => {
-    setBusy(true);
-    api
-      .createRecoveryKey()
-      .then((created) => {
-        setWritten(false);
-        setKey(created.key);
-        return client.invalidateQueries({ queryKey: keys.clusterHealth });
-      }, toastError)
-      .finally(() => {
-        setBusy(false);
-      });
-  };
+  const [written, setWritten] = useInputState(false);
+  const createKey = useAction(async () => {
+    const created = await api.createRecoveryKey();
+    setWritten(false);
+    setKey(created.key);
+    await client.invalidateQueries({ queryKey: keys.clusterHealth });
+  });
   const confirmSaved = () => {
     api.confirmSecretsSaved().then(() => {
       setKey('');
@@ -53,15 +47,7 @@ export function RecoveryKey({ opened, replacing, close }: { opened: boolean; rep
         <>
           <Secret label={t.clusterHealth.key} value={key} />
           <p className="muted">{t.clusterHealth.keyKeep}</p>
-          <Checkbox
-            mt="md"
-            label={t.clusterHealth.written}
-            checked={written}
-            onChange={(event) => {
-              setWritten(event.currentTarget.checked);
-            }}
-            data-autofocus
-          />
+          <Checkbox mt="md" label={t.clusterHealth.written} checked={written} onChange={setWritten} data-autofocus />
           <Group mt="lg">
             <Button onClick={confirmSaved} disabled={!written}>
               {t.clusterHealth.keyDone}
@@ -72,7 +58,7 @@ export function RecoveryKey({ opened, replacing, close }: { opened: boolean; rep
         <>
           {replacing && <p>{t.clusterHealth.confirmNewKey}</p>}
           <Group mt="lg">
-            <Button onClick={createKey} loading={busy} data-autofocus>
+            <Button onClick={createKey.run} loading={createKey.isPending} data-autofocus>
               {replacing ? t.clusterHealth.newKey : t.clusterHealth.createKey}
             </Button>
             <Button variant="default" onClick={close}>

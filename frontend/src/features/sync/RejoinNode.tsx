@@ -1,44 +1,23 @@
-import { Button, Code, CopyButton, Group } from '@mantine/core';
+import { Button, Code, Group } from '@mantine/core';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { Device } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
+import { CopyTextButton } from '@/ui/CopyTextButton';
 import { Dialog } from '@/ui/Dialog';
 import classes from './sync.module.css';
 
 /** Generates the command, including an invite, that lets a node left behind by a recovery rejoin the cluster. */
-export function RejoinNode({ device, close }: { device: Device | null; close: () => void }) {
-  const t = useText();
-  return (
-    <Dialog
-      opened={device !== null}
-      onClose={close}
-      title={device === null ? '' : t.deviceSites.rejoinTitle({ name: device.name })}
-    >
-      {device !== null && <RejoinSteps key={device.id} device={device} close={close} />}
-    </Dialog>
-  );
-}
-
-/** Creates a node invite on request and shows the `holdfast rejoin` command to run on that node. */
-function RejoinSteps({ device, close }: { device: Device; close: () => void }) {
+export function RejoinNode({ device, close }: { device: Device; close: () => void }) {
   const t = useText();
   const [command, setCommand] = useState('');
-  const [busy, setBusy] = useState(false);
-  const createCommand = () => {
-    setBusy(true);
-    api
-      .invite({ role: 'node' })
-      .then((invite) => {
-        setCommand(`holdfast rejoin ${invite.text ?? ''}`);
-      }, toastError)
-      .finally(() => {
-        setBusy(false);
-      });
-  };
+  const createCommand = useAction(async () => {
+    const invite = await api.invite({ role: 'node' });
+    setCommand(`holdfast rejoin ${invite.text ?? ''}`);
+  });
   return (
-    <>
+    <Dialog opened onClose={close} title={t.deviceSites.rejoinTitle({ name: device.name })}>
       <p>{command === '' ? t.deviceSites.rejoinHint : t.deviceSites.rejoinSteps({ name: device.name })}</p>
       {command !== '' && (
         <Code block mt="sm" style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>
@@ -48,18 +27,16 @@ function RejoinSteps({ device, close }: { device: Device; close: () => void }) {
       {command !== '' && <p className={`muted ${classes.after ?? ''}`}>{t.deviceSites.rejoinFolder}</p>}
       <Group mt="lg">
         {command === '' ? (
-          <Button onClick={createCommand} loading={busy} data-autofocus>
+          <Button onClick={createCommand.run} loading={createCommand.isPending} data-autofocus>
             {t.deviceSites.createCommand}
           </Button>
         ) : (
-          <CopyButton value={command}>
-            {({ copied, copy }) => <Button onClick={copy}>{copied ? t.common.copied : t.common.copy}</Button>}
-          </CopyButton>
+          <CopyTextButton variant="filled" value={command} />
         )}
         <Button variant="default" onClick={close}>
           {command === '' ? t.common.cancel : t.sync.done}
         </Button>
       </Group>
-    </>
+    </Dialog>
   );
 }

@@ -1,55 +1,32 @@
 import { Checkbox, Radio, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { Device } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { useText } from '@/state/language';
-import { Dialog } from '@/ui/Dialog';
-import { Form, useForm } from '@/ui/Form';
-
-/**
- * A dialog that revokes a device, asking for the reason and whether to wipe its data. `admitted` are the unrevoked spare laptops that it
- * has admitted.
- */
-export function RevokeDevice({
-  device,
-  admitted,
-  close,
-}: {
-  device: Device | null;
-  admitted: Device[];
-  close: () => void;
-}) {
-  const t = useText();
-  return (
-    <Dialog
-      opened={device !== null}
-      onClose={close}
-      title={device === null ? '' : t.revocation.title({ name: device.name })}
-    >
-      {device !== null && <RevokeForm key={device.id} device={device} admitted={admitted} close={close} />}
-    </Dialog>
-  );
-}
+import { FormDialog, useForm } from '@/ui/Form';
 
 /**
  * Revokes a device as no longer in use or as compromised, with a required reason and an optional wipe of its data. It
  * warns that, of the spare laptops that the device has `admitted`, only the provisional ones lose access with it.
  */
-function RevokeForm({ device, admitted, close }: { device: Device; admitted: Device[]; close: () => void }) {
+export function RevokeDevice({ device, admitted, close }: { device: Device; admitted: Device[]; close: () => void }) {
   const t = useText();
   const client = useQueryClient();
   const [as, setAs] = useState<'left' | 'compromised'>('left');
-  const [reason, setReason] = useState('');
-  const [wipe, setWipe] = useState(false);
+  const [reason, setReason] = useInputState('');
+  const [wipe, setWipe] = useInputState(false);
   const form = useForm(async () => {
     await api.revokeDevice(device.id, { as, why: reason.trim(), wipe });
     close();
     await client.invalidateQueries({ queryKey: keys.syncAll });
   });
   return (
-    <Form
+    <FormDialog
+      title={t.revocation.title({ name: device.name })}
+      onClose={close}
       form={form}
       disabled={reason.trim() === ''}
       submitLabel={t.revocation.revoke}
@@ -84,18 +61,9 @@ function RevokeForm({ device, admitted, close }: { device: Device; admitted: Dev
         maxLength={500}
         required
         data-autofocus
-        onChange={(event) => {
-          setReason(event.currentTarget.value);
-        }}
+        onChange={setReason}
       />
-      <Checkbox
-        label={t.revocation.wipe}
-        description={t.revocation.wipeHint}
-        checked={wipe}
-        onChange={(event) => {
-          setWipe(event.currentTarget.checked);
-        }}
-      />
-    </Form>
+      <Checkbox label={t.revocation.wipe} description={t.revocation.wipeHint} checked={wipe} onChange={setWipe} />
+    </FormDialog>
   );
 }

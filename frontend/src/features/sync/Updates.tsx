@@ -1,13 +1,14 @@
 import { Button, Code, Group, Stack } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
 import { IconAlertTriangle, IconRefresh } from '@tabler/icons-react';
-import { useMutation, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { SoftwareUpdates, UpdateResult } from '@/bridge/api.gen';
 import { post } from '@/bridge/http';
 import { updatesQuery } from '@/bridge/updates';
 import { useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
-import { toastError } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 import { Dialog } from '@/ui/Dialog';
 import { ToneBadge } from '@/ui/badges';
@@ -23,15 +24,11 @@ export function Updates() {
   // Commands change the keys and the program without an event.
   const query = useQuery({ ...updatesQuery, refetchOnMount: 'always', refetchOnWindowFocus: 'always' });
   const mayManage = useMay('cluster.manage');
-  const [isAdding, setAdding] = useState(false);
+  const [isAdding, { open: startAdding, close: stopAdding }] = useDisclosure();
   const [result, setResult] = useState<UpdateResult | null>(null);
-  const action = useMutation({
-    mutationFn: (request: () => Promise<unknown>) => request(),
-    onError: toastError,
-    onSettled: () => query.refetch(),
-  });
+  const action = useAction((request: () => Promise<unknown>) => request(), { onSettled: () => query.refetch() });
   const close = () => {
-    setAdding(false);
+    stopAdding();
     setResult(null);
   };
   return (
@@ -49,14 +46,7 @@ export function Updates() {
               title={t.updates.kind.plural}
               action={
                 mayManage && (
-                  <Button
-                    size="xs"
-                    variant="default"
-                    ml="auto"
-                    onClick={() => {
-                      setAdding(true);
-                    }}
-                  >
+                  <Button size="xs" variant="default" ml="auto" onClick={startAdding}>
                     {t.updates.kind.create}
                   </Button>
                 )

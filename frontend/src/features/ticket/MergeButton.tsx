@@ -1,13 +1,14 @@
 import { Alert, Button } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
 import { IconArrowMerge } from '@tabler/icons-react';
 import { useQueryClient } from '@tanstack/react-query';
-import { useState } from 'react';
 import type { TicketView } from '@/bridge/api.gen';
 import { bulkEdit, toastRefusals } from '@/state/bulk';
 import { useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
 import { useShortcuts } from '@/state/shortcuts';
-import { toast, toastError } from '@/state/toasts';
+import { toast } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { ButtonTooltip } from '@/ui/ButtonTooltip';
 import { Dialog } from '@/ui/Dialog';
 import { numberOf, RecordLink } from '@/records/links';
@@ -23,14 +24,8 @@ import classes from './ticket.module.css';
  */
 export function MergeButton({ ticket }: { ticket: TicketView }) {
   const t = useText();
-  const [open, setOpen] = useState(false);
+  const [open, { open: show, close }] = useDisclosure();
   const canMerge = useMay('ticket.edit') && !ticket.archived && !isWorkedOnElsewhere(ticket);
-  const show = () => {
-    setOpen(true);
-  };
-  const close = () => {
-    setOpen(false);
-  };
   useShortcuts(canMerge ? [{ keys: '', label: t.ticketMerge.open, group: 'ticket', run: show }] : []);
   if (!canMerge) return null;
   return (
@@ -51,26 +46,19 @@ export function MergeButton({ ticket }: { ticket: TicketView }) {
 function UndoMerge({ ticket }: { ticket: Parameters<typeof numberOf>[0] & { id: string } }) {
   const t = useText();
   const client = useQueryClient();
-  const [busy, setBusy] = useState(false);
   const canEdit = useMay('ticket.edit');
-  const undo = async () => {
-    setBusy(true);
-    try {
-      const result = await bulkEdit(
-        client,
-        { records: [ticket.id] },
-        { action: 'unmerge', changes: [{ op: 'set', field: 'merged_into', value: null, seen: [] }] },
-      );
-      toastRefusals(result);
-      if (result.refused === 0) toast({ tone: 'good', message: t.ticketMerge.undone({ number: numberOf(ticket) }) });
-    } catch (error) {
-      toastError(error);
-    }
-    setBusy(false);
-  };
+  const undo = useAction(async () => {
+    const result = await bulkEdit(
+      client,
+      { records: [ticket.id] },
+      { action: 'unmerge', changes: [{ op: 'set', field: 'merged_into', value: null, seen: [] }] },
+    );
+    toastRefusals(result);
+    if (result.refused === 0) toast({ tone: 'good', message: t.ticketMerge.undone({ number: numberOf(ticket) }) });
+  });
   if (!canEdit) return null;
   return (
-    <Button variant="subtle" size="compact-xs" loading={busy} onClick={() => void undo()}>
+    <Button variant="subtle" size="compact-xs" loading={undo.isPending} onClick={undo.run}>
       {t.ticketMerge.undo}
     </Button>
   );

@@ -1,3 +1,4 @@
+import { useDisclosure } from '@mantine/hooks';
 import {
   IconAlertTriangle,
   IconCircleCheck,
@@ -6,7 +7,6 @@ import {
   IconPlayerPause,
   type Icon,
 } from '@tabler/icons-react';
-import { useState } from 'react';
 import type { SLAClock as SlaClock } from '@/bridge/api.gen';
 import { dueSoonMs, parseInstant } from '@/lib/time';
 import { useNow } from '@/state/clock';
@@ -73,7 +73,7 @@ function SlaTarget({ timers }: { timers: readonly SlaClock[] }) {
 function SlaTimer({ timer }: { timer: SlaClock }) {
   const t = useText();
   const now = useNow();
-  const [open, setOpen] = useState(false);
+  const [open, { toggle }] = useDisclosure();
   const due = parseInstant(timer.due);
   const atRisk = timer.state === 'running' && due !== null && due.getTime() - now.getTime() < dueSoonMs;
   const [baseTone, StateIcon] = appearance[timer.state];
@@ -92,14 +92,7 @@ function SlaTimer({ timer }: { timer: SlaClock }) {
         <div className={classes.fill} style={{ width: `${String(Math.round(fraction * 100))}%` }} />
       </div>
       {timer.explain !== '' && (
-        <button
-          type="button"
-          className={classes.why}
-          aria-expanded={open}
-          onClick={() => {
-            setOpen(!open);
-          }}
-        >
+        <button type="button" className={classes.why} aria-expanded={open} onClick={toggle}>
           {t.ticket.why}
         </button>
       )}

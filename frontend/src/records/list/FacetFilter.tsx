@@ -1,13 +1,12 @@
-import { Button, Checkbox, Popover, TextInput } from '@mantine/core';
-import { IconChevronDown } from '@tabler/icons-react';
-import { useState } from 'react';
+import { Checkbox, Popover, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import type { FacetCount } from '@/bridge/api.gen';
 import { formatLocale, labelFromKey } from '@/lib/i18n';
 import { isId } from '@/lib/ids';
 import { useLanguage, useText } from '@/state/language';
 import { useTitles } from '@/records/fields/RefInput';
 import { TextButton } from '@/ui/buttons';
-import { DropdownPanel } from '@/ui/dropdowns';
+import { FilterPanel } from './FilterPanel';
 import classes from './records.module.css';
 
 const minFacetsForSearch = 9;
@@ -43,7 +42,7 @@ export function FacetFilter({
 }: FacetFilterProps) {
   const t = useText();
   const language = useLanguage();
-  const [typed, setTyped] = useState('');
+  const [typed, setTyped] = useInputState('');
   const unlisted = chosen.filter((key) => !facets.some((facet) => facet.key === key));
   const titles = useTitles(isReference ? unlisted.filter(isId) : []);
   const missing = unlisted.map((key) => ({
@@ -61,29 +60,14 @@ export function FacetFilter({
   const shown = all.filter((facet) => facet.label.toLowerCase().includes(typed.toLowerCase()));
   const names = chosen.map((key) => all.find((facet) => facet.key === key)?.label ?? key).join(', ');
   return (
-    <DropdownPanel
-      position="bottom-start"
-      defaultOpened={open}
-      button={
-        <Button
-          variant={chosen.length > 0 ? 'light' : 'default'}
-          size="compact-sm"
-          rightSection={<IconChevronDown size={14} stroke={1.5} aria-hidden />}
-          maw={260}
-        >
-          {names === '' ? label : `${label}: ${names}`}
-        </Button>
-      }
-    >
+    <FilterPanel label={label} summary={chosen.length > 0 && names} maxWidth={260} defaultOpened={open}>
       <Popover.Dropdown p={8} w={260}>
         {all.length >= minFacetsForSearch && (
           <TextInput
             aria-label={t.common.searchIn({ label })}
             placeholder={t.common.search}
             value={typed}
-            onChange={(e) => {
-              setTyped(e.currentTarget.value);
-            }}
+            onChange={setTyped}
             mb={6}
             data-autofocus
           />
@@ -117,6 +101,6 @@ export function FacetFilter({
           </TextButton>
         )}
       </Popover.Dropdown>
-    </DropdownPanel>
+    </FilterPanel>
   );
 }
