@@ -29,15 +29,11 @@ func getDepreciationSchedule(
 }
 
 // exportBookValues returns the book values of all assets in a fiscal year as a table download with a total row.
-func (s routes) exportBookValues(ctx context.Context, in *bookValuesExportInput) (*huma.StreamResponse, error) {
-	v, err := s.Services(ctx, "api.exportValues")
+func exportBookValues(ctx context.Context, r *site.ReadContext, in *bookValuesExportInput) (*huma.StreamResponse, error) {
+	list, err := assetservice.ComputeBookValues(ctx, r.Services, &in.BookValuesInput)
 	if err != nil {
 		return nil, err
 	}
-	list, err := assetservice.ComputeBookValues(ctx, v, &in.BookValuesInput)
-	if err != nil {
-		return nil, err
-	}
-	headings, rows := list.Table(v, site.ParseOverrides(in.Words))
+	headings, rows := list.Table(r.Services, site.ParseOverrides(in.Words))
 	return web.DownloadTable(&in.TableFile, "values-"+strings.ReplaceAll(list.Year, "/", "-"), headings, rows), nil
 }

@@ -48,7 +48,7 @@ func register(router *web.Router, s *web.Server) {
 	)
 	web.HandleDownload(
 		router, "/assets/values/export", "export-values", "Export the book values of all assets as a table", "text/csv",
-		routes{s}.exportBookValues,
+		web.WithDownload(s, exportBookValues),
 	)
 	web.Handle(
 		router, http.MethodGet, "/assets/{id}/value", "get-value", "Get an asset's depreciation schedule",
@@ -113,7 +113,7 @@ func register(router *web.Router, s *web.Server) {
 	)
 	web.HandleDownload(
 		router, "/records/{id}/stocktake/export", "export-stocktake", "Export the results of a stocktake as a table", "text/csv",
-		routes{s}.exportStocktake,
+		web.WithDownload(s, exportStocktake),
 	)
 
 	web.Handle(

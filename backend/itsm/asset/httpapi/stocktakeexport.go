@@ -20,17 +20,12 @@ type stocktakeExportInput struct {
 }
 
 // exportStocktake returns all assets and unknown codes of a stock-take as a table download, grouped by outcome.
-func (s routes) exportStocktake(ctx context.Context, in *stocktakeExportInput) (*huma.StreamResponse, error) {
-	v, err := s.Services(ctx, "api.exportStocktake")
-	if err != nil {
-		return nil, err
-	}
-	r := v.NewReadContext()
+func exportStocktake(ctx context.Context, r *site.ReadContext, in *stocktakeExportInput) (*huma.StreamResponse, error) {
 	state, err := r.FindAny(ctx, in.ID)
 	if err := cmp.Or(r.Cache.Err(), err); err != nil {
 		return nil, err
 	}
-	tally, err := assetservice.LoadTally(v, state)
+	tally, err := assetservice.LoadTally(r.Services, state)
 	if err != nil {
 		return nil, err
 	}

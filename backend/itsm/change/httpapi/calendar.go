@@ -19,12 +19,8 @@ type periodTimesInput struct {
 	}
 }
 
-func (s routes) changeCalendar(ctx context.Context, _ *web.None) (*huma.StreamResponse, error) {
-	v, err := s.Services(ctx, "api.changeCalendar")
-	if err != nil {
-		return nil, err
-	}
-	events := changeservice.CalendarEvents(v)
+func changeCalendar(_ context.Context, r *site.ReadContext, _ *web.None) (*huma.StreamResponse, error) {
+	events := changeservice.CalendarEvents(r.Services)
 	return web.Download("text/calendar; charset=utf-8", "changes.ics", func(_ context.Context, w io.Writer) error {
 		return icalendar.Write(w, "Holdfast", events)
 	}), nil

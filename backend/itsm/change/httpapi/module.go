@@ -17,9 +17,6 @@ func Module() web.Module {
 	return web.Module{Routes: register, Classes: routeClasses}
 }
 
-// routes carries the handlers of this package.
-type routes struct{ *web.Server }
-
 // register adds all of the area's routes.
 func register(router *web.Router, s *web.Server) {
 	web.Handle(
@@ -44,7 +41,7 @@ func register(router *web.Router, s *web.Server) {
 		router, changeservice.ChangeCalendarPath, "change-calendar",
 		"Download changes, maintenance windows and change freezes as iCalendar",
 		"text/calendar",
-		routes{s}.changeCalendar,
+		web.WithDownload(s, changeCalendar),
 	)
 	web.Handle(
 		router, http.MethodPost, "/config/period-times", "read-period-times", "Read the times of an iCalendar file",

@@ -24,12 +24,8 @@ func listExpiries(_ context.Context, r *site.ReadContext, in *contractservice.Ex
 }
 
 // exportExpiries returns the upcoming expiries as a table download.
-func (s routes) exportExpiries(ctx context.Context, in *expiriesExportInput) (*huma.StreamResponse, error) {
-	v, err := s.Services(ctx, "api.exportEndings")
-	if err != nil {
-		return nil, err
-	}
-	list, err := contractservice.FindExpiries(v, &in.ExpiriesInput)
+func exportExpiries(_ context.Context, r *site.ReadContext, in *expiriesExportInput) (*huma.StreamResponse, error) {
+	list, err := contractservice.FindExpiries(r.Services, &in.ExpiriesInput)
 	if err != nil {
 		return nil, err
 	}

@@ -18,9 +18,6 @@ func Module() web.Module {
 	}
 }
 
-// routes carries the handlers of this package.
-type routes struct{ *web.Server }
-
 // register adds all of the area's routes.
 func register(router *web.Router, s *web.Server) {
 	web.Handle(
@@ -52,7 +49,7 @@ func register(router *web.Router, s *web.Server) {
 	)
 	web.HandleDownload(
 		router, "/endings/export", "export-endings", "Export the upcoming expiries as a table", "text/csv",
-		routes{s}.exportExpiries,
+		web.WithDownload(s, exportExpiries),
 	)
 
 	web.Handle(
