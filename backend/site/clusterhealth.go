@@ -83,7 +83,7 @@ func BuildClusterHealth(ctx context.Context, v *Services) (ClusterHealth, error)
 		cluster.Checks = append(cluster.Checks, nodeContactChecks(&status, cluster.Checks)...)
 		cluster.Checks = append(cluster.Checks, v.Backups.Checks()...)
 	}
-	cluster.Checks = slices.Concat(cluster.Checks, DeviceChecks(&health), newerVersionChecks(v), jobChecks(v))
+	cluster.Checks = slices.Concat(cluster.Checks, DeviceChecks(&health), newerVersionChecks(v))
 	return cluster, nil
 }
 
@@ -304,11 +304,12 @@ func numbersOfSite(site string, numbers []string) []string {
 	return slices.DeleteFunc(slices.Clone(numbers), func(number string) bool { return !strings.Contains(number, "-"+site+"-") })
 }
 
-// GetClusterHealth returns the cluster's recovery and backup status and all its health checks, followed by those of
+// GetClusterHealth returns the cluster's recovery and backup status and all its health checks, followed by those of the jobs and
 // the areas. The status route leaves the latter out, because scripts take a failed check there for a fault of the device.
 func GetClusterHealth(ctx context.Context, r *ReadContext) (ClusterHealth, error) {
 	health, err := BuildClusterHealth(ctx, r.Services)
-	health.Checks = append(health.Checks, automationReviewChecks(r)...)
+	r = r.NewReadContext() // an unreadable record must not fail the page that reports damage
+	health.Checks = slices.Concat(health.Checks, jobChecks(r.Services), automationReviewChecks(r))
 	for _, module := range r.Extensions.All {
 		if module.Checks != nil {
 			health.Checks = append(health.Checks, module.Checks(r)...)

@@ -94,6 +94,9 @@ func TestHealthNamesEveryJobThatKeepsFailing(t *testing.T) {
 			return ran, isNamed && ran.Cause != nil && ran.Cause.String() == cause
 		})
 	}
+	if strings.Contains(leader.Body(t, "/status"), "background_job") {
+		t.Error("scripts would take a failing job for a fault of the device")
+	}
 	onLaptop := awaitFailingJobs(t, leader, laptop, len(registered))
 	listed := apptest.Get[site.BackgroundJobs](t, laptop, "/background-jobs").Jobs
 	for _, job := range registered {
