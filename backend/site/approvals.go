@@ -191,10 +191,7 @@ func (se *Services) ApprovalView(state *record.State) *ApprovalView {
 		Groups:     []ApprovalGroup{},
 		NoApprover: status.NoApprover, Provisional: status.Provisional, TooFew: status.TooFew, Distinct: status.Round.NeedsSeveralPeople(),
 	}
-	if status.Round.Until != 0 {
-		until := status.Round.Until.Time()
-		view.Until = &until
-	}
+	view.Until = TimeOrNil(status.Round.Until)
 	voteOf := func(seat record.ID) *approval.Vote {
 		for i := range status.Result.Counted {
 			if status.Result.Counted[i].Seat == seat {
@@ -216,8 +213,7 @@ func (se *Services) ApprovalView(state *record.State) *ApprovalView {
 	if status.Open && status.Result.Outcome == approval.Waiting && se.Desk.Approvals().IsEscalated(state, se.Actor.Person, se.Now()) {
 		view.May, view.Escalated, view.For = true, true, nil
 	}
-	if may, err := se.Desk.May(se.Actor.Person, []string{policy.ApprovalReassign}); err == nil && may[policy.ApprovalReassign] &&
-		status.Open && !status.Predicted {
+	if may, err := se.Desk.Has(se.Actor.Person, policy.ApprovalReassign); err == nil && may && status.Open && !status.Predicted {
 		view.Assignable = status.NoApprover || status.TooFew
 		for _, seat := range status.Result.PendingSeats() {
 			view.Reassignable = append(view.Reassignable, seat.String())

@@ -38,13 +38,9 @@ func CannedResponseMutations(v *Services, kind *record.Kind, state *record.State
 			),
 		)
 	}
-	var mutations []record.Mutation
-	for i := range replies[at].Changes {
-		mutation, err := v.parseMutation(kind, &replies[at].Changes[i])
-		if err != nil {
-			return nil, err
-		}
-		mutations = append(mutations, mutation)
+	mutations, err := ParseBulkMutations(v, kind, state, replies[at].Changes, false)
+	if err != nil {
+		return nil, err
 	}
 	list := trait.FieldReplies
 	if replies[at].Note {

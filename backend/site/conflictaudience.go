@@ -112,9 +112,9 @@ func (p conflictParties) escalatesTo(records *desk.RecordCache, person record.ID
 			return lead.ID == person
 		}
 	}
-	may, err := records.Desk().May(person, []string{policy.RoleGrant})
+	may, err := records.Desk().Has(person, policy.RoleGrant)
 	records.Fail(err)
-	return may[policy.RoleGrant]
+	return may
 }
 
 // ConflictNotice tells a person of a sync conflict that is theirs to settle.

@@ -23,17 +23,11 @@ func EntryFiles(files []attachment.File) (views []EntryFile) {
 }
 
 // ParseFileList parses attachment ids. It preserves the difference between a nil list and an empty one.
-func ParseFileList(items []string) (ids []record.ID, err error) {
+func ParseFileList(items []string) ([]record.ID, error) {
 	if items == nil {
 		return nil, nil
 	}
-	ids = make([]record.ID, len(items))
-	for i, item := range items {
-		if ids[i], err = ParseID(item); err != nil {
-			return nil, err
-		}
-	}
-	return ids, nil
+	return ParseIDs(items)
 }
 
 // DescriptionFiles returns the files that a record's description embeds or arrived with, such as the attachments of its first email.

@@ -258,12 +258,7 @@ func GetMeta(_ context.Context, r *ReadContext) (_ Meta, err error) {
 	if r.Currency != nil {
 		meta.Currency = r.Currency(r.Config.Published().Configuration())
 	}
-	permissions := r.Desk.Rulebook().Policy
-	for _, role := range permissions.Roles() {
-		if permissions.May([]string{role.Key}, policy.TicketEdit).Allowed {
-			meta.AgentRoles = append(meta.AgentRoles, role.Key)
-		}
-	}
+	meta.AgentRoles = RolesWith(r.Desk, policy.TicketEdit)
 	meta.Subcategories = map[string][]string{}
 	for _, category := range r.Config.Published().Configuration().Categories {
 		if len(category.Subcategories) > 0 {

@@ -42,12 +42,7 @@ func (se *Services) RecordSummary(id record.ID) RecordSummary {
 	if _, listed := table.Row(id); !listed {
 		return view
 	}
-	first := func(facet string) string {
-		if keys := table.Values(&row, facet); len(keys) > 0 && keys[0] != query.None {
-			return keys[0]
-		}
-		return ""
-	}
+	first := func(facet string) string { return firstKey(table, &row, facet) }
 	view.Status, view.StatusPhase = se.StoredStatus(row.ID, cmp.Or(first("status"), first("stage"))), first(query.FacetPhase)
 	if view.Status != "" {
 		view.StatusLabel = se.Label(row.Kind, "status", view.Status)

@@ -3,11 +3,14 @@ package site
 import (
 	"cmp"
 	"context"
+	"maps"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/google/uuid"
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/limit"
@@ -54,11 +57,7 @@ func (in *ListInput) filters() map[string][]string {
 		"owner": in.Owner, trait.FieldCaller: in.Caller, "site": in.Site, "category": in.Category, "tags": in.Tag, "service": in.Service,
 		"roles": in.Role, identity.FieldActive: in.Active, query.FacetMark: in.Mark, query.FacetPhase: in.Phase,
 	}
-	for name, keys := range all {
-		if len(keys) == 0 {
-			delete(all, name)
-		}
-	}
+	maps.DeleteFunc(all, func(_ string, keys []string) bool { return len(keys) == 0 })
 	return all
 }
 
@@ -80,10 +79,8 @@ func (se *Services) ListPage(ctx context.Context, in *ListInput, kind string, ot
 			return Page{}, err
 		}
 	}
-	if in.Around != "" {
-		if q.Around, err = ParseID(in.Around); err != nil {
-			return Page{}, err
-		}
+	if q.Around, err = ParseOptionalID(in.Around); err != nil {
+		return Page{}, err
 	}
 	applyView(se, kind, in.View, &q)
 	if strings.TrimSpace(in.Q) != "" {
@@ -93,17 +90,15 @@ func (se *Services) ListPage(ctx context.Context, in *ListInput, kind string, ot
 		}
 	}
 	if in.Import != "" {
-		imported, err := se.Exchange.ImportedRecords(in.Import)
-		if err != nil {
+		if err := addImportFilter(se, &q, in.Import); err != nil {
 			return Page{}, err
 		}
-		q.Only = intersectIDs(imported, q.Only)
 	}
 	page, err := table.List(q)
 	if err != nil {
 		return Page{}, err
 	}
-	view = se.PageView(table, kind, q, page)
+	view = se.PageView(table, kind, page)
 	if kind == identity.Person {
 		err = addPersonDetails(se, page.Rows, view.Rows)
 	}
@@ -256,7 +251,7 @@ func (se *Services) MyTeams() []string {
 
 // PageView converts a page of a table query to its JSON form, with the next page's cursor and at most limit.PageRowsMax labelled counts
 // per facet.
-func (se *Services) PageView(table *query.Table, kind string, q query.Request, page *query.Page) Page {
+func (se *Services) PageView(table *query.Table, kind string, page *query.Page) Page {
 	view := Page{
 		Rows: make([]Row, 0, len(page.Rows)), Total: page.Total, Offset: page.Offset, Revision: strconv.FormatUint(page.Revision, 10),
 		Facets: make(map[string][]FacetCount, len(page.Facets)),
@@ -280,19 +275,8 @@ func (se *Services) PageView(table *query.Table, kind string, q query.Request, p
 
 // RowView converts a list row to its JSON form, resolving references and labels from the tables.
 func (se *Services) RowView(table *query.Table, row *query.Row) Row {
-	first := func(facet string) string {
-		if keys := table.Values(row, facet); len(keys) > 0 && keys[0] != query.None {
-			return keys[0]
-		}
-		return ""
-	}
-	refTo := func(facet string) *Ref {
-		id, err := ParseID(first(facet))
-		if err != nil {
-			return nil
-		}
-		return se.Ref(id)
-	}
+	first := func(facet string) string { return firstKey(table, row, facet) }
+	refTo := func(facet string) *Ref { return se.Ref(ListedRef(table, row, facet)) }
 	view := Row{
 		ID: row.ID.String(), Kind: row.Kind, Provisional: row.Provisional, Title: row.Title, Site: cmp.Or(row.Space.Site(), first("site")),
 		Status: se.StoredStatus(row.ID, cmp.Or(first("status"), first("stage"))), StatusPhase: first(query.FacetPhase),
@@ -320,10 +304,7 @@ func (se *Services) RowView(table *query.Table, row *query.Row) Row {
 	for _, role := range withoutNone(table.Values(row, "roles")) {
 		view.Roles = append(view.Roles, cmp.Or(se.Label(row.Kind, "roles", role), role))
 	}
-	if row.Due != 0 {
-		due := row.Due.Time()
-		view.Due = &due
-	}
+	view.Due = TimeOrNil(row.Due)
 	return view
 }
 
@@ -364,10 +345,21 @@ func (se *Services) FacetLabel(kind, facet, key string) string {
 
 // rowRestriction returns the team to which a listed record is restricted, or zero. It follows record.State.RestrictedTo.
 func rowRestriction(table *query.Table, row *query.Row) record.ID {
-	if keys := table.Values(row, record.FieldRestrictedTo); len(keys) > 0 && keys[0] != query.None {
-		if team, err := ParseID(keys[0]); err == nil {
-			return team
-		}
+	return cmp.Or(ListedRef(table, row, record.FieldRestrictedTo), row.Space.Team())
+}
+
+// firstKey returns a row's first key in a facet, or "" if the field is empty.
+func firstKey(table *query.Table, row *query.Row, facet string) string {
+	if keys := table.Values(row, facet); len(keys) > 0 && keys[0] != query.None {
+		return keys[0]
 	}
-	return row.Space.Team()
+	return ""
+}
+
+// ListedRef returns the record that a row refers to in a facet, or zero if it refers to none.
+func ListedRef(table *query.Table, row *query.Row, facet string) record.ID {
+	if id, err := uuid.Parse(firstKey(table, row, facet)); err == nil {
+		return id
+	}
+	return record.ID{}
 }

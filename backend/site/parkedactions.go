@@ -225,12 +225,12 @@ func OpenActions(ctx context.Context, v *Services) ([]ParkedAction, error) {
 
 // reviewableActions returns the open actions that the actor can review. Those of compromised devices need permission to revoke devices.
 func reviewableActions(ctx context.Context, v *Services) ([]ParkedAction, error) {
-	may, err := v.Desk.May(v.Actor.Person, []string{policy.DeviceRevoke})
+	may, err := v.Desk.Has(v.Actor.Person, policy.DeviceRevoke)
 	if err != nil {
 		return nil, err
 	}
 	actions, err := OpenActions(ctx, v)
-	return slices.DeleteFunc(actions, func(a ParkedAction) bool { return !may[policy.DeviceRevoke] && isQuarantined(a.cause()) }), err
+	return slices.DeleteFunc(actions, func(a ParkedAction) bool { return !may && isQuarantined(a.cause()) }), err
 }
 
 // isQuarantined reports whether an edit was parked because its device is compromised.

@@ -58,7 +58,7 @@ var internalFields = []string{
 func PDFFields(v *Services, kind *record.Kind, view *RecordView, localizer Localizer) (facts, texts []pdf.Field) {
 	for _, field := range view.Fields {
 		definition, defined := kind.Field(field.Name)
-		value := localizeFieldValue(v, localizer, definition, &field)
+		value := localizeFieldValue(localizer, definition, &field)
 		if !defined || value == "" || field.Name == kind.Title || slices.Contains(internalFields, field.Name) ||
 			v.Extensions.fieldHas(field.Name, Internal) || definition.Type == record.TypeEntry || definition.Type == record.TypeLink {
 			continue
@@ -82,7 +82,7 @@ func PDFFields(v *Services, kind *record.Kind, view *RecordView, localizer Local
 
 // localizeFieldValue returns a field's display value in the reader's language and time zone. A time at midnight is shown as a date, and a
 // flag that is not true as "".
-func localizeFieldValue(v *Services, localizer Localizer, definition record.Definition, field *FieldView) string {
+func localizeFieldValue(localizer Localizer, definition record.Definition, field *FieldView) string {
 	switch definition.Type {
 	case record.TypeInstant:
 		at, err := time.Parse(time.RFC3339, field.Display)
@@ -147,10 +147,7 @@ func PrintConversation(
 			p.Heading(localizer.Text(i18n.T("api.conversation", "Conversation")))
 			hasHeading = true
 		}
-		who := ""
-		if entry.By != nil {
-			who = entry.By.Title
-		}
+		who := entry.By.TitleOrEmpty()
 		if entry.Kind == "note" {
 			who = strings.TrimSpace(who + " · " + localizer.Text(i18n.T("api.internalNote", "Internal note")))
 		}

@@ -164,11 +164,11 @@ type RetryInputBody struct {
 // action that is settled already stays as it is.
 func RetryEdit(ctx context.Context, r *ReadContext, in *RetryInputBody) (Ref, error) {
 	const op = "api.retry"
-	ids, err := ParseEditIDs([]string{in.Edit})
+	id, err := record.ParseEditID(in.Edit)
 	if err != nil {
 		return Ref{}, err
 	}
-	edit, err := r.Store.Edit(ids[0])
+	edit, err := r.Store.Edit(id)
 	if err != nil {
 		return Ref{}, err
 	}

@@ -52,3 +52,14 @@ func GetMe(_ context.Context, r *ReadContext) (Me, error) {
 	}
 	return Me{Person: r.Ref(r.Actor.Person), Site: r.Actor.Site, May: may}, err
 }
+
+// RolesWith returns the keys of the roles that grant a permission.
+func RolesWith(d *desk.Desk, permission string) (keys []string) {
+	rules := d.Rulebook().Policy
+	for _, role := range rules.Roles() {
+		if rules.May([]string{role.Key}, permission).Allowed {
+			keys = append(keys, role.Key)
+		}
+	}
+	return keys
+}

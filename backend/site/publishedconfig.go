@@ -135,13 +135,13 @@ func (se *Services) Templates(kind string) []FormTemplate {
 
 // SiteName returns the name of the site with a code, or the code itself if that site is not among the first 200 by name.
 func (se *Services) SiteName(code string) string {
-	page, err := se.Tables.For("site").List(query.Request{Order: query.OrderTitle, Limit: 200})
+	sites, err := listSiteNames(se)
 	if err != nil {
 		return code
 	}
-	for _, row := range page.Rows {
-		if state, err := se.Store.View(row.ID); err == nil && state != nil && state.Shown("code").AsText() == code {
-			return row.Title
+	for _, site := range sites {
+		if site.Code == code {
+			return site.Name
 		}
 	}
 	return code

@@ -59,7 +59,7 @@ func ListRecords(ctx context.Context, r *ReadContext, in *RecordsInput) (RecordL
 	if err != nil {
 		return RecordList{}, err
 	}
-	shown := r.PageView(table, kind.Name, q, page)
+	shown := r.PageView(table, kind.Name, page)
 	if len(in.Kind) == 1 {
 		delete(shown.Facets, query.FacetKind)
 	}

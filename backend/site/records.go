@@ -55,12 +55,7 @@ func SetCreationField(v *Services, kind *record.Kind, creation *desk.Creation, n
 	name = kind.ResolveFieldName(name)
 	definition, ok := kind.Field(name)
 	if !ok {
-		return fault.New(
-			fault.Invalid, "api.createRecord",
-			i18n.T(
-				"api.unknownField", "The record type “{{.kind}}” has no field “{{.field}}”.", "kind", i18n.Term(kind.Label), "field", name,
-			),
-		)
+		return unknownFieldError("api.createRecord", kind, name)
 	}
 	members, many := input.([]any)
 	if tags, isStrings := input.([]string); isStrings { // templates supply []string
@@ -178,13 +173,7 @@ func (se *Services) parseMutation(kind *record.Kind, request *MutationRequest) (
 	}
 	definition, known := kind.Field(request.Field)
 	if request.Field != "" && !known {
-		return m, fault.New(
-			fault.Invalid, "api.change",
-			i18n.T(
-				"api.unknownField", "The record type “{{.kind}}” has no field “{{.field}}”.", "kind", i18n.Term(kind.Label), "field",
-				request.Field,
-			),
-		)
+		return m, unknownFieldError("api.change", kind, request.Field)
 	}
 	var err error
 	if m.Seen, err = ParseEditIDs(request.Seen); err != nil {
@@ -220,9 +209,7 @@ func (se *Services) parseMutation(kind *record.Kind, request *MutationRequest) (
 			m.Base, err = se.parseTextValue(definition, *request.Expected)
 		}
 	case record.OpAppend:
-		if request.Item != "" {
-			m.Item, err = ParseID(request.Item)
-		}
+		m.Item, err = ParseOptionalID(request.Item)
 	case record.OpSettle:
 		m.Seen, err = ParseEditIDs([]string{request.Edit})
 	}
@@ -352,4 +339,10 @@ func (se *Services) EditAtomically(ctx context.Context, intents []desk.Intent) e
 		}
 	}
 	return nil
+}
+
+func unknownFieldError(op string, kind *record.Kind, name string) error {
+	return fault.New(fault.Invalid, op, i18n.T(
+		"api.unknownField", "The record type “{{.kind}}” has no field “{{.field}}”.", "kind", i18n.Term(kind.Label), "field", name,
+	))
 }

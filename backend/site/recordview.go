@@ -65,11 +65,8 @@ func lookUpRow(se *Services, id record.ID) (row query.Row, placeholder, found bo
 
 // DeviceName returns a device's id with the name from its record.
 func (se *Services) DeviceName(id record.DeviceID) NamedID {
-	name := ""
-	if row, ok := se.LookupRow(record.ID(id)); ok {
-		name = row.Title
-	}
-	return NamedID{ID: id.String(), Name: name}
+	row, _ := se.LookupRow(record.ID(id))
+	return NamedID{ID: id.String(), Name: row.Title}
 }
 
 // RecordView converts a record to its JSON form, with its number, its possible duplicates and every other field except lists. A conflict

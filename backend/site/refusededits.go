@@ -38,10 +38,8 @@ func RefusedAfter(ctx context.Context, v *Services, mark *EditMark) ([]RefusedEd
 			continue
 		}
 		edit := RefusedEdit{Edit: p.Edit.ID.String(), Reason: reasonView(v, p)}
-		for i := range p.Edit.Mutations {
-			if id := p.Edit.Mutations[i].Record.String(); !slices.Contains(edit.Records, id) {
-				edit.Records = append(edit.Records, id)
-			}
+		for _, id := range editedRecords(p.Edit) {
+			edit.Records = append(edit.Records, id.String())
 		}
 		refused = append(refused, edit)
 	}

@@ -70,14 +70,6 @@ func ListTeamReaders(_ context.Context, r *ReadContext, team *record.State) (Tea
 	return readers, nil
 }
 
-// spaceLabel is SpaceLabel with the team's name as this device knows it.
-func spaceLabel(v *Services, space record.Space) i18n.Text {
-	if team := v.Ref(space.Team()); team != nil {
-		return SpaceLabel(space, team.Title)
-	}
-	return SpaceLabel(space, "")
-}
-
 // SpaceLabel names a space for people. A restricted space is named by its site and by team, which is empty if the name is unknown.
 func SpaceLabel(space record.Space, team string) i18n.Text {
 	if !space.IsRestricted() {

@@ -1,6 +1,7 @@
 package site
 
 import (
+	"maps"
 	"slices"
 
 	"holdfast/backend/engine/query"
@@ -66,12 +67,9 @@ func SharedColumns(v *Services, table *query.Table, q query.Request, shared []Sh
 
 // withFilter returns a request in which a facet is filtered by the given keys instead of its own.
 func withFilter(q query.Request, facet string, keys []string) query.Request {
-	filters := map[string][]string{facet: keys}
-	for name, wanted := range q.Filters {
-		if name != facet {
-			filters[name] = wanted
-		}
-	}
+	filters := map[string][]string{}
+	maps.Copy(filters, q.Filters)
+	filters[facet] = keys
 	q.Filters = filters
 	return q
 }

@@ -186,8 +186,9 @@ func SyncStatusView(ctx context.Context, r *ReadContext) (SyncStatus, error) {
 	status.Spaces = []SpaceStatus{}
 	for _, f := range r.Store.Frontiers() {
 		status.Spaces = append(status.Spaces, SpaceStatus{
-			Space: string(f.Space), Label: spaceLabel(r.Services, f.Space), Generation: generation.Name(f.Generation),
-			Commit: strconv.FormatUint(f.Commit, 10), Digest: f.Digest.String(), Pending: r.Store.PendingIn(f.Space),
+			Space: string(f.Space), Label: SpaceLabel(f.Space, r.Ref(f.Space.Team()).TitleOrEmpty()),
+			Generation: generation.Name(f.Generation),
+			Commit:     strconv.FormatUint(f.Commit, 10), Digest: f.Digest.String(), Pending: r.Store.PendingIn(f.Space),
 		})
 	}
 	decisions, err := CountDecisions(ctx, r.Services)

@@ -5,7 +5,6 @@ import (
 
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/engine/workflow"
 	"holdfast/backend/service/task"
 )
 
@@ -38,7 +37,7 @@ func BuildTaskList(v *Services, parent record.ID) (TaskList, error) {
 	tasks, err := v.Desk.TasksWithMerged(parent)
 	open := map[record.ID]string{}
 	for _, state := range tasks {
-		if phase := v.Desk.PhaseOf(state); phase == string(workflow.Open) || phase == string(workflow.Paused) {
+		if v.Desk.IsActive(state) {
 			open[state.ID] = state.Shown(trait.FieldTitle).AsText()
 		}
 	}
@@ -61,19 +60,14 @@ func BuildTaskList(v *Services, parent record.ID) (TaskList, error) {
 		if values := state.Fields[trait.FieldStatus].Values; len(values) > 0 {
 			at := values[0].When().Time()
 			view.TransitionedAt = &at
-			if by := v.Ref(values[0].Author); by != nil {
-				view.TransitionedBy = by.Title
-			}
+			view.TransitionedBy = v.Ref(values[0].Author).TitleOrEmpty()
 		}
 		for _, before := range state.Fields[task.FieldAfter].Elements {
 			if title, waits := open[before.Value.AsRef()]; waits {
 				view.After = append(view.After, title)
 			}
 		}
-		if due := state.Shown(trait.FieldDueOn).AsInstant(); due != 0 {
-			at := due.Time()
-			view.DueOn = &at
-		}
+		view.DueOn = TimeOrNil(state.Shown(trait.FieldDueOn).AsInstant())
 		list.Tasks = append(list.Tasks, view)
 	}
 	return list, err

@@ -84,7 +84,7 @@ func (v *visit) approvalFacts(state *record.State, pending *site.PendingApproval
 	if pending.Change != nil && pending.Change.Clashes > 0 {
 		add(i18n.T("portal.scheduleConflicts", "Schedule conflicts"), v.Locale.Integer(int64(pending.Change.Clashes)), false)
 	}
-	add(i18n.T("portal.onBehalfOf", "You decide on behalf of"), cmp.Or(pending.Approval.For, &site.Ref{}).Title, false)
+	add(i18n.T("portal.onBehalfOf", "You decide on behalf of"), pending.Approval.For.TitleOrEmpty(), false)
 	if until := pending.Approval.Until; until != nil {
 		add(i18n.T("portal.decisionDue", "Decision due"), v.FormatTime(clock.At(*until)), false)
 	}

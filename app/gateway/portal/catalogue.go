@@ -29,7 +29,7 @@ type category struct {
 
 // serviceText returns a field of a service, in the visitor's language if it is still the starter pack's text.
 func (v *visit) serviceText(service *record.State, field string) string {
-	return v.Locale.Term(strings.TrimSpace(service.Text(field)))
+	return v.Locale.Term(service.Text(field))
 }
 
 // formsOf returns the request forms of a service, with their unchanged starter texts in the visitor's language.

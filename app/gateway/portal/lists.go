@@ -32,7 +32,7 @@ type listRow struct {
 func (v *visit) newListRow(state *record.State) listRow {
 	current := ticketservice.CurrentTicket(v.records, state)
 	row := listRow{
-		ID: state.ID, Number: cmp.Or(state.Text(trait.FieldNumber), v.services.Provisional(state)), Title: state.Text(trait.FieldTitle),
+		ID: state.ID, Number: v.services.NumberOf(state), Title: state.Text(trait.FieldTitle),
 		Status: v.Locale.Term(v.services.StatusLabel(current)), Phase: v.services.Desk.PhaseOf(current), Created: state.Created.When(),
 	}
 	if requester := state.Ref(trait.FieldCaller); requester != v.person.ID && (v.followsDirectly(state) || !v.follows(state)) {

@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/integration/channel"
 	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/site"
 )
 
 // ChannelSettings is what an administrator enters for a notification channel, apart from its secret.
@@ -38,9 +39,7 @@ func channelSettingsOf(state *record.State) ChannelSettings {
 		Template: c.Template, Header: c.Header, Port: c.Port, AckURL: c.AckURL, Certificate: c.Certificate, MajorUpdates: c.MajorUpdates,
 		Paused: state.Shown(connection.FieldPaused).AsFlag(),
 	}
-	if c.ModemDevice != (record.ID{}) {
-		settings.ModemDevice = c.ModemDevice.String()
-	}
+	settings.ModemDevice = site.IDOrEmpty(c.ModemDevice)
 	for _, sender := range c.Senders {
 		settings.Senders = append(settings.Senders, sender.String())
 	}

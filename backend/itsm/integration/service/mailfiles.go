@@ -93,8 +93,8 @@ type mailFileLock struct{ sync.Mutex }
 
 // CheckMayCreateTickets fails with fault.Forbidden unless the actor may create tickets.
 func CheckMayCreateTickets(v *site.Services) error {
-	may, err := v.Desk.May(v.Actor.Person, []string{policy.TicketCreate})
-	if err == nil && !may[policy.TicketCreate] {
+	may, err := v.Desk.Has(v.Actor.Person, policy.TicketCreate)
+	if err == nil && !may {
 		err = fault.New(fault.Forbidden, "api.mailFiles", i18n.T(
 			"mailFile.forbidden", "You do not have permission to create tickets. Ask an administrator for it.",
 		))

@@ -24,11 +24,8 @@ func PublicAddresses(records *desk.RecordCache) Addresses {
 				break
 			}
 		}
-		for _, access := range records.Find(connection.KindBrowserAccess, nil) {
-			if origin := connection.BrowserOrigin(access.Text(connection.FieldURL)); origin != nil && connection.IsActive(access) {
-				all.browser = origin.String()
-				break
-			}
+		if access := ActiveBrowserAccess(records); access != nil {
+			all.browser = connection.BrowserOrigin(access.Text(connection.FieldURL)).String()
 		}
 		return all
 	})

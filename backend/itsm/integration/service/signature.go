@@ -49,12 +49,8 @@ func PutSignature(ctx context.Context, r *site.ReadContext, in *MailSignatureReq
 		return MailSignature{}, err
 	}
 	text := strings.TrimSpace(in.Text)
-	var value record.Value
-	if text != "" {
-		value = record.Text(text)
-	}
 	if text != me.Text(identity.FieldSignature) {
-		_, err = r.Edit(ctx, me.ID, "edit", me.SetMutation(identity.FieldSignature, value))
+		_, err = r.Edit(ctx, me.ID, "edit", me.SetMutation(identity.FieldSignature, record.Text(text)))
 	}
 	return SignatureView(ctx, r, me, text), err
 }

@@ -50,7 +50,7 @@ func Acknowledge(ctx context.Context, d *desk.Desk, actor desk.Actor, incident r
 	// assign the incident in response to the entry.
 	var claim []record.Draft
 	var claimErr error
-	if mayAssign(d, actor.Person) {
+	if may, err := d.Has(actor.Person, policy.TicketAssign); err == nil && may {
 		claim, claimErr = d.EditDrafts(actor, desk.Intent{
 			Record: incident, Action: actionTake, StartsWork: true, Mutations: []record.Mutation{
 				{Op: record.OpClaim, Field: trait.FieldAssignee, Value: record.Ref(actor.Person), Base: record.Ref(record.ID{})},
@@ -90,12 +90,6 @@ func AcknowledgeShown(ctx context.Context, d *desk.Desk, actor desk.Actor, incid
 		"people.pageNoLongerOpen",
 		"This page was no longer open when your acknowledgement arrived, so the incident was not assigned to you.",
 	))
-}
-
-// mayAssign reports whether a person's roles allow assigning tickets.
-func mayAssign(d *desk.Desk, person record.ID) bool {
-	may, err := d.May(person, []string{policy.TicketAssign})
-	return err == nil && may[policy.TicketAssign]
 }
 
 // actionTake is the action of the edit that assigns an acknowledged incident. It is the one of Desk.Claim.

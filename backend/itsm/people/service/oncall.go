@@ -58,17 +58,11 @@ func OnCallBetween(r *site.ReadContext, from, to time.Time) OnCall {
 		rotation := RotaOf(r.Cache, state, r.AsOf)
 		latest := rotation.Latest()
 		entry := RotaView{
-			Rota: r.RecordSummary(state.ID), Zone: latest.First.Location().String(), Chain: []site.Ref{}, Shifts: []ShiftView{},
-			Members: []site.Ref{},
-		}
-		for _, person := range latest.Members {
-			entry.Members = append(entry.Members, *r.Ref(person))
+			Rota: r.RecordSummary(state.ID), Zone: latest.First.Location().String(), Shifts: []ShiftView{},
+			Members: r.Refs(latest.Members), Chain: r.Refs(rotation.EscalationChain(r.AsOf)),
 		}
 		if latest.From.After(r.AsOf) {
 			entry.ChangesAt = &latest.From
-		}
-		for _, person := range rotation.EscalationChain(r.AsOf) {
-			entry.Chain = append(entry.Chain, *r.Ref(person))
 		}
 		for _, shift := range rotation.Shifts(from, to) {
 			all, entry.Shifts = append(all, shift), append(entry.Shifts, ShiftView{r.Ref(shift.Person), shift.From, shift.To})

@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/itsm/people/paging"
 	"holdfast/backend/itsm/routing"
 	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/site"
 )
 
 // incidentDirectory is the paging.Directory of one incident.
@@ -57,12 +58,9 @@ func leadAndMembers(s *desk.RecordCache, team *record.State) []record.ID {
 
 // administrators returns the people who may grant roles. The desk ensures that one of them is active.
 func administrators(s *desk.RecordCache) (people []record.ID) {
-	rules := s.Desk().Rulebook().Policy
-	for _, role := range rules.Roles() {
-		if rules.May([]string{role.Key}, policy.RoleGrant).Allowed {
-			for _, person := range s.Find(identity.Person, map[string][]string{identity.FieldRoles: {role.Key}}) {
-				people = append(people, person.ID)
-			}
+	for _, role := range site.RolesWith(s.Desk(), policy.RoleGrant) {
+		for _, person := range s.Find(identity.Person, map[string][]string{identity.FieldRoles: {role}}) {
+			people = append(people, person.ID)
 		}
 	}
 	return people

@@ -1,6 +1,7 @@
 package service
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -74,10 +75,7 @@ func unansweredPagesOf(s *desk.RecordCache, incident *record.State, now time.Tim
 
 // PageNotice returns the notification for a page. Its AlertID is the same before and after the leader has recorded the page.
 func PageNotice(s *desk.RecordCache, p paging.Page) notification.Notice {
-	incident := s.Get(p.Incident)
-	if incident == nil {
-		incident = &record.State{ID: p.Incident}
-	}
+	incident := cmp.Or(s.Get(p.Incident), &record.State{ID: p.Incident})
 	return notification.ForPage(incident, &p)
 }
 

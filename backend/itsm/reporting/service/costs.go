@@ -8,6 +8,7 @@ import (
 	"time"
 	"weak"
 
+	"holdfast/backend/core/clock"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/finance"
@@ -27,7 +28,7 @@ func (b *reportBuilder) openBooks(q *metrics.Query) (*financeservice.Books, fina
 		return sla.DateOf(at.Add(-time.Millisecond).In(b.localizer.Location)).Add(1)
 	}
 	books := financeservice.OpenBooks(b.ReadContext, b.localizer.Location)
-	period := finance.Period{From: after(q.From), To: after(slices.MinFunc([]time.Time{q.To, b.AsOf}, time.Time.Compare))}
+	period := finance.Period{From: after(q.From), To: after(clock.Earlier(q.To, b.AsOf))}
 	if q == &b.q {
 		b.report.Notes = books.Notes(period, b.localizer)
 	}

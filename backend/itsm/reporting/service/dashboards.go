@@ -33,7 +33,7 @@ type DashboardSaved struct {
 // wins, so that edits show at once, even offline.
 func ListDashboards(ctx context.Context, r *site.ReadContext) (DashboardList, error) {
 	drafted, draftErr := DraftDashboards(ctx, r)
-	may, err := r.Desk.May(r.Actor.Person, []string{policy.ConfigPublish})
+	mayPublish, err := r.Desk.Has(r.Actor.Person, policy.ConfigPublish)
 	all, list := metrics.DefaultDashboards(), DashboardList{Dashboards: []metrics.Dashboard{}, Stored: []string{}}
 	for _, dashboard := range all {
 		list.BuiltIn = append(list.BuiltIn, dashboard.Key)
@@ -47,7 +47,7 @@ func ListDashboards(ctx context.Context, r *site.ReadContext) (DashboardList, er
 	}
 	roles := cmp.Or(r.Cache.Get(r.Actor.Person), &record.State{}).Texts(identity.FieldRoles)
 	for _, dashboard := range all {
-		if len(dashboard.Roles) == 0 || may[policy.ConfigPublish] ||
+		if len(dashboard.Roles) == 0 || mayPublish ||
 			slices.ContainsFunc(dashboard.Roles, func(role string) bool { return slices.Contains(roles, role) }) {
 			dashboard.Roles, dashboard.Tiles = append([]string{}, dashboard.Roles...), append([]metrics.Tile{}, dashboard.Tiles...)
 			list.Dashboards = append(list.Dashboards, dashboard)

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"holdfast/backend/core/clock"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/catalog"
 	"holdfast/backend/itsm/continuity/outage"
@@ -42,7 +43,7 @@ func (b *reportBuilder) availabilityFacts(q *metrics.Query) (facts []metrics.Fac
 	for _, service := range services {
 		own, since := outages[service.ID], service.Created.When().Time()
 		for _, downtime := range own {
-			since = slices.MinFunc([]time.Time{since, downtime.From}, time.Time.Compare)
+			since = clock.Earlier(since, downtime.From)
 		}
 		if !slices.ContainsFunc(own, reachesPeriod) && !continuityservice.IsLive(b.ReadContext, service.ID) || !since.Before(q.To) {
 			continue
@@ -52,8 +53,7 @@ func (b *reportBuilder) availabilityFacts(q *metrics.Query) (facts []metrics.Fac
 		since = finance.FirstOfMonth(sla.DateOf(since.In(b.localizer.Location))).Midnight(b.localizer.Location)
 		b.recordedSince[service.ID] = since
 		for _, part := range parts {
-			from, to := slices.MaxFunc([]time.Time{part.From, since}, time.Time.Compare),
-				slices.MinFunc([]time.Time{part.To, b.AsOf}, time.Time.Compare)
+			from, to := clock.Later(part.From, since), clock.Earlier(part.To, b.AsOf)
 			if a := outage.ComputeAvailability(hours, from, to, own); a.Agreed >= time.Millisecond {
 				fact.Add(availabilityPoint(q.Event, from, a))
 			}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"holdfast/backend/core/clock"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/service/metrics"
@@ -134,7 +135,7 @@ func (b *reportBuilder) groupingPhrase(g *grouping) i18n.Text {
 func (b *reportBuilder) periodGrouping(interval namedInterval) (g *grouping, err error) {
 	if b.q.From.IsZero() {
 		first, _ := b.q.Span(b.factsFor(&b.q))
-		b.q.From = slices.MinFunc([]time.Time{cmp.Or(first, b.q.To), b.q.To}, time.Time.Compare)
+		b.q.From = clock.Earlier(cmp.Or(first, b.q.To), b.q.To)
 	}
 	if b.interval = interval.name; interval.name == metrics.Time {
 		b.interval = b.q.FittingInterval()

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/itsm/finance/financeconfig"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/service/metrics"
 	"holdfast/backend/site"
@@ -85,8 +84,7 @@ func (b *reportBuilder) formatQuantity(value float64, unit string) string {
 	case unit == metrics.Percent:
 		return number(value, 1) + " %"
 	case unit == metrics.Money:
-		books := financeconfig.BooksOf(b.Config.Published().Configuration())
-		return site.JoinNonEmpty(" ", number(value, 2), books.Currency)
+		return site.JoinNonEmpty(" ", number(value, 2), currencyOf(b.ReadContext))
 	case unit == metrics.Score && value > 0:
 		return "+" + number(value, 0)
 	case unit == inDays:

@@ -9,6 +9,7 @@ import (
 
 	"github.com/google/uuid"
 
+	"holdfast/backend/core/clock"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/catalog/customer"
@@ -147,7 +148,7 @@ func (s *reportScope) subtitle() string {
 
 // elapsedEnd returns the end of the period, or the current time if that is earlier.
 func (s *reportScope) elapsedEnd() time.Time {
-	return slices.MinFunc([]time.Time{s.period.To, s.AsOf}, time.Time.Compare).In(s.localizer.Location)
+	return clock.Earlier(s.period.To, s.AsOf).In(s.localizer.Location)
 }
 
 // trendPeriod returns the twelve months that end with the period, or with today if that is earlier.

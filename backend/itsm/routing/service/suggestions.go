@@ -44,11 +44,9 @@ type FieldSuggestions struct {
 
 // SuggestFields returns the category, service and team on which similar tickets agree.
 func SuggestFields(ctx context.Context, r *site.ReadContext, in *SuggestionsInput) (none FieldSuggestions, err error) {
-	var except record.ID
-	if in.Except != "" {
-		if except, err = site.ParseID(in.Except); err != nil {
-			return none, err
-		}
+	except, err := site.ParseOptionalID(in.Except)
+	if err != nil {
+		return none, err
 	}
 	neighbours, err := Neighbours(ctx, r.Search, in.Text, except, func(id record.ID) routing.Neighbour {
 		return Describe(r.Cache, id)

@@ -1,6 +1,7 @@
 package service
 
 import (
+	"cmp"
 	"context"
 	"strings"
 
@@ -132,10 +133,7 @@ func ListChildTickets(_ context.Context, r *site.ReadContext, state *record.Stat
 	for _, child := range children {
 		view := ChildTicket{
 			RecordSummary: r.RecordSummary(child.ID), Caller: site.RequesterName(r.Services, child),
-			Place: child.Shown(ticket.FieldLocation).AsText(),
-		}
-		if view.Place == "" {
-			view.Place = child.Space.Site()
+			Place: cmp.Or(child.Shown(ticket.FieldLocation).AsText(), child.Space.Site()),
 		}
 		list.Parts = append(list.Parts, view)
 	}

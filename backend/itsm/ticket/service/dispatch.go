@@ -140,10 +140,6 @@ func inPhases(phases ...workflow.Phase) map[string][]string {
 }
 
 func readListedJob(table *query.Table, row *query.Row) *listedJob {
-	ref := func(facet string) record.ID {
-		id, _ := site.ParseID(cmp.Or(table.Values(row, facet)...)) // the key of an empty field is no id
-		return id
-	}
 	date := func(field string) time.Time {
 		if at := table.Date(row, field); at != 0 {
 			return at.Time()
@@ -152,7 +148,8 @@ func readListedJob(table *query.Table, row *query.Row) *listedJob {
 	}
 	start, end := ticket.SlotFields(row.Kind)
 	return &listedJob{
-		Row: *row, slot: visit.NewSlot(date(start), date(end)), assignee: ref(trait.FieldAssignee), team: ref(trait.FieldTeam),
+		Row: *row, slot: visit.NewSlot(date(start), date(end)),
+		assignee: site.ListedRef(table, row, trait.FieldAssignee), team: site.ListedRef(table, row, trait.FieldTeam),
 		phase: workflow.Phase(cmp.Or(table.Values(row, query.FacetPhase)...)),
 	}
 }
@@ -193,18 +190,12 @@ func technicians(r *site.ReadContext, team record.ID) []record.ID {
 	if team != (record.ID{}) {
 		people = r.Cache.MembersOf(team)
 	} else {
-		var roles []string
-		permissions := r.Desk.Rulebook().Policy
-		for _, role := range permissions.Roles() {
-			if permissions.May([]string{role.Key}, policy.TicketEdit).Allowed {
-				roles = append(roles, role.Key)
-			}
-		}
+		roles := site.RolesWith(r.Desk, policy.TicketEdit)
 		people = r.Tables.For(identity.Person).Matching(map[string][]string{identity.FieldRoles: roles})
 	}
 	return slices.DeleteFunc(slices.Clone(people), func(id record.ID) bool {
 		person := r.Cache.Get(id)
-		return person == nil || person.Archived || !identity.IsActive(person) || !r.Desk.IsAgent(id)
+		return person == nil || !identity.IsActive(person) || !r.Desk.IsAgent(id)
 	})
 }
 

@@ -2,9 +2,8 @@ package service
 
 import (
 	"cmp"
-	"slices"
-	"time"
 
+	"holdfast/backend/core/clock"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/desk/doublework"
@@ -50,7 +49,7 @@ func describeBookings(records *desk.RecordCache, claims []doublework.Claim, peop
 	if cmp.Or(first.Ref(task.FieldFor), first.ID) == cmp.Or(second.Ref(task.FieldFor), second.ID) {
 		return i18n.Text{} // one visit can cover a ticket and its tasks
 	}
-	day := slices.MaxFunc([]time.Time{claims[0].From, claims[1].From}, time.Time.Compare).In(records.ZoneOf(first.Space))
+	day := clock.Later(claims[0].From, claims[1].From).In(records.ZoneOf(first.Space))
 	return i18n.T(
 		"ticket.doubleBooking",
 		"{{.technician}} was booked for two overlapping visits on {{.day}}, by {{.people}}. Move one visit or assign it to somebody else.",

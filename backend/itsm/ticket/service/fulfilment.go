@@ -157,7 +157,7 @@ func (f *fulfilment) nextMutations() ([]record.Mutation, error) {
 	if withdrawn || !f.machine.IsPastApproval(status) {
 		return f.dropTasks(), nil
 	}
-	if phase == workflow.Resolved || phase == workflow.Closed {
+	if desk.IsFinalPhase(phase) {
 		return nil, nil
 	}
 	first, err := generatedTask(f.reader, f.request, f.roundID(), 0)

@@ -3,14 +3,13 @@ package service
 import (
 	"slices"
 
-	"github.com/google/uuid"
-
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/catalog"
 	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/site"
 	"holdfast/backend/site/projection"
 )
 
@@ -60,13 +59,5 @@ func listedMergeTarget(tables *query.Tables, id record.ID) record.ID {
 	if !listed {
 		return record.ID{}
 	}
-	keys := table.Values(&row, ticket.FieldMergedInto)
-	if len(keys) == 0 || keys[0] == query.None {
-		return record.ID{}
-	}
-	into, err := uuid.Parse(keys[0])
-	if err != nil {
-		return record.ID{}
-	}
-	return into
+	return site.ListedRef(table, &row, ticket.FieldMergedInto)
 }

@@ -11,7 +11,6 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/ticket"
 )
 
@@ -136,8 +135,7 @@ func hidesOpenTicket(d *desk.Desk, r record.Reader, state, target *record.State)
 		target = further[len(further)-1].Ticket
 	}
 	ended := func(candidate *record.State) bool {
-		phase := workflow.Phase(d.Phase(candidate.Kind, candidate.Text(trait.FieldStatus)))
-		return candidate.Archived || phase == workflow.Resolved || phase == workflow.Closed
+		return candidate.Archived || desk.IsFinalPhaseName(d.Phase(candidate.Kind, candidate.Text(trait.FieldStatus)))
 	}
 	return ended(target) && !ended(state), records.Err()
 }

@@ -112,7 +112,7 @@ func jobsUnderWay(v *site.Services) map[record.ID]bool {
 			cmp.Or(visits.Date(&row, visit.FieldDeparted), visits.Date(&row, visit.FieldArrived)) == 0 {
 			continue
 		}
-		job, _ := site.ParseID(cmp.Or(visits.Values(&row, visit.FieldFor)...)) // the key of an empty field is no id
+		job := site.ListedRef(visits, &row, visit.FieldFor)
 		if found, listed := v.Tables.Row(job); listed && IsJobKind(found.Kind) {
 			jobs[job] = true
 		}

@@ -30,7 +30,7 @@ func mayRate(state *record.State, author record.ID) bool {
 
 // IsRateable reports whether a ticket was resolved, not cancelled, so that its requester can rate it.
 func IsRateable(d *desk.Desk, state *record.State) bool {
-	return state != nil && ticket.IsTicket(state.Kind) && desk.IsFinalPhaseName(d.PhaseOf(state)) &&
+	return state != nil && ticket.IsTicket(state.Kind) && d.IsFinished(state) &&
 		outcomeOfStatus(d, state.Kind, state.Text(trait.FieldStatus)) == metrics.Resolved
 }
 

@@ -3,6 +3,7 @@ package service
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 	"strconv"
 	"time"
@@ -230,11 +231,7 @@ func copyField(name string, field *record.Field) []record.Mutation {
 // missingEntries returns the mutations that copy a moved ticket's list entries from old to here, its record at the new site, which may
 // be nil. It skips the entries that here has, and returns as many as fit into one edit together with otherMutations.
 func missingEntries(old, here *record.State, otherMutations []record.Mutation) []record.Mutation {
-	var names []string
-	for name := range old.Fields {
-		names = append(names, name)
-	}
-	slices.Sort(names)
+	names := slices.Sorted(maps.Keys(old.Fields))
 	room := maxCopyBytes
 	for i := range otherMutations {
 		room -= len(otherMutations[i].Value)

@@ -72,12 +72,6 @@ func siteNames(v *site.Services) (map[string]string, error) {
 	return names, nil
 }
 
-// tentativeReader is a record.Reader that includes tentative edits, so that rules see what users see.
-type tentativeReader struct{ store site.Store }
-
-// Committed implements record.Reader, but despite its name returns the record with this device's uncommitted edits applied.
-func (r tentativeReader) Committed(id record.ID) (*record.State, error) { return r.store.View(id) }
-
 // MovedTo returns where a ticket was moved, or nil if it was not.
 func MovedTo(v *site.Services, state *record.State) (*TicketMove, error) {
 	site := sitemove.MovedTo(state)
@@ -89,7 +83,7 @@ func MovedTo(v *site.Services, state *record.State) (*TicketMove, error) {
 		return nil, err
 	}
 	where := &TicketMove{MoveTarget: MoveTarget{site, cmp.Or(names[site], site)}, Number: state.Shown(sitemove.FieldMovedAs).AsText()}
-	_, there, err := sitemove.Destination(tentativeReader{v.Store}, state)
+	_, there, err := sitemove.Destination(v.Desk.Views(), state)
 	if err == nil && there != nil {
 		where.Ticket = v.Ref(there.ID)
 	}

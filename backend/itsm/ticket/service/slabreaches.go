@@ -9,7 +9,6 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/sla"
 )
@@ -95,8 +94,7 @@ func MayNeedBreachEntries(d *desk.Desk, state *record.State) bool {
 	if len(state.Fields[trait.FieldBreaches].Items) > 0 {
 		return state.Changed.Edit != state.Created.Edit
 	}
-	phase := d.PhaseOf(state)
-	return state.Created.On == 0 && (phase == string(workflow.Resolved) || phase == string(workflow.Closed))
+	return state.Created.On == 0 && d.IsFinished(state)
 }
 
 // isBreachEditObsolete reports whether any entry of a proposed breach edit is no longer correct. The remaining ones are proposed again.

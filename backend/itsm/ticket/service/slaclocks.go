@@ -1,6 +1,7 @@
 package service
 
 import (
+	"cmp"
 	"time"
 
 	"holdfast/backend/core/clock"
@@ -139,13 +140,8 @@ func importedCompletionEvents(d *desk.Desk, state *record.State) []sla.Event {
 			done = item.When()
 		}
 	}
-	if done == 0 && len(status) == 1 && isImported(&status[0].Origin) && desk.IsFinalPhaseName(d.PhaseOf(state)) {
-		done = status[0].When()
-		for _, field := range []string{trait.FieldClosedAt, trait.FieldResolvedAt} {
-			if at := state.Shown(field).AsInstant(); at != 0 {
-				done = at
-			}
-		}
+	if done == 0 && len(status) == 1 && isImported(&status[0].Origin) && d.IsFinished(state) {
+		done = cmp.Or(state.Shown(trait.FieldResolvedAt).AsInstant(), state.Shown(trait.FieldClosedAt).AsInstant(), status[0].When())
 	}
 	if done == 0 {
 		return nil

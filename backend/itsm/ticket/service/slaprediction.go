@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/people/paging"
 )
 
 // WithDueSLAEntries returns a ticket with the SLA reminders and breaches that are due at now, including those that the leader has not
@@ -18,9 +19,7 @@ func WithDueSLAEntries(d *desk.Desk, state *record.State, now time.Time) (_ *rec
 	if reminders != nil {
 		due = append(due, reminders.Mutations...)
 	}
-	if next.IsZero() || !nextReminder.IsZero() && nextReminder.Before(next) {
-		next = nextReminder
-	}
+	next = paging.Earlier(next, nextReminder)
 	if len(due) == 0 {
 		return state, next
 	}

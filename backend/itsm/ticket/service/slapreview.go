@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"holdfast/backend/core/clock"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/query"
@@ -105,7 +104,7 @@ func compareDueTimes(ctx context.Context, v *site.Services, draft *desk.Desk, al
 			effects.Later++
 		}
 		effects.Examples = append(effects.Examples, DueDateShift{
-			ID: row.ID.String(), Number: row.Number, Title: row.Title, Before: optionalTime(before), After: optionalTime(after),
+			ID: row.ID.String(), Number: row.Number, Title: row.Title, Before: site.TimeOrNil(before), After: site.TimeOrNil(after),
 		})
 	}
 	effects.Left = len(rows) - effects.Tickets
@@ -149,13 +148,4 @@ func compareCompliance(ctx context.Context, v *site.Services, draft *desk.Desk, 
 	after := q.Total(metrics.PackFacts(facts[draft]...))
 	past.Kept, past.Would = before.Value, after.Value
 	return past, err
-}
-
-// optionalTime converts a stamp to a time, or returns nil for the zero stamp.
-func optionalTime(stamp clock.Stamp) *time.Time {
-	if stamp == 0 {
-		return nil
-	}
-	at := stamp.Time()
-	return &at
 }

@@ -52,10 +52,9 @@ func PrintTimeEntries(p *pdf.Document, visits *JobVisits, localizer site.Localiz
 		return
 	}
 	p.Heading(localizer.Text(i18n.T("visit.loggedTime", "Logged time")))
-	table := pdf.Table{Headings: []string{
-		localizer.Text(i18n.T("visit.technician", "Technician")), localizer.Text(i18n.T("visit.date", "Date")),
-		localizer.Text(i18n.T("visit.workTime", "Work time")),
-	}}
+	table := localizer.NewTable(
+		i18n.T("visit.technician", "Technician"), i18n.T("visit.date", "Date"), i18n.T("visit.workTime", "Work time"),
+	)
 	for _, entry := range visits.Entries {
 		date := ""
 		if day, err := sla.ParseDate(entry.Day); err == nil {

@@ -1,6 +1,7 @@
 package service
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -21,12 +22,7 @@ const maxPhotos = 24
 
 // VisitStart returns the first recorded time of a visit, or nil.
 func VisitStart(view *VisitView) *time.Time {
-	for _, at := range []*time.Time{view.SetOff, view.Arrived, view.Left} {
-		if at != nil {
-			return at
-		}
-	}
-	return nil
+	return cmp.Or(view.SetOff, view.Arrived, view.Left)
 }
 
 // JobFacts returns the header fields of a visit report: contact, location, parent record, assets and date. Empty ones are left out.
@@ -66,13 +62,10 @@ func PrintTimes(p *pdf.Document, visits *JobVisits, localizer site.Localizer, da
 		p.Note(localizer.Text(i18n.T("visit.none", "No visits have been recorded yet.")))
 		return
 	}
-	table := pdf.Table{}
-	for _, heading := range []i18n.Text{
+	table := localizer.NewTable(
 		i18n.T("visit.technician", "Technician"), i18n.T("visit.departed", "Departed"), i18n.T("visit.arrived", "Arrived"),
 		i18n.T("visit.left", "Left"), i18n.T("visit.travelTime", "Travel time"), i18n.T("visit.workTime", "Work time"),
-	} {
-		table.Headings = append(table.Headings, localizer.Text(heading))
-	}
+	)
 	for i := range visits.Visits {
 		view := &visits.Visits[i]
 		table.Rows = append(table.Rows, []string{
@@ -89,7 +82,7 @@ func PrintTimes(p *pdf.Document, visits *JobVisits, localizer site.Localizer, da
 }
 
 // PrintWork prints each technician's description of the work, or else the ticket's resolution.
-func PrintWork(v *site.Services, p *pdf.Document, state *record.State, visits *JobVisits, localizer site.Localizer) {
+func PrintWork(p *pdf.Document, state *record.State, visits *JobVisits, localizer site.Localizer) {
 	described := slices.DeleteFunc(slices.Clone(visits.Visits), func(view VisitView) bool { return strings.TrimSpace(view.Done) == "" })
 	resolution := state.Shown(trait.FieldResolutionText).AsText()
 	if len(described) == 0 && resolution == "" {
@@ -196,12 +189,10 @@ func PrintVisitReport(v *site.Services, p *pdf.Document, state *record.State, lo
 	}
 	PrintTimes(p, &visits, localizer, day)
 	PrintTimeEntries(p, &visits, localizer)
-	PrintWork(v, p, state, &visits, localizer)
+	PrintWork(p, state, &visits, localizer)
 	if len(visits.Parts) > 0 {
 		p.Heading(localizer.Text(i18n.T("visit.partsUsed", "Parts used")))
-		table := pdf.Table{
-			Headings: []string{localizer.Text(i18n.T("visit.quantity", "Quantity")), localizer.Text(i18n.T("visit.part", "Part"))},
-		}
+		table := localizer.NewTable(i18n.T("visit.quantity", "Quantity"), i18n.T("visit.part", "Part"))
 		for _, text := range visits.Parts {
 			amount, name, _ := strings.Cut(text, " × ")
 			if value, err := strconv.ParseFloat(amount, 64); err == nil {

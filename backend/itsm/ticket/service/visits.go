@@ -2,6 +2,7 @@ package service
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -216,10 +217,7 @@ func jobView(v *site.Services, state *record.State) (JobView, error) {
 // jobContact returns the contact details of a ticket's requester or an asset's user, or nil if there is none. The string is the code of
 // that person's site, or else the given site.
 func jobContact(v *site.Services, about *record.State, site string) (*Contact, string, error) {
-	who := about.Shown(trait.FieldCaller).AsRef()
-	if who == (record.ID{}) {
-		who = about.Shown(asset.FieldUser).AsRef()
-	}
+	who := cmp.Or(about.Ref(trait.FieldCaller), about.Ref(asset.FieldUser))
 	person, err := v.Store.View(who)
 	if err != nil {
 		return nil, site, err
@@ -306,9 +304,7 @@ func loadAllVisits(v *site.Services, state *record.State) ([]visit.Report, map[r
 			return nil, nil, err
 		}
 		reports = append(reports, more...)
-		for id, is := range waiting {
-			pending[id] = is
-		}
+		maps.Copy(pending, waiting)
 	}
 	visit.Sort(reports)
 	return reports, pending, nil
@@ -341,7 +337,7 @@ func BuildJobVisits(v *site.Services, state *record.State) (JobVisits, error) {
 	for _, part := range visit.SumParts(all) {
 		view.Parts = append(view.Parts, part.String())
 	}
-	view.Statement = visit.Statement(reports, func(r visit.Report) string { return technicianName(v, r) })
+	view.Statement = visit.Statement(reports, func(r visit.Report) string { return v.Ref(r.Technician).TitleOrEmpty() })
 	for _, f := range attachment.Of(state) {
 		if f.Signer != "" && !isSignedAtFormerSite(state, f.Origin) {
 			view.Signatures = append(view.Signatures, Signature{
@@ -356,13 +352,6 @@ func BuildJobVisits(v *site.Services, state *record.State) (JobVisits, error) {
 func isSignedAtFormerSite(state *record.State, signed record.Origin) bool {
 	from, _ := sitemove.MovedFrom(state)
 	return from != (record.ID{}) && signed.On != 0
-}
-
-func technicianName(v *site.Services, r visit.Report) string {
-	if who := v.Ref(r.Technician); who != nil {
-		return who.Title
-	}
-	return ""
 }
 
 // maxPresumedDevices limits the requester's assets shown if the job names none.
