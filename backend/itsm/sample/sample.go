@@ -231,7 +231,7 @@ func (s *sampler) parseAgo(ago string) (time.Time, error) {
 	}
 	day := s.now
 	for count > 0 {
-		if day = day.AddDate(0, 0, -1); day.Weekday() != time.Saturday && day.Weekday() != time.Sunday {
+		if day = day.AddDate(0, 0, -1); !isWeekend(day) {
 			count--
 		}
 	}

@@ -21,11 +21,7 @@ func (se *Service) Access(ctx context.Context) (config.Access, []site.ConfigProb
 func (se *Service) EditAccess(ctx context.Context, edit func(config.Access) (config.Access, error)) error {
 	se.mu.Lock()
 	defer se.mu.Unlock()
-	draft, err := se.repository.Head(branchDraft)
-	if err != nil {
-		return err
-	}
-	tree, err := se.repository.ReadTree(ctx, draft)
+	draft, tree, err := se.readDraft(ctx)
 	if err != nil {
 		return err
 	}

@@ -212,11 +212,7 @@ func (se *Service) PublishStarter(ctx context.Context, options site.SiteOptions,
 func (se *Service) replaceDraft(ctx context.Context, tree config.Tree, message string) error {
 	se.mu.Lock()
 	defer se.mu.Unlock()
-	draft, err := se.repository.Head(branchDraft)
-	if err != nil {
-		return err
-	}
-	before, err := se.repository.ReadTree(ctx, draft)
+	draft, before, err := se.readDraft(ctx)
 	if err != nil {
 		return err
 	}

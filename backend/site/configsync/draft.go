@@ -44,7 +44,7 @@ func (se *Service) Status(ctx context.Context) (site.ConfigStatus, error) {
 	se.mu.Lock()
 	defer se.mu.Unlock()
 	current := se.current.Load()
-	draft, err := se.repository.Head(branchDraft)
+	draft, tree, err := se.readDraft(ctx)
 	if err != nil {
 		return site.ConfigStatus{}, err
 	}
@@ -53,10 +53,6 @@ func (se *Service) Status(ctx context.Context) (site.ConfigStatus, error) {
 		return site.ConfigStatus{}, err
 	}
 	published := se.displayTime(version.At)
-	tree, err := se.repository.ReadTree(ctx, draft)
-	if err != nil {
-		return site.ConfigStatus{}, err
-	}
 	baseTree := current.Tree
 	base, err := se.repository.ForkPoint(current.Commit, draft)
 	if err == nil && base != current.Commit {
@@ -74,16 +70,7 @@ func (se *Service) Status(ctx context.Context) (site.ConfigStatus, error) {
 	for _, place := range se.env.Schema.UnusedFiles(tree) {
 		status.Unused = append(status.Unused, site.ConfigLocation{Pattern: place.Pattern, Purpose: place.Means})
 	}
-	for _, file := range status.Files {
-		if file.Changed {
-			status.Draft.Changed++
-		}
-	}
-	for file := range baseTree {
-		if _, kept := tree[file]; !kept {
-			status.Draft.Changed++
-		}
-	}
+	status.Draft.Changed = len(EditsBetween(baseTree, tree))
 	status.Draft.Waiting = se.hasPendingPublication()
 	return status, nil
 }
@@ -346,4 +333,14 @@ func joinAllowed(values []string) string {
 		return `"` + strings.Join(values, `", "`) + `"`
 	}
 	return strings.Join(values, ", ")
+}
+
+// readDraft returns the draft's commit and its files.
+func (se *Service) readDraft(ctx context.Context) (config.Hash, config.Tree, error) {
+	draft, err := se.repository.Head(branchDraft)
+	if err != nil {
+		return "", nil, err
+	}
+	tree, err := se.repository.ReadTree(ctx, draft)
+	return draft, tree, err
 }

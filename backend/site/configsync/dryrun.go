@@ -23,19 +23,9 @@ const maxDryRunExamples = 50
 // rule, is fault.Invalid.
 func (se *Service) DryRunRule(ctx context.Context, name, text string, all bool) (site.RuleDryRun, error) {
 	const op = "program.Rehearse"
-	tree, err := se.draftTreeWith(ctx, name, text)
+	loaded, err := se.loadDraftWith(ctx, op, name, text)
 	if err != nil {
 		return site.RuleDryRun{}, err
-	}
-	loaded, problems := se.env.Schema.Load(tree)
-	if len(problems) > 0 {
-		return site.RuleDryRun{}, fault.New(
-			fault.Invalid, op,
-			i18n.T(
-				"configsync.problemAt", "{{.file}}, line {{.line}}: {{.problem}}", "file", problems[0].File, "line", problems[0].Line,
-				"problem", problems[0].What,
-			),
-		)
 	}
 	at := slices.IndexFunc(loaded.Automation, func(rule automation.Rule) bool { return rule.Do.File == name })
 	if at < 0 {

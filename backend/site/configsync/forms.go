@@ -88,11 +88,7 @@ func nextRecurrences(loaded *config.Configuration, key string, now time.Time) (n
 
 // draftTreeWith returns the draft's files with the file name replaced by text. An empty name replaces nothing.
 func (se *Service) draftTreeWith(ctx context.Context, name, text string) (config.Tree, error) {
-	draft, err := se.repository.Head(branchDraft)
-	if err != nil {
-		return nil, err
-	}
-	tree, err := se.repository.ReadTree(ctx, draft)
+	_, tree, err := se.readDraft(ctx)
 	if err == nil && name != "" {
 		tree[se.env.Schema.StoredPath(name)] = text
 	}
@@ -131,19 +127,9 @@ func PreviewRows(rows []query.Row, all bool) []query.Row {
 // from now on; retroactive applies it to the past too, and is nil if no workflow or SLA changes. It fails with fault.Invalid if the draft
 // has errors.
 func (se *Service) DraftDesks(ctx context.Context, name, text string) (draft, retroactive *desk.Desk, err error) {
-	tree, err := se.draftTreeWith(ctx, name, text)
+	loaded, err := se.loadDraftWith(ctx, "program.Effects", name, text)
 	if err != nil {
 		return nil, nil, err
-	}
-	loaded, problems := se.env.Schema.Load(tree)
-	if len(problems) > 0 {
-		return nil, nil, fault.New(
-			fault.Invalid, "program.Effects",
-			i18n.T(
-				"configsync.problemAt", "{{.file}}, line {{.line}}: {{.problem}}", "file", problems[0].File, "line", problems[0].Line,
-				"problem", problems[0].What,
-			),
-		)
 	}
 	rules := se.rulebookOf(loaded, branchDraft)
 	rules.At = se.rulebookAt
@@ -152,4 +138,20 @@ func (se *Service) DraftDesks(ctx context.Context, name, text string) (draft, re
 	}
 	retroactive, err = se.env.NewDesk(se.rulebookOf(loaded, branchDraft)) // without At, the rules hold for all times
 	return draft, retroactive, err
+}
+
+// loadDraftWith loads the files that draftTreeWith returns. It fails with their first problem.
+func (se *Service) loadDraftWith(ctx context.Context, op, name, text string) (*config.Configuration, error) {
+	tree, err := se.draftTreeWith(ctx, name, text)
+	if err != nil {
+		return nil, err
+	}
+	loaded, problems := se.env.Schema.Load(tree)
+	if len(problems) > 0 {
+		return nil, fault.New(fault.Invalid, op, i18n.T(
+			"configsync.problemAt", "{{.file}}, line {{.line}}: {{.problem}}",
+			"file", problems[0].File, "line", problems[0].Line, "problem", problems[0].What,
+		))
+	}
+	return loaded, nil
 }

@@ -23,11 +23,11 @@ import (
 // may not publish, or may not make the draft's changes, and with CodeSharedDraft if it has other people's edits that were not accepted.
 func (se *Service) Publish(ctx context.Context, message string) (site.Publication, error) {
 	const op = "program.Publish"
-	may, err := se.env.Desk().May(se.actor(ctx).Person, []string{policy.ConfigPublish})
+	may, err := se.env.Desk().Has(se.actor(ctx).Person, policy.ConfigPublish)
 	if err != nil {
 		return site.Publication{}, err
 	}
-	if !may[policy.ConfigPublish] {
+	if !may {
 		return site.Publication{}, fault.New(
 			fault.Forbidden,
 			op,
@@ -346,20 +346,13 @@ func (se *Service) OvertakenPublications(ctx context.Context) (map[record.EditID
 			}
 		}
 	}
+	parked, err := site.AllParked(ctx, se.env.Store)
 	found := map[record.EditID]record.ID{}
-	for cursor := ""; ; {
-		page, next, err := se.env.Store.Parked(ctx, cursor)
-		if err != nil {
-			return nil, err
-		}
-		for _, p := range page {
-			own := p.Edit.ID.Device == se.env.Device && p.Edit.Action == desk.ActionPublish && !settled[p.Edit.ID]
-			if own && p.Outcome.Reason != nil && p.Outcome.Reason.Code == record.ReasonClaimed {
-				found[p.Edit.ID] = p.Edit.Author
-			}
-		}
-		if cursor = next; next == "" {
-			return found, nil
+	for _, p := range parked {
+		own := p.Edit.ID.Device == se.env.Device && p.Edit.Action == desk.ActionPublish && !settled[p.Edit.ID]
+		if own && p.Outcome.Reason != nil && p.Outcome.Reason.Code == record.ReasonClaimed {
+			found[p.Edit.ID] = p.Edit.Author
 		}
 	}
+	return found, err
 }

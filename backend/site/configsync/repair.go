@@ -1,6 +1,7 @@
 package configsync
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"time"
@@ -152,9 +153,7 @@ func (se *Service) repairBranch(ctx context.Context, branch string, backup, fall
 	if backup, err = se.intactCommit(ctx, backup); err != nil {
 		return "", err
 	}
-	if backup == "" {
-		backup = fallback
-	}
+	backup = cmp.Or(backup, fallback)
 	return backup, se.moveBranch(ctx, branch, backup)
 }
 

@@ -38,10 +38,7 @@ func (se *Service) ApplyStarterUpdates(ctx context.Context) (site.ConfigEditResu
 
 // starterUpdates returns the draft's commit and files, and the files that the starter pack would add or extend.
 func (se *Service) starterUpdates(ctx context.Context) (draft config.Hash, tree, additions config.Tree, err error) {
-	if draft, err = se.repository.Head(branchDraft); err != nil {
-		return draft, nil, nil, err
-	}
-	if tree, err = se.repository.ReadTree(ctx, draft); err != nil {
+	if draft, tree, err = se.readDraft(ctx); err != nil {
 		return draft, nil, nil, err
 	}
 	additions, err = se.env.Schema.StarterAdditions(tree)

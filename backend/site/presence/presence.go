@@ -3,6 +3,7 @@
 package presence
 
 import (
+	"maps"
 	"sync"
 	"time"
 
@@ -160,10 +161,6 @@ func (t *Tracker) expire(now time.Time) {
 			delete(t.open, id)
 			continue
 		}
-		for device, viewer := range state.viewers {
-			if now.Sub(viewer.seen) >= viewerTimeout {
-				delete(state.viewers, device)
-			}
-		}
+		maps.DeleteFunc(state.viewers, func(_ record.DeviceID, viewer *viewerState) bool { return now.Sub(viewer.seen) >= viewerTimeout })
 	}
 }

@@ -27,11 +27,11 @@ func Extension() site.Extension {
 
 // findImport returns an import's record to somebody who may administer it.
 func findImport(ctx context.Context, r *site.ReadContext, id string) (*record.State, error) {
-	may, err := r.Desk.May(r.Actor.Person, []string{policy.ConfigPublish})
+	may, err := r.Desk.Has(r.Actor.Person, policy.ConfigPublish)
 	if err != nil {
 		return nil, err
 	}
-	if !may[policy.ConfigPublish] {
+	if !may {
 		return nil, fault.New(fault.Forbidden, Op, i18n.T(
 			"migration.forbidden", "Your roles do not allow you to manage API imports. Ask an administrator of your site.",
 		))
