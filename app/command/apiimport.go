@@ -31,25 +31,24 @@ type apiImport struct {
 // apiImportCommand builds "holdfast api-import" with its subcommands. The settings are a record, which "holdfast new" creates.
 func apiImportCommand(e *environment) *cobra.Command {
 	root := &cobra.Command{
-		Use: "api-import", Args: noArgs, RunE: func(c *cobra.Command, _ []string) error { return c.Help() },
+		Use: "api-import", Args: noArgs, RunE: showHelp,
 		Short: e.text(i18n.T("migration.commandShort", "Import tickets from ServiceNow, Jira Service Management or Zammad")),
 		Example: "  holdfast new api_import title=Helpdesk source_tool=zammad url=https://help.example.com import_mode=all\n" +
 			"  holdfast api-import secret Helpdesk < token.txt\n  holdfast api-import preview Helpdesk\n  holdfast api-import run Helpdesk",
 	}
 	add := func(name string, short i18n.Text, act func(*apiImport, context.Context) error) *cobra.Command {
-		sub := &cobra.Command{Use: name + " NAME", Short: e.text(short), Args: oneArg, RunE: func(c *cobra.Command, args []string) error {
-			return e.withClient(c.Context(), func(conn *client) error {
-				id, err := resolveRecordID(c.Context(), conn, args[0], migration.Kind)
-				if err != nil {
-					return err
-				}
-				i := &apiImport{e: e, conn: conn, id: id}
-				if err := i.refresh(c.Context()); err != nil {
-					return err
-				}
-				return act(i, c.Context())
-			})
-		}}
+		sub := &cobra.Command{Use: name + " NAME", Short: e.text(short), Args: oneArg}
+		sub.RunE = e.connected(func(ctx context.Context, conn *client, args []string) error {
+			id, err := resolveRecordID(ctx, conn, args[0], migration.Kind)
+			if err != nil {
+				return err
+			}
+			i := &apiImport{e: e, conn: conn, id: id}
+			if err := i.refresh(ctx); err != nil {
+				return err
+			}
+			return act(i, ctx)
+		})
 		root.AddCommand(sub)
 		return sub
 	}

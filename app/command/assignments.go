@@ -34,32 +34,30 @@ func (e *environment) newCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "new KIND FIELD=VALUE…", Short: e.text(i18n.T("command.newShort", "Create a record")), Args: atLeastOneArg,
 		Example: `  holdfast new incident title="Printer jams" caller="Ana Lima" impact=3 urgency=2 channel=phone`,
-		RunE: func(c *cobra.Command, args []string) error {
-			return e.withClient(c.Context(), func(conn *client) error {
-				kind, err := findKind(c.Context(), conn, args[0])
-				if err != nil {
-					return err
-				}
-				links, typed, err := extractLinkEdits(c.Context(), conn, kind, "", args[1:])
-				if err != nil {
-					return err
-				}
-				fields, err := parseInitialFields(c.Context(), conn, kind, typed)
-				if err != nil {
-					return err
-				}
-				var created site.RecordView
-				if err := conn.call(
-					c.Context(), http.MethodPost, "/records/"+kind.Name, map[string]any{"fields": fields}, &created,
-				); err != nil {
-					return withRequiredFieldsHint(err, kind, fields)
-				}
-				if err := applyLinkEdits(c.Context(), e, conn, created.ID, links); err != nil {
-					return err
-				}
-				return e.printWhenCommitted(c.Context(), conn, created.ID, i18n.Text{})
-			})
-		},
+		RunE: e.connected(func(ctx context.Context, conn *client, args []string) error {
+			kind, err := findKind(ctx, conn, args[0])
+			if err != nil {
+				return err
+			}
+			links, typed, err := extractLinkEdits(ctx, conn, kind, "", args[1:])
+			if err != nil {
+				return err
+			}
+			fields, err := parseInitialFields(ctx, conn, kind, typed)
+			if err != nil {
+				return err
+			}
+			var created site.RecordView
+			if err := conn.call(
+				ctx, http.MethodPost, "/records/"+kind.Name, map[string]any{"fields": fields}, &created,
+			); err != nil {
+				return withRequiredFieldsHint(err, kind, fields)
+			}
+			if err := applyLinkEdits(ctx, e, conn, created.ID, links); err != nil {
+				return err
+			}
+			return e.printWhenCommitted(ctx, conn, created.ID, i18n.Text{})
+		}),
 	}
 }
 
@@ -72,32 +70,30 @@ func (e *environment) changeCommand() *cobra.Command {
 		Args:  atLeastOneArg,
 		Example: "  holdfast change INC-LYO-00042 status=in_progress assignee=me\n  holdfast change 42 tags+=printer tags-=network notes+=\"Called back\"\n" +
 			"  holdfast change PRB-LYO-00007 links+=INC-LYO-00042 links+=explained_in:KB-00003",
-		RunE: func(c *cobra.Command, args []string) error {
-			return e.withClient(c.Context(), func(conn *client) error {
-				found, err := findRecord(c.Context(), conn, args[0], "")
-				if err != nil {
-					return err
-				}
-				kind, err := findKind(c.Context(), conn, found.Kind)
-				if err != nil {
-					return err
-				}
-				if len(args) == 1 {
-					return usageError{i18n.T("command.noAssignments", "Specify what to edit, as field=value.")}
-				}
-				links, typed, err := extractLinkEdits(c.Context(), conn, kind, found.ID, args[1:])
-				if err != nil {
-					return err
-				}
-				if err := editRecord(c.Context(), conn, kind, found, typed); err != nil {
-					return err
-				}
-				if err := applyLinkEdits(c.Context(), e, conn, found.ID, links); err != nil {
-					return err
-				}
-				return e.printWhenCommitted(c.Context(), conn, found.ID, i18n.Text{})
-			})
-		},
+		RunE: e.connected(func(ctx context.Context, conn *client, args []string) error {
+			found, err := findRecord(ctx, conn, args[0], "")
+			if err != nil {
+				return err
+			}
+			kind, err := findKind(ctx, conn, found.Kind)
+			if err != nil {
+				return err
+			}
+			if len(args) == 1 {
+				return usageError{i18n.T("command.noAssignments", "Specify what to edit, as field=value.")}
+			}
+			links, typed, err := extractLinkEdits(ctx, conn, kind, found.ID, args[1:])
+			if err != nil {
+				return err
+			}
+			if err := editRecord(ctx, conn, kind, found, typed); err != nil {
+				return err
+			}
+			if err := applyLinkEdits(ctx, e, conn, found.ID, links); err != nil {
+				return err
+			}
+			return e.printWhenCommitted(ctx, conn, found.ID, i18n.Text{})
+		}),
 	}
 }
 
@@ -136,11 +132,7 @@ func (e *environment) printWhenCommitted(ctx context.Context, conn *client, id s
 	if err != nil {
 		return err
 	}
-	zone, err := conn.zone(ctx)
-	if err != nil {
-		return err
-	}
-	return e.print(now, func(w printer) {
+	return e.printInZone(ctx, conn, now, func(w printer, zone *time.Location) {
 		if !confirmation.IsZero() {
 			w.println(confirmation)
 		}
@@ -701,8 +693,8 @@ func resolveRecordID(ctx context.Context, conn *client, word, kind string) (stri
 	}
 	names := make([]string, 0, len(hits))
 	for _, hit := range hits[:min(len(hits), 5)] {
-		name := strings.TrimSpace(displayNumber(hit) + " " + hit.Title)
-		if displayNumber(hit) == "" {
+		name := strings.TrimSpace(displayNumber(hit.Number, hit.Provisional) + " " + hit.Title)
+		if displayNumber(hit.Number, hit.Provisional) == "" {
 			name += " (" + hit.Kind + " " + hit.ID + ")"
 		}
 		names = append(names, name)
@@ -716,19 +708,11 @@ func resolveRecordID(ctx context.Context, conn *client, word, kind string) (stri
 	)
 }
 
-// displayNumber returns the hit's number, or its provisional number if it has none yet.
-func displayNumber(hit site.SearchHit) string {
-	if hit.Number != nil {
-		return *hit.Number
-	}
-	return hit.Provisional
-}
-
 // bestMatches returns the hits that match a word most exactly. A full number or title beats a number without its zeros, and a ticket's
 // own number beats a former one. If no number or title matches, it returns all hits, or none for a word that consists of digits.
 func bestMatches(hits []site.SearchHit, word string) []site.SearchHit {
 	own := func(same func(number, word string) bool) func(site.SearchHit) bool {
-		return func(hit site.SearchHit) bool { return same(displayNumber(hit), word) }
+		return func(hit site.SearchHit) bool { return same(displayNumber(hit.Number, hit.Provisional), word) }
 	}
 	former := func(same func(number, word string) bool) func(site.SearchHit) bool {
 		return func(hit site.SearchHit) bool {

@@ -2,6 +2,7 @@ package command
 
 import (
 	"bufio"
+	"context"
 	"io"
 	"os"
 
@@ -16,7 +17,7 @@ import (
 func (e *environment) auditCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use: "audit", Short: e.text(i18n.T("command.auditShort", "Export or verify the audit history")), Args: noArgs,
-		RunE: func(c *cobra.Command, _ []string) error { return c.Help() },
+		RunE: showHelp,
 	}
 	c.AddCommand(
 		&cobra.Command{
@@ -25,11 +26,9 @@ func (e *environment) auditCommand() *cobra.Command {
 				"command.auditExportShort", "Export the committed history with all hashes and signatures (- for standard output)",
 			)),
 			Args: oneArg,
-			RunE: func(c *cobra.Command, args []string) error {
-				return e.withClient(c.Context(), func(conn *client) error {
-					return e.saveResponse(c.Context(), conn, "/audits", args[0], copyAll)
-				})
-			},
+			RunE: e.connected(func(ctx context.Context, conn *client, args []string) error {
+				return e.saveResponse(ctx, conn, "/audits", args[0], copyAll)
+			}),
 		},
 		&cobra.Command{
 			Use: "verify FILE",
@@ -47,9 +46,7 @@ func (e *environment) auditCommand() *cobra.Command {
 func (e *environment) verifyAuditFile(path string) error {
 	file, err := os.Open(path)
 	if err != nil {
-		return fault.Wrap(
-			err, fault.NotFound, "command.verify", i18n.T("command.unreadableFile", "The file {{.path}} cannot be read.", "path", path),
-		)
+		return unreadableFileError(err, "command.verify", path)
 	}
 	defer file.Close()
 	report, err := verifyHistoryOrPack(bufio.NewReader(file))

@@ -31,11 +31,8 @@ func (e *environment) backupCommand() *cobra.Command {
 				)
 			}
 			return e.withClient(c.Context(), func(conn *client) error {
-				var backup site.Backup
-				if err := conn.call(c.Context(), http.MethodPost, "/sync/backup", map[string]string{"file": file}, &backup); err != nil {
-					return err
-				}
-				return e.print(backup, func(w printer) {
+				request := map[string]string{"file": file}
+				return printResponse(c.Context(), e, conn, http.MethodPost, "/sync/backup", request, func(w printer, backup site.Backup) {
 					w.println(i18n.T(
 						"command.backupDone",
 						"Backed up all data on this device to {{.file}} ({{.attachments}}, {{.edits}}, {{.size}}). The backup was verified with a test restore.",
@@ -108,17 +105,13 @@ func (e *environment) restoreCommand() *cobra.Command {
 		},
 	}
 	addS3Flags(e, c, &bucket)
-	addEncryptFlag(e.locale(), c, &encrypt)
-	addDeviceNameFlag(e.locale(), c, &device)
-	addAnywayFlag(e.locale(), c, &anyway)
-	addNumberGapFlag(e.locale(), c, &numberGap)
-	c.Flags().StringVar(
-		&key, "recovery-key", "",
-		e.text(i18n.T(
-			"command.restoreKeyFlag",
-			"recovery key that was valid when the backup was made, or a file that contains it (or set {{.variable}})", "variable",
-			recoveryKeyVariable,
-		)),
-	)
+	addEncryptFlag(e, c, &encrypt)
+	addDeviceNameFlag(e, c, &device)
+	addAnywayFlag(e, c, &anyway)
+	addNumberGapFlag(e, c, &numberGap)
+	e.stringFlag(c, &key, "recovery-key", i18n.T(
+		"command.restoreKeyFlag", "recovery key that was valid when the backup was made, or a file that contains it (or set {{.variable}})",
+		"variable", recoveryKeyVariable,
+	))
 	return c
 }

@@ -17,23 +17,18 @@ import (
 // backupsCommand builds "holdfast backups". Its subcommands cannot belong to "holdfast backup", which takes any word as a file name.
 func backupsCommand(e *environment) *cobra.Command {
 	root := &cobra.Command{
-		Use: "backups", Args: noArgs, RunE: func(c *cobra.Command, _ []string) error { return c.Help() },
+		Use: "backups", Args: noArgs, RunE: showHelp,
 		Short: e.text(i18n.T("backup.commandShort", "Schedule backups to a folder or an S3 bucket, and list them")),
 	}
 	add := func(name, method, path string, short i18n.Text) {
-		root.AddCommand(&cobra.Command{Use: name, Short: e.text(short), Args: noArgs, RunE: func(c *cobra.Command, _ []string) error {
-			return e.withClient(c.Context(), func(conn *client) error {
-				var status site.BackupStatus
-				if err := conn.call(c.Context(), method, path, nil, &status); err != nil {
-					return err
-				}
-				err := e.print(status, func(w printer) { printBackupStatus(w, &status, conn.running) })
-				if err == nil && !status.Problem.IsZero() {
-					return errFindings
-				}
+		run := e.connected(func(ctx context.Context, conn *client, _ []string) error {
+			var status site.BackupStatus
+			if err := conn.call(ctx, method, path, nil, &status); err != nil {
 				return err
-			})
-		}})
+			}
+			return e.printFindings(status, !status.Problem.IsZero(), func(w printer) { printBackupStatus(w, &status, conn.running) })
+		})
+		root.AddCommand(&cobra.Command{Use: name, Short: e.text(short), Args: noArgs, RunE: run})
 	}
 	add("status", http.MethodGet, "/backups/schedule", i18n.T("backup.statusShort", "Show the schedule and the result of its last run"))
 	add("run", http.MethodPost, "/backups/run", i18n.T("backup.runShort", "Run the scheduled backup now and wait for it"))
@@ -42,17 +37,12 @@ func backupsCommand(e *environment) *cobra.Command {
 	return root
 }
 
-// optionalTarget accepts at most one argument.
-func optionalTarget(c *cobra.Command, args []string) error {
-	return noArgs(c, args[min(1, len(args)):])
-}
-
 // scheduleBackupsCommand builds "holdfast backups schedule".
 func scheduleBackupsCommand(e *environment) *cobra.Command {
 	var bucket s3Flags
 	given := backups.DefaultSchedule()
 	c := &cobra.Command{
-		Use: "schedule [TARGET]", Args: optionalTarget,
+		Use: "schedule [TARGET]", Args: atMostOneArg,
 		Short: e.text(i18n.T("backup.scheduleShort", "Set up or change this device's scheduled backups")),
 		Long: e.text(i18n.T(
 			"backup.scheduleLong",
@@ -166,7 +156,7 @@ func scheduleZone(status *site.BackupStatus) *time.Location {
 func listBackupsCommand(e *environment) *cobra.Command {
 	var bucket s3Flags
 	c := &cobra.Command{
-		Use: "list [TARGET]", Args: optionalTarget,
+		Use: "list [TARGET]", Args: atMostOneArg,
 		Short: e.text(i18n.T("backup.listShort", "List the scheduled backups in a folder or bucket, newest first")),
 		Long: e.text(i18n.T(
 			"backup.listLong",

@@ -31,10 +31,9 @@ type s3Flags struct {
 
 // addS3Flags adds the flags to a command.
 func addS3Flags(e *environment, c *cobra.Command, f *s3Flags) {
-	add := func(value *string, name string, usage i18n.Text) { c.Flags().StringVar(value, name, "", e.text(usage)) }
-	add(&f.endpoint, "endpoint", i18n.T("backup.endpointFlag", "URL of the S3 server"))
-	add(&f.region, "region", i18n.T("backup.regionFlag", "region of the S3 bucket, if it is not us-east-1"))
-	add(&f.accessKey, "access-key", i18n.T("backup.accessKeyFlag", "S3 access key ID"))
+	e.stringFlag(c, &f.endpoint, "endpoint", i18n.T("backup.endpointFlag", "URL of the S3 server"))
+	e.stringFlag(c, &f.region, "region", i18n.T("backup.regionFlag", "region of the S3 bucket, if it is not us-east-1"))
+	e.stringFlag(c, &f.accessKey, "access-key", i18n.T("backup.accessKeyFlag", "S3 access key ID"))
 	c.Flags().Var(&f.secretFile, "secret-key-file", e.text(i18n.T(
 		"backup.secretFlag", "file that contains the S3 secret access key (or set {{.variable}})", "variable", s3SecretVariable,
 	)))

@@ -32,7 +32,7 @@ func (e *environment) bundleCommand() *cobra.Command {
 			"command.bundleLong",
 			"Sync with unreachable devices through offline bundles, for example on a USB drive.\nA bundle is signed by this device and encrypted so that only the devices of its organisation can read it. It is safe to import a bundle twice.",
 		)),
-		RunE: func(c *cobra.Command, _ []string) error { return c.Help() },
+		RunE: showHelp,
 	}
 	c.AddCommand(e.bundleExportCommand(), e.bundleImportCommand(), e.bundleInspectCommand(), e.bundleWaitingCommand())
 	return c
@@ -40,7 +40,6 @@ func (e *environment) bundleCommand() *cobra.Command {
 
 type bundleFlags struct {
 	request  site.WriteBundleRequest
-	device   string
 	partSize string
 }
 
@@ -74,21 +73,19 @@ func (e *environment) bundleExportCommand() *cobra.Command {
 			return e.withClient(c.Context(), func(conn *client) error { return e.exportBundle(c.Context(), conn, args[0], flags) })
 		},
 	}
-	c.Flags().StringVar(
-		&flags.device, "for", "",
-		e.text(i18n.T("command.bundleForFlag", "name or ID of the receiving device; the bundle starts at that device's last known state")),
-	)
+	e.stringFlag(c, &flags.request.For, "for", i18n.T(
+		"command.bundleForFlag", "name or ID of the receiving device; the bundle starts at that device's last known state",
+	))
 	c.Flags().StringVar(
 		&flags.request.Commits, "commits", "lacking",
 		e.text(i18n.T(
 			"command.bundleCommitsFlag", "committed edits to include: lacking (those the recipients are not known to have), all or none",
 		)),
 	)
-	c.Flags().BoolVar(&flags.request.NoFiles, "no-files", false, e.text(i18n.T("command.bundleNoFilesFlag", "leave out attachments")))
-	c.Flags().StringVar(
-		&flags.partSize, "part-size", "",
-		e.text(i18n.T("command.bundlePartSizeFlag", "maximum size of each part, such as 32MB (default: one file of any size)")),
-	)
+	e.boolFlag(c, &flags.request.NoFiles, "no-files", i18n.T("command.bundleNoFilesFlag", "leave out attachments"))
+	e.stringFlag(c, &flags.partSize, "part-size", i18n.T(
+		"command.bundlePartSizeFlag", "maximum size of each part, such as 32MB (default: one file of any size)",
+	))
 	return c
 }
 
@@ -128,7 +125,7 @@ type exportResult struct {
 // exportBundle runs an export job and saves its parts at path, or under a generated name if path is a folder. It never overwrites a
 // file.
 func (e *environment) exportBundle(ctx context.Context, conn *client, path string, flags bundleFlags) error {
-	if err := resolveDevice(ctx, conn, &flags); err != nil {
+	if err := conn.resolveDevices(ctx, &flags.request.For); err != nil {
 		return err
 	}
 	var j site.BundleJob
@@ -161,16 +158,6 @@ func (e *environment) exportBundle(ctx context.Context, conn *client, path strin
 		}
 	}
 	return e.print(exportResult{*j.Written, paths}, func(w printer) { printExportResult(w, j.Written, paths, newSpaceLabels(ctx, conn)) })
-}
-
-// resolveDevice puts the id of the device that --for names into the request.
-func resolveDevice(ctx context.Context, conn *client, flags *bundleFlags) error {
-	if flags.device == "" {
-		return nil
-	}
-	id, err := conn.deviceID(ctx, flags.device, false)
-	flags.request.For = id
-	return err
 }
 
 // cancelBundleJob cancels a job, so that Holdfast deletes its copy of the parts. If the request fails, Holdfast deletes them later.
@@ -252,9 +239,9 @@ func (e *environment) bundleImportCommand() *cobra.Command {
 			"command.bundleImportLong",
 			"Import offline bundles or their parts, in any order. FILE also matches FILE.001, FILE.002 and so on. For a folder, the bundles that were exported to it are imported.\nIf earlier parts are missing, later ones are kept until the rest is imported. A damaged part is rejected entirely; the other parts are kept.",
 		)),
-		RunE: func(c *cobra.Command, args []string) error {
-			return e.withClient(c.Context(), func(conn *client) error { return e.readBundles(c.Context(), conn, args, false) })
-		},
+		RunE: e.connected(func(ctx context.Context, conn *client, args []string) error {
+			return e.readBundles(ctx, conn, args, false)
+		}),
 	}
 }
 
@@ -283,38 +270,30 @@ func (e *environment) bundleWaitingCommand() *cobra.Command {
 	var forget string
 	c := &cobra.Command{
 		Use: "waiting", Short: e.text(i18n.T("command.bundleWaitingShort", "List or discard incomplete offline bundles")), Args: noArgs,
-		RunE: func(c *cobra.Command, _ []string) error {
-			return e.withClient(c.Context(), func(conn *client) error {
-				method, path := http.MethodGet, "/bundles/waiting"
-				if forget != "" {
-					method, path = http.MethodPost, "/bundles/waiting/"+forget+"/forget"
+		RunE: e.connected(func(ctx context.Context, conn *client, _ []string) error {
+			method, path := http.MethodGet, "/bundles/waiting"
+			if forget != "" {
+				method, path = http.MethodPost, "/bundles/waiting/"+forget+"/forget"
+			}
+			var waiting api.IncompleteBundles
+			if err := conn.call(ctx, method, path, nil, &waiting); err != nil {
+				return err
+			}
+			return e.printInZone(ctx, conn, waiting, func(w printer, zone *time.Location) {
+				for i := range waiting.Bundles {
+					info := &waiting.Bundles[i]
+					w.println(i18n.T(
+						"command.incompleteBundle", "{{.bundle}} from {{.origin}}: missing {{.missing}} of {{.parts}}", "bundle",
+						info.Bundle, "origin", describeOrigin(info, zone), "missing", bundle.FormatPartNumbers(info.Missing), "parts",
+						info.Parts,
+					))
 				}
-				var waiting api.IncompleteBundles
-				if err := conn.call(c.Context(), method, path, nil, &waiting); err != nil {
-					return err
+				if len(waiting.Bundles) == 0 {
+					w.println(i18n.T("command.noIncompleteBundles", "There are no incomplete bundles."))
 				}
-				zone, err := conn.zone(c.Context())
-				if err != nil {
-					return err
-				}
-				return e.print(waiting, func(w printer) {
-					for i := range waiting.Bundles {
-						info := &waiting.Bundles[i]
-						w.println(i18n.T(
-							"command.incompleteBundle", "{{.bundle}} from {{.origin}}: missing {{.missing}} of {{.parts}}", "bundle",
-							info.Bundle, "origin", describeOrigin(info, zone), "missing", bundle.FormatPartNumbers(info.Missing), "parts",
-							info.Parts,
-						))
-					}
-					if len(waiting.Bundles) == 0 {
-						w.println(i18n.T("command.noIncompleteBundles", "There are no incomplete bundles."))
-					}
-				})
 			})
-		},
+		}),
 	}
-	c.Flags().StringVar(
-		&forget, "forget", "", e.text(i18n.T("command.bundleForgetFlag", "ID of an incomplete bundle whose parts to discard")),
-	)
+	e.stringFlag(c, &forget, "forget", i18n.T("command.bundleForgetFlag", "ID of an incomplete bundle whose parts to discard"))
 	return c
 }

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -124,9 +123,7 @@ func readError(read *site.BundleReadResult, inspect bool) error {
 func uploadBundleFile(ctx context.Context, conn *client, path string) (string, error) {
 	file, err := os.Open(path)
 	if err != nil {
-		return "", fault.Wrap(
-			err, fault.NotFound, "command.bundle", i18n.T("command.unreadableFile", "The file {{.path}} cannot be read.", "path", path),
-		)
+		return "", unreadableFileError(err, "command.bundle", path)
 	}
 	defer file.Close()
 	info, err := file.Stat()
@@ -137,28 +134,17 @@ func uploadBundleFile(ctx context.Context, conn *client, path string) (string, e
 	if err := conn.call(ctx, http.MethodPost, "/bundles/files", announced, &announced); err != nil {
 		return "", err
 	}
-	chunk := make([]byte, chunkBytes)
-	for number := 0; ; number++ {
-		n, err := io.ReadFull(file, chunk)
-		if n > 0 {
-			chunkPath := fmt.Sprintf("/bundles/files/%s/chunks/%d", announced.ID, number)
-			if err := conn.call(ctx, http.MethodPut, chunkPath, map[string][]byte{"data": chunk[:n]}, nil); err != nil {
-				return "", err
-			}
-		}
-		if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
-			return announced.ID, nil
-		}
-		if err != nil {
-			return "", fault.Wrap(
-				err, fault.Unavailable, "command.bundle",
-				i18n.T(
-					"command.readInterrupted",
-					"The file {{.path}} could not be read completely. Check that the USB drive is still connected.", "path", path,
-				),
-			)
-		}
+	readErr, err := sendChunks(file, func(number int, data []byte) error {
+		chunkPath := fmt.Sprintf("/bundles/files/%s/chunks/%d", announced.ID, number)
+		return conn.call(ctx, http.MethodPut, chunkPath, map[string][]byte{"data": data}, nil)
+	})
+	if readErr != nil {
+		return "", fault.Wrap(readErr, fault.Unavailable, "command.bundle", i18n.T(
+			"command.readInterrupted",
+			"The file {{.path}} could not be read completely. Check that the USB drive is still connected.", "path", path,
+		))
 	}
+	return announced.ID, err
 }
 
 // partHeader is the unencrypted information in a part, which a device outside the organisation can read too.
@@ -211,9 +197,7 @@ func readPartHeader(ctx context.Context, path string) (partHeader, error) {
 	view := partHeader{Name: filepath.Base(path)}
 	file, err := os.Open(path)
 	if err != nil {
-		return view, fault.Wrap(
-			err, fault.NotFound, "command.bundle", i18n.T("command.unreadableFile", "The file {{.path}} cannot be read.", "path", path),
-		)
+		return view, unreadableFileError(err, "command.bundle", path)
 	}
 	defer file.Close()
 	part, err := bundle.Check(ctx, file)

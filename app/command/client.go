@@ -145,19 +145,7 @@ func isValidWait(wait time.Duration) bool {
 	return seconds >= 0 && seconds <= maxWaitSeconds
 }
 
-// withWritingClient calls act with an API client, for commands that change records. If act saved edits, it then waits until they are
-// committed or the --wait time is over.
-func (e *environment) withWritingClient(ctx context.Context, act func(*client) error) error {
-	return e.withClient(ctx, func(conn *client) error {
-		if err := act(conn); err != nil {
-			return err
-		}
-		if !conn.wrote {
-			return nil
-		}
-		return e.awaitCommit(ctx, conn)
-	})
-}
+var unreadableResponse = i18n.T("command.unreadableResponse", "The response from Holdfast could not be read.")
 
 // call sends in as JSON and decodes the response into out. Either may be nil.
 func (c *client) call(ctx context.Context, method, path string, in, out any) error {
@@ -169,12 +157,7 @@ func (c *client) call(ctx context.Context, method, path string, in, out any) err
 	if out == nil {
 		return nil
 	}
-	if err := json.NewDecoder(response.Body).Decode(out); err != nil {
-		return fault.Wrap(
-			err, fault.Internal, "command.call", i18n.T("command.unreadableResponse", "The response from Holdfast could not be read."),
-		)
-	}
-	return nil
+	return fault.Wrap(json.NewDecoder(response.Body).Decode(out), fault.Internal, "command.call", unreadableResponse)
 }
 
 // send makes an API request and returns a successful response, whose body the caller closes. It turns an error response into a fault.
@@ -232,9 +215,7 @@ func (c *client) send(ctx context.Context, method, path string, in any) (*http.R
 		)
 	}
 	if err != nil {
-		return nil, fault.Wrap(
-			err, fault.Internal, "command.call", i18n.T("command.unreadableResponse", "The response from Holdfast could not be read."),
-		)
+		return nil, fault.Wrap(err, fault.Internal, "command.call", unreadableResponse)
 	}
 	if len(problem.Errors) > 0 {
 		return nil, fault.New(fault.Code(problem.Code), cmp.Or(problem.Op, "command.call"), describeViolations(problem.Errors, c.flags))

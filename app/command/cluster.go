@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"net/http"
 	"net/url"
 	"slices"
@@ -44,11 +45,7 @@ func (e *environment) inviteCommand() *cobra.Command {
 				if err != nil {
 					return err
 				}
-				zone, err := conn.zone(c.Context())
-				if err != nil {
-					return err
-				}
-				return e.print(invite, func(w printer) {
+				return e.printInZone(c.Context(), conn, invite, func(w printer, zone *time.Location) {
 					w.println(i18n.T(
 						"command.invitation", "{{.invitation}}\n\nValid for one device with the role {{.role}}, until {{.expires}}.",
 						"invitation", invite.Text, "role", roleLabel(invite.Role), "expires",
@@ -70,19 +67,14 @@ func (e *environment) inviteCommand() *cobra.Command {
 	c.Flags().StringVar(
 		&request.Role, "role", "desktop", e.text(i18n.T("command.inviteRoleFlag", "role of the new device: desktop or node")),
 	)
-	c.Flags().StringVar(
-		&request.Site, "site", "", e.text(i18n.T("command.inviteSiteFlag", "site code of the new device (default: this device's site)")),
-	)
-	c.Flags().StringVar(
-		&request.Person, "person", "",
-		e.text(i18n.T(
-			"command.invitePersonFlag", "name or ID of the device's user (default: a new person, who enters their name when joining)",
-		)),
-	)
+	e.stringFlag(c, &request.Site, "site", i18n.T("command.inviteSiteFlag", "site code of the new device (default: this device's site)"))
+	e.stringFlag(c, &request.Person, "person", i18n.T(
+		"command.invitePersonFlag", "name or ID of the device's user (default: a new person, who enters their name when joining)",
+	))
 	c.Flags().IntVar(&request.Hours, "hours", 24, e.text(i18n.T("command.inviteHoursFlag", "hours until the invitation expires")))
-	c.Flags().StringVar(&recoveryKey, "recovery-key", "", e.text(i18n.T(
+	e.stringFlag(c, &recoveryKey, "recovery-key", i18n.T(
 		"command.inviteKeyFlag", "the cluster's recovery key, or a file that contains it, to admit a spare laptop without a node",
-	)))
+	))
 	return c
 }
 
@@ -197,22 +189,14 @@ func (e *environment) membersCommand() *cobra.Command {
 				case remove != "":
 					method, path = http.MethodPost, "/sync/members/"+remove+"/remove"
 				}
-				var members site.Members
-				if err := conn.call(c.Context(), method, path, in, &members); err != nil {
-					return err
-				}
-				return e.print(members, func(w printer) { printMembers(w, members) })
+				return printResponse(c.Context(), e, conn, method, path, in, printMembers)
 			})
 		},
 	}
-	c.Flags().StringVar(
-		&promote, "promote", "", e.text(i18n.T("command.promoteFlag", "name or ID of a node to promote to a voting member")),
-	)
-	c.Flags().StringVar(
-		&move, "node", "", e.text(i18n.T("command.membersNodeFlag", "name or ID of the node whose address to change with --address")),
-	)
-	c.Flags().StringVar(&address, "address", "", e.text(i18n.T("command.addressFlag", "new address of the node, as host:port")))
-	c.Flags().StringVar(&remove, "remove", "", e.text(i18n.T("command.removeNodeFlag", "name or ID of a node to remove from the cluster")))
+	e.stringFlag(c, &promote, "promote", i18n.T("command.promoteFlag", "name or ID of a node to promote to a voting member"))
+	e.stringFlag(c, &move, "node", i18n.T("command.membersNodeFlag", "name or ID of the node whose address to change with --address"))
+	e.stringFlag(c, &address, "address", i18n.T("command.addressFlag", "new address of the node, as host:port"))
+	e.stringFlag(c, &remove, "remove", i18n.T("command.removeNodeFlag", "name or ID of a node to remove from the cluster"))
 	return c
 }
 
@@ -279,38 +263,30 @@ func (e *environment) statusCommand() *cobra.Command {
 	var check bool
 	command := &cobra.Command{
 		Use: "status", Short: e.text(i18n.T("command.statusShort", "Show the sync status and health of this device")), Args: noArgs,
-		RunE: func(c *cobra.Command, _ []string) error {
-			return e.withClient(c.Context(), func(conn *client) error {
-				var status api.Status
-				if err := conn.call(c.Context(), http.MethodGet, "/status", nil, &status); err != nil {
-					return err
-				}
-				zone, err := conn.zone(c.Context())
-				if err != nil {
-					return err
-				}
-				err = e.print(status, func(w printer) {
-					printStatus(w, &status, zone, fetchKindLabels(c.Context(), e, conn))
-					if status.Outage == nil {
-						return
-					}
-					var delays site.Delays
-					if err := conn.call(c.Context(), http.MethodGet, "/sync/delays", nil, &delays); err != nil {
-						w.println(fault.MessageOf(err)) // the status is printed already, so the command does not fail
-						return
-					}
-					printDelays(w, &delays)
-				})
-				if err == nil && check && len(failedChecks(&status)) > 0 {
-					return errFindings
-				}
+		RunE: e.connected(func(ctx context.Context, conn *client, _ []string) error {
+			var status api.Status
+			if err := conn.call(ctx, http.MethodGet, "/status", nil, &status); err != nil {
 				return err
+			}
+			zone, err := conn.zone(ctx)
+			if err != nil {
+				return err
+			}
+			return e.printFindings(status, check && len(failedChecks(&status)) > 0, func(w printer) {
+				printStatus(w, &status, zone, fetchKindLabels(ctx, e, conn))
+				if status.Outage == nil {
+					return
+				}
+				var delays site.Delays
+				if err := conn.call(ctx, http.MethodGet, "/sync/delays", nil, &delays); err != nil {
+					w.println(fault.MessageOf(err)) // the status is printed already, so the command does not fail
+					return
+				}
+				printDelays(w, &delays)
 			})
-		},
+		}),
 	}
-	command.Flags().BoolVar(
-		&check, "check", false, e.text(i18n.T("command.statusCheckFlag", "exit with status 3 if a health check fails, for monitoring")),
-	)
+	e.boolFlag(command, &check, "check", i18n.T("command.statusCheckFlag", "exit with status 3 if a health check fails, for monitoring"))
 	return command
 }
 
@@ -389,10 +365,7 @@ func printStatus(w printer, status *api.Status, zone *time.Location, labels kind
 		i18n.T("command.columnRecords", "Records"),
 		i18n.T("command.columnCount", "Count"),
 	))
-	kinds := make([]string, 0, len(status.Records))
-	for kind := range status.Records {
-		kinds = append(kinds, kind)
-	}
+	kinds := slices.Collect(maps.Keys(status.Records))
 	slices.SortFunc(kinds, func(a, b string) int { return strings.Compare(w.text(labels.plural(a)), w.text(labels.plural(b))) })
 	for _, kind := range kinds {
 		fmt.Fprintf(table, "%s\t%d\n", w.text(labels.plural(kind)), status.Records[kind])
@@ -424,28 +397,22 @@ func printDelays(w printer, delays *site.Delays) {
 func (e *environment) doctorCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "doctor", Short: e.text(i18n.T("command.doctorShort", "Check all data on this device")), Args: noArgs,
-		RunE: func(c *cobra.Command, _ []string) error {
-			return e.withClient(c.Context(), func(conn *client) error {
-				var report site.DoctorReport
-				if err := conn.call(c.Context(), http.MethodPost, "/doctor", nil, &report); err != nil {
-					return err
-				}
-				unhealthy := slices.ContainsFunc(report.Checks, func(check site.Check) bool { return !check.OK })
-				err := e.print(report, func(w printer) {
-					table := w.table()
-					defer table.Flush()
-					for _, check := range report.Checks {
-						fmt.Fprintf(
-							table, "%s\t%s\t%s\n", w.text(checkLabel(check.Name)), w.text(checkResultLabel(check.OK)), check.Sentence,
-						)
-					}
-				})
-				if err == nil && unhealthy {
-					err = errFindings
-				}
+		RunE: e.connected(func(ctx context.Context, conn *client, _ []string) error {
+			var report site.DoctorReport
+			if err := conn.call(ctx, http.MethodPost, "/doctor", nil, &report); err != nil {
 				return err
+			}
+			unhealthy := slices.ContainsFunc(report.Checks, func(check site.Check) bool { return !check.OK })
+			return e.printFindings(report, unhealthy, func(w printer) {
+				table := w.table()
+				defer table.Flush()
+				for _, check := range report.Checks {
+					fmt.Fprintf(
+						table, "%s\t%s\t%s\n", w.text(checkLabel(check.Name)), w.text(checkResultLabel(check.OK)), check.Sentence,
+					)
+				}
 			})
-		},
+		}),
 	}
 }
 

@@ -1,6 +1,7 @@
 package command
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -109,10 +110,7 @@ func formatCell(r *site.RecordRow, c column, locale i18n.Locale, zone *time.Loca
 	}
 	switch c.name {
 	case columnNumber:
-		if r.Number != nil {
-			return *r.Number
-		}
-		return r.Provisional
+		return displayNumber(r.Number, r.Provisional)
 	case columnCreated:
 		return formatMinute(&r.CreatedAt, locale, zone)
 	case columnChanged:
@@ -122,10 +120,7 @@ func formatCell(r *site.RecordRow, c column, locale i18n.Locale, zone *time.Loca
 	case columnKind:
 		return r.Kind
 	case columnSite:
-		if name := r.Display[columnSite]; name != "" {
-			return name
-		}
-		return r.Site
+		return cmp.Or(r.Display[columnSite], r.Site)
 	}
 	return r.Display[c.name]
 }

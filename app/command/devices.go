@@ -97,43 +97,32 @@ func (e *environment) devicesCommand() *cobra.Command {
 				if err := conn.call(c.Context(), method, path, body, &devices); err != nil {
 					return err
 				}
-				zone, err := conn.zone(c.Context())
-				if err != nil {
-					return err
-				}
-				return e.print(devices, func(w printer) { printDevices(w, &devices, zone) })
+				return e.printInZone(c.Context(), conn, devices, func(w printer, zone *time.Location) { printDevices(w, &devices, zone) })
 			})
 		},
 	}
-	c.Flags().StringVar(&revoke, "shut-out", "", e.text(i18n.T("command.revokeFlag", "name or ID of a device to revoke")))
-	c.Flags().StringVar(
-		&reinstate, "let-in", "",
-		e.text(i18n.T("command.reinstateFlag", "name or ID of a revoked device to reinstate, such as a mislaid one that was found")),
-	)
-	c.Flags().StringVar(
-		&change, "device", "",
-		e.text(i18n.T("command.devicesDeviceFlag", "name or ID of the device to edit with --name, --sites or --may-admit")),
-	)
-	c.Flags().StringVar(&name, "name", "", e.text(i18n.T("command.devicesNameFlag", "new name of the device")))
-	c.Flags().BoolVar(&mayAdmit, "may-admit", false, e.text(i18n.T(
+	e.stringFlag(c, &revoke, "shut-out", i18n.T("command.revokeFlag", "name or ID of a device to revoke"))
+	e.stringFlag(c, &reinstate, "let-in", i18n.T(
+		"command.reinstateFlag", "name or ID of a revoked device to reinstate, such as a mislaid one that was found",
+	))
+	e.stringFlag(c, &change, "device", i18n.T(
+		"command.devicesDeviceFlag", "name or ID of the device to edit with --name, --sites or --may-admit",
+	))
+	e.stringFlag(c, &name, "name", i18n.T("command.devicesNameFlag", "new name of the device"))
+	e.boolFlag(c, &mayAdmit, "may-admit", i18n.T(
 		"command.mayAdmitFlag", "authorise the device to admit spare laptops without a node; --may-admit=false withdraws that",
-	)))
-	c.Flags().StringSliceVar(
-		&sites, "sites", nil,
-		e.text(i18n.T("command.devicesSitesFlag", "codes of the sites whose data the device receives, its own site first")),
-	)
+	))
+	e.listFlag(c, &sites, "sites", i18n.T(
+		"command.devicesSitesFlag", "codes of the sites whose data the device receives, its own site first",
+	))
 	c.Flags().StringVar(
 		&revocation.As, "as", "left",
 		e.text(i18n.T(
 			"command.revokeAsFlag", "left: the device's uncommitted edits are held for review; compromised: they are quarantined",
 		)),
 	)
-	c.Flags().StringVar(
-		&revocation.Why, "why", "", e.text(i18n.T("command.revokeWhyFlag", "reason for revoking the device (required with --shut-out)")),
-	)
-	c.Flags().BoolVar(
-		&revocation.Wipe, "wipe", false, e.text(i18n.T("command.wipeFlag", "wipe the device's data the next time it connects to a node")),
-	)
+	e.stringFlag(c, &revocation.Why, "why", i18n.T("command.revokeWhyFlag", "reason for revoking the device (required with --shut-out)"))
+	e.boolFlag(c, &revocation.Wipe, "wipe", i18n.T("command.wipeFlag", "wipe the device's data the next time it connects to a node"))
 	return c
 }
 
@@ -211,9 +200,6 @@ func admissionNote(d *site.Device, locale i18n.Locale, zone *time.Location) i18n
 			"command.mayAdmitPending", "{{.device}} is authorised to admit spare laptops, but the authorisation is not in effect yet.",
 			"device", d.Name,
 		))
-	}
-	if len(notes) == 0 {
-		return i18n.Text{}
 	}
 	return i18n.Join(" ", notes...)
 }

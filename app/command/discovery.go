@@ -27,15 +27,13 @@ func discoveryCommand(e *environment) *cobra.Command {
 	c := &cobra.Command{
 		Use: "discovery", Args: noArgs,
 		Short: e.text(i18n.T("netscan.commandShort", "List the network discovery ranges, scan them and review the findings")),
-		RunE: func(c *cobra.Command, _ []string) error {
-			return e.withClient(c.Context(), func(conn *client) error {
-				list, err := discoveryRanges(c.Context(), conn)
-				if err != nil {
-					return err
-				}
-				return e.print(list, func(w printer) { writeRanges(w, list.Ranges...) })
-			})
-		},
+		RunE: e.connected(func(ctx context.Context, conn *client, _ []string) error {
+			list, err := discoveryRanges(ctx, conn)
+			if err != nil {
+				return err
+			}
+			return e.print(list, func(w printer) { writeRanges(w, list.Ranges...) })
+		}),
 	}
 	c.AddCommand(
 		setRangeCommand(e), scanCommand(e), cancelScanCommand(e), findingsCommand(e),
@@ -54,20 +52,18 @@ func scanCommand(e *environment) *cobra.Command {
 	c := &cobra.Command{
 		Use: "scan RANGE", Args: oneArg, Example: "  holdfast discovery scan Office --here",
 		Short: e.text(i18n.T("netscan.scanShort", "Scan a range and show the progress; Ctrl+C cancels the scan")),
-		RunE: func(c *cobra.Command, args []string) error {
-			return e.withClient(c.Context(), func(conn *client) error {
-				scan, err := followScan(c.Context(), conn, args[0], request, e.stderr())
-				if err != nil {
-					return err
-				}
-				if scan.Status != discovery.Completed {
-					return fault.New(fault.Unavailable, opDiscovery, withSubject(args[0], describeScan(scan)))
-				}
-				return e.print(scan, func(w printer) { w.println(describeScan(scan)) })
-			})
-		},
+		RunE: e.connected(func(ctx context.Context, conn *client, args []string) error {
+			scan, err := followScan(ctx, conn, args[0], request, e.stderr())
+			if err != nil {
+				return err
+			}
+			if scan.Status != discovery.Completed {
+				return fault.New(fault.Unavailable, opDiscovery, withSubject(args[0], describeScan(scan)))
+			}
+			return e.print(scan, func(w printer) { w.println(describeScan(scan)) })
+		}),
 	}
-	c.Flags().BoolVar(&request.Here, "here", false, e.text(i18n.T("netscan.hereFlag", "scan from this computer instead of the node")))
+	e.boolFlag(c, &request.Here, "here", i18n.T("netscan.hereFlag", "scan from this computer instead of the node"))
 	return c
 }
 
@@ -101,20 +97,18 @@ func followScan(
 func cancelScanCommand(e *environment) *cobra.Command {
 	return &cobra.Command{
 		Use: "cancel RANGE", Args: oneArg, Short: e.text(i18n.T("netscan.cancelShort", "Cancel the running scans of a range")),
-		RunE: func(c *cobra.Command, args []string) error {
-			return e.withWritingClient(c.Context(), func(conn *client) error {
-				r, err := discoveryRange(c.Context(), conn, args[0])
-				for i, scan := range r.Scans {
-					if err == nil && scan.IsActive() {
-						err = conn.call(c.Context(), http.MethodPost, "/discovery/scans/"+scan.ID+"/cancel", nil, &r.Scans[i])
-					}
+		RunE: e.writing(func(ctx context.Context, conn *client, args []string) error {
+			r, err := discoveryRange(ctx, conn, args[0])
+			for i, scan := range r.Scans {
+				if err == nil && scan.IsActive() {
+					err = conn.call(ctx, http.MethodPost, "/discovery/scans/"+scan.ID+"/cancel", nil, &r.Scans[i])
 				}
-				if err != nil {
-					return err
-				}
-				return e.print(r, func(w printer) { writeRanges(w, r) })
-			})
-		},
+			}
+			if err != nil {
+				return err
+			}
+			return e.print(r, func(w printer) { writeRanges(w, r) })
+		}),
 	}
 }
 

@@ -46,19 +46,19 @@ func setRangeCommand(e *environment) *cobra.Command {
 		},
 	}
 	f := c.Flags()
-	f.StringVar(&in.Addresses, "addresses", "", e.text(i18n.T("netscan.addressesFlag", "IP addresses, networks and spans to scan")))
-	f.StringVar(&in.Exclusions, "exclude", "", e.text(i18n.T("netscan.excludeFlag", "IP addresses, networks and spans to leave out")))
-	f.BoolVar(&in.Enabled, "enabled", false, e.text(i18n.T("netscan.enabledFlag", "allow scans; --enabled=false turns them off")))
-	f.StringVar(&in.Site, "site", "", e.text(i18n.T("netscan.siteFlag", "site of the findings and new assets")))
+	e.stringFlag(c, &in.Addresses, "addresses", i18n.T("netscan.addressesFlag", "IP addresses, networks and spans to scan"))
+	e.stringFlag(c, &in.Exclusions, "exclude", i18n.T("netscan.excludeFlag", "IP addresses, networks and spans to leave out"))
+	e.boolFlag(c, &in.Enabled, "enabled", i18n.T("netscan.enabledFlag", "allow scans; --enabled=false turns them off"))
+	e.stringFlag(c, &in.Site, "site", i18n.T("netscan.siteFlag", "site of the findings and new assets"))
 	f.Int64Var(&in.Rate, "rate", discovery.DefaultRate, e.text(i18n.T("netscan.rateFlag", "maximum requests per second")))
 	f.Int64Var(&in.IntervalHours, "every", 0, e.text(i18n.T("netscan.everyFlag", "hours between scans; 0 scans only on request")))
 	f.BoolVar(&in.Ping, "ping", true, e.text(i18n.T("netscan.pingFlag", "ping each address")))
 	f.BoolVar(&in.ReverseDNS, "reverse-dns", true, e.text(i18n.T("netscan.reverseDNSFlag", "look up host names")))
-	f.StringVar(&in.DNSServer, "dns-server", "", e.text(i18n.T("netscan.dnsServerFlag", "IP address of the DNS server for host names")))
+	e.stringFlag(c, &in.DNSServer, "dns-server", i18n.T("netscan.dnsServerFlag", "IP address of the DNS server for host names"))
 	f.Int64Var(&in.Port, "port", discovery.DefaultPort, e.text(i18n.T("netscan.portFlag", "UDP port of the SNMP agents")))
-	f.StringVar(&in.Node, "node", "", e.text(i18n.T("netscan.nodeFlag", "name of the node that scans")))
-	f.StringSliceVar(&in.Laptops, "laptops", nil, e.text(i18n.T("netscan.laptopsFlag", "laptops that may scan, by name or by user")))
-	f.StringVar(&file, "credentials", "", e.text(i18n.T("netscan.credentialsFlag", "JSON file with the list of SNMP credentials")))
+	e.stringFlag(c, &in.Node, "node", i18n.T("netscan.nodeFlag", "name of the node that scans"))
+	e.listFlag(c, &in.Laptops, "laptops", i18n.T("netscan.laptopsFlag", "laptops that may scan, by name or by user"))
+	e.stringFlag(c, &file, "credentials", i18n.T("netscan.credentialsFlag", "JSON file with the list of SNMP credentials"))
 	return c
 }
 

@@ -34,15 +34,13 @@ func findingsCommand(e *environment) *cobra.Command {
 	var states []string
 	c := &cobra.Command{
 		Use: "findings", Args: noArgs, Short: e.text(i18n.T("netscan.findingsShort", "List the findings that await review")),
-		RunE: func(c *cobra.Command, _ []string) error {
-			return e.withClient(c.Context(), func(conn *client) error {
-				list, err := selectFindings(c.Context(), conn, states, nil)
-				if err != nil {
-					return err
-				}
-				return e.print(list, func(w printer) { writeDiscoveryFindings(w, list.Findings) })
-			})
-		},
+		RunE: e.connected(func(ctx context.Context, conn *client, _ []string) error {
+			list, err := selectFindings(ctx, conn, states, nil)
+			if err != nil {
+				return err
+			}
+			return e.print(list, func(w printer) { writeDiscoveryFindings(w, list.Findings) })
+		}),
 	}
 	open := []string{
 		discoveryservice.StateNew, discoveryservice.StateChanged, discoveryservice.StateReadings, discoveryservice.StateMissing,
@@ -90,7 +88,7 @@ func reviewFindingsCommand(e *environment, decision string, short i18n.Text) *co
 			})
 		},
 	}
-	c.Flags().StringSliceVar(&states, "state", nil, e.text(findingStateUsage))
+	e.listFlag(c, &states, "state", findingStateUsage)
 	return c
 }
 

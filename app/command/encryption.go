@@ -33,14 +33,10 @@ var recoveryCodeOnlyNotice = i18n.T(
 // keys collects what may unlock the data folder: the keyring, the passphrase variables, and the recovery code from its flag or else its
 // variable.
 func (e *environment) keys() datafolder.Keys {
-	keys := datafolder.Keys{
+	return datafolder.Keys{
 		Keyring: e.Keyring, Passphrase: cmp.Or(e.passphrase, os.Getenv(passphraseVariable)), Again: os.Getenv(passphraseAgainVariable),
-		Recovery: e.recovery,
+		Recovery: cmp.Or(e.recovery, os.Getenv(recoveryVariable)),
 	}
-	if keys.Recovery == "" {
-		keys.Recovery = os.Getenv(recoveryVariable)
-	}
-	return keys
 }
 
 // readPassphraseFile reads the file that --passphrase-file names, if any, without its final line break.
@@ -57,14 +53,11 @@ func readPassphraseFile(e *environment) error {
 }
 
 // addEncryptFlag defines --encrypt, which encrypts a new data folder.
-func addEncryptFlag(locale i18n.Locale, c *cobra.Command, encrypt *bool) {
-	c.Flags().BoolVar(
-		encrypt, "encrypt", false,
-		locale.Text(i18n.T(
-			"command.encryptFlag", "encrypt the data folder, using this computer's keyring or the passphrase in {{.variable}}", "variable",
-			passphraseVariable,
-		)),
-	)
+func addEncryptFlag(e *environment, c *cobra.Command, encrypt *bool) {
+	e.boolFlag(c, encrypt, "encrypt", i18n.T(
+		"command.encryptFlag", "encrypt the data folder, using this computer's keyring or the passphrase in {{.variable}}",
+		"variable", passphraseVariable,
+	))
 }
 
 // printRecoveryCode prints a recovery code with instructions, unless it is empty.

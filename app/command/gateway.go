@@ -40,36 +40,27 @@ var gatewayEndpoints = []struct {
 }
 
 // addGatewayFlags defines --gateway, --gateway-certificate and --inventories on a command.
-func addGatewayFlags(locale i18n.Locale, c *cobra.Command, g *gatewayFlags) {
-	c.Flags().StringVar(
-		&g.address, "gateway", "",
-		locale.Text(i18n.T(
-			"command.gatewayFlag",
-			"host:port on which other programs, such as the GLPI agent, reach this device; the URLs are printed at startup",
-		)),
-	)
-	c.Flags().StringVar(
-		&g.certificate, "gateway-certificate", "",
-		locale.Text(i18n.T("command.gatewayCertificateFlag", "PEM file with the certificate and key for serving the gateway over HTTPS")),
-	)
-	c.Flags().StringVar(
-		&g.inventories, "inventories", "",
-		locale.Text(i18n.T("command.inventoriesFlag", "folder from which agent inventories are imported automatically")),
-	)
+func addGatewayFlags(e *environment, c *cobra.Command, g *gatewayFlags) {
+	e.stringFlag(c, &g.address, "gateway", i18n.T(
+		"command.gatewayFlag",
+		"host:port on which other programs, such as the GLPI agent, reach this device; the URLs are printed at startup",
+	))
+	e.stringFlag(c, &g.certificate, "gateway-certificate", i18n.T(
+		"command.gatewayCertificateFlag", "PEM file with the certificate and key for serving the gateway over HTTPS",
+	))
+	e.stringFlag(c, &g.inventories, "inventories", i18n.T(
+		"command.inventoriesFlag", "folder from which agent inventories are imported automatically",
+	))
 }
 
 // addAckFlags defines --ack-listen and --ack-url on a command.
-func addAckFlags(locale i18n.Locale, c *cobra.Command, l *program.AckListener) {
-	c.Flags().StringVar(
-		&l.Address, "ack-listen", "",
-		locale.Text(i18n.T(
-			"command.ackListenFlag", "on an emergency sender: host:port on which to serve the links that acknowledge pages",
-		)),
-	)
-	c.Flags().StringVar(
-		&l.URL, "ack-url", "",
-		locale.Text(i18n.T("command.ackURLFlag", "URL at which phones reach those links, if it differs from the --ack-listen address")),
-	)
+func addAckFlags(e *environment, c *cobra.Command, l *program.AckListener) {
+	e.stringFlag(c, &l.Address, "ack-listen", i18n.T(
+		"command.ackListenFlag", "on an emergency sender: host:port on which to serve the links that acknowledge pages",
+	))
+	e.stringFlag(c, &l.URL, "ack-url", i18n.T(
+		"command.ackURLFlag", "URL at which phones reach those links, if it differs from the --ack-listen address",
+	))
 }
 
 // serve starts the gateway with its endpoints for inventories, calendars, alerts, scripts, acknowledgement links, the portal,

@@ -22,14 +22,14 @@ type governanceFlags struct {
 
 // add registers the flags with a command.
 func (f *governanceFlags) add(e *environment, c *cobra.Command) *cobra.Command {
-	c.Flags().StringVar(&f.file, "out", "", e.text(i18n.T("command.governanceOutFlag", "write a .pdf, .xlsx or .csv file")))
-	c.Flags().StringVar(&f.language, "language", "", e.text(i18n.T(
+	e.stringFlag(c, &f.file, "out", i18n.T("command.governanceOutFlag", "write a .pdf, .xlsx or .csv file"))
+	e.stringFlag(c, &f.language, "language", i18n.T(
 		"command.governanceLanguageFlag", "with --out: language of the file: {{.languages}} (default: your language; English for CSV)",
 		"languages", languageChoices(),
-	)))
-	c.Flags().BoolVar(&f.restricted, "restricted", false, e.text(i18n.T(
+	))
+	e.boolFlag(c, &f.restricted, "restricted", i18n.T(
 		"command.governanceRestrictedFlag", "with --out: include the restricted records of your teams",
-	)))
+	))
 	return c
 }
 

@@ -1,6 +1,7 @@
 package command
 
 import (
+	"context"
 	"fmt"
 	"net/http"
 	"slices"
@@ -19,23 +20,16 @@ func healthCommand(e *environment) *cobra.Command {
 	var check bool
 	command := &cobra.Command{
 		Use: "health", Short: e.text(i18n.T("health.commandShort", "Show the health of all sync nodes")), Args: noArgs,
-		RunE: func(c *cobra.Command, _ []string) error {
-			return e.withClient(c.Context(), func(conn *client) error {
-				var report healthmonitor.HealthReport
-				if err := conn.call(c.Context(), http.MethodGet, "/health", nil, &report); err != nil {
-					return err
-				}
-				err := e.print(report, func(w printer) { printHealth(w, &report) })
-				if err == nil && check && (report.Stale || len(healthProblems(&report)) > 0) {
-					return errFindings
-				}
+		RunE: e.connected(func(ctx context.Context, conn *client, _ []string) error {
+			var report healthmonitor.HealthReport
+			if err := conn.call(ctx, http.MethodGet, "/health", nil, &report); err != nil {
 				return err
-			})
-		},
+			}
+			failed := check && (report.Stale || len(healthProblems(&report)) > 0)
+			return e.printFindings(report, failed, func(w printer) { printHealth(w, &report) })
+		}),
 	}
-	command.Flags().BoolVar(
-		&check, "check", false, e.text(i18n.T("health.checkFlag", "exit with status 3 if a check fails or no node is reporting")),
-	)
+	e.boolFlag(command, &check, "check", i18n.T("health.checkFlag", "exit with status 3 if a check fails or no node is reporting"))
 	command.AddCommand(metricsTokenCommand(e), &cobra.Command{
 		Use: "rules", Short: e.text(i18n.T("health.rulesShort", "Print example alert rules for Prometheus")), Args: noArgs,
 		RunE: func(*cobra.Command, []string) error {
@@ -50,27 +44,21 @@ func metricsTokenCommand(e *environment) *cobra.Command {
 	var revoke bool
 	command := &cobra.Command{
 		Use: "token", Short: e.text(i18n.T("health.tokenShort", "Create or replace the token for Prometheus")), Args: noArgs,
-		RunE: func(c *cobra.Command, _ []string) error {
+		RunE: e.writing(func(ctx context.Context, conn *client, _ []string) error {
 			path := "/health/token"
 			if revoke {
 				path += "/revoke"
 			}
-			return e.withWritingClient(c.Context(), func(conn *client) error {
-				var created healthmonitor.MetricsToken
-				if err := conn.call(c.Context(), http.MethodPost, path, nil, &created); err != nil {
-					return err
+			return printResponse(ctx, e, conn, http.MethodPost, path, nil, func(w printer, created healthmonitor.MetricsToken) {
+				if revoke {
+					w.println(i18n.T("health.revoked", "The metrics token was revoked."))
+				} else {
+					fmt.Fprintln(w, created.Token)
 				}
-				return e.print(created, func(w printer) {
-					if revoke {
-						w.println(i18n.T("health.revoked", "The metrics token was revoked."))
-					} else {
-						fmt.Fprintln(w, created.Token)
-					}
-				})
 			})
-		},
+		}),
 	}
-	command.Flags().BoolVar(&revoke, "revoke", false, e.text(i18n.T("health.revokeFlag", "revoke the token without creating a new one")))
+	e.boolFlag(command, &revoke, "revoke", i18n.T("health.revokeFlag", "revoke the token without creating a new one"))
 	return command
 }
 

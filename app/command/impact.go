@@ -26,19 +26,15 @@ func (e *environment) impactCommand() *cobra.Command {
 		Short:   e.text(i18n.T("command.impactShort", "Show what is affected if an asset or service fails, or what it depends on")),
 		Args:    oneArg,
 		Example: "  holdfast impact AST-LYO-00007\n  holdfast impact SVC-00002 --needs --depth 2",
-		RunE: func(c *cobra.Command, args []string) error {
-			return e.withClient(c.Context(), func(conn *client) error {
-				direction := impact.Breaks
-				if needs {
-					direction = impact.Needs
-				}
-				return e.printImpact(c.Context(), conn, args[0], direction, depth)
-			})
-		},
+		RunE: e.connected(func(ctx context.Context, conn *client, args []string) error {
+			direction := impact.Breaks
+			if needs {
+				direction = impact.Needs
+			}
+			return e.printImpact(ctx, conn, args[0], direction, depth)
+		}),
 	}
-	c.Flags().BoolVar(
-		&needs, "needs", false, e.text(i18n.T("command.needsFlag", "show what the record depends on, instead of what depends on it")),
-	)
+	e.boolFlag(c, &needs, "needs", i18n.T("command.needsFlag", "show what the record depends on, instead of what depends on it"))
 	c.Flags().IntVar(
 		&depth, "depth", 5,
 		e.text(i18n.T(
@@ -54,16 +50,12 @@ func (e *environment) printImpact(ctx context.Context, conn *client, word string
 	if err != nil {
 		return err
 	}
-	var graph assetservice.ImpactView
 	query := url.Values{"direction": {string(direction)}, "depth": {strconv.Itoa(depth)}, "limit": {"2000"}}
-	if err := conn.call(ctx, http.MethodGet, "/records/"+id+"/impact?"+query.Encode(), nil, &graph); err != nil {
-		return err
-	}
-	return e.print(graph, func(w printer) { writeImpact(w, &graph) })
+	return printResponse(ctx, e, conn, http.MethodGet, "/records/"+id+"/impact?"+query.Encode(), nil, writeImpact)
 }
 
 // writeImpact writes the dependency graph as an indented tree, expanding each record only once.
-func writeImpact(w printer, graph *assetservice.ImpactView) {
+func writeImpact(w printer, graph assetservice.ImpactView) {
 	nodes := map[string]*assetservice.ImpactNode{}
 	reached := map[string]bool{}
 	for i := range graph.Nodes {

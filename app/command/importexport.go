@@ -1,6 +1,7 @@
 package command
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -21,9 +22,6 @@ import (
 	"holdfast/backend/site"
 )
 
-// chunkBytes is how much of a file is uploaded in one request.
-const chunkBytes = 256 << 10
-
 type importFlags struct {
 	as, kind, mapping string
 	answers           map[string]string
@@ -37,9 +35,9 @@ func (e *environment) importCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use: "import FILE", Short: e.text(i18n.T("command.importShort", "Import records from a table, an incident log or a full export")),
 		Args: oneArg,
-		RunE: func(c *cobra.Command, args []string) error {
-			return e.withClient(c.Context(), func(conn *client) error { return e.importFile(c.Context(), conn, args[0], flags) })
-		},
+		RunE: e.connected(func(ctx context.Context, conn *client, args []string) error {
+			return e.importFile(ctx, conn, args[0], flags)
+		}),
 	}
 	c.Flags().
 		StringVar(
@@ -49,16 +47,12 @@ func (e *environment) importCommand() *cobra.Command {
 				"format of FILE, if it is not detected correctly: jsonl (a Holdfast export), csv (a table or workbook with one record per row) or servicenow-log (an incident event log)",
 			)),
 		)
-	c.Flags().StringVar(
-		&flags.kind, "kind", "",
-		e.text(i18n.T(
-			"command.importKindFlag", "record type of the rows, if the headings do not show it: incident, problem, service, person…",
-		)),
-	)
-	c.Flags().StringVar(
-		&flags.mapping, "mapping", "",
-		e.text(i18n.T("command.importMappingFlag", "mapping file (default: the mapping that Holdfast suggests)")),
-	)
+	e.stringFlag(c, &flags.kind, "kind", i18n.T(
+		"command.importKindFlag", "record type of the rows, if the headings do not show it: incident, problem, service, person…",
+	))
+	e.stringFlag(c, &flags.mapping, "mapping", i18n.T(
+		"command.importMappingFlag", "mapping file (default: the mapping that Holdfast suggests)",
+	))
 	c.Flags().StringToStringVar(
 		&flags.answers, "answer", nil,
 		e.text(i18n.T("command.importAnswerFlag", "answer to a question from the dry run, such as dates=day-first or zone=Europe/Berlin")),
@@ -71,7 +65,7 @@ func (e *environment) importCommand() *cobra.Command {
 		&flags.words, "word", nil,
 		e.text(i18n.T("command.importWordFlag", "map a value in the file to a field's choice, such as status:parked=on_hold")),
 	)
-	c.Flags().BoolVar(&flags.dryRun, "dry-run", false, e.text(i18n.T("command.dryRunFlag", "preview the import without changing anything")))
+	e.boolFlag(c, &flags.dryRun, "dry-run", i18n.T("command.dryRunFlag", "preview the import without changing anything"))
 	return c
 }
 
@@ -206,29 +200,18 @@ func uploadImport(ctx context.Context, conn *client, path string, flags importFl
 	if err := conn.call(ctx, http.MethodPost, "/imports", request, &x); err != nil {
 		return x, err
 	}
-	chunk, sizes := make([]byte, chunkBytes), printer{locale: line.locale}
-	for number := 0; ; number++ {
-		n, err := io.ReadFull(file, chunk)
-		if n > 0 {
-			chunkPath := fmt.Sprintf("/imports/%s/chunks/%d", x.ID, number)
-			if err := conn.call(ctx, http.MethodPut, chunkPath, map[string][]byte{"data": chunk[:n]}, nil); err != nil {
-				return x, err
-			}
-		}
-		if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
-			return x, nil
-		}
-		line.show(
-			time.Now(),
-			i18n.T(
+	sizes := printer{locale: line.locale}
+	readErr, err := sendChunks(file, func(number int, data []byte) error {
+		err := conn.call(ctx, http.MethodPut, fmt.Sprintf("/imports/%s/chunks/%d", x.ID, number), map[string][]byte{"data": data}, nil)
+		if err == nil && len(data) == chunkBytes {
+			line.show(time.Now(), i18n.T(
 				"command.uploadProgress", "Reading {{.file}}: {{.done}} of {{.total}}", "file", request.Name, "done",
 				sizes.size(int64(number)*chunkBytes), "total", sizes.size(info.Size()),
-			),
-		)
-		if err != nil {
-			return x, err
+			))
 		}
-	}
+		return err
+	})
+	return x, cmp.Or(err, readErr)
 }
 
 // pollInterval is how often a job's progress is requested.
@@ -402,11 +385,9 @@ func (e *environment) exportCommand() *cobra.Command {
 		Use:   "export FILE",
 		Short: e.text(i18n.T("command.exportShort", "Export all records and attachments as JSON Lines (- for standard output)")),
 		Args:  oneArg,
-		RunE: func(c *cobra.Command, args []string) error {
-			return e.withClient(c.Context(), func(conn *client) error {
-				return e.saveResponse(c.Context(), conn, fmt.Sprintf("/exports?files=%t", files), args[0], e.exportCopier(args[0]))
-			})
-		},
+		RunE: e.connected(func(ctx context.Context, conn *client, args []string) error {
+			return e.saveResponse(ctx, conn, fmt.Sprintf("/exports?files=%t", files), args[0], e.exportCopier(args[0]))
+		}),
 	}
 	c.Flags().BoolVar(
 		&files, "files", true,

@@ -78,6 +78,10 @@ func openError(path string, err error) error {
 			),
 		)
 	}
+	return unreadableFileError(err, op, path)
+}
+
+func unreadableFileError(err error, op, path string) error {
 	return fault.Wrap(err, fault.NotFound, op, i18n.T("command.unreadableFile", "The file {{.path}} cannot be read.", "path", path))
 }
 

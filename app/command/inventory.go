@@ -32,16 +32,14 @@ func inventoryCommand(e *environment) *cobra.Command {
 	c.Flags().StringVarP(&flags.output, "output", "o", "", e.text(i18n.T(
 		"command.inventoryOutputFlag", "write the inventory to this file, or into this folder under the computer's name",
 	)))
-	c.Flags().BoolVar(&flags.local, "import", false, e.text(i18n.T(
-		"command.inventoryImportFlag", "import the inventory into the site on this device",
-	)))
-	c.Flags().BoolVar(&flags.dryRun, "dry-run", false, e.text(i18n.T("command.dryRunFlag", "preview the import without changing anything")))
-	c.Flags().StringVar(&flags.gateway, "gateway", "", e.text(i18n.T(
+	e.boolFlag(c, &flags.local, "import", i18n.T("command.inventoryImportFlag", "import the inventory into the site on this device"))
+	e.boolFlag(c, &flags.dryRun, "dry-run", i18n.T("command.dryRunFlag", "preview the import without changing anything"))
+	e.stringFlag(c, &flags.gateway, "gateway", i18n.T(
 		"command.inventoryGatewayFlag", "send the inventory to this URL, which a node prints for inventory agents",
-	)))
-	c.Flags().StringVar(&flags.authority, "ca", "", e.text(i18n.T(
+	))
+	e.stringFlag(c, &flags.authority, "ca", i18n.T(
 		"command.inventoryAuthorityFlag", "PEM file with the certificate to trust for the gateway (default: the system's certificates)",
-	)))
+	))
 	return c
 }
 

@@ -1,6 +1,7 @@
 package command
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"strings"
@@ -95,4 +96,9 @@ func newSpaceLabels(ctx context.Context, conn *client) spaceLabels {
 		}
 		return site.SpaceLabel(space, team.Title)
 	}
+}
+
+// displayNumber returns a record's number, or its provisional number if it has none yet.
+func displayNumber(number *string, provisional string) string {
+	return *cmp.Or(number, &provisional)
 }

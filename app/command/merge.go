@@ -28,10 +28,8 @@ func (e *environment) mergeCommand() *cobra.Command {
 			return e.withClient(c.Context(), func(conn *client) error { return e.merge(c.Context(), conn, args, into) })
 		},
 	}
-	c.Flags().StringVar(&into, "into", "", e.text(i18n.T("command.mergeIntoFlag", "ticket to merge into")))
-	c.Flags().BoolVar(
-		&undo, "undo", false, e.text(i18n.T("command.mergeUndoFlag", "separate the tickets from the ticket that they were merged into")),
-	)
+	e.stringFlag(c, &into, "into", i18n.T("command.mergeIntoFlag", "ticket to merge into"))
+	e.boolFlag(c, &undo, "undo", i18n.T("command.mergeUndoFlag", "separate the tickets from the ticket that they were merged into"))
 	return c
 }
 

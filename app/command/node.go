@@ -59,43 +59,40 @@ func addNodeFlags(e *environment, c *cobra.Command) *nodeOptions {
 		&o.listen, "listen", cluster.DefaultListen,
 		e.text(i18n.T("command.peerAddressFlag", "address on which to listen for other devices")),
 	)
-	addAdvertiseFlag(e.locale(), c, &o.advertise)
-	addNoMDNSFlag(e.locale(), c, &o.noMDNS)
-	addGatewayFlags(e.locale(), c, &o.gateway)
+	addAdvertiseFlag(e, c, &o.advertise)
+	addNoMDNSFlag(e, c, &o.noMDNS)
+	addGatewayFlags(e, c, &o.gateway)
 	c.Flags().StringVar(
 		&o.console, "console", "127.0.0.1:0", e.text(i18n.T("command.consoleFlag", "local address for the interface and scripts")),
 	)
-	c.Flags().BoolVar(&o.bootstrap, "bootstrap", false, e.text(i18n.T("command.bootstrapFlag", "create a new cluster with this node")))
-	c.Flags().StringVar(&o.site.Name, "cluster", "", e.text(i18n.T("command.nodeClusterFlag", "with --bootstrap: cluster name")))
-	c.Flags().StringVar(&o.site.Code, "site", "", e.text(i18n.T("command.nodeSiteFlag", "with --bootstrap: site code of the node")))
+	e.boolFlag(c, &o.bootstrap, "bootstrap", i18n.T("command.bootstrapFlag", "create a new cluster with this node"))
+	e.stringFlag(c, &o.site.Name, "cluster", i18n.T("command.nodeClusterFlag", "with --bootstrap: cluster name"))
+	e.stringFlag(c, &o.site.Code, "site", i18n.T("command.nodeSiteFlag", "with --bootstrap: site code of the node"))
 	addLanguageFlag(
-		e.locale(), c, &o.site.Language,
+		e, c, &o.site.Language,
 		i18n.T(
 			"command.nodeLanguageFlag", "with --bootstrap: language of the cluster's configuration: {{.languages}}", "languages",
 			languageChoices(),
 		),
 	)
-	addZoneFlags(e.locale(), c, &o.site.Zone, &o.site.BerlinCalendar)
-	c.Flags().StringVar(&o.invite, "join", "", e.text(i18n.T("command.nodeJoinFlag", "invitation with which to join a cluster")))
-	addDeviceNameFlag(e.locale(), c, &o.site.Device)
-	addEncryptFlag(e.locale(), c, &o.site.Encrypt)
-	addRecoveryKeyFileFlag(e.locale(), c, &o.keyFile)
-	c.Flags().StringVar(
-		&o.ready, "ready", "",
-		e.text(i18n.T(
-			"command.readyFlag", "JSON file to write once Holdfast is ready, with the keys {{.keys}}", "keys", "url, token, pid, address",
-		)),
-	)
-	c.Flags().StringVar(&o.settings, "settings", "", e.text(i18n.T("daemon.settingsFlag", "YAML file with values for the other flags")))
-	c.Flags().BoolVar(&o.unattended, daemon.UnattendedFlag, false, e.text(i18n.T(
+	addZoneFlags(e, c, &o.site.Zone, &o.site.BerlinCalendar)
+	e.stringFlag(c, &o.invite, "join", i18n.T("command.nodeJoinFlag", "invitation with which to join a cluster"))
+	addDeviceNameFlag(e, c, &o.site.Device)
+	addEncryptFlag(e, c, &o.site.Encrypt)
+	addRecoveryKeyFileFlag(e, c, &o.keyFile)
+	e.stringFlag(c, &o.ready, "ready", i18n.T(
+		"command.readyFlag", "JSON file to write once Holdfast is ready, with the keys {{.keys}}", "keys", "url, token, pid, address",
+	))
+	e.stringFlag(c, &o.settings, "settings", i18n.T("daemon.settingsFlag", "YAML file with values for the other flags"))
+	e.boolFlag(c, &o.unattended, daemon.UnattendedFlag, i18n.T(
 		"daemon.unattendedFlag", "run as a service: use its data folder by default, and keep secrets out of the output",
-	)))
-	c.Flags().StringVar(&o.joinFile, "join-file", "", e.text(i18n.T(
+	))
+	e.stringFlag(c, &o.joinFile, "join-file", i18n.T(
 		"daemon.joinFileFlag", "file with the invitation with which to join a cluster; a new node waits until it exists",
-	)))
-	c.Flags().StringSliceVar(&o.inviteFiles, "invite-files", nil, e.text(i18n.T(
+	))
+	e.listFlag(c, &o.inviteFiles, "invite-files", i18n.T(
 		"daemon.inviteFilesFlag", "with --bootstrap: files to create, each with an invitation for one more node",
-	)))
+	))
 	return o
 }
 

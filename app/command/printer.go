@@ -1,10 +1,13 @@
 package command
 
 import (
+	"context"
+	"encoding/json"
 	"fmt"
 	"io"
 	"strings"
 	"text/tabwriter"
+	"time"
 
 	"holdfast/backend/core/i18n"
 )
@@ -78,4 +81,41 @@ func withSubject(subject string, message i18n.Text) i18n.Text {
 // warn prints a line that is marked as a warning.
 func (p printer) warn(warning i18n.Text) {
 	p.println(i18n.T("command.warning", "Warning: {{.warning}}", "warning", warning))
+}
+
+// print writes value as JSON if --json is set, and calls text otherwise.
+func (e *environment) print(value any, text func(w printer)) error {
+	if !e.asJSON {
+		text(e.stdout())
+		return nil
+	}
+	out := json.NewEncoder(e.Stdout)
+	out.SetIndent("", "  ")
+	return out.Encode(value)
+}
+
+// printResponse makes an API request and prints its response.
+func printResponse[T any](ctx context.Context, e *environment, conn *client, method, path string, in any, text func(printer, T)) error {
+	var response T
+	if err := conn.call(ctx, method, path, in, &response); err != nil {
+		return err
+	}
+	return e.print(response, func(w printer) { text(w, response) })
+}
+
+// printInZone prints a value whose text has times in the site's zone.
+func (e *environment) printInZone(ctx context.Context, conn *client, value any, text func(printer, *time.Location)) error {
+	zone, err := conn.zone(ctx)
+	if err != nil {
+		return err
+	}
+	return e.print(value, func(w printer) { text(w, zone) })
+}
+
+// printFindings prints the result of a check. If the check failed, the command exits with ExitFindings.
+func (e *environment) printFindings(value any, failed bool, text func(printer)) error {
+	if err := e.print(value, text); err != nil || !failed {
+		return err
+	}
+	return errFindings
 }

@@ -1,7 +1,6 @@
 package command
 
 import (
-	"cmp"
 	"context"
 	"encoding/csv"
 	"fmt"
@@ -58,8 +57,8 @@ func (e *environment) listCommand() *cobra.Command {
 		&flags.filters, "filter", nil,
 		e.text(i18n.T("command.filterFlag", "filter as field:value, such as status:open, assignee:me or team:Network; can be repeated")),
 	)
-	c.Flags().StringSliceVar(&flags.columns, "columns", nil, e.text(i18n.T("command.columnsFlag", "fields to print, separated by commas")))
-	c.Flags().StringVar(&flags.text, "search", "", e.text(i18n.T("command.searchFlag", "only list records that match this search")))
+	e.listFlag(c, &flags.columns, "columns", i18n.T("command.columnsFlag", "fields to print, separated by commas"))
+	e.stringFlag(c, &flags.text, "search", i18n.T("command.searchFlag", "only list records that match this search"))
 	c.Flags().StringVar(
 		&flags.sort, "sort", "-changedAt", e.text(i18n.T("command.sortFlag", "field to sort by; prefix it with - for descending order")),
 	)
@@ -67,7 +66,7 @@ func (e *environment) listCommand() *cobra.Command {
 		&flags.limit, "limit", 0,
 		e.text(i18n.T("command.limitFlag", "maximum number of records, or 0 for all (default: 50; all with --csv or --json)")),
 	)
-	c.Flags().BoolVar(&e.asCSV, "csv", false, e.text(i18n.T("command.csvFlag", "print CSV")))
+	e.boolFlag(c, &e.asCSV, "csv", i18n.T("command.csvFlag", "print CSV"))
 	return c
 }
 
@@ -286,23 +285,17 @@ func (e *environment) showCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "show NUMBER", Short: e.text(i18n.T("command.showShort", "Show a record with all its fields")), Args: oneArg,
 		Example: "  holdfast show INC-LYO-00042\n  holdfast show 42",
-		RunE: func(c *cobra.Command, args []string) error {
-			return e.withClient(c.Context(), func(conn *client) error {
-				found, err := findRecord(c.Context(), conn, args[0], "")
-				if err != nil {
-					return err
-				}
-				links, err := fetchLinks(c.Context(), conn, found.ID)
-				if err != nil {
-					return err
-				}
-				zone, err := conn.zone(c.Context())
-				if err != nil {
-					return err
-				}
-				return e.print(found, func(w printer) { writeRecord(w, found, links, zone) })
-			})
-		},
+		RunE: e.connected(func(ctx context.Context, conn *client, args []string) error {
+			found, err := findRecord(ctx, conn, args[0], "")
+			if err != nil {
+				return err
+			}
+			links, err := fetchLinks(ctx, conn, found.ID)
+			if err != nil {
+				return err
+			}
+			return e.printInZone(ctx, conn, found, func(w printer, zone *time.Location) { writeRecord(w, found, links, zone) })
+		}),
 	}
 }
 
@@ -352,10 +345,7 @@ func fetchLinks(ctx context.Context, conn *client, id string) ([]site.LinkView, 
 // writeRecord prints a record's number and title, its non-empty fields, links, possible duplicates, conversation and allowed
 // transitions.
 func writeRecord(w printer, found *site.RecordDetail, links []site.LinkView, zone *time.Location) {
-	number := found.Provisional
-	if found.Number != nil {
-		number = *found.Number
-	}
+	number := displayNumber(found.Number, found.Provisional)
 	fmt.Fprintln(w, strings.TrimSpace(number+"  "+found.Title))
 	out := w.table()
 	opened := formatMinute(&found.CreatedAt, w.locale, zone)
@@ -400,13 +390,8 @@ func writeRecord(w printer, found *site.RecordDetail, links []site.LinkView, zon
 		fmt.Fprintf(out, "  %s\t%s\n", w.locale.Term(field.Label), strings.ReplaceAll(words, "\n", "\n  \t"))
 	}
 	for _, link := range links {
-		fmt.Fprintf(
-			out,
-			"  %s\t%s %s\n",
-			w.text(i18n.T("command.recordLinks", "Links")),
-			w.locale.Term(link.Label),
-			strings.TrimSpace(cmp.Or(link.Record.Number, link.Record.Provisional)+" "+link.Record.Title),
-		)
+		label := w.text(i18n.T("command.recordLinks", "Links"))
+		fmt.Fprintf(out, "  %s\t%s %s\n", label, w.locale.Term(link.Label), numberAndTitle(link.Record))
 	}
 	for _, other := range found.DuplicateOf {
 		fmt.Fprintf(

@@ -61,40 +61,31 @@ func (e *environment) recoverCommand() *cobra.Command {
 			return e.print(done, func(w printer) { printRecovered(w, &done, numberGap) })
 		},
 	}
-	c.Flags().StringVar(
-		&key, "recovery-key", "",
-		e.text(i18n.T(
-			"command.recoverKeyFlag", "the cluster's recovery key, or a file that contains it (or set {{.variable}})", "variable",
-			recoveryKeyVariable,
-		)),
-	)
-	c.Flags().BoolVar(
-		&incomplete, "incomplete", false,
-		e.text(i18n.T(
-			"command.incompleteFlag",
-			"continue even if this folder was damaged or lacks restricted records, so that other devices may have more",
-		)),
-	)
-	addAnywayFlag(e.locale(), c, &anyway)
-	addNumberGapFlag(e.locale(), c, &numberGap)
+	e.stringFlag(c, &key, "recovery-key", i18n.T(
+		"command.recoverKeyFlag", "the cluster's recovery key, or a file that contains it (or set {{.variable}})",
+		"variable", recoveryKeyVariable,
+	))
+	e.boolFlag(c, &incomplete, "incomplete", i18n.T(
+		"command.incompleteFlag",
+		"continue even if this folder was damaged or lacks restricted records, so that other devices may have more",
+	))
+	addAnywayFlag(e, c, &anyway)
+	addNumberGapFlag(e, c, &numberGap)
 	return c
 }
 
 // addNumberGapFlag defines --number-gap, which keeps a recovered cluster from issuing the lost cluster's numbers again.
-func addNumberGapFlag(locale i18n.Locale, c *cobra.Command, gap *uint32) {
-	c.Flags().Uint32Var(gap, "number-gap", cluster.DefaultNumberGap, locale.Text(i18n.T(
+func addNumberGapFlag(e *environment, c *cobra.Command, gap *uint32) {
+	c.Flags().Uint32Var(gap, "number-gap", cluster.DefaultNumberGap, e.text(i18n.T(
 		"command.numberGapFlag", "how many numbers to skip for each record type and site, because the lost nodes may have issued them",
 	)))
 }
 
 // addAnywayFlag defines --anyway, which lets a recovery continue although other nodes answer.
-func addAnywayFlag(locale i18n.Locale, c *cobra.Command, anyway *bool) {
-	c.Flags().BoolVar(
-		anyway, "anyway", false,
-		locale.Text(i18n.T(
-			"command.anywayFlag", "continue even if other nodes respond; they step down as soon as they connect to this one",
-		)),
-	)
+func addAnywayFlag(e *environment, c *cobra.Command, anyway *bool) {
+	e.boolFlag(c, anyway, "anyway", i18n.T(
+		"command.anywayFlag", "continue even if other nodes respond; they step down as soon as they connect to this one",
+	))
 }
 
 // rejoinCommand builds "holdfast rejoin", with which a damaged or left-behind node hands over its edits, sets its data aside and joins
@@ -142,7 +133,7 @@ func (e *environment) rejoinCommand() *cobra.Command {
 			"command.rejoinListenFlag", "address on which to listen for other devices; if omitted, the node keeps its previous address",
 		)),
 	)
-	addAdvertiseFlag(e.locale(), c, &advertise)
+	addAdvertiseFlag(e, c, &advertise)
 	return c
 }
 
@@ -238,20 +229,19 @@ func (e *environment) recoveryKeyCommand() *cobra.Command {
 			"command.recoveryKeyLong",
 			"Create a new key for recovering the cluster after losing a majority of its nodes. The previous key stops working. Run this command on a node.",
 		)),
-		RunE: func(c *cobra.Command, _ []string) error {
-			return e.withWritingClient(c.Context(), func(conn *client) error { return e.makeRecoveryKey(c.Context(), conn, file) })
-		},
+		RunE: e.writing(func(ctx context.Context, conn *client, _ []string) error {
+			return e.makeRecoveryKey(ctx, conn, file)
+		}),
 	}
-	addRecoveryKeyFileFlag(e.locale(), c, &file)
+	addRecoveryKeyFileFlag(e, c, &file)
 	return c
 }
 
 // addRecoveryKeyFileFlag defines --recovery-key as the file to which a new recovery key is written instead of being printed.
-func addRecoveryKeyFileFlag(locale i18n.Locale, c *cobra.Command, file *string) {
-	c.Flags().StringVar(
-		file, "recovery-key", "",
-		locale.Text(i18n.T("command.recoveryKeyFileFlag", "file to write the cluster's recovery key to, instead of showing it")),
-	)
+func addRecoveryKeyFileFlag(e *environment, c *cobra.Command, file *string) {
+	e.stringFlag(c, file, "recovery-key", i18n.T(
+		"command.recoveryKeyFileFlag", "file to write the cluster's recovery key to, instead of showing it",
+	))
 }
 
 // makeRecoveryKey creates a new recovery key for the cluster, which invalidates the previous one. It writes the key to a new

@@ -36,13 +36,8 @@ func (e *environment) redactCommand() *cobra.Command {
 				return usageError{i18n.T("command.redactUnconfirmed", "Erasing cannot be undone. Add --for-good to confirm.")}
 			}
 			return e.withWritingClient(c.Context(), func(conn *client) error {
-				var view site.RecordView
-				if err := conn.call(
-					c.Context(), http.MethodPost, "/records/"+url.PathEscape(args[0])+"/remove", request, &view,
-				); err != nil {
-					return err
-				}
-				return e.print(view, func(w printer) {
+				path := "/records/" + url.PathEscape(args[0]) + "/remove"
+				return printResponse(c.Context(), e, conn, http.MethodPost, path, request, func(w printer, _ site.RecordView) {
 					w.println(i18n.T(
 						"command.redacted",
 						"The content is erased once the edit is committed, and then on every device that syncs. Earlier bundles, backups and exports still contain it.",
@@ -51,14 +46,11 @@ func (e *environment) redactCommand() *cobra.Command {
 			})
 		},
 	}
-	c.Flags().StringVar(
-		&request.Field, "field", "",
-		e.text(i18n.T("command.redactFieldFlag", "name of the field: title, description, notes, attachments…")),
-	)
-	c.Flags().StringVar(&request.Item, "item", "", e.text(i18n.T("command.redactItemFlag", "ID of the entry, if the field is a list")))
-	c.Flags().StringVar(&request.Why, "why", "", e.text(i18n.T("command.redactWhyFlag", "reason for erasing the content (required)")))
-	c.Flags().BoolVar(
-		&confirmed, "for-good", false, e.text(i18n.T("command.redactConfirmFlag", "confirm that the content is erased permanently")),
-	)
+	e.stringFlag(c, &request.Field, "field", i18n.T(
+		"command.redactFieldFlag", "name of the field: title, description, notes, attachments…",
+	))
+	e.stringFlag(c, &request.Item, "item", i18n.T("command.redactItemFlag", "ID of the entry, if the field is a list"))
+	e.stringFlag(c, &request.Why, "why", i18n.T("command.redactWhyFlag", "reason for erasing the content (required)"))
+	e.boolFlag(c, &confirmed, "for-good", i18n.T("command.redactConfirmFlag", "confirm that the content is erased permanently"))
 	return c
 }

@@ -52,11 +52,10 @@ func (e *environment) removeDataCommand() *cobra.Command {
 			return e.print(planned, planned.print)
 		},
 	}
-	c.Flags().BoolVar(&yes, "yes", false, e.text(i18n.T("command.removeDataYesFlag", "delete the data permanently")))
-	c.Flags().BoolVar(
-		&lose, "lose-changes", false,
-		e.text(i18n.T("command.removeDataLoseFlag", "with --yes: delete even if some data may not be on other devices")),
-	)
+	e.boolFlag(c, &yes, "yes", i18n.T("command.removeDataYesFlag", "delete the data permanently"))
+	e.boolFlag(c, &lose, "lose-changes", i18n.T(
+		"command.removeDataLoseFlag", "with --yes: delete even if some data may not be on other devices",
+	))
 	return c
 }
 

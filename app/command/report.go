@@ -118,20 +118,17 @@ func (e *environment) reportCommand() *cobra.Command {
 	c.Flags().StringArrayVar(&where, "where", nil, e.text(i18n.T(
 		"command.reportWhereFlag", "filter as FIELD=VALUE or FIELD!=VALUE; can be repeated",
 	)))
-	c.Flags().BoolVar(&compare, "compare", false, e.text(i18n.T("command.reportCompareFlag", "compare each row with the previous period")))
-	c.Flags().BoolVar(&earlier, "earlier", false, e.text(i18n.T(
+	e.boolFlag(c, &compare, "compare", i18n.T("command.reportCompareFlag", "compare each row with the previous period"))
+	e.boolFlag(c, &earlier, "earlier", i18n.T(
 		"command.reportEarlierFlag", "with --explain and --compare: list the records of the previous period",
-	)))
-	c.Flags().BoolVar(&fields, "fields", false, e.text(i18n.T("command.reportFieldsFlag", "list the fields that the report can use")))
-	c.Flags().BoolVar(
-		&explain, "explain", false, e.text(i18n.T("command.reportExplainFlag", "add the metric's definition and the underlying records")),
-	)
-	c.Flags().BoolVar(&e.asCSV, "csv", false,
-		e.text(i18n.T(
-			"command.reportCSVFlag",
-			"print CSV: the rows, the total if there are none, or the records with --explain; filters and warnings go to standard error",
-		)))
-	c.Flags().StringVar(&file, "out", "", e.text(i18n.T("command.reportOutFlag", "write a .pdf, .xlsx or .csv file")))
+	))
+	e.boolFlag(c, &fields, "fields", i18n.T("command.reportFieldsFlag", "list the fields that the report can use"))
+	e.boolFlag(c, &explain, "explain", i18n.T("command.reportExplainFlag", "add the metric's definition and the underlying records"))
+	e.boolFlag(c, &e.asCSV, "csv", i18n.T(
+		"command.reportCSVFlag",
+		"print CSV: the rows, the total if there are none, or the records with --explain; filters and warnings go to standard error",
+	))
+	e.stringFlag(c, &file, "out", i18n.T("command.reportOutFlag", "write a .pdf, .xlsx or .csv file"))
 	return c
 }
 

@@ -22,11 +22,7 @@ import (
 
 // printMetricList fetches the available metrics and prints the name and definition of each.
 func (e *environment) printMetricList(ctx context.Context, conn *client, path string) error {
-	var list reportingservice.MetricList
-	if err := conn.call(ctx, http.MethodGet, path, nil, &list); err != nil {
-		return err
-	}
-	return e.print(list, func(w printer) {
+	return printResponse(ctx, e, conn, http.MethodGet, path, nil, func(w printer, list reportingservice.MetricList) {
 		for _, entry := range list.Figures {
 			fmt.Fprintf(w, "%-20s %s\n", entry.Name, entry.Definition)
 		}
@@ -43,11 +39,7 @@ func (e *environment) printMetricList(ctx context.Context, conn *client, path st
 
 // printReportFields fetches the fields of a report and prints the name, type and label of each.
 func printReportFields(ctx context.Context, e *environment, conn *client, path string) error {
-	var list reportingservice.ReportFields
-	if err := conn.call(ctx, http.MethodGet, path, nil, &list); err != nil {
-		return err
-	}
-	return e.print(list, func(w printer) {
+	return printResponse(ctx, e, conn, http.MethodGet, path, nil, func(w printer, list reportingservice.ReportFields) {
 		table := w.table()
 		defer table.Flush()
 		for _, field := range list.Fields {

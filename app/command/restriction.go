@@ -19,10 +19,7 @@ func (r *restrictedRecord) Error() string { return "the record " + r.placeholder
 // printPlaceholder confirms an edit whose record the user cannot open, because they or another user of the computer are not in the
 // team to which it is restricted. A confirmation, if not empty, comes first.
 func printPlaceholder(e *environment, placeholder *site.RecordView, confirmation i18n.Text) error {
-	number := placeholder.Provisional
-	if placeholder.Number != nil {
-		number = *placeholder.Number
-	}
+	number := displayNumber(placeholder.Number, placeholder.Provisional)
 	return e.print(placeholder, func(w printer) {
 		if !confirmation.IsZero() {
 			w.println(confirmation)

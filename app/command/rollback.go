@@ -81,10 +81,8 @@ func (e *environment) rollbackCommand() *cobra.Command {
 			})
 		},
 	}
-	c.Flags().BoolVar(&node, "node", false, e.text(i18n.T("command.rollbackNodeFlag", "roll back even if this device is a node")))
-	c.Flags().BoolVar(
-		&lose, "lose-changes", false, e.text(i18n.T("command.rollbackLoseFlag", "roll back even if some edits are not synced yet")),
-	)
+	e.boolFlag(c, &node, "node", i18n.T("command.rollbackNodeFlag", "roll back even if this device is a node"))
+	e.boolFlag(c, &lose, "lose-changes", i18n.T("command.rollbackLoseFlag", "roll back even if some edits are not synced yet"))
 	return c
 }
 

@@ -4,7 +4,6 @@ package command
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -196,8 +195,8 @@ func (e *environment) rootCommand() *cobra.Command {
 			return e.openWindow(c.Context(), options)
 		},
 	}
-	root.Flags().StringVar(&ready, "ready", "", e.text(i18n.T("command.windowReadyFlag", "file to write once the first screen is shown")))
-	addAckFlags(e.locale(), root, &ack)
+	e.stringFlag(root, &ready, "ready", i18n.T("command.windowReadyFlag", "file to write once the first screen is shown"))
+	addAckFlags(e, root, &ack)
 	root.PersistentFlags().StringVar(&e.data, "data", defaultDataFolder(), e.text(i18n.T("command.dataFlag", "data folder")))
 	root.PersistentFlags().
 		StringVar(
@@ -321,15 +320,4 @@ func (e *environment) open(ctx context.Context, o openOptions) (*program.Program
 		e.stderr().println(recoveryCodeOnlyNotice)
 	}
 	return p, err
-}
-
-// print writes value as JSON if --json is set, and calls text otherwise.
-func (e *environment) print(value any, text func(w printer)) error {
-	if !e.asJSON {
-		text(e.stdout())
-		return nil
-	}
-	out := json.NewEncoder(e.Stdout)
-	out.SetIndent("", "  ")
-	return out.Encode(value)
 }

@@ -19,12 +19,7 @@ func (e *environment) runbookCommand() *cobra.Command {
 		Long: e.text(i18n.T(
 			"command.runbookLong", "Show step-by-step instructions for an emergency. Without PAGE, an overview helps you choose a runbook.",
 		)),
-		Args: func(c *cobra.Command, args []string) error {
-			if len(args) > 1 {
-				return usageError{unexpectedArgumentMessage(c, args[1])}
-			}
-			return nil
-		},
+		Args: atMostOneArg,
 		RunE: func(_ *cobra.Command, args []string) error {
 			name := docs.Overview
 			if len(args) > 0 {

@@ -2,6 +2,7 @@ package command
 
 import (
 	"cmp"
+	"context"
 	"encoding/json"
 	"net/http"
 
@@ -19,7 +20,7 @@ import (
 func serviceCommand(e *environment) *cobra.Command {
 	c := &cobra.Command{
 		Use: "service", Short: e.text(i18n.T("daemon.short", "Manage the node that runs as a service on this computer")), Args: noArgs,
-		RunE: func(c *cobra.Command, _ []string) error { return c.Help() },
+		RunE: showHelp,
 	}
 	c.AddCommand(
 		serviceInstallCommand(e), serviceUninstallCommand(e), serviceCheckCommand(e), serviceStatusCommand(e), serviceSecretsCommand(e),
@@ -83,7 +84,7 @@ func serviceCheckCommand(e *environment) *cobra.Command {
 			})
 		},
 	}
-	c.Flags().StringVar(&file, "settings", "", e.text(i18n.T("daemon.checkFlag", "settings file to check instead of the service's")))
+	e.stringFlag(c, &file, "settings", i18n.T("daemon.checkFlag", "settings file to check instead of the service's"))
 	return c
 }
 
@@ -125,9 +126,9 @@ func serviceStatusCommand(e *environment) *cobra.Command {
 			return e.print(map[string]any{"pid": info.PID, "address": info.Address}, func(w printer) { w.println(readyAt(info.Address)) })
 		},
 	}
-	c.Flags().BoolVar(&urls, "urls", false, e.text(i18n.T(
+	e.boolFlag(c, &urls, "urls", i18n.T(
 		"daemon.urlsFlag", "also show the URLs of the interface and the gateway, which contain access tokens",
-	)))
+	))
 	return c
 }
 
@@ -137,32 +138,24 @@ func serviceSecretsCommand(e *environment) *cobra.Command {
 	c := &cobra.Command{
 		Use: "secrets", Args: noArgs,
 		Short: e.text(i18n.T("daemon.secretsShort", "Show the recovery key and code that the service created at its first start")),
-		RunE: func(c *cobra.Command, _ []string) error {
-			return e.withClient(c.Context(), func(conn *client) error {
-				if confirm {
-					if err := conn.call(c.Context(), http.MethodPost, "/setup/secrets/written", nil, nil); err != nil {
-						return err
-					}
-				}
-				var secrets api.Secrets
-				if err := conn.call(c.Context(), http.MethodGet, "/setup/secrets", nil, &secrets); err != nil {
+		RunE: e.connected(func(ctx context.Context, conn *client, _ []string) error {
+			if confirm {
+				if err := conn.call(ctx, http.MethodPost, "/setup/secrets/written", nil, nil); err != nil {
 					return err
 				}
-				return e.print(secrets, func(w printer) {
-					if confirm && secrets == (api.Secrets{}) {
-						w.println(i18n.T(
-							"daemon.secretsDeleted", "The recovery key and code are no longer stored on this node. Keep your copy safe.",
-						))
-						return
-					}
-					printStoredSecrets(w, secrets)
-				})
+			}
+			return printResponse(ctx, e, conn, http.MethodGet, "/setup/secrets", nil, func(w printer, secrets api.Secrets) {
+				if confirm && secrets == (api.Secrets{}) {
+					w.println(i18n.T(
+						"daemon.secretsDeleted", "The recovery key and code are no longer stored on this node. Keep your copy safe.",
+					))
+					return
+				}
+				printStoredSecrets(w, secrets)
 			})
-		},
+		}),
 	}
-	c.Flags().BoolVar(&confirm, "delete", false, e.text(i18n.T(
-		"daemon.deleteFlag", "delete them from this node, once you have written them down",
-	)))
+	e.boolFlag(c, &confirm, "delete", i18n.T("daemon.deleteFlag", "delete them from this node, once you have written them down"))
 	return c
 }
 

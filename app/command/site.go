@@ -21,71 +21,6 @@ import (
 	"holdfast/sync/enrol"
 )
 
-// noArgs returns a usage error if a command has any positional argument.
-func noArgs(c *cobra.Command, args []string) error {
-	if len(args) > 0 {
-		return usageError{unexpectedArgumentMessage(c, args[0])}
-	}
-	return nil
-}
-
-func unexpectedArgumentMessage(c *cobra.Command, argument string) i18n.Text {
-	return i18n.T(
-		"command.unexpectedArgument", "Unexpected argument “{{.argument}}” for “{{.command}}”.", "command", c.CommandPath(), "argument",
-		argument,
-	)
-}
-
-// oneArg returns a usage error unless a command has exactly one positional argument.
-func oneArg(c *cobra.Command, args []string) error {
-	if len(args) > 1 {
-		return usageError{unexpectedArgumentMessage(c, args[1])}
-	}
-	return atLeastOneArg(c, args)
-}
-
-// atLeastOneArg returns a usage error if a command has no positional argument.
-func atLeastOneArg(c *cobra.Command, args []string) error {
-	if len(args) == 0 {
-		return usageError{i18n.T("command.missingArgument", "An argument is missing. Usage: {{.syntax}}", "syntax", commandSyntax(c))}
-	}
-	return nil
-}
-
-// requireFlags returns a usage error if any value is empty. values maps flag names, without the dashes, to what the user gave.
-func requireFlags(values map[string]string) error {
-	for name, value := range values {
-		if value == "" {
-			return usageError{i18n.T("command.flagRequired", "--{{.flag}} is required.", "flag", name)}
-		}
-	}
-	return nil
-}
-
-// withClient runs act with a client for the data folder, which must hold a site.
-func (e *environment) withClient(ctx context.Context, act func(*client) error) error {
-	return e.runWithClient(ctx, false, act)
-}
-
-// withSetupClient calls act with an API client for the data folder. Unlike withClient, it accepts a new folder, as needed by commands that
-// create or join a site.
-func (e *environment) withSetupClient(ctx context.Context, act func(*client) error) error {
-	return e.runWithClient(ctx, true, act)
-}
-
-// runWithClient connects to the data folder, runs act and closes the client. allowNew permits a folder without a site.
-func (e *environment) runWithClient(ctx context.Context, allowNew bool, act func(*client) error) error {
-	c, err := e.connect(ctx, allowNew)
-	if err != nil {
-		return err
-	}
-	err = act(c)
-	if closeErr := c.close(); err == nil {
-		err = closeErr
-	}
-	return err
-}
-
 // initCommand builds "holdfast init", which creates a site on this device, optionally with sample data, and issues the cluster's
 // recovery key.
 func (e *environment) initCommand() *cobra.Command {
@@ -136,31 +71,22 @@ func (e *environment) initCommand() *cobra.Command {
 			})
 		},
 	}
-	c.Flags().StringVar(
-		&site, "site", "", e.text(i18n.T("command.initSiteFlag", "site code, such as LYO, which appears in ticket numbers")),
-	)
-	c.Flags().StringVar(&name, "name", "", e.text(i18n.T("command.initNameFlag", "site name")))
-	c.Flags().StringVar(&person, "person", "", e.text(i18n.T("command.initPersonFlag", "your name")))
-	addDeviceNameFlag(e.locale(), c, &device)
+	e.stringFlag(c, &site, "site", i18n.T("command.initSiteFlag", "site code, such as LYO, which appears in ticket numbers"))
+	e.stringFlag(c, &name, "name", i18n.T("command.initNameFlag", "site name"))
+	e.stringFlag(c, &person, "person", i18n.T("command.initPersonFlag", "your name"))
+	addDeviceNameFlag(e, c, &device)
 	addLanguageFlag(
-		e.locale(), c, &language,
+		e, c, &language,
 		i18n.T(
 			"command.initLanguageFlag", "language of the site's configuration, starter pack and sample data: {{.languages}}", "languages",
 			languageChoices(),
 		),
 	)
-	addZoneFlags(e.locale(), c, &zone, &berlin)
-	c.Flags().BoolVar(
-		&starter, "starter", false, e.text(i18n.T("command.starterFlag", "add the starter pack of services, teams and articles")),
-	)
-	c.Flags().
-		BoolVar(
-			&sample, "sample", false,
-			e.text(i18n.T(
-				"command.sampleFlag",
-				"add sample data to explore: people, tickets, and a problem with its workaround; includes the starter pack",
-			)),
-		)
+	addZoneFlags(e, c, &zone, &berlin)
+	e.boolFlag(c, &starter, "starter", i18n.T("command.starterFlag", "add the starter pack of services, teams and articles"))
+	e.boolFlag(c, &sample, "sample", i18n.T(
+		"command.sampleFlag", "add sample data to explore: people, tickets, and a problem with its workaround; includes the starter pack",
+	))
 	c.Flags().Uint32Var(
 		&tickets, "tickets", 0,
 		e.text(i18n.T(
@@ -171,8 +97,8 @@ func (e *environment) initCommand() *cobra.Command {
 		&seed, "seed", 0,
 		e.text(i18n.T("command.seedFlag", "with --tickets: random seed; the same seed generates the same people and tickets")),
 	)
-	addEncryptFlag(e.locale(), c, &encrypt)
-	addRecoveryKeyFileFlag(e.locale(), c, &keyFile)
+	addEncryptFlag(e, c, &encrypt)
+	addRecoveryKeyFileFlag(e, c, &keyFile)
 	return c
 }
 
@@ -244,27 +170,25 @@ func (e *environment) joinCommand() *cobra.Command {
 			})
 		},
 	}
-	c.Flags().StringVar(&person, "person", "", e.text(i18n.T("command.joinPersonFlag", "your name, if the invitation does not include it")))
-	c.Flags().BoolVar(
-		&someoneNew, "new-person", false,
-		e.text(i18n.T("command.newPersonFlag", "join as a new person, even if somebody with a similar name exists")),
-	)
-	addDeviceNameFlag(e.locale(), c, &device)
-	addEncryptFlag(e.locale(), c, &encrypt)
+	e.stringFlag(c, &person, "person", i18n.T("command.joinPersonFlag", "your name, if the invitation does not include it"))
+	e.boolFlag(c, &someoneNew, "new-person", i18n.T(
+		"command.newPersonFlag", "join as a new person, even if somebody with a similar name exists",
+	))
+	addDeviceNameFlag(e, c, &device)
+	addEncryptFlag(e, c, &encrypt)
 	return c
 }
 
 // addLanguageFlag adds --language to a command that creates a site. The default is the user's language.
-func addLanguageFlag(locale i18n.Locale, c *cobra.Command, language *string, usage i18n.Text) {
-	c.Flags().StringVar(language, "language", defaultSiteLanguage(locale), locale.Text(usage))
+func addLanguageFlag(e *environment, c *cobra.Command, language *string, usage i18n.Text) {
+	c.Flags().StringVar(language, "language", defaultSiteLanguage(e.locale()), e.text(usage))
 }
 
 // addDeviceNameFlag defines --device, the name under which others see this device.
-func addDeviceNameFlag(locale i18n.Locale, c *cobra.Command, name *string) {
-	c.Flags().StringVar(
-		name, "device", "",
-		locale.Text(i18n.T("command.deviceNameFlag", "name of this device, as others see it (default: the computer's name)")),
-	)
+func addDeviceNameFlag(e *environment, c *cobra.Command, name *string) {
+	e.stringFlag(c, name, "device", i18n.T(
+		"command.deviceNameFlag", "name of this device, as others see it (default: the computer's name)",
+	))
 }
 
 // readyInfo is what serve and node write into the --ready file.
@@ -300,16 +224,13 @@ func (e *environment) serveCommand() *cobra.Command {
 	c.Flags().StringVar(
 		&peers, "peers", cluster.DefaultListen, e.text(i18n.T("command.peerAddressFlag", "address on which to listen for other devices")),
 	)
-	addAdvertiseFlag(e.locale(), c, &advertise)
-	addNoMDNSFlag(e.locale(), c, &noMDNS)
-	addGatewayFlags(e.locale(), c, &gatewayOptions)
-	addAckFlags(e.locale(), c, &gatewayOptions.ack)
-	c.Flags().StringVar(
-		&ready, "ready", "",
-		e.text(i18n.T(
-			"command.readyFlag", "JSON file to write once Holdfast is ready, with the keys {{.keys}}", "keys", "url, token, pid",
-		)),
-	)
+	addAdvertiseFlag(e, c, &advertise)
+	addNoMDNSFlag(e, c, &noMDNS)
+	addGatewayFlags(e, c, &gatewayOptions)
+	addAckFlags(e, c, &gatewayOptions.ack)
+	e.stringFlag(c, &ready, "ready", i18n.T(
+		"command.readyFlag", "JSON file to write once Holdfast is ready, with the keys {{.keys}}", "keys", "url, token, pid",
+	))
 	return c
 }
 
@@ -442,18 +363,15 @@ func printAddresses(w printer, info readyInfo, url string) {
 }
 
 // addAdvertiseFlag defines --advertise, the addresses that peers are told to use instead of the listen address.
-func addAdvertiseFlag(locale i18n.Locale, c *cobra.Command, into *[]string) {
-	c.Flags().StringSliceVar(
-		into, "advertise", nil,
-		locale.Text(i18n.T(
-			"command.advertiseFlag", "host:port that other devices use to reach this one, if it differs from the listen address",
-		)),
-	)
+func addAdvertiseFlag(e *environment, c *cobra.Command, into *[]string) {
+	e.listFlag(c, into, "advertise", i18n.T(
+		"command.advertiseFlag", "host:port that other devices use to reach this one, if it differs from the listen address",
+	))
 }
 
 // addNoMDNSFlag defines --no-mdns, which overrides the device's setting for one run.
-func addNoMDNSFlag(locale i18n.Locale, c *cobra.Command, into *bool) {
-	c.Flags().BoolVar(into, "no-mdns", false, locale.Text(i18n.T(
+func addNoMDNSFlag(e *environment, c *cobra.Command, into *bool) {
+	e.boolFlag(c, into, "no-mdns", i18n.T(
 		"command.noMDNSFlag", "do not announce this device or look for others on the local network (mDNS, UDP port 5353)",
-	)))
+	))
 }

@@ -26,7 +26,7 @@ const (
 func (e *environment) slaCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use: "sla", Short: e.text(i18n.T("command.slaShort", "Calculate SLA due dates")), Args: noArgs,
-		RunE: func(c *cobra.Command, _ []string) error { return c.Help() },
+		RunE: showHelp,
 	}
 	c.AddCommand(e.explainCommand())
 	return c
@@ -58,27 +58,19 @@ func (e *environment) explainCommand() *cobra.Command {
 			return e.explain(c.Context(), flags)
 		},
 	}
-	c.Flags().StringVar(
-		&flags.config, "config", "",
-		e.text(i18n.T("command.explainConfigFlag", "folder with the configuration files, or a Holdfast data folder")),
-	)
-	c.Flags().StringVar(
-		&flags.calendar, "calendar", "",
-		e.text(i18n.T("command.explainCalendarFlag", "calendar: its file name without .yaml, or its label")),
-	)
-	c.Flags().StringVar(&flags.start, "start", "", e.text(i18n.T("command.explainStartFlag", "time at which the SLA starts")))
-	c.Flags().
-		StringVar(
-			&flags.target, "target", "",
-			e.text(i18n.T(
-				"command.explainTargetFlag",
-				"SLA target, such as 4h, 30m, 1h30m or 2d, or as in an SLA policy: \"1 working day, end of day\"",
-			)),
-		)
-	c.Flags().StringVar(
-		&flags.unit, "target-unit", "",
-		e.text(i18n.T("command.explainUnitFlag", "unit of the target: open (business hours, where a day is 24 of them) or working-days")),
-	)
+	e.stringFlag(c, &flags.config, "config", i18n.T(
+		"command.explainConfigFlag", "folder with the configuration files, or a Holdfast data folder",
+	))
+	e.stringFlag(c, &flags.calendar, "calendar", i18n.T(
+		"command.explainCalendarFlag", "calendar: its file name without .yaml, or its label",
+	))
+	e.stringFlag(c, &flags.start, "start", i18n.T("command.explainStartFlag", "time at which the SLA starts"))
+	e.stringFlag(c, &flags.target, "target", i18n.T(
+		"command.explainTargetFlag", "SLA target, such as 4h, 30m, 1h30m or 2d, or as in an SLA policy: \"1 working day, end of day\"",
+	))
+	e.stringFlag(c, &flags.unit, "target-unit", i18n.T(
+		"command.explainUnitFlag", "unit of the target: open (business hours, where a day is 24 of them) or working-days",
+	))
 	c.Flags().StringArrayVar(
 		&flags.pauses, "pause", nil,
 		e.text(i18n.T(

@@ -19,6 +19,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
+	"holdfast/backend/scheduler"
 	"holdfast/backend/service/sla"
 	"holdfast/backend/site"
 	"holdfast/sync/enrol"
@@ -151,10 +152,8 @@ func awaitInvitation(ctx context.Context, w printer, file string) (string, error
 		if first {
 			w.println(i18n.T("daemon.awaitingInvitation", "Waiting for an invitation in {{.path}}.", "path", file))
 		}
-		select {
-		case <-ctx.Done():
+		if !scheduler.Sleep(ctx, invitationPollInterval) {
 			return "", ctx.Err()
-		case <-time.After(invitationPollInterval):
 		}
 	}
 }

@@ -21,15 +21,9 @@ const opUpdate = "command.update"
 func updateCommand(e *environment) *cobra.Command {
 	c := &cobra.Command{
 		Use: "update", Args: noArgs, Short: e.text(i18n.T("update.commandShort", "List, add and install signed updates of Holdfast")),
-		RunE: func(c *cobra.Command, _ []string) error {
-			return e.withClient(c.Context(), func(conn *client) error {
-				var list updateservice.SoftwareUpdates
-				if err := conn.call(c.Context(), http.MethodGet, "/updates", nil, &list); err != nil {
-					return err
-				}
-				return e.print(list, func(w printer) { writeUpdates(w, list) })
-			})
-		},
+		RunE: e.connected(func(ctx context.Context, conn *client, _ []string) error {
+			return printResponse(ctx, e, conn, http.MethodGet, "/updates", nil, writeUpdates)
+		}),
 	}
 	c.AddCommand(
 		installUpdateCommand(e), revertUpdateCommand(e), updateKeysCommand(e), updateManifestCommand(e), addUpdateCommand(e),
@@ -91,27 +85,25 @@ func installUpdateCommand(e *environment) *cobra.Command {
 	c := &cobra.Command{
 		Use: "install", Args: noArgs,
 		Short: e.text(i18n.T("update.installShort", "Verify an update and install it, or save its package for you to install")),
-		RunE: func(c *cobra.Command, _ []string) error {
-			return e.withClient(c.Context(), func(conn *client) error {
-				found, err := findUpdates(c.Context(), conn, version)
-				if err != nil {
-					return err
-				}
-				// If none can be installed, the refusal of the highest says why.
-				chosen := found[max(0, slices.IndexFunc(found, func(u updateservice.SoftwareUpdate) bool {
-					return isInstallable(u) || anyway && u.Status == updateservice.Waiting
-				}))]
-				path := fmt.Sprintf("/updates/%s/install?anyway=%t", chosen.ID, anyway)
-				var result selfupdate.Result
-				if err := conn.call(c.Context(), http.MethodPost, path, nil, &result); err != nil {
-					return errorAbout(chosen.Version, err)
-				}
-				return printUpdateResult(e, result)
-			})
-		},
+		RunE: e.connected(func(ctx context.Context, conn *client, _ []string) error {
+			found, err := findUpdates(ctx, conn, version)
+			if err != nil {
+				return err
+			}
+			// If none can be installed, the refusal of the highest says why.
+			chosen := found[max(0, slices.IndexFunc(found, func(u updateservice.SoftwareUpdate) bool {
+				return isInstallable(u) || anyway && u.Status == updateservice.Waiting
+			}))]
+			path := fmt.Sprintf("/updates/%s/install?anyway=%t", chosen.ID, anyway)
+			var result selfupdate.Result
+			if err := conn.call(ctx, http.MethodPost, path, nil, &result); err != nil {
+				return errorAbout(chosen.Version, err)
+			}
+			return printUpdateResult(e, result)
+		}),
 	}
-	c.Flags().StringVar(&version, "version", "", e.text(i18n.T("update.installVersionFlag", "version to install instead of the highest")))
-	c.Flags().BoolVar(&anyway, "anyway", false, e.text(i18n.T("update.anywayFlag", "install even if a sync node runs an older version")))
+	e.stringFlag(c, &version, "version", i18n.T("update.installVersionFlag", "version to install instead of the highest"))
+	e.boolFlag(c, &anyway, "anyway", i18n.T("update.anywayFlag", "install even if a sync node runs an older version"))
 	return c
 }
 

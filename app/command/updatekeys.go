@@ -32,12 +32,12 @@ func updateKeysCommand(e *environment) *cobra.Command {
 			return printTrustedKeys(e)
 		},
 	}
-	c.Flags().StringVar(&trust, "trust", "", e.text(i18n.T(
+	e.stringFlag(c, &trust, "trust", i18n.T(
 		"update.trustFlag", "minisign public key, or its file, to trust; its owner can sign programs for this device",
-	)))
-	c.Flags().StringVar(&revoke, "revoke", "", e.text(i18n.T(
+	))
+	e.stringFlag(c, &revoke, "revoke", i18n.T(
 		"update.revokeFlag", "minisign public key, or its file, to stop trusting, even if it is built in",
-	)))
+	))
 	return c
 }
 

@@ -46,8 +46,8 @@ func updateManifestCommand(e *environment) *cobra.Command {
 			})
 		},
 	}
-	c.Flags().StringVar(&manifest.Version, "version", "", e.text(i18n.T("update.versionFlag", "version of the packages, such as 1.4.0")))
-	c.Flags().StringVar(&manifest.Notes, "notes", "", e.text(i18n.T("update.notesFlag", "what is new, shown before the installation")))
+	e.stringFlag(c, &manifest.Version, "version", i18n.T("update.versionFlag", "version of the packages, such as 1.4.0"))
+	e.stringFlag(c, &manifest.Notes, "notes", i18n.T("update.notesFlag", "what is new, shown before the installation"))
 	c.Flags().StringVar(&out, "out", "holdfast-update.json", e.text(i18n.T("update.outFlag", "manifest file to write")))
 	return c
 }

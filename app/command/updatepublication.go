@@ -1,9 +1,9 @@
 package command
 
 import (
+	"cmp"
 	"context"
 	"errors"
-	"io"
 	"io/fs"
 	"net/http"
 	"os"
@@ -21,8 +21,6 @@ import (
 	updateservice "holdfast/backend/itsm/update/service"
 	"holdfast/backend/site"
 )
-
-const packageChunkBytes = 256 << 10
 
 // addUpdateCommand builds "holdfast update add".
 func addUpdateCommand(e *environment) *cobra.Command {
@@ -96,21 +94,11 @@ func uploadPackage(ctx context.Context, conn *client, id, path string) error {
 		return updateFileError(err, path)
 	}
 	defer file.Close()
-	buffer := make([]byte, packageChunkBytes)
-	for offset := int64(0); ; {
-		n, err := file.Read(buffer)
-		if errors.Is(err, io.EOF) {
-			return nil
-		}
-		if err != nil {
-			return updateFileError(err, path)
-		}
-		chunk := updateapi.UpdateChunk{Offset: offset, Data: buffer[:n]}
-		if err := conn.call(ctx, http.MethodPut, "/updates/uploads/"+id, chunk, &site.Upload{}); err != nil {
-			return err
-		}
-		offset += int64(n)
-	}
+	readErr, err := sendChunks(file, func(number int, data []byte) error {
+		chunk := updateapi.UpdateChunk{Offset: int64(number) * chunkBytes, Data: data}
+		return conn.call(ctx, http.MethodPut, "/updates/uploads/"+id, chunk, &site.Upload{})
+	})
+	return cmp.Or(err, updateFileError(readErr, path))
 }
 
 // withdrawUpdateCommand builds "holdfast update withdraw".
@@ -142,10 +130,10 @@ func withdrawUpdateCommand(e *environment) *cobra.Command {
 			})
 		},
 	}
-	c.Flags().StringVar(&version, "version", "", e.text(i18n.T("update.withdrawVersionFlag", "version to withdraw")))
-	c.Flags().BoolVar(&erase, "erase-packages", false, e.text(i18n.T(
+	e.stringFlag(c, &version, "version", i18n.T("update.withdrawVersionFlag", "version to withdraw"))
+	e.boolFlag(c, &erase, "erase-packages", i18n.T(
 		"update.eraseFlag", "also erase its packages on all devices; like every erasure, this deletes their pre-upgrade copies",
-	)))
+	))
 	return c
 }
 

@@ -14,15 +14,13 @@ import (
 
 // addZoneFlags defines --zone, a new site's time zone, and --berlin-calendar, which starts the site with Berlin office hours and German
 // public holidays.
-func addZoneFlags(locale i18n.Locale, c *cobra.Command, zone *string, berlin *bool) {
-	c.Flags().StringVar(
-		zone, "zone", "",
-		locale.Text(i18n.T("command.zoneFlag", "time zone of a new site, such as Pacific/Auckland (default: this computer's)")),
-	)
-	c.Flags().BoolVar(
-		berlin, "berlin-calendar", false,
-		locale.Text(i18n.T("command.berlinFlag", "start a new site with Berlin office hours and German public holidays")),
-	)
+func addZoneFlags(e *environment, c *cobra.Command, zone *string, berlin *bool) {
+	e.stringFlag(c, zone, "zone", i18n.T(
+		"command.zoneFlag", "time zone of a new site, such as Pacific/Auckland (default: this computer's)",
+	))
+	e.boolFlag(c, berlin, "berlin-calendar", i18n.T(
+		"command.berlinFlag", "start a new site with Berlin office hours and German public holidays",
+	))
 }
 
 // zone returns the time zone in which commands show and read times: that of the site.
