@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/scheduler"
 	"holdfast/sync/enrol"
 	"holdfast/sync/generation"
 )
@@ -17,12 +18,7 @@ import (
 func (r *Replica) OpenGenerations(ctx context.Context) error {
 	var err error
 	r.recovered = make(chan struct{}, 1)
-	notify := func(generation.Lineage) {
-		select {
-		case r.recovered <- struct{}{}:
-		default:
-		}
-	}
+	notify := func(generation.Lineage) { scheduler.Signal(r.recovered) }
 	membership := r.Trust.Membership()
 	if r.Generations, err = generation.OpenHistory(r.Store, membership.Cluster.String(), r.Trust.VerifyStatement, notify); err != nil {
 		return err

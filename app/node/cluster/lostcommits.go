@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/scheduler"
 	"holdfast/backend/site"
 	"holdfast/sync/enrol"
 	"holdfast/sync/lostcommit"
@@ -138,10 +139,8 @@ func (s *Service) joinOwnGeneration(context.Context, context.Context) error {
 // has stood down and no other node can lead, so it waits until it has caught up with the desktops, begins the next generation and restarts.
 func (s *Service) succeedOwnGeneration(serviceCtx context.Context) {
 	for settled := 0; ; {
-		select {
-		case <-serviceCtx.Done():
+		if !scheduler.Sleep(serviceCtx, leaveRetryInterval) {
 			return
-		case <-time.After(leaveRetryInterval):
 		}
 		if settled++; !s.caughtUpWithPeers() {
 			settled = 0

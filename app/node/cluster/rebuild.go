@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/scheduler"
 	"holdfast/sync/enrol"
 	"holdfast/sync/node"
 )
@@ -106,12 +107,7 @@ const (
 // rebuild once the node is a voter again.
 func (s *Service) watchForDamage(ctx context.Context) {
 	wait := leaveRetryInterval // short at first, for damage that the start has found
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-time.After(wait):
-		}
+	for scheduler.Sleep(ctx, wait) {
 		if wait = healthCheckInterval; s.isRebuilding() {
 			wait = leaveRetryInterval
 		}
@@ -182,10 +178,8 @@ func retryInOrder(ctx context.Context, interval time.Duration, report func(error
 	for _, step := range steps {
 		for err := step(); err != nil; err = step() {
 			report(err)
-			select {
-			case <-ctx.Done():
+			if !scheduler.Sleep(ctx, interval) {
 				return false
-			case <-time.After(interval):
 			}
 		}
 	}
