@@ -234,38 +234,22 @@ const recentRecordsMax = 8
 func (d *Drafts) RecentRecords() ([]string, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if err := d.ensureLoaded(); err != nil {
-		return nil, err
-	}
-	return d.recentRecords(), nil
-}
-
-// recentRecords decodes the cached list of recently opened records. The caller holds mu.
-func (d *Drafts) recentRecords() []string {
-	var ids []string
-	if json.Unmarshal(d.drafts[recentRecordsKey].Value, &ids) != nil {
-		return nil // nothing was opened yet
-	}
-	return ids
+	return readValue[[]string](d, recentRecordsKey)
 }
 
 // AddRecentRecord remembers that a record was opened.
 func (d *Drafts) AddRecentRecord(id string, now time.Time) error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if err := d.ensureLoaded(); err != nil {
+	before, err := readValue[[]string](d, recentRecordsKey)
+	if err != nil {
 		return err
 	}
-	before := d.recentRecords()
 	if len(before) > 0 && before[0] == id {
 		return nil
 	}
 	ids := append([]string{id}, slices.DeleteFunc(before, func(other string) bool { return other == id })...)
-	raw, err := json.Marshal(ids[:min(len(ids), recentRecordsMax)])
-	if err != nil {
-		return err
-	}
-	return d.put(Draft{Key: recentRecordsKey, At: now, Value: raw})
+	return d.putValue(recentRecordsKey, ids[:min(len(ids), recentRecordsMax)], now)
 }
 
 // Reopen reloads the folder with the data folder's current key, or nil. With a key, unencrypted drafts are encrypted. Drafts

@@ -1,9 +1,6 @@
 package drafts
 
-import (
-	"encoding/json"
-	"time"
-)
+import "time"
 
 // Preferences are the interface settings of a person other than the device's owner, whose own are in the settings file. An empty value
 // means the default.
@@ -14,28 +11,18 @@ type Preferences struct {
 }
 
 // Preferences returns the stored preferences, which are empty if none were saved.
-func (d *Drafts) Preferences() (stored Preferences, err error) {
+func (d *Drafts) Preferences() (Preferences, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if err := d.ensureLoaded(); err != nil {
-		return Preferences{}, err
-	}
-	if json.Unmarshal(d.drafts[preferencesKey].Value, &stored) != nil {
-		return Preferences{}, nil
-	}
-	return stored, nil
+	return readValue[Preferences](d, preferencesKey)
 }
 
 // SavePreferences replaces the stored preferences.
 func (d *Drafts) SavePreferences(chosen Preferences, now time.Time) error {
-	raw, err := json.Marshal(chosen)
-	if err != nil {
-		return err
-	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if err := d.ensureLoaded(); err != nil {
 		return err
 	}
-	return d.put(Draft{Key: preferencesKey, At: now, Value: raw})
+	return d.putValue(preferencesKey, chosen, now)
 }

@@ -1,7 +1,7 @@
 package drafts
 
 import (
-	"encoding/json"
+	"cmp"
 	"time"
 )
 
@@ -18,18 +18,7 @@ func (s Secrets) IsEmpty() bool { return s == Secrets{} }
 func (d *Drafts) UnconfirmedSecrets() (Secrets, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if err := d.ensureLoaded(); err != nil {
-		return Secrets{}, err
-	}
-	return d.unconfirmedSecrets(), nil
-}
-
-// unconfirmedSecrets decodes the cached secrets, which are empty if none are stored. The caller holds mu.
-func (d *Drafts) unconfirmedSecrets() (stored Secrets) {
-	if json.Unmarshal(d.drafts[unconfirmedSecretsKey].Value, &stored) != nil {
-		return Secrets{} // there are none
-	}
-	return stored
+	return readValue[Secrets](d, unconfirmedSecretsKey)
 }
 
 // SaveUnconfirmedSecrets stores secrets until ConfirmSecrets, so that neither a reload nor a crash loses them. Each non-empty one
@@ -37,21 +26,13 @@ func (d *Drafts) unconfirmedSecrets() (stored Secrets) {
 func (d *Drafts) SaveUnconfirmedSecrets(generated Secrets, now time.Time) error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if err := d.ensureLoaded(); err != nil {
-		return err
-	}
-	stored := d.unconfirmedSecrets()
-	if generated.RecoveryKey != "" {
-		stored.RecoveryKey = generated.RecoveryKey
-	}
-	if generated.RecoveryCode != "" {
-		stored.RecoveryCode = generated.RecoveryCode
-	}
-	raw, err := json.Marshal(stored)
+	stored, err := readValue[Secrets](d, unconfirmedSecretsKey)
 	if err != nil {
 		return err
 	}
-	return d.put(Draft{Key: unconfirmedSecretsKey, At: now, Value: raw})
+	stored.RecoveryKey = cmp.Or(generated.RecoveryKey, stored.RecoveryKey)
+	stored.RecoveryCode = cmp.Or(generated.RecoveryCode, stored.RecoveryCode)
+	return d.putValue(unconfirmedSecretsKey, stored, now)
 }
 
 // ConfirmSecrets deletes the temporarily stored recovery code and recovery key, once the user has confirmed writing them down.

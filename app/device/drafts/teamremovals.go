@@ -1,7 +1,6 @@
 package drafts
 
 import (
-	"encoding/json"
 	"slices"
 	"time"
 
@@ -26,18 +25,7 @@ type TeamRemoval struct {
 func (d *Drafts) TeamRemovals() ([]TeamRemoval, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	return d.teamRemovals()
-}
-
-// teamRemovals decodes the stored notices. The caller holds mu.
-func (d *Drafts) teamRemovals() (all []TeamRemoval, err error) {
-	if err := d.ensureLoaded(); err != nil {
-		return nil, err
-	}
-	if json.Unmarshal(d.drafts[teamRemovalsKey].Value, &all) != nil {
-		return nil, nil
-	}
-	return all, nil
+	return readValue[[]TeamRemoval](d, teamRemovalsKey)
 }
 
 // AddTeamRemoval stores a notice in place of an earlier one about the same team. It keeps that one's HandedOver, because an erasure that
@@ -64,16 +52,12 @@ func (d *Drafts) DismissTeamRemoval(team uuid.UUID, now time.Time) error {
 func (d *Drafts) updateTeamRemovals(now time.Time, update func([]TeamRemoval) []TeamRemoval) error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	all, err := d.teamRemovals()
+	all, err := readValue[[]TeamRemoval](d, teamRemovalsKey)
 	if err != nil {
 		return err
 	}
 	if all = update(all); len(all) == 0 {
 		return d.remove(teamRemovalsKey)
 	}
-	raw, err := json.Marshal(all)
-	if err != nil {
-		return err
-	}
-	return d.put(Draft{Key: teamRemovalsKey, At: now, Value: raw})
+	return d.putValue(teamRemovalsKey, all, now)
 }
