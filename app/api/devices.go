@@ -13,6 +13,12 @@ type Devices struct {
 	Devices []site.Device `json:"devices"`
 }
 
+// deviceInput is a request about the device that the path names.
+type deviceInput[T any] struct {
+	ID   string `path:"id"`
+	Body T
+}
+
 // registerDevices adds the routes that list, revoke and reinstate devices.
 func (s *routes) registerDevices(router *web.Router) {
 	web.Handle(
@@ -34,14 +40,9 @@ func listDevices(ctx context.Context, r *site.ReadContext) (Devices, error) {
 	return Devices{devices}, err
 }
 
-type revokeDeviceInput struct {
-	ID   string `path:"id"`
-	Body site.RevokeDeviceRequest
-}
-
 // revokeDevice revokes a device, optionally ordering its data erased, and responds with the device list. It takes effect when the edit
 // is committed.
-func revokeDevice(ctx context.Context, r *site.ReadContext, in *revokeDeviceInput) (Devices, error) {
+func revokeDevice(ctx context.Context, r *site.ReadContext, in *deviceInput[site.RevokeDeviceRequest]) (Devices, error) {
 	if err := r.Sync.Revoke(ctx, in.ID, in.Body); err != nil {
 		return Devices{}, err
 	}

@@ -46,52 +46,32 @@ func (s *routes) registerDeviceSettings(router *web.Router) {
 	)
 }
 
-type sitesInput struct {
-	ID   string `path:"id"`
-	Body site.DeviceSitesRequest
-}
-
 // setDeviceSites assigns a device to a home site and further sites, and responds with the device list.
-func setDeviceSites(ctx context.Context, r *site.ReadContext, in *sitesInput) (Devices, error) {
+func setDeviceSites(ctx context.Context, r *site.ReadContext, in *deviceInput[site.DeviceSitesRequest]) (Devices, error) {
 	if err := r.Sync.SetSites(ctx, in.ID, in.Body); err != nil {
 		return Devices{}, err
 	}
 	return listDevices(ctx, r)
 }
 
-type mayAdmitInput struct {
-	ID   string `path:"id"`
-	Body MayAdmitRequest
-}
-
 // setMayAdmit gives or withdraws a laptop's authorisation to admit spare laptops, and responds with the device list.
-func setMayAdmit(ctx context.Context, r *site.ReadContext, in *mayAdmitInput) (Devices, error) {
+func setMayAdmit(ctx context.Context, r *site.ReadContext, in *deviceInput[MayAdmitRequest]) (Devices, error) {
 	if err := r.Sync.SetMayAdmit(ctx, in.ID, in.Body.Allowed); err != nil {
 		return Devices{}, err
 	}
 	return listDevices(ctx, r)
 }
 
-type nameInput struct {
-	ID   string `path:"id"`
-	Body RenameDeviceRequest
-}
-
 // renameDevice changes the name under which a device is shown, and responds with the device list.
-func renameDevice(ctx context.Context, r *site.ReadContext, in *nameInput) (Devices, error) {
+func renameDevice(ctx context.Context, r *site.ReadContext, in *deviceInput[RenameDeviceRequest]) (Devices, error) {
 	if err := r.Sync.Rename(ctx, in.ID, in.Body.Name); err != nil {
 		return Devices{}, err
 	}
 	return listDevices(ctx, r)
 }
 
-type addressInput struct {
-	ID   string `path:"id"`
-	Body NodeAddressRequest
-}
-
 // setNodeAddress changes the address at which a node of the Raft cluster is reached, and responds with the members.
-func setNodeAddress(ctx context.Context, r *site.ReadContext, in *addressInput) (site.Members, error) {
+func setNodeAddress(ctx context.Context, r *site.ReadContext, in *deviceInput[NodeAddressRequest]) (site.Members, error) {
 	if err := r.Sync.SetAddress(ctx, in.ID, in.Body.Address); err != nil {
 		return site.Members{}, err
 	}
