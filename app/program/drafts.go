@@ -22,6 +22,11 @@ func (p *Program) newDrafts(key []byte) *drafts.Drafts {
 
 // dropErasedDrafts deletes the drafts of fields that were erased since, because a draft starts from the field's text.
 func (s *activeSite) dropErasedDrafts() error {
+	return s.dropDrafts(func(state *record.State, field string) bool { return state.Shown(field).AsText() == record.Removed })
+}
+
+// dropDrafts deletes the drafts whose record and field match. It keeps those of new records.
+func (s *activeSite) dropDrafts(matches func(state *record.State, field string) bool) error {
 	return s.program.drafts.DeleteFunc(func(draft *drafts.Draft) (bool, error) {
 		recordID, field, _ := strings.Cut(draft.Key, "/")
 		id, err := uuid.Parse(recordID)
@@ -29,6 +34,6 @@ func (s *activeSite) dropErasedDrafts() error {
 			return false, nil // the draft of a new record's form
 		}
 		state, err := s.store.View(id)
-		return err == nil && state != nil && state.Shown(field).AsText() == record.Removed, err
+		return err == nil && state != nil && matches(state, field), err
 	})
 }

@@ -23,9 +23,7 @@ import (
 // ImportInventories imports the inventories that agents have sent. It returns an error or nil for each; all fail with fault.Unavailable
 // if no site is open.
 func (p *Program) ImportInventories(ctx context.Context, all ...*inventory.Inventory) []error {
-	p.mu.Lock()
-	s := p.site
-	p.mu.Unlock()
+	s := p.currentSite()
 	if s == nil {
 		notYet := fault.New(
 			fault.Unavailable, "program.TakeInventories",

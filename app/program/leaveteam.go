@@ -3,9 +3,6 @@ package program
 import (
 	"context"
 	"slices"
-	"strings"
-
-	"github.com/google/uuid"
 
 	"holdfast/app/device/drafts"
 	"holdfast/app/device/upgrade"
@@ -99,7 +96,7 @@ func (s *activeSite) eraseRestrictedSpaces(ctx context.Context) error {
 	if chosen == nil || s.store.ReadOnly() || len(s.store.EditsToHandOver(*chosen...)) > 0 {
 		return nil
 	}
-	if err := s.dropDraftsIn(*chosen); err != nil {
+	if err := s.dropDrafts(func(state *record.State, _ string) bool { return slices.Contains(*chosen, state.Space) }); err != nil {
 		return err
 	}
 	if err := s.removeDerivedFiles(); err != nil {
@@ -112,17 +109,4 @@ func (s *activeSite) eraseRestrictedSpaces(ctx context.Context) error {
 		return err
 	}
 	return s.store.Leave(ctx, *chosen...)
-}
-
-// dropDraftsIn deletes the drafts of the records in the spaces, because a draft starts from a field's text.
-func (s *activeSite) dropDraftsIn(spaces []record.Space) error {
-	return s.program.drafts.DeleteFunc(func(draft *drafts.Draft) (bool, error) {
-		recordID, _, _ := strings.Cut(draft.Key, "/")
-		id, err := uuid.Parse(recordID)
-		if err != nil {
-			return false, nil // the draft of a new record's form
-		}
-		state, err := s.store.View(id)
-		return err == nil && state != nil && slices.Contains(spaces, state.Space), err
-	})
 }

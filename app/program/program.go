@@ -60,7 +60,6 @@ type Config struct {
 	// NoMDNS turns discovery on the local network off, whatever the settings say.
 	NoMDNS bool
 	Role   Role            // what a new device becomes; Desktop when empty
-	Prefs  string          // the settings' file; inside the data folder when empty
 	Keys   datafolder.Keys // for data folders that are encrypted
 	// Ask lets Open succeed even if Keys do not unlock the data folder. The interface then asks for them.
 	Ask bool
@@ -138,12 +137,7 @@ func Open(ctx context.Context, c Config) (*Program, error) {
 func start(ctx context.Context, c Config) (*Program, error) {
 	const op = "program.Open"
 	c = withDefaults(c)
-	if c.Listen == "" {
-		c.Listen = cluster.DefaultListen
-	}
-	if c.Role == "" {
-		c.Role = Desktop
-	}
+	c.Listen, c.Role = cmp.Or(c.Listen, cluster.DefaultListen), cmp.Or(c.Role, Desktop)
 	absolute, err := filepath.Abs(c.Data)
 	if err != nil {
 		return nil, fault.Wrap(
@@ -214,7 +208,7 @@ func (p *Program) openFolder(ctx context.Context) error {
 		return err
 	}
 	var err error
-	if p.prefs, err = prefs.Open(p.config.settingsFile()); err != nil {
+	if p.prefs, err = prefs.Open(p.folder.SettingsFile()); err != nil {
 		// The user can work without settings. The unreadable file is left as it is.
 		p.config.Log.Warn("settings could not be applied", "error", err)
 	}
@@ -283,11 +277,6 @@ func (p *Program) upgradeAndLoadDevice(ctx context.Context) error {
 	return p.folder.LoadDevice()
 }
 
-// settingsFile returns the path of the settings file: c.Prefs, or else settings.json in the data folder.
-func (c *Config) settingsFile() string {
-	return cmp.Or(c.Prefs, filepath.Join(c.Data, "settings.json"))
-}
-
 // folder returns a description of the configured data folder, without opening or unlocking it.
 func (c *Config) folder() *datafolder.Folder {
 	return &datafolder.Folder{Dir: c.Data, Keys: c.Keys, Wall: c.Wall, Random: c.Random, Log: c.Log}
@@ -297,7 +286,7 @@ func (c *Config) folder() *datafolder.Folder {
 func ForRecovery(c Config) recovery.Config {
 	c = withDefaults(c)
 	return recovery.Config{
-		Folder: *c.folder(), Listen: c.Listen, SettingsFile: c.settingsFile(), Kinds: itsm.Kinds(),
+		Folder: *c.folder(), Listen: c.Listen, Kinds: itsm.Kinds(),
 		StartNode: func(ctx context.Context, listen string) (recovery.Program, error) {
 			asNode := c
 			asNode.Role, asNode.Listen = Node, listen

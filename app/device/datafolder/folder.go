@@ -35,3 +35,6 @@ func (f *Folder) Path(parts ...string) string {
 func (f *Folder) StoreConfig(kinds record.Catalogue) store.Config {
 	return store.Config{Dir: f.Path("store"), Device: f.Device, Kinds: kinds, Wall: f.Wall, Random: f.Random, Log: f.Log, Key: f.Key}
 }
+
+// SettingsFile returns the path of the settings of this device.
+func (f *Folder) SettingsFile() string { return f.Path("settings.json") }

@@ -172,7 +172,7 @@ func (r *recovery) probeNode(
 // discoverAddresses searches the local network for the duration discoveryTime and returns the addresses at which devices of the cluster
 // announce themselves. It returns nil if the settings turn discovery off or it cannot start.
 func (r *recovery) discoverAddresses(ctx context.Context) []string {
-	settings, err := prefs.Open(r.config.SettingsFile)
+	settings, err := prefs.Open(r.config.Folder.SettingsFile())
 	if err != nil || !settings.Get().Nearby {
 		return nil
 	}

@@ -18,10 +18,9 @@ import (
 
 // Config is what the procedures need.
 type Config struct {
-	Folder       datafolder.Folder // not unlocked yet; its path may be relative
-	Listen       string            // host:port for other devices; cluster.DefaultListen when empty
-	SettingsFile string
-	Kinds        record.Catalogue // of all areas
+	Folder datafolder.Folder // not unlocked yet; its path may be relative
+	Listen string            // host:port for other devices; cluster.DefaultListen when empty
+	Kinds  record.Catalogue  // of all areas
 
 	// StartNode starts the program on the folder as a sync node, even while a rejoin is unfinished. Only Rejoin uses it.
 	StartNode func(ctx context.Context, listen string) (Program, error)
