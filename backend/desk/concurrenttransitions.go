@@ -68,6 +68,9 @@ func (d *Decider) reconcileStatus(r record.Reader, state *record.State, e *recor
 		return nil
 	}
 	verdict := c.judge()
+	if verdict == applies && slices.ContainsFunc(d.desk.hooks.expiredReasons(c.machine, c.current, c.to), c.wasRewrittenLater) {
+		verdict = conflicts // it would clear what somebody typed after it
+	}
 	var twin record.EditID
 	if verdict != applies && !c.missedNoDecision() {
 		if same, isOutdated := d.unseenTwin(state, e); !same.IsZero() && (isOutdated || c.wasFinishedMeanwhile()) {
@@ -140,6 +143,13 @@ func (c *statusChange) judge() verdict {
 		return yields
 	}
 	return conflicts
+}
+
+// wasRewrittenLater reports whether somebody else gave a reason of the current status a new value after the edit was made.
+func (c *statusChange) wasRewrittenLater(field string) bool {
+	by := c.state.Origin(field)
+	return len(c.state.Shown(field)) > 0 && by.At > max(c.edit.Time, c.state.Origin(c.first.Field).At) &&
+		by.Author != c.edit.Author && by.Author != (record.ID{})
 }
 
 // wasFinishedMeanwhile reports whether the edit is a step in work that has been finished since.

@@ -135,7 +135,7 @@ func (d *metDecision) describe(v *Services, view *ParkedEdit) {
 	view.Reason.Sentence = sentence
 }
 
-// reasons returns the texts that were entered with the current status.
+// reasons returns the texts that were entered with the current status, or corrected since.
 func (d *metDecision) reasons(v *Services) (texts []i18n.Text) {
 	machine, hasWorkflow := v.Desk.WorkflowOf(d.state)
 	if !hasWorkflow || d.fields[0].Rule != record.RuleState {
@@ -144,7 +144,7 @@ func (d *metDecision) reasons(v *Services) (texts []i18n.Text) {
 	for _, name := range machine.Required("", d.state.Text(d.fields[0].Name)) {
 		field, _ := d.kind.Field(name)
 		isText := field.Type == record.TypeText || field.Type == record.TypeMarkdown
-		if isText && d.state.Text(name) != "" && d.state.Origin(name).Edit == d.Edit {
+		if by := d.state.Origin(name); isText && d.state.Text(name) != "" && (by.Edit == d.Edit || by.At > d.At) {
 			texts = append(texts, v.displayText(d.kind.Name, field, d.state.Shown(name)))
 		}
 	}

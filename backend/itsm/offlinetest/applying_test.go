@@ -3,6 +3,7 @@ package offlinetest
 import (
 	"fmt"
 	"testing"
+	"time"
 
 	"holdfast/app/apptest"
 	"holdfast/backend/engine/record"
@@ -83,5 +84,21 @@ func TestDifferentImportedCorrectionsDoNotAddUp(t *testing.T) {
 		if got := h.States[id].Fields["quantity"].Sum; got != sums[1] {
 			t.Errorf("the stock is %d after the correction %v", got, sums)
 		}
+	}
+}
+
+func TestAnOfflineDecisionDoesNotClearAReasonThatWasTypedAfterIt(t *testing.T) {
+	x := parkResolution(t)
+	c := x.onlyCardOf(ana, ben)
+	x.devices[ben].GoOffline(t)
+	if refusal := x.press(x.devices[ben], c, "apply"); refusal != "" {
+		t.Fatal(refusal)
+	}
+	x.leader.Clock.Advance(time.Minute)
+	x.leader.Set(t, x.ticket, "hold_reason", "The part is faulty too")
+	x.reconnect(ben)
+	apptest.AssertContains(t, x.onlyCardOf(ana, ben).Reason.Sentence, "The part is faulty too")
+	if got := show(t, x.leader, x.ticket).text("hold_reason"); got != "The part is faulty too" {
+		t.Errorf("the hold reason is %q", got)
 	}
 }
