@@ -1,5 +1,7 @@
-import { Modal, type ModalProps } from '@mantine/core';
-import { type ReactNode, useEffect, useEffectEvent, useRef } from 'react';
+import { Modal, type ModalProps, Text } from '@mantine/core';
+import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react';
+import { draftsOf } from '@/state/drafts';
+import { useText } from '@/state/language';
 import { dialogOpened, overlayClosed } from './overlays';
 
 /** A dialog that focuses its first field as it opens. Without a field it focuses its close button, where Enter does no harm. */
@@ -16,10 +18,25 @@ export function Dialog({
   );
 }
 
-/** Wraps a dialog's content, and keeps the dialog on the stack of overlays while it is mounted. */
+/** Reports whether a form's field holds free text that no draft keeps. */
+function holdsUnsavedText(field: EventTarget): boolean {
+  const isText = field instanceof HTMLTextAreaElement || (field instanceof HTMLInputElement && field.type === 'text');
+  if (!isText || !field.isConnected || field.form === null || field.hasAttribute('aria-haspopup')) return false;
+  return !JSON.stringify(draftsOf('').map(({ value }) => value)).includes(
+    JSON.stringify(field.value.trim()).slice(1, -1),
+  );
+}
+
+/** Keeps a dialog on the stack of overlays while its content is mounted. Escape discards typed text only after a warning. */
 function Content({ onEscape, children }: { onEscape: (() => void) | undefined; children: ReactNode }) {
+  const t = useText();
+  const typedIn = useRef(new Set<EventTarget>());
+  const [warned, setWarned] = useState(false);
   const box = useRef<HTMLDivElement>(null);
-  const escape = useEffectEvent(() => onEscape?.());
+  const escape = useEffectEvent(() => {
+    if (onEscape !== undefined && !warned && [...typedIn.current].some(holdsUnsavedText)) setWarned(true);
+    else onEscape?.();
+  });
   useEffect(() => {
     const dialog = box.current?.closest<HTMLElement>('[role="dialog"]');
     if (dialog)
@@ -28,5 +45,30 @@ function Content({ onEscape, children }: { onEscape: (() => void) | undefined; c
       });
     return overlayClosed;
   }, []);
-  return <div ref={box}>{children}</div>;
+  return (
+    <div
+      ref={box}
+      onChange={({ target }) => {
+        typedIn.current.add(target);
+        setWarned(false);
+      }}
+    >
+      {children}
+      {warned && (
+        <Text
+          role="alert"
+          size="sm"
+          mt="sm"
+          py="xs"
+          pos="sticky"
+          bottom={0}
+          px="sm"
+          bg="var(--hf-riskSoft)"
+          c="var(--hf-risk)"
+        >
+          {t.common.escapeDiscards}
+        </Text>
+      )}
+    </div>
+  );
 }

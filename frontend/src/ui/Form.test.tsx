@@ -3,7 +3,9 @@ import { act, fireEvent, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
 import { renderWithProviders } from '@test/world';
+import { writeDraft } from '@/state/drafts';
 import { toasts } from '@/state/toasts';
+import { Dialog } from './Dialog';
 import { Form, useForm } from './Form';
 
 interface NoteProps {
@@ -86,4 +88,20 @@ it('keeps a tag that is still being typed when Ctrl+Enter submits', async () => 
   await userEvent.tab();
   await userEvent.keyboard('urgent{Control>}{Enter}{/Control}');
   expect(addTags).toHaveBeenCalledExactlyOnceWith(['urgent']);
+});
+
+it.each([false, true])('warns before Escape discards text (kept as a draft: %s)', async (isKept) => {
+  const close = vi.fn();
+  await renderWithProviders(
+    <Dialog opened title="Note" onClose={close}>
+      <NoteForm save={vi.fn()} />
+    </Dialog>,
+  );
+  await userEvent.type(await screen.findByLabelText('Text'), 'Toner');
+  if (isKept) writeDraft('note', { text: 'Toner' });
+  else await userEvent.keyboard('{Escape}');
+  expect(screen.queryByText(/Press Escape again/) === null).toBe(isKept);
+  expect(close).not.toHaveBeenCalled();
+  await userEvent.keyboard('{Escape}');
+  expect(close).toHaveBeenCalledOnce();
 });

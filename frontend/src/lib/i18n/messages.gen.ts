@@ -936,6 +936,7 @@ export interface Messages {
     draftSaved: string;
     draftDiskFull: string;
     draftNotSaved: string;
+    escapeDiscards: string;
     discardDraft: string;
     nothingFound: string;
     typeToSearch: string;
