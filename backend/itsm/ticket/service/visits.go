@@ -232,7 +232,8 @@ func jobContact(v *site.Services, about *record.State, site string) (*Contact, s
 		Person: who.String(), Name: person.Shown(identity.FieldTitle).AsText(), Phone: person.Shown(identity.FieldPhone).AsText(),
 		Email: person.Shown(identity.FieldEmail).AsText(),
 	}
-	return contact, cmp.Or(person.Shown(identity.FieldSite).AsText(), site), nil
+	named := person.Text(identity.FieldSite) // a directory may give the name instead of the code
+	return contact, cmp.Or(v.Desk.Records().SiteNamed(named), named, site), nil
 }
 
 // siteAddress returns the address of the site with a code, or "" if there is no such site.
