@@ -88,7 +88,7 @@ func (s *routes) anonymousStatus(ctx context.Context) (lines []string, err error
 		)
 	}
 	addLine("\nChecks")
-	for _, check := range status.Checks {
+	for _, check := range append(status.Checks, site.JobChecks(v)...) {
 		addLine("  %s: %s", check.Name, map[bool]string{true: "ok", false: "FAILED"}[check.OK])
 	}
 	addLine("\nRecords")

@@ -27,7 +27,7 @@ func (s *activeSite) loadBackupSchedule(context.Context) error {
 func (s *activeSite) backupJob() scheduler.Job {
 	return scheduler.Job{
 		Name: "scheduled-backup", Label: i18n.T("jobs.scheduledBackup", "Scheduled backups"),
-		On: scheduler.OnEveryDevice, Pause: time.Minute,
+		On: scheduler.OnEveryDevice, Pause: time.Minute, Applies: func() bool { return s.backups.Health().IsEnabled },
 		Run: func(ctx context.Context, _ *scheduler.Env) error { return s.backups.RunIfDue(ctx) },
 	}
 }

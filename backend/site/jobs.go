@@ -62,8 +62,8 @@ func RunJob(ctx context.Context, r *ReadContext, name string) (BackgroundJobs, e
 // jobFailuresTolerated is how many runs in a row may fail without a health check failing. A change of leader can interrupt any one run.
 const jobFailuresTolerated = 1
 
-// jobChecks returns a failed check for each job that keeps failing. Everybody sees those, so they leave out the cause.
-func jobChecks(v *Services) (checks []Check) {
+// JobChecks returns a failed check for each job that keeps failing. Everybody sees those, so they leave out the cause.
+func JobChecks(v *Services) (checks []Check) {
 	for _, result := range allJobs(v) {
 		if result.Failures > jobFailuresTolerated {
 			checks = append(checks, Check{Name: "background_job", About: result.Name, Count: result.Failures, Sentence: i18n.T(

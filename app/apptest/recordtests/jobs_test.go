@@ -28,6 +28,7 @@ func TestAnAdministratorSeesAndRunsEveryJob(t *testing.T) {
 			return ran, ran.Label.String() != "" && !ran.LastRun.IsZero() && ran.Cause == nil
 		})
 	}
+	a.AssertRefused(t, "/background-jobs/scheduled-backup/run", nil, "does not run on this device") // it has no schedule
 	a.AssertRefused(t, "/background-jobs/unknown/run", nil, "does not run on this device")
 	technician := a.As(a.Create(t, "person", apptest.Fields{"title": "Tom", "roles": []string{"technician"}}))
 	technician.AssertRefused(t, "/background-jobs/retention/run", nil, "forbidden")
@@ -80,6 +81,10 @@ func TestHealthNamesEveryJobThatKeepsFailing(t *testing.T) {
 	}
 	defer folder.Close()
 	leader.WatchInventories(folder)
+	apptest.Post[any](t, leader, "/sync/recovery-key", apptest.Fields{})
+	apptest.Call[any](t, leader, http.MethodPut, "/backups/schedule", site.BackupScheduleRequest{
+		Schedule: site.BackupSchedule{Target: site.BackupTarget{Location: t.TempDir()}, At: "02:00", EveryHours: 24},
+	})
 	jobs := leader.Services().Scheduler
 	registered := waittest.For(t, "the leader's jobs", func() ([]scheduler.Result, bool) {
 		all := jobs.Results()

@@ -1,25 +1,17 @@
 import { Button } from '@mantine/core';
 import { IconAlertTriangle, IconCircleCheck, IconCircleMinus } from '@tabler/icons-react';
-import { queryOptions, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
 import type { BackgroundJob } from '@/bridge/api.gen';
-import { loaderOf, post } from '@/bridge/http';
-import { keys } from '@/bridge/keys';
+import { post } from '@/bridge/http';
 import { useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
+import { useAction } from '@/state/useAction';
 import { ToneBadge } from '@/ui/badges';
 import { Section } from '@/ui/page';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { Loaded } from '@/ui/states';
 import { Table } from '@/ui/Table';
-import { refreshMilliseconds } from './healthReport';
-
-const jobsQuery = queryOptions({
-  queryKey: keys.backgroundJobs,
-  queryFn: loaderOf('/background-jobs', {}),
-  refetchInterval: refreshMilliseconds,
-});
-
-const hasFailed = (job: BackgroundJob) => job.cause !== undefined;
+import { hasFailed, jobsQuery } from './healthReport';
+import classes from './sync.module.css';
 
 /** Lists the background jobs, failed ones first, and offers to run those of this device again. */
 export function BackgroundJobs() {
@@ -31,7 +23,11 @@ export function BackgroundJobs() {
         {({ jobs }) => (
           <Table
             label={t.title}
-            columns={[{ label: t.job, rowHeader: true }, { label: t.lastRun }, { label: t.result }]}
+            columns={[
+              { label: t.job, rowHeader: true },
+              { label: t.lastRun, className: classes.brief },
+              { label: t.result },
+            ]}
             rows={[...jobs.filter(hasFailed), ...jobs.filter((job) => !hasFailed(job))].map((job) => ({
               key: `${job.node ?? ''}/${job.name}`,
               cells: [
@@ -50,10 +46,8 @@ export function BackgroundJobs() {
 function Result({ job: { name, label, lastRun, cause, node } }: { job: BackgroundJob }) {
   const t = useText().backgroundJobs;
   const client = useQueryClient();
-  const retry = useMutation({
-    mutationFn: () => post('/background-jobs/{name}/run', { path: { name } }),
+  const retry = useAction(() => post('/background-jobs/{name}/run', { path: { name } }), {
     onSuccess: (jobs) => client.setQueryData(jobsQuery.queryKey, jobs),
-    onError: toastError,
   });
   if (lastRun === undefined) return <ToneBadge tone="idle" icon={IconCircleMinus} label={t.notRun} />;
   if (cause === undefined) return <ToneBadge tone="good" icon={IconCircleCheck} label={t.succeeded} />;
@@ -67,9 +61,7 @@ function Result({ job: { name, label, lastRun, cause, node } }: { job: Backgroun
         variant="default"
         loading={retry.isPending}
         aria-label={`${t.retry}: ${label}`}
-        onClick={() => {
-          retry.mutate();
-        }}
+        onClick={retry.run}
       >
         {t.retry}
       </Button>

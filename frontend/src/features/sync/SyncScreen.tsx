@@ -17,7 +17,7 @@ import { Loaded } from '@/ui/states';
 import { InitialSync } from './InitialSync';
 import { Conflicts } from './Conflicts';
 import { Devices, ClusterMembers } from './Devices';
-import { failingChecks, nodeHealthQuery } from './healthReport';
+import { failingChecks, hasFailed, jobsQuery, nodeHealthQuery } from './healthReport';
 import { Invites } from './Invites';
 import { NodeHealth } from './NodeHealth';
 import { SyncOverview } from './SyncOverview';
@@ -52,11 +52,12 @@ export function SyncScreen({ search, setSearch }: ScreenProps) {
     setSearch(next === 'overview' ? {} : { tab: next });
   };
   const query = useQuery(queries.sync());
+  const jobs = useQuery({ ...jobsQuery, enabled: mayManage }).data?.jobs ?? [];
   const report = useQuery({ ...nodeHealthQuery, enabled: mayManage }).data;
   const counts: Partial<Record<SyncTab, number>> = {
     waiting: query.data?.waiting ?? 0,
     decisions: query.data?.decisions ?? 0,
-    health: report === undefined ? 0 : failingChecks(report).length,
+    health: (report === undefined ? 0 : failingChecks(report).length) + jobs.filter(hasFailed).length,
   };
   return (
     <Page title={t.sync.title}>

@@ -1,5 +1,5 @@
 import { queryOptions } from '@tanstack/react-query';
-import type { HealthReport, Member } from '@/bridge/api.gen';
+import type { BackgroundJob, HealthReport, Member } from '@/bridge/api.gen';
 import { loaderOf } from '@/bridge/http';
 import { keys } from '@/bridge/keys';
 
@@ -26,3 +26,11 @@ export function withReportedHealth(member: Member, report: HealthReport | undefi
   const state = report.nodes.find(({ id }) => id === member.id)?.checks.find(({ name }) => name === 'reachable')?.state;
   return state === undefined || state === 'unknown' ? member : { ...member, unknown: false, healthy: state === 'ok' };
 }
+
+export const jobsQuery = queryOptions({
+  queryKey: keys.backgroundJobs,
+  queryFn: loaderOf('/background-jobs', {}),
+  refetchInterval: refreshMilliseconds,
+});
+
+export const hasFailed = (job: BackgroundJob) => job.cause !== undefined;
