@@ -2,6 +2,7 @@ import { api } from '@/bridge/api';
 import { ApiError, fitsKeepalive } from '@/bridge/http';
 import { beforeWindowCloses } from '@/bridge/window';
 import { newId } from '@/lib/ids';
+import { type LocalDraft, localDrafts } from '@/lib/localDrafts';
 import { readStoredJson, storedKeys, writeStored } from '@/lib/storage';
 import { createStore } from '@/lib/store';
 import { hasKeys } from '@/lib/hasKeys';
@@ -14,19 +15,10 @@ import { describeError, toastError } from './toasts';
  * cannot write stays in its memory, never in the browser's storage, which is not encrypted.
  */
 
-export interface LocalDraft {
-  at: number;
-  /** Undefined when the draft was deleted. */
-  value: unknown;
-  /** The sequence number of the update on this page; 0 when the draft was loaded from the program. */
-  sequence: number;
-}
-
 /** How long typing is collected before it is sent, and how long to wait after a failure. */
 const debounceMs = 300;
 const retryMs = 2000;
 
-const localDrafts = new Map<string, LocalDraft>();
 /** Keys whose latest value the program does not have yet. */
 const unsent = new Set<string>();
 const pageId = newId();

@@ -1,6 +1,6 @@
 import { Modal, type ModalProps, Text } from '@mantine/core';
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react';
-import { draftsOf } from '@/state/drafts';
+import { isInDraft } from '@/lib/localDrafts';
 import { useText } from '@/state/language';
 import { dialogOpened, overlayClosed } from './overlays';
 
@@ -22,9 +22,7 @@ export function Dialog({
 function holdsUnsavedText(field: EventTarget): boolean {
   const isText = field instanceof HTMLTextAreaElement || (field instanceof HTMLInputElement && field.type === 'text');
   if (!isText || !field.isConnected || field.form === null || field.hasAttribute('aria-haspopup')) return false;
-  return !JSON.stringify(draftsOf('').map(({ value }) => value)).includes(
-    JSON.stringify(field.value.trim()).slice(1, -1),
-  );
+  return !isInDraft(field.value.trim());
 }
 
 /** Keeps a dialog on the stack of overlays while its content is mounted. Escape discards typed text only after a warning. */

@@ -3,7 +3,7 @@ import { act, fireEvent, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
 import { renderWithProviders } from '@test/world';
-import { writeDraft } from '@/state/drafts';
+import { localDrafts } from '@/lib/localDrafts';
 import { toasts } from '@/state/toasts';
 import { Dialog } from './Dialog';
 import { Form, useForm } from './Form';
@@ -98,7 +98,7 @@ it.each([false, true])('warns before Escape discards text (kept as a draft: %s)'
     </Dialog>,
   );
   await userEvent.type(await screen.findByLabelText('Text'), 'Toner');
-  if (isKept) writeDraft('note', { text: 'Toner' });
+  if (isKept) localDrafts.set('note', { at: 1, sequence: 0, value: { text: 'Toner' } });
   else await userEvent.keyboard('{Escape}');
   expect(screen.queryByText(/Press Escape again/) === null).toBe(isKept);
   expect(close).not.toHaveBeenCalled();
