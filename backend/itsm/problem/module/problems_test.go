@@ -50,7 +50,7 @@ func TestFromSimilarIncidentsToAKnownError(t *testing.T) {
 		})
 	}
 	known := func(text, service string) []problemservice.KnownError {
-		path := "/problems/known-errors?service="+service+"&text="+url.QueryEscape(text)
+		path := "/problems/known-errors?service=" + service + "&text=" + url.QueryEscape(text)
 		return apptest.Get[problemservice.KnownErrorList](t, p, path).Errors
 	}
 	waittest.Equal(t, "the number of matching known errors", 1, func() int { return len(known("my VPN drops again", "")) })

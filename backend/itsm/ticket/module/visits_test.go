@@ -24,7 +24,7 @@ func TestFieldVisitsEndInASignedReport(t *testing.T) {
 	apptest.Post[site.RecordView](t, p, "/records/"+lyon+"/changes", map[string]any{"changes": []map[string]any{
 		{"op": "text", "field": "address", "value": "12 quai des Étroits\n69005 Lyon"},
 	}})
-	caller := p.Create(t, "person", map[string]any{"title": "Zoë Łukasik", "phone": "+33 4 55 50 01 17", "site": "LYO"})
+	caller := p.Create(t, "person", map[string]any{"title": "Zoë Łukasik", "phone": "+33 4 55 50 01 17", "site": "Lyon office"})
 	printer := p.Create(t, "asset", map[string]any{"name": "Printer at the gate", "class": "printer"})
 	link := func(id string) {
 		apptest.Post[site.LinkList](t, p, "/records/"+id+"/links", map[string]any{"as": "relates_to", "to": printer})
