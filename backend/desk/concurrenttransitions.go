@@ -147,8 +147,8 @@ func (c *statusChange) judge() verdict {
 
 // wasRewrittenLater reports whether somebody else gave a reason of the current status a new value after the edit was made.
 func (c *statusChange) wasRewrittenLater(field string) bool {
-	by := c.state.Origin(field)
-	return len(c.state.Shown(field)) > 0 && by.At > max(c.edit.Time, c.state.Origin(c.first.Field).At) &&
+	by, value := c.state.Origin(field), c.state.Shown(field)
+	return len(value) > 0 && !value.IsErased() && by.At > max(c.edit.Time, c.state.Origin(c.first.Field).At) &&
 		by.Author != c.edit.Author && by.Author != (record.ID{})
 }
 
