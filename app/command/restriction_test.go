@@ -29,7 +29,7 @@ func TestRecordCommandsRestrictByTeamName(t *testing.T) {
 	newIncident("Restricted record", "Dismissal", "restricted_to=HR")
 	expectOutput(t, command.ExitDone, "INC-LYO-00001  Restricted record", "change", "INC-LYO-00001", "restricted_to=HR")
 	refusal := expectOutput(t, command.ExitFailed, "INC-LYO-00001 is a restricted record", "show", "INC-LYO-00001")
-	apptest.AssertContains(t, refusal, "(restricted: api.getRecord)")
+	apptest.AssertContains(t, refusal, "(restricted: api.find)")
 	expectOutput(t, command.ExitDone, "INC-LYO-00001 Restricted record", "change", "Phishing", "links+=INC-LYO-00001")
 	shown := expectOutput(t, command.ExitDone, "Phishing", "change", "Phishing", "links-=INC-LYO-00001")
 	if strings.Contains(shown, "00001") {
