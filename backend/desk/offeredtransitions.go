@@ -41,11 +41,11 @@ func (d *Desk) OfferedTransitions(state *record.State, field string, person reco
 	if err != nil {
 		return nil, err
 	}
-	current := state.Shown(field).AsText()
+	current, filled := state.Shown(field).AsText(), d.withoutExpiredReasons(machine, state, field)
 	var steps []OfferedTransition
 	for _, path := range slices.Concat(singleStepPaths(machine.Next(current)), pathsToResolved(machine, current)) {
 		last := path[len(path)-1]
-		step := OfferedTransition{To: last.To, Label: last.Label, Allowed: true, Required: missingOnPath(kind, machine, state, path)}
+		step := OfferedTransition{To: last.To, Label: last.Label, Allowed: true, Required: missingOnPath(kind, machine, filled, path)}
 		if phase := machine.Phase(last.To); phase == workflow.Resolved || phase == workflow.Closed {
 			step.OpenTasks = open
 		}

@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"maps"
 	"slices"
 
 	"holdfast/backend/engine/record"
@@ -106,4 +107,19 @@ func (d *Desk) expiredReasons(machine *workflow.Machine, state *record.State, m 
 		}
 	}
 	return expired
+}
+
+// withoutExpiredReasons returns a record without the reasons that the leader will clear when it commits the tentative status.
+func (d *Desk) withoutExpiredReasons(machine *workflow.Machine, state *record.State, status string) *record.State {
+	if !state.Fields[status].Pending || IsFinalPhase(machine.Phase(state.Text(status))) {
+		return state
+	}
+	cleared := *state
+	cleared.Fields = maps.Clone(state.Fields)
+	for _, field := range d.expiredReasons(machine, state, &record.Mutation{Field: status}) {
+		if state.Origin(field).At < state.Origin(status).At && !slices.Contains(machine.Required("", state.Text(status)), field) {
+			delete(cleared.Fields, field)
+		}
+	}
+	return &cleared
 }

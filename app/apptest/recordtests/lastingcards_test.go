@@ -143,3 +143,18 @@ func TestACardListsTheFileOfAWaitingReply(t *testing.T) {
 	}
 	apptest.AssertContains(t, ben.Body(t, filePathOf(card)), "E-42")
 }
+
+func TestASecondHoldAsksForItsReasonOffline(t *testing.T) {
+	_, ben, id, _ := goApart(t, nil)
+	ben.Edit(t, id, holdBecause("Part ordered"))
+	ben.Transition(t, id, "in_progress")
+	asked := map[string]string{}
+	for _, next := range apptest.Get[struct{ Next []site.Transition }](t, ben, "/tickets/"+id).Next {
+		for _, field := range next.Required {
+			asked[next.To] += field.Name
+		}
+	}
+	if asked["on_hold"] != "hold_reason" {
+		t.Errorf("the transitions ask for %v", asked)
+	}
+}
