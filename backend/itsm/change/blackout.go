@@ -26,12 +26,14 @@ func ScheduleOf(state *record.State, value func(field string) record.Value) *Pla
 // BlockingBlackout returns the label of a blackout that forbids a change, and how long the change overlaps all such blackouts. The
 // overlap is zero if none does. Blackouts do not block emergency changes.
 func BlockingBlackout(planned *Planned, windows []Window) (label string, overlap time.Duration) {
-	if planned.Emergency || !planned.hasDates() {
+	if !planned.hasDates() {
 		return "", 0
 	}
 	for i := range windows {
 		for _, conflict := range windows[i].blackoutConflicts(planned) {
-			label, overlap = conflict.Label, overlap+conflict.Time
+			if !conflict.Overridable {
+				label, overlap = conflict.Label, overlap+conflict.Time
+			}
 		}
 	}
 	return label, overlap
