@@ -18,7 +18,7 @@ func (s *routes) registerDoubleWork(router *web.Router) {
 		router, http.MethodGet, "/double-work", "list-double-work", "List the work that people did twice while apart",
 		web.WithReadContext(s.Server, func(_ context.Context, r *site.ReadContext, _ *web.None) (site.DoubleWorkList, error) {
 			found, err := site.FindDoubleWork(r.Services)
-			return site.DoubleWorkList{found}, err
+			return site.DoubleWorkList{DoubleWork: found}, err
 		}),
 	)
 	web.Handle(
