@@ -124,9 +124,11 @@ func savesDuring(b *testing.B, p *Program, work func()) []time.Duration {
 		var took []time.Duration
 		for {
 			start := time.Now()
+			resume := p.PauseBulkWork() // as every request does
 			if _, err := p.site.desk.Create(b.Context(), p.site.actor(), ticketOf(p)); err != nil {
 				b.Error(err)
 			}
+			resume()
 			took = append(took, time.Since(start))
 			select {
 			case <-done:

@@ -44,7 +44,7 @@ func WithFormerNumbers(source Source, kinds record.Catalogue, space record.Space
 }
 
 // Next returns the next item. For a new numbered record it advances the predicted number of its series, and adds the exported number to
-// the record's former numbers if the two differ.
+// the record's former numbers if the two differ. If they agree, the creation names the number, for the leader to check.
 func (s *formerNumberSource) Next() (Item, error) {
 	item, err := s.Source.Next()
 	kind, known := s.kinds.Kind(item.Kind)
@@ -61,6 +61,7 @@ func (s *formerNumberSource) Next() (Item, error) {
 	}
 	if missing, keeps := s.keepsNumber(item.Number, kind, series); keeps {
 		item.MissingNumbers = int(missing)
+		item.Mutations[0].Value = record.Text(item.Number)
 		s.last[series] += missing
 		return item, nil
 	}

@@ -17,7 +17,7 @@ type Op string
 
 // The operations.
 const (
-	OpCreate     Op = "create"     // creates the record; Kind is set
+	OpCreate     Op = "create"     // creates the record; Kind is set, and Value may be the number that it had in an export
 	OpSet        Op = "set"        // register or unique: Value replaces the values named in Seen
 	OpText       Op = "text"       // text: Value was written on top of Base
 	OpAdd        Op = "add"        // set: Value joins the set

@@ -147,6 +147,7 @@ func (e *evaluation) run() (*Reason, error) {
 	if err := e.assignNumbers(); err != nil {
 		return nil, err
 	}
+	e.keepExportedNumbers()
 	return nil, e.enforceUniqueness()
 }
 

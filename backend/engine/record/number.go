@@ -20,7 +20,7 @@ const (
 // FieldNumber is the field in which a kind with a Prefix keeps its number.
 const FieldNumber = "number"
 
-// FieldFormerNumbers is the set of numbers that a record had before a cluster recovery.
+// FieldFormerNumbers is the set of numbers that a record had before a cluster recovery, a move or an import.
 const FieldFormerNumbers = "former_numbers"
 
 const (
@@ -92,6 +92,18 @@ func (e *evaluation) assignNumbers() error {
 		e.setNumber(s, Text(FormatNumber(kind, s.Space, next)))
 	}
 	return nil
+}
+
+// keepExportedNumbers gives an imported record its exported number as a former one if it did not get that number again. Its import cannot
+// know that beforehand, because anybody's new record may take the number first.
+func (e *evaluation) keepExportedNumbers() {
+	for i := range e.edit.Mutations {
+		m := &e.edit.Mutations[i]
+		if s := e.states[m.Record]; m.Op == OpCreate && m.Value.AsText() != "" && s.Text(FieldNumber) != m.Value.AsText() {
+			e.mergeMutation(s, RuleSet, &Mutation{Op: OpAdd, Field: FieldFormerNumbers, Value: m.Value})
+			e.markModified(s.ID, FieldFormerNumbers)
+		}
+	}
 }
 
 // setNumber gives a new record its number.

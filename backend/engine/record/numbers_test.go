@@ -9,6 +9,23 @@ import (
 	"holdfast/backend/engine/record"
 )
 
+func TestAnImportedRecordKeepsANumberThatWasTakenMeanwhile(t *testing.T) {
+	g, a := newFakeLeader(t), newLaptop("a")
+	imported := func(name, number string) []string {
+		mutations := create(id(name), "x")
+		mutations[0].Value = record.Text(number)
+		g.decide(a.write(t, at(1), "import", mutations...))
+		return append(g.states[id(name)].Texts(record.FieldFormerNumbers), shown(g.states[id(name)], "number"))
+	}
+	if got := imported("first", "BOT-LYO-00001"); fmt.Sprint(got) != "[BOT-LYO-00001]" {
+		t.Errorf("the first record has the numbers %v", got)
+	}
+	g.decide(a.write(t, at(1), "create", create(id("made meanwhile"), "x")...))
+	if got := imported("second", "BOT-LYO-00002"); fmt.Sprint(got) != "[BOT-LYO-00002 BOT-LYO-00003]" {
+		t.Errorf("the second record has the numbers %v", got)
+	}
+}
+
 func TestNumbersAreDenseInEachSpace(t *testing.T) {
 	g := newFakeLeader(t)
 	a, b := newLaptop("a"), newLaptop("b")

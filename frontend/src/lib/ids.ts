@@ -22,5 +22,14 @@ export function newId(
 export const idAfterInput = (id: string, before: unknown, after: unknown): string =>
   id !== '' && JSON.stringify(before) === JSON.stringify(after) ? id : newId();
 
+/** Returns a function that gives the same id for the same values, and a new one once they have changed; see `idAfterInput`. */
+export function idsByValues(): (values: unknown) => string {
+  let last: { id: string; values?: unknown } = { id: '' };
+  return (values) => {
+    last = { id: idAfterInput(last.id, last.values, values), values };
+    return last.id;
+  };
+}
+
 /** Reports whether a text has the form of a record's id. */
 export const isId = (text: string): boolean => /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/.test(text);

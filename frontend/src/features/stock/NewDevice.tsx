@@ -4,7 +4,7 @@ import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { FieldValue } from '@/bridge/api.gen';
-import { newId } from '@/lib/ids';
+import { idsByValues } from '@/lib/ids';
 import { updateCachedRecord } from '@/state/edits';
 import { useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
@@ -21,7 +21,7 @@ export function NewDevice({ code, location, close }: { code: string; location: s
   const t = useText();
   const meta = useMeta();
   const client = useQueryClient();
-  const [id] = useState(newId);
+  const [idOf] = useState(idsByValues);
   const [name, setName] = useInputState('');
   const [assetClass, setAssetClass] = useState<FieldValue>(null);
   const classField = resolveFieldSpec(t, meta, 'asset', {
@@ -32,7 +32,7 @@ export function NewDevice({ code, location, close }: { code: string; location: s
   });
   const form = useForm(async () => {
     const fields = { name: name.trim(), class: assetClass, asset_tag: code, location };
-    updateCachedRecord(client, await api.create('asset', { id, fields }));
+    updateCachedRecord(client, await api.create('asset', { id: idOf(fields), fields }));
     close();
   });
   return (

@@ -1,14 +1,14 @@
 import { Button } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
-import { useRef, useState } from 'react';
+import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { FieldValue, FieldView, FormField, TicketView } from '@/bridge/api.gen';
 import { get } from '@/bridge/http';
 import { queries } from '@/bridge/queries';
 import { isTicketKind } from '@/bridge/ticketKinds';
 import type { Values } from '@/bridge/types';
-import { newId } from '@/lib/ids';
+import { idsByValues } from '@/lib/ids';
 import { updateCachedRecord } from '@/state/edits';
 import { useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
@@ -99,14 +99,13 @@ export function FollowUp({ ticket }: { ticket: TicketView }) {
   const navigate = useNavigate();
   const pathOf = useRecordPath();
   const canFollowUp = useMay('ticket.create') && (ticket.status.phase === 'closed' || isCopy(ticket));
-  // Generated once, so that a second click or a retry creates no duplicate.
-  const id = useRef(newId());
+  const [idOf, setIdOf] = useState(idsByValues);
   const [asking, setAsking] = useState<Pick<FollowUpDialogProps, 'form' | 'copied'> | null>(null);
   const create = async (fields: Values) => {
-    const created = await api.create(ticket.kind, { id: id.current, site: ticket.site, fields });
+    const created = await api.create(ticket.kind, { id: idOf(fields), site: ticket.site, fields });
     await api.link(created.id, { as: 'follows_up', to: ticket.id });
     updateCachedRecord(client, created);
-    id.current = newId();
+    setIdOf(idsByValues);
     setAsking(null);
     await navigate({ to: pathOf(created) });
   };

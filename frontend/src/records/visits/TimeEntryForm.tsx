@@ -2,7 +2,7 @@ import { Button, Group, Stack, TextInput } from '@mantine/core';
 import { type KeyboardEvent, useRef, useState } from 'react';
 import type { TimeEntry } from '@/bridge/api.gen';
 import { dayOf } from '@/lib/days';
-import { newId } from '@/lib/ids';
+import { idsByValues } from '@/lib/ids';
 import { editMarkdown, unescapeMarkdown } from '@/lib/literalText';
 import { parseMinutes } from '@/lib/minutes';
 import { formatDurationMinutes } from '@/lib/time';
@@ -38,7 +38,8 @@ interface TimeEntryFormProps {
 export function TimeEntryForm({ draftKey, entry, autoFocus, save, close }: TimeEntryFormProps) {
   const t = useText();
   const today = dayOf(useNow());
-  const [before] = useState(() => entry ?? { id: newId(), minutes: 0, day: today, note: '' });
+  const [before] = useState(() => entry ?? { minutes: 0, day: today, note: '' });
+  const [idOf] = useState(idsByValues);
   const initial = {
     duration: before.minutes === 0 ? '' : formatDurationMinutes(t, before.minutes),
     day: before.day,
@@ -54,12 +55,9 @@ export function TimeEntryForm({ draftKey, entry, autoFocus, save, close }: TimeE
     close();
   };
   const form = useForm(async () => {
+    const values = { minutes, day: draft.day, note: editMarkdown(before.note, draft.text.trim()) };
     if (!isValid) durationInput.current?.focus();
-    else if (
-      !isInFuture &&
-      (await save({ minutes, day: draft.day, note: editMarkdown(before.note, draft.text.trim()) }, before))
-    )
-      finish();
+    else if (!isInFuture && (await save(values, { ...before, id: entry?.id ?? idOf(values) }))) finish();
   });
   const closeOnEscape = (event: KeyboardEvent) => {
     if (event.key !== 'Escape') return;
