@@ -55,6 +55,7 @@ func (d *draft) readMarkdown(text string, hardWraps bool) error {
 	if strings.Contains(text, "$$\n") {
 		text = equation.ReplaceAllString(text, "```math\n$1```")
 	}
+	text = quoteHTMLPages(text)
 	reader := goldmark.New(markdown.AsTyped(), markdown.GitHubFlavour(), goldmark.WithExtensions(syntax.Footnote, syntax.DefinitionList))
 	tags := newRawHTML(text)
 	reader.Parser().AddOptions(parser.WithHeadingAttribute(),

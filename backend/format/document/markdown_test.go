@@ -89,3 +89,10 @@ func TestANoticeAboveTheMainHeadingIsNotTheTitle(t *testing.T) {
 		}
 	}
 }
+
+func TestAnHTMLTemplateInMarkdownIsKeptAsCode(t *testing.T) {
+	const page = "<html>\n<title>Login</title>\n\n<script>go();</script>\n</html>"
+	for _, source := range []string{"Paste this:\n\n" + page, "Paste this:\n\n```\n" + page + "\n```"} {
+		expect(t, read(t, "a.md", source), "Paste this:\n```\n<html>\n<title>Login</title>\n<script>go();</script>\n</html>\n```")
+	}
+}

@@ -118,7 +118,9 @@ func framesPage(table *html.Node) bool {
 
 // labelCells repeats the headings of the columns in the cells of a table that is about to lose its columns.
 func labelCells(rows [][]*html.Node) {
-	if len(rows) < 2 || slices.ContainsFunc(rows[0], func(cell *html.Node) bool { return !is(cell, "th") }) {
+	if len(rows) < 2 || slices.ContainsFunc(rows[0], func(cell *html.Node) bool {
+		return !is(cell, "th") || find(cell, "pre") != nil
+	}) {
 		return
 	}
 	for at, heading := range rows[0] {

@@ -69,6 +69,7 @@ type boundary struct {
 	at, end, level int
 	title          string
 	isBold         bool   // it is a bold line, and no real heading
+	isAnnounced    bool   // it is the first item of a list that a sentence such as "To restart:" introduces
 	linked         string // the line itself if it has links or pictures, which a title cannot hold
 }
 
@@ -105,6 +106,9 @@ func findBoundaries(source string) []boundary {
 			first := len(boundaries)
 			for item := node.FirstChild(); item != nil && node.IsOrdered(); item = item.NextSibling() {
 				add(item.FirstChild(), itemLevel)
+			}
+			if before := node.PreviousSibling(); first < len(boundaries) && before != nil && before.Kind() == ast.KindParagraph {
+				boundaries[first].isAnnounced = procedure.MatchString(plainTitle(string(before.Lines().Value([]byte(source)))))
 			}
 			continues := node.Start > 1 && first < len(boundaries) && !boundaries[first].isBold
 			for ; continues && first > 1 && boundaries[first-1].level == 0; first-- {

@@ -59,14 +59,17 @@ func TestConvertedStepsHavePlainTitlesAndKeepTheirLinksAndPictures(t *testing.T)
 
 func TestStepsCoverTheRunbook(t *testing.T) {
 	for text, want := range map[string]string{
-		"## Team\n1. Lead\n2. CISO\n## Phases\n### Detect§### Recover§": "Team, Detect, Recover",
-		"# Install§# Copy\n1. a\n2. b\n# Start§":                        "Install, Copy, Start",
-		"### Stop§### Start§":                                           "Stop, Start",
-		"**Stop**§**Copy**§**Start**§":                                  "Stop, Copy, Start",
-		"# 1. Stop\n# 1.1 Web§# 1.2 Mail§# 2. Start":                    "Stop, Start",
-		"## Purpose§## Restart\n1. Stop\n2. Start\n## References§":      "Stop, Start",
-		"## Systems§## Owners§## Procedure\n1. Stop\n2. Start":          "Stop, Start",
-		"1. Stop\n\n**Why**§**Result**§**Risk**§2. Start":               "Stop, Start",
+		"## Team\n1. Lead\n2. CISO\n## Phases\n### Detect§### Recover§":   "Team, Detect, Recover",
+		"# Install§# Copy\n1. a\n2. b\n# Start§":                          "Install, Copy, Start",
+		"### Stop§### Start§":                                             "Stop, Start",
+		"**Stop**§**Copy**§**Start**§":                                    "Stop, Copy, Start",
+		"# 1. Stop\n# 1.1 Web§# 1.2 Mail§# 2. Start":                      "Stop, Start",
+		"## Purpose§## Restart\n1. Stop\n2. Start\n## References§":        "Stop, Start",
+		"## Systems§## Owners§## Procedure\n1. Stop\n2. Start":            "Stop, Start",
+		"## Uses§## To restart it:\n1. Stop\n2. Start\n## Tips§":          "Stop, Start",
+		"## Uses§To restart it:\n\n1. Stop\n2. Start\n## Tips§## Costs§":  "Stop, Start",
+		"**Uses:**§**To restart it:**\n\n1. Stop\n2. Start\n\n**Tips:**§": "Stop, Start",
+		"1. Stop\n\n**Why**§**Result**§**Risk**§2. Start":                 "Stop, Start",
 	} {
 		_, steps := ParseRunbook("", "# T\n"+strings.ReplaceAll(text, "§", "\n\nThis says what to do here.\n\n"))
 		var titles []string

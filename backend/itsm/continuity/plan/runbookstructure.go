@@ -10,7 +10,8 @@ var (
 	background = regexp.MustCompile(`(?i)^[\d. ]*(summary|overview|introduction|purpose|scope|background|references|see also|related|notes?|` +
 		`contacts?|glossary|revision|pre-?requisites|before you|when to|if|symptoms|roll ?back|troubleshooting|(additional|further) reading|` +
 		`zusammenfassung|überblick|einleitung|zweck|geltungsbereich|hintergrund|siehe auch|hinweise?|kontakte?|voraussetzungen|wenn|falls)\b`)
-	procedure  = regexp.MustCompile(`(?i)\b(steps|phases|procedures?|instructions|schritte|phasen|vorgehen(sweise)?|ablauf)\W*$`)
+	procedure = regexp.MustCompile(`(?i)\b(steps|phases|procedures?|instructions|schritte|phasen|vorgehen(sweise)?|ablauf)\W*$|` +
+		`^(to|how to|so) \pL.*:$`)
 	subsection = regexp.MustCompile(`^\d+\.\d`)
 )
 
@@ -66,9 +67,10 @@ func sectionAt(boundaries []boundary) []boundary {
 }
 
 // missedSections returns the headings that neither belong to a step nor are background. None is missed if the author has put all steps
-// directly under one heading such as "Procedure".
+// directly under one heading such as "Procedure", or one sentence such as "To restart the server:".
 func missedSections(body []boundary, isStep func(boundary) bool) (missed []boundary) {
 	var leads []boundary
+	isAnnounced := false
 	for len(body) > 0 {
 		section := sectionAt(body)
 		switch hasSteps := slices.ContainsFunc(section, isStep); {
@@ -76,13 +78,13 @@ func missedSections(body []boundary, isStep func(boundary) bool) (missed []bound
 			body = body[len(section):]
 			continue
 		case hasSteps && isStep(body[1]):
-			leads = append(leads, body[0])
+			leads, isAnnounced = append(leads, body[0]), body[1].isAnnounced || procedure.MatchString(body[0].title)
 		case !hasSteps:
 			missed = append(missed, body[0])
 		}
 		body = body[1:]
 	}
-	if len(leads) == 1 && procedure.MatchString(leads[0].title) {
+	if len(leads) == 1 && isAnnounced {
 		return nil
 	}
 	return missed
