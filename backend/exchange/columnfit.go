@@ -85,7 +85,7 @@ func (t *Table) misfit(kind *record.Kind, name string, column int) string {
 		contradicts = none(func(value string) bool {
 			return shape.IsWords(value) && !isYesOrNo(value) || len(t.options.Directory.Match(field.Target, value)) > 0
 		})
-	case field.Type == record.TypeRef && field.Target != "":
+	case field.Target != "":
 		contradicts = values.All(func(value string) bool { return shape.IsGUID(value) && !strings.Contains(value, "-") })
 	}
 	if contradicts {

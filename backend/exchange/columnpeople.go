@@ -22,9 +22,12 @@ func (t *Table) isFreeForm(kind *record.Kind) bool {
 	isUnknown := t.Tool == "" || t.Tool == snipeit.Tool ||
 		t.Tool == vocabulary.ServiceNow && kind.Name == change.Change && t.defaultKind == kind
 	return t.snipe == nil && isUnknown && !slices.ContainsFunc(t.sample.columns, func(c shape.Column) bool {
-		return len(c) > 0 && isHoldfastNumber(kind, c[0]) && !shape.IsCode(c[0])
+		return len(c) > 0 && isHoldfastNumber(kind, c[0]) && !shape.IsCode(c[0]) && !numberWithYear.MatchString(c[0])
 	})
 }
+
+// numberWithYear matches numbers such as INC-2024-001, which Holdfast does not assign.
+var numberWithYear = regexp.MustCompile(`-(19|20)\d\d+-`)
 
 // partOf returns the part of a person that a column holds. Single words under an unknown heading, such as patronymics, complete the other
 // columns of a name.

@@ -19,7 +19,7 @@ import (
 
 // sensitiveHeading matches the normalised headings of columns that are imported only if the user maps them.
 var sensitiveHeading = regexp.MustCompile(
-	`bank|iban|account ?n|routing|salary|ssn|birth|tax|credential|community|secret($|[^a])|token|contrasena|senha|wachtwoord|clave|chave|serial|` +
+	`bank|iban|account ?n(o|r|um)|routing|salary|ssn|birth|tax|credential|community|secret($|[^a])|token|contrasena|senha|wachtwoord|clave|chave|serial|` +
 		`(key|pass|passe|pwd|activation ?code|licen[cs]e ?code)s?\b`,
 )
 

@@ -106,7 +106,7 @@ func (t *Table) likelyFields(columns []int) map[int]string {
 			}
 		}
 	}
-	for _, evidence := range t.valueEvidence() {
+	for _, evidence := range t.valueEvidence(likely) {
 		if evidence.field == t.kind.Title && slices.Contains(slices.Collect(maps.Values(likely)), trait.FieldDescription) &&
 			!isKnownByName(t.kind) {
 			continue // The description begins better than any other column.
@@ -122,8 +122,21 @@ func (t *Table) likelyFields(columns []int) map[int]string {
 			likely[i] = asset.FieldClass
 		}
 	}
+	for _, i := range columns {
+		if t.kind.Name == identity.Person && likely[i] == "" && !isFree(t.kind.Title) && vocabulary.Joined(t.Headings[i]) == "отчество" &&
+			!t.isInTitles(i) {
+			likely[i] = t.kind.Title
+		}
+	}
 	t.addPlaceParts(likely, columns)
 	return likely
+}
+
+// isInTitles reports whether a sampled name already contains the first value of a column.
+func (t *Table) isInTitles(column int) bool {
+	return slices.ContainsFunc(t.valuesOf(kindFit{fields: t.Mapping.Fields}, t.kind.Title), func(title string) bool {
+		return strings.Contains(title, t.sample.columns[column][0])
+	})
 }
 
 // addPlaceParts adds to likely those of the columns that complete a location or an address, such as the floor and the room of a site.
@@ -198,7 +211,7 @@ type fieldEvidence struct {
 }
 
 // valueEvidence returns the fields that can be told from their values, in order of preference.
-func (t *Table) valueEvidence() []fieldEvidence {
+func (t *Table) valueEvidence(likely map[int]string) []fieldEvidence {
 	most := func(test func(string) bool) func(shape.Column) bool {
 		return func(values shape.Column) bool { return values.Most(test) }
 	}
@@ -208,10 +221,21 @@ func (t *Table) valueEvidence() []fieldEvidence {
 	holdsChoices := func(field string) func(shape.Column) bool {
 		return most(func(word string) bool { return shape.IsWords(word) && t.isChoiceOf(t.kind, field)(word) })
 	}
+	requesters := t.valuesOf(kindFit{fields: t.Mapping.Fields}, trait.FieldCaller)
+	for i, field := range likely {
+		if field == trait.FieldCaller {
+			requesters = t.sample.columns[i]
+		}
+	}
+	isRequester := func(name string) bool { return slices.Contains(requesters, name) }
+	holdsTitles := func(values shape.Column) bool {
+		isIdentifier := func(value string) bool { return shape.HasDigit(value) && !strings.Contains(value, " ") }
+		return t.isVaried(values) && !(t.kind.Name == change.Change && values.Most(isIdentifier))
+	}
 	evidence := []fieldEvidence{
 		{knowledge.FieldBody, most(isLongText)},
 		{trait.FieldCaller, holdsPeople},
-		{trait.FieldAssignee, holdsPeople},
+		{trait.FieldAssignee, func(values shape.Column) bool { return holdsPeople(values) && !values.Most(isRequester) }},
 		{asset.FieldUser, holdsPeople},
 		{identity.FieldPhone, most(func(value string) bool { return shape.IsPhone(value) && !shape.IsNumber(value) })},
 		{trait.FieldStatus, holdsChoices(trait.FieldStatus)},
@@ -221,7 +245,7 @@ func (t *Table) valueEvidence() []fieldEvidence {
 		{asset.FieldModel, most(shape.MentionsMaker)},
 	}
 	if slices.Contains(t.missingCoreFields(), t.kind.Title) {
-		evidence = append(evidence, fieldEvidence{trait.FieldDescription, most(isLongText)}, fieldEvidence{t.kind.Title, t.isVaried})
+		evidence = append(evidence, fieldEvidence{trait.FieldDescription, most(isLongText)}, fieldEvidence{t.kind.Title, holdsTitles})
 	}
 	if ticket.IsTicket(t.kind.Name) {
 		evidence = append(evidence, fieldEvidence{vocabulary.CreatedAt, most(func(value string) bool {

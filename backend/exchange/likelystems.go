@@ -18,7 +18,9 @@ var likelyStems = sync.OnceValue(func() []cue {
 			`plant|ward|setor)`
 		tag = `(^|asset|it|id)tag|patrim|inventa|activofijo|etiqu|cespit|anlage|barcode|` +
 			`(asset|store|stock|control).*(no|nr|id|code|number)$`
-		staffNumber = `^(id(no|nr|number)|badge)|(employee|staff|personal|сотрудник|табел).*(id|no|nr|number|ид|номер)$`
+		staff       = `(empl|staff|personal|personnel|mitarbeit|funcionario|сотрудник|табел)`
+		number      = `(id|no|nr|num(ber|ero|mer)?|code|codigo|ид|код|номер)`
+		staffNumber = `^(id(no|nr|number)|badge|matricul)|` + staff + `.*` + number + `$|^` + number + `(de?)?` + staff
 		requester   = `solicit|request[eo]r|reporter|demand|richied|melder|aanmeld|us[eu]a?r.*(name|nombre|nome)|nom.*usuario`
 		holder      = `employee|assignedto|holder|custod|issuedto|usedby|usuario|utilis|colaborador|funcionario|gebruiker|utente`
 		amount      = `price|cost([^c]|$)|pre[cz][oiz]|prix|^custo($|[^md])|kosten$|valor|amount|spend|fee$|^[at]cv`
@@ -63,10 +65,10 @@ var likelyStems = sync.OnceValue(func() []cue {
 
 		newCue("person", "superior", `manager|supervis|reportsto|vorgesetz|jefe|gestor`, nil),
 		newCue("person", "employee_number", staffNumber, shape.HasDigit),
-		newCue("person", "department", `^service$|depart|dept|abteil|afdel|division|setor|sector|reparto|faculty|отдел|部`, isNamed),
+		newCue("person", "department", `^service$|^(groupe?|gruppe|grupo)1?$|подразд|depart|dept|abteil|afdel|division|setor|sector|reparto|faculty|отдел|部`, isNamed),
 		newCue("person", "job_title", `job|title|position|cargo|puesto|fun[ck]|fonction|ruolo|jabatan|должн`, isNamed),
 		newCue("person", "company", `compan|organi|empresa|firma|societe|организ`, isNamed),
-		newCue("person", "work_location", `locat|office|branch|site|campus|standort|filial|sede`, isNamed),
+		newCue("person", "work_location", `locat|office|site|sede|город|офис|филиал|`+place, isNamed),
 		newCue("person supplier", "phone", `phon|telef|fone|телеф|電話|电话`, shape.IsPhone),
 		newCue("location", "address", `addr|adress|street|strasse|direcc|endere|indirizzo`, nil),
 		newCue("supplier", "contacts", `contact|ansprech|contato`, shape.IsFullName),

@@ -135,9 +135,11 @@ type Survey struct {
 	ratingTops  map[string]float64 // see findRatingScales
 	otherStates []choiceWord       // the statuses in rows of other kinds than the table's
 
+	filledRows    []int  // by column, the rows that have a value
+	recordRows    int    // the rows that are neither unreadable nor notes
 	hasUnusedText []bool // by column; its short cells are then reported too, so that the count is that of the rows which lose a value
 
-	joinedRows, firstJoined int // how many rows were put together from several lines, and the line of the first
+	strays strayRows
 }
 
 // ReadTable opens a table whose rows become records, detecting the kind and suggesting the column mapping where they are missing. It scans

@@ -1,6 +1,7 @@
 package exchange
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -17,14 +18,7 @@ func (t *Table) listAssumptions() (texts []i18n.Text) {
 	if t.snipe != nil {
 		return nil
 	}
-	texts = slices.Concat(t.rows.Remarks, t.describeOtherStates())
-	if t.joinedRows > 0 {
-		texts = append(texts, i18n.T(
-			"exchange.assumedLineBreaks",
-			"Rows with line breaks outside quotation marks were put together from several lines ({{.count}}, the first in line {{.line}}).",
-			"count", t.joinedRows, "line", strconv.Itoa(t.firstJoined),
-		))
-	}
+	texts = slices.Concat(t.rows.Remarks, t.describeOtherStates(), t.strays.describe())
 	if t.Mapping.NamesByValues {
 		texts = append(texts, i18n.T(
 			"exchange.assumedNames", "No column is mapped to “{{.field}}”, so new records are named after their first values.",
@@ -37,6 +31,12 @@ func (t *Table) listAssumptions() (texts []i18n.Text) {
 				"exchange.assumedDefault",
 				"No column is mapped to “{{.field}}”, so new records get the default value unless their other values imply one.",
 				"field", i18n.Term(field.Label),
+			))
+		} else if empty := t.rowsWithout(name); has && empty > 0 {
+			texts = append(texts, i18n.T(
+				"exchange.assumedEmpty",
+				"The column “{{.column}}” is empty in some rows ({{.count}}). New records get the default value there unless their other values imply one.",
+				"column", t.headingOf(name), "count", empty,
 			))
 		}
 	}
@@ -96,7 +96,37 @@ func (t *Table) listAssumptions() (texts []i18n.Text) {
 			"columns", strings.Join(details, ", "),
 		))
 	}
+	if unused := t.unreportedColumns(); len(unused) > 0 {
+		texts = append(texts, i18n.T(
+			"exchange.assumedUnused", "These columns have values and are not imported: {{.columns}}. To keep one, map it to a field.",
+			"columns", strings.Join(unused, ", "),
+		))
+	}
 	return texts
+}
+
+// rowsWithout returns how many rows leave the fullest column of a field empty. It needs the survey.
+func (t *Table) rowsWithout(field string) int {
+	empty := t.recordRows
+	for i, filled := range t.filledRows {
+		if t.targets[i] == field {
+			empty = min(empty, t.recordRows-filled)
+		}
+	}
+	return empty
+}
+
+// unreportedColumns returns the columns that have a value in any row, and neither a field nor a warning, whatever the reason. It needs
+// the survey.
+func (t *Table) unreportedColumns() (headings []string) {
+	for i, filled := range t.filledRows {
+		heading := cmp.Or(t.Headings[i], "#"+strconv.Itoa(i+1))
+		if filled > 0 && t.targets[i] == "" && i != t.keyColumn && t.misfits[i] == "" && !t.hasUnusedText[i] && !t.isInName(i) &&
+			!t.isClockColumn(i) && !slices.Contains(headings, heading) {
+			headings = append(headings, heading)
+		}
+	}
+	return headings
 }
 
 // describeOtherStates names the statuses that rows of other kinds get instead of the listed ones. It needs the survey.

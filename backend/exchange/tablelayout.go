@@ -99,6 +99,8 @@ type surveyor struct {
 	evidence []dates.Evidence
 	words    map[FoundWord]int         // index in Layout.Words
 	hints    map[string]map[string]int // for each unknown status, how many rows point to each state
+	names    map[string]bool           // of the people so far
+	partners map[string]string         // the first address of each requester's name, and the first name of each address
 	zone     string
 	comma    string // a sample tag cell that contains a comma
 
@@ -120,8 +122,9 @@ func (t *Table) ensureSurvey(known *Survey) error {
 func (t *Table) scanRows() error {
 	t.people, t.standIns = newPeopleIndex(), map[nameKey]int{}
 	t.Samples, t.hasUnusedText = make([][]string, len(t.Headings)), make([]bool, len(t.Headings))
+	t.filledRows = make([]int, len(t.Headings))
 	s := &surveyor{table: t, evidence: make([]dates.Evidence, len(t.Headings)), words: map[FoundWord]int{}}
-	s.hints = map[string]map[string]int{}
+	s.hints, s.names, s.partners = map[string]map[string]int{}, map[string]bool{}, map[string]string{}
 	for _, above := range t.rows.Above {
 		s.findZone(above)
 	}
@@ -135,9 +138,7 @@ func (t *Table) scanRows() error {
 		}
 		if row.Problem.IsZero() {
 			s.inspectRow(row.Cells)
-		}
-		if row.Joined {
-			t.joinedRows, t.firstJoined = t.joinedRows+1, cmp.Or(t.firstJoined, row.Line)
+			s.findStrays(row)
 		}
 		if t.Rows++; t.options.OnScanned != nil {
 			t.options.OnScanned(t.Rows)
@@ -190,12 +191,16 @@ func (s *surveyor) inspectRow(cells []string) {
 		return
 	}
 	t.switchKind(t.rowKind(cells, nil))
+	t.recordRows++
 	for i, cell := range cells {
 		cell = strings.TrimSpace(cell)
 		if cell == "" {
 			continue
 		}
 		t.addSample(i, cell)
+		if !isBlank(cell) {
+			t.filledRows[i]++
+		}
 		t.hasUnusedText[i] = t.hasUnusedText[i] || t.targets[i] == "" && isLongText(cell)
 		if !t.isClockColumn(i) {
 			s.inspectCell(i, strings.TrimSpace(t.momentIn(cells, i)))

@@ -89,6 +89,11 @@ func TestPartsOfWordsPreselectAField(t *testing.T) {
 			"person", "employee_id,Name,manager_id\nEMP001,Bo Holt,\nEMP002,Anna Holt,EMP001",
 			"employee_id:guessed | manager_id:unrecognised>superior",
 		},
+		{"person", "Name,NoEmpl,Город\nBo Holt,10001,Омск", "NoEmpl:unrecognised>employee_number | Город:unrecognised>work_location"},
+		{"person", "Фамилия,Имя,Отчество\nИванов,Иван,Петрович", "Имя:values | Отчество:unrecognised>title"},
+		{"incident", "Subject,Requester,Kdo\nJam,Anna Holt,Anna Holt", "Kdo:unrecognised>other_details"},
+		{"supplier", "Name,Posting Group\nNetline,Inland", "Posting Group:unrecognised"},
+		{"incident", "ID,Subject,Mood\nINC-2024-DB-001,Jam,calm", "Mood:unrecognised>other_details"},
 		{"asset", "Name,Model,Site,Room\nP1,T14,Lyon,Print room", ""},
 		{
 			"location", "Name,addressLine1,postalCode\nLyon,4 Rue Neuve,69001",

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"holdfast/backend/exchange"
+	"holdfast/backend/format/tabular"
 )
 
 // mappingOf returns a mapping for a kind from pairs of heading and field.
@@ -144,5 +145,42 @@ func TestRatingsThatEndAtThreeAreRemarkedOn(t *testing.T) {
 		if strings.Contains(fmt.Sprint(layout.Assumptions), "from 1 to 5") != isRemarked {
 			t.Errorf("ratings up to %s give %v", highest, layout.Assumptions)
 		}
+	}
+}
+
+func TestWhatATableLosesOrBlursIsSaidBeforehand(t *testing.T) {
+	for table, want := range map[string]string{
+		"Subject,Status,Due date\nJam,Open,2026-01-05":                             "are not imported: Due date",
+		"Number,Short description,Updated by\nINC001,Jam,bo":                       "are not imported: Updated by",
+		"Subject,Status,Due date\nJam,Open,":                                       "!are not imported|!is empty",
+		"Subject,Status\nJam,Open\nHum,":                                           "“Status” is empty in some rows (1)",
+		"Subject,Status,Description\nJam,Open,\"a\nHum,Open,b\nFan,Open,c\"":       "further rows",
+		"Subject,Status,Description\nJam,Open,\"Hello\nIt hums, jams, and stops\"": "!further rows",
+		"Name,Serial,Model\nPC1,X71,T14\nName,Location,Status\nPR1,Lyon,In use":    "Line 3 seems to begin another table",
+		"Subject,Requester,Requester email\nJam,Bo,bo@a.org\nHum,Eva,bo@a.org":     "or share one (1, the first in line 3)",
+		"Name,Department\nBo Holt,Sales\nBo Holt,Legal":                            "repeat the name of an earlier one (1,",
+	} {
+		wantOnly(t, newTableFixture(t, nil).describe(t, table, exchange.TableMapping{}), want)
+	}
+}
+
+func TestListsAndSheetsWithTheSameColumnsAreProposedTogether(t *testing.T) {
+	sheetOf := func(name string, headings []string, cells ...string) tabular.Sheet {
+		return tabular.Sheet{Name: name, Headings: headings, Rows: [][]tabular.Cell{tabular.TextCells(cells...)}}
+	}
+	var book strings.Builder
+	if err := tabular.WriteSheets(&book, []tabular.Sheet{
+		sheetOf("east", []string{"Subject", "Priority"}, "Jam", "Low"), sheetOf("legend", []string{"Colour", "Hint"}, "red", "late"),
+		sheetOf("west", []string{"Priority", "Subject"}, "High", "Hum"),
+	}); err != nil {
+		t.Fatal(err)
+	}
+	const lists = `{"east":[{"Subject":"Jam","Priority":"Low"}],"legend":[{"Colour":"red"}],"west":[{"Priority":"High","Subject":"Hum"}]}`
+	for _, file := range []string{book.String(), lists} {
+		s := newTableFixture(t, nil)
+		east := exchange.TableMapping{Answers: exchange.Answers{Sheet: "east"}}
+		wantOnly(t, s.describe(t, file, east), "incident Jam|!incident Hum|again: legend|, west")
+		s.around.Proposes = true
+		wantOnly(t, s.describe(t, file, exchange.TableMapping{}), "asks sheet (east / west)|incident Jam|incident Hum|: west|again: legend")
 	}
 }

@@ -30,13 +30,52 @@ func looksLikeJSONObjects(from io.Reader) bool {
 	return start == `{"` || start == "[{"
 }
 
-// openObjects opens JSON objects as a table whose headings are the member names. Unless the columns are known, it first reads every
-// object, because the last may add a member.
+// openObjects opens JSON objects as a table whose headings are the member names.
 func (t *Table) openObjects(from io.ReadSeeker) error {
-	list, err := t.chooseList(from)
+	lists, err := t.chooseLists(from)
 	if err != nil || t.Question != nil {
 		return err
 	}
+	if len(lists) == 1 {
+		return t.openList(from, lists[0])
+	}
+	var parts []joinedPart
+	for _, list := range lists {
+		part := &Table{Options: Options{Encoding: t.Encoding, Sheet: list.name()}}
+		if err := part.openList(&cursor{file: from}, list); err != nil {
+			return err
+		}
+		parts = append(parts, joinedPart{table: part})
+	}
+	t.join(parts, "List")
+	return nil
+}
+
+// cursor has its own position in a file that others read too.
+type cursor struct {
+	file io.ReadSeeker
+	at   int64
+}
+
+func (c *cursor) Read(into []byte) (int, error) {
+	if _, err := c.file.Seek(c.at, io.SeekStart); err != nil {
+		return 0, err
+	}
+	n, err := c.file.Read(into)
+	c.at += int64(n)
+	return n, err
+}
+
+func (c *cursor) Seek(offset int64, whence int) (at int64, err error) {
+	if whence == io.SeekCurrent {
+		offset, whence = c.at+offset, io.SeekStart
+	}
+	c.at, err = c.file.Seek(offset, whence)
+	return c.at, err
+}
+
+// openList opens one list. Unless the columns are known, it first reads every object, because the last may add a member.
+func (t *Table) openList(from io.ReadSeeker, list objectList) error {
 	t.HeadingLine = 1
 	columns := &objectColumns{at: map[string][]int{}}
 	for _, heading := range t.Columns {

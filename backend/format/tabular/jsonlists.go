@@ -57,16 +57,16 @@ type objectOutline struct {
 	lists  []objectList
 }
 
-// chooseList returns the list that t.Sheet names, or the only one. Several lists are offered in t.Question like the sheets of a workbook.
-func (t *Table) chooseList(from io.ReadSeeker) (objectList, error) {
+// chooseLists returns the lists that t.Sheet names, or the only one. Several are offered in t.Question like the sheets of a workbook.
+func (t *Table) chooseLists(from io.ReadSeeker) ([]objectList, error) {
 	o, err := t.newObjectReader(from, objectList{})
 	if err != nil || o.peek() != '{' {
-		return objectList{}, err
+		return []objectList{{}}, err
 	}
 	_, _ = o.decoder.Token() // It has been peeked at.
 	outer, err := o.outline(nil)
 	if err != nil {
-		return objectList{}, o.syntaxError(err)
+		return nil, o.syntaxError(err)
 	}
 	isSingle := !o.inArray && o.peek() != '{'
 	lists, usual := outer.candidates(isSingle)
@@ -76,36 +76,46 @@ func (t *Table) chooseList(from io.ReadSeeker) (objectList, error) {
 		))
 	}
 	if len(lists) == 1 {
-		return lists[0], nil
+		return lists, nil
 	}
 	t.Columns = nil // They may be those of another list.
+	var names []string
+	byName := map[string]objectList{}
+	for _, list := range lists {
+		names, byName[list.name()] = append(names, list.name()), list
+	}
 	if t.Sheet == "" {
 		slices.SortStableFunc(lists, func(a, b objectList) int { return b.count*len(b.names) - a.count*len(a.names) })
 		t.Question = &Question{About: "sheet", Default: usual}
 		for _, list := range lists {
 			t.Question.Choices = append(t.Question.Choices, Choice{Key: list.name(), Sample: strings.Join(list.names, " | ")})
 		}
-		return objectList{}, nil
+		t.Question.offerTogether(names, func(a, b string) bool {
+			return byName[a].isNested() && byName[b].isNested() && haveSameColumns(byName[a].names, byName[b].names)
+		})
+		return nil, nil
 	}
-	at := slices.IndexFunc(lists, func(list objectList) bool { return list.name() == t.Sheet })
-	if at < 0 {
-		return objectList{}, invalidFileError(
-			i18n.T("tabular.listNotFound", "The file has no list “{{.list}}”. Choose another one.", "list", t.Sheet), nil,
-		)
+	wanted := []string{t.Sheet}
+	if !slices.Contains(names, t.Sheet) {
+		wanted = strings.Split(t.Sheet, sheetSeparator)
+	}
+	var chosen []objectList
+	for _, name := range wanted {
+		if !slices.Contains(names, name) {
+			return nil, invalidFileError(
+				i18n.T("tabular.listNotFound", "The file has no list “{{.list}}”. Choose another one.", "list", name), nil,
+			)
+		}
+		chosen = append(chosen, byName[name])
 	}
 	var others []string
-	for i, list := range lists {
-		if i != at && list.isNested() && lists[at].isNested() {
+	for _, list := range lists {
+		if !slices.Contains(wanted, list.name()) && list.isNested() && chosen[0].isNested() {
 			others = append(others, list.name()+" ("+itoa(list.count)+")")
 		}
 	}
-	if len(others) > 0 {
-		t.Remarks = append(t.Remarks, i18n.T(
-			"tabular.otherLists", "Only the list “{{.list}}” is imported. To import another one, choose the file again: {{.others}}.",
-			"list", t.Sheet, "others", strings.Join(others, ", "),
-		))
-	}
-	return lists[at], nil
+	t.remarkOnOthers(others)
+	return chosen, nil
 }
 
 // candidates returns the lists that may hold the records, at least one, and the name of the one to assume if nobody can be asked.

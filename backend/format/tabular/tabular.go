@@ -28,7 +28,7 @@ const (
 type Options struct {
 	Encoding  string // such as utf-8 or windows-1252
 	Separator string // one character
-	Sheet     string // of a workbook, or the list in a JSON file that has several
+	Sheet     string // of a workbook, or the list in a JSON file that has several; “A / B” joins two
 	// Columns are the headings from an earlier Open of the same file. They save a full pass over a JSON file.
 	Columns []string
 }
@@ -70,6 +70,7 @@ type Table struct {
 	Remarks []i18n.Text
 	rows    rowReader
 	ahead   []Row          // read by joinLines, and not used
+	parts   []joinedPart   // the sheets or lists, if there are several
 	book    *excelize.File // nil unless it is small enough for HasOnlyFormulas
 
 	gathersRest bool // the last column also takes the cells to its right

@@ -45,13 +45,49 @@ func openWorkbook(from io.Reader, size int64, options Options) (*Table, error) {
 	if t.Question != nil {
 		return t, nil
 	}
+	names := strings.Split(t.Sheet, sheetSeparator)
+	t.remarkOnOthers(slices.DeleteFunc(book.GetSheetList(), func(name string) bool {
+		isChosen := slices.ContainsFunc(names, func(chosen string) bool { return strings.EqualFold(chosen, name) })
+		return isChosen || countLines(book, name, 2) < 2
+	}))
+	if len(names) == 1 {
+		return t, t.readSheet(book)
+	}
+	var parts []joinedPart
+	var starts []string
+	offset := 0
+	for _, name := range names {
+		part := &Table{Options: Options{Sheet: name}, book: t.book}
+		if err := part.readSheet(book); err != nil {
+			return nil, err
+		}
+		parts, starts = append(parts, joinedPart{table: part, offset: offset}), append(starts, name+" ("+itoa(offset+1)+")")
+		offset += countLines(book, name, excelize.TotalRows)
+	}
+	t.join(parts, "Sheet")
+	t.Remarks = append(t.Remarks, i18n.T(
+		"tabular.joinedSheets", "Several sheets are imported as one table. In messages, they begin at these lines: {{.starts}}.",
+		"starts", strings.Join(starts, ", "),
+	))
+	return t, nil
+}
+
+// readSheet reads the headings of t.Sheet.
+func (t *Table) readSheet(book *excelize.File) error {
 	sheet, err := openSheet(book, t.Sheet)
 	if err != nil {
-		return nil, invalidFileError(
-			i18n.T("tabular.sheetNotFound", "The workbook has no readable sheet {{.sheet}}.", "sheet", t.Sheet), err,
-		)
+		return invalidFileError(i18n.T("tabular.sheetNotFound", "The workbook has no readable sheet {{.sheet}}.", "sheet", t.Sheet), err)
 	}
-	return t, t.readHeadings(sheet)
+	return t.readHeadings(sheet)
+}
+
+// countLines counts the lines of a sheet up to a limit. A chart has none.
+func countLines(book *excelize.File, name string, limit int) (lines int) {
+	rows, err := book.Rows(name)
+	for err == nil && lines < limit && rows.Next() {
+		lines++
+	}
+	return lines
 }
 
 // formulaBytesMax bounds the workbooks in which formulas are looked up, because the library parses the whole sheet for that.
@@ -61,6 +97,15 @@ const formulaBytesMax = 1 << 20
 func (t *Table) HasOnlyFormulas(row Row) bool {
 	if t.book == nil {
 		return false
+	}
+	for _, part := range slices.Backward(t.parts) {
+		if row.Line > part.offset {
+			own := Row{Line: row.Line - part.offset}
+			for _, column := range part.columns {
+				own.Cells = append(own.Cells, row.Cells[column])
+			}
+			return part.table.HasOnlyFormulas(own)
+		}
 	}
 	for i, cell := range row.Cells {
 		if cell == "" {
@@ -78,7 +123,8 @@ func (t *Table) HasOnlyFormulas(row Row) bool {
 func chooseSheet(book *excelize.File) (string, *Question) {
 	question := &Question{About: "sheet"}
 	sizes := map[string]int{} // the filled cells in the first rows
-	var tables []string       // sheets with a row of several cells, which a cover sheet lacks
+	headings := map[string][]string{}
+	var tables []string // sheets with a row of several cells, which a cover sheet lacks
 	for _, name := range book.GetSheetList() {
 		sheet, err := openSheet(book, name)
 		if err != nil {
@@ -96,7 +142,11 @@ func chooseSheet(book *excelize.File) (string, *Question) {
 			}
 		}
 		if len(head) > 0 {
-			question.Choices = append(question.Choices, Choice{Key: name, Sample: strings.Join(head[max(0, headingAt(head))].Cells, " | ")})
+			at := max(0, headingAt(head))
+			question.Choices = append(question.Choices, Choice{Key: name, Sample: strings.Join(head[at].Cells, " | ")})
+			if isVisible, _ := book.GetSheetVisible(name); isVisible && at+1 < len(head) { // The sheet exists.
+				headings[name] = head[at].Cells
+			}
 		}
 		if sizes[name] > len(head) {
 			tables = append(tables, name)
@@ -110,6 +160,7 @@ func chooseSheet(book *excelize.File) (string, *Question) {
 	case len(tables) == 1:
 		return tables[0], nil
 	case len(question.Choices) > 1:
+		question.offerTogether(tables, func(a, b string) bool { return haveSameColumns(headings[a], headings[b]) })
 		return "", question
 	case len(question.Choices) == 1:
 		return question.Choices[0].Key, nil
