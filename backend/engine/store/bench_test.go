@@ -188,3 +188,28 @@ func diskUse(b *testing.B, dir string) (sum int64) {
 	}))
 	return sum
 }
+
+// BenchmarkInstall reports how long a snapshot of 20,000 records takes to install, and the slowest save meanwhile.
+func BenchmarkInstall(b *testing.B) {
+	node, away := newStoreOf(b, newSigner("N")), newStoreOf(b, newSigner("A"))
+	for range 20 {
+		commitRecords(b, node, 1000)
+	}
+	transferSpace(b, node, away, 1<<20)
+	var slowest time.Duration
+	for b.Loop() {
+		b.StopTimer()
+		commitRecords(b, node, 1)
+		in, installed := stageSnapshot(b, node, away), make(chan error, 1)
+		b.StartTimer()
+		go func() { installed <- in.Finish(b.Context()) }()
+		for ; len(installed) == 0; time.Sleep(20 * time.Millisecond) {
+			began := time.Now()
+			_, err := away.Append(b.Context(), draftOf(newID(), true, "Saved meanwhile"))
+			must(b, err)
+			slowest = max(slowest, time.Since(began))
+		}
+		must(b, <-installed)
+	}
+	b.ReportMetric(float64(slowest.Milliseconds()), "slowest-save-ms")
+}

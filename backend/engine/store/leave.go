@@ -85,9 +85,23 @@ func (s *Store) deleteSpaces(ctx context.Context, spaces []record.Space) error {
 	if err := s.blobs.remove(slices.DeleteFunc(files, s.blobs.isKeptForUpload)); err != nil {
 		return err
 	}
-	return s.rebuild(func(fresh *database) error {
+	fresh, err := s.createDatabase()
+	if err != nil {
+		return err
+	}
+	return s.installDatabase(fresh, func(fresh *database) error {
 		w := &rowCopier{fresh: fresh, diskGuard: s.diskGuard}
-		if err := s.copyRows(ctx, op, w, func(key []byte) []byte { return keyUnlessInSpaces(key, spaces) }); err != nil {
+		err := s.db.view(op, func(txn *readTxn) error {
+			return scan(txn, nil, func(key, value []byte) error {
+				if keyUnlessInSpaces(key, spaces) != nil {
+					if err := w.put(key, value); err != nil {
+						return err
+					}
+				}
+				return fault.Wrap(ctx.Err(), fault.Unavailable, op, snapshotCancelled)
+			})
+		})
+		if err != nil {
 			return err
 		}
 		if err := s.saveLeftSequences(w, spaces); err != nil {

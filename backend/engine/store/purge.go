@@ -6,10 +6,10 @@ import (
 	"errors"
 	"maps"
 	"slices"
-	"sync"
 	"sync/atomic"
 	"time"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/wakeup"
 	"holdfast/backend/engine/record"
 )
@@ -44,7 +44,6 @@ type PurgeResult struct {
 
 // purgeState is what Purge and purgeLoop share with the rest of the store.
 type purgeState struct {
-	running  sync.Mutex // held during Purge, and acquired before Store.writing
 	last     atomic.Pointer[PurgeResult]
 	isUrgent atomic.Bool // the next purge must not wait for further erasures
 }
@@ -140,8 +139,8 @@ func (s *Store) purgeAndPublish(ctx context.Context) error {
 		return err
 	}
 	defer done()
-	s.purge.running.Lock()
-	defer s.purge.running.Unlock()
+	s.rewriting.Lock()
+	defer s.rewriting.Unlock()
 	before, result := s.LastPurge(), PurgeResult{Err: errDatabaseReplaced}
 	for errors.Is(result.Err, errDatabaseReplaced) {
 		result.Redactions = s.Redactions()
@@ -172,8 +171,22 @@ func (s *Store) purgeDatabaseAndBlobs(ctx context.Context, count int) error {
 	if err := s.removeVacatedBlobs(); err != nil {
 		return err
 	}
+	return s.rewriteDatabase(ctx, purgePlan(count))
+}
+
+// purgePlan keeps every row under its key, and records that the first count redactions are purged.
+func purgePlan(count int) rewritePlan {
 	value := binary.BigEndian.AppendUint64(nil, uint64(count))
-	return s.rewriteDatabase(ctx, Row{metaKey(purgedName), value}, Row{metaKey(copiesPurgedName), value})
+	return rewritePlan{
+		op:        "store.Purge",
+		cancelled: i18n.T("store.cleanupCancelled", "The clean-up was cancelled. It can be resumed at any time."),
+		newKey:    func(key []byte) []byte { return key },
+		// A copy that cannot fit must not use up the space that other writes need. The guard doubles the size.
+		prepare: func(w *rewrite) error { return w.store.diskGuard.check(int(w.source.db.tableBytes()/2) + 1) },
+		finish: func(w *rewrite) error {
+			return w.switchUnnoticed(Row{metaKey(purgedName), value}, Row{metaKey(copiesPurgedName), value})
+		},
+	}
 }
 
 // removeErasedBlobs deletes the files of all erased blobs.

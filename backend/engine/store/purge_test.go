@@ -117,7 +117,7 @@ func TestAPurgeKeepsWhatIsWrittenWhileItCopies(t *testing.T) {
 
 func TestAPurgeKeepsWhatIsWrittenJustBeforeItSwitches(t *testing.T) {
 	s := storeAwaitingPurge(t)
-	w, folder, err := s.beginRewrite()
+	w, folder, err := s.beginRewrite(purgePlan(1))
 	must(t, err)
 	defer w.end()
 	fresh, err := openDatabase(&s.cfg, folder)
@@ -127,7 +127,7 @@ func TestAPurgeKeepsWhatIsWrittenJustBeforeItSwitches(t *testing.T) {
 	must(t, w.catchUp())
 	commitRecords(t, s, 1)
 	want := rowsWithoutPurgeCounts(t, s)
-	must(t, w.finish(nil))
+	must(t, w.switchUnnoticed())
 	if s.db != fresh || !maps.Equal(rowsWithoutPurgeCounts(t, s), want) {
 		t.Error("the copy is not current, or differs from the original")
 	}

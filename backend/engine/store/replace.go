@@ -36,16 +36,6 @@ func errAlreadyCommitted(space record.Space) error {
 	)
 }
 
-// rebuild fills a new database, rebases the tentative edits on it and atomically makes it the current one. Readers see the old database
-// until then. The caller holds writing.
-func (s *Store) rebuild(fill func(fresh *database) error) error {
-	fresh, err := s.createDatabase()
-	if err != nil {
-		return err
-	}
-	return s.installDatabase(fresh, fill)
-}
-
 // createDatabase creates an empty database next to the current one. The caller holds writing.
 func (s *Store) createDatabase() (*database, error) {
 	if err := checkDiskForBadger(s.cfg.Files, s.cfg.Dir); err != nil {
@@ -131,59 +121,88 @@ func (c *rowCopier) flush() error {
 	return nil
 }
 
-// copyRows copies the current database through w. mapKey returns each row's new key, or nil to skip the row.
-func (s *Store) copyRows(ctx context.Context, op string, w *rowCopier, mapKey func(key []byte) []byte) error {
-	return s.db.view(op, func(txn *readTxn) error {
-		return scan(txn, nil, func(key, value []byte) error {
-			if to := mapKey(key); to != nil {
-				if err := w.put(to, value); err != nil {
-					return err
-				}
-			}
-			if err := ctx.Err(); err != nil {
-				return fault.Wrap(
-					err, fault.Unavailable, op,
-					i18n.T("store.snapshotCancelled", "Installing the snapshot was cancelled. The data is unchanged."),
-				)
-			}
-			return nil
-		})
-	})
-}
-
-// replace rebuilds the database with the staged rows in place of the space's committed state, and rebases the tentative edits. An
-// ordinary import must be ahead of the local state and contain every local commit. With laterGeneration, it only has to be of a later
-// generation, and local commits that it lacks become tentative again or are quarantined. An import that fails these checks is discarded
-// with an error. The caller holds writing.
+// replace installs the staged rows in place of the space's committed state, and rebases the tentative edits. Saving continues while it
+// copies the database. An ordinary import must be ahead of the local state and contain every local commit. With laterGeneration, it only
+// has to be of a later generation, and local commits that it lacks become tentative again or are quarantined. An import that fails these
+// checks is discarded with an error.
 func (i *SpaceImport) replace(ctx context.Context) error {
-	const op = "store.ImportSpace"
-	s, space := i.store, i.frontier.Space
-	if !i.canReplace(s.Frontier(space)) {
-		return errors.Join(errAlreadyCommitted(space), i.drop(ctx))
-	}
-	if i.laterGeneration {
-		return i.replaceWithLaterGeneration(ctx)
-	}
-	if err := i.checkExtendsLocalHistory(); err != nil {
-		return errors.Join(err, i.drop(ctx))
-	}
-	frontier, err := record.Encode(i.frontier)
+	s := i.store
+	ctx, done, err := s.beginLongOperation(ctx)
 	if err != nil {
 		return err
 	}
-	return s.rebuild(func(fresh *database) error {
-		w := &rowCopier{fresh: fresh, diskGuard: s.diskGuard}
-		if err := s.copyRows(ctx, op, w, i.keyAfterReplace); err != nil {
+	defer done()
+	s.rewriting.Lock()
+	defer s.rewriting.Unlock()
+	for err = errDatabaseReplaced; errors.Is(err, errDatabaseReplaced); {
+		err = s.rewriteDatabase(ctx, i.replacementPlan(ctx))
+	}
+	if fault.Is(err, fault.Conflict) || fault.Is(err, HistoryDiffers) {
+		s.writing.Lock()
+		defer s.writing.Unlock()
+		return errors.Join(err, i.drop(ctx))
+	}
+	return err
+}
+
+// replacementPlan returns the plan of one attempt at replace. It examines the local commits while saving continues, and again in the last
+// step only if more have arrived.
+func (i *SpaceImport) replacementPlan(ctx context.Context) rewritePlan {
+	s, space := i.store, i.frontier.Space
+	var examined record.Frontier
+	prepare := func(w *rewrite) error {
+		examined = s.Frontier(space)
+		return i.examineLocalCommits(&w.copier, examined)
+	}
+	finish := func(w *rewrite) error {
+		if err := s.repairIfBroken(); err != nil {
 			return err
 		}
-		if err := s.copyOwnCommits(w, space); err != nil {
-			return err
-		}
-		if err := w.put(spaceKey(famFrontier, space), frontier); err != nil {
-			return err
-		}
-		return w.flush()
-	})
+		return w.install(func() (err error) {
+			if s.Frontier(space) != examined {
+				err = prepare(w)
+			}
+			if err == nil && i.laterGeneration {
+				err = i.withdraw(ctx, &w.copier)
+			}
+			if err != nil || i.frontier.Commit == 0 {
+				return err
+			}
+			frontier, err := record.Encode(i.frontier)
+			if err != nil {
+				return err
+			}
+			return w.copier.put(spaceKey(famFrontier, space), frontier)
+		})
+	}
+	return rewritePlan{op: "store.ImportSpace", cancelled: snapshotCancelled, newKey: i.keyAfterReplace, prepare: prepare, finish: finish}
+}
+
+var snapshotCancelled = i18n.T("store.snapshotCancelled", "Installing the snapshot was cancelled. The data is unchanged.")
+
+// examineLocalCommits fails unless the staged rows may replace the state at the local frontier. Within a generation, it also writes the
+// copies of this device's own commits to w.
+func (i *SpaceImport) examineLocalCommits(w *rowCopier, local record.Frontier) error {
+	marker, err := i.store.readImportMarker(i.frontier.Space)
+	switch {
+	case err != nil:
+		return err
+	case !i.canReplace(local):
+		return errAlreadyCommitted(i.frontier.Space)
+	case !marker.Staged: // the space was left, or the database restored, and the staged rows are gone
+		return fault.New(fault.Unavailable, "store.ImportSpace", snapshotCancelled)
+	case i.laterGeneration:
+		return nil
+	}
+	r, err := i.store.reader()
+	if err != nil {
+		return err
+	}
+	defer r.close()
+	if err = i.checkExtendsLocalHistory(r.txn); err == nil {
+		err = i.store.copyOwnCommits(r.txn, w, i.frontier.Space)
+	}
+	return r.db.readFault(err, "store.ImportSpace")
 }
 
 // keyAfterReplace returns a row's key in the new database: the space's staged rows are unstaged, its old rows are dropped (nil), and
@@ -196,51 +215,48 @@ func (i *SpaceImport) keyAfterReplace(key []byte) []byte {
 		return key
 	}
 	space, _, ok := splitSpace(key)
-	if ok && space == i.frontier.Space && (i.isSpaceRow(key) || key[0] == famFrontier || key[0] == famImport) {
+	isWithdrawn := i.laterGeneration && key[0] == famOwn // withdraw decides which of these are kept
+	if ok && space == i.frontier.Space && (i.isSpaceRow(key) || key[0] == famFrontier || key[0] == famImport || isWithdrawn) {
 		return nil
 	}
 	return key
 }
 
 // checkExtendsLocalHistory fails with HistoryDiffers unless the staged state contains every edit that is committed here.
-func (i *SpaceImport) checkExtendsLocalHistory() error {
-	return i.store.db.view("store.ImportSpace", func(txn *readTxn) error {
-		return scan(txn, spaceKey(famSequence, i.frontier.Space), func(key, value []byte) error {
-			local, _ := decodeSequence(value)
-			raw, err := get(txn, stagedKey(key))
-			if err != nil {
-				return err
-			}
-			next, found := decodeSequence(raw)
-			if !found || next.Sequence < local.Sequence || next.Sequence == local.Sequence && next.Hash != local.Hash {
-				return fault.New(HistoryDiffers, "store.ImportSpace",
-					i18n.T(
-						"store.historyDiffers",
-						"The other device has a different history from this one. Nothing was imported. An administrator should compare both devices with a node.",
-					))
-			}
-			return nil
-		})
+func (i *SpaceImport) checkExtendsLocalHistory(txn *readTxn) error {
+	return scan(txn, spaceKey(famSequence, i.frontier.Space), func(key, value []byte) error {
+		local, _ := decodeSequence(value)
+		raw, err := get(txn, stagedKey(key))
+		if err != nil {
+			return err
+		}
+		next, found := decodeSequence(raw)
+		if !found || next.Sequence < local.Sequence || next.Sequence == local.Sequence && next.Hash != local.Hash {
+			return fault.New(HistoryDiffers, "store.ImportSpace",
+				i18n.T(
+					"store.historyDiffers",
+					"The other device has a different history from this one. Nothing was imported. An administrator should compare both devices with a node.",
+				))
+		}
+		return nil
 	})
 }
 
 // copyOwnCommits writes a copy of this device's commits in a space's log through w, so that they survive the replacement of that log. It
 // skips commits whose content was erased.
-func (s *Store) copyOwnCommits(w *rowCopier, space record.Space) error {
+func (s *Store) copyOwnCommits(txn *readTxn, w *rowCopier, space record.Space) error {
 	own := append(spaceKey(famEdit, space), s.device[:]...)
-	return s.db.view("store.ImportSpace", func(txn *readTxn) error {
-		return scan(txn, own, func(key, value []byte) error {
-			if len(value) != 8 {
-				return nil
-			}
-			row, err := get(txn, numberKey(famCommit, space, binary.BigEndian.Uint64(value)))
-			if err != nil || row == nil || isStub(row) {
-				return err
-			}
-			kept := bytes.Clone(key)
-			kept[0] = famOwn
-			return w.put(kept, row)
-		})
+	return scan(txn, own, func(key, value []byte) error {
+		if len(value) != 8 {
+			return nil
+		}
+		row, err := get(txn, numberKey(famCommit, space, binary.BigEndian.Uint64(value)))
+		if err != nil || row == nil || isStub(row) {
+			return err
+		}
+		kept := bytes.Clone(key)
+		kept[0] = famOwn
+		return w.put(kept, row)
 	})
 }
 

@@ -2,6 +2,7 @@ package store
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"testing"
 
@@ -218,4 +219,76 @@ func TestOnlyTheSameHistoryReplacesState(t *testing.T) {
 		t.Errorf("%v against %v", away.Frontier(lyon), node.Frontier(lyon))
 	}
 	wantNoFindings(t, away)
+}
+
+// stageSnapshot imports all rows of the node's snapshot, and leaves Finish to the caller.
+func stageSnapshot(t testing.TB, node, away *Store) *SpaceImport {
+	t.Helper()
+	snapshot, err := node.SnapshotSpace(t.Context(), lyon, 10)
+	must(t, err)
+	defer snapshot.Close()
+	in, err := away.ImportSpace(t.Context(), snapshot.Frontier())
+	must(t, err)
+	for chunk := (Chunk{}); !chunk.Done; {
+		chunk, err = snapshot.Next(in.After(), 1<<20)
+		must(t, err)
+		must(t, in.Add(t.Context(), chunk))
+	}
+	return in
+}
+
+// installInterrupted makes one attempt at installing the import, and calls do when that copies the first row.
+func installInterrupted(t *testing.T, in *SpaceImport, do func()) error {
+	s, called := in.store, false
+	plan := in.replacementPlan(t.Context())
+	newKey := plan.newKey
+	plan.newKey = func(key []byte) []byte {
+		if !called {
+			called = true
+			do()
+		}
+		return newKey(key)
+	}
+	return s.rewriteDatabase(t.Context(), plan)
+}
+
+func TestSavingContinuesWhileASnapshotIsInstalled(t *testing.T) {
+	device, dir, crashed := newSigner("A"), t.TempDir(), t.TempDir()
+	away, node, _, _ := setUpLongAbsence(t, dir, device, newSigner("N"), 1)
+	before, saved := away.Frontier(lyon), newID()
+	must(t, installInterrupted(t, stageSnapshot(t, node, away), func() {
+		_, err := away.Append(t.Context(), draftOf(saved, true, "Saved meanwhile"))
+		must(t, err)
+		must(t, copyOpenStore(crashed, dir))
+	}))
+	wantNoStagedRows(t, away)
+	must(t, away.Close())
+	for folder, want := range map[string]record.Frontier{dir: node.Frontier(lyon), crashed: before} {
+		s := openStore(t, configIn(folder, device))
+		if wantNoFindings(t, s); s.Frontier(lyon) != want || titleOf(t, s, saved) != "Saved meanwhile" {
+			t.Errorf("the store is at %+v, want %+v with the edit that was saved meanwhile", s.Frontier(lyon), want)
+		}
+	}
+}
+
+func TestACommitDuringAnInstallationIsCheckedAgainstTheSnapshot(t *testing.T) {
+	away, node, _, _ := setUpLongAbsence(t, t.TempDir(), newSigner("A"), newSigner("N"), 1)
+	defer away.Close()
+	err := installInterrupted(t, stageSnapshot(t, node, away), func() { commitRecords(t, away, 1) })
+	if !fault.Is(err, HistoryDiffers) {
+		t.Errorf("a snapshot that lacks a local commit is installed with %v", err)
+	}
+	wantNoFindings(t, away)
+}
+
+func TestAnInstallationDoesNotBringBackASpaceThatIsLeftMeanwhile(t *testing.T) {
+	away, node, _, _ := setUpLongAbsence(t, t.TempDir(), newSigner("A"), newSigner("N"), 0)
+	defer away.Close()
+	in := stageSnapshot(t, node, away)
+	if err := installInterrupted(t, in, func() { must(t, away.Leave(t.Context(), lyon)) }); !errors.Is(err, errDatabaseReplaced) {
+		t.Errorf("the first attempt ends with %v", err)
+	}
+	if err := in.Finish(t.Context()); !fault.Is(err, fault.Unavailable) || away.Frontier(lyon).Commit != 0 {
+		t.Errorf("the space is at %+v after %v", away.Frontier(lyon), err)
+	}
 }

@@ -111,10 +111,7 @@ func (s *Store) loadSnapshot(ctx context.Context, fresh *database, r io.Reader) 
 			}
 		}
 		if err := ctx.Err(); err != nil {
-			return fault.Wrap(
-				err, fault.Unavailable, "store.Restore",
-				i18n.T("store.snapshotCancelled", "Installing the snapshot was cancelled. The data is unchanged."),
-			)
+			return fault.Wrap(err, fault.Unavailable, "store.Restore", snapshotCancelled)
 		}
 	}
 }

@@ -22,17 +22,27 @@ const (
 // errDatabaseReplaced ends a rewrite whose source is no longer the current database.
 var errDatabaseReplaced = errors.New("the database was replaced during its rewrite")
 
-// rewrite is a copy of the current database that is made while the store keeps writing to it.
-type rewrite struct {
-	store  *Store
-	source *reader // of the current database when the rewrite began
-	copier rowCopier
+// rewritePlan says how the copy of a database differs from it, beyond lacking old versions of rows and the erasedCopies.
+type rewritePlan struct {
+	op        string
+	cancelled i18n.Text               // the message if the context ends
+	newKey    func(key []byte) []byte // a row's key in the copy, or nil to leave the row out
+	prepare   func(*rewrite) error    // runs before the rows are copied, without a lock; it may be nil
+	finish    func(*rewrite) error    // copies the last rows and switches to the copy, while the writers wait
 }
 
-// rewriteDatabase replaces the database with a copy that has the last rows, and neither old versions of rows nor the erasedCopies. Readers
-// and subscribers see no difference. Writers wait only for the last few rows and the switch.
-func (s *Store) rewriteDatabase(ctx context.Context, last ...Row) error {
-	w, folder, err := s.beginRewrite()
+// rewrite is a copy of the current database that is made while the store keeps writing to it.
+type rewrite struct {
+	rewritePlan
+	store        *Store
+	source       *reader // of the current database when the rewrite began
+	copier       rowCopier
+	isHandedOver bool // the copy is no longer the rewrite's to discard
+}
+
+// rewriteDatabase replaces the database with a copy. Writers wait only for the plan's finish. The caller holds rewriting.
+func (s *Store) rewriteDatabase(ctx context.Context, plan rewritePlan) error {
+	w, folder, err := s.beginRewrite(plan)
 	if err != nil {
 		return err
 	}
@@ -42,35 +52,49 @@ func (s *Store) rewriteDatabase(ctx context.Context, last ...Row) error {
 		return errors.Join(err, os.RemoveAll(folder))
 	}
 	w.copier = rowCopier{fresh: fresh, diskGuard: s.diskGuard}
-	if err = w.copyAll(ctx); err == nil {
-		err = w.catchUp()
-	}
-	if err == nil {
-		err = w.finish(last)
-	}
-	if err != nil {
+	if err = w.run(ctx); err != nil && !w.isHandedOver {
 		return errors.Join(err, fresh.discard())
 	}
-	return nil
+	return err
+}
+
+// run fills the copy, and blocks the writers to finish it.
+func (w *rewrite) run(ctx context.Context) error {
+	if w.prepare != nil {
+		if err := w.prepare(w); err != nil {
+			return err
+		}
+	}
+	if err := w.copyAll(ctx); err != nil {
+		return err
+	}
+	if err := w.catchUp(); err != nil {
+		return err
+	}
+	w.store.writing.Lock()
+	defer w.store.writing.Unlock()
+	if err := w.checkWanted(ctx); err != nil {
+		return err
+	}
+	return w.finish(w)
 }
 
 // beginRewrite opens a view of the current database, starts noting the keys that are written after it, and creates a folder for the copy.
-func (s *Store) beginRewrite() (_ *rewrite, folder string, _ error) {
+func (s *Store) beginRewrite(plan rewritePlan) (_ *rewrite, folder string, _ error) {
 	s.writing.Lock()
 	defer s.writing.Unlock()
 	if err := s.repairIfBroken(); err != nil {
 		return nil, "", err
 	}
-	// A copy that cannot fit must not use up the space that other writes need. The guard doubles the size.
-	if err := s.diskGuard.check(int(s.db.tableBytes()/2) + 1); err != nil {
+	if err := checkDiskForBadger(s.cfg.Files, s.cfg.Dir); err != nil {
 		return nil, "", err
 	}
 	folder = filepath.Join(s.cfg.Dir, databasesName, nextDatabase(s.cfg.Dir))
 	if err := os.MkdirAll(folder, folderMode); err != nil {
-		return nil, "", folderFault(err, "store.Purge", folder)
+		return nil, "", folderFault(err, plan.op, folder)
 	}
 	s.db.written = map[string]struct{}{}
-	return &rewrite{store: s, source: s.readerOf(s.db)}, folder, nil
+	return &rewrite{rewritePlan: plan, store: s, source: s.readerOf(s.db)}, folder, nil
 }
 
 // end stops noting written keys, and releases the source.
@@ -83,25 +107,24 @@ func (w *rewrite) end() {
 
 // copyAll copies the rows as they were when the rewrite began, except the erasedCopies.
 func (w *rewrite) copyAll(ctx context.Context) error {
-	const op = "store.Purge"
 	erased, err := erasedCopies(w.source.txn)
 	if err != nil {
-		return w.source.db.readFault(err, op)
+		return w.source.db.readFault(err, w.op)
 	}
 	pace := pacer{gate: &w.store.priority}
 	var stopped error
 	err = scan(w.source.txn, nil, func(key, value []byte) error {
-		if erased[string(key)] {
-			return nil
-		}
 		if pace.step() {
 			if stopped = w.checkWanted(ctx); stopped != nil {
 				return errStop
 			}
 		}
-		return w.copier.add(Row{key, append([]byte{}, value...)})
+		if to := w.newKey(key); to != nil && !erased[string(key)] {
+			return w.copier.add(Row{to, append([]byte{}, value...)})
+		}
+		return nil
 	})
-	return errors.Join(stopped, w.source.db.readFault(err, op))
+	return errors.Join(stopped, w.source.db.readFault(err, w.op))
 }
 
 // checkWanted fails if ctx has ended or the source was replaced. The source and the copy may then hold a space that has been left.
@@ -112,10 +135,7 @@ func (w *rewrite) checkWanted(ctx context.Context) error {
 	if current != w.source.db {
 		return errDatabaseReplaced
 	}
-	return fault.Wrap(
-		ctx.Err(), fault.Unavailable, "store.Purge",
-		i18n.T("store.cleanupCancelled", "The clean-up was cancelled. It can be resumed at any time."),
-	)
+	return fault.Wrap(ctx.Err(), fault.Unavailable, w.op, w.cancelled)
 }
 
 // catchUp copies the rows that have been written since the rewrite began, in rounds, and makes the copy durable.
@@ -143,11 +163,15 @@ func (w *rewrite) takeWritten() map[string]struct{} {
 
 // copyKeys copies the present values of rows, and deletes those that are gone.
 func (w *rewrite) copyKeys(keys map[string]struct{}) error {
-	return w.source.db.view("store.Purge", func(txn *readTxn) error {
+	return w.source.db.view(w.op, func(txn *readTxn) error {
 		for key := range keys {
+			to := w.newKey([]byte(key))
+			if to == nil {
+				continue
+			}
 			value, err := get(txn, []byte(key))
 			if err == nil {
-				err = w.copier.add(Row{[]byte(key), value})
+				err = w.copier.add(Row{to, value})
 			}
 			if err != nil {
 				return err
@@ -165,14 +189,10 @@ func (w *rewrite) sync() error {
 	return writeFault(w.copier.fresh.Sync(), w.copier.fresh.folder)
 }
 
-// finish blocks the writers, copies what they have written since the last round, adds the last rows and switches to the copy.
-func (w *rewrite) finish(last []Row) error {
+// switchUnnoticed finishes a rewrite that changes no record, so readers and subscribers see no difference. It copies what was written since
+// the last round, adds the last rows and switches to the copy. The caller holds writing.
+func (w *rewrite) switchUnnoticed(last ...Row) error {
 	s, fresh := w.store, w.copier.fresh
-	s.writing.Lock()
-	defer s.writing.Unlock()
-	if s.db != w.source.db {
-		return errDatabaseReplaced
-	}
 	if err := w.copyKeys(w.takeWritten()); err != nil {
 		return err
 	}
@@ -190,6 +210,20 @@ func (w *rewrite) finish(last []Row) error {
 	s.mu.Unlock()
 	s.discardAfterReaders(w.source.db)
 	return nil
+}
+
+// install finishes a rewrite that changes records, as installDatabase does. complete adds the last rows. The caller holds writing.
+func (w *rewrite) install(complete func() error) error {
+	w.isHandedOver = true
+	return w.store.installDatabase(w.copier.fresh, func(*database) error {
+		if err := w.copyKeys(w.takeWritten()); err != nil {
+			return err
+		}
+		if err := complete(); err != nil {
+			return err
+		}
+		return w.copier.flush()
+	})
 }
 
 // pacerStepRows is the number of rows that a pacer lets pass at a time, which take a fraction of a millisecond.

@@ -290,6 +290,9 @@ func (i *SpaceImport) isSpaceRow(key []byte) bool {
 // rebases the tentative edits, starts new incarnations and has lost edits of this device reissued. If the digest is wrong, it discards the
 // import and returns a corrupt fault.
 func (i *SpaceImport) Finish(ctx context.Context) error {
+	if i.staged && i.digest == i.frontier.Digest {
+		return i.replace(ctx)
+	}
 	s := i.store
 	s.writing.Lock()
 	defer s.writing.Unlock()
@@ -298,9 +301,6 @@ func (i *SpaceImport) Finish(ctx context.Context) error {
 	}
 	if err := s.repairIfBroken(); err != nil {
 		return err
-	}
-	if i.staged {
-		return i.replace(ctx)
 	}
 	c := storeUpdate{frontier: &i.frontier}
 	c.set.remove(spaceKey(famImport, i.frontier.Space))

@@ -26,6 +26,8 @@ type Store struct {
 	lock   *os.File
 	blobs  *Blobs
 
+	rewriting sync.Mutex // held during a purge or the installation of a staged import, and acquired before writing
+
 	// writing serializes all database writes. It is acquired before mu.
 	writing  sync.Mutex
 	broken   bool         // guarded by writing: memory and database may differ; see repairIfBroken

@@ -1,7 +1,6 @@
 package store
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"encoding/binary"
@@ -100,10 +99,7 @@ func (i *SpaceImport) withdraw(ctx context.Context, out *rowCopier) error {
 		}
 		each := func(key, value []byte) error {
 			if err := ctx.Err(); err != nil {
-				return fault.Wrap(
-					err, fault.Unavailable, op,
-					i18n.T("store.snapshotCancelled", "Installing the snapshot was cancelled. The data is unchanged."),
-				)
+				return fault.Wrap(err, fault.Unavailable, op, snapshotCancelled)
 			}
 			var c Commit
 			if err := record.Decode(value, &c); err != nil {
@@ -315,34 +311,4 @@ func (w *withdrawal) findInNewState(o *record.Outcome, sealed *record.Sealed) (k
 	}
 	same := c.Sealed.Hash() == o.Hash
 	return same, !same, nil
-}
-
-// replaceWithLaterGeneration rebuilds the database with the space's staged rows in place of its committed state. Local commits that the
-// new state lacks become tentative again or are quarantined. The caller holds writing.
-func (i *SpaceImport) replaceWithLaterGeneration(ctx context.Context) error {
-	s, space := i.store, i.frontier.Space
-	frontier, err := record.Encode(i.frontier)
-	if err != nil {
-		return err
-	}
-	own := spaceKey(famOwn, space)
-	return s.rebuild(func(fresh *database) error {
-		w := &rowCopier{fresh: fresh, diskGuard: s.diskGuard}
-		err := s.copyRows(ctx, "store.ReplaceSpace", w, func(key []byte) []byte {
-			if bytes.HasPrefix(key, own) {
-				return nil // withdraw decides which of these are kept
-			}
-			return i.keyAfterReplace(key)
-		})
-		if err == nil {
-			err = i.withdraw(ctx, w)
-		}
-		if err == nil && i.frontier.Commit > 0 {
-			err = w.put(spaceKey(famFrontier, space), frontier)
-		}
-		if err != nil {
-			return err
-		}
-		return w.flush()
-	})
 }
