@@ -27,6 +27,11 @@ func (s *Session) collectOutgoing(ctx context.Context) ([]Message, error) {
 	var data []Message
 	for _, space := range s.order {
 		state := s.shared[space]
+		if len(state.installed) > 0 {
+			if err := s.awaitInstallation(state); err != nil {
+				return s.fail(err)
+			}
+		}
 		if state.isWithdrawalDue {
 			if err := s.withdrawAbandonedSpace(ctx, state); err != nil {
 				return s.fail(err)
@@ -81,7 +86,7 @@ func (s *Session) nextSpaceMessages(ctx context.Context, state *spaceState, tail
 		return nil, nil
 	}
 	var out []Message
-	for s.recordWindow.hasRoom() || s.isFirstOfferDue(state) {
+	for !s.isPeerInstalling(state) && (s.recordWindow.hasRoom() || s.isFirstOfferDue(state)) {
 		m, err := s.nextCommitsMessage(ctx, state)
 		if m == nil && err == nil && state.source == nil && s.recordWindow.hasRoom() {
 			m, err = s.nextEditsMessage(state, tails)

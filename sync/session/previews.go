@@ -75,7 +75,7 @@ func (s *Session) queueRecentRecords(state *spaceState) error {
 	if state.peerFrontier.Commit == 0 && !state.accepted {
 		return nil // the peer does not hold the space yet
 	}
-	if s.recordWindow.hasRoom() && state.source == nil {
+	if s.recordWindow.hasRoom() && state.source == nil && !s.isPeerInstalling(state) {
 		return nil // the commits will arrive about as soon as a preview
 	}
 	ids, err := s.recordsToPreview(state, frontier.Commit)

@@ -69,6 +69,9 @@ type Config struct {
 	// Ephemeral carries messages that are never stored. Nil disables them.
 	Ephemeral EphemeralQueue
 	Claims    *Claims // shared by all sessions of the replica; nil if this is the only one
+	// Background runs a job in another goroutine, and has Poll called once it has returned. If it is nil, a snapshot is installed within
+	// the step that receives its last chunk.
+	Background func(job func())
 	// ReceiveOnly makes this side accept data and send no commits or edits, as when the peer is a bundle file.
 	ReceiveOnly bool
 	Log         *slog.Logger
@@ -222,6 +225,9 @@ func (s *Session) Step(ctx context.Context, m Message) ([]Message, error) {
 	if !slices.Contains(acceptedKinds[s.stage], m.Kind()) {
 		return s.fail(violation("session.Step", "a message came out of turn"))
 	}
+	if err := s.awaitInstallationFor(m); err != nil {
+		return s.fail(err)
+	}
 	if err := s.dispatch(ctx, m); err != nil {
 		return s.fail(err)
 	}
@@ -264,7 +270,7 @@ func (s *Session) Heartbeat() []Message {
 func (s *Session) AwaitingPeer() (waiting bool, progress uint64) {
 	waiting = len(s.inFlight) > 0 || len(s.downloads) > 0
 	for _, state := range s.shared {
-		waiting = waiting || state.sink != nil
+		waiting = waiting || state.sink != nil && state.installed == nil
 	}
 	return waiting, s.receivedCount + s.sentCount - uint64(len(s.inFlight))
 }

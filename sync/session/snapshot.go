@@ -86,6 +86,7 @@ func (s *Session) nextSnapshotMessage(ctx context.Context, state *spaceState) (M
 	if chunk.Done {
 		frontier := state.source.Frontier()
 		state.sentCommit, state.sentChain = frontier.Commit, frontier.Chain
+		state.peerInstalls = frontier
 		state.trimmed = false // what was committed during the transfer is in the log, and needs no second snapshot
 		s.dropSource(state)
 	}
@@ -273,22 +274,17 @@ func (s *Session) handleSnapshot(ctx context.Context, m *Snapshot) error {
 	if !m.Chunk.Done {
 		return nil
 	}
-	err = state.sink.Finish(ctx)
-	if err == nil {
-		state.notePeerFrontier(state.offer.Frontier)
-	}
-	s.dropSink(state)
-	if fault.Is(err, fault.Conflict) {
-		return nil // the state arrived another way first
-	}
-	return s.asViolation(err)
+	return s.install(ctx, state)
 }
 
 // spaceClaimKey returns the key in Claims that lets only one session at a time import a snapshot of the space.
 func spaceClaimKey(state *spaceState) string { return "space/" + string(state.space) }
 
-// dropSnapshot ends a space's outgoing and incoming snapshot transfers.
+// dropSnapshot ends a space's outgoing and incoming snapshot transfers. It waits for an installation that has begun.
 func (s *Session) dropSnapshot(state *spaceState) {
+	if state.installed != nil {
+		_ = s.awaitInstallation(state) // after a failure, the next session resumes the import
+	}
 	if state.sink != nil && s.cfg.Trusted {
 		s.cfg.Claims.reserveForNodes(spaceClaimKey(state), s.cfg.Now().Add(nodeReturnTime))
 	}

@@ -59,6 +59,8 @@ type spaceState struct {
 	source   Source
 	accepted bool
 	after    []byte
+	// peerInstalls is the frontier of the last snapshot that was sent completely.
+	peerInstalls record.Frontier
 	// syncFirst holds the states of source that have yet to be sent ahead of it, and untrackedBytes counts those sent since the last chunk.
 	syncFirst      [][]byte
 	untrackedBytes int
@@ -76,6 +78,8 @@ type spaceState struct {
 	// offer is the snapshot that the peer offered, and sink imports it once it has been accepted.
 	offer *SnapshotOffer
 	sink  Sink
+	// installed delivers the result of sink.Finish. It is nil unless that was started in the background.
+	installed chan error
 	// base is this side's own snapshot, which supplies the rows that the peer leaves out.
 	base         Source
 	baseIndex    *rowdiff.Index

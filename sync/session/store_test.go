@@ -31,6 +31,8 @@ type side struct {
 	onPeerHasBlob func(record.Hash) // called for each blob that the peer holds
 	withholdsBlob func(record.Hash) bool
 	onMessage     func(session.Message) // called before each message is delivered to this side
+	background    func(job func())
+	onIdle        func() bool // called when no message is left; if it returns true, both sides are polled
 }
 
 func newSide(t testing.TB, name string) *side {
@@ -102,7 +104,7 @@ func syncStores(t testing.TB, a, b *side, most int) map[session.Kind]int {
 		}
 		s.session = session.New(session.Config{Self: s.signer.ID(), Cluster: "acme", Spaces: []record.Space{record.Organisation},
 			Devices: roster, Snapshots: session.SnapshotsOf(s.store), Blobs: blobs, OnPeerHasBlob: s.onPeerHasBlob, Trusted: peer.node,
-			CommitsFromRaft: s.node, WithholdsBlob: s.withholdsBlob},
+			CommitsFromRaft: s.node, WithholdsBlob: s.withholdsBlob, Background: s.background},
 			s.store)
 	}
 	type parcel struct {
@@ -134,6 +136,15 @@ func syncStores(t testing.TB, a, b *side, most int) map[session.Kind]int {
 			other = b
 		}
 		send(other, answers)
+		for len(queue) == 0 && a.onIdle != nil && a.onIdle() {
+			for _, pair := range [][2]*side{{a, b}, {b, a}} {
+				messages, err := pair[0].session.Poll(t.Context())
+				if err != nil {
+					t.Fatal(err)
+				}
+				send(pair[1], messages)
+			}
+		}
 	}
 	a.session.End()
 	b.session.End()

@@ -11,6 +11,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/core/wakeup"
 	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
 	"holdfast/sync/peerprogress"
@@ -127,6 +128,12 @@ func (s *Syncer) sessionConfig(t *peerSession) session.Config {
 		Alert:    func() session.Alert { return s.alertFor(t.peer.Role) },
 		OnAlert:  func(alert session.Alert) { s.recordAlert(t.peer.Device, alert) },
 		NoLeader: s.noLeader.Load,
+		Background: func(job func()) {
+			s.running.Go(func() {
+				job()
+				wakeup.Signal(t.changes)
+			})
+		},
 
 		NextPeerUpdate: func() []byte { return s.nextCardUpdate(t) },
 		OnPeerUpdate:   func(raw []byte) { s.applyCardUpdate(t.peer, raw) },
