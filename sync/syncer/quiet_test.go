@@ -54,3 +54,16 @@ func TestASilentTunnelIsReplacedAsSoonAsANewOneWorks(t *testing.T) {
 		}
 	})
 }
+
+func TestATunnelThatWasSilentIsReplacedEvenIfItDeliversBytesAgain(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		lastByte, working := time.Now(), &transport.Conn{}
+		result := redialWhileSilent(t.Context(), func() time.Duration { return time.Since(lastByte) }, func() dialResult {
+			lastByte = time.Now()
+			return dialResult{conn: working}
+		})
+		if result.conn != working {
+			t.Errorf("the result is %+v", result)
+		}
+	})
+}

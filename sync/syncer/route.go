@@ -167,18 +167,16 @@ func (s *Syncer) silenceOf(device record.DeviceID) time.Duration {
 	return 0
 }
 
-// redialWhileSilent dials whenever a connection has been silent for quietAfter, and returns a new one if the silence outlasts the dial.
-// After a drop, the old connection may be lost permanently, and otherwise TCP's back-off keeps it silent for seconds.
+// redialWhileSilent dials while a connection has been silent for quietAfter, and returns the first new one. That is better even if the old
+// one has delivered bytes again, because TCP's back-off can keep its other direction silent for many seconds more.
 func redialWhileSilent(ctx context.Context, silence func() time.Duration, dial func() dialResult) dialResult {
 	for ctx.Err() == nil {
 		if left := quietAfter - silence(); left > 0 {
 			wakeup.Sleep(ctx, left)
-		} else if result := dial(); result.conn == nil {
-			wakeup.Sleep(ctx, time.Second)
-		} else if silence() >= quietAfter {
+		} else if result := dial(); result.conn != nil {
 			return result
 		} else {
-			_ = result.conn.Close() // The old connection works again.
+			wakeup.Sleep(ctx, time.Second)
 		}
 	}
 	return dialResult{err: ctx.Err()}

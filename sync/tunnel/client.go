@@ -20,6 +20,8 @@ const (
 	connectTimeout = 8 * time.Second
 	openTimeout    = 20 * time.Second
 	headerBytesMax = 64 << 10
+	// connectInterval is how long an unanswered TCP connection is waited for before another is started beside it.
+	connectInterval = 500 * time.Millisecond
 )
 
 // Client opens connections to devices, directly or through their gateways. It is safe for concurrent use.
@@ -67,6 +69,36 @@ func (c *Client) connect(ctx context.Context, address string) (net.Conn, error) 
 	return new(net.Dialer).DialContext(ctx, "tcp", address)
 }
 
+// connectRepeatedly starts a connection every connectInterval, and returns the first result. TCP alone repeats a lost request after 1, 3
+// and 7 s, so it would notice up to 4 s late that a link has returned.
+func (c *Client) connectRepeatedly(ctx context.Context, address string) (net.Conn, error) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	type result struct {
+		conn net.Conn
+		err  error
+	}
+	first, returned := make(chan result), make(chan struct{})
+	defer close(returned)
+	for {
+		go func() {
+			conn, err := c.connect(ctx, address)
+			select {
+			case first <- result{conn, err}:
+			case <-returned:
+				if err == nil {
+					conn.Close()
+				}
+			}
+		}()
+		select {
+		case r := <-first:
+			return r.conn, r.err
+		case <-time.After(connectInterval):
+		}
+	}
+}
+
 // attempt opens one tunnel, and records the steps that it has passed.
 type attempt struct {
 	client  *Client
@@ -107,7 +139,7 @@ func (a *attempt) reach(ctx context.Context) (net.Conn, error) {
 	case proxy == nil:
 		return a.reachDirectly(ctx)
 	}
-	raw, err := a.client.connect(ctx, hostPort(proxy))
+	raw, err := a.client.connectRepeatedly(ctx, hostPort(proxy))
 	if err != nil {
 		if direct, failed := a.reachDirectly(ctx); failed == nil {
 			return direct, nil
@@ -122,7 +154,7 @@ func (a *attempt) reach(ctx context.Context) (net.Conn, error) {
 }
 
 func (a *attempt) reachDirectly(ctx context.Context) (net.Conn, error) {
-	conn, err := a.client.connect(ctx, hostPort(a.gateway))
+	conn, err := a.client.connectRepeatedly(ctx, hostPort(a.gateway))
 	if _, isName := errors.AsType[*net.DNSError](err); isName {
 		return nil, failure(StepName, err, nameNotFound(a.gateway.Hostname()))
 	}
