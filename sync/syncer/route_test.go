@@ -74,3 +74,24 @@ func TestAGatewayThatAnsweredIsKeptWithoutASession(t *testing.T) {
 		t.Errorf("after a restart, the gateways are %v", known)
 	}
 }
+
+func TestAGatewayThatDidNotAnswerIsKeptForLater(t *testing.T) {
+	t.Parallel()
+	cluster, gateway := enroltest.New(t), httptest.NewTLSServer(nil)
+	t.Cleanup(gateway.Close)
+	node := newTestDevice(t, cluster.Node(t, "node", "LYO"))
+	laptop := invited(t, cluster, "laptop", node.up())
+	node.down()
+	first, moved, other := gateway.URL+"/first", gateway.URL+"/moved", gateway.URL+"/other"
+	for _, step := range []struct {
+		invite []string
+		want   string
+	}{{[]string{first}, first}, {[]string{node.port, moved}, moved}, {[]string{other}, moved}} {
+		laptop.up().syncer.KeepGateway(step.invite)
+		laptop.down()
+		if known := laptop.up().syncer.Gateways(); !slices.Equal(known, []string{step.want}) {
+			t.Errorf("after an invite with %v and a restart, the gateways are %v", step.invite, known)
+		}
+		laptop.down()
+	}
+}

@@ -59,8 +59,14 @@ func (s *Service) renewAt(ctx context.Context, addresses []string) error {
 }
 
 // Reconnect connects to the cluster's nodes at new addresses. A certificate that is due or has expired is renewed there first, because
-// no node would accept it. A valid provisional one is kept, because the addresses may be those of a laptop.
-func (s *Service) Reconnect(ctx context.Context, addresses []string) error {
+// no node would accept it. A valid provisional one is kept, because the addresses may be those of a laptop. If it fails, a gateway among
+// the addresses is kept for later attempts.
+func (s *Service) Reconnect(ctx context.Context, addresses []string) (err error) {
+	defer func() {
+		if err != nil {
+			s.syncer.KeepGateway(addresses)
+		}
+	}()
 	own := s.replica.Trust.Identity()
 	if s.replica.Trust.IsRenewalDue(s.wall()) && (!own.IsProvisional() || !s.wall().Before(own.Expires)) {
 		if err := s.RenewCertificate(ctx, addresses...); err != nil {
