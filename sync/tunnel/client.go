@@ -141,16 +141,42 @@ func (a *attempt) reach(ctx context.Context) (net.Conn, error) {
 	}
 	raw, err := a.client.connectRepeatedly(ctx, hostPort(proxy))
 	if err != nil {
-		if direct, failed := a.reachDirectly(ctx); failed == nil {
-			return direct, nil
+		var isDirect bool
+		if raw, isDirect = a.reachDirectlyOrProxy(ctx, proxy); isDirect {
+			return raw, nil
+		} else if raw == nil {
+			return nil, failure(StepProxy, err, proxyUnreachable(hostPort(proxy)))
 		}
-		return nil, failure(StepProxy, err, proxyUnreachable(hostPort(proxy)))
 	}
 	conn, err := a.crossProxy(ctx, raw, proxy)
 	if err != nil {
 		raw.Close()
 	}
 	return conn, err
+}
+
+// reachDirectlyOrProxy tries the gateway directly, and meanwhile the proxy again, whose link may only have been silent. It returns nil if
+// neither answers.
+func (a *attempt) reachDirectlyOrProxy(ctx context.Context, proxy *url.URL) (_ net.Conn, isDirect bool) {
+	ctx, cancel := context.WithCancel(ctx)
+	retried := make(chan net.Conn)
+	go func() {
+		conn, err := a.client.connectRepeatedly(ctx, hostPort(proxy))
+		if err == nil {
+			cancel()
+		}
+		retried <- conn
+	}()
+	direct, err := a.reachDirectly(ctx)
+	cancel()
+	toProxy := <-retried
+	if err != nil {
+		return toProxy, false
+	}
+	if toProxy != nil {
+		toProxy.Close()
+	}
+	return direct, true
 }
 
 func (a *attempt) reachDirectly(ctx context.Context) (net.Conn, error) {
