@@ -14,6 +14,8 @@ const (
 	progressInterval = 500 * time.Millisecond
 	// progressSamples is the number of samples over which the rate is computed.
 	progressSamples = 20
+	// progressGapMax is the longest time without progress that still counts towards the rate. A longer one is a drop of the link.
+	progressGapMax = 5 * time.Second
 )
 
 // importMeter computes ImportProgress from samples of the last seconds.
@@ -34,6 +36,8 @@ func (m *importMeter) update(at time.Time, records, total uint64) {
 		m.samples = nil // another space, or the import restarted
 	} else if n > 0 && (records == m.current.Records || at.Sub(m.samples[n-1].at) < progressInterval && records < total) {
 		return
+	} else if n > 0 && at.Sub(m.samples[n-1].at) > progressGapMax {
+		m.samples = nil
 	}
 	m.samples = append(m.samples, importSample{at, records})
 	m.samples = m.samples[max(0, len(m.samples)-progressSamples):]

@@ -34,4 +34,9 @@ func TestImportMeterReportsCountRateAndTimeLeft(t *testing.T) {
 	if want := (ImportProgress{Total: 500}); a.current != want {
 		t.Errorf("of another space it says %+v", a.current)
 	}
+	a.update(start.Add(90*time.Second), 100, 500)
+	a.update(start.Add(91*time.Second), 200, 500)
+	if want := (ImportProgress{200, 500, 100, 3 * time.Second}); a.current != want {
+		t.Errorf("after a drop it says %+v", a.current)
+	}
 }

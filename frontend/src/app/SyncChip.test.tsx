@@ -46,7 +46,8 @@ describe('the sync chip', () => {
     [{ state: 'waiting', waiting: 3 }, 'quiet', '3 edits not synced'],
     [{ state: 'cut_off', waiting: 3 }, 'risk', 'Offline since 14:02'],
     [{ decisions: 2 }, 'risk', '2 sync conflicts'],
-    [{ decisions: 1, state: 'cut_off' }, 'risk', '1 sync conflict'],
+    [{ decisions: 1, state: 'cut_off' }, 'risk', '1 sync conflict · Offline'],
+    [{ decisions: 1, state: 'sharing' }, 'risk', '1 sync conflict · Syncing…'],
     [{ leftBehind: true }, 'risk', 'Cluster recovered without this node'],
     [
       { state: 'sharing', notices: [{ name: 'restored_stopped', ok: false, sentence: '' }] },

@@ -57,8 +57,11 @@ export function chipAppearance(
   if (isNumberingStopped(status))
     return { tone: 'risk', icon: IconAlertTriangle, label: t.frame.chip.numberingStopped };
   if (isInitialSync(status)) return { tone: 'quiet', icon: IconRefresh, label: initialSyncLabel(t, status.arriving) };
-  if (status.decisions > 0)
-    return { tone: 'risk', icon: IconGitMerge, label: t.frame.chip.decisions({ count: status.decisions }) };
+  if (status.decisions > 0) {
+    const conflicts = t.frame.chip.decisions({ count: status.decisions });
+    const state = status.state === 'up_to_date' || status.state === 'waiting' ? [] : [t.frame.chip[status.state]];
+    return { tone: 'risk', icon: IconGitMerge, label: [conflicts, ...state].join(' · ') };
+  }
   if (status.outage !== undefined && status.state !== 'cut_off' && status.state !== 'paused') {
     const label = status.outage.cause === 'no_node' ? t.frame.chip.noNode : t.frame.chip.notCommitting;
     return { tone: 'risk', icon: IconAlertTriangle, label };
