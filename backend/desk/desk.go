@@ -20,6 +20,7 @@ import (
 	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/money"
+	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/priority"
@@ -344,7 +345,7 @@ func (d *Desk) Create(ctx context.Context, actor Actor, c Creation) (*record.Sta
 	if err != nil {
 		return nil, err
 	}
-	draft.Mutations = append(draft.Mutations, tasks...)
+	draft.Mutations, draft.Blobs = append(draft.Mutations, tasks...), attachment.Blobs(draft.Mutations)
 	if err := d.CheckLocally(op, draft); err != nil {
 		return nil, err
 	}

@@ -59,7 +59,9 @@ func (d validator) completeCreation(actor Actor, kind *record.Kind, c *Creation)
 			fields[trait.FieldOwner] = record.Ref(actor.Person)
 		}
 	}
-	if missing := d.missingOnCreation(kind, fields); len(missing) > 0 && actor.Person != (record.ID{}) {
+	_, hasWorkflow := d.Workflow(kind.Name)
+	isCheckedLater := d.acceptsEarlier && hasWorkflow // by validateEdit, which also knows what earlier configurations required
+	if missing := d.missingOnCreation(kind, fields); len(missing) > 0 && actor.Person != (record.ID{}) && !isCheckedLater {
 		return fault.New(workflow.FieldMissing, "desk.Create", missingFieldsMessage(kind, missing))
 	}
 	if kind.Has(trait.Prioritised) {

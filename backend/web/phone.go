@@ -30,22 +30,44 @@ type phoneDataInput struct {
 func HandlePhoneData[T any](router *Router, name, summary string, build func(ctx context.Context, v *site.Services) (T, error)) {
 	Handle(router, http.MethodGet, "/phone/data/"+name, "phone-data-"+name, summary,
 		func(ctx context.Context, in *phoneDataInput) (*Body[PhoneData[T]], error) {
-			v, err := router.server.currentServices(ctx, "api.phoneData")
-			if err != nil {
-				return nil, err
-			}
-			data, err := build(ctx, v)
-			if err != nil {
-				return nil, err
-			}
-			hash := sha256.New()
-			err = json.NewEncoder(hash).Encode(translated(data, site.RequestLocale(ctx)))
-			response := PhoneData[T]{Version: hex.EncodeToString(hash.Sum(nil)[:16])}
-			if response.Version != in.Known {
-				response.Data = &data
-			}
-			return Respond(response, err)
+			return respondWithPhoneData(ctx, router.server, in.Known, build)
 		})
+}
+
+type phoneSelectionInput struct {
+	Known string   `query:"known" doc:"the version that the phone has"`
+	Keys  []string `query:"key,explode" maxItems:"100" doc:"what the dataset should hold"`
+}
+
+// HandlePhoneSelection is HandlePhoneData for a dataset whose content the phone chooses by keys.
+func HandlePhoneSelection[T any](router *Router, name, summary string, build func(v *site.Services, keys []string) (T, error)) {
+	Handle(router, http.MethodGet, "/phone/data/"+name, "phone-data-"+name, summary,
+		func(ctx context.Context, in *phoneSelectionInput) (*Body[PhoneData[T]], error) {
+			return respondWithPhoneData(ctx, router.server, in.Known, func(_ context.Context, v *site.Services) (T, error) {
+				return build(v, in.Keys)
+			})
+		})
+}
+
+// respondWithPhoneData builds a dataset, and omits its content if the phone knows that version.
+func respondWithPhoneData[T any](
+	ctx context.Context, s *Server, known string, build func(context.Context, *site.Services) (T, error),
+) (*Body[PhoneData[T]], error) {
+	v, err := s.currentServices(ctx, "api.phoneData")
+	if err != nil {
+		return nil, err
+	}
+	data, err := build(ctx, v)
+	if err != nil {
+		return nil, err
+	}
+	hash := sha256.New()
+	err = json.NewEncoder(hash).Encode(translated(data, site.RequestLocale(ctx)))
+	response := PhoneData[T]{Version: hex.EncodeToString(hash.Sum(nil)[:16])}
+	if response.Version != known {
+		response.Data = &data
+	}
+	return Respond(response, err)
 }
 
 // phoneListWait is how long a phone's request waits for the lists to catch up with the store.

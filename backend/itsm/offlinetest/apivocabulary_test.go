@@ -8,6 +8,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/google/uuid"
+
 	"holdfast/app/apptest"
 )
 
@@ -30,7 +32,7 @@ var vocabulary = []verb{
 	{"starts", everybody, (*trial).start, nil},
 	{"holds", everybody, (*trial).hold, nil},
 	{"resolves", everybody, (*trial).resolve, nil},
-	{"logs", atDesks, (*trial).logTicket, (*trial).prepareSupply},
+	{"logs", everybody, (*trial).logTicket, (*trial).prepareSupply},
 	{"reroutes", atDesks, (*trial).reroute, nil},
 	{"renames", atDesks, (*trial).rename, nil},
 	{"notes", atDesks, (*trial).note, nil},
@@ -128,6 +130,11 @@ func (x *trial) createTicket(s step, values object) string {
 
 func (x *trial) logTicket(s step) *deed {
 	title := x.word([]string{"Dead plotter ", "Dead scanner "}[s.variant], len(x.deeds))
+	if s.by == dora { // a phone cannot work on a ticket before it has downloaded it
+		id, fields := uuid.NewString(), object{"title": title, "caller_name": "Eva", "channel": "chat"}
+		x.outbox = append(x.outbox, x.phone.NewAction("log-ticket", id, object{"kind": "incident", "fields": fields}))
+		return &deed{record: id, typed: title, triggersRule: true}
+	}
 	x.logged[s.by] = x.createTicket(s, object{"title": title})
 	d := &deed{record: x.logged[s.by], typed: title, triggersRule: true}
 	if s.by == ana {

@@ -11,6 +11,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/google/uuid"
+
 	"holdfast/app/apptest"
 	"holdfast/app/gateway/portal"
 	"holdfast/backend/format/markdown"
@@ -85,6 +87,10 @@ var waysIn = map[string]func(*testing.T, *world, *entry){
 	},
 	"phone": func(t *testing.T, w *world, e *entry) {
 		w.OnPhone(w.Actor().Person.String()).Do(t, "reply", w.ticket(t, e.word, "Help"), apptest.Fields{"text": markdown.Escape(e.typed)})
+	},
+	"ticket from a phone": func(t *testing.T, w *world, e *entry) {
+		fields := apptest.Fields{"title": e.word, "caller": w.eva, "channel": "phone", "description": markdown.Escape(e.typed)}
+		w.OnPhone(w.Actor().Person.String()).Do(t, "log-ticket", uuid.NewString(), apptest.Fields{"kind": "incident", "fields": fields})
 	},
 	"portal report": func(t *testing.T, w *world, e *entry) {
 		w.open(t, "report", url.Values{"once": {e.word}, "title": {e.word}, "text": {e.typed}})

@@ -3713,6 +3713,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/phone/actions/log-ticket": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Create an incident or a request */
+        post: operations["phone-action-log-ticket"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/phone/actions/log-time": {
         parameters: {
             query?: never;
@@ -3792,6 +3809,23 @@ export interface paths {
         put?: never;
         /** Start, complete, skip, reopen or comment on a step */
         post: operations["phone-action-plan-step"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/actions/register-asset": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Create an asset, unless its label is known */
+        post: operations["phone-action-register-asset"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4045,6 +4079,40 @@ export interface paths {
         };
         /** Get the person's tickets and tasks with their visits */
         get: operations["phone-data-jobs"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/data/logged": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the tickets and assets that this phone has logged */
+        get: operations["phone-data-logged"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/data/new-records": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the forms for new tickets and assets */
+        get: operations["phone-data-new-records"];
         put?: never;
         post?: never;
         delete?: never;
@@ -12704,6 +12772,21 @@ export interface components {
              */
             record: string;
         };
+        PhoneActionRequestPhoneRegistrationInput: {
+            /**
+             * Format: date-time
+             * @description when the person acted
+             */
+            at: string;
+            /** Format: uuid */
+            id: string;
+            input: components["schemas"]["PhoneRegistrationInput"];
+            /**
+             * Format: uuid
+             * @description the record that the action edits or creates
+             */
+            record: string;
+        };
         PhoneActionRequestPhoneRoundStart: {
             /**
              * Format: date-time
@@ -12773,6 +12856,21 @@ export interface components {
             /** Format: uuid */
             id: string;
             input: components["schemas"]["PhoneStepUpdate"];
+            /**
+             * Format: uuid
+             * @description the record that the action edits or creates
+             */
+            record: string;
+        };
+        PhoneActionRequestPhoneTicketInput: {
+            /**
+             * Format: date-time
+             * @description when the person acted
+             */
+            at: string;
+            /** Format: uuid */
+            id: string;
+            input: components["schemas"]["PhoneTicketInput"];
             /**
              * Format: uuid
              * @description the record that the action edits or creates
@@ -13014,6 +13112,16 @@ export interface components {
         PhoneDataPhoneJobs: {
             /** @description absent if the phone already has this version */
             data?: components["schemas"]["PhoneJobs"];
+            version: string;
+        };
+        PhoneDataPhoneLog: {
+            /** @description absent if the phone already has this version */
+            data?: components["schemas"]["PhoneLog"];
+            version: string;
+        };
+        PhoneDataPhoneNewRecords: {
+            /** @description absent if the phone already has this version */
+            data?: components["schemas"]["PhoneNewRecords"];
             version: string;
         };
         PhoneDataPhoneOnCall: {
@@ -13272,11 +13380,47 @@ export interface components {
             from: string;
             to: string;
         };
+        PhoneLog: {
+            /** @description in the order of the keys */
+            records: components["schemas"]["PhoneLoggedRecord"][];
+        };
+        PhoneLoggedRecord: {
+            /**
+             * Format: date-time
+             * @description when it was created, unless it is a placeholder
+             */
+            at?: string;
+            /** @description for an asset: the icon of its class, such as laptop */
+            icon?: string;
+            id: string;
+            incomplete?: boolean;
+            kind: string;
+            number?: string;
+            /** @description the record is restricted, and the reader may know only its kind and number */
+            placeholder?: boolean;
+            provisional?: string;
+            status?: string;
+            statusLabel?: string;
+            statusPhase?: string;
+            title: string;
+        };
         PhoneMissingField: {
             /** @description the action set accepts it */
             editable: boolean;
             /** @description its key in formFields */
             name: string;
+        };
+        PhoneNewForm: {
+            /** @description of its amounts, if its kind has any */
+            currency?: string;
+            /** @description the title comes first */
+            fields: components["schemas"]["PhoneFormField"][];
+            kind: string;
+            /** @description of the kind */
+            label: string;
+        };
+        PhoneNewRecords: {
+            forms: components["schemas"]["PhoneNewForm"][];
         };
         PhoneOnCall: {
             rotas: components["schemas"]["PhoneRota"][];
@@ -13333,6 +13477,19 @@ export interface components {
             add: string[] | null;
             /** @description entries as the author saw them; one whose quantity has changed since stays */
             remove: string[] | null;
+        };
+        PhonePhoto: {
+            /**
+             * Format: uuid
+             * @description the id of its upload
+             */
+            id: string;
+            media: string;
+            name: string;
+            /** @description the hexadecimal hash of the content */
+            sha256: string;
+            /** Format: int64 */
+            size: number;
         };
         PhonePhotoInput: {
             file: components["schemas"]["PhoneFile"];
@@ -13393,6 +13550,17 @@ export interface components {
             /** @description omit it to turn push notifications off */
             endpoint?: string;
             p256dh?: string;
+        };
+        PhoneRegistrationInput: {
+            /** @description the label, as scanned or typed; it becomes the asset tag */
+            code: string;
+            /** @description the currency that the author saw next to amounts */
+            currency?: string;
+            /** @description values by field */
+            fields: {
+                [key: string]: unknown;
+            };
+            photos?: components["schemas"]["PhonePhoto"][];
         };
         PhoneRota: {
             /** @description who is paged after all members */
@@ -13509,6 +13677,21 @@ export interface components {
             /** @description the person may start a stocktake and record scans */
             mayCount: boolean;
             stocktakes: components["schemas"]["PhoneStocktake"][];
+        };
+        PhoneTicketInput: {
+            /** @description the asset that the phone showed for the code */
+            asset?: string;
+            /** @description the label of its asset, as scanned or typed */
+            code?: string;
+            /** @description the currency that the author saw next to amounts */
+            currency?: string;
+            /** @description values by field */
+            fields: {
+                [key: string]: unknown;
+            };
+            /** @enum {string} */
+            kind: "incident" | "request";
+            photos?: components["schemas"]["PhonePhoto"][];
         };
         PhoneTimeEntryInput: {
             /** Format: date */
@@ -17172,11 +17355,13 @@ export type PhoneActionRequestPhoneDeletionInput = components['schemas']['PhoneA
 export type PhoneActionRequestPhoneLocationUpdate = components['schemas']['PhoneActionRequestPhoneLocationUpdate'];
 export type PhoneActionRequestPhonePartsInput = components['schemas']['PhoneActionRequestPhonePartsInput'];
 export type PhoneActionRequestPhonePhotoInput = components['schemas']['PhoneActionRequestPhonePhotoInput'];
+export type PhoneActionRequestPhoneRegistrationInput = components['schemas']['PhoneActionRequestPhoneRegistrationInput'];
 export type PhoneActionRequestPhoneRoundStart = components['schemas']['PhoneActionRequestPhoneRoundStart'];
 export type PhoneActionRequestPhoneSetInput = components['schemas']['PhoneActionRequestPhoneSetInput'];
 export type PhoneActionRequestPhoneSighting = components['schemas']['PhoneActionRequestPhoneSighting'];
 export type PhoneActionRequestPhoneSignatureInput = components['schemas']['PhoneActionRequestPhoneSignatureInput'];
 export type PhoneActionRequestPhoneStepUpdate = components['schemas']['PhoneActionRequestPhoneStepUpdate'];
+export type PhoneActionRequestPhoneTicketInput = components['schemas']['PhoneActionRequestPhoneTicketInput'];
 export type PhoneActionRequestPhoneTimeEntryInput = components['schemas']['PhoneActionRequestPhoneTimeEntryInput'];
 export type PhoneActionRequestPhoneTransitionInput = components['schemas']['PhoneActionRequestPhoneTransitionInput'];
 export type PhoneActionRequestPhoneUnknownCode = components['schemas']['PhoneActionRequestPhoneUnknownCode'];
@@ -17202,6 +17387,8 @@ export type PhoneDataPhoneArticles = components['schemas']['PhoneDataPhoneArticl
 export type PhoneDataPhoneAssetList = components['schemas']['PhoneDataPhoneAssetList'];
 export type PhoneDataPhoneEvents = components['schemas']['PhoneDataPhoneEvents'];
 export type PhoneDataPhoneJobs = components['schemas']['PhoneDataPhoneJobs'];
+export type PhoneDataPhoneLog = components['schemas']['PhoneDataPhoneLog'];
+export type PhoneDataPhoneNewRecords = components['schemas']['PhoneDataPhoneNewRecords'];
 export type PhoneDataPhoneOnCall = components['schemas']['PhoneDataPhoneOnCall'];
 export type PhoneDataPhonePages = components['schemas']['PhoneDataPhonePages'];
 export type PhoneDataPhonePairing = components['schemas']['PhoneDataPhonePairing'];
@@ -17223,18 +17410,24 @@ export type PhoneJobTransition = components['schemas']['PhoneJobTransition'];
 export type PhoneJobs = components['schemas']['PhoneJobs'];
 export type PhoneListedAsset = components['schemas']['PhoneListedAsset'];
 export type PhoneLocationUpdate = components['schemas']['PhoneLocationUpdate'];
+export type PhoneLog = components['schemas']['PhoneLog'];
+export type PhoneLoggedRecord = components['schemas']['PhoneLoggedRecord'];
 export type PhoneMissingField = components['schemas']['PhoneMissingField'];
+export type PhoneNewForm = components['schemas']['PhoneNewForm'];
+export type PhoneNewRecords = components['schemas']['PhoneNewRecords'];
 export type PhoneOnCall = components['schemas']['PhoneOnCall'];
 export type PhonePage = components['schemas']['PhonePage'];
 export type PhonePages = components['schemas']['PhonePages'];
 export type PhonePairing = components['schemas']['PhonePairing'];
 export type PhoneParts = components['schemas']['PhoneParts'];
 export type PhonePartsInput = components['schemas']['PhonePartsInput'];
+export type PhonePhoto = components['schemas']['PhonePhoto'];
 export type PhonePhotoInput = components['schemas']['PhonePhotoInput'];
 export type PhonePlan = components['schemas']['PhonePlan'];
 export type PhonePlans = components['schemas']['PhonePlans'];
 export type PhonePush = components['schemas']['PhonePush'];
 export type PhonePushSubscription = components['schemas']['PhonePushSubscription'];
+export type PhoneRegistrationInput = components['schemas']['PhoneRegistrationInput'];
 export type PhoneRota = components['schemas']['PhoneRota'];
 export type PhoneRound = components['schemas']['PhoneRound'];
 export type PhoneRoundStart = components['schemas']['PhoneRoundStart'];
@@ -17249,6 +17442,7 @@ export type PhoneStepCondition = components['schemas']['PhoneStepCondition'];
 export type PhoneStepUpdate = components['schemas']['PhoneStepUpdate'];
 export type PhoneStocktake = components['schemas']['PhoneStocktake'];
 export type PhoneStocktakes = components['schemas']['PhoneStocktakes'];
+export type PhoneTicketInput = components['schemas']['PhoneTicketInput'];
 export type PhoneTimeEntryInput = components['schemas']['PhoneTimeEntryInput'];
 export type PhoneTransitionInput = components['schemas']['PhoneTransitionInput'];
 export type PhoneUnknownCode = components['schemas']['PhoneUnknownCode'];
@@ -25277,6 +25471,39 @@ export interface operations {
             };
         };
     };
+    "phone-action-log-ticket": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PhoneActionRequestPhoneTicketInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneActionResult"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "phone-action-log-time": {
         parameters: {
             query?: never;
@@ -25419,6 +25646,39 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["PhoneActionRequestPhoneStepUpdate"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneActionResult"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "phone-action-register-asset": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PhoneActionRequestPhoneRegistrationInput"];
             };
         };
         responses: {
@@ -25918,6 +26178,72 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["PhoneDataPhoneJobs"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "phone-data-logged": {
+        parameters: {
+            query?: {
+                /** @description the version that the phone has */
+                known?: string;
+                /** @description what the dataset should hold */
+                key?: string[];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneDataPhoneLog"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "phone-data-new-records": {
+        parameters: {
+            query?: {
+                /** @description the version that the phone has */
+                known?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneDataPhoneNewRecords"];
                 };
             };
             /** @description An error, with a code and a message for users */

@@ -19,9 +19,12 @@ interface ActionRequest {
 export const phoneApi = {
   session: () => get('/phone/session', { signal: AbortSignal.timeout(15_000) }),
 
-  /** Downloads a dataset. `data` is missing if its version is still `known`. */
-  dataset: (name: string, known: string | undefined) =>
-    call<{ version: string; data?: unknown }>('get', `/phone/data/${name}`, { query: { known }, signal: timeout() }),
+  /** Downloads a dataset. `data` is missing if its version is still `known`. `key` chooses the content of a selection. */
+  dataset: (name: string, known: string | undefined, key?: readonly string[]) =>
+    call<{ version: string; data?: unknown }>('get', `/phone/data/${name}`, {
+      query: { known, key },
+      signal: timeout(),
+    }),
 
   send: ({ name, id, at, record, input }: ActionRequest) =>
     call<ResponseOf<'/phone/actions/set', 'post'>>('post', `/phone/actions/${name}`, {

@@ -20,6 +20,8 @@ export interface StoredAction {
   /** The path of the screen on which it was done. */
   screen: string;
   fileName?: string;
+  /** Files that were stored as drafts, each under its own id. */
+  photos?: readonly { id: string; name: string }[];
   /** Sends it before the others. It must not depend on any of them. */
   isUrgent?: boolean;
   state: 'unsent' | 'tentative' | 'committed' | 'parked' | 'refused';
@@ -52,7 +54,7 @@ interface Schema extends DBSchema {
   session: { key: 'current'; value: Session };
   datasets: { key: string; value: StoredDataset };
   actions: { key: string; value: StoredAction };
-  /** By action id. Safari has lost the content of stored Blobs, so these are plain bytes. */
+  /** By the id of an action or a photo. Safari has lost the content of stored Blobs, so these are plain bytes. */
   files: { key: string; value: { media: string; bytes: ArrayBuffer } };
   drafts: { key: string; value: { key: string; text: string; screen: string } };
 }

@@ -1,7 +1,7 @@
 import { ApiError } from '@/bridge/http';
 import { phoneApi } from '@/bridge/phone';
 import { database, stored, type StoredAction } from './database';
-import { updateAction } from './outbox';
+import { filesOf, updateAction } from './outbox';
 
 /** These statuses concern the session or the node, not the action. */
 const temporaryStatuses = [0, 401, 408, 410, 429, 502, 503, 504, 507];
@@ -10,15 +10,17 @@ const temporaryStatuses = [0, 401, 408, 410, 429, 502, 503, 504, 507];
 const isRefusal = (error: unknown): error is ApiError =>
   error instanceof ApiError && !temporaryStatuses.includes(error.status) && !error.code.startsWith('http_');
 
-/** Sends an action, and its file only if the node asks for it. A repeated action therefore uploads nothing. */
+/** Sends an action, and its files only if the node asks for them. A repeated action therefore uploads nothing. */
 async function sendWithFile(action: StoredAction) {
   try {
     return await phoneApi.send(action);
   } catch (error) {
-    const needsFile = error instanceof ApiError && error.code === 'upload_incomplete';
-    const file = needsFile ? await (await database()).get('files', action.id) : undefined;
-    if (file === undefined) throw error;
-    await phoneApi.upload(action.id, new Uint8Array(file.bytes));
+    if (!(error instanceof ApiError) || error.code !== 'upload_incomplete') throw error;
+    for (const { id } of filesOf(action)) {
+      const file = await (await database()).get('files', id);
+      if (file === undefined) throw error;
+      await phoneApi.upload(id, new Uint8Array(file.bytes));
+    }
     return phoneApi.send(action);
   }
 }
@@ -51,7 +53,7 @@ const removed = '[removed]';
 
 /** Returns an action's text and input without what was typed. The input keeps its shape, so that the action can still be repeated. */
 function erasedContent({ input }: StoredAction): Pick<StoredAction, 'text' | 'input'> {
-  const blanks: Record<string, unknown> = { text: '', with: {}, value: removed, saw: {} };
+  const blanks: Record<string, unknown> = { text: '', with: {}, fields: {}, value: removed, saw: {} };
   const entries = Object.entries(input as Record<string, unknown>).map(([key, value]) => [key, blanks[key] ?? value]);
   return { text: removed, input: Object.fromEntries(entries) };
 }

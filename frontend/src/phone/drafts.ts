@@ -1,3 +1,4 @@
+import type { PhonePhoto } from '@/bridge/api.gen';
 import { createStore, useStore } from '@/lib/store';
 import { database, writeFailed } from './database';
 
@@ -12,6 +13,8 @@ export interface Draft {
   subject?: string;
   /** What the author saw when they began to type, if the text will replace a value. */
   baseline?: unknown;
+  /** Describes a photo, whose content is among the files. */
+  photo?: PhonePhoto;
 }
 
 export const drafts = createStore<readonly Draft[]>([]);
@@ -39,12 +42,16 @@ export async function loadDrafts(): Promise<void> {
 export function saveDraft(
   key: string,
   text: string,
-  details: Pick<Draft, 'baseline' | 'value' | 'subject'> = {},
+  details: Partial<Pick<Draft, 'baseline' | 'value' | 'subject' | 'screen'>> = {},
 ): void {
   const draft = { key, text, screen: currentScreen(), subject: currentSubject(), ...details };
+  const photo = drafts.get().find((other) => other.key === key)?.photo;
   drafts.set((all) => [...all.filter((other) => other.key !== key), ...(text === '' ? [] : [draft])]);
   database()
-    .then(async (db) => (text === '' ? db.delete('drafts', key) : db.put('drafts', draft)))
+    .then(async (db) => {
+      await (text === '' ? db.delete('drafts', key) : db.put('drafts', draft));
+      if (photo) await db.delete('files', photo.id);
+    })
     .catch(() => writeFailed.set(true));
 }
 

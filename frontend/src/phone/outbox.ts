@@ -19,7 +19,10 @@ export type Action<Name extends ActionName = ActionName> = {
   [N in Name]: Omit<StoredAction, 'name' | 'input'> & { name: N; input: ActionInput<N> };
 }[Name];
 
-interface NewAction<Name extends ActionName> extends Pick<StoredAction, 'record' | 'subject' | 'text' | 'isUrgent'> {
+interface NewAction<Name extends ActionName> extends Pick<
+  StoredAction,
+  'record' | 'subject' | 'text' | 'isUrgent' | 'photos'
+> {
   label: Message;
   input: Omit<ActionInput<Name>, 'file'>;
   /** Its description becomes `input.file`. */
@@ -37,6 +40,31 @@ async function readFile(file: File) {
   const hash = new Uint8Array(await crypto.subtle.digest('SHA-256', bytes));
   const sha256 = Array.from(hash, (byte) => byte.toString(16).padStart(2, '0')).join('');
   return { bytes, description: { name: file.name, media: file.type, size: bytes.byteLength, sha256 } };
+}
+
+/** Stores a photo as a draft of a screen, and reports whether it is on disk. An action takes it over by listing it in `photos`. */
+export async function savePhotoDraft(file: File, screen: string, subject: string): Promise<boolean> {
+  const id = newId();
+  try {
+    const { bytes, description } = await readFile(file);
+    const draft = {
+      key: `${screen}/${id}`,
+      text: file.name,
+      value: id,
+      screen,
+      subject,
+      photo: { id, ...description },
+    };
+    await write(async (transaction) => {
+      await transaction.objectStore('files').add({ media: file.type, bytes }, id);
+      await transaction.objectStore('drafts').add(draft);
+    });
+    drafts.set((all) => [...all, draft]);
+    return true;
+  } catch {
+    writeFailed.set(true);
+    return false;
+  }
 }
 
 async function translateLabel(label: Message): Promise<Pick<StoredAction, 'label' | 'labels'>> {
@@ -138,6 +166,13 @@ export const updateAction = (
     if (action !== undefined) await transaction.objectStore('actions').put({ ...action, ...update });
   });
 
-/** Deletes an action and its file. */
-export const deleteAction = (transaction: Transaction, id: string): Promise<unknown> =>
-  Promise.all([transaction.objectStore('actions').delete(id), transaction.objectStore('files').delete(id)]);
+/** Returns the files of an action, each with the id under which it is stored and uploaded. */
+export const filesOf = ({ id, fileName, photos = [] }: StoredAction): NonNullable<StoredAction['photos']> =>
+  fileName === undefined ? photos : [{ id, name: fileName }, ...photos];
+
+/** Deletes an action and its files. */
+export async function deleteAction(transaction: Transaction, id: string): Promise<void> {
+  const action = await transaction.objectStore('actions').get(id);
+  for (const file of action ? filesOf(action) : []) await transaction.objectStore('files').delete(file.id);
+  await transaction.objectStore('actions').delete(id);
+}

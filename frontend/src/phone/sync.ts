@@ -4,6 +4,7 @@ import { pairingApi } from '@/bridge/phonePairing';
 import { createStore } from '@/lib/store';
 import { loadStored, stored, type StoredDataset, write } from './database';
 import { checkParked, sendOutbox } from './delivery';
+import { loggedKeys } from './loggedKeys';
 import { deleteAction } from './outbox';
 import { syncPictures } from './pictures';
 import { wipe } from './wipe';
@@ -43,6 +44,7 @@ async function downloadIfChanged(name: string): Promise<StoredDataset[]> {
     const { version, data } = await phoneApi.dataset(
       name,
       stored.get().datasets.find((held) => held.name === name)?.version,
+      name === 'logged' ? loggedKeys() : undefined,
     );
     return data === undefined ? [] : [{ name, version, data }];
   } catch (error) {

@@ -137,6 +137,11 @@ func register(router *web.Router, s *web.Server) {
 	web.HandlePhoneAction(router, "stocktake-code", "Add an unknown code to a stocktake, or remove it", assetservice.RecordUnknownCode)
 	web.HandlePhoneAction(router, "asset-location", "Correct the location of an asset", assetservice.CorrectLocation)
 
+	web.HandlePhoneData(router, "new-records", "Get the forms for new tickets and assets", assetservice.BuildPhoneNewRecords)
+	web.HandlePhoneSelection(router, "logged", "Get the tickets and assets that this phone has logged", assetservice.BuildPhoneLog)
+	web.HandlePhoneAction(router, "log-ticket", "Create an incident or a request", assetservice.LogTicketFromPhone)
+	web.HandlePhoneAction(router, "register-asset", "Create an asset, unless its label is known", assetservice.RegisterAssetFromPhone)
+
 	web.HandlePhoneData(router, "parts", "Get the consumables that can be used on a visit", assetservice.BuildPhoneParts)
 	web.HandlePhoneAction(router, "book-part", "Take a visit's part from stock, or return it", bookPartFromPhone)
 	web.HandlePhoneAction(router, "link-asset", "Link a scanned asset to a job", linkAssetFromPhone)

@@ -54,12 +54,23 @@ type PhoneAssetLinkInput struct {
 	Asset string `json:"asset,omitempty" doc:"the asset that the phone showed for the code"`
 }
 
+// findScannedAsset returns the asset that a phone showed for a code, or else the one that has the code now, or the zero id. The one that
+// was shown may have been merged into another, or may have been an unsent registration of a label that the node knew.
+func findScannedAsset(v *site.Services, shown, code string) record.ID {
+	for _, key := range []string{shown, code} {
+		if key == "" {
+			continue
+		}
+		if found := findAssetByCode(v, key); found != (record.ID{}) {
+			return found
+		}
+	}
+	return record.ID{}
+}
+
 // LinkScannedAsset links an asset to a job, unless the two are already linked in any way.
 func LinkScannedAsset(ctx context.Context, v *site.Services, job *record.State, in *PhoneAssetLinkInput) error {
-	found := findAssetByCode(v, cmp.Or(in.Asset, in.Code))
-	if found == (record.ID{}) && in.Asset != "" { // it may have been merged into another asset
-		found = findAssetByCode(v, in.Code)
-	}
+	found := findScannedAsset(v, in.Asset, in.Code)
 	if found == (record.ID{}) {
 		return fault.New(fault.NotFound, "api.linkAssetFromPhone", i18n.T(
 			"asset.noAssetForLabel", "No asset has the code “{{.code}}”. Check the label, or create the asset on a desktop and try again.",

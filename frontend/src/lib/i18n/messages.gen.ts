@@ -4714,6 +4714,21 @@ export interface Messages {
     noTransitions: string;
     desktopOnly: (values: { field: string }) => string;
   };
+  phoneLogging: {
+    logTicket: string;
+    registerAsset: string;
+    logged: string;
+    createTicket: string;
+    kind: string;
+    moreFields: string;
+    removeLabel: string;
+    removePhoto: string;
+    photoLimit: (values: { max: number }) => string;
+    unknownLabel: string;
+    knownLabel: string;
+    restricted: string;
+    notAllowed: string;
+  };
   phonePages: {
     call: (values: { name: string }) => string;
     escalatedFrom: (values: { name: string }) => string;

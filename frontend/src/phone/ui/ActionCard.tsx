@@ -3,14 +3,15 @@ import { useLanguage, useText } from '@/state/language';
 import { CopyTextButton } from '@/ui/CopyTextButton';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { type StoredAction, write } from '../database';
-import { deleteAction, hasFailed, updateAction, useActionFile } from '../outbox';
+import { deleteAction, filesOf, hasFailed, updateAction, useActionFile } from '../outbox';
 import { Buttons, Card, Notice, TypedText } from './layout';
 
 /** Shows an action with everything that was typed. One that failed can be copied, tried again or discarded. */
 export function ActionCard({ action }: { action: StoredAction }) {
   const t = useText();
   const language = useLanguage();
-  const { id, state, text = '', fileName } = action;
+  const { id, state, text = '' } = action;
+  const files = filesOf(action);
   return (
     <Card>
       <p>
@@ -18,7 +19,7 @@ export function ActionCard({ action }: { action: StoredAction }) {
       </p>
       <p className="muted">{action.subject}</p>
       {text !== '' && <TypedText>{text}</TypedText>}
-      {fileName !== undefined && <p>{fileName}</p>}
+      {files.length > 0 && <p>{files.map(({ name }) => name).join(', ')}</p>}
       {state === 'tentative' && <p className="muted">{t.phone.tentative}</p>}
       {hasFailed(action) && (
         <>
@@ -38,7 +39,9 @@ export function ActionCard({ action }: { action: StoredAction }) {
               </Button>
             )}
             {text !== '' && <CopyTextButton value={text} />}
-            {fileName !== undefined && <SaveFile id={id} name={fileName} />}
+            {files.map((file) => (
+              <SaveFile key={file.id} {...file} />
+            ))}
             <Discard discard={() => void write((transaction) => deleteAction(transaction, id))} />
           </Buttons>
         </>

@@ -7,9 +7,15 @@ import { CameraScanner } from '@/ui/inputs/Camera';
 import { currentScreen, useDraft } from '../drafts';
 
 /** Reads labels with the rear camera, one after another until it is stopped, or takes a typed code. It must not be inside a form. */
-export function ScanField({ onScan }: { onScan: (code: string) => void }) {
+export function ScanField({
+  onScan,
+  startsCamera = false,
+}: {
+  onScan: (code: string) => void;
+  startsCamera?: boolean;
+}) {
   const t = useText();
-  const [camera, setCamera] = useState<'off' | 'on' | 'failed'>('off');
+  const [camera, setCamera] = useState<'off' | 'on' | 'failed'>(startsCamera ? 'on' : 'off');
   const [typed, setTyped] = useDraft(`${currentScreen()}/code`);
   const isOn = camera === 'on';
   const report = (read: string) => {

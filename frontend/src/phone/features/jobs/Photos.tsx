@@ -1,6 +1,5 @@
 import { Button, FileButton } from '@mantine/core';
 import { useRef, useState } from 'react';
-import type { Catalogue } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { enqueue, useUnsent } from '../../outbox';
 import { Buttons, Section } from '../../ui/layout';
@@ -13,6 +12,8 @@ import { scalePhoto } from './scalePhoto';
 export function Photos({ job }: JobProps) {
   const t = useText();
   const unsent = useUnsent('photo').filter(({ record }) => record === job.id);
+  const attach = (file: File) =>
+    enqueue('photo', { record: job.id, input: {}, label: (t) => t.phoneJobs.photo, subject: subjectOf(job), file });
   return (
     <Section title={t.visits.photos}>
       <ul className={classes.photos}>
@@ -27,24 +28,39 @@ export function Photos({ job }: JobProps) {
           </li>
         ))}
       </ul>
-      <Buttons>
-        <PhotoButton job={job} label={t.phoneJobs.takePhoto} capture="environment" />
-        <PhotoButton job={job} label={t.phoneJobs.choosePhotos} />
-      </Buttons>
+      <PhotoButtons add={attach} />
     </Section>
   );
 }
 
-function PhotoButton({ job, label, capture }: JobProps & { label: string; capture?: 'environment' }) {
+interface PhotoButtonsProps {
+  /** Stores a photo, and reports whether the next one may follow. */
+  add: (photo: File) => Promise<boolean>;
+  onBusy?: (isBusy: boolean) => void;
+}
+
+/** The buttons for the camera and the gallery. */
+export function PhotoButtons(props: PhotoButtonsProps) {
+  const t = useText();
+  return (
+    <Buttons>
+      <PhotoButton {...props} label={t.phoneJobs.takePhoto} capture="environment" />
+      <PhotoButton {...props} label={t.phoneJobs.choosePhotos} />
+    </Buttons>
+  );
+}
+
+function PhotoButton({ add, onBusy, label, capture }: PhotoButtonsProps & { label: string; capture?: 'environment' }) {
   const reset = useRef<() => void>(null);
   const [isBusy, setBusy] = useState(false);
   const attach = async (files: File[]) => {
-    const action = { record: job.id, input: {}, label: (t: Catalogue) => t.phoneJobs.photo, subject: subjectOf(job) };
     setBusy(true);
+    onBusy?.(true);
     // One at a time, because a decoded photo takes 50 MB or more.
-    for (const file of files) if (!(await enqueue('photo', { ...action, file: await scalePhoto(file) }))) break;
+    for (const file of files) if (!(await add(await scalePhoto(file)))) break;
     reset.current?.();
     setBusy(false);
+    onBusy?.(false);
   };
   return (
     <FileButton accept="image/*" multiple capture={capture} resetRef={reset} onChange={attach}>

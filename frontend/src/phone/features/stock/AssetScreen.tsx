@@ -3,10 +3,12 @@ import { storedDateToDay } from '@/lib/dateOnly';
 import { formatIsoDay } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { StatusBadge } from '@/ui/badges';
+import { useUnsentAssets } from '../../assetLookup';
 import { Conflicts } from '../../ui/Conflicts';
-import { Inline, Rows } from '../../ui/layout';
+import { Inline, Rows, UnsentBadge } from '../../ui/layout';
 import { PlainRow } from '../../ui/LongList';
 import { NotOnPhone, Screen } from '../../ui/Screen';
+import { LogButtons } from '../logging/LogButtons';
 import { useAssets } from './useStock';
 
 /** Shows what identifies an asset, where it belongs and who uses it. */
@@ -15,7 +17,8 @@ export function AssetScreen() {
   const language = useLanguage();
   const { id } = useParams<{ id: string }>();
   const { assets, statuses } = useAssets();
-  const asset = assets.find((other) => other.id === id);
+  const unsent = useUnsentAssets().find((other) => other.id === id);
+  const asset = unsent ?? assets.find((other) => other.id === id);
   if (asset === undefined) return <NotOnPhone back="/scan" />;
   const status = statuses[asset.status];
   const facts = {
@@ -32,7 +35,9 @@ export function AssetScreen() {
         <span className="muted">{asset.number}</span>
         {status !== undefined && <StatusBadge status={asset.status} {...status} />}
         {asset.lent === true && t.stock.onLoan}
+        {unsent && <UnsentBadge />}
       </Inline>
+      <LogButtons code={asset.tag ?? (asset.number || asset.id)} isKnown />
       <Conflicts fields={asset.conflicts ?? []} />
       <Rows>
         {Object.entries(facts).map(

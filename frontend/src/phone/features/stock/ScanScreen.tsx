@@ -7,6 +7,7 @@ import { useDataset } from '../../datasets';
 import { Notice, Row, Rows, Section } from '../../ui/layout';
 import { ScanField } from '../../ui/ScanField';
 import { Screen } from '../../ui/Screen';
+import { LogButtons } from '../logging/LogButtons';
 import { AssetLimitNotice } from './AssetLimitNotice';
 import { tally } from './tally';
 import { useAssets, useStocktakes } from './useStock';
@@ -24,7 +25,12 @@ export function ScanScreen() {
   };
   return (
     <Screen title={t.phoneStock.scan}>
-      {unknown !== undefined && <Notice tone="bad">{t.phoneStock.noSuchAsset({ code: unknown })}</Notice>}
+      {unknown !== undefined && (
+        <>
+          <Notice tone="bad">{t.phoneStock.noSuchAsset({ code: unknown })}</Notice>
+          <LogButtons code={unknown} />
+        </>
+      )}
       <ScanField onScan={open} />
       <AssetLimitNotice />
       <Stocktakes />

@@ -28,7 +28,7 @@ export function StocktakeScreen() {
 function Stocktake({ stocktake }: { stocktake: PhoneStocktake }) {
   const t = useText();
   const list = useAssets();
-  const lookUp = useAssetLookup();
+  const lookUp = useAssetLookup({ withUnsent: false }); // a scan names its asset by an id that the node must know
   const startRound = useStartRound();
   const mayCount = useDataset('stocktakes')?.mayCount === true;
   const [last, setLast] = useState<(ShownScan & { asset: PhoneListedAsset | null }) | null>(null);
