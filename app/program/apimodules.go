@@ -2,6 +2,7 @@ package program
 
 import (
 	"holdfast/app/node/healthmonitor"
+	"holdfast/app/node/readiness"
 	exchangeapi "holdfast/backend/exchange/httpapi"
 	"holdfast/backend/itsm"
 	updateapi "holdfast/backend/itsm/update/httpapi"
@@ -10,7 +11,7 @@ import (
 	"holdfast/backend/web"
 )
 
-// APIModules returns what the ITSM areas, import and export, and the health monitor add to the API.
+// APIModules returns what the ITSM areas, import and export, and the monitors of health and readiness add to the API.
 // Its routes for updates can be described, but not called.
 func APIModules() []web.Module { return apiModules(nil) }
 
@@ -20,14 +21,14 @@ func apiModules(installer *selfupdate.Installer) []web.Module {
 	for _, area := range itsm.Areas() {
 		modules = append(modules, area.API)
 	}
-	return append(modules, exchangeapi.Module(), updateapi.Module(installer), healthmonitor.APIModule())
+	return append(modules, exchangeapi.Module(), updateapi.Module(installer), healthmonitor.APIModule(), readiness.APIModule())
 }
 
-// extensions returns what the ITSM areas, and import and export, tell the generic views about their records.
+// extensions returns what the ITSM areas, import and export, and the readiness monitor tell the generic views.
 func extensions() site.Extensions {
 	var all []site.Extension
 	for _, area := range itsm.Areas() {
 		all = append(all, area.Extension)
 	}
-	return site.NewExtensions(append(all, exchangeapi.Extension()))
+	return site.NewExtensions(append(all, exchangeapi.Extension(), readiness.Extension()))
 }

@@ -14,6 +14,7 @@ import (
 	"holdfast/app/node/bundles"
 	"holdfast/app/node/cluster"
 	"holdfast/app/node/healthmonitor"
+	"holdfast/app/node/readiness"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/feature"
@@ -64,6 +65,7 @@ type activeSite struct {
 	jobEnv      *scheduler.Env
 	scheduler   *scheduler.Scheduler
 	health      *healthmonitor.Monitor
+	readiness   *readiness.Monitor
 	files       *filecache.Files
 	marks       *readmarks.Store
 	cluster     *cluster.Service
@@ -138,9 +140,10 @@ func (s *activeSite) startLocalJobs() {
 	scheduler.SetState(s.jobEnv, s.services)
 	s.scheduler.StartLocalJobs(jobsCtx, &running)
 	running.Go(func() { s.health.ServeRetries(jobsCtx) })
+	running.Go(func() { s.readiness.Exchange(jobsCtx) })
 	s.scheduler.Start(jobsCtx, &running, append(
 		s.connector.Jobs(), apiimport.Job(s.connector), s.pager.Job(), s.inventoryFolderJob(), s.metricCache.Job(),
-		s.files.EvictionJob(), s.health.Job(),
+		s.files.EvictionJob(), s.health.Job(), s.readiness.Job(),
 	)...)
 	s.onClose(func() error {
 		cancel()

@@ -17,6 +17,10 @@ type Ephemeral struct {
 	RetryJob string `cbor:"8,keyasint,omitempty"`
 	// Marks asks one peer for inbox marks, or answers it. It is neither relayed nor dropped as stale. Releases before 0.4 do not read it.
 	Marks string `cbor:"9,keyasint,omitempty"`
+	// Readiness carries readiness reports to one peer, which does not relay the message. Releases before 0.4 do not read it.
+	Readiness string `cbor:"10,keyasint,omitempty"`
+	// CheckReadiness asks the devices of responders for new readiness reports. Releases before 0.4 neither read nor relay it.
+	CheckReadiness bool `cbor:"11,keyasint,omitempty"`
 }
 
 // EphemeralQueue carries ephemeral messages to and from one peer. It is called from the session's goroutine.

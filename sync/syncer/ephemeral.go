@@ -100,7 +100,7 @@ func (s *Syncer) forwardEphemeral(from *peerSession, w *session.Ephemeral) {
 // is reachable.
 func (s *Syncer) handleEphemeral(from *peerSession, w *session.Ephemeral) {
 	s.mu.Lock()
-	isDirect := w.Marks != ""
+	isDirect := w.Marks != "" || w.Readiness != ""
 	first := isDirect || s.seenEphemeral.addIfNew(messageID{w.Device, w.Number})
 	if first && !isDirect && s.cfg.Credentials.Identity().Role == enrol.Node {
 		s.forwardEphemeral(from, w)

@@ -59,6 +59,9 @@ func (s *Syncer) routesTo(device record.DeviceID) routes {
 	return r
 }
 
+// AddressesOf returns the addresses at which this device would dial a peer directly, in order.
+func (s *Syncer) AddressesOf(device record.DeviceID) []string { return s.routesTo(device).addresses }
+
 // dialRoutes races a peer's addresses against its gateway. Addresses that drop packets take long to fail, so the gateway is retried
 // meanwhile, and its failures are shown at once.
 func (s *Syncer) dialRoutes(ctx context.Context, l *link, r routes) dialResult {

@@ -37,7 +37,7 @@ type Dialer struct {
 	Tunnel *tunnel.Client
 }
 
-// Dial connects to address for Session, Raft or Leave. The peer must be the expected device, or any of the cluster when none is named.
+// Dial connects to address for a peer protocol. The peer must be the expected device, or any of the cluster when none is named.
 // ctx and timeouts bound the dialling, not the connection. Errors: fault.Unavailable (may work later), WrongPeer, OwnDevice,
 // fault.ClockSkewed, and enrol's NotEnrolled, OtherCluster, DeviceRevoked and CertificateExpired.
 func (d *Dialer) Dial(ctx context.Context, address, protocol string, expect record.DeviceID) (*Conn, error) {

@@ -97,7 +97,7 @@ func Listen(ctx context.Context, c Config) (*Listener, error) {
 	return l, nil
 }
 
-// Protocol returns the listener of an offered protocol, or nil for any other. Session, Raft and Leave connections are *Conn and the
+// Protocol returns the listener of an offered protocol, or nil for any other. Connections of peer protocols are *Conn and the
 // others *tls.Conn. Closing it stops offering that protocol only.
 func (l *Listener) Protocol(name string) net.Listener {
 	if d := l.protocols[name]; d != nil {

@@ -22,6 +22,7 @@ const (
 	Session   = "holdfast-session/1"
 	Raft      = "holdfast-raft/1"  // between nodes only, in a cluster that was never recovered; see RaftProtocol
 	Leave     = "holdfast-leave/1" // between nodes only: one with damaged data asks to leave the Raft cluster
+	Probe     = "holdfast-probe/1" // tests that a device can be reached, without starting a session
 	Enrolment = enrol.Protocol     // the joining device has no certificate yet
 )
 
@@ -56,7 +57,9 @@ func isRaft(protocol string) bool { return protocol == Raft || strings.HasPrefix
 func isNodesOnly(protocol string) bool { return protocol == Leave || isRaft(protocol) }
 
 // isPeerProtocol reports whether a protocol requires certificates from both sides and begins with the greeting.
-func isPeerProtocol(protocol string) bool { return protocol == Session || isNodesOnly(protocol) }
+func isPeerProtocol(protocol string) bool {
+	return protocol == Session || protocol == Probe || isNodesOnly(protocol)
+}
 
 // verifyPeer verifies the presented certificates and returns the peer's identity. Only the first is used, because the authority is
 // already known and is never taken from the wire.

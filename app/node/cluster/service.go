@@ -105,6 +105,7 @@ type Service struct {
 	onRetry              atomic.Pointer[func(string)]                  // see SubscribeToRetries
 	presence             *presenceService
 	marks                *markExchange
+	readiness            chan ReadinessEvent
 	backupMu             sync.Mutex  // one backup at a time, because all are verified in the same folder
 	membershipMu         sync.Mutex  // one change of Raft members or their addresses at a time
 	comparedAfterRebuild atomic.Bool // a single node has compared its rebuilt database with its earlier state
@@ -215,11 +216,13 @@ func (s *Service) openPort(serviceCtx context.Context) (*transport.Listener, err
 	return listener, err
 }
 
-// openListener listens on the addresses or the socket in at, for sync sessions, Raft, leave requests and enrolment.
+// openListener listens on the addresses or the socket in at, for sync sessions, Raft, leave requests, probes and enrolment.
 func (s *Service) openListener(serviceCtx context.Context, at transport.Config) (*transport.Listener, error) {
 	return transport.Listen(serviceCtx, transport.Config{
 		Addresses: at.Addresses, Socket: at.Socket,
-		Protocols:   []string{transport.Session, transport.RaftProtocol(s.place.Generation), transport.Leave, transport.Enrolment},
+		Protocols: []string{
+			transport.Session, transport.RaftProtocol(s.place.Generation), transport.Leave, transport.Probe, transport.Enrolment,
+		},
 		Credentials: s.replica.Trust, Wall: s.wall, Log: s.log, EntryFormat: EntryFormat(),
 	})
 }

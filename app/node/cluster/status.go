@@ -34,10 +34,12 @@ func (s *Service) startSyncer(ctx, serviceCtx context.Context) error {
 	}
 	s.presence = newPresenceService(s)
 	s.marks = &markExchange{service: s, wake: make(chan struct{}, 1)}
+	s.readiness = make(chan ReadinessEvent, readinessEventsMax)
 	config.SyncFirst, config.OnEphemeral = s.config.SyncFirst, s.receiveEphemeral
 	config.OnSessionStart = func(peer transport.Peer) {
 		s.presence.tracker.PeerConnected()
 		s.marks.connect(peer.Identity)
+		s.queueReadiness(ReadinessEvent{From: peer.Device, IsNewSession: true})
 		s.running.Go(func() { s.handleClockSkew(serviceCtx, peer) })
 	}
 	var err error
@@ -45,6 +47,7 @@ func (s *Service) startSyncer(ctx, serviceCtx context.Context) error {
 		return err
 	}
 	s.onClose(s.syncer.Close)
+	s.running.Go(s.answerProbes)
 	s.replica.inactive.Store(new(s.syncer.Inactive))
 	if s.replica.Store.ReadOnly() {
 		return nil

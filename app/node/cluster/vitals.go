@@ -106,10 +106,14 @@ func (s *Service) SubscribeToSamples(receive func(node record.DeviceID, sample s
 	s.onHealthSample.Store(&receive)
 }
 
-// receiveEphemeral passes on an ephemeral message: inbox marks, a request to retry a job, somebody's presence, or a node's health sample.
+// receiveEphemeral passes on an ephemeral message: inbox marks, readiness, a request to retry a job, presence, or a node's health sample.
 func (s *Service) receiveEphemeral(message session.Ephemeral) {
 	if message.Marks != "" {
 		s.marks.receive(message.Device, message.Marks)
+		return
+	}
+	if message.Readiness != "" || message.CheckReadiness {
+		s.queueReadiness(ReadinessEvent{From: message.Device, Message: message.Readiness, IsCheck: message.CheckReadiness})
 		return
 	}
 	if message.RetryJob != "" {

@@ -4342,6 +4342,40 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/plans/{id}/readiness": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get how ready a plan's responders are for an outage */
+        get: operations["outage-readiness"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/plans/{id}/readiness/check": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Ask the devices of all responders for new readiness reports */
+        post: operations["check-outage-readiness"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/plans/{id}/start": {
         parameters: {
             query?: never;
@@ -8647,6 +8681,16 @@ export interface components {
             /** @description the nodes and the desktops of agents, without revoked ones */
             devices: components["schemas"]["ChannelDevice"][];
         };
+        ChannelReadiness: {
+            channel: components["schemas"]["Ref"];
+            /** @description the provider reports deliveries; otherwise lastDelivery is when it accepted a message */
+            confirmed: boolean;
+            /** Format: date-time */
+            lastDelivery?: string;
+            ready: boolean;
+            /** @description the names of its emergency senders */
+            senders: string[];
+        };
         ChannelSettings: {
             /** @description the user name, or Twilio's account SID */
             account?: string;
@@ -9577,6 +9621,18 @@ export interface components {
             request?: string;
             /** @description the roles that may approve */
             roles: string[];
+        };
+        DirectContact: {
+            /**
+             * Format: date-time
+             * @description when it last succeeded
+             */
+            reachedAt?: string;
+            /**
+             * @description unused for the device itself
+             * @enum {string}
+             */
+            state: "ok" | "last_known" | "failed" | "unknown" | "unused";
         };
         DirectStep: {
             answers: string[];
@@ -12171,6 +12227,22 @@ export interface components {
              */
             since: string;
         };
+        OutageReadiness: {
+            channels: components["schemas"]["ChannelReadiness"][];
+            gaps: components["schemas"]["ReadinessGap"][];
+            /** @description this device is connected to no other, so it gets no new reports */
+            offline: boolean;
+            /**
+             * Format: date-time
+             * @description the time of the oldest report among the responders' devices
+             */
+            oldest?: string;
+            plan: components["schemas"]["Ref"];
+            /** @description one for each device, and one for each responder without a device */
+            responders: components["schemas"]["ResponderDevice"][];
+            /** @enum {string} */
+            state: "ready" | "not_ready" | "checking";
+        };
         OutageUpdate: {
             /**
              * Format: date-time
@@ -13925,6 +13997,20 @@ export interface components {
             /** @description services with an RTO that no event has restored, most urgent first */
             unproven: components["schemas"]["UntestedService"][];
         };
+        ReadinessGap: {
+            code: string;
+            fix: string;
+            /** @description it fails the health check if the plan is in effect */
+            lasting: boolean;
+            problem: string;
+            /** @description the record in which it is fixed */
+            record?: components["schemas"]["Ref"];
+            /**
+             * Format: date-time
+             * @description when this device first noticed it, or the time of a silent device's last report
+             */
+            since?: string;
+        };
         ReasonView: {
             code: string;
             sentence: string;
@@ -14611,6 +14697,24 @@ export interface components {
             /** @enum {string} */
             tier: "core" | "supporting" | "linked" | "data" | "register" | "reference";
             title: string;
+        };
+        ResponderDevice: {
+            /** @enum {string} */
+            contacts: "ok" | "last_known" | "failed" | "unknown" | "unused";
+            device?: components["schemas"]["NamedID"];
+            /** @description the titles of their roles and on-call schedules */
+            duties: string[];
+            /** @enum {string} */
+            files: "ok" | "last_known" | "failed" | "unknown" | "unused";
+            people: components["schemas"]["Ref"][];
+            /** @enum {string} */
+            plan: "ok" | "last_known" | "failed" | "unknown" | "unused";
+            /** @description one for each responder's device, in their order */
+            reaches: components["schemas"]["DirectContact"][];
+            /** Format: date-time */
+            reportedAt?: string;
+            /** @enum {string} */
+            runbooks: "ok" | "last_known" | "failed" | "unknown" | "unused";
         };
         RestrictedWork: {
             members: string[];
@@ -16799,6 +16903,7 @@ export type ChangeOutcome = components['schemas']['ChangeOutcome'];
 export type ChangeSummary = components['schemas']['ChangeSummary'];
 export type ChannelDevice = components['schemas']['ChannelDevice'];
 export type ChannelList = components['schemas']['ChannelList'];
+export type ChannelReadiness = components['schemas']['ChannelReadiness'];
 export type ChannelSettings = components['schemas']['ChannelSettings'];
 export type ChannelView = components['schemas']['ChannelView'];
 export type Check = components['schemas']['Check'];
@@ -16887,6 +16992,7 @@ export type Devices = components['schemas']['Devices'];
 export type Diagnostics = components['schemas']['Diagnostics'];
 export type DifferenceView = components['schemas']['DifferenceView'];
 export type DirectApproval = components['schemas']['DirectApproval'];
+export type DirectContact = components['schemas']['DirectContact'];
 export type DirectStep = components['schemas']['DirectStep'];
 export type DirectoryRun = components['schemas']['DirectoryRun'];
 export type DiscardEditsInputBody = components['schemas']['DiscardEditsInputBody'];
@@ -17127,6 +17233,7 @@ export type OnCallContact = components['schemas']['OnCallContact'];
 export type OpenMajor = components['schemas']['OpenMajor'];
 export type OpenPage = components['schemas']['OpenPage'];
 export type Outage = components['schemas']['Outage'];
+export type OutageReadiness = components['schemas']['OutageReadiness'];
 export type OutageUpdate = components['schemas']['OutageUpdate'];
 export type OutageView = components['schemas']['OutageView'];
 export type PINCredentials = components['schemas']['PINCredentials'];
@@ -17291,6 +17398,7 @@ export type RatedRisk = components['schemas']['RatedRisk'];
 export type Rating = components['schemas']['Rating'];
 export type ReadBundleRequest = components['schemas']['ReadBundleRequest'];
 export type Readiness = components['schemas']['Readiness'];
+export type ReadinessGap = components['schemas']['ReadinessGap'];
 export type ReasonView = components['schemas']['ReasonView'];
 export type ReassignInputBody = components['schemas']['ReassignInputBody'];
 export type Reassignment = components['schemas']['Reassignment'];
@@ -17341,6 +17449,7 @@ export type RequestForm = components['schemas']['RequestForm'];
 export type RequestForms = components['schemas']['RequestForms'];
 export type RequestInputBody = components['schemas']['RequestInputBody'];
 export type RequirementCoverage = components['schemas']['RequirementCoverage'];
+export type ResponderDevice = components['schemas']['ResponderDevice'];
 export type RestrictedWork = components['schemas']['RestrictedWork'];
 export type RestrictionOptions = components['schemas']['RestrictionOptions'];
 export type RetentionDryRun = components['schemas']['RetentionDryRun'];
@@ -26451,6 +26560,68 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["PlanView"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "outage-readiness": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OutageReadiness"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "check-outage-readiness": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OutageReadiness"];
                 };
             };
             /** @description An error, with a code and a message for users */

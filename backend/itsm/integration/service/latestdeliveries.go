@@ -35,7 +35,7 @@ func standingDeliveries(records *desk.RecordCache, now time.Time) (standing []lo
 	if len(active) == 0 {
 		return nil
 	}
-	for _, d := range recentDeliveries(records, active, now) {
+	for _, d := range recentDeliveries(records, active, now.Add(-outbound.AgeMax)) {
 		if d.Channel == (record.ID{}) || slices.ContainsFunc(active, func(c channel.Config) bool { return c.ID == d.Channel }) {
 			standing = append(slices.DeleteFunc(standing, d.replaces), d)
 		}
@@ -65,9 +65,8 @@ type loggedDelivery struct {
 	isTest   bool
 }
 
-// recentDeliveries returns the messages of the RecentlyEdited incidents and the channels' tests within outbound.AgeMax, oldest first.
-func recentDeliveries(records *desk.RecordCache, active []channel.Config, now time.Time) (all []loggedDelivery) {
-	since := now.Add(-outbound.AgeMax)
+// recentDeliveries returns the messages of the RecentlyEdited incidents and the channels' tests after a time, oldest first.
+func recentDeliveries(records *desk.RecordCache, active []channel.Config, since time.Time) (all []loggedDelivery) {
 	for _, incident := range RecentlyEdited(records, ticket.Incident, since) {
 		for _, entry := range paging.Log(incident) {
 			if entry.Event != paging.Acknowledged && entry.At.After(since) {

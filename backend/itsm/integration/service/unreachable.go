@@ -15,7 +15,7 @@ import (
 // IsUnreachable reports whether a page has no route although the site has a channel for pages. A chat without acknowledgement links is
 // not one. An email from the leader's mailbox is enough, unless the person has a number that cannot be dialled.
 func IsUnreachable(records *desk.RecordCache, page *outbound.Candidate, active []channel.Config) bool {
-	if len(page.Routes) > 0 || !slices.ContainsFunc(active, func(c channel.Config) bool { return !c.Type.IsChat() || c.AckURL != "" }) {
+	if len(page.Routes) > 0 || !slices.ContainsFunc(active, carriesPages) {
 		return false
 	}
 	person := records.Get(page.Person)

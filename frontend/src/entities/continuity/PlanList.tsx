@@ -1,6 +1,7 @@
 import { Group } from '@mantine/core';
 import { IconAlertTriangle } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
 import { continuityQueries } from '@/bridge/continuity';
 import type { PlanReadiness } from '@/bridge/api.gen';
 import { formatDate, formatDurationMinutes } from '@/lib/time';
@@ -39,6 +40,11 @@ export function PlanList({
                   <RecordLink record={readiness.plan} />
                   <ReadinessSummary readiness={readiness} />
                 </div>
+                {major === undefined && (
+                  <Link to="/continuity/plans/$id/readiness" params={{ id: readiness.plan.id }}>
+                    {t.outageReadiness.title}
+                  </Link>
+                )}
                 {readiness.steps > 0 && <ActivatePlanButtons plan={readiness.plan.id} major={major} />}
               </li>
             ))}

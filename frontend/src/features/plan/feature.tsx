@@ -4,7 +4,7 @@ import { type Feature, type KindConfig, listEntry, standardKind } from '@/record
 import { lazyComponents } from '@/records/lazyComponents';
 import { recordScreens } from '@/records/page/screens';
 
-const { EventProgress, PlanOverview } = lazyComponents(() => import('./components'));
+const { EventProgress, PlanOverview, ReadinessLine, ReadinessScreen } = lazyComponents(() => import('./components'));
 
 const plans: KindConfig = {
   ...standardKind('plan', IconRoute, '/continuity/plans'),
@@ -12,7 +12,7 @@ const plans: KindConfig = {
   formFields: ['title', 'restores', 'rto_minutes', 'applies_at', 'owner', 'description'],
   alwaysShownFields: ['restores', 'rto_minutes', 'take_up_minutes', 'exercise_months'],
   listHeader: ContinuityNav,
-  topSections: [PlanOverview],
+  topSections: [ReadinessLine, PlanOverview],
 };
 
 const steps: KindConfig = {
@@ -42,5 +42,8 @@ const events: KindConfig = {
 export const plan: Feature = {
   kinds: [plans, steps, events],
   paletteEntries: [plans, events].map(listEntry),
-  screens: [plans, steps, events].flatMap((kind) => recordScreens(kind)),
+  screens: [
+    ...[plans, steps, events].flatMap((kind) => recordScreens(kind)),
+    { path: '/continuity/plans/$id/readiness', show: ReadinessScreen },
+  ],
 };

@@ -62,6 +62,7 @@ export function FailedChecks({ checks, mayManage, mayCreateKey, openTab, open, r
       openTab('decisions');
     },
     check: () => void navigate({ to: '/settings' }),
+    readiness: ({ about = '' }) => void navigate({ to: '/continuity/plans/$id/readiness', params: { id: about } }),
     backup: () => {
       open('backup');
     },

@@ -149,6 +149,7 @@ const remedies: Readonly<Record<keyof Catalogue['errorCodes'], Remedy>> = {
   recovery_key: 'key',
   nodes: 'invites',
   needs_newer: 'waiting',
+  outage_readiness: 'readiness',
   older_node: 'waiting',
   device_copied: 'devices',
   node: 'nodes',

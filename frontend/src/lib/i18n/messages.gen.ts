@@ -2036,6 +2036,7 @@ export interface Messages {
     nodes: string;
     invites: string;
     devices: string;
+    readiness: string;
     decisions: string;
     check: string;
     backupSchedule: string;
@@ -2190,6 +2191,7 @@ export interface Messages {
     recovery_key: string;
     nodes: string;
     needs_newer: string;
+    outage_readiness: string;
     older_node: string;
     device_copied: string;
     node: string;
@@ -4340,6 +4342,61 @@ export interface Messages {
     retired: string;
     noForms: string;
     addForm: string;
+  };
+  outageReadiness: {
+    title: string;
+    titleOf: (values: { plan: string }) => string;
+    openPlan: string;
+    checkNow: string;
+    ready: string;
+    notReady: (values: { count: number }) => string;
+    checking: string;
+    oldest: string;
+    offline: string;
+    gaps: string;
+    gap: string;
+    fix: string;
+    since: string;
+    lasting: string;
+    responders: string;
+    responder: string;
+    device: string;
+    noDevice: string;
+    plan: string;
+    runbooks: string;
+    files: string;
+    contacts: string;
+    reported: string;
+    never: string;
+    held: {
+      ok: string;
+      last_known: string;
+      failed: string;
+      unknown: string;
+      unused: string;
+    };
+    incomplete: string;
+    connections: string;
+    connectionsHint: string;
+    from: string;
+    to: (values: { device: string }) => string;
+    reach: {
+      ok: string;
+      last_known: string;
+      failed: string;
+      unknown: string;
+    };
+    lastReached: string;
+    channels: string;
+    channel: string;
+    status: string;
+    channelNotReady: string;
+    lastDelivery: string;
+    delivered: string;
+    accepted: string;
+    noDelivery: string;
+    senders: string;
+    noSenders: string;
   };
   pages: {
     acknowledge: string;
