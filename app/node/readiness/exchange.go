@@ -32,8 +32,7 @@ func (m *Monitor) Exchange(ctx context.Context) {
 			var received message
 			switch {
 			case event.IsNewSession:
-				reports, _ := m.latest()
-				m.send(event.From, message{IsGreeting: true, Has: numbersOf(reports)})
+				m.greet(event.From)
 			case event.IsCheck:
 				m.beginCheck()
 			case json.Unmarshal([]byte(event.Message), &received) == nil:
@@ -41,6 +40,12 @@ func (m *Monitor) Exchange(ctx context.Context) {
 			}
 		}
 	}
+}
+
+// greet asks for the reports that this device lacks.
+func (m *Monitor) greet(peer record.DeviceID) {
+	reports, _ := m.latest()
+	m.send(peer, message{IsGreeting: true, Has: numbersOf(reports)})
 }
 
 func numbersOf(reports map[record.ID]*signedReport) map[record.ID]int64 {
@@ -76,8 +81,14 @@ func (m *Monitor) receive(ctx context.Context, from record.DeviceID, received *m
 	}
 	var news []*signedReport
 	for _, signed := range received.Reports {
-		if signed == nil || m.replica.IsExcluded(record.DeviceID(signed.Device)) ||
-			!signed.open(m.replica.Roster.KeyOf(record.DeviceID(signed.Device))) {
+		if signed == nil || m.replica.IsExcluded(record.DeviceID(signed.Device)) {
+			continue
+		}
+		key := m.replica.Roster.KeyOf(record.DeviceID(signed.Device))
+		if key == nil {
+			m.lackedKey.Store(true)
+		}
+		if !signed.open(key) {
 			continue
 		}
 		// A report that cannot be stored is asked for again after a restart, and a full disk has its own health check.

@@ -35,6 +35,8 @@ type Monitor struct {
 	self     record.ID
 	isServer bool
 	wake     chan struct{}
+	// lackedKey says that a report arrived before its device's record, as in a first sync, and must be asked for again.
+	lackedKey atomic.Bool
 
 	mu       sync.Mutex
 	reports  map[record.ID]*signedReport
@@ -101,7 +103,7 @@ func (m *Monitor) Job() scheduler.Job {
 	}
 }
 
-// runRound measures this device and updates the health checks. Unless it is due, it does so only if the organisation's records have changed.
+// runRound measures this device and updates the health checks. Unless it is due, it needs a change in the organisation's records.
 func (m *Monitor) runRound(ctx context.Context, env *scheduler.Env, isDue bool) error {
 	m.roundMu.Lock()
 	defer m.roundMu.Unlock()
@@ -110,6 +112,9 @@ func (m *Monitor) runRound(ctx context.Context, env *scheduler.Env, isDue bool) 
 		return nil
 	}
 	m.seen = at
+	if m.lackedKey.Swap(false) {
+		m.greet(everybody)
+	}
 	env.CatchUp(ctx)
 	r := m.newReadContext()
 	plans := usablePlans(r)

@@ -55,7 +55,9 @@ func newOffice(t *testing.T) *office {
 	ana.Settle(t)
 	o.expect(ana, "channel_unproven")
 	o.sendTest()
-	o.expect(ana)
+	for _, device := range o.running {
+		o.expect(device)
+	}
 	return o
 }
 
@@ -205,16 +207,12 @@ func TestADamagedFileCountsAsMissing(t *testing.T) {
 
 func TestReportsSurviveARestartAgeOfflineAndAddNoEdits(t *testing.T) {
 	o := newOffice(t)
-	o.ana.Settle(t)
-	commits, reported := o.ana.Store().Frontiers(), o.ana.Clock.Now()
+	reported := o.ana.Clock.Now()
 	o.ana.Clock.Advance(time.Minute)
 	if view := o.expect(o.ben); !view.Oldest.Equal(reported) || !view.Responders[0].ReportedAt.Equal(reported) {
 		t.Errorf("an idle laptop has reported again: %+v", view)
 	}
 	o.checkNow(o.ben, 2)
-	if now := o.ana.Store().Frontiers(); !slices.Equal(now, commits) {
-		t.Errorf("the log has grown from %v to %v", commits, now)
-	}
 	reported = o.ana.Clock.Now()
 	o.ben.GoOffline(t)
 	o.stop(o.cem)
@@ -226,11 +224,22 @@ func TestReportsSurviveARestartAgeOfflineAndAddNoEdits(t *testing.T) {
 	if !view.IsOffline || !view.Oldest.Equal(reported) || view.Responders[1].Plan != "last_known" {
 		t.Errorf("%+v", view)
 	}
+	if count := ben.Store().PendingCount(); count > 0 {
+		t.Errorf("reporting has saved %d edits", count)
+	}
 	for _, want := range []bool{false, true} { // A weekend is not a lasting silence.
 		if o.ana.Clock.Advance(60 * time.Hour); o.failsHealthCheck() != want {
 			t.Errorf("the health check must fail: %v", want)
 		}
 	}
+}
+
+func TestANewLaptopGetsTheEarlierReports(t *testing.T) {
+	o := newOffice(t)
+	dora := o.ana.AddDesktop(t, "Dora")
+	dora.CatchUpWith(t, o.ana)
+	o.running = append(o.running, dora)
+	o.expect(dora)
 }
 
 func TestADeviceCannotReportAboutAnother(t *testing.T) {

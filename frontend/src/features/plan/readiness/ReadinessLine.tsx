@@ -11,7 +11,7 @@ export function ReadinessLine({ record }: SectionProps) {
   const t = useText();
   const { data } = useQuery(readinessQuery(record.id));
   return (
-    <Group gap="xs" mb="sm">
+    <Group gap="xs">
       <Button size="compact-sm" variant="default" component={Link} to={`/continuity/plans/${record.id}/readiness`}>
         {t.outageReadiness.title}
       </Button>
