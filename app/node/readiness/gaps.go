@@ -83,7 +83,7 @@ func missingFilesGap(device *observed, count int) ReadinessGap {
 		),
 		i18n.T(
 			"readiness.missingFilesFix",
-			"Open the plan's files on that device while it is online. To keep them there, choose “All” under Settings → Attached files. If a file does not arrive, restart Holdfast there.",
+			"Open the plan's files on that device while it is online. To keep them there, choose “All” under Settings → Attached files.",
 		),
 	)
 }

@@ -80,6 +80,7 @@ func (m *Monitor) countMissing(files []record.Hash, isThorough bool) (missing in
 			isPresent = err == nil && file.Close() == nil
 		}
 		if !isPresent {
+			blobs.NoteMissing(hash)
 			missing++
 		}
 	}

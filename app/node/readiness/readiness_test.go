@@ -181,6 +181,13 @@ func TestABlockedPortShowsInOneDirectionAndFailsHealthAfterADay(t *testing.T) {
 }
 
 func TestADamagedFileCountsAsMissing(t *testing.T) {
+	checkLossOfAFile(t, func(path string) error { return os.WriteFile(path, []byte(strings.ToUpper(drawing)), 0o600) })
+}
+
+func TestADeletedFileCountsAsMissing(t *testing.T) { checkLossOfAFile(t, os.Remove) }
+
+// checkLossOfAFile expects a gap after lose has been applied to a file of the plan, until the file has been downloaded again.
+func checkLossOfAFile(t *testing.T, lose func(path string) error) {
 	o := newOffice(t)
 	o.ben.GoOffline(t)
 	damaged := 0
@@ -192,7 +199,7 @@ func TestADamagedFileCountsAsMissing(t *testing.T) {
 			return nil
 		}
 		damaged++
-		return os.WriteFile(path, []byte(strings.ToUpper(drawing)), 0o600)
+		return lose(path)
 	})
 	if err != nil || damaged != 1 {
 		t.Fatal(damaged, err)

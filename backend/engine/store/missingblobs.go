@@ -186,6 +186,15 @@ func (b *Blobs) addMissing(refs []BlobRef) {
 	}
 }
 
+// NoteMissing lists a referenced blob as missing if it is not on the disk, so that one whose file was deleted is downloaded again.
+func (b *Blobs) NoteMissing(h record.Hash) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if _, isListed := b.index.missing[h]; b.index.built && !isListed {
+		b.addMissingLocked(BlobRef{Hash: h})
+	}
+}
+
 // invalidateIndex makes the next use rebuild the index of missing blobs.
 func (b *Blobs) invalidateIndex() {
 	b.mu.Lock()
