@@ -34,6 +34,7 @@ func (g *columnGuess) settle() {
 	g.findName()
 	g.findByValues()
 	g.preferTeam()
+	g.matchAddresses()
 	if g.kind.Name == asset.Asset {
 		g.mapTypeToModel()
 		g.mapNameToClass()

@@ -127,3 +127,43 @@ func (b *rowBuilder) isInactive() bool {
 	}
 	return false
 }
+
+// outcomes lists the closure codes with the words that point to them, the most specific first.
+var outcomes = []struct {
+	code  string
+	words *regexp.Regexp
+}{
+	{change.BackedOut, regexp.MustCompile(`(?i)\b(back(ed)?.?out|roll(ed)?.?back)`)},
+	{change.Unsuccessful, regexp.MustCompile(`(?i)\b(unsuccess|fail|not (success|complet))`)},
+	{change.WithIssues, regexp.MustCompile(`(?i)\b(partial|with (issues|problems|errors))`)},
+	{change.Successful, regexp.MustCompile(`(?i)^(all |changes? |closed\W+)*(success(ful)?|completed?( successfully)?)$`)},
+}
+
+func closureCodeIn(cell string) string {
+	for _, outcome := range outcomes {
+		if outcome.words.MatchString(strings.TrimSpace(cell)) {
+			return outcome.code
+		}
+	}
+	return ""
+}
+
+// outcomeColumn returns the column that says how changes ended, such as a substate, or -1. A column for the closure code needs none.
+func (t *Table) outcomeColumn() int {
+	if t.kind.Name != change.Change || slices.Contains(t.targets, change.FieldClosureCode) {
+		return -1
+	}
+	for i, heading := range t.Headings {
+		if t.targets[i] == trait.FieldOtherDetails && outcomeHeading.MatchString(heading) {
+			return i
+		}
+	}
+	return -1
+}
+
+// addClosureCode gives a new, closed change the closure code that its outcome names.
+func (b *rowBuilder) addClosureCode(state string) {
+	if column := b.table.outcomeColumn(); column >= 0 && b.update == nil && b.phaseOf(state) == "closed" && !b.isCancelledChange() {
+		b.setDefault(change.FieldClosureCode, textOrNil(closureCodeIn(b.cells[column])), nil)
+	}
+}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"holdfast/backend/exchange/shape"
 	"holdfast/backend/exchange/vocabulary"
 )
 
@@ -47,7 +48,7 @@ func separatePeople(cell string) string {
 		return strings.Join(addresses, ";")
 	}
 	if !strings.Contains(cell, "\n") {
-		return cell
+		return separateJoinedNames(cell)
 	}
 	lines := strings.FieldsFunc(cell, func(r rune) bool { return r == '\n' || r == '\r' })
 	isPart := func(line string) bool {
@@ -58,6 +59,24 @@ func separatePeople(cell string) string {
 	}
 	return strings.Join(lines, ";")
 }
+
+var conjunction = regexp.MustCompile(` (&|/|\+|and|und) `)
+
+// separateJoinedNames puts semicolons between the full names in a cell such as "Bo Holt & Anna Roy". Companies and departments are
+// written like that too, so it needs a known first name.
+func separateJoinedNames(cell string) string {
+	if strings.Count(cell, " ") < 4 || !conjunction.MatchString(cell) {
+		return cell
+	}
+	if names := shape.Column(conjunction.Split(cell, -1)); names.All(shape.IsFullName) && slices.ContainsFunc(names, shape.MentionsGivenName) &&
+		!shape.MentionsCompany(cell) {
+		return strings.Join(names, ";")
+	}
+	return cell
+}
+
+// guestAccount matches the principal name that Entra makes of a guest's address, at which no mail arrives.
+var guestAccount = regexp.MustCompile(`^(.+)_([^_]+\.[^_]+)#EXT#@.+$`)
 
 // nameSuffix matches a degree or a generation after a name's comma, with any remark in brackets.
 var nameSuffix = regexp.MustCompile(`^(Ph\.? ?D|M\.?D|M\.?B\.?A|[BM]\.?Sc|Ed\.D|J\.D|RN|CPA|Esq|[JS]r|II|III|IV)\.?( \(.*\))?$`)
@@ -78,7 +97,7 @@ func splitPeople(cell string, exists func(name string) bool) []string {
 	if addresses := addressesIn(cell); addresses != nil {
 		return addresses
 	}
-	parts := strings.FieldsFunc(cell, func(r rune) bool { return r == ';' || r == '\n' })
+	parts := strings.FieldsFunc(separateJoinedNames(cell), func(r rune) bool { return r == ';' || r == '\n' })
 	var people []string
 	for _, part := range parts {
 		names := strings.Split(part, ",")

@@ -80,7 +80,7 @@ func (t *Table) warnOfRepeatedAsset(cells []string) {
 // distinguishingCells joins the values by which describeOthers compares rows.
 func (t *Table) distinguishingCells(cells []string) string {
 	if t.kind.Name == identity.Person {
-		return t.explicitTitle(cells)
+		return t.explicitTitle(cells) + "\x1f" + strings.TrimLeft(normaliseNumber(t.personOfRow(cells).employeeNumber), "0")
 	}
 	host, _, _ := strings.Cut(t.cellOf(cells, t.kind.Title), ".")
 	values := append(make([]string, 0, 8), host)
@@ -107,7 +107,10 @@ func (t *Table) findLabelColumns() {
 // describeOthers reports whether the distinguishing cells of two rows contradict each other.
 func (t *Table) describeOthers(a, b string) bool {
 	if t.kind.Name == identity.Person {
-		return areUnlike(a, b) && !identity.SimilarNames(givenNameFirst(a), givenNameFirst(b)) && !strings.Contains(a+b, "@")
+		a, numberA, _ := strings.Cut(a, "\x1f")
+		b, numberB, _ := strings.Cut(b, "\x1f")
+		return differ(numberA, numberB) ||
+			areUnlike(a, b) && !identity.SimilarNames(givenNameFirst(a), givenNameFirst(b)) && !strings.Contains(a+b, "@")
 	}
 	return !slices.EqualFunc(strings.Split(a, "\x1f"), strings.Split(b, "\x1f"), func(a, b string) bool {
 		return isBlank(a) || isBlank(b) || IsSameName(a, b)

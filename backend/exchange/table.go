@@ -90,8 +90,10 @@ type Table struct {
 
 	referenced   map[int]int // for each column that cites other rows, the column of their keys
 	rowsByKey    map[rowKey]record.ID
-	clocks       map[int]int // for each column of dates, the one with their times of day
-	clockColumns []int       // the values of clocks
+	clocks       map[int]int    // for each column of dates, the one with their times of day
+	clockColumns []int          // the values of clocks
+	timeColumns  []int          // see findTimeColumns
+	numbered     map[int]string // see numberRepeatedHeadings
 	places       []place
 
 	postponed []postponedRow // rows of merged duplicates
@@ -140,6 +142,10 @@ type Survey struct {
 	hasUnusedText []bool // by column; its short cells are then reported too, so that the count is that of the rows which lose a value
 
 	strays strayRows
+	gaps   timeGaps
+
+	categories map[string]string // see followStatusCategories
+	emptyWords []string          // see collectEmptyWords
 }
 
 // ReadTable opens a table whose rows become records, detecting the kind and suggesting the column mapping where they are missing. It scans
@@ -216,7 +222,7 @@ func (t *Table) open(from io.ReadSeeker) error {
 		Encoding:  cmp.Or(t.Mapping.Encoding, t.fileOptions.Encoding),
 		Separator: cmp.Or(t.Mapping.Separator, t.fileOptions.Separator),
 		Sheet:     cmp.Or(t.Mapping.Sheet, t.fileOptions.Sheet),
-		Columns:   t.Headings,
+		Columns:   t.FileHeadings(),
 	})
 	if err != nil {
 		return err
@@ -228,6 +234,7 @@ func (t *Table) open(from io.ReadSeeker) error {
 	}
 	t.supplyHeadings(rows)
 	t.rows, t.Headings, t.fileOptions = rows, rows.Headings, rows.Options
+	t.applyNumberedHeadings()
 	t.sample.ahead, t.sample.failure = nil, nil
 	return nil
 }
@@ -254,6 +261,7 @@ func (t *Table) mapColumns(kinds record.Catalogue) error {
 		)
 	}
 	t.kind, t.defaultKind, t.identifying = kind, kind, identifyingFields(kind)
+	t.numberRepeatedHeadings(kind)
 	if t.isDetected = t.Mapping.Fields == nil; t.isDetected {
 		suggested := t.guessColumns(kind)
 		suggested.settle()
@@ -306,6 +314,7 @@ func (t *Table) mapColumns(kinds record.Catalogue) error {
 	t.checkout.holder, t.checkout.holderType, t.checkout.found = vocabulary.CheckoutColumns(english)
 	slices.SortStableFunc(t.order, func(a, b int) int { return t.columnPrecedence(english, b) - t.columnPrecedence(english, a) })
 	t.findPlaces()
+	t.findTimeColumns()
 	t.findLabelColumns()
 	t.accountColumns = t.findAccountColumns()
 	if t.options.Proposes && t.snipe == nil {

@@ -18,7 +18,19 @@ func (t *Table) listAssumptions() (texts []i18n.Text) {
 	if t.snipe != nil {
 		return nil
 	}
-	texts = slices.Concat(t.rows.Remarks, t.describeOtherStates(), t.strays.describe())
+	texts = slices.Concat(t.rows.Remarks, t.describeGuessedValues(), t.describeOtherStates(), t.describeTimes(), t.strays.describe())
+	if len(t.emptyWords) > 0 {
+		texts = append(texts, i18n.T(
+			"exchange.assumedPlaceholders", "These values count as empty: {{.values}}.", "values", strings.Join(t.emptyWords, ", "),
+		))
+	}
+	if column := t.outcomeColumn(); column >= 0 {
+		texts = append(texts, i18n.T(
+			"exchange.assumedOutcome",
+			"The column “{{.column}}” decides whether a finished change was cancelled, and supplies its closure code where it names a result.",
+			"column", t.Headings[column],
+		))
+	}
 	if t.Mapping.NamesByValues {
 		texts = append(texts, i18n.T(
 			"exchange.assumedNames", "No column is mapped to “{{.field}}”, so new records are named after their first values.",

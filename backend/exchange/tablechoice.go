@@ -48,11 +48,13 @@ func (t *Table) choiceKey(field, word string) (key string, known bool) {
 	return found.key, found.known
 }
 
-// isApproximated reports whether a word says more than its choice: it has been mapped, or names one of the devices in a broad class.
+// isApproximated reports whether a word says more than its choice: it has been mapped, or is no exact synonym.
 func (t *Table) isApproximated(field, word, key string) bool {
 	_, isMapped := t.Mapping.Words[field][word]
 	isBroad := field == asset.FieldClass && (key == "network_device" || key == "other")
-	return (isMapped && key != "" || isBroad) && t.keepsRest() && t.options.Choice(t.kind.Name, field, word) == ""
+	isNear := t.snipe == nil && vocabulary.IsNearMatch(field, word) || field == trait.FieldStatus && t.categories[word] != ""
+	return key != "" && (isNear || isMapped && ticket.IsTicket(t.kind.Name) || (isMapped || isBroad) && t.keepsRest()) &&
+		t.options.Choice(t.kind.Name, field, word) == ""
 }
 
 // readPhrase looks for a choice among the words of a cell.
@@ -92,7 +94,7 @@ func (t *Table) lookUpChoiceKey(field, word string) (key string, known bool) {
 		return key, key != "" || isBlank(word)
 	}
 	if field == t.stateField() {
-		word = t.statusOfFlag(word)
+		word = t.statusOfFlag(cmp.Or(t.categories[word], word))
 		if t.hasField(trait.FieldCaller) {
 			word = cmp.Or(t.numbering.States[word], word)
 		}
@@ -134,7 +136,8 @@ func (t *Table) lookUpChoiceKey(field, word string) (key string, known bool) {
 			return found, true
 		}
 	}
-	return "", isBlank(word) || field != t.stateField() && vocabulary.IsNoValue(word)
+	return "", isBlank(word) || field != t.stateField() && vocabulary.IsNoValue(word) ||
+		field == ticket.FieldCategory && vocabulary.IsEmptyName(word)
 }
 
 // withoutZeroDecimal returns a code such as 3 that a data frame wrote as 3.0, and any other word unchanged.

@@ -20,6 +20,7 @@ import (
 // addDetails lists the cells that are mapped to the additional details under their headings. A kind without that field gets a note.
 func (b *rowBuilder) addDetails() (problem i18n.Text, err error) {
 	t := b.table
+	b.noteOriginalStatus()
 	if !t.listsDetails {
 		return i18n.Text{}, nil
 	}
@@ -87,7 +88,7 @@ func (b *rowBuilder) isDisplaced(column int) bool {
 	if t := b.table; t.snipe == nil {
 		target, word := t.targets[column], strings.TrimSpace(b.cells[column])
 		if !ticket.IsTicket(t.kind.Name) && (target == asset.FieldClass || target == asset.FieldStatus) &&
-			t.choiceCache[choiceWord{t.kind, target, word}].isLoose || t.isRescaled(target, word) {
+			t.isLoose(target, word) || t.isRescaled(target, word) {
 			return true
 		}
 		if (target == asset.FieldClass || target == change.FieldType) && t.Mapping.Words[target][word] != "" && t.keepsRest() {

@@ -105,6 +105,9 @@ type surveyor struct {
 	comma    string // a sample tag cell that contains a comma
 
 	unreadable string // see findUnreadable
+
+	categoryColumn int
+	categories     map[string]string // see collectCategory
 }
 
 // ensureSurvey fills in the table's samples, questions and date orders: from known, the result of an earlier scan, if that has the same
@@ -114,6 +117,7 @@ func (t *Table) ensureSurvey(known *Survey) error {
 		return t.scanRows()
 	}
 	t.Survey = *known
+	clear(t.choiceCache) // The survey may give words another meaning.
 	t.Samples, t.Words, t.Questions = known.layout.Samples, known.layout.Words, known.layout.Questions
 	return nil
 }
@@ -125,6 +129,7 @@ func (t *Table) scanRows() error {
 	t.filledRows = make([]int, len(t.Headings))
 	s := &surveyor{table: t, evidence: make([]dates.Evidence, len(t.Headings)), words: map[FoundWord]int{}}
 	s.hints, s.names, s.partners = map[string]map[string]int{}, map[string]bool{}, map[string]string{}
+	s.categoryColumn, s.categories = slices.IndexFunc(t.Headings, vocabulary.IsStatusCategory), map[string]string{}
 	for _, above := range t.rows.Above {
 		s.findZone(above)
 	}
@@ -145,6 +150,7 @@ func (t *Table) scanRows() error {
 		}
 	}
 	slices.SortStableFunc(t.Words, func(a, b FoundWord) int { return slices.Index(t.targets, a.Field) - slices.Index(t.targets, b.Field) })
+	s.followStatusCategories()
 	s.resolveDateOrders()
 	s.resolveZone()
 	t.findRatingScales()
@@ -207,6 +213,8 @@ func (s *surveyor) inspectRow(cells []string) {
 		}
 	}
 	s.collectStateHint(cells)
+	s.collectCategory(cells)
+	t.countTimeGaps(cells)
 	t.askAboutCurrency(cells)
 	t.askAboutComma(cells)
 	t.switchKind(t.defaultKind)
@@ -245,6 +253,7 @@ func (s *surveyor) inspectCell(column int, cell string) {
 	target := t.targets[column]
 	field, _ := t.kind.Field(target)
 	s.findUnreadable(column, cell)
+	t.collectEmptyWords(field, column, cell)
 	switch {
 	case t.isTimeField(target), t.snipe.listsCheckouts() && column == t.snipe.dateColumn():
 		if !isBlank(cell) {

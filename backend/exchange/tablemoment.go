@@ -102,8 +102,8 @@ func (t *Table) momentIn(cells []string, column int) string {
 
 // creationCell returns the row's creation time as text, or "".
 func (t *Table) creationCell(cells []string) string {
-	for i, target := range t.targets {
-		if target == vocabulary.CreatedAt && !isBlank(cells[i]) && !t.isClockColumn(i) {
+	for _, i := range t.timeColumns {
+		if t.targets[i] == vocabulary.CreatedAt && !isBlank(cells[i]) {
 			return t.momentIn(cells, i)
 		}
 	}

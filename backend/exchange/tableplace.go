@@ -105,9 +105,10 @@ func (t *Table) placeOf(column int) *place {
 // joinPlace returns the row's parts of a place as one text, without those that another part includes.
 func (t *Table) joinPlace(p *place, cells []string) string {
 	var parts, plain []string
+	field, _ := t.kind.Field(p.field)
 	for _, i := range p.columns {
 		part := strings.TrimSuffix(joinLines(cells[i]), ".0")
-		if isBlank(part) || vocabulary.IsNoValue(part) || strings.EqualFold(part, "unknown") {
+		if isBlank(part) || vocabulary.IsNoValue(part) || strings.EqualFold(part, "unknown") || t.isEmptyName(field, i, part) {
 			continue
 		}
 		if slices.Contains(p.labelled, i) && shape.IsShortCode(part) {

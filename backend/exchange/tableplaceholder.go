@@ -2,6 +2,7 @@ package exchange
 
 import (
 	"slices"
+	"strings"
 
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange/vocabulary"
@@ -12,6 +13,30 @@ import (
 func (t *Table) isPlaceholder(field record.Definition, value string) bool {
 	return t.kind.Name == asset.Asset && field.Type == record.TypeText && field.Name != t.kind.Title &&
 		vocabulary.IsPlaceholder(field.Name, value)
+}
+
+// isEmptyName reports whether a cell for a location, department or similar text says that there is none, as "NA" does. A record of that
+// name, or other regions of the world in the column, give the word a meaning.
+func (t *Table) isEmptyName(field record.Definition, column int, cell string) bool {
+	if field.Type != record.TypeText || field.Target == "" && !slices.Contains(nameTexts, field.Name) || !vocabulary.IsEmptyName(cell) {
+		return false
+	}
+	if vocabulary.IsNoValue(cell) {
+		return true
+	}
+	return len(t.options.Directory.Match(field.Target, cell)) == 0 &&
+		(!strings.EqualFold(cell, "NA") || !slices.ContainsFunc(t.sample.columns[column], vocabulary.IsWorldRegion))
+}
+
+// collectEmptyWords notes the first placeholders among names, so that the preview can say that they count as empty.
+func (t *Table) collectEmptyWords(field record.Definition, column int, cell string) {
+	const wordsMax = 12
+	if t.isEmptyName(field, column, cell) && !isBlank(cell) || field.Type == record.TypeRef && vocabulary.IsEmptyName(cell) &&
+		!isBlank(cell) && field.Name != record.FieldRestrictedTo {
+		if word := cell + " (" + t.Headings[column] + ")"; len(t.emptyWords) < wordsMax && !slices.Contains(t.emptyWords, word) {
+			t.emptyWords = append(t.emptyWords, word)
+		}
+	}
 }
 
 // clearPlaceholders returns mutations that empty the fields in which an earlier import stored a placeholder, unless the row has a real

@@ -68,6 +68,9 @@ func (b *rowBuilder) addFields() (problem i18n.Text, err error) {
 		target := b.table.targets[i]
 		cell := strings.TrimSpace(b.cells[i])
 		field, ok := b.table.kind.Field(target)
+		if target == vocabulary.CallerAddress && strings.Contains(cell, "@") && !IsSameName(cell, b.table.cellOf(b.cells, target)) {
+			b.table.warn(WarnPartial, i, cell)
+		}
 		if !ok || cell == "" || field.Rule == record.RuleState || field.Rule == record.RuleList || isLifecycleTime(target) ||
 			target == trait.FieldOtherDetails && b.table.listsDetails || b.table.snipe.combines(target) || b.table.isClockColumn(i) {
 			continue
@@ -106,6 +109,7 @@ func (b *rowBuilder) addFields() (problem i18n.Text, err error) {
 		}
 		b.filled[target] = field.Rule != record.RuleSet
 	}
+	b.extendPlannedEnd()
 	if _, below, is := strings.Cut(
 		b.table.cellOf(b.cells, ticket.FieldCategory), categorySeparator,
 	); is && !b.filled[ticket.FieldSubcategory] &&
@@ -130,7 +134,7 @@ func (b *rowBuilder) omits(field record.Definition, column int, cell string) boo
 	case b.filled[field.Name] && field.Type == record.TypeMarkdown && isLongText(cell) && cell != t.cellOf(b.cells, field.Name):
 		t.warn(WarnUnusedText, column, cell)
 	case field.Name == trait.FieldTags && isDash(cell), field.Name == t.kind.Title && t.hasNullTitle(b.cells),
-		field.Type == record.TypeText && field.Target != "" && (isBlank(cell) || vocabulary.IsNoValue(cell)):
+		field.Type == record.TypeText && field.Target != "" && isBlank(cell), t.isEmptyName(field, column, cell):
 		return true
 	case b.filled[field.Name] && b.isOutranked(field, column, cell):
 		t.warn(WarnPartial, column, cell)
@@ -261,6 +265,9 @@ func (b *rowBuilder) parseValue(field record.Definition, column int, word string
 			return nil, i18n.Text{}, err
 		}
 	}
+	if field.Name == identity.FieldEmail && t.kind.Name == identity.Person {
+		word = guestAccount.ReplaceAllString(word, "$1@$2")
+	}
 	if field.Name != identity.FieldSite {
 		return record.Text(joinLines(word)), i18n.Text{}, nil
 	}
@@ -366,6 +373,7 @@ func (b *rowBuilder) addState() (problem i18n.Text, err error) {
 	if key == "" {
 		return i18n.Text{}, nil
 	}
+	b.addClosureCode(key)
 	b.addTransition(name, key, b.phaseOf(key))
 	return i18n.Text{}, nil
 }

@@ -7,9 +7,11 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/dates"
 	"holdfast/backend/exchange/vocabulary"
+	"holdfast/backend/itsm/change"
 )
 
 // rowTimes are the times of a ticket's history that its row states. Unknown times are zero.
@@ -35,13 +37,14 @@ func (t *Table) parseRowTimes(cells []string) (m rowTimes, problem i18n.Text) {
 		vocabulary.CreatedAt: &m.created, vocabulary.ChangedAt: &m.changed, trait.FieldResolvedAt: &m.resolved,
 		trait.FieldClosedAt: &m.closed,
 	}
-	for i, target := range t.targets {
-		place := places[target]
-		if place == nil || isBlank(cells[i]) || t.isClockColumn(i) {
+	var used []int // the columns that supply the times
+	for _, i := range t.timeColumns {
+		place := places[t.targets[i]]
+		if place == nil || isBlank(cells[i]) {
 			continue
 		}
 		switch at, ok := dates.Read(t.momentIn(cells, i), t.dateOrders[i], t.zone); {
-		case !ok && vocabulary.IsNoValue(cells[i]):
+		case !ok && vocabulary.IsEmptyName(strings.TrimSpace(cells[i])):
 		case !place.IsZero():
 			if !at.Equal(*place) {
 				t.warn(WarnPartial, i, cells[i])
@@ -51,10 +54,20 @@ func (t *Table) parseRowTimes(cells []string) (m rowTimes, problem i18n.Text) {
 		case !ok:
 			return m, invalidDateMessage(t.Headings[i], cells[i])
 		default:
-			*place = at
+			*place, used = at, append(used, i)
 		}
 	}
-	t.warnOfUnlikelyTimes(cells, places)
+	m.changed, m.resolved = notBefore(m.changed, m.created), notBefore(m.resolved, m.created)
+	m.closed = notBefore(notBefore(m.closed, m.created), m.resolved)
+	for _, i := range used {
+		const zoneTolerance = 24 * time.Hour
+		at := *places[t.targets[i]]
+		if !t.options.Now.IsZero() && at.Sub(t.options.Now) > zoneTolerance || at.Before(m.created) {
+			t.warn(WarnUnlikelyDate, i, cells[i])
+		} else if t.targets[i] == trait.FieldResolvedAt && !m.closed.IsZero() && at.After(m.closed) {
+			t.warn(WarnPartial, i, cells[i]) // The closing time replaces it.
+		}
+	}
 	if m.created.IsZero() {
 		m.created = m.earliest()
 	}
@@ -62,19 +75,41 @@ func (t *Table) parseRowTimes(cells []string) (m rowTimes, problem i18n.Text) {
 	return m, i18n.Text{}
 }
 
-// warnOfUnlikelyTimes warns of a row's times, by target, that lie in the future or before its creation. A day's difference may come from
-// a time zone, or from a date without a time.
-func (t *Table) warnOfUnlikelyTimes(cells []string, times map[string]*time.Time) {
-	const tolerance = 24 * time.Hour
+// notBefore returns start if end precedes it only because it lacks a time of day or seconds, and otherwise end.
+func notBefore(end, start time.Time) time.Time {
+	isSameDay := end.Equal(startOfDay(start.In(end.Location())))
+	if !end.IsZero() && end.Before(start) && (isSameDay || end.Equal(start.Truncate(time.Minute))) {
+		return start
+	}
+	return end
+}
+
+// extendPlannedEnd makes an end without a time of day last until the evening if the work starts on that day.
+func (b *rowBuilder) extendPlannedEnd() {
+	from, to := b.indexOf(trait.FieldStart), b.indexOf(trait.FieldEnd)
+	if b.table.kind.Name != change.Change || from < 0 || to < 0 {
+		return
+	}
+	timeOf := func(at int) time.Time {
+		return clock.Stamp(b.item.Mutations[at].Value.AsInstant()).Time().In(b.table.zone)
+	}
+	if start, end := timeOf(from), timeOf(to); end.Before(start) && end.Equal(startOfDay(start)) {
+		b.item.Mutations[to].Value = record.Instant(stamp(notBefore(end.AddDate(0, 0, 1).Add(-time.Minute), start)))
+	}
+}
+
+// findTimeColumns lists the columns with the times of a record's history by precedence. The time at which a ticket was opened outranks
+// that at which its database row was written, and any heading outranks a plain "Date".
+func (t *Table) findTimeColumns() {
+	t.timeColumns = nil
 	for i, target := range t.targets {
-		at := times[target]
-		if at == nil || at.IsZero() || isBlank(cells[i]) || t.isClockColumn(i) {
-			continue
-		}
-		if !t.options.Now.IsZero() && at.Sub(t.options.Now) > tolerance || times[vocabulary.CreatedAt].Sub(*at) > tolerance {
-			t.warn(WarnUnlikelyDate, i, cells[i])
+		if isLifecycleTime(target) && !t.isClockColumn(i) {
+			t.timeColumns = append(t.timeColumns, i)
 		}
 	}
+	slices.SortStableFunc(t.timeColumns, func(a, b int) int {
+		return vocabulary.RankOfTime(t.Headings[b]) - vocabulary.RankOfTime(t.Headings[a])
+	})
 }
 
 // lastCommentTime returns the time of the row's latest dated comment, or zero.

@@ -53,7 +53,8 @@ func (t *Table) explicitTitle(cells []string) string {
 
 // hasNullTitle reports whether the source says that a record has no title. An empty cell may be a mistake instead, and Null is a surname.
 func (t *Table) hasNullTitle(cells []string) bool {
-	return t.kind.Name != identity.Person && slices.ContainsFunc(cells, isNull) && isNull(t.cellOf(cells, t.kind.Title))
+	isNone := func(cell string) bool { return isNull(cell) || cell == "Null" }
+	return t.kind.Name != identity.Person && slices.ContainsFunc(cells, isNone) && isNone(t.cellOf(cells, t.kind.Title))
 }
 
 // impliedTitle derives a title from the other columns, or returns "". Asset names are optional in Snipe-IT.

@@ -39,10 +39,8 @@ func (s *surveyor) collectStateHint(cells []string) {
 		if hint = asset.InUse; vocabulary.IsNobody(t.cellOf(cells, asset.FieldUser)) {
 			hint = asset.InStock
 		}
-	default:
-		if at := slices.IndexFunc(t.Headings, vocabulary.IsStatusCategory); at >= 0 {
-			hint = cells[at]
-		}
+	case s.categoryColumn >= 0:
+		hint = cells[s.categoryColumn]
 	}
 	s.hints[word][hint]++
 }

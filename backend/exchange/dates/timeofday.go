@@ -51,3 +51,9 @@ func WithTimeOfDay(date, clock string) (moment string, isJoined bool) {
 	}
 	return day + " " + clock, true
 }
+
+// IsDay reports whether a text is a date without a time. Midnight counts as none, because spreadsheets add it.
+func IsDay(text string) bool {
+	p, ok := parseParts(text)
+	return ok && p.timeOfDay == 0
+}

@@ -265,7 +265,7 @@ func (im *Imports) openTable(ctx context.Context, s *source, kind string, correc
 	}
 	table, err := exchange.ReadTable(s.content, mapping, im.config.Kinds(), options)
 	if table != nil {
-		s.columns, s.hasOpenQuestions = slices.Clone(table.Headings), table.HasOpenQuestions()
+		s.columns, s.hasOpenQuestions = table.FileHeadings(), table.HasOpenQuestions()
 		s.view, s.survey = im.tableView(&table.Layout), nil
 		if err == nil && !s.hasOpenQuestions {
 			s.survey = &table.Survey

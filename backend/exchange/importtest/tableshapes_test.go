@@ -39,6 +39,29 @@ func TestOddRowsKeepTheirMeaning(t *testing.T) {
 			"Subject,Status,Issue Type\nFan,Open,Incident\nJam,Awaiting implementation,Change\nHum,On hold,Change\nTap,Open,Incident",
 			`status: "scheduled"|“On hold” becomes “assess”`,
 		},
+		{
+			"Subject,Status,Status Category\nJam,Verified by Contoso,In Progress\nHum,Closed,Done",
+			`status: "in_progress"|Status: Verified by Contoso|“Verified by Contoso” becomes|!status: "resolved"`,
+		},
+		{
+			"Subject,Status,Created,Closed\nJam,Closed,2026-01-05 08:02,2026-01-05",
+			"closed_at: 2026-01-05 08:02|without a time of day|!unlikely_date",
+		},
+		{"Subject,Status,Created,Closed\nJam,Closed,2026-01-05 08:02,2026-01-05 07:00", "warns unlikely_date Closed"},
+		{
+			"number,short_description,sys_created_on,opened_at\nINC001,Jam,2026-02-01 09:00,2026-01-05 08:00",
+			"@2026-01-05 08:00|!@2026-02-01|only in rows where “opened_at” is empty",
+		},
+		{
+			"Subject,Requester,E-mail,Assignee,E-mail\nJam,Bo Holt,holt@a.org,Eva Kern,kern@a.org",
+			`"holt@a.org"|"kern@a.org"|assignee: Eva Kern|!partial`,
+		},
+		{"Subject,Status,Status\nJam,Open,Paid", `status: "new"|Status (2)`},
+		{"Subject,Status,Comment,Comment\nJam,Open,Oiled,Dried", `"Oiled"|"Dried"|!(2)`},
+		{"Subject,Status,Requester\nJam,Open,Paul Holt & Maria Kern", "caller: Paul Holt|watchers: Maria Kern"},
+		{"Employee ID,Name,Email\n1001,Bo Holt,bo@a.org\n1002,Bo Holt,bo@a.org", `"1001"|"1002"|warns shared_key Email|!repeated_key`},
+		{"Name,Email\nBo Holt,bo_a.org#EXT#@b.onmicrosoft.com", `email: "bo@a.org"`},
+		{"Number,Short description,Type,Status,Substate\nCHG0000101,Swap,Normal,Closed,Rolled back", `closure_code: "backed_out"|supplies its closure code`},
 		{"Subject,Priority,Active,Resolved\nJam,Low,false,", `status: "closed"`},
 		{"Subject,Priority,Active,Resolved\nJam,Low,true,\nHum,Low,,", `status: "new"|!status: "closed"`},
 		{

@@ -100,3 +100,19 @@ var numberPrefixes = map[string]string{
 func KindOfNumber(number string) string {
 	return numberPrefixes[strings.TrimRight(number, "0123456789-_ ")]
 }
+
+// emptyWords stand for a missing name, besides those that IsNoValue knows.
+var emptyWords = compactSet(`na, nil, null, empty, unknown, undefined, unspecified, not defined, not known, not provided, tba,
+	tbc, to be determined, unbekannt, keine, keine angabe, nicht zugewiesen, inconnu, aucun, aucune, non renseigné, desconocido, ninguno,
+	sin asignar, no aplica, sin datos, nenhum, desconhecido, não informado, não se aplica, onbekend, nvt, sconosciuto, nessuno, нет данных`)
+
+// IsEmptyName reports whether a cell that should name something, such as a location, says that there is nothing.
+func IsEmptyName(cell string) bool {
+	const bytesMax = 24
+	return IsNoValue(cell) || cell != "" && len(cell) <= bytesMax && (strings.Trim(cell, "-–—_?./ ") == "" || emptyWords[compact(cell)])
+}
+
+var worldRegions = compactSet(`emea, apac, apj, latam, eu, europe, anz`)
+
+// IsWorldRegion reports whether a value is a region beside which "NA" means North America.
+func IsWorldRegion(value string) bool { return worldRegions[compact(value)] }

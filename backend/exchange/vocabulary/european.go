@@ -33,7 +33,7 @@ var wholeHeadings = indexTranslations(otherHeadings, map[string]string{
 		groupe affectation, zuweisungsgruppe`,
 	"resolution": `resolución, resolução, risoluzione`,
 	"solution":   `solución, solução, soluzione, oplossing`,
-	"comment":    `comentario, comentarios, comentar, commento, opmerking, respuesta`,
+	"comment":    `comentario, comentarios, comentários adicionais, comentarios adicionales, comentar, commento, opmerking, respuesta`,
 	"notes":      `notas, observaciones, observações, observação, opmerkingen`,
 	"labels":     `etiquetas, rótulos, etichette`,
 	"location": `ubicación, localización, localização, posizione, ubicazione, sede, locatie, localisation, emplacement,

@@ -150,5 +150,8 @@ func guessLevel(word string) []string {
 
 // IsStatusCategory reports whether a column sorts a tool's custom statuses into its fixed ones.
 func IsStatusCategory(heading string) bool {
-	return strings.EqualFold(heading, "status category") || strings.EqualFold(heading, "status_category")
+	return statusCategoryHeadings[compact(heading)]
 }
+
+var statusCategoryHeadings = compactSet(`status category, state category, status type, state type, Statuskategorie, catégorie d'état,
+	categoría de estado, categoria do status, fields.status.statusCategory.name`)

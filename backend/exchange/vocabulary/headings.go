@@ -92,6 +92,19 @@ func listOrNil(field string) []string {
 	return []string{field}
 }
 
+// RankOfTime returns how well a heading says when something happened, as opposed to when it was recorded. The highest rank wins.
+func RankOfTime(heading string) int {
+	switch plain := Normalise(heading); {
+	case plain == "date" || plain == "datum":
+		return -2
+	case strings.HasPrefix(plain, "sys "):
+		return -1
+	case strings.HasPrefix(plain, "open") || strings.HasPrefix(plain, "reported"):
+		return 1
+	}
+	return 0
+}
+
 // dueHeadings are the headings of columns with the SLA due date from the source tool.
 var dueHeadings = indexSynonyms(
 	map[string]string{

@@ -82,7 +82,7 @@ var nobody = indexSynonyms(
 // IsNobody reports whether a cell that should name a person or a team says that there is none.
 func IsNobody(cell string) bool {
 	plain := Normalise(cell)
-	return plain == "" || nobody[plain] != "" || noValue.MatchString(plain)
+	return plain == "" || nobody[plain] != "" || emptyWords[strings.ReplaceAll(plain, " ", "")] || noValue.MatchString(plain)
 }
 
 // totals lists the labels of a row of totals.

@@ -28,7 +28,7 @@ var states = indexSynonyms(map[string]string{
 	"scheduled": `approved, planned`,
 	"closed":    `closed, clos, close, geschlossen, abgeschlossen, fermé, fermée, merged, zusammengefasst, archived, closed complete`,
 	"cancelled": `cancelled, canceled, abgebrochen, storniert, annulé, annulée, withdrawn, zurückgezogen, won't do,
-		closed incomplete, declined, rejected, abgelehnt, refusé, won't fix, wontfix, abandoned, denied`,
+		closed incomplete, closed skipped, closed cancelled, closed rejected, declined, rejected, abgelehnt, refusé, won't fix, wontfix, abandoned, denied`,
 }, eastAsianStates)
 
 // similarStates lists the equivalents of a state in other workflows, in order of preference.
@@ -68,7 +68,7 @@ var channels = indexSynonyms(map[string]string{
 	"phone": `phone, telephone, telefon, téléphone, call, ivr, anruf, telefonisch, phone call, voice, hotline, llamada, telefone`,
 	"email": `email, e-mail, mail, courriel, correo, correo electrónico, outbound email`,
 	"self_service": `web, portal, self-service, self service, web form, webformular, portail, formulaire, api, web portal, helpdesk,
-		website, online, form, mobile app, feedback widget`,
+		website, online, form, mobile app, feedback widget, autoatendimento, autoservicio, libre-service`,
 	"chat": `chat, virtual agent, teams, slack, whatsapp, messenger, live chat, chatbot, telegram, sms`,
 	"walk_in": `walk-in, walk in, walk-up, walkup, in person, direct opening, direct, persönlich, en personne,
 		mondeling, balie, presencial, verbal`,

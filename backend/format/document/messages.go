@@ -41,6 +41,7 @@ var (
 	unused     = i18n.T("document.unused", "No imported page shows or links to the file. Attach it to an article if you need it.")
 	spaceIndex = i18n.T("document.spaceIndex",
 		"The file is the list of pages that Confluence adds to an export. It has no content of its own, and is not needed.")
+	siteMenu     = i18n.T("document.siteMenu", "The file is the menu of a wiki. It has no content of its own, and is not needed.")
 	archivedPage = i18n.T("document.archivedPage",
 		"The page is archived in Confluence. To import it, restore it and export the space again.")
 )

@@ -59,7 +59,8 @@ type line struct {
 	isPhase            bool // the result of markPhases
 }
 
-var sectionNumber = regexp.MustCompile(`(?i)^(\d\d?(\.\d\d?)*\.?\s|(step|schritt|phase) \d)`)
+var sectionNumber = regexp.MustCompile(`^(\d\d?(\.\d\d?)*\.?\s|(?i:step|schritt|phase|part|teil|section|abschnitt|chapter|kapitel|` +
+	`stage|parte|partie|paso|passo|[eé]tape|etapa|fase|chapitre|cap[ií]tulo|stap|deel|hoofdstuk) (\d|[IVX]+\b))`)
 
 // isHeading asks for a number if a line is only bold, because authors also set labels, names and commands in bold.
 func (l line) isHeading() bool {
@@ -79,9 +80,10 @@ var leadIn = regexp.MustCompile(`(?i)\b(following|follows|below|this|these|folge
 	`important|wichtig|tipp?|output)\b`)
 
 // markColonHeadings finds the bold lines that end with a colon but are not labels: no other line begins with the same words, and more
-// than a value follows.
+// than a value follows. Longer lines need several short ones of their look, because they more often only introduce a list.
 func markColonHeadings(lines []line) {
-	const wordsMax, valueWordsMax = 4, 7
+	const wordsMax, siblingWordsMax, siblingsMin, valueWordsMax = 4, 8, 2, 7
+	short := map[look]int{}
 	labels := map[string]int{}
 	for _, l := range lines {
 		label, _, _ := strings.Cut(l.text, ":")
@@ -90,10 +92,16 @@ func markColonHeadings(lines []line) {
 	for at, l := range lines[:max(len(lines)-1, 0)] {
 		words, hasColon := strings.CutSuffix(l.text, ":")
 		next := lines[at+1]
-		lines[at].opensSection = l.standsOut && hasColon && labels[words] == 1 && len(strings.Fields(words)) <= wordsMax &&
+		lines[at].opensSection = l.standsOut && hasColon && labels[words] == 1 && len(strings.Fields(words)) <= siblingWordsMax &&
 			!labelOrCommand.MatchString(words) && !leadIn.MatchString(words) && !next.standsOut && (at == 0 || !lines[at-1].standsOut) &&
-			(is(next.node, "ul ol table") || hasAttribute(next.node, itemLabel) ||
+			(is(next.node, "ul ol table") || hasAttribute(next.node, itemLabel) || strings.HasPrefix(next.text, "•") ||
 				!next.code && len(strings.Fields(next.text)) > valueWordsMax)
+		if lines[at].opensSection && len(strings.Fields(words)) <= wordsMax {
+			short[l.look]++
+		}
+	}
+	for at, l := range lines {
+		lines[at].opensSection = l.opensSection && (len(strings.Fields(l.text)) <= wordsMax || short[l.look] >= siblingsMin)
 	}
 }
 
@@ -163,8 +171,8 @@ func hasHeadingWords(text string) bool {
 	return longWord.MatchString(text) && len(text) <= bytesMax && len(strings.Fields(text)) <= wordsMax && !notHeading.MatchString(text)
 }
 
-// notHeading matches a sentence, a caption, an address or a command.
-var notHeading = regexp.MustCompile(`(?i)[.,;!]$|^(fig(ure|\.)|table|abb(ildung|\.)|tabelle) ?\d|://|[=$\\{}<>|]| --?\pL`)
+// notHeading matches a sentence, a caption, a remark in brackets, an address or a command.
+var notHeading = regexp.MustCompile(`(?i)[.,;!]$|^\(.*\)$|^(fig(ure|\.)|table|abb(ildung|\.)|tabelle) ?\d|://|[=$\\{}<>|]| --?\pL`)
 
 // readOutline finds the title and headings of an author who formats them by hand.
 func (d *draft) readOutline() {
@@ -176,13 +184,17 @@ func (d *draft) readOutline() {
 	} else if d.Title == "" && d.windowTitle == "" {
 		d.Title = d.plainTitle(lines)
 	}
+	marked := 0
 	for _, heading := range findAll(d.body, headings) {
 		if words := oneLine(textOf(heading)); words != "" && words != oneLine(d.Title) {
-			return // The author knows how to mark a heading.
+			marked++
 		}
 	}
 	const boldMin = 3
 	found := withoutCoverFields(withNumberedItems(lines, headingsAmong(lines, line.isHeading)))
+	if marked > 0 && len(found) <= boldMin*marked {
+		return // The author knows how to mark a heading. A few among many formatted by hand came with pasted text.
+	}
 	if len(found) < 2 {
 		markColonHeadings(lines)
 		markPhases(lines)
@@ -191,6 +203,9 @@ func (d *draft) readOutline() {
 		}
 	}
 	found = withOuterHeadings(lines, found)
+	if prefaceHeading.MatchString(found[0].text) && found[0].rank() > found[1].rank() {
+		found[0].look = found[1].look // The sections that follow are not part of it.
+	}
 	var ranks []float64
 	for _, l := range found {
 		ranks = append(ranks, l.rank())
@@ -202,6 +217,9 @@ func (d *draft) readOutline() {
 	}
 	d.warn(headingsGuessed)
 }
+
+var prefaceHeading = regexp.MustCompile(`(?i)^(document (control|information|history)|(revision|version|change) history|(table of )?contents|` +
+	`inhalt(sverzeichnis)?|änderungshistorie):?$`)
 
 // headingsAmong returns the lines that look like headings and lead to content, directly or through a smaller heading.
 func headingsAmong(lines []line, isHeading func(line) bool) (found []line) {

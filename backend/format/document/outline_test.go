@@ -96,6 +96,28 @@ func TestABoldLineWithAColonCanBeAHeading(t *testing.T) {
 	expect(t, read(t, "a.docx", docx(body)), want, headingsGuessed)
 }
 
+func TestSectionLabelsOfOneLookAreTreatedAlike(t *testing.T) {
+	for _, labels := range [][]string{
+		{"## Teil 1: Rolle installieren", "**(Am Server)**", "## Teil 2: Prüfen", "**(Am Client)**"},
+		{"## Access to networks:", "## Management of passwords:", "## Review of User Access Rights:"},
+	} {
+		source, want := "<p>"+instruction, instruction
+		for _, label := range labels {
+			source, want = source+"<p><b>"+strings.Trim(label, "#* ")+"</b>", want+"\n"+label
+			if !strings.Contains(label, "Teil") {
+				source, want = source+"<ul><li>a</ul>", want+"\n- a"
+			}
+		}
+		expect(t, read(t, "a.html", source), want, headingsGuessed)
+	}
+}
+
+func TestTheMenuOfAWikiIsNoPage(t *testing.T) {
+	if c := read(t, "a.md", "x", "_sidebar.md", "- [A](a.md)"); len(c.Pages) != 1 || len(c.Skipped) != 1 {
+		t.Errorf("got %d pages and skipped %v", len(c.Pages), c.Skipped)
+	}
+}
+
 func TestSiblingClausesHaveOneForm(t *testing.T) {
 	heading := func(level int, text string) string {
 		return strings.Replace(item(1, level, text), "<w:pPr>", `<w:pPr><w:pStyle w:val="Own"/>`, 1)

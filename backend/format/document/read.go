@@ -70,13 +70,16 @@ func (r *reader) readFolder(files []File, prefix string, depth int) {
 		}
 	}
 	f.readHierarchy()
+	f.labelOrder, f.bitmaps = f.labelsFirst(), &r.bitmaps
 	for _, index := range slices.Clone(f.drafts) {
 		if index.isSpaceIndex && !hasOwnContent(index.body) {
 			f.removePage(index)
 			r.skip(index.Path, invalid(spaceIndex))
+		} else if among(strings.ToLower(path.Base(index.Path)), "_sidebar.md _navbar.md") && !hasOwnContent(index.body) {
+			f.removePage(index)
+			r.skip(index.Path, invalid(siteMenu))
 		}
 	}
-	f.labelOrder, f.bitmaps = f.labelsFirst(), &r.bitmaps
 	titled := map[string]string{}
 	for _, d := range f.drafts {
 		if r.stopped() != nil {

@@ -1,0 +1,96 @@
+package exchange
+
+import (
+	"slices"
+	"strings"
+
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/ticket"
+)
+
+// hasEnded reports whether a word names a status in which the work is over.
+func (t *Table) hasEnded(word string) bool {
+	key, _ := t.choiceKey(trait.FieldStatus, word)
+	if key == "" || t.options.Phase == nil || !t.kind.Has(trait.HasWorkflow) {
+		return false
+	}
+	phase := t.options.Phase(t.kind.Name, key)
+	return phase == "resolved" || phase == "closed"
+}
+
+// collectCategory notes a status category that contradicts what the row's status seems to mean. The workflow's own names and the user's
+// choices need no interpretation.
+func (s *surveyor) collectCategory(cells []string) {
+	t := s.table
+	if s.categoryColumn < 0 || len(s.categories) >= wordsMaxShown {
+		return
+	}
+	word, category := t.cellOf(cells, trait.FieldStatus), strings.TrimSpace(cells[s.categoryColumn])
+	_, isMapped := t.Mapping.Words[trait.FieldStatus][word]
+	isStatus := t.isChoiceOf(t.kind, trait.FieldStatus)
+	if !isMapped && isStatus(word) && isStatus(category) && t.hasEnded(word) != t.hasEnded(category) &&
+		t.options.Choice(t.kind.Name, trait.FieldStatus, word) == "" {
+		s.categories[word] = category
+	}
+}
+
+// followStatusCategories makes the contradicted statuses mean their categories, which the source tool has fixed.
+func (s *surveyor) followStatusCategories() {
+	t := s.table
+	t.categories = s.categories
+	clear(t.choiceCache)
+	for i, word := range t.Words {
+		if word.Field == trait.FieldStatus && t.categories[word.Word] != "" {
+			t.Words[i].Key, _ = t.choiceKey(word.Field, word.Word)
+		}
+	}
+}
+
+// isLoose reports whether a word has been given a choice that does not say the same.
+func (t *Table) isLoose(field, word string) bool {
+	t.choiceKey(field, word)
+	return t.choiceCache[choiceWord{t.kind, field, word}].isLoose
+}
+
+// describeGuessedValues names the statuses and classes that get the nearest choice without a question. It needs the survey.
+func (t *Table) describeGuessedValues() (texts []i18n.Text) {
+	for _, name := range []string{trait.FieldStatus, asset.FieldClass} {
+		field, _ := t.kind.Field(name)
+		var pairs []i18n.Text
+		for _, word := range t.Words {
+			if _, isMapped := t.Mapping.Words[name][word.Word]; word.Field != name || isMapped || !t.isLoose(name, word.Word) {
+				continue
+			}
+			label := t.stateLabel(t.kind.Name, word.Key)
+			if at := slices.IndexFunc(field.Choices, func(c record.Choice) bool { return c.Key == word.Key }); at >= 0 {
+				label = field.Choices[at].Label
+			} else if name == asset.FieldClass {
+				label = strings.ReplaceAll(word.Key, "_", " ")
+			}
+			pairs = append(pairs, i18n.T(
+				"exchange.guessedValue", "“{{.value}}” becomes “{{.choice}}” ({{.count}})",
+				"value", word.Word, "choice", i18n.Term(label), "count", word.Count,
+			))
+		}
+		if len(pairs) > 0 {
+			texts = append(texts, i18n.T(
+				"exchange.assumedValues",
+				"Some values in the column “{{.column}}” have no exact equivalent: {{.values}}. New records keep the original in the additional details or in a note. Change this under “Value mapping” or with --word.",
+				"column", t.headingOf(name), "values", i18n.Join(", ", pairs...),
+			))
+		}
+	}
+	return texts
+}
+
+// noteOriginalStatus keeps the file's word for a new ticket's status if the workflow has only a similar one. The note is separate from
+// the other details, which a later file with another status would otherwise repeat.
+func (b *rowBuilder) noteOriginalStatus() {
+	t := b.table
+	if word := t.cellOf(b.cells, trait.FieldStatus); b.update == nil && ticket.IsTicket(t.kind.Name) && t.isLoose(trait.FieldStatus, word) {
+		b.addNote(formatDetail(t.headingOf(trait.FieldStatus), word))
+	}
+}
