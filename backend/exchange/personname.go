@@ -68,8 +68,8 @@ func separateJoinedNames(cell string) string {
 	if strings.Count(cell, " ") < 4 || !conjunction.MatchString(cell) {
 		return cell
 	}
-	if names := shape.Column(conjunction.Split(cell, -1)); names.All(shape.IsFullName) && slices.ContainsFunc(names, shape.MentionsGivenName) &&
-		!shape.MentionsCompany(cell) {
+	names := shape.Column(conjunction.Split(cell, -1))
+	if names.All(shape.IsFullName) && slices.ContainsFunc(names, shape.MentionsGivenName) && !shape.MentionsCompany(cell) {
 		return strings.Join(names, ";")
 	}
 	return cell

@@ -25,7 +25,8 @@ func (t *Table) numberRepeatedHeadings(kind *record.Kind) {
 		}
 		first, numbered := slices.Index(t.Headings, heading), fmt.Sprintf("%s (%d)", heading, seen[heading])
 		disagrees := func(row tabular.Row) bool {
-			return row.Problem.IsZero() && !isBlank(row.Cells[first]) && !isBlank(row.Cells[i]) && !IsSameName(row.Cells[first], row.Cells[i])
+			return row.Problem.IsZero() && !isBlank(row.Cells[first]) && !isBlank(row.Cells[i]) &&
+				!IsSameName(row.Cells[first], row.Cells[i])
 		}
 		_, isChosen := t.options.Corrected[numbered]
 		if !slices.Contains(t.Headings, numbered) && (isChosen || t.Mapping.Fields[numbered] != "" ||

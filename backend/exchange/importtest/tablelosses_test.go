@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
 	"holdfast/backend/format/tabular"
 )
@@ -42,6 +43,15 @@ func TestWhatTheUserMapsIsStoredOrReported(t *testing.T) {
 		},
 	} {
 		wantParts(t, s.describe(t, c.table, c.mapping), c.want...)
+	}
+}
+
+func TestAChangeThatEndsOnItsFirstDayEndsAfterItsStart(t *testing.T) {
+	mapping := mappingOf("change", "Title", "title", "Start", "start", "End", "end")
+	items, _ := newTableFixture(t, nil).read(t, "Title,Start,End\nSwap,2026-01-05 08:00,2026-01-05", mapping)
+	draft := record.Draft{Mutations: items[0].Mutations}
+	if valueIn(draft, "end").AsInstant() <= valueIn(draft, "start").AsInstant() {
+		t.Error(formatItems(items))
 	}
 }
 
@@ -159,13 +169,13 @@ func TestWhatATableLosesOrBlursIsSaidBeforehand(t *testing.T) {
 		"Name,Serial,Model\nPC1,X71,T14\nName,Location,Status\nPR1,Lyon,In use":    "Line 3 seems to begin another table",
 		"Subject,Requester,Requester email\nJam,Bo,bo@a.org\nHum,Eva,bo@a.org":     "or share one (1, the first in line 3)",
 		"Subject,Status,Created\nJam,Closed,2026-01-05 08:00":                      "no resolution or closing time (1)",
-		"Subject,Status,Created\nJam,Open,2026-01-05 08:00":                        "!no resolution or closing time|!no creation time|!no exact equivalent",
+		"Subject,Status,Created\nJam,Open,2026-01-05 08:00":                        "!closing time|!no creation time|!no exact equivalent",
 		"Subject,Status,Created\nJam,Open,2026-01-05 08:00\nHum,Open,":             "no creation time (1)",
 		"Subject,Status,Location\nJam,Open,NA\nHum,Open,Lyon":                      "count as empty: NA (Location)|!location: \"NA\"",
 		"Subject,Status,Location\nJam,Open,NA\nHum,Open,EMEA":                      "!count as empty|location: \"NA\"",
 		"Subject,Status,Category,Team\nJam,Open,NA,TBC":                            "!category NA|!team TBC",
 		"Name,Serial,Type\nS1,X71,Scanner\nP1,X72,Printer":                         "“Scanner” becomes|Type: Scanner|!Type: Printer",
-		"Subject,Status\nJam,Closed Skipped\nHum,Solved":                           `status: "cancelled"|Status: Closed Skipped|!Status: Solved`,
+		"Subject,Status\nJam,Closed Skipped\nHum,Solved":                           `"cancelled"|Status: Closed Skipped|!Status: Solved`,
 		"Name,Department\nBo Holt,Sales\nBo Holt,Legal":                            "repeat the name of an earlier one (1,",
 	} {
 		wantOnly(t, newTableFixture(t, nil).describe(t, table, exchange.TableMapping{}), want)

@@ -61,7 +61,10 @@ func TestOddRowsKeepTheirMeaning(t *testing.T) {
 		{"Subject,Status,Requester\nJam,Open,Paul Holt & Maria Kern", "caller: Paul Holt|watchers: Maria Kern"},
 		{"Employee ID,Name,Email\n1001,Bo Holt,bo@a.org\n1002,Bo Holt,bo@a.org", `"1001"|"1002"|warns shared_key Email|!repeated_key`},
 		{"Name,Email\nBo Holt,bo_a.org#EXT#@b.onmicrosoft.com", `email: "bo@a.org"`},
-		{"Number,Short description,Type,Status,Substate\nCHG0000101,Swap,Normal,Closed,Rolled back", `closure_code: "backed_out"|supplies its closure code`},
+		{
+			"Number,Short description,Type,Status,Substate\nCHG0000101,Swap,Normal,Closed,Rolled back",
+			`close_code: "backed_out"|supplies its closure code`,
+		},
 		{"Subject,Priority,Active,Resolved\nJam,Low,false,", `status: "closed"`},
 		{"Subject,Priority,Active,Resolved\nJam,Low,true,\nHum,Low,,", `status: "new"|!status: "closed"`},
 		{

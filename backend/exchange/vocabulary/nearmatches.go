@@ -7,7 +7,7 @@ var nearMatches = map[string]map[string]bool{
 	"class": compactSet(`scanner, copier, plotter, multifunction, mfp, thin client, all in one, chromebook, mobile, mobile device, blade,
 		rack mount chassis, vmware, virtualbox, hyper-v, wifi, wlan, licences, licenses`),
 	"status": compactSet(`verified, released, implemented, successful, approved, planned, merged, archived, answered, responded, replied,
-		escalated, reopened, blocked, deferred, postponed, stalled, suspended, wishlist, icebox, idea, backlog, code review, testing,
+		escalated, reopened, blocked, deferred, postponed, stalled, suspended, wishlist, icebox, idea, code review, testing,
 		in test, qa, uat, staging, ready for qa, ready for test, ready for testing, ready for review, patch available, pending close,
 		won't do, won't fix, declined, rejected, denied, abandoned, closed incomplete, closed skipped, in transit, returned, reserved,
 		staged, loaned, on loan, borrowed, broken, faulty, damaged, defective, not working, out of order, failed, rma, lost, stolen,

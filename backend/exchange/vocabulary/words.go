@@ -28,7 +28,8 @@ var states = indexSynonyms(map[string]string{
 	"scheduled": `approved, planned`,
 	"closed":    `closed, clos, close, geschlossen, abgeschlossen, fermé, fermée, merged, zusammengefasst, archived, closed complete`,
 	"cancelled": `cancelled, canceled, abgebrochen, storniert, annulé, annulée, withdrawn, zurückgezogen, won't do,
-		closed incomplete, closed skipped, closed cancelled, closed rejected, declined, rejected, abgelehnt, refusé, won't fix, wontfix, abandoned, denied`,
+		closed incomplete, closed skipped, closed cancelled, closed rejected, declined, rejected, abgelehnt, refusé,
+		won't fix, wontfix, abandoned, denied`,
 }, eastAsianStates)
 
 // similarStates lists the equivalents of a state in other workflows, in order of preference.

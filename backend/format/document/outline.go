@@ -195,8 +195,7 @@ func (d *draft) readOutline() {
 	if marked > 0 && len(found) <= boldMin*marked {
 		return // The author knows how to mark a heading. A few among many formatted by hand came with pasted text.
 	}
-	if len(found) < 2 {
-		markColonHeadings(lines)
+	if markColonHeadings(lines); len(found) < 2 {
 		markPhases(lines)
 		if found = withoutCoverFields(headingsAmong(lines, line.isBoldHeading)); len(found) < boldMin {
 			return
@@ -218,8 +217,8 @@ func (d *draft) readOutline() {
 	d.warn(headingsGuessed)
 }
 
-var prefaceHeading = regexp.MustCompile(`(?i)^(document (control|information|history)|(revision|version|change) history|(table of )?contents|` +
-	`inhalt(sverzeichnis)?|änderungshistorie):?$`)
+var prefaceHeading = regexp.MustCompile(`(?i)^(document (control|information|history)|(revision|version|change) history|` +
+	`(table of )?contents|inhalt(sverzeichnis)?|änderungshistorie):?$`)
 
 // headingsAmong returns the lines that look like headings and lead to content, directly or through a smaller heading.
 func headingsAmong(lines []line, isHeading func(line) bool) (found []line) {
