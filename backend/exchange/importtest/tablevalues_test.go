@@ -74,7 +74,7 @@ func TestTablesAreJudgedByTheirValues(t *testing.T) {
 		{"Name,Serial,User\nPC1,X71,101-STUDENT\nPC2,X72,102-TEACHER", `asset PC1|!person|User: 101-STUDENT`},
 		{"DisplayName,Id,UserPrincipalName,A,B,C\nBo Holt,4,bo@example.org,1,2,3", `person Bo Holt|!asks`},
 		{"Number,Description,Problem,Priority\nINC001,Jam,PRB0053944,Low\nINC002,,,Low", `incident Jam|incident INC002|!incident PRB`},
-		{"Subject,Created,Opened\nJam,2020-01-02 10:05,2020-01-02 10:00", `warns partial Opened`},
+		{"Subject,Created,Opened\nJam,2020-01-02 10:05,2020-01-02 10:00", `@2020-01-02 10:00|warns partial Created`},
 		{"Subject,Priority,Created by,Opened by\nJam,Low,robot,Bo Holt", `caller: Bo Holt`},
 		{"Subject,Requester\nJam,\"Bo Holt, Ph.D. (bh)\"", `caller: Bo Holt, Ph.D. (bh)|!partial`},
 		{"Subject,Requester\nJam,\"Bo Holt\nAl Roy\"\nHum,\"Uma\nFenn\"", `person Bo Holt|!Holt Al|watchers: Al Roy|Uma Fenn`},
