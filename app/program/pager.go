@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"net/http"
 	"net/url"
+	"time"
 
 	"holdfast/app/gateway"
 	"holdfast/backend/core/clock"
@@ -27,6 +28,9 @@ func (s *activeSite) newPager() *pager.Pager {
 func (s *activeSite) contact() pager.Contact {
 	status, node := s.cluster.Syncer().Status(), s.cluster.Node()
 	contact := pager.Contact{IsLeader: node != nil && node.IsDeciding(), NoLeaderSince: s.cluster.Syncer().NoLeaderSince()}
+	if status.Outage.Cause == syncer.OutageDrill { // the leader works, so an emergency sender must not take over
+		contact.NoLeaderSince = time.Time{}
+	}
 	if status.State == syncer.Paused {
 		contact.PausedSince = status.Since
 	}

@@ -28,6 +28,7 @@ import (
 	"holdfast/backend/exchange/imports"
 	"holdfast/backend/format/markdown"
 	"holdfast/backend/itsm"
+	"holdfast/backend/itsm/continuity/drill"
 	"holdfast/backend/itsm/continuity/plan"
 	"holdfast/backend/itsm/integration/connector"
 	"holdfast/backend/itsm/integration/pager"
@@ -73,6 +74,7 @@ type activeSite struct {
 	bundles     *bundles.Bundles
 	connector   *connector.Connector
 	pager       *pager.Pager
+	drills      *drill.Runner
 	services    *site.Services
 
 	crashWarnings []site.Check // warnings about a crash of the previous run
@@ -140,7 +142,7 @@ func (s *activeSite) startLocalJobs() {
 	running.Go(func() { s.health.ServeRetries(jobsCtx) })
 	s.scheduler.Start(jobsCtx, &running, append(
 		s.connector.Jobs(), apiimport.Job(s.connector), s.pager.Job(), s.inventoryFolderJob(), s.metricCache.Job(),
-		s.files.EvictionJob(), s.health.Job(),
+		s.files.EvictionJob(), s.drills.Job(), s.health.Job(),
 	)...)
 	s.onClose(func() error {
 		cancel()
@@ -343,6 +345,7 @@ func (s *activeSite) startCluster(ctx context.Context) error {
 	if err != nil { // The site must open on a full disk too, which has its own banner.
 		p.config.Log.Warn("the start of the inbox could not be saved", "error", err)
 	}
+	s.drills = s.newDrillRunner()
 	s.cluster, err = cluster.Start(ctx, cluster.Config{
 		Replica: s.replica, Founding: s.founding, Version: p.config.Version,
 		Listen: p.config.Listen, Advertise: p.config.Advertise, NoMDNS: p.config.NoMDNS, TakeReserved: p.takeReserved,
@@ -351,6 +354,7 @@ func (s *activeSite) startCluster(ctx context.Context) error {
 		CrashChecks:  s.crashWarnings,
 		SyncFirst:    func(space record.Space) []record.ID { return s.lists.SyncFirst(s.tables, space) },
 		PurgeDerived: s.purgeDerived, DropErasedCopies: s.dropErasedCopies,
+		Drill: s.drills.Resume(), Recall: s.drills.Recall,
 		Scheduler: s.scheduler,
 		Restart:   func() { p.closing.Go(p.restartSite) },
 		StandDown: func() { p.closing.Go(p.standDown) },

@@ -88,10 +88,10 @@ func BuildClusterHealth(ctx context.Context, v *Services) (ClusterHealth, error)
 }
 
 // nodeContactChecks returns one failed health check while this device has no working leader. It returns none if a check in others already
-// reports that, if the device's user is inactive, or if a recovery of the cluster left the device behind.
+// reports that, in a drill, if the device's user is inactive, or if a recovery of the cluster left the device behind.
 func nodeContactChecks(status *SyncStatus, others []Check) []Check {
 	isReported := slices.ContainsFunc(others, func(check Check) bool { return check.Name == checkLeader || check.Name == checkOutside })
-	if status.Outage == nil || isReported || status.Inactive || status.LeftBehind {
+	if status.Outage == nil || status.Outage.Cause == OutageDrill || isReported || status.Inactive || status.LeftBehind {
 		return nil
 	}
 	consequence := i18n.T(

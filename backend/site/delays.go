@@ -15,9 +15,12 @@ import (
 	"holdfast/backend/service/approval"
 )
 
+// OutageDrill is the cause of an outage that a drill simulates.
+const OutageDrill = "drill"
+
 // Outage is a period in which this device has no working leader, so that its edits stay tentative.
 type Outage struct {
-	Cause    string    `json:"cause" enum:"no_node,no_leader,stalled,paused"`
+	Cause    string    `json:"cause" enum:"no_node,no_leader,stalled,paused,drill"`
 	Since    time.Time `json:"since" doc:"the last contact with a node or leader; if stalled, since when edits have waited"`
 	Sentence i18n.Text `json:"sentence"`
 }

@@ -19,6 +19,7 @@ const (
 	OutageNoLeader OutageCause = "no_leader" // this Raft member knows no leader, or none of this desktop's nodes does
 	OutageStalled  OutageCause = "stalled"   // a node is connected, but has committed none of the waiting edits for stalledAfter
 	OutagePaused   OutageCause = "paused"    // the user works offline
+	OutageDrill    OutageCause = "drill"     // this desktop ignores the nodes for a drill, and they work
 )
 
 // Outage is a period in which this device has no working leader. The zero value means that there is none.
@@ -38,6 +39,7 @@ type leaderContact struct {
 	isReachable  bool // a Raft member knows a leader, or a desktop has a session with a node that reports no loss of it
 	hasNode      bool // a desktop has a session with a node, with or without a leader
 	isPaused     bool
+	isSimulated  bool // the nodes answer, but a drill keeps this desktop from them
 	hasWaiting   bool // there are tentative edits
 	isImporting  bool // a snapshot is being downloaded, and the outcomes of those edits can only follow it
 	// isDecidable reports whether a leader could decide any of them. It reads the store, so it is called only after a long wait.
@@ -92,6 +94,8 @@ func (t *outageTracker) classify(c leaderContact, now time.Time) Outage {
 		return Outage{}
 	case c.isPaused && !c.isReachable:
 		return Outage{OutagePaused, t.lastContact}
+	case c.isSimulated && !c.isReachable:
+		return Outage{OutageDrill, t.lastContact}
 	case !c.isReachable && isSettled && (c.isRaftMember || c.hasNode):
 		return Outage{OutageNoLeader, t.lastContact}
 	case !c.isReachable && isSettled:
@@ -138,7 +142,7 @@ func (s *Syncer) updateOutage(waiting int, now time.Time) Outage {
 	hasNode, hasLeader := s.nodeContact()
 	return s.outages.update(leaderContact{
 		isRaftMember: s.cfg.Raft != nil, isReachable: hasLeader, hasNode: hasNode, isPaused: s.paused, hasWaiting: waiting > 0,
-		isImporting: s.isImporting(), isDecidable: s.hasDecidableEdit,
+		isImporting: s.isImporting(), isDecidable: s.hasDecidableEdit, isSimulated: s.drill.isSimulated(),
 	}, now)
 }
 

@@ -39,6 +39,8 @@ type peerCard struct {
 	Restricted []record.Space `cbor:"9,keyasint,omitempty"`
 	// Gateway is the URL at which the sender, a node, accepts tunnels. Earlier releases neither send nor read it.
 	Gateway string `cbor:"10,keyasint,omitempty"`
+	// Drill is sent by every release that knows drills.
+	Drill *drillCard `cbor:"15,keyasint,omitempty"`
 }
 
 type advertisedPeer struct {

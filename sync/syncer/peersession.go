@@ -2,6 +2,7 @@ package syncer
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"maps"
@@ -30,6 +31,7 @@ type peerSession struct {
 	changes    chan struct{}
 	ephemeral  mailbox
 	conn       *frameConn
+	drill      *drillCard // the peer's
 	quiet      *quietTimer
 	cancel     context.CancelFunc
 	done       chan struct{} // closed when nothing is sent or received any more
@@ -75,6 +77,7 @@ func (s *Syncer) runSession(ctx context.Context, conn *transport.Conn, address s
 		outgoing: address != "",
 		changes:  make(chan struct{}, 1),
 		conn:     framed,
+		drill:    theirs.Drill,
 		quiet:    quiet,
 		cancel:   cancel,
 		done:     make(chan struct{}),
@@ -175,7 +178,7 @@ func (s *Syncer) lacksNewSpaces(t *peerSession) bool {
 func (s *Syncer) registerSession(t *peerSession, remote transport.Peer) (replaced *peerSession, isRegistered bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.paused || !s.isSessionAllowed(t) { // notifySessions ends only registered sessions
+	if s.paused || s.isAvoided(t) || !s.isSessionAllowed(t) { // notifySessions ends only registered sessions
 		return nil, false
 	}
 	if replaced = s.sessions[t.peer.Device]; replaced != nil {
@@ -293,7 +296,7 @@ func (s *Syncer) exchangeCards(
 	if err != nil {
 		return peerCard{}, err
 	}
-	mine.Inactive, mine.Restricted = inactive, offer
+	mine.Inactive, mine.Restricted, mine.Drill = inactive, offer, s.buildDrillCard(to)
 	first := s.abbreviateCard(to.Device, mine)
 	if err := framed.writeCard(first); err != nil {
 		return peerCard{}, err
@@ -316,7 +319,7 @@ func (s *Syncer) exchangeCards(
 		others = second.Others
 	}
 	theirs.Spaces = s.applyCards(to, &theirs, others)
-	return theirs, framed.conn.SetDeadline(time.Time{})
+	return theirs, cmp.Or(s.settleDrill(framed, to, mine.Drill, theirs.Drill), framed.conn.SetDeadline(time.Time{}))
 }
 
 // frameConn adapts a connection to drive.FrameConn.

@@ -56,6 +56,9 @@ func (s *Syncer) routesTo(device record.DeviceID) routes {
 			r.pauseMax = flakyLinkPause
 		}
 	}
+	if s.drill.isOn() && p.Role == enrol.Node {
+		r.pauseMax = drillCheckInterval
+	}
 	return r
 }
 

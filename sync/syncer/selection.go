@@ -133,7 +133,7 @@ func (s *Syncer) dialTargets() []record.DeviceID {
 		}
 	}
 	for device, p := range s.peers {
-		if !s.cfg.Credentials.Revoked(device) {
+		if !s.cfg.Credentials.Revoked(device) && !s.drill.skips(p) {
 			v.peers = append(v.peers, p)
 		}
 		if p.Role == enrol.Node && s.cfg.IsAbandoned != nil {

@@ -153,6 +153,8 @@ func (s *Syncer) currentStatus() Status {
 	switch {
 	case s.paused:
 		status.State, status.Since = Paused, s.pausedAt
+	case status.Outage.Cause == OutageDrill:
+		status.State, status.Since = Offline, status.Outage.Since
 	case !connected && now.Sub(s.offlineSince) >= offlineGrace:
 		status.State, status.Since = Offline, s.offlineSince
 	case !connected, !s.isInSync():

@@ -61,9 +61,13 @@ type Config struct {
 	IsAbandoned func(record.DeviceID) bool
 	// SyncFirst returns the records of a space that a new device should get first. It may be nil.
 	SyncFirst func(record.Space) []record.ID
-	Paused    bool      // start paused
-	PausedAt  time.Time // when that pause began; now if zero
-	Version   string    // of this program, as peers are told
+	// Drill is the drill that this desktop starts in. Recall answers the devices that are in one; nil recalls them all.
+	Drill  record.ID
+	Recall RecallFunc
+
+	Paused   bool      // start paused
+	PausedAt time.Time // when that pause began; now if zero
+	Version  string    // of this program, as peers are told
 	// OnSessionStart is called with the peer of each new session. It must not block and may be nil.
 	OnSessionStart func(transport.Peer)
 	// OnEphemeral receives the ephemeral messages of other devices. It must not block and may be nil.
@@ -135,6 +139,7 @@ type Syncer struct {
 	candidates     map[string]*candidate // by address
 	paused         bool
 	pausedAt       time.Time
+	drill          drillState
 	offlineSince   time.Time // since when no peer is connected or, on a node, there is no leader; otherwise zero
 	undecidedSince time.Time // since when no pending edit was decided although a peer is connected; otherwise zero
 	unsaved        bool      // peers changed since they were stored
@@ -169,6 +174,7 @@ func New(ctx context.Context, cfg Config) (*Syncer, error) {
 	s.loadPeers()
 	s.outages = newOutageTracker(s.lastNodeContact(), cfg.Wall())
 	s.loadInactive()
+	s.SetDrill(Drill{ID: cfg.Drill})
 	s.refresh()
 	changes := cfg.Store.Subscribe(1)
 	s.running.Go(func() { s.watchStore(changes) })

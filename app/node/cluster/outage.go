@@ -26,6 +26,8 @@ func outageView(outage syncer.Outage, now time.Time, zone *time.Location) *site.
 		view.Sentence = i18n.T(
 			"cluster.outageStalled", "A sync node is reachable, but it has committed no edits since {{.time}}.", "time", since,
 		)
+	case syncer.OutageDrill:
+		view.Sentence = i18n.T("cluster.outageDrill", "Drill: this laptop has ignored the sync nodes since {{.time}}.", "time", since)
 	case syncer.OutagePaused:
 		view.Sentence = i18n.T(
 			"cluster.outagePaused", "You are working offline, and no sync node has been contacted since {{.time}}.", "time", since,

@@ -64,6 +64,10 @@ type Config struct {
 	Zone          func() *time.Location // returns the site's time zone
 	CrashChecks   []site.Check          // warnings about how the program ended last time
 
+	// Drill and Recall are those of syncer.Config.
+	Drill  record.ID
+	Recall syncer.RecallFunc
+
 	// SyncFirst returns the records of a space that a new device should receive before the rest.
 	SyncFirst func(record.Space) []record.ID
 	// DropErasedCopies deletes the drafts and the pre-upgrade copy, from which erased content could come back.

@@ -35,6 +35,7 @@ func (s *Service) startSyncer(ctx, serviceCtx context.Context) error {
 	s.presence = newPresenceService(s)
 	s.marks = &markExchange{service: s, wake: make(chan struct{}, 1)}
 	config.SyncFirst, config.OnEphemeral = s.config.SyncFirst, s.receiveEphemeral
+	config.Drill, config.Recall = s.config.Drill, s.config.Recall
 	config.OnSessionStart = func(peer transport.Peer) {
 		s.presence.tracker.PeerConnected()
 		s.marks.connect(peer.Identity)
@@ -162,7 +163,7 @@ func (s *Service) Status() site.SyncStatus {
 	}
 	s.reportFiles(&view, &status)
 	view.Outage = outageView(status.Outage, s.wall(), s.config.Zone())
-	if view.Outage != nil && status.State != syncer.Offline && status.State != syncer.Paused {
+	if status.Outage.Cause == syncer.OutageDrill || view.Outage != nil && status.State != syncer.Offline && status.State != syncer.Paused {
 		view.Sentence = view.Outage.Sentence // being in sync with other desktops is not being up to date
 	}
 	if s.replica.Store.ReadOnly() { // sync and the Raft member are not running, so nothing is known about the nodes

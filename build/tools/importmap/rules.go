@@ -20,7 +20,7 @@ var areaAdapters = []string{
 	"./backend/itsm/integration/integrationtest", "./backend/itsm/monitoring/probe",
 	"./backend/itsm/discovery/discoverytest", "./backend/itsm/discovery/scanner",
 	"./backend/itsm/integration/connector", "./backend/itsm/integration/pager", "./backend/itsm/migration/apiimport",
-	"./backend/itsm/update/selfupdate",
+	"./backend/itsm/update/selfupdate", "./backend/itsm/continuity/drill",
 }
 
 // purePackages only compute, except for those in areaAdapters. They return the same result on every replica, and can be tested without a

@@ -40,8 +40,10 @@ export function EmergencyBanner() {
       const { overdue, dueNow } = t.majorIncidents;
       notifyOnce(updateDue, major, over > 0 ? overdue({ duration: formatDurationMinutes(t, over) }) : dueNow);
     }
-    for (const { event, yours } of events)
-      for (const step of yours) notifyOnce(event.id, event, t.continuity.yourStep({ titles: step }));
+    for (const { event, real, yours } of events) {
+      const title = real ? event.title : t.drill.marked({ title: event.title });
+      for (const step of yours) notifyOnce(event.id, { ...event, title }, t.continuity.yourStep({ titles: step }));
+    }
   });
   const lines = [
     ...overdueUpdates.map((openMajor) => ({

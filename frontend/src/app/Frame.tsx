@@ -20,6 +20,7 @@ import { DropdownMenu } from '@/ui/dropdowns';
 import classes from './frame.module.css';
 import { useSlaNotifications } from './slaNotifications';
 import { DiskBanner } from './DiskBanner';
+import { DrillBanner } from './DrillBanner';
 import { EmergencyBanner } from './EmergencyBanner';
 import { MailFiles } from './MailFiles';
 import { Notices } from './Notices';
@@ -83,6 +84,7 @@ export function Frame() {
         <PageBanner />
         <Deferred>
           <DiskBanner />
+          <DrillBanner />
           <OutageBanner />
           <EmergencyBanner />
           <ConnectionBanner />

@@ -14,13 +14,13 @@ const maxNames = 5;
 /**
  * Says on every screen since when this device has had no working leader, which devices are reachable and how many
  * edits are not synced. A device that is revoked, inactive or removed from the cluster is told that instead. The banner
- * cannot be dismissed, and stays while other laptops are reachable.
+ * cannot be dismissed, and stays while other laptops are reachable. A drill has a banner of its own.
  */
 export function OutageBanner() {
   const t = useText();
   const { data } = useQuery(queries.sync());
   const outage = useOutageSentence();
-  if (data === undefined || outage === undefined) return null;
+  if (data === undefined || outage === undefined || data.outage?.cause === 'drill') return null;
   const names = (data.peers ?? []).filter((peer) => peer.connected).map((peer) => peer.name);
   const shownNames = names.length > maxNames ? [...names.slice(0, maxNames), '…'] : names;
   const sentences = [

@@ -59,6 +59,7 @@ export function chipAppearance(
   if (isInitialSync(status)) return { tone: 'quiet', icon: IconRefresh, label: initialSyncLabel(t, status.arriving) };
   if (status.decisions > 0)
     return { tone: 'risk', icon: IconGitMerge, label: t.frame.chip.decisions({ count: status.decisions }) };
+  if (status.outage?.cause === 'drill') return { tone: 'risk', icon: IconPlugConnectedX, label: t.drill.chip };
   if (status.outage !== undefined && status.state !== 'cut_off' && status.state !== 'paused') {
     const label = status.outage.cause === 'no_node' ? t.frame.chip.noNode : t.frame.chip.notCommitting;
     return { tone: 'risk', icon: IconAlertTriangle, label };

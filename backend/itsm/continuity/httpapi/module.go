@@ -26,6 +26,7 @@ func Extension() site.Extension {
 	return site.Extension{
 		DoubleWork: site.DoubleWorkRules(continuityservice.DoubleDeclarations()),
 		Delays:     listDelays,
+		Fields:     map[string]site.FieldOptions{plan.FieldDrill: site.Computed | site.Internal},
 		Kinds: map[string]site.Presenter{
 			outage.Kind:    {SearchStatus: continuityservice.OutageStatus},
 			plan.KindEvent: {PDF: continuityservice.EventPDF},
@@ -70,6 +71,7 @@ func register(router *web.Router, s *web.Server) {
 		router, http.MethodPost, "/continuity/events/{id}/ticks", "tick", "Start, complete or comment on a step",
 		web.WithReadContext(s, updateStep),
 	)
+	registerDrills(router, s)
 	web.HandleDownload(
 		router, "/continuity/events/{id}/report", "event-report", "Download the report of an exercise or emergency", site.MediaPDF,
 		web.WithDocument(s, eventReport),
@@ -167,11 +169,12 @@ func register(router *web.Router, s *web.Server) {
 
 // routeClasses says who may call each of these routes.
 var routeClasses = web.RouteClasses{
-	web.LocalOnly: {"get-pack-order", "order-pack"},
+	web.LocalOnly: {"get-pack-order", "order-pack", "leave-drill"},
 	web.ForBrowser: {
 		"call-tree", "confirm-contact", "emergencies", "event-report", "get-analysis", "get-event", "get-major", "major-candidates",
 		"number-keeper", "pack-page", "pack-paper", "paper-numbers", "plan-course", "plan-from-runbook", "plan-runbooks",
 		"propose-major", "readiness", "start-event", "status-feed", "status-page", "status-paper", "tell", "tick", "ticket-major",
+		"propose-drill", "start-drill", "end-drill",
 	},
 	web.ForUnscopedToken: {"service-status"},
 }

@@ -180,9 +180,9 @@ func (e *Event) PrepareEntry(entry *TimelineEntry, now time.Time) i18n.Text {
 	return i18n.Text{}
 }
 
-// IsParticipantMutation reports whether a mutation only appends to an event's timeline or attachments, which every participant may do.
+// IsParticipantMutation reports whether a mutation only appends to an event's timeline, drill log or attachments, as participants may.
 func IsParticipantMutation(kind string, m *record.Mutation) bool {
-	return kind == KindEvent && m.Op == record.OpAppend && (m.Field == FieldTimeline || m.Field == attachment.Field)
+	return kind == KindEvent && m.Op == record.OpAppend && (m.Field == FieldTimeline || m.Field == FieldDrill || m.Field == attachment.Field)
 }
 
 // RTO returns a plan's recovery time objective in minutes: its own, or else the longest of its services. It is 0 if there is none.

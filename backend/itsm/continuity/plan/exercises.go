@@ -13,8 +13,8 @@ import (
 // defaultExerciseMonths applies if a plan sets no exercise interval.
 const defaultExerciseMonths = 12
 
-// countsAsExercise reports whether an event has ended, was not cancelled, and had at least one step done.
-func countsAsExercise(states []*record.State) bool {
+// CountsAsExercise reports whether an event has ended, was not cancelled, and had at least one step done.
+func CountsAsExercise(states []*record.State) bool {
 	return !EndOf(states).IsZero() && !IsCancelled(states) && EventOf(states).HasCompletedStep()
 }
 
@@ -32,7 +32,7 @@ func (e *Event) HasCompletedStep() bool {
 // have covered, with repeats. An event counts only if it has ended, was not cancelled, and had at least one step done.
 func LastExercise(records Records, plan record.ID) (last time.Time, services []record.ID) {
 	for _, event := range GroupEventRecords(records.Referring(KindEvent, FieldPlan, plan)) {
-		if !countsAsExercise(event) {
+		if !CountsAsExercise(event) {
 			continue
 		}
 		last = clock.Later(last, EndOf(event))

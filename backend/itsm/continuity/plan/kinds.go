@@ -137,6 +137,8 @@ func Kinds() []record.Kind {
 				{Name: FieldStepSnapshot, Label: "Planned steps", Rule: list, Type: record.TypeEntry},
 				{Name: FieldObjectives, Label: "Recovery objectives", Rule: list, Type: record.TypeEntry},
 				{Name: FieldTimeline, Label: "Timeline", Rule: list, Type: record.TypeEntry, Searchable: true},
+				{Name: FieldDrill, Label: "Drill log", Rule: list, Type: record.TypeEntry},
+				{Name: trait.FieldAlertLog, Label: "Alert log", Rule: list, Type: record.TypeEntry},
 				{
 					Name: FieldResult, Label: "Outcome and lessons learnt", Rule: record.RuleText, Type: record.TypeMarkdown,
 					Searchable: true,

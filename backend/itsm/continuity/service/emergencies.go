@@ -18,6 +18,7 @@ import (
 // Emergencies lists the running events and major incidents, and the user's open continuity duties.
 type Emergencies struct {
 	Events    []RunningEvent    `json:"events"`
+	Drill     *DrillView        `json:"drill,omitempty" doc:"the running drill, if you or this device have a part in it"`
 	Majors    []OpenMajor       `json:"majors"`
 	Exercises []DueExercise     `json:"exercises" doc:"exercises of your plans that are due within 30 days"`
 	Confirm   *EmergencyContact `json:"confirm,omitempty" doc:"you hold a role, and have to confirm your number"`
@@ -53,6 +54,7 @@ func ListEmergencies(_ context.Context, r *site.ReadContext) (Emergencies, error
 			view.Majors = append(view.Majors, OpenMajorView(r, state))
 		}
 	}
+	view.Drill = currentDrill(r)
 	me := r.Actor.Person
 	for _, state := range r.Cache.Referring(plan.KindPlan, trait.FieldOwner, me) {
 		last, _ := plan.LastExercise(r.Cache, state.ID)

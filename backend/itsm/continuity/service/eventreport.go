@@ -45,6 +45,7 @@ func EventPDF(ctx context.Context, r *site.ReadContext, id string, localizer sit
 	p := pdf.New(letter)
 	p.Title(localizer.Text(occasion)+" "+r.NumberOf(first), title)
 	printOutcome(p, event, &view, localizer)
+	printDrill(p, eventDrill(r, event), localizer)
 	printDelays(p, &view, localizer)
 	var results []string
 	for _, state := range event.Records {

@@ -24,6 +24,7 @@ type EventView struct {
 	Open     int                  `json:"open" doc:"the number of steps that are neither done nor skipped"`
 	DataLost *int                 `json:"dataLost,omitempty" doc:"minutes from the last restorable copy to the start"`
 	Free     []site.Ref           `json:"free" doc:"role holders who have no step to work on"`
+	Drill    *DrillView           `json:"drill,omitempty"`
 	Timeline []TimelineLine       `json:"timeline" nullable:"true" doc:"oldest first"`
 }
 
@@ -115,6 +116,7 @@ func GetEvent(ctx context.Context, r *site.ReadContext, id string) (EventView, e
 		return EventView{}, err
 	}
 	view := buildEventView(r, event)
+	view.Drill = eventDrill(r, event)
 	view.RecoverySchedule, view.Timeline = withRenderedInstructions(
 		r, view.RecoverySchedule,
 	), eventTimeline(r, event)

@@ -32,7 +32,8 @@ func Module() desk.Module {
 			outage.Kind: {IsDone: outage.HasEnd},
 			major.Kind:  {Cascade: cascadeMajorStatus, Family: majorRecords},
 		},
-		Guards:  []desk.Guard{{Stage: desk.AuthorsDevice, Check: refuseCycles}},
+		Fields:  desk.FieldRules{Personal: []string{plan.FieldDrill}},
+		Guards:  []desk.Guard{{Stage: desk.AuthorsDevice, Check: refuseCycles}, {Stage: desk.ProtectedFacts, Check: guardDrill}},
 		Effects: []desk.Effect{{Stage: desk.BeforeDerivedFields, Derive: settleConcurrentUpdates}},
 		Jobs:    []desk.Job{{MayHaveWork: mayHaveDuplicates, Propose: alignDuplicates}, exerciseValidation.Job()},
 		Actions: map[string]desk.SystemAction{

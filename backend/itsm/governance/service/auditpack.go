@@ -49,7 +49,7 @@ func (b *DossierBuilder) AddControls(ctx context.Context, auditRecord *record.St
 			facts = append(facts, audit.Fact{Label: result.Label, Text: text})
 		}
 		b.AddRecord(ctx, control, facts...)
-		for _, evidence := range b.Cache.Referring(governance.KindEvidence, governance.FieldControl, control.ID) {
+		for _, evidence := range evidenceOf(b.ReadContext, control) {
 			b.AddRecord(ctx, evidence)
 		}
 	}

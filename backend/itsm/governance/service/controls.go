@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
+	continuityservice "holdfast/backend/itsm/continuity/service"
 	"holdfast/backend/itsm/governance"
 	"holdfast/backend/itsm/governance/governanceconfig"
 	reportingservice "holdfast/backend/itsm/reporting/service"
@@ -171,10 +172,20 @@ func ControlStatusUpdates(ctx context.Context, v *site.Services) (updates []desk
 	return updates, cmp.Or(ctx.Err(), r.Cache.Err())
 }
 
+// evidenceOf returns a control's evidence records, oldest first. For a control that checks the exercises of continuity plans, the
+// completed drills precede them.
+func evidenceOf(r *site.ReadContext, control *record.State) []*record.State {
+	evidence := r.Cache.Referring(governance.KindEvidence, governance.FieldControl, control.ID)
+	if control.Text(governance.FieldIndicator) == "plans_exercised" {
+		return append(continuityservice.CompletedDrills(r.Cache), evidence...)
+	}
+	return evidence
+}
+
 // GetControl evaluates a control and adds its evidence and the framework requirements that it covers.
 func GetControl(ctx context.Context, r *site.ReadContext, state *record.State, localizer site.Localizer) (ControlView, error) {
 	view := evaluateControl(ctx, r, state, localizer)
-	view.Evidence = r.RecordSummaries(r.Cache.Referring(governance.KindEvidence, governance.FieldControl, state.ID))
+	view.Evidence = r.RecordSummaries(evidenceOf(r, state))
 	frameworks, err := governanceconfig.Frameworks(r.Config.Published().Configuration())
 	for _, written := range governance.References(state) {
 		view.Serves = append(view.Serves, describeRequirement(frameworks, written, localizer))

@@ -120,6 +120,7 @@ func (p *Pager) RunOnce(ctx context.Context) error {
 	pages := integrationservice.PageCandidates(r.records, r.active, r.now)
 	r.addPhones(pages)
 	all := slices.Concat(pages, integrationservice.UpdateCandidates(r.records, r.active, r.now))
+	all = append(all, integrationservice.DrillCandidates(r.committed, r.active, p.device)...)
 	attempts := p.dueAttempts(r, append(all, p.fallbackMails(r)...))
 	if err := cmp.Or(r.committed.Err(), r.records.Err()); err != nil {
 		return err // a log that could not be read would make everything look unsent

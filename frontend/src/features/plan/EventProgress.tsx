@@ -12,6 +12,7 @@ import type { SectionProps } from '@/records/feature';
 import { Html } from '@/records/Html';
 import { Section } from '@/ui/page';
 import { Loaded } from '@/ui/states';
+import { DrillSection } from './DrillSection';
 import { EventReview } from './EventReview';
 import { GanttChart } from './GanttChart';
 import { afterStart, EventClock } from './EventClock';
@@ -53,6 +54,7 @@ export function EventProgress({ record }: SectionProps) {
           ) : (
             <EventReview id={record.id} event={event} />
           )}
+          {event.drill !== undefined && <DrillSection drill={event.drill} event={event} />}
           <Section title={t.plans.steps}>
             <GanttChart
               schedule={event}

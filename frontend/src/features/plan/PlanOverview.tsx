@@ -16,6 +16,7 @@ import { ToneBadge } from '@/ui/badges';
 import { Section } from '@/ui/page';
 import { GanttChart } from './GanttChart';
 import { rtoMetric, ServiceRecoveryTable } from './Objectives';
+import { StartDrillButton } from './StartDrillButton';
 import { StepDialog } from './StepDialog';
 
 /**
@@ -43,7 +44,10 @@ export function PlanOverview({ record }: SectionProps) {
               rtoMetric(t, data),
             ]}
           />
-          <ActivatePlanButtons plan={record.id} keyboard />
+          <Group gap="xs">
+            <StartDrillButton plan={record.id} />
+            <ActivatePlanButtons plan={record.id} keyboard />
+          </Group>
         </Group>
       )}
       <Section

@@ -1875,6 +1875,30 @@ export interface Messages {
     onlyPictures: (values: { names: string }) => string;
     copyLost: (values: { name: string }) => string;
   };
+  drill: {
+    title: string;
+    start: string;
+    leave: string;
+    end: string;
+    chip: string;
+    explanation: (values: { names: string }) => string;
+    minutes: string;
+    marked: (values: { title: string }) => string;
+    runsUntil: (values: { time: string }) => string;
+    offlineUntil: (values: { time: string }) => string;
+    returned: (values: { reason: string }) => string;
+    endedAt: (values: { reason: string; time: string }) => string;
+    confirmHint: string;
+    yes: string;
+    no: string;
+    columns: {
+      person: string;
+      laptop: string;
+      period: string;
+      reached: string;
+      steps: string;
+    };
+  };
   durations: {
     minutes: (values: { count: number }) => string;
     hours: (values: { count: number }) => string;
@@ -2487,6 +2511,7 @@ export interface Messages {
         no_node: (values: { time: string }) => string;
         no_leader: (values: { time: string }) => string;
         stalled: (values: { time: string }) => string;
+        drill: (values: { time: string }) => string;
         paused: (values: { time: string }) => string;
       };
     };
@@ -4409,6 +4434,7 @@ export interface Messages {
     alert: string;
     correlate: string;
     tick: string;
+    drill: string;
     update: string;
     leave_meeting: string;
     notice: string;

@@ -84,6 +84,7 @@ function describeFieldEdit(t: Catalogue, row: HistoryEntry): string {
   if (row.field === 'replies') return t.pastActions.reply;
   if (row.field === 'notes') return t.pastActions.note;
   if (row.field === 'alert_log') return t.pastActions.alert_log;
+  if (row.field === 'drill_log') return t.pastActions.drill;
   if (row.field === 'of_incident' && row.to !== null) return t.record.alertLinked;
   if (row.field === 'alert_count') return t.record.alertCounted;
   if (row.field === 'helpful' && isIncrease(row)) return t.record.ratedHelpful;

@@ -1,0 +1,81 @@
+package drill
+
+import (
+	"slices"
+
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/continuity/plan"
+	continuityservice "holdfast/backend/itsm/continuity/service"
+	"holdfast/backend/itsm/integration/channel"
+	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/people/paging"
+	peopleservice "holdfast/backend/itsm/people/service"
+	"holdfast/backend/itsm/ticket"
+)
+
+// reasonRecalled is why a laptop returns if the device that it asks cannot judge, or its person has been deactivated.
+const reasonRecalled = "recalled"
+
+// Recall returns why another device must return from a drill, by what this device knows, or "". Only a node's clock ends the drill. If this
+// device is cut off from the nodes, it also recalls a laptop that could carry its real page to them.
+func (r *Runner) Recall(id record.ID, device record.DeviceID, isCutOff bool) string {
+	records := r.Desk.Records()
+	drill, laptop := plan.DrillOf(records, records.Get(id)), records.Get(identity.DeviceRecord(device))
+	var reason string
+	if drill != nil && laptop != nil { // a device that is behind knows neither
+		reason = r.reasonToEnd(records, drill, r.IsNode)
+		if reason == "" && (r.isPaged(records, laptop) || isCutOff && r.hasUnsyncedPage(records)) {
+			reason = plan.ReasonPage
+		}
+		if owner := records.Get(laptop.Ref(identity.FieldPerson)); owner != nil && !identity.IsActive(owner) {
+			reason = reasonRecalled
+		}
+	}
+	if records.Err() != nil {
+		return reasonRecalled
+	}
+	return reason
+}
+
+// reasonToEnd returns why a drill is over for everybody, or "".
+func (r *Runner) reasonToEnd(records *desk.RecordCache, drill *plan.Drill, trustsClock bool) string {
+	switch now := r.Now(); {
+	case !drill.Ended.IsZero():
+		return drill.Reason
+	case continuityservice.HasRealEmergency(records, drill.Event):
+		return plan.ReasonEmergency
+	case trustsClock && (!now.Before(drill.Until) || now.Before(drill.Start.Add(-clockErrorMax))):
+		return plan.ReasonTime
+	}
+	return ""
+}
+
+// isPaged reports whether an open page concerns a device: it is for one of its people, or the device is an emergency sender.
+func (r *Runner) isPaged(records *desk.RecordCache, device *record.State) bool {
+	pages, _ := peopleservice.OpenPages(records, r.Now())
+	return len(pages) > 0 && len(channelsOf(records, device.ID)) > 0 ||
+		slices.ContainsFunc(pages, func(page paging.Page) bool { return slices.Contains(identity.PeopleOf(device), page.Person) })
+}
+
+// hasUnsyncedPage reports whether this device has made a tentative edit to an incident that pages, such as raising or acknowledging it.
+func (r *Runner) hasUnsyncedPage(records *desk.RecordCache) bool {
+	pages, _ := peopleservice.OpenPages(records, r.Now())
+	for _, incident := range records.Find(ticket.Incident, map[string][]string{query.FacetMark: {query.MarkPending}}) {
+		isOwn := slices.ContainsFunc(r.PendingOf(incident.ID), func(edit *record.Edit) bool { return edit.ID.Device == r.Device })
+		if isOwn && (peopleservice.IsPagedFor(records, incident) ||
+			slices.ContainsFunc(pages, func(page paging.Page) bool { return page.Incident == incident.ID })) {
+			return true
+		}
+	}
+	return false
+}
+
+// channelsOf returns the active channels of which a device is an emergency sender or has the modem.
+func channelsOf(records *desk.RecordCache, device record.ID) []channel.Config {
+	return slices.DeleteFunc(channel.Active(records.Find(channel.Kind, nil)), func(c channel.Config) bool {
+		return !slices.ContainsFunc(integrationservice.SendersOf(records, c), func(sender *record.State) bool { return sender.ID == device })
+	})
+}

@@ -1,0 +1,230 @@
+package module_test
+
+import (
+	"net/http"
+	"slices"
+	"testing"
+	"time"
+
+	"holdfast/app/apptest"
+	"holdfast/backend/core/waittest"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/continuity/plan"
+	continuityservice "holdfast/backend/itsm/continuity/service"
+	"holdfast/backend/itsm/integration/channel"
+	"holdfast/backend/itsm/people/paging"
+	"holdfast/backend/remote/channels/channelstest"
+	"holdfast/backend/site"
+)
+
+// drillOffice is a site in which Ana's device is the node, and Ben and Cem are the responders of a plan with one step.
+type drillOffice struct {
+	ana, ben, cem           *apptest.App
+	role, plan, step, event string
+}
+
+func newDrillOffice(t *testing.T) *drillOffice {
+	t.Helper()
+	o := &drillOffice{}
+	o.ana, o.ben, o.cem = apptest.NewOffice(t)
+	waittest.True(t, "the people", func() bool { return o.ana.Has(o.ben.Actor().Person) && o.ana.Has(o.cem.Actor().Person) })
+	o.role = o.ana.Create(t, "plan_role", apptest.Fields{
+		"title": "Servers", "held_by": o.ben.Actor().Person, "role_deputy": o.cem.Actor().Person,
+	})
+	o.plan = o.ana.Create(t, "plan", apptest.Fields{
+		"title": "Data centre", "lead_role": o.role, "rto_minutes": 20, "owner": o.ana.Actor().Person,
+	})
+	o.step = createPlanStep(t, o.ana, o.plan, "Restore", 10, nil)
+	return o
+}
+
+// start starts a drill of 30 minutes, and waits until Ben and Cem ignore the node and have reached each other.
+func (o *drillOffice) start(t *testing.T, organiser *apptest.App) {
+	t.Helper()
+	o.ana.Settle(t)
+	organiser.CatchUpWith(t, o.ana)
+	organiser.AwaitLists(t.Context())
+	o.event = apptest.Post[site.RecordView](t, organiser, "/plans/"+o.plan+"/drill", apptest.Fields{"minutes": 30}).ID
+	for _, p := range []*apptest.App{o.ben, o.cem} {
+		waitForOutage(t, p, site.OutageDrill)
+		p.WaitForText(t, "/continuity/now", `"reached":true,"steps":0},"participants"`)
+	}
+}
+
+func (o *drillOffice) path() string { return "/continuity/events/" + o.event }
+
+// putOnCall makes somebody the only person on call.
+func (o *drillOffice) putOnCall(t *testing.T, p *apptest.App) {
+	t.Helper()
+	o.ana.Create(t, "rota", apptest.Fields{
+		"title": "Days", "members": []string{p.Actor().Person.String()}, "first_hand_over": o.ana.Clock.Now().Add(-time.Hour), "zone": "UTC",
+	})
+}
+
+func outageOf(p *apptest.App) string {
+	if outage := p.Services().Sync.Status().Outage; outage != nil {
+		return outage.Cause
+	}
+	return ""
+}
+
+func waitForOutage(t *testing.T, p *apptest.App, cause string) {
+	t.Helper()
+	waittest.Equal(t, "the cause of the outage", cause, func() string { return outageOf(p) })
+}
+
+func raiseUrgentIncident(t *testing.T, p *apptest.App) string {
+	t.Helper()
+	return p.CreateIncident(t, apptest.Fields{"title": "Core switch down", "impact": "1", "urgency": "1"})
+}
+
+func TestADrillIsolatesRespondersEndsByItselfAndIsEvidence(t *testing.T) {
+	o := newDrillOffice(t)
+	dan := o.ana.AddDesktop(t, "Dan")
+	waittest.True(t, "Dan", func() bool { return o.ana.Has(dan.Actor().Person) })
+	away := o.ana.Create(t, "plan_role", apptest.Fields{"title": "Network", "held_by": o.ana.Actor().Person})
+	createPlanStep(t, o.ana, o.plan, "Check", 5, apptest.Fields{"step_role": away})
+	control := o.ana.Create(t, "control", apptest.Fields{"title": "Plans are tested", "indicator": "plans_exercised"})
+	o.start(t, o.ben)
+
+	status := o.ben.Services().Sync.Status()
+	if status.State != "cut_off" {
+		t.Errorf("the state is %s", status.State)
+	}
+	apptest.AssertContains(t, status.Sentence.String(), "Drill")
+	apptest.AssertOmits(t, o.ben.Body(t, "/status"), "node_contact")
+	o.ana.AssertRefused(t, "/plans/"+o.plan+"/drill", apptest.Fields{"minutes": 5}, "Another drill is in progress")
+
+	o.ana.Clock.Advance(12 * time.Minute)
+	apptest.Post[any](t, o.ben, o.path()+"/ticks", apptest.Fields{"step": o.step, "what": "done"})
+	o.cem.WaitForText(t, o.path(), `"what":"done"`)
+	ticket := dan.CreateIncident(t, apptest.Fields{"title": "Printer"})
+	dan.WaitCommitted(t)
+	apptest.AssertOmits(t, o.ana.Body(t, o.path()), `"what":"done"`)
+	if code, _ := o.cem.Fetch(t, "/records/"+ticket); code != http.StatusNotFound {
+		t.Errorf("a participant has received a ticket from outside the drill: %d", code)
+	}
+
+	o.ana.Clock.Advance(18 * time.Minute)
+	for _, p := range []*apptest.App{o.ben, o.cem} {
+		waitForOutage(t, p, "")
+	}
+	waittest.True(t, "both to report back", func() bool {
+		drill := apptest.Get[continuityservice.EventView](t, o.ana, o.path()).Drill
+		return !drill.Ended.IsZero() && drill.Participants[0].State == "returned" && drill.Participants[1].State == "returned"
+	})
+	apptest.AssertOmits(t, o.ana.Body(t, "/controls/"+control), o.event)
+	o.ana.Transition(t, o.event, "validated")
+	o.ana.WaitForText(t, "/controls/"+control, o.event)
+	report := o.ana.PDFText(t, o.path()+"/report", "drill")
+	apptest.AssertContains(t, report, "Drill without sync nodes", "The time was up.", "Ben", "Cem", "Stayed connected", "RTO")
+	apptest.AssertOmits(t, report, "Dan")
+}
+
+func TestARealPageGetsThroughADrill(t *testing.T) {
+	t.Run("from the node to a participant", func(t *testing.T) {
+		o := newDrillOffice(t)
+		o.putOnCall(t, o.ben)
+		o.start(t, o.ana)
+		incident := raiseUrgentIncident(t, o.ana)
+		o.ben.WaitForField(t, incident, "title", "Core switch down")
+		o.ana.WaitForText(t, o.path(), "A real page took precedence.")
+		if outageOf(o.cem) != site.OutageDrill {
+			t.Error("the drill has ended for somebody who was not paged")
+		}
+	})
+	t.Run("from a participant, past an emergency sender", func(t *testing.T) {
+		o := newDrillOffice(t)
+		sms := channelstest.Start(t, channel.TwilioSMS)
+		sender := identity.DeviceRecord(o.cem.Services().Device).String()
+		apptest.Call[any](t, o.ana, http.MethodPut, "/channels/"+sms.Config.ID.String(), sms.SaveRequest(sender))
+		o.ana.Set(t, o.ana.Actor().Person.String(), "emergency_phone", "+447700900123")
+		o.ana.Set(t, o.ben.Actor().Person.String(), "emergency_phone", "+447700900124")
+		o.putOnCall(t, o.ana)
+		o.start(t, o.ana)
+		apptest.AssertContains(t, sms.WaitFor(t, 1)[0].Text, "EXERCISE: Data centre", "Ben, this is an exercise")
+
+		incident := raiseUrgentIncident(t, o.ben)
+		page := sms.WaitFor(t, 2)[1].Text
+		apptest.AssertContains(t, page, "Core switch down")
+		apptest.AssertOmits(t, page, "EXERCISE")
+		waitForOutage(t, o.cem, "")
+		log := waittest.Len(t, "the log", 1, func() []paging.Entry { return paging.Log(o.ana.Record(t, incident)) })
+		if log[0].Device != o.ana.Services().Device {
+			t.Error("the emergency sender took over from a working leader")
+		}
+	})
+}
+
+func TestARealEmergencyEndsADrill(t *testing.T) {
+	for name, declare := range map[string]func(*testing.T, *drillOffice){
+		"a participant activates the plan": func(t *testing.T, o *drillOffice) {
+			apptest.Post[any](t, o.ben, "/plans/"+o.plan+"/start", apptest.Fields{"occasion": "real"})
+		},
+		"a major incident at the node": func(t *testing.T, o *drillOffice) {
+			apptest.Post[any](t, o.ana, "/tickets/"+o.ana.CreateIncident(t, apptest.Fields{"title": "No VPN"})+"/major", nil)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			o := newDrillOffice(t)
+			o.start(t, o.ana)
+			declare(t, o)
+			waitForOutage(t, o.ben, "")
+			waitForOutage(t, o.cem, "")
+			o.ana.WaitForText(t, o.path(), `"reason":"A real emergency or major incident took precedence."`)
+		})
+	}
+}
+
+func TestADrillSurvivesARestartAndCanBeLeftOrEnded(t *testing.T) {
+	o := newDrillOffice(t)
+	o.start(t, o.ana)
+	o.ben.Stop(t)
+	o.ben = o.ana.OpenFolder(t, o.ben.Folder)
+	if outageOf(o.ben) != site.OutageDrill {
+		t.Error("the restart has ended the drill")
+	}
+	o.cem.AssertRefused(t, o.path()+"/drill/end", nil, "Only the person who started the drill")
+	apptest.Post[any](t, o.cem, o.path()+"/drill/leave", nil)
+	o.ana.WaitForText(t, o.path(), "The participant left the drill.")
+	if outageOf(o.ben) != site.OutageDrill {
+		t.Error("Cem has ended the drill for Ben")
+	}
+	apptest.Post[any](t, o.ana, o.path()+"/drill/end", nil)
+	waitForOutage(t, o.ben, "")
+	o.ben.WaitForText(t, o.path(), `"reason":"The organiser ended the drill."`)
+}
+
+func TestOnlySomebodyWhoMayExerciseAPlanStartsADrill(t *testing.T) {
+	p := apptest.New(t, apptest.Joinable(), apptest.Frozen())
+	me := p.Actor().Person
+	role := p.Create(t, "plan_role", apptest.Fields{"title": "Servers", "held_by": me})
+	recoveryPlan := p.Create(t, "plan", apptest.Fields{"title": "VPN", "lead_role": role})
+	createPlanStep(t, p, recoveryPlan, "Restore", 10, nil)
+	auditor := p.Create(t, "person", apptest.Fields{"title": "Eva", "roles": []string{"auditor"}})
+	p.Settle(t)
+	path, body := "/plans/"+recoveryPlan+"/drill", apptest.Fields{"minutes": 30}
+	if code := p.As(auditor).Request(t, http.MethodPost, path, body).Code; code != http.StatusForbidden {
+		t.Errorf("an auditor's drill is answered with %d", code)
+	}
+
+	start := plan.DrillEntry{What: plan.DrillStarted, Minutes: 30, Responders: []record.ID{me}}
+	event := p.Record(t, startExercise(t, p, recoveryPlan))
+	added := []record.Mutation{start.Mutation(event.ID, record.ID{1})}
+	fresh := []record.Mutation{{Op: record.OpCreate, Record: record.ID{2}, Kind: plan.KindEvent}, start.Mutation(record.ID{2}, record.ID{3})}
+	for name, draft := range map[string]record.Draft{
+		"an edit of an exercise": {Author: me, Mutations: added},
+		"a rule":                 {OnBehalfOf: me, Mutations: slices.Clone(fresh)},
+	} {
+		if p.Desk().CheckProtectedFacts(p.Desk().Records().Reader(), draft) == nil {
+			t.Errorf("%s starts a drill", name)
+		}
+	}
+
+	p.Transition(t, event.ID.String(), "cancelled")
+	p.AddOutdatedNode(t)
+	if apptest.Get[continuityservice.DrillProposal](t, p, path).Obstacle.IsZero() {
+		t.Error("a drill is offered although a node could not recall the laptops")
+	}
+}
