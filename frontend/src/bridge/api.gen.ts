@@ -1628,6 +1628,40 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/continuity/events/{id}/drill/end": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** End a drill early for everybody */
+        post: operations["end-drill"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/continuity/events/{id}/drill/leave": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Make this laptop leave a drill */
+        post: operations["leave-drill"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/continuity/events/{id}/report": {
         parameters: {
             query?: never;
@@ -4336,6 +4370,24 @@ export interface paths {
         get: operations["plan-course"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/plans/{id}/drill": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get who would take part in a drill, and whether it can start */
+        get: operations["propose-drill"];
+        put?: never;
+        /** Start an exercise in which the responders' laptops ignore the nodes */
+        post: operations["start-drill"];
         delete?: never;
         options?: never;
         head?: never;
@@ -9887,6 +9939,59 @@ export interface components {
                 [key: string]: string;
             };
         };
+        DrillParticipant: {
+            /**
+             * Format: date-time
+             * @description since when it has ignored the nodes
+             */
+            from?: string;
+            /** @description empty if none has joined */
+            laptop: string;
+            person: string;
+            /** @description it has synced directly with another laptop in the drill */
+            reached: boolean;
+            /** @enum {string} */
+            state: "absent" | "connected" | "offline" | "returned";
+            status: string;
+            /**
+             * Format: int64
+             * @description how many steps the person has completed
+             */
+            steps: number;
+            /** Format: date-time */
+            until?: string;
+        };
+        DrillProposal: {
+            /**
+             * Format: int64
+             * @description the suggested duration
+             */
+            minutes: number;
+            /** @description why it cannot start now */
+            obstacle?: string;
+            responders: components["schemas"]["Ref"][];
+        };
+        DrillView: {
+            /** Format: date-time */
+            ended?: string;
+            event: components["schemas"]["RecordSummary"];
+            /** @description this device's part */
+            here?: components["schemas"]["DrillParticipant"];
+            /** @description it is running, and you are its organiser */
+            mayEnd: boolean;
+            organiser?: components["schemas"]["Ref"];
+            /** @description each responder, once for each laptop that has joined */
+            participants: components["schemas"]["DrillParticipant"][];
+            /** @description why it has ended */
+            reason?: string;
+            /** Format: date-time */
+            start: string;
+            /**
+             * Format: date-time
+             * @description the planned end
+             */
+            until: string;
+        };
         DueDateShift: {
             /** Format: date-time */
             after: string | null;
@@ -9971,6 +10076,8 @@ export interface components {
         Emergencies: {
             /** @description you hold a role, and have to confirm your number */
             confirm?: components["schemas"]["EmergencyContact"];
+            /** @description the running drill, if you or this device have a part in it */
+            drill?: components["schemas"]["DrillView"];
             events: components["schemas"]["RunningEvent"][];
             /** @description exercises of your plans that are due within 30 days */
             exercises: components["schemas"]["DueExercise"][];
@@ -10046,6 +10153,7 @@ export interface components {
              * @description minutes from the last restorable copy to the start
              */
             dataLost?: number;
+            drill?: components["schemas"]["DrillView"];
             /** Format: date-time */
             ended?: string;
             /** @description role holders who have no step to work on */
@@ -12163,7 +12271,7 @@ export interface components {
         };
         Outage: {
             /** @enum {string} */
-            cause: "no_node" | "no_leader" | "stalled" | "paused";
+            cause: "no_node" | "no_leader" | "stalled" | "paused" | "drill";
             sentence: string;
             /**
              * Format: date-time
@@ -15649,6 +15757,13 @@ export interface components {
             /** @description scan from this device instead of the range's node */
             here?: boolean;
         };
+        StartDrillInputBody: {
+            /**
+             * Format: int64
+             * @description how long the responders' laptops ignore the sync nodes
+             */
+            minutes: number;
+        };
         StartEventInputBody: {
             /**
              * Format: uuid
@@ -16914,6 +17029,9 @@ export type DraftInputBody = components['schemas']['DraftInputBody'];
 export type DraftRequest = components['schemas']['DraftRequest'];
 export type DraftStatus = components['schemas']['DraftStatus'];
 export type Drafts = components['schemas']['Drafts'];
+export type DrillParticipant = components['schemas']['DrillParticipant'];
+export type DrillProposal = components['schemas']['DrillProposal'];
+export type DrillView = components['schemas']['DrillView'];
 export type DueDateShift = components['schemas']['DueDateShift'];
 export type DueExercise = components['schemas']['DueExercise'];
 export type DueList = components['schemas']['DueList'];
@@ -17431,6 +17549,7 @@ export type SourceToken = components['schemas']['SourceToken'];
 export type SpaceStatus = components['schemas']['SpaceStatus'];
 export type SplitRequest = components['schemas']['SplitRequest'];
 export type StartDiscoveryScan = components['schemas']['StartDiscoveryScan'];
+export type StartDrillInputBody = components['schemas']['StartDrillInputBody'];
 export type StartEventInputBody = components['schemas']['StartEventInputBody'];
 export type StarterUpdates = components['schemas']['StarterUpdates'];
 export type StateDetail = components['schemas']['StateDetail'];
@@ -20933,6 +21052,68 @@ export interface operations {
         };
     };
     "get-event": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EventView"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "end-drill": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EventView"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "leave-drill": {
         parameters: {
             query?: never;
             header?: never;
@@ -26451,6 +26632,72 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["PlanView"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "propose-drill": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DrillProposal"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "start-drill": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["StartDrillInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecordView"];
                 };
             };
             /** @description An error, with a code and a message for users */

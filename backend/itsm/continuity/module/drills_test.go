@@ -1,12 +1,15 @@
 package module_test
 
 import (
+	"log/slog"
 	"net/http"
 	"slices"
 	"testing"
 	"time"
 
 	"holdfast/app/apptest"
+	"holdfast/app/program"
+	"holdfast/backend/core/porttest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -196,17 +199,47 @@ func TestADrillSurvivesARestartAndCanBeLeftOrEnded(t *testing.T) {
 	o.ben.WaitForText(t, o.path(), `"reason":"The organiser ended the drill."`)
 }
 
+func TestTheNodesClockEndsADrill(t *testing.T) {
+	o := newDrillOffice(t)
+	o.start(t, o.ana)
+	restart := func(p *apptest.App, offset time.Duration) *apptest.App {
+		p.Stop(t)
+		back, err := program.Open(t.Context(), program.Config{
+			Data: p.Folder, Version: "test", Listen: porttest.Reserve(t), Log: slog.New(slog.DiscardHandler),
+			Wall: func() time.Time { return o.ana.Clock.Now().Add(offset) }, PollInterval: 100 * time.Millisecond,
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		app := apptest.Wrap(back)
+		t.Cleanup(func() { app.Stop(t) })
+		return app
+	}
+	ahead, behind := restart(o.ben, 45*time.Minute), restart(o.cem, -20*time.Minute)
+	for _, p := range []*apptest.App{ahead, behind} {
+		if err := p.Services().Scheduler.RunJob(t.Context(), "drill"); err != nil {
+			t.Fatal(err)
+		}
+		if outageOf(p) != site.OutageDrill {
+			t.Error("a wrong clock has ended the drill early")
+		}
+	}
+	o.ana.Clock.Advance(30 * time.Minute)
+	waitForOutage(t, ahead, "")
+	waitForOutage(t, behind, "")
+}
+
 func TestOnlySomebodyWhoMayExerciseAPlanStartsADrill(t *testing.T) {
 	p := apptest.New(t, apptest.Joinable(), apptest.Frozen())
 	me := p.Actor().Person
 	role := p.Create(t, "plan_role", apptest.Fields{"title": "Servers", "held_by": me})
 	recoveryPlan := p.Create(t, "plan", apptest.Fields{"title": "VPN", "lead_role": role})
 	createPlanStep(t, p, recoveryPlan, "Restore", 10, nil)
-	auditor := p.Create(t, "person", apptest.Fields{"title": "Eva", "roles": []string{"auditor"}})
+	withoutRole := p.Create(t, "person", apptest.Fields{"title": "Eva"})
 	p.Settle(t)
 	path, body := "/plans/"+recoveryPlan+"/drill", apptest.Fields{"minutes": 30}
-	if code := p.As(auditor).Request(t, http.MethodPost, path, body).Code; code != http.StatusForbidden {
-		t.Errorf("an auditor's drill is answered with %d", code)
+	if code := p.As(withoutRole).Request(t, http.MethodPost, path, body).Code; code != http.StatusForbidden {
+		t.Errorf("a drill by somebody without a role is answered with %d", code)
 	}
 
 	start := plan.DrillEntry{What: plan.DrillStarted, Minutes: 30, Responders: []record.ID{me}}
