@@ -129,7 +129,7 @@ func (s *Syncer) buildDrillCard(to enrol.Identity) *drillCard {
 // theirs is nil for a peer of an earlier release.
 func (s *Syncer) settleDrill(framed *frameConn, to enrol.Identity, mine, theirs *drillCard) error {
 	if theirs == nil && mine.Asks && to.Role == enrol.Node {
-		s.recordDrillAnswer(mine.ID, drillAnswer{Recall: RecallUnsupported})
+		s.recordDrillAnswer(mine.ID, to.Device, drillAnswer{Recall: RecallUnsupported})
 	}
 	if theirs == nil || mine.ID == theirs.ID {
 		return nil
@@ -154,7 +154,7 @@ func (s *Syncer) settleDrill(framed *frameConn, to enrol.Identity, mine, theirs 
 			return err
 		}
 		received.HasLeader = received.HasLeader && to.Role == enrol.Node
-		s.recordDrillAnswer(mine.ID, received)
+		s.recordDrillAnswer(mine.ID, to.Device, received)
 	}
 	if theirs.Asks && given.Recall == "" || mine.Asks && received.Recall == "" {
 		return errKeptApart
@@ -175,11 +175,14 @@ func (s *Syncer) answerDrill(drill record.ID, device record.DeviceID) drillAnswe
 }
 
 // recordDrillAnswer notes that the nodes work, and ends this device's part in the drill if it is recalled.
-func (s *Syncer) recordDrillAnswer(drill record.ID, answer drillAnswer) {
+func (s *Syncer) recordDrillAnswer(drill record.ID, from record.DeviceID, answer drillAnswer) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if drill != s.drill.ID || !s.drill.isOn() {
 		return
+	}
+	if p := s.peers[from]; p != nil {
+		p.lastError = nil
 	}
 	if answer.HasLeader {
 		s.drill.answeredAt = time.Now()

@@ -93,8 +93,9 @@ func (s *Service) suggestBackupFile() string {
 // others only when it loses that one, so the others' health is marked as unknown. If it reaches no node, all are shown as unhealthy.
 func (s *Service) nodesSeenFromOutside() (site.Members, error) {
 	view := site.Members{Members: []site.Member{}, ObservedOnly: true}
-	connected, reached := map[string]bool{}, false
-	for _, peer := range s.Status().Peers {
+	status := s.Status()
+	connected, reached := map[string]bool{}, status.Outage != nil && status.Outage.Cause == site.OutageDrill // a node still answers
+	for _, peer := range status.Peers {
 		connected[peer.Device] = peer.Connected
 		reached = reached || peer.Connected && peer.Role == string(enrol.Node)
 	}

@@ -76,6 +76,6 @@ func (r *Runner) hasUnsyncedPage(records *desk.RecordCache) bool {
 // channelsOf returns the active channels of which a device is an emergency sender or has the modem.
 func channelsOf(records *desk.RecordCache, device record.ID) []channel.Config {
 	return slices.DeleteFunc(channel.Active(records.Find(channel.Kind, nil)), func(c channel.Config) bool {
-		return !slices.ContainsFunc(integrationservice.SendersOf(records, c), func(sender *record.State) bool { return sender.ID == device })
+		return !slices.ContainsFunc(integrationservice.SendersOf(records, c), func(s *record.State) bool { return s.ID == device })
 	})
 }

@@ -3,7 +3,6 @@ package module_test
 import (
 	"log/slog"
 	"net/http"
-	"slices"
 	"testing"
 	"time"
 
@@ -97,6 +96,9 @@ func TestADrillIsolatesRespondersEndsByItselfAndIsEvidence(t *testing.T) {
 	}
 	apptest.AssertContains(t, status.Sentence.String(), "Drill")
 	apptest.AssertOmits(t, o.ben.Body(t, "/status"), "node_contact")
+	if nodes, err := o.ben.Services().Sync.Members(t.Context()); err != nil || !nodes.Members[0].Unknown {
+		t.Errorf("the node is shown as failed: %+v, error %v", nodes, err)
+	}
 	o.ana.AssertRefused(t, "/plans/"+o.plan+"/drill", apptest.Fields{"minutes": 5}, "Another drill is in progress")
 
 	o.ana.Clock.Advance(12 * time.Minute)
@@ -245,10 +247,11 @@ func TestOnlySomebodyWhoMayExerciseAPlanStartsADrill(t *testing.T) {
 	start := plan.DrillEntry{What: plan.DrillStarted, Minutes: 30, Responders: []record.ID{me}}
 	event := p.Record(t, startExercise(t, p, recoveryPlan))
 	added := []record.Mutation{start.Mutation(event.ID, record.ID{1})}
-	fresh := []record.Mutation{{Op: record.OpCreate, Record: record.ID{2}, Kind: plan.KindEvent}, start.Mutation(record.ID{2}, record.ID{3})}
+	id := record.ID{2}
+	fresh := []record.Mutation{{Op: record.OpCreate, Record: id, Kind: plan.KindEvent}, start.Mutation(id, record.ID{3})}
 	for name, draft := range map[string]record.Draft{
 		"an edit of an exercise": {Author: me, Mutations: added},
-		"a rule":                 {OnBehalfOf: me, Mutations: slices.Clone(fresh)},
+		"a rule":                 {OnBehalfOf: me, Mutations: fresh},
 	} {
 		if p.Desk().CheckProtectedFacts(p.Desk().Records().Reader(), draft) == nil {
 			t.Errorf("%s starts a drill", name)

@@ -182,7 +182,7 @@ func (e *Event) PrepareEntry(entry *TimelineEntry, now time.Time) i18n.Text {
 
 // IsParticipantMutation reports whether a mutation only appends to an event's timeline, drill log or attachments, as participants may.
 func IsParticipantMutation(kind string, m *record.Mutation) bool {
-	return kind == KindEvent && m.Op == record.OpAppend && (m.Field == FieldTimeline || m.Field == FieldDrill || m.Field == attachment.Field)
+	return kind == KindEvent && m.Op == record.OpAppend && slices.Contains([]string{FieldTimeline, FieldDrill, attachment.Field}, m.Field)
 }
 
 // RTO returns a plan's recovery time objective in minutes: its own, or else the longest of its services. It is 0 if there is none.

@@ -129,8 +129,8 @@ func LeaveDrill(ctx context.Context, r *site.ReadContext, event *record.State) (
 // addDrillEntry saves an entry if it is due, so that repeating a request changes nothing, and returns the event.
 func addDrillEntry(ctx context.Context, r *site.ReadContext, event *record.State, isDue bool, entry plan.DrillEntry) (EventView, error) {
 	if isDue {
-		intent := desk.Intent{Record: event.ID, Action: plan.DrillAction, Mutations: []record.Mutation{entry.Mutation(event.ID, record.ID{})}}
-		if _, err := r.Desk.Edit(ctx, r.Actor, intent); err != nil {
+		mutations := []record.Mutation{entry.Mutation(event.ID, record.ID{})}
+		if _, err := r.Desk.Edit(ctx, r.Actor, desk.Intent{Record: event.ID, Action: plan.DrillAction, Mutations: mutations}); err != nil {
 			return EventView{}, err
 		}
 		*r = *r.Services.NewReadContext()

@@ -153,10 +153,11 @@ func printDrill(p *pdf.Document, drill *DrillView, localizer site.Localizer) {
 		return
 	}
 	p.Heading(localizer.Text(i18n.T("drill.heading", "Drill without sync nodes")))
+	planned := plan.Minutes(drill.Until.Sub(drill.Start))
 	p.Fields([]pdf.Field{
 		{Name: localizer.Text(i18n.T("drill.organiser", "Organiser")), Value: drill.Organiser.TitleOrEmpty()},
 		{Name: localizer.Text(i18n.T("continuity.start", "Start")), Value: localizer.DateTime(drill.Start)},
-		{Name: localizer.Text(i18n.T("continuity.planned", "Planned")), Value: localizer.Minutes(plan.Minutes(drill.Until.Sub(drill.Start)))},
+		{Name: localizer.Text(i18n.T("continuity.planned", "Planned")), Value: localizer.Minutes(planned)},
 		{
 			Name:  localizer.Text(i18n.T("continuity.end", "End")),
 			Value: site.JoinNonEmpty(" · ", localizer.TimeOfDay(&drill.Ended, drill.Start), localizer.Text(drill.Reason)),
@@ -169,7 +170,10 @@ func printDrill(p *pdf.Document, drill *DrillView, localizer site.Localizer) {
 	for _, part := range drill.Participants {
 		period, reached := "–", "–"
 		if !part.From.IsZero() {
-			period = localizer.TimeOfDay(&part.From, drill.Start) + " – " + localizer.TimeOfDay(&part.Until, drill.Start)
+			period = localizer.TimeOfDay(&part.From, drill.Start) + " –"
+			if !part.Until.IsZero() {
+				period += " " + localizer.TimeOfDay(&part.Until, drill.Start)
+			}
 			reached = localizer.Text(map[bool]i18n.Text{true: i18n.T("drill.yes", "Yes"), false: i18n.T("drill.no", "No")}[part.Reached])
 		}
 		table.Rows = append(table.Rows, []string{
