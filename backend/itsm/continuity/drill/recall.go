@@ -28,7 +28,7 @@ func (r *Runner) Recall(id record.ID, device record.DeviceID, isCutOff bool) str
 	if drill != nil && laptop != nil { // a device that is behind knows neither
 		reason = r.reasonToEnd(records, drill, r.IsNode)
 		if reason == "" && (r.isPaged(records, laptop) || isCutOff && r.hasUnsyncedPage(records)) {
-			reason = plan.ReasonPage
+			reason = plan.EndedByPage
 		}
 		if owner := records.Get(laptop.Ref(identity.FieldPerson)); owner != nil && !identity.IsActive(owner) {
 			reason = reasonRecalled
@@ -46,9 +46,9 @@ func (r *Runner) reasonToEnd(records *desk.RecordCache, drill *plan.Drill, trust
 	case !drill.Ended.IsZero():
 		return drill.Reason
 	case continuityservice.HasRealEmergency(records, drill.Event):
-		return plan.ReasonEmergency
+		return plan.EndedByEmergency
 	case trustsClock && (!now.Before(drill.Until) || now.Before(drill.Start.Add(-clockErrorMax))):
-		return plan.ReasonTime
+		return plan.EndedByTime
 	}
 	return ""
 }

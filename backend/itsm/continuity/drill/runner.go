@@ -148,7 +148,7 @@ func (r *Runner) continueOrLeave(ctx context.Context, records *desk.RecordCache)
 	laptop, contact := drill.Laptop(device.ID), r.Contact()
 	r.reason = cmp.Or(r.reason, r.reasonToEnd(records, drill, contact.IsCutOff))
 	if r.reason == "" && (r.isPaged(records, device) || r.hasUnsyncedPage(records)) {
-		r.reason = plan.ReasonPage
+		r.reason = plan.EndedByPage
 	}
 	if r.reason == "" && records.Err() != nil {
 		r.reason = reasonRecalled

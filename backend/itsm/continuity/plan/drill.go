@@ -31,12 +31,12 @@ const (
 
 // Why a drill has ended, or a laptop has left it.
 const (
-	ReasonTime      = "time"
-	ReasonOrganiser = "organiser"
-	ReasonFinished  = "finished" // the exercise has ended
-	ReasonEmergency = "emergency"
-	ReasonPage      = "page"
-	ReasonChoice    = "choice"
+	EndedByTime      = "time"
+	EndedByOrganiser = "organiser"
+	EndedByExercise  = "finished" // the exercise has ended
+	EndedByEmergency = "emergency"
+	EndedByPage      = "page"
+	EndedByChoice    = "choice"
 )
 
 // DrillEntry is one item of FieldDrill.
@@ -115,9 +115,9 @@ func DrillOf(records Records, event *record.State) *Drill {
 		d.apply(DecodeDrillEntry(item.Value), item.Author, item.When().Time())
 	}
 	if ended := EndOf(RecordsOf(records, event)); !ended.IsZero() {
-		d.end(ReasonFinished, ended)
+		d.end(EndedByExercise, ended)
 	} else if event.Archived || !isNotCancelled(event) {
-		d.end(ReasonFinished, event.Changed.At.Time())
+		d.end(EndedByExercise, event.Changed.At.Time())
 	}
 	return d
 }
@@ -142,7 +142,7 @@ func (d *Drill) apply(entry DrillEntry, author record.ID, at time.Time) {
 // end notes an end of the drill. The earliest counts, and none is later than its planned end.
 func (d *Drill) end(reason string, at time.Time) {
 	if at.After(d.Until) {
-		reason, at = ReasonTime, d.Until
+		reason, at = EndedByTime, d.Until
 	}
 	if d.Ended.IsZero() || at.Before(d.Ended) {
 		d.Ended, d.Reason = at, reason

@@ -116,14 +116,14 @@ func StartDrill(ctx context.Context, r *site.ReadContext, recoveryPlan *record.S
 func EndDrill(ctx context.Context, r *site.ReadContext, event *record.State) (EventView, error) {
 	drill := plan.DrillOf(r.Cache, event)
 	isDue := drill != nil && drill.Ended.IsZero()
-	return addDrillEntry(ctx, r, event, isDue, plan.DrillEntry{What: plan.DrillEnded, Reason: plan.ReasonOrganiser})
+	return addDrillEntry(ctx, r, event, isDue, plan.DrillEntry{What: plan.DrillEnded, Reason: plan.EndedByOrganiser})
 }
 
 // LeaveDrill makes this laptop sync with the nodes again.
 func LeaveDrill(ctx context.Context, r *site.ReadContext, event *record.State) (EventView, error) {
 	drill, device := plan.DrillOf(r.Cache, event), identity.DeviceRecord(r.Device)
 	isDue := drill != nil && drill.Laptop(device).IsOffline()
-	return addDrillEntry(ctx, r, event, isDue, plan.DrillEntry{What: plan.DrillLeft, Reason: plan.ReasonChoice, Device: device})
+	return addDrillEntry(ctx, r, event, isDue, plan.DrillEntry{What: plan.DrillLeft, Reason: plan.EndedByChoice, Device: device})
 }
 
 // addDrillEntry saves an entry if it is due, so that repeating a request changes nothing, and returns the event.

@@ -42,17 +42,17 @@ type DrillParticipant struct {
 // drillReason says why a drill has ended, or a laptop has left it.
 func drillReason(reason string) i18n.Text {
 	switch reason {
-	case plan.ReasonTime:
+	case plan.EndedByTime:
 		return i18n.T("drill.reasonTime", "The time was up.")
-	case plan.ReasonOrganiser:
+	case plan.EndedByOrganiser:
 		return i18n.T("drill.reasonOrganiser", "The organiser ended the drill.")
-	case plan.ReasonFinished:
+	case plan.EndedByExercise:
 		return i18n.T("drill.reasonFinished", "The exercise ended.")
-	case plan.ReasonEmergency:
+	case plan.EndedByEmergency:
 		return i18n.T("drill.reasonEmergency", "A real emergency or major incident took precedence.")
-	case plan.ReasonPage:
+	case plan.EndedByPage:
 		return i18n.T("drill.reasonPage", "A real page took precedence.")
-	case plan.ReasonChoice:
+	case plan.EndedByChoice:
 		return i18n.T("drill.reasonChoice", "The participant left the drill.")
 	}
 	return i18n.T("drill.reasonRecalled", "A sync node recalled the laptop.")
