@@ -2,6 +2,7 @@ package syncer
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"maps"
@@ -31,6 +32,7 @@ type peerSession struct {
 	changes    chan struct{}
 	ephemeral  mailbox
 	conn       *frameConn
+	drill      *drillCard // the peer's
 	quiet      *quietTimer
 	cancel     context.CancelFunc
 	done       chan struct{} // closed when nothing is sent or received any more
@@ -76,6 +78,7 @@ func (s *Syncer) runSession(ctx context.Context, conn *transport.Conn, address s
 		outgoing: address != "",
 		changes:  make(chan struct{}, 1),
 		conn:     framed,
+		drill:    theirs.Drill,
 		quiet:    quiet,
 		cancel:   cancel,
 		done:     make(chan struct{}),
@@ -182,7 +185,7 @@ func (s *Syncer) lacksNewSpaces(t *peerSession) bool {
 func (s *Syncer) registerSession(t *peerSession, remote transport.Peer) (replaced *peerSession, isRegistered bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.paused || !s.isSessionAllowed(t) { // notifySessions ends only registered sessions
+	if s.paused || s.isAvoided(t) || !s.isSessionAllowed(t) { // notifySessions ends only registered sessions
 		return nil, false
 	}
 	if replaced = s.sessions[t.peer.Device]; replaced != nil {
@@ -300,7 +303,7 @@ func (s *Syncer) exchangeCards(
 	if err != nil {
 		return peerCard{}, err
 	}
-	mine.Inactive, mine.Restricted = inactive, offer
+	mine.Inactive, mine.Restricted, mine.Drill = inactive, offer, s.buildDrillCard(to)
 	first := s.abbreviateCard(to.Device, mine)
 	if err := framed.writeCard(first); err != nil {
 		return peerCard{}, err
@@ -323,7 +326,7 @@ func (s *Syncer) exchangeCards(
 		others = second.Others
 	}
 	theirs.Spaces = s.applyCards(to, &theirs, others)
-	return theirs, framed.conn.SetDeadline(time.Time{})
+	return theirs, cmp.Or(s.settleDrill(framed, to, mine.Drill, theirs.Drill), framed.conn.SetDeadline(time.Time{}))
 }
 
 // frameConn adapts a connection to drive.FrameConn.

@@ -57,6 +57,7 @@ export function chipAppearance(
   if (isNumberingStopped(status))
     return { tone: 'risk', icon: IconAlertTriangle, label: t.frame.chip.numberingStopped };
   if (isInitialSync(status)) return { tone: 'quiet', icon: IconRefresh, label: initialSyncLabel(t, status.arriving) };
+  if (status.outage?.cause === 'drill') return { tone: 'risk', icon: IconPlugConnectedX, label: t.drill.chip };
   if (status.decisions > 0) {
     const conflicts = t.frame.chip.decisions({ count: status.decisions });
     const state = status.state === 'up_to_date' || status.state === 'waiting' ? [] : [t.frame.chip[status.state]];
