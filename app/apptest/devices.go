@@ -2,6 +2,7 @@ package apptest
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -30,19 +31,31 @@ func NewOffice(t testing.TB) (ana, ben, cem *App) {
 // NewNodePair returns the two sync nodes of a new site once both are Raft voters. Neither belongs to a person.
 func NewNodePair(t testing.TB) (first, second *App) {
 	t.Helper()
+	nodes := NewNodes(t, 2)
+	return nodes[0], nodes[1]
+}
+
+// NewNodes is like [NewNodePair] for any number of nodes. The first one is the leader.
+func NewNodes(t testing.TB, count int) []*App {
+	t.Helper()
 	Parallel(t)
-	first = open(t, t.TempDir(), program.Node, options{}.newClock())
+	first := open(t, t.TempDir(), program.Node, options{}.newClock())
 	first.createSite(t, site.SiteOptions{Name: "Lyon office", Code: "LYO"})
-	second = open(t, t.TempDir(), program.Node, first.Clock)
-	if _, err := second.Join(t.Context(), api.JoinOptions{Invite: first.invite(t, "node")}); err != nil {
-		t.Fatal(err)
+	nodes := []*App{first}
+	for len(nodes) < count {
+		next := open(t, t.TempDir(), program.Node, first.Clock)
+		if _, err := next.Join(t.Context(), api.JoinOptions{Invite: first.invite(t, "node")}); err != nil {
+			t.Fatal(err)
+		}
+		nodes = append(nodes, next)
 	}
-	waittest.For(t, "both nodes to be voters", func() (string, bool) {
+	waittest.For(t, "all nodes to be voters", func() (string, bool) {
 		cluster, err := first.Services().Sync.Members(t.Context())
 		members := cluster.Members
-		return fmt.Sprintf("%+v, error %v", members, err), err == nil && len(members) == 2 && members[0].Voter && members[1].Voter
+		return fmt.Sprintf("%+v, error %v", members, err),
+			err == nil && len(members) == count && !slices.ContainsFunc(members, func(m site.Member) bool { return !m.Voter })
 	})
-	return first, second
+	return nodes
 }
 
 // AddDesktop enrols a new desktop for a technician with the given name. The site must have been created with [Joinable].

@@ -15,6 +15,7 @@ import (
 	governancemodule "holdfast/backend/itsm/governance/module"
 	integrationmodule "holdfast/backend/itsm/integration/module"
 	knowledgemodule "holdfast/backend/itsm/knowledge/module"
+	maintenancemodule "holdfast/backend/itsm/maintenance/module"
 	migrationmodule "holdfast/backend/itsm/migration/module"
 	monitoringmodule "holdfast/backend/itsm/monitoring/module"
 	peoplemodule "holdfast/backend/itsm/people/module"
@@ -40,6 +41,7 @@ var areas = sync.OnceValue(func() []area.Module {
 		problemmodule.Module(),
 		changemodule.Module(),
 		assetmodule.Module(),
+		maintenancemodule.Module(),
 		contractmodule.Module(),
 		continuitymodule.Module(),
 		monitoringmodule.Module(),

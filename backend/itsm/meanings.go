@@ -27,10 +27,10 @@ var meanings = []struct {
 	// These say what happened, or who a record is about.
 	{record.Statement, `*.caller *.links asset.lent_by asset.seen_in asset.supplier receipt.* visit.from_stock alert.alert_origin
 		alert.silenced_by *.of_incident problem.duplicate_of release.fixes measurement.* budget.* expense.*
-		risk.chosen_alternative`},
+		risk.chosen_alternative inspection.inspected_asset`},
 	// A part stays with its whole.
 	{record.Statement, `task.task_for task.task_after visit.visit_for *.of_plan *.of_rota *.of_risk
-		privacy_task.privacy_request`},
+		privacy_task.privacy_request *.maintenance_plan`},
 }
 
 // setMeanings gives every reference of the kinds its meaning.

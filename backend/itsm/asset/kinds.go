@@ -45,6 +45,7 @@ const (
 	FieldSeenIn           = "seen_in"     // the stock-takes that found it
 	FieldReportedAt       = "reported_at" // when the asset sent an inventory although it was retired
 	FieldPatchedOn        = "patched_on"
+	FieldMeter            = "meter_reading"      // such as pages or operating hours; see MeterOf
 	FieldInventoriedOn    = "inventoried_on"     // the day on which any source last saw the asset
 	FieldReports          = "inventory_reports"  // the Description of each source's Report
 	FieldReadings         = "inventory_readings" // the Readings of each source's Report
@@ -108,6 +109,7 @@ func Kinds() []record.Kind {
 			},
 			{Name: FieldReportedAt, Label: "Last seen", Rule: register, Type: record.TypeInstant},
 			{Name: FieldPatchedOn, Label: "Last patched", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true},
+			{Name: FieldMeter, Label: "Meter reading", Rule: register, Type: record.TypeInteger},
 			{Name: FieldInventoriedOn, Label: "Last inventory", Rule: register, Type: record.TypeInstant, Day: true, Routine: true},
 			{Name: FieldReports, Label: "Inventory reports", Rule: record.RuleSet, Type: record.TypeText, Hidden: true},
 			{Name: FieldReadings, Label: "Inventory readings", Rule: record.RuleSet, Type: record.TypeText, Hidden: true},

@@ -10,6 +10,7 @@ import { exchange } from '@/features/exchange/feature';
 import { impact } from '@/features/impact/feature';
 import { jobs } from '@/features/jobs/feature';
 import { knowledge } from '@/features/knowledge/feature';
+import { maintenance } from '@/features/maintenance/feature';
 import { major } from '@/features/major/feature';
 import { meeting } from '@/features/meeting/feature';
 import { connection } from '@/features/connection/feature';
@@ -52,6 +53,7 @@ export const features: readonly Feature[] = [
   release,
   asset,
   stock,
+  maintenance,
   contract,
   discovery,
   impact,

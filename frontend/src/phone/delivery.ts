@@ -51,7 +51,7 @@ const removed = '[removed]';
 
 /** Returns an action's text and input without what was typed. The input keeps its shape, so that the action can still be repeated. */
 function erasedContent({ input }: StoredAction): Pick<StoredAction, 'text' | 'input'> {
-  const blanks: Record<string, unknown> = { text: '', with: {}, value: removed, saw: {} };
+  const blanks: Record<string, unknown> = { text: '', with: {}, answers: {}, value: removed, saw: {} };
   const entries = Object.entries(input as Record<string, unknown>).map(([key, value]) => [key, blanks[key] ?? value]);
   return { text: removed, input: Object.fromEntries(entries) };
 }

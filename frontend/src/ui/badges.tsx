@@ -73,6 +73,12 @@ const unstartedStyles: Record<string, [Tone, Icon]> = {
   awaiting_approval: ['busy', IconRubberStamp],
 };
 
+/** Styles for the closed states that state the outcome of a check. */
+const outcomeStyles: Record<string, [Tone, Icon]> = {
+  passed: ['good', IconCircleCheck],
+  failed: ['bad', IconCircleX],
+};
+
 /** Styles for states that describe whether something is in use, approved or rejected, as opposed to the progress of work. */
 const usageStyles: Record<string, [Tone, Icon]> = {
   pipeline: ['idle', IconPencil],
@@ -100,7 +106,7 @@ export function StatusBadge({
   phase: string;
   filled?: boolean;
 }) {
-  const ownStyle = usageStyles[status] ?? (phase === 'open' ? unstartedStyles[status] : undefined);
+  const ownStyle = usageStyles[status] ?? { open: unstartedStyles, closed: outcomeStyles }[phase]?.[status];
   const [tone, icon] = ownStyle ?? phaseStyles[phase] ?? ['idle', IconCircle];
   const t = useText();
   return (

@@ -14,7 +14,7 @@ func Extension() site.Extension {
 	return site.Extension{
 		DoubleWork: site.DoubleWorkRules(OverdrawnStock()),
 		Kinds: map[string]site.Presenter{
-			asset.Asset:      {IconField: asset.FieldClass, UserField: asset.FieldUser},
+			asset.Asset:      {IconField: asset.FieldClass, UserField: asset.FieldUser, Validate: validateMeter},
 			stocktake.Round:  {PhoneFields: []string{trait.FieldStatus}},
 			assetmodel.Model: {Needs: feature.Feature{Since: "0.3.0"}},
 		},

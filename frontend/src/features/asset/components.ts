@@ -1,4 +1,5 @@
 export { AssetChanges } from './AssetChanges';
+export { AssetMaintenance } from './AssetMaintenance';
 export { AssetTickets } from './AssetTickets';
 export { AssetMoves, MoveAssetButton, MoveAssetsButton } from './AssetMoves';
 export { Assignment } from './Assignment';

@@ -5,6 +5,7 @@ import { recordScreens } from '@/records/page/screens';
 
 const {
   AssetChanges,
+  AssetMaintenance,
   AssetMoves,
   AssetTickets,
   Assignment,
@@ -29,7 +30,7 @@ const assets: KindConfig = {
   bulkActions: AssetBulkActions,
   pageActions: MoveAssetButton,
   topSections: [AssetMoves],
-  sections: [Assignment, AssetTickets, AssetChanges, Inventory, BookValue, InstalledSoftware],
+  sections: [Assignment, AssetMaintenance, AssetTickets, AssetChanges, Inventory, BookValue, InstalledSoftware],
   sectionFields: ['software'],
   imported: true,
 };

@@ -3,7 +3,7 @@ import { Link } from '@tanstack/react-router';
 import { useText } from '@/state/language';
 import type { SectionProps } from '@/records/feature';
 import { useKind } from '@/records/kinds';
-import { AddRecordButton } from './AddRecordButton';
+import { AddRecordButton } from '@/records/form/AddRecordButton';
 
 /** Links to the holders of an access right and offers to add one. */
 export function AccessHolders({ record }: SectionProps) {

@@ -7,7 +7,7 @@ import { useMay } from '@/state/metadata';
 import type { SectionProps } from '@/records/feature';
 import { Section } from '@/ui/page';
 import { savePdf } from '@/records/pdf/savePdf';
-import { AddRecordButton } from './AddRecordButton';
+import { AddRecordButton } from '@/records/form/AddRecordButton';
 import { RecordLines } from './RecordLines';
 import classes from './governance.module.css';
 

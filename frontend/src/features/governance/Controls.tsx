@@ -17,7 +17,7 @@ import { ShowMore, useShowMore } from '@/ui/ShowMore';
 import { ListButton } from '@/records/page/ListButton';
 import { NewButton } from '@/records/page/NewButton';
 import { Empty, Loaded } from '@/ui/states';
-import { AddRecordButton } from './AddRecordButton';
+import { AddRecordButton } from '@/records/form/AddRecordButton';
 import { NumberedRecordLink, RecordLines } from './RecordLines';
 import { GovernanceNav } from './GovernanceNav';
 

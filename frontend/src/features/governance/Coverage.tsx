@@ -14,7 +14,7 @@ import type { ScreenProps } from '@/records/feature';
 import { useKind } from '@/records/kinds';
 import { Loaded } from '@/ui/states';
 import { Select } from '@/ui/inputs/Select';
-import { AddRecordButton } from './AddRecordButton';
+import { AddRecordButton } from '@/records/form/AddRecordButton';
 import { ControlStatusLight } from './Controls';
 import { DocumentExport } from './DocumentExport';
 import classes from './governance.module.css';

@@ -10,7 +10,7 @@ import { Table } from '@/ui/Table';
 import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import { fieldNamed } from '@/records/page/RecordPage';
-import { AddRecordButton } from './AddRecordButton';
+import { AddRecordButton } from '@/records/form/AddRecordButton';
 import { RiskBand } from './RiskBand';
 
 /**

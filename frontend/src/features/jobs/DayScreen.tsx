@@ -7,6 +7,7 @@ import { queries } from '@/bridge/queries';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import { numberOf } from '@/records/links';
+import { ListButton } from '@/records/page/ListButton';
 import { Page, Section } from '@/ui/page';
 import { PendingDot } from '@/ui/PendingDot';
 import { Empty, Loaded } from '@/ui/states';
@@ -25,9 +26,12 @@ export function DayScreen() {
       count={query.data?.today.length}
       narrow
       actions={
-        <Button component={Link} to="/visits" variant="subtle" color="gray">
-          {t.visits.sheet}
-        </Button>
+        <>
+          <ListButton kind="inspection" />
+          <Button component={Link} to="/visits" variant="subtle" color="gray">
+            {t.visits.sheet}
+          </Button>
+        </>
       }
     >
       <Loaded query={query}>

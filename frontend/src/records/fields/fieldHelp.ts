@@ -43,6 +43,14 @@ export function fieldHelp(t: Catalogue, kind: string, field: string): string | u
     expense: { for_months: t.fieldHelp.expenseMonths },
     data_breach: { decision_reason: t.fieldHelp.breachDecision },
     risk: { decision_reason: t.fieldHelp.riskDecision },
+    maintenance_plan: {
+      class: t.maintenance.classHelp,
+      assets: t.maintenance.assetsHelp,
+      first_due_on: t.maintenance.firstDueHelp,
+      meter_interval: t.maintenance.meterHelp,
+      lead_days: t.maintenance.leadHelp,
+      team: t.maintenance.teamHelp,
+    },
     rota: { daily_hours: t.fieldHelp.dailyHours },
   };
   const inAnyKind: Record<string, string> = {

@@ -7,6 +7,7 @@ import { useText } from '@/state/language';
 import { useDataset } from '../../datasets';
 import { Row, Rows, Section } from '../../ui/layout';
 import { DoubleWork } from './DoubleWork';
+import { NextInspections } from './InspectionLists';
 import { listOf } from './job';
 import { JobFacts } from './JobFacts';
 import { useJobs } from './useJobs';
@@ -33,6 +34,7 @@ export function JobLists() {
         </Section>
       )}
       {data.omitted > 0 && <p>{t.phoneJobs.omitted({ count: data.omitted })}</p>}
+      <NextInspections />
       {finished.length > 0 && (
         <Section title={t.phoneJobs.recentlyFinished}>
           <JobRows jobs={finished} />

@@ -4,6 +4,7 @@ import { formatIsoDay } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { StatusBadge } from '@/ui/badges';
 import { Conflicts } from '../../ui/Conflicts';
+import { AssetInspections } from '../../ui/InspectionRows';
 import { Inline, Rows } from '../../ui/layout';
 import { PlainRow } from '../../ui/LongList';
 import { NotOnPhone, Screen } from '../../ui/Screen';
@@ -45,6 +46,7 @@ export function AssetScreen() {
             ),
         )}
       </Rows>
+      <AssetInspections asset={id} />
     </Screen>
   );
 }

@@ -1,0 +1,63 @@
+// Package service schedules inspections, records their results, opens incidents for failed items, and computes the area's views.
+package service
+
+import (
+	"context"
+
+	"holdfast/backend/core/feature"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/policy"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/maintenance"
+	"holdfast/backend/site"
+)
+
+// Feature is preventive maintenance as a whole.
+var Feature = feature.Feature{Since: "0.4.0"}
+
+// Module returns what the area adds to the desk.
+func Module() desk.Module {
+	return desk.Module{
+		Kinds:     maintenance.Kinds(),
+		Workflows: maintenance.Workflows(),
+		Rules: map[string]desk.KindRules{
+			maintenance.KindPlan:       {Objection: planObjection},
+			maintenance.KindItem:       {Permission: func(*record.Mutation) string { return maintenance.KindPlan + "." + policy.Edit }},
+			maintenance.KindInspection: {Objection: inspectionObjection},
+		},
+		Fields: desk.FieldRules{Personal: []string{maintenance.FieldResults}},
+		Guards: []desk.Guard{{Stage: desk.ProtectedFacts, Check: guardIndirectWork}},
+		Jobs: []desk.Job{{
+			MayHaveWork:  func(_ *desk.Desk, state *record.State) bool { return needsFollowUp(state) },
+			IsPersistent: needsFollowUp, Propose: followUp,
+		}},
+		Actions: map[string]desk.SystemAction{
+			actionSchedule: {IsObsolete: isSchedulingObsolete, SkipsWorkflow: true},
+			actionConclude: {IsObsolete: isConclusionObsolete, SkipsWorkflow: true},
+			actionReport:   {IsObsolete: func(c *desk.ProposalContext) (bool, error) { return exists(c.State), nil }},
+		},
+		IsRedundant: isLateFinish,
+	}
+}
+
+// Extension returns what the area tells the generic views and operations about its records.
+func Extension() site.Extension {
+	return site.Extension{Kinds: map[string]site.Presenter{
+		maintenance.KindPlan: {Needs: Feature, Validate: validator(planProblem)},
+		maintenance.KindItem: {Needs: Feature, Validate: validator(itemProblem), HiddenFromSearch: true},
+		maintenance.KindInspection: {
+			Needs: Feature, PDFSection: addResultsToPDF,
+			ComputedFields: []string{maintenance.FieldTrigger, maintenance.FieldPlannedOn, maintenance.FieldInspectedAt, asset.FieldMeter},
+		},
+	}}
+}
+
+func validator(problem func(site.EnteredValues) i18n.Text) func(context.Context, *site.ReadContext, site.EnteredValues) error {
+	return func(_ context.Context, _ *site.ReadContext, edit site.EnteredValues) error {
+		return invalid(problem(edit))
+	}
+}
+
+func exists(state *record.State) bool { return state != nil && !state.IsPlaceholder() }

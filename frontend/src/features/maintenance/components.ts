@@ -1,0 +1,2 @@
+export { InspectionSection } from './InspectionSection';
+export { InspectionListLinks, ItemPlanLink, PlanForm, PlanListLinks, PlanSchedule } from './PlanSections';
