@@ -170,7 +170,9 @@ func ResultsOf(state *record.State) (results []RecordedResult) {
 		}
 		_, note, _ := strings.Cut(text(trait.ItemText), "\n")
 		results = append(results, RecordedResult{InspectionResult{
-			InspectionItem{Key: text("key"), Label: text("label"), Type: text("type"), Unit: text("unit"), Min: text("min"), Max: text("max")},
+			InspectionItem{
+				Key: text("key"), Label: text("label"), Type: text("type"), Unit: text("unit"), Min: text("min"), Max: text("max"),
+			},
 			InspectionAnswer{text("value"), note}, entry["failed"].AsFlag(), int(entry["position"].AsInteger()),
 		}, item.Origin})
 	}

@@ -344,6 +344,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/assets/{id}/maintenance": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get an asset's next due dates and past inspections */
+        get: operations["get-asset-maintenance"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/assets/{id}/merge": {
         parameters: {
             query?: never;
@@ -2825,6 +2842,40 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/inspections/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get an inspection's form and results */
+        get: operations["get-inspection"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/inspections/{id}/results": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Record the results of an inspection and finish it. Each failed item opens an incident */
+        post: operations["submit-inspection"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/jobs": {
         parameters: {
             query?: never;
@@ -3042,6 +3093,23 @@ export interface paths {
         put?: never;
         /** Have the leader send an example email */
         post: operations["send-test-mail"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/maintenance-plans/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get a maintenance plan's inspection form and progress */
+        get: operations["get-maintenance-plan"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -3696,6 +3764,40 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/phone/actions/inspect": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Record the results of an inspection */
+        post: operations["phone-action-inspect"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/actions/inspection-photo": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Attach a photo to an inspection */
+        post: operations["phone-action-inspection-photo"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/phone/actions/link-asset": {
         parameters: {
             query?: never;
@@ -4028,6 +4130,23 @@ export interface paths {
         };
         /** Get the continuity events in progress */
         get: operations["phone-data-events"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/data/inspections": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List your open inspections with their forms */
+        get: operations["phone-data-inspections"];
         put?: never;
         post?: never;
         delete?: never;
@@ -7840,6 +7959,16 @@ export interface components {
             supplies?: components["schemas"]["AssetSupplyLevel"][];
             volumes?: components["schemas"]["AssetVolume"][];
         };
+        AssetMaintenance: {
+            /** @description the newest first */
+            history: components["schemas"]["PastInspection"][];
+            plans: components["schemas"]["AssetPlan"][];
+            /**
+             * Format: int64
+             * @description counts the finished inspections beyond the limit too
+             */
+            total: number;
+        };
         AssetNeighbour: {
             address?: string;
             asset?: components["schemas"]["Ref"];
@@ -7852,6 +7981,23 @@ export interface components {
             at: string;
             /** @description agent, intune, google, discovery, host, import or manual */
             source: string;
+        };
+        AssetPlan: {
+            /** @description the open inspection that is due first */
+            inspection?: components["schemas"]["Ref"];
+            /**
+             * Format: int64
+             * @description the newest reading
+             */
+            meter: number;
+            nextDue?: string;
+            /**
+             * Format: int64
+             * @description the reading at which it is due
+             */
+            nextMeter?: number;
+            overdue: boolean;
+            plan: components["schemas"]["RecordSummary"];
         };
         AssetPort: {
             addresses?: string[];
@@ -11267,6 +11413,49 @@ export interface components {
              */
             secondsLeft: number;
         };
+        InspectionAnswer: {
+            /** @description a remark, or the answer to a text item */
+            note?: string;
+            /** @description pass or fail, a number with a decimal point, or the number of photos */
+            value?: string;
+        };
+        InspectionItem: {
+            /** @description the id of its record, unless it is built in */
+            key: string;
+            label: string;
+            /** @description with a decimal point */
+            max?: string;
+            /** @description with a decimal point */
+            min?: string;
+            optional?: boolean;
+            /** @enum {string} */
+            type: "check" | "reading" | "photo" | "text" | "meter";
+            unit?: string;
+        };
+        InspectionReport: {
+            /** Format: date-time */
+            at: string;
+            by: components["schemas"]["Ref"] | null;
+            results: components["schemas"]["ReportedResult"][];
+        };
+        InspectionSubmission: {
+            /** @description by the key of their item */
+            answers: {
+                [key: string]: components["schemas"]["InspectionAnswer"];
+            };
+            /**
+             * Format: uuid
+             * @description a retry with the same id saves nothing
+             */
+            id: string;
+        };
+        InspectionView: {
+            /** @description the plan's present form */
+            form: components["schemas"]["InspectionItem"][];
+            instructionsHtml: string;
+            /** @description more than one if people inspected the asset while apart */
+            reports: components["schemas"]["InspectionReport"][];
+        };
         Invite: {
             addresses: string[] | null;
             /** Format: date-time */
@@ -11705,6 +11894,20 @@ export interface components {
             response?: string;
             /** @enum {string} */
             status: "pending" | "passed" | "warning" | "failed" | "skipped";
+        };
+        MaintenancePlanView: {
+            /**
+             * Format: int64
+             * @description the number of assets on this device to which it applies
+             */
+            assets: number;
+            form: components["schemas"]["InspectionItem"][];
+            /** @description the next day of its interval */
+            nextDue?: string;
+            /** Format: int64 */
+            open: number;
+            /** Format: int64 */
+            overdue: number;
         };
         MajorCandidate: {
             incident: components["schemas"]["RecordSummary"];
@@ -12411,6 +12614,22 @@ export interface components {
         PastImports: {
             imports: components["schemas"]["PastImport"][];
         };
+        PastInspection: {
+            /** Format: date-time */
+            at: string;
+            /** @description for an asset: the icon of its class, such as laptop */
+            icon?: string;
+            id: string;
+            kind: string;
+            number?: string;
+            /** @description the record is restricted, and the reader may know only its kind and number */
+            placeholder?: boolean;
+            provisional?: string;
+            status?: string;
+            statusLabel?: string;
+            statusPhase?: string;
+            title: string;
+        };
         PastSLACompliance: {
             /** Format: double */
             kept?: number;
@@ -12653,6 +12872,36 @@ export interface components {
             /** Format: uuid */
             id: string;
             input: components["schemas"]["PhoneDeletionInput"];
+            /**
+             * Format: uuid
+             * @description the record that the action edits or creates
+             */
+            record: string;
+        };
+        PhoneActionRequestPhoneInspectionInput: {
+            /**
+             * Format: date-time
+             * @description when the person acted
+             */
+            at: string;
+            /** Format: uuid */
+            id: string;
+            input: components["schemas"]["PhoneInspectionInput"];
+            /**
+             * Format: uuid
+             * @description the record that the action edits or creates
+             */
+            record: string;
+        };
+        PhoneActionRequestPhoneInspectionPhoto: {
+            /**
+             * Format: date-time
+             * @description when the person acted
+             */
+            at: string;
+            /** Format: uuid */
+            id: string;
+            input: components["schemas"]["PhoneInspectionPhoto"];
             /**
              * Format: uuid
              * @description the record that the action edits or creates
@@ -13011,6 +13260,11 @@ export interface components {
             data?: components["schemas"]["PhoneEvents"];
             version: string;
         };
+        PhoneDataPhoneInspections: {
+            /** @description absent if the phone already has this version */
+            data?: components["schemas"]["PhoneInspections"];
+            version: string;
+        };
         PhoneDataPhoneJobs: {
             /** @description absent if the phone already has this version */
             data?: components["schemas"]["PhoneJobs"];
@@ -13110,6 +13364,47 @@ export interface components {
             shownWhen?: components["schemas"]["ShownWhen"][];
             /** @enum {string} */
             type: "text" | "markdown" | "choice" | "ref" | "instant" | "integer" | "flag" | "money" | "entry" | "link";
+        };
+        PhoneInspection: {
+            asset: string;
+            due?: string;
+            id: string;
+            location?: string;
+            pictures?: components["schemas"]["PhoneInspectionPicture"][];
+            plan: string;
+            tag?: string;
+            title: string;
+        };
+        PhoneInspectionForm: {
+            instructionsHtml: string;
+            items: components["schemas"]["InspectionItem"][];
+        };
+        PhoneInspectionInput: {
+            /** @description by the key of their item */
+            answers: {
+                [key: string]: components["schemas"]["InspectionAnswer"];
+            };
+            items: components["schemas"]["InspectionItem"][] | null;
+        };
+        PhoneInspectionPhoto: {
+            file: components["schemas"]["PhoneFile"];
+        };
+        PhoneInspectionPicture: {
+            name: string;
+            path: string;
+        };
+        PhoneInspections: {
+            /** @description by plan */
+            forms: {
+                [key: string]: components["schemas"]["PhoneInspectionForm"];
+            };
+            /** @description by due date */
+            inspections: components["schemas"]["PhoneInspection"][];
+            /**
+             * Format: int64
+             * @description the number of inspections beyond the limit
+             */
+            omitted: number;
         };
         PhoneInstructions: {
             /** @description the ids of the roles to call */
@@ -14559,6 +14854,25 @@ export interface components {
              * @description in the report's unit
              */
             value: number;
+        };
+        ReportedResult: {
+            failed: boolean;
+            incident?: components["schemas"]["RecordSummary"];
+            /** @description the id of its record, unless it is built in */
+            key: string;
+            label: string;
+            /** @description with a decimal point */
+            max?: string;
+            /** @description with a decimal point */
+            min?: string;
+            /** @description a remark, or the answer to a text item */
+            note?: string;
+            optional?: boolean;
+            /** @enum {string} */
+            type: "check" | "reading" | "photo" | "text" | "meter";
+            unit?: string;
+            /** @description pass or fail, a number with a decimal point, or the number of photos */
+            value?: string;
         };
         RequestForm: {
             /** @description the approver groups, as the form labels them */
@@ -16732,8 +17046,10 @@ export type ArticlesToReview = components['schemas']['ArticlesToReview'];
 export type AssetAttribute = components['schemas']['AssetAttribute'];
 export type AssetComponent = components['schemas']['AssetComponent'];
 export type AssetInventory = components['schemas']['AssetInventory'];
+export type AssetMaintenance = components['schemas']['AssetMaintenance'];
 export type AssetNeighbour = components['schemas']['AssetNeighbour'];
 export type AssetObservation = components['schemas']['AssetObservation'];
+export type AssetPlan = components['schemas']['AssetPlan'];
 export type AssetPort = components['schemas']['AssetPort'];
 export type AssetReportedValue = components['schemas']['AssetReportedValue'];
 export type AssetSupplyLevel = components['schemas']['AssetSupplyLevel'];
@@ -17030,6 +17346,11 @@ export type IncidentAlerts = components['schemas']['IncidentAlerts'];
 export type IncompleteAnswers = components['schemas']['IncompleteAnswers'];
 export type IncompleteBundles = components['schemas']['IncompleteBundles'];
 export type InitialSyncProgress = components['schemas']['InitialSyncProgress'];
+export type InspectionAnswer = components['schemas']['InspectionAnswer'];
+export type InspectionItem = components['schemas']['InspectionItem'];
+export type InspectionReport = components['schemas']['InspectionReport'];
+export type InspectionSubmission = components['schemas']['InspectionSubmission'];
+export type InspectionView = components['schemas']['InspectionView'];
 export type Invite = components['schemas']['Invite'];
 export type InviteRequest = components['schemas']['InviteRequest'];
 export type Invites = components['schemas']['Invites'];
@@ -17073,6 +17394,7 @@ export type MailSignatureRequest = components['schemas']['MailSignatureRequest']
 export type MailboxTest = components['schemas']['MailboxTest'];
 export type MailboxTestRequest = components['schemas']['MailboxTestRequest'];
 export type MailboxTestStep = components['schemas']['MailboxTestStep'];
+export type MaintenancePlanView = components['schemas']['MaintenancePlanView'];
 export type MajorCandidate = components['schemas']['MajorCandidate'];
 export type MajorCandidates = components['schemas']['MajorCandidates'];
 export type MajorUpdate = components['schemas']['MajorUpdate'];
@@ -17148,6 +17470,7 @@ export type ParkedFile = components['schemas']['ParkedFile'];
 export type ParkedOptions = components['schemas']['ParkedOptions'];
 export type PastImport = components['schemas']['PastImport'];
 export type PastImports = components['schemas']['PastImports'];
+export type PastInspection = components['schemas']['PastInspection'];
 export type PastSLACompliance = components['schemas']['PastSLACompliance'];
 export type Peer = components['schemas']['Peer'];
 export type PendingApproval = components['schemas']['PendingApproval'];
@@ -17169,6 +17492,8 @@ export type PhoneActionRequestPhoneAssetLinkInput = components['schemas']['Phone
 export type PhoneActionRequestPhoneBookingInput = components['schemas']['PhoneActionRequestPhoneBookingInput'];
 export type PhoneActionRequestPhoneCommentInput = components['schemas']['PhoneActionRequestPhoneCommentInput'];
 export type PhoneActionRequestPhoneDeletionInput = components['schemas']['PhoneActionRequestPhoneDeletionInput'];
+export type PhoneActionRequestPhoneInspectionInput = components['schemas']['PhoneActionRequestPhoneInspectionInput'];
+export type PhoneActionRequestPhoneInspectionPhoto = components['schemas']['PhoneActionRequestPhoneInspectionPhoto'];
 export type PhoneActionRequestPhoneLocationUpdate = components['schemas']['PhoneActionRequestPhoneLocationUpdate'];
 export type PhoneActionRequestPhonePartsInput = components['schemas']['PhoneActionRequestPhonePartsInput'];
 export type PhoneActionRequestPhonePhotoInput = components['schemas']['PhoneActionRequestPhonePhotoInput'];
@@ -17201,6 +17526,7 @@ export type PhoneDataPhoneArticleTitles = components['schemas']['PhoneDataPhoneA
 export type PhoneDataPhoneArticles = components['schemas']['PhoneDataPhoneArticles'];
 export type PhoneDataPhoneAssetList = components['schemas']['PhoneDataPhoneAssetList'];
 export type PhoneDataPhoneEvents = components['schemas']['PhoneDataPhoneEvents'];
+export type PhoneDataPhoneInspections = components['schemas']['PhoneDataPhoneInspections'];
 export type PhoneDataPhoneJobs = components['schemas']['PhoneDataPhoneJobs'];
 export type PhoneDataPhoneOnCall = components['schemas']['PhoneDataPhoneOnCall'];
 export type PhoneDataPhonePages = components['schemas']['PhoneDataPhonePages'];
@@ -17214,6 +17540,12 @@ export type PhoneEvent = components['schemas']['PhoneEvent'];
 export type PhoneEvents = components['schemas']['PhoneEvents'];
 export type PhoneFile = components['schemas']['PhoneFile'];
 export type PhoneFormField = components['schemas']['PhoneFormField'];
+export type PhoneInspection = components['schemas']['PhoneInspection'];
+export type PhoneInspectionForm = components['schemas']['PhoneInspectionForm'];
+export type PhoneInspectionInput = components['schemas']['PhoneInspectionInput'];
+export type PhoneInspectionPhoto = components['schemas']['PhoneInspectionPhoto'];
+export type PhoneInspectionPicture = components['schemas']['PhoneInspectionPicture'];
+export type PhoneInspections = components['schemas']['PhoneInspections'];
 export type PhoneInstructions = components['schemas']['PhoneInstructions'];
 export type PhoneJob = components['schemas']['PhoneJob'];
 export type PhoneJobAsset = components['schemas']['PhoneJobAsset'];
@@ -17337,6 +17669,7 @@ export type ReportProgress = components['schemas']['ReportProgress'];
 export type ReportRecord = components['schemas']['ReportRecord'];
 export type ReportRow = components['schemas']['ReportRow'];
 export type ReportTarget = components['schemas']['ReportTarget'];
+export type ReportedResult = components['schemas']['ReportedResult'];
 export type RequestForm = components['schemas']['RequestForm'];
 export type RequestForms = components['schemas']['RequestForms'];
 export type RequestInputBody = components['schemas']['RequestInputBody'];
@@ -18203,6 +18536,37 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["AssetInventory"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "get-asset-maintenance": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AssetMaintenance"];
                 };
             };
             /** @description An error, with a code and a message for users */
@@ -23440,6 +23804,72 @@ export interface operations {
             };
         };
     };
+    "get-inspection": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["InspectionView"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "submit-inspection": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["InspectionSubmission"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecordView"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "list-jobs": {
         parameters: {
             query?: {
@@ -23911,6 +24341,37 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["TestMail"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "get-maintenance-plan": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MaintenancePlanView"];
                 };
             };
             /** @description An error, with a code and a message for users */
@@ -25244,6 +25705,72 @@ export interface operations {
             };
         };
     };
+    "phone-action-inspect": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PhoneActionRequestPhoneInspectionInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneActionResult"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "phone-action-inspection-photo": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PhoneActionRequestPhoneInspectionPhoto"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneActionResult"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "phone-action-link-asset": {
         parameters: {
             query?: never;
@@ -25886,6 +26413,38 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["PhoneDataPhoneEvents"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "phone-data-inspections": {
+        parameters: {
+            query?: {
+                /** @description the version that the phone has */
+                known?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneDataPhoneInspections"];
                 };
             };
             /** @description An error, with a code and a message for users */

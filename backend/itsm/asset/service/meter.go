@@ -19,7 +19,9 @@ func validateMeter(_ context.Context, r *site.ReadContext, edit site.EnteredValu
 	case len(reading) == 0:
 		return nil
 	case reading.AsInteger() < 0:
-		return fault.New(fault.Invalid, op, i18n.T("asset.negativeMeter", "A meter reading cannot be negative. Enter what the meter shows."))
+		return fault.New(
+			fault.Invalid, op, i18n.T("asset.negativeMeter", "A meter reading cannot be negative. Enter what the meter shows."),
+		)
 	}
 	return r.Desk.Features().Require(op, meterReadings)
 }

@@ -38,7 +38,8 @@ func monthlyPlan(t testing.TB, app *apptest.App) string {
 
 func addPressure(t testing.TB, app *apptest.App, plan string) string {
 	return app.Create(t, maintenance.KindItem, fields{
-		"title": "Pressure", "maintenance_plan": plan, "item_type": "reading", "lower_limit": "1,5", "upper_limit": "3", "reading_unit": "bar",
+		"title": "Pressure", "maintenance_plan": plan, "item_type": "reading",
+		"lower_limit": "1,5", "upper_limit": "3", "reading_unit": "bar",
 	})
 }
 

@@ -27,7 +27,9 @@ func TestTwoPeopleInspectOffline(t *testing.T) {
 	}
 	retried := submit(t, ben, ids[0], answers{pressure: {Value: "3.5", Note: "*Hissing*"}, seal: {Value: maintenance.Pass}})
 	apptest.Post[site.RecordView](t, ben, "/inspections/"+ids[0]+"/results", retried)
-	ben.RequireStatus(t, ids[0], maintenance.Failed)
+	if status := ben.Record(t, ids[0]).Text("status"); status != maintenance.Failed {
+		t.Errorf("offline, the inspection is %s", status)
+	}
 	submit(t, ben, ids[1], good)
 	submit(t, cem, ids[0], answers{pressure: {Value: "4"}, seal: {Value: maintenance.Pass}})
 	submit(t, cem, ids[1], answers{pressure: {Value: "2"}, seal: {Value: maintenance.Fail}})
@@ -116,5 +118,5 @@ func TestRequesterCannotSetUpAPlan(t *testing.T) {
 	plan := monthlyPlan(t, app)
 	requester := app.As(app.Create(t, "person", fields{"title": "Eva", "roles": []string{"requester"}}))
 	requester.AssertRefused(t, "/records/maintenance_plan", fields{"fields": fields{"title": "Mine"}}, "maintenance plans")
-	requester.AssertRefused(t, "/records/inspection_item", fields{"fields": fields{"title": "X", "maintenance_plan": plan}}, "maintenance plans")
+	requester.AssertRefused(t, "/records/inspection_item", apptest.CreateBody("title", "X", "maintenance_plan", plan), "maintenance plans")
 }

@@ -51,7 +51,7 @@ func TestChangedAndPausedPlan(t *testing.T) {
 	addPrinter(t, app, "B")
 	plan := monthlyPlan(t, app)
 	before := expectOpen(t, app, "A 10-30", "B 10-30")
-	apptest.Post[site.RecordView](t, app, "/records/"+before[1]+"/changes", apptest.TransitionBody("cancelled", fields{"cancel_reason": "No access"}))
+	app.Edit(t, before[1], fields{"op": "transition", "to": "cancelled", "with": fields{"cancel_reason": "No access"}})
 	app.Transition(t, plan, maintenance.Paused)
 	expectOpen(t, app)
 	app.Transition(t, plan, maintenance.Active)
@@ -133,11 +133,13 @@ func TestPlanIsValidated(t *testing.T) {
 	plan := app.Create(t, maintenance.KindPlan, fields{"title": "Empty"})
 	app.AssertRefused(t, "/records/"+plan+"/changes", apptest.TransitionBody(maintenance.Active, nil), "Choose a class")
 	for field, value := range map[string]int{"repeat_interval": 0, "lead_days": -1, "meter_interval": -5} {
-		app.AssertRefused(t, "/records/"+plan+"/changes", apptest.EditBody(fields{"op": "set", "field": field, "value": value}), "must be between")
+		edit := apptest.EditBody(fields{"op": "set", "field": field, "value": value})
+		app.AssertRefused(t, "/records/"+plan+"/changes", edit, "must be between")
 	}
 	item := addPressure(t, app, plan)
 	for value, want := range map[string]string{"5 bar": "not a valid limit", "4": "above the upper limit"} {
-		app.AssertRefused(t, "/records/"+item+"/changes", apptest.EditBody(fields{"op": "set", "field": "lower_limit", "value": value}), want)
+		edit := apptest.EditBody(fields{"op": "set", "field": "lower_limit", "value": value})
+		app.AssertRefused(t, "/records/"+item+"/changes", edit, want)
 	}
 }
 
@@ -172,9 +174,13 @@ func scheduleAcrossLeaders(t testing.TB, count int) {
 	for i := range count {
 		create("asset", map[string]record.Value{"name": record.Text(fmt.Sprint("Printer ", i))})
 	}
-	create(maintenance.KindPlan, map[string]record.Value{
-		"title": record.Text("Service"), "repeat_interval": record.Integer(1), "status": record.Text(maintenance.Active),
-	})
+	create(maintenance.KindPlan, map[string]record.Value{"title": record.Text("Service"), "repeat_interval": record.Integer(1)})
+	first.Settle(t)
+	plan := first.Desk().Records().Find(maintenance.KindPlan, nil)[0]
+	activation := desk.SystemDraft(plan.Space, "edit", []record.Mutation{desk.TransitionTo(plan, maintenance.Active)})
+	if _, err := first.Desk().Store().Append(t.Context(), activation); err != nil {
+		t.Fatal(err)
+	}
 	started, listed := time.Now(), func(app *apptest.App) int { return app.Tables().For(maintenance.KindInspection).Len() }
 	waittest.True(t, "the first inspections", func() bool { return listed(others[0]) > 0 })
 	first.Stop(t)

@@ -107,7 +107,8 @@ func incidentFor(records *desk.RecordCache, inspection *record.State, result *ma
 		"item", i18n.Term(result.Label), "asset", cmp.Or(of.Text(asset.FieldName), inspection.Text(trait.FieldTitle)),
 	)
 	description := []string{
-		inspection.Text(trait.FieldNumber) + " " + inspection.Text(trait.FieldTitle), describe(locale, &result.InspectionResult), result.Note,
+		inspection.Text(trait.FieldNumber) + " " + inspection.Text(trait.FieldTitle),
+		describe(locale, &result.InspectionResult), result.Note,
 	}
 	return desk.Creation{
 		ID: incidentID(inspection.ID, result.Key), Kind: ticket.Incident,

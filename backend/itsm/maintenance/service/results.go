@@ -27,7 +27,7 @@ const (
 
 // InspectionSubmission is a filled inspection form.
 type InspectionSubmission struct {
-	ID      string                                  `json:"id" format:"uuid" doc:"chosen by the client, so that a retry saves nothing twice"`
+	ID      string                                  `json:"id" format:"uuid" doc:"a retry with the same id saves nothing"`
 	Answers map[string]maintenance.InspectionAnswer `json:"answers" doc:"by the key of their item"`
 }
 
@@ -76,7 +76,8 @@ func saveResults(
 	}
 	if status, values := outcome(results, clock.At(at)); state.Text(trait.FieldStatus) == maintenance.Open {
 		finish := record.Draft{
-			Space: state.Space, Author: v.Actor.Person, Action: actionFinish, Mutations: []record.Mutation{transition(state, status, values)},
+			Space: state.Space, Author: v.Actor.Person, Action: actionFinish,
+			Mutations: []record.Mutation{transition(state, status, values)},
 		}
 		if v.Desk.CheckLocally(op, finish) == nil { // otherwise the leader concludes it
 			drafts = append(drafts, finish)

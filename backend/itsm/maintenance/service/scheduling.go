@@ -66,11 +66,11 @@ func scheduleInspections(ctx context.Context, env *scheduler.Env) error {
 	last := scheduler.State[lastScheduling](env)
 	last.Lock()
 	defer last.Unlock()
+	env.CatchUp(ctx)
 	plans := env.Tables.For(maintenance.KindPlan)
 	if plans.Len() == 0 && env.Tables.For(maintenance.KindInspection).Len() == 0 || !env.Desk.Features().IsOn(Feature) {
 		return nil
 	}
-	env.CatchUp(ctx)
 	p := newPlanner(env.Desk.Records(), env.Tables, env.Now())
 	inputs := schedulingInputs{plans.Version(), p.assets.Version(), p.inspections.Version(), env.Rulebook(), p.now.Unix() / 900}
 	if inputs == last.inputs {

@@ -34,7 +34,9 @@ export function PlanSchedule({ record, edits }: SectionProps) {
     <Section title={t.maintenance.schedule}>
       <Stack gap="xs" align="start">
         <span>{t.maintenance.appliesTo({ count: plan.assets })}</span>
-        {plan.nextDue !== undefined && <span>{t.maintenance.nextDue({ day: formatIsoDay(plan.nextDue, language) })}</span>}
+        {plan.nextDue !== undefined && (
+          <span>{t.maintenance.nextDue({ day: formatIsoDay(plan.nextDue, language) })}</span>
+        )}
         {isActive ? (
           <Group gap="md">
             <Link to="/inspections" search={{ filter }}>
@@ -84,7 +86,11 @@ export function PlanForm({ record }: SectionProps) {
           const link = <RecordLink record={{ id: item.key, kind: 'inspection_item', title }} />;
           return {
             key: item.key,
-            cells: [item.key === item.type ? title : link, t.term(typeLabels[item.type]), formatLimits(t, language, item)],
+            cells: [
+              item.key === item.type ? title : link,
+              t.term(typeLabels[item.type]),
+              formatLimits(t, language, item),
+            ],
           };
         })}
       />

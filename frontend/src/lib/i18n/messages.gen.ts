@@ -3619,6 +3619,27 @@ export interface Messages {
       emptyHint: string;
       menuHint: string;
     };
+    maintenance_plan: {
+      singular: string;
+      plural: string;
+      create: string;
+      emptyTitle: string;
+      emptyHint: string;
+    };
+    inspection: {
+      singular: string;
+      plural: string;
+      create: string;
+      emptyTitle: string;
+      emptyHint: string;
+    };
+    inspection_item: {
+      singular: string;
+      plural: string;
+      create: string;
+      emptyTitle: string;
+      emptyHint: string;
+    };
     supply: {
       singular: string;
       plural: string;
@@ -4075,6 +4096,54 @@ export interface Messages {
       finish: string;
       granted: string;
     };
+  };
+  maintenance: {
+    title: string;
+    synonyms: string;
+    inspections: string;
+    overdueReport: string;
+    form: string;
+    schedule: string;
+    appliesTo: (values: { count: number }) => string;
+    inactive: string;
+    activate: string;
+    openCount: (values: { count: number }) => string;
+    overdueCount: (values: { count: number }) => string;
+    nextDue: (values: { day: string }) => string;
+    due: (values: { day: string }) => string;
+    overdue: (values: { day: string }) => string;
+    dueAtMeter: (values: { current: number; next: number }) => string;
+    history: string;
+    allInspections: string;
+    results: string;
+    reportBy: (values: { name: string; time: string }) => string;
+    item: string;
+    answer: string;
+    limits: string;
+    result: string;
+    pass: string;
+    fail: string;
+    between: (values: { max: string; min: string }) => string;
+    atLeast: (values: { min: string }) => string;
+    atMost: (values: { max: string }) => string;
+    outOfLimits: string;
+    optional: (values: { label: string }) => string;
+    note: string;
+    unanswered: string;
+    notNumber: string;
+    incidents: (values: { count: number }) => string;
+    incidentPending: string;
+    finish: string;
+    showAll: (values: { count: number }) => string;
+    noneForCode: (values: { code: string }) => string;
+    none: string;
+    omitted: (values: { count: number }) => string;
+    classHelp: string;
+    assetsHelp: string;
+    firstDueHelp: string;
+    meterHelp: string;
+    leadHelp: string;
+    teamHelp: string;
   };
   majorIncidents: {
     headingHint: string;
