@@ -119,7 +119,7 @@ func itemKind() record.Kind {
 func inspectionKind() record.Kind {
 	register := record.RuleRegister
 	return trait.Compose(record.Kind{
-		Name: KindInspection, Label: "Inspection", Prefix: "INS", Title: trait.FieldTitle, Like: "ticket",
+		Name: KindInspection, Label: "Inspection", Prefix: "INS", Title: trait.FieldTitle, Like: "ticket", Curated: true,
 		RestrictedWith: []string{FieldAsset},
 		Fields: []record.Definition{
 			planField(),

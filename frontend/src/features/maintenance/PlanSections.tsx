@@ -12,6 +12,7 @@ import { ListButton } from '@/records/page/ListButton';
 import { fieldNamed } from '@/records/page/RecordPage';
 import { useLanguage, useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
+import { rawText } from '@/state/mutations';
 import { Section } from '@/ui/page';
 import { Table } from '@/ui/Table';
 
@@ -28,7 +29,8 @@ export function PlanSchedule({ record, edits }: SectionProps) {
   const plan = usePlan(record.id);
   const mayEdit = useMay('maintenance_plan.edit');
   if (plan === undefined) return null;
-  const isActive = fieldNamed(record, 'status')?.value === 'active';
+  const from = rawText(fieldNamed(record, 'status')?.value ?? null);
+  const isActive = from === 'active';
   const filter = `maintenance_plan:${record.id}`;
   return (
     <Section title={t.maintenance.schedule}>
@@ -52,7 +54,7 @@ export function PlanSchedule({ record, edits }: SectionProps) {
           <span className="muted">{t.maintenance.inactive}</span>
         )}
         {!isActive && mayEdit && !record.archived && (
-          <Button onClick={() => void edits.save('transition', [{ op: 'transition', field: 'status', to: 'active' }])}>
+          <Button onClick={() => void edits.save('transition', [{ op: 'transition', from, to: 'active' }])}>
             {t.maintenance.activate}
           </Button>
         )}
