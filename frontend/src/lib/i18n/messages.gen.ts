@@ -4123,6 +4123,7 @@ export interface Messages {
     result: string;
     pass: string;
     fail: string;
+    photos: (values: { count: number }) => string;
     between: (values: { max: string; min: string }) => string;
     atLeast: (values: { min: string }) => string;
     atMost: (values: { max: string }) => string;

@@ -69,6 +69,7 @@ const formatReading = (number: string, language: string, unit = '') =>
 export function formatAnswer(t: Catalogue, language: string, item: InspectionItem, value = ''): string {
   if (value === '') return '';
   if (item.type === 'check') return value === 'fail' ? t.maintenance.fail : t.maintenance.pass;
+  if (item.type === 'photo') return t.maintenance.photos({ count: Number(value) });
   return formatReading(value, language, item.unit);
 }
 
