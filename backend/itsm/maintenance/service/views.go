@@ -161,7 +161,7 @@ func assetPlan(r *site.ReadContext, p *planner, plan *record.State, of *query.Ro
 	}
 	due := schedule.NextDay(subject)
 	if at := slices.IndexFunc(inspections, func(row query.Row) bool { return p.isOpen(&row) }); at >= 0 {
-		view.Inspection, due = r.Ref(inspections[at].ID), p.day(&inspections[at], trait.FieldDueOn)
+		view.Inspection, due = r.Ref(inspections[at].ID), cmp.Or(p.day(&inspections[at], trait.FieldDueOn), due)
 	}
 	view.NextDue, view.Overdue = dayText(due), !due.IsZero() && due.Before(schedule.Today)
 	if schedule.MeterInterval > 0 {

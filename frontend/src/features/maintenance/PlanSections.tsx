@@ -54,7 +54,7 @@ export function PlanSchedule({ record, edits }: SectionProps) {
           <span className="muted">{t.maintenance.inactive}</span>
         )}
         {!isActive && mayEdit && !record.archived && (
-          <Button onClick={() => void edits.save('transition', [{ op: 'transition', from, to: 'active' }])}>
+          <Button onClick={() => void edits.save('transition', [{ op: 'transition', from, to: 'active', with: {} }])}>
             {t.maintenance.activate}
           </Button>
         )}
