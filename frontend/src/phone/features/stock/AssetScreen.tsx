@@ -5,6 +5,7 @@ import { useLanguage, useText } from '@/state/language';
 import { StatusBadge } from '@/ui/badges';
 import { useUnsentAssets } from '../../assetLookup';
 import { Conflicts } from '../../ui/Conflicts';
+import { AssetInspections } from '../../ui/InspectionRows';
 import { Inline, Rows, UnsentBadge } from '../../ui/layout';
 import { PlainRow } from '../../ui/LongList';
 import { NotOnPhone, Screen } from '../../ui/Screen';
@@ -50,6 +51,7 @@ export function AssetScreen() {
             ),
         )}
       </Rows>
+      <AssetInspections asset={id} />
     </Screen>
   );
 }
