@@ -140,7 +140,7 @@ func (s *activeSite) startLocalJobs() {
 	running.Go(func() { s.health.ServeRetries(jobsCtx) })
 	s.scheduler.Start(jobsCtx, &running, append(
 		s.connector.Jobs(), apiimport.Job(s.connector), s.pager.Job(), s.inventoryFolderJob(), s.metricCache.Job(),
-		s.files.EvictionJob(), s.health.Job(),
+		s.files.EvictionJob(), s.health.Job(), s.pager.StaffAlertJob(),
 	)...)
 	s.onClose(func() error {
 		cancel()

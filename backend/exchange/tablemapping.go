@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/itsm/finance"
 	"holdfast/backend/itsm/governance"
+	"holdfast/backend/itsm/staffalert"
 	"holdfast/backend/itsm/ticket"
 )
 
@@ -213,7 +214,7 @@ func isKnownByName(kind *record.Kind) bool {
 // IsImportable reports whether a table can be imported as records of the kind: it has a title field and is not one of clusterKinds.
 func IsImportable(kind *record.Kind) bool {
 	// A table cannot hold the content of these.
-	opaque := []string{finance.KindClose, finance.KindStatement, governance.KindPrivacyRequest, governance.KindPrivacyTask}
+	opaque := []string{finance.KindClose, finance.KindStatement, governance.KindPrivacyRequest, governance.KindPrivacyTask, staffalert.Kind}
 	return !slices.Contains(clusterKinds, kind.Name) && kind.Title != "" && !slices.Contains(opaque, kind.Name)
 }
 

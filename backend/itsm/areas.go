@@ -22,6 +22,7 @@ import (
 	relocationmodule "holdfast/backend/itsm/relocation/module"
 	reportingmodule "holdfast/backend/itsm/reporting/module"
 	routingmodule "holdfast/backend/itsm/routing/module"
+	staffalertmodule "holdfast/backend/itsm/staffalert/module"
 	ticketmodule "holdfast/backend/itsm/ticket/module"
 	updatemodule "holdfast/backend/itsm/update/module"
 )
@@ -45,6 +46,7 @@ var areas = sync.OnceValue(func() []area.Module {
 		monitoringmodule.Module(),
 		discoverymodule.Module(),
 		integrationmodule.Module(),
+		staffalertmodule.Module(),
 		migrationmodule.Module(),
 		updatemodule.Module(),
 		reportingmodule.Module(),

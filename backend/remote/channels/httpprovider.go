@@ -26,7 +26,7 @@ func (p httpProvider) send(ctx context.Context, m channel.Message) (string, erro
 		"language": SpeechLanguage(m.Language), "id": m.ID.String(), "account": c.Account, "secret": p.credential,
 	}
 	if c.Type.IsVoice() {
-		values["text"] = spokenText(m)
+		values["text"] = join(" ", spokenText(m), m.Prompt)
 	}
 	format := cmp.Or(c.ContentType, channel.JSON)
 	r := request{

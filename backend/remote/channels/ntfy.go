@@ -39,7 +39,15 @@ func (n ntfy) send(ctx context.Context, m channel.Message) (string, error) {
 	if m.Urgent {
 		payload["priority"] = ntfyMaxPriority
 	}
-	if m.AckCode != "" {
+	if len(m.Buttons) > 0 {
+		var actions []object
+		for _, button := range m.Buttons {
+			actions = append(actions, object{
+				"action": "http", "label": button.Label, "url": n.replyURL(), "body": m.To + " " + button.Reply, "clear": true,
+			})
+		}
+		payload["actions"] = actions
+	} else if m.AckCode != "" {
 		payload["actions"] = []object{
 			{"action": "http", "label": acknowledgeLabel(m), "url": n.replyURL(), "body": m.To + " " + m.AckCode, "clear": true},
 		}

@@ -64,10 +64,10 @@ func acknowledgeLabel(m channel.Message) string {
 	return i18n.For(m.Language).Text(i18n.T("channel.acknowledge", "Acknowledge page"))
 }
 
-// linkLine returns the acknowledgement link with its label for a plain text, or "" if the message has none.
+// linkLine returns the acknowledgement link with its label for a plain text, or else the message's own prompt, if any.
 func linkLine(m channel.Message) string {
-	if m.AckLink == "" {
-		return ""
+	if m.AckLink == "" || m.Prompt != "" {
+		return m.Prompt
 	}
 	return i18n.For(m.Language).Text(i18n.T("channel.acknowledgeByLink", "Acknowledge: {{.link}}", "link", m.AckLink))
 }

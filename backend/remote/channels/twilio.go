@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/url"
+	"slices"
 	"strings"
 	"time"
 
@@ -67,7 +68,7 @@ func twiML(m channel.Message) string {
 			"code", spokenCode(m.AckCode),
 		))
 	}
-	speech := join(" ", strings.TrimSuffix(spokenText(m), ".")+".", press, reply)
+	speech := join(" ", strings.TrimSuffix(spokenText(m), ".")+".", cmp.Or(m.Prompt, press), reply)
 	verbs := fmt.Sprintf(`<Say language="%s" loop="3">%s</Say>`, SpeechLanguage(m.Language), channel.Escape(speech, channel.XML))
 	if m.AckLink != "" {
 		verbs = fmt.Sprintf(`<Gather numDigits="1" method="POST" action="%s">%s</Gather>`, channel.Escape(m.AckLink, channel.XML), verbs)
@@ -87,33 +88,45 @@ func SpeechLanguage(preference string) string {
 	return base.String() + "-" + region.String()
 }
 
-// replies fetches the SMS that the channel's Twilio number has received at or after since, looking only at the newest 200 messages. It
-// returns nil if the sender cannot be answered.
+// replyPagesMax bounds one poll at 20,000 messages.
+const replyPagesMax = 100
+
+// replies fetches the SMS that the channel's Twilio number has received at or after since. Twilio lists the newest first, so it reads pages
+// until one reaches back that far. It returns nil if the sender cannot be answered.
 func (t twilio) replies(ctx context.Context, since time.Time) (replies []channel.Reply, err error) {
 	if !t.receivesReplies() {
 		return nil, nil
 	}
-	query := url.Values{"DateSent>": {since.UTC().Format(time.DateOnly)}, "PageSize": {"200"}}
+	filter := url.Values{"DateSent>": {since.UTC().Format(time.DateOnly)}, "PageSize": {"200"}}
 	if !t.config.UsesMessagingService() {
-		query.Set("To", channel.PhoneNumber(t.config.From))
+		filter.Set("To", channel.PhoneNumber(t.config.From))
 	}
-	body, err := t.do(ctx, request{url: t.resource("Messages") + "?" + query.Encode(), header: t.authorization()})
-	if err != nil {
-		return nil, err
-	}
-	var page struct {
-		Messages []struct {
-			From, Body, Direction string
-			Created               string `json:"date_created"`
+	for query, pages := filter.Encode(), 0; query != "" && pages < replyPagesMax; pages++ {
+		body, err := t.do(ctx, request{url: t.resource("Messages") + "?" + query, header: t.authorization()})
+		if err != nil {
+			return replies, err
+		}
+		var page struct {
+			Messages []struct {
+				From, Body, Direction string
+				Created               string `json:"date_created"`
+			}
+			Next string `json:"next_page_uri"`
+		}
+		if err := json.Unmarshal(body, &page); err != nil {
+			return replies, remote.NetworkFault(err)
+		}
+		_, query, _ = strings.Cut(page.Next, "?") // only its query is used, so that the credential goes nowhere else
+		for _, message := range page.Messages {
+			switch at, err := time.Parse(time.RFC1123Z, message.Created); {
+			case err != nil || message.Direction != "inbound":
+			case at.Before(since):
+				query = ""
+			default:
+				replies = append(replies, channel.Reply{From: message.From, Text: message.Body, At: at})
+			}
 		}
 	}
-	if err := json.Unmarshal(body, &page); err != nil {
-		return nil, remote.NetworkFault(err)
-	}
-	for _, message := range page.Messages {
-		if at, err := time.Parse(time.RFC1123Z, message.Created); err == nil && message.Direction == "inbound" && !at.Before(since) {
-			replies = append(replies, channel.Reply{From: message.From, Text: message.Body, At: at})
-		}
-	}
+	slices.Reverse(replies) // replies within one second differ only in their order
 	return replies, nil
 }

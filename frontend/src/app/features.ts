@@ -25,6 +25,7 @@ import { plan } from '@/features/plan/feature';
 import { problem } from '@/features/problem/feature';
 import { release } from '@/features/release/feature';
 import { settings } from '@/features/settings/feature';
+import { staffAlert } from '@/features/staffalert/feature';
 import { stock } from '@/features/stock/feature';
 import { sync } from '@/features/sync/feature';
 import { task } from '@/features/task/feature';
@@ -59,6 +60,7 @@ export const features: readonly Feature[] = [
   continuity,
   plan,
   major,
+  staffAlert,
   outage,
   catalogue,
   knowledge,

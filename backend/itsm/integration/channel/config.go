@@ -65,6 +65,18 @@ type Config struct {
 	// MajorUpdates says that the channel also carries the updates of major incidents.
 	MajorUpdates bool
 	Senders      []record.ID // the device records of the emergency senders, sorted
+	PerMinute    int         // the provider's limit, or zero for the default
+}
+
+// Rate returns how many messages a minute the provider accepts.
+func (c Config) Rate() int {
+	switch {
+	case c.PerMinute > 0:
+		return min(c.PerMinute, 60_000)
+	case c.Type == Modem:
+		return 10
+	}
+	return 60
 }
 
 // ConfigOf returns the settings in a channel record.
@@ -77,6 +89,7 @@ func ConfigOf(state *record.State) Config {
 		Template: state.Text(FieldTemplate), ContentType: state.Text(FieldContentType), Header: state.Text(FieldHeader),
 		Certificate: state.Text(connection.FieldCertificate), Port: state.Text(FieldPort), ModemDevice: state.Ref(FieldModemDevice),
 		AckURL: state.Text(FieldAckURL), MajorUpdates: state.Shown(FieldMajorUpdates).AsFlag(), Senders: senders,
+		PerMinute: int(state.Integer(FieldRate)),
 	}
 }
 

@@ -25,6 +25,7 @@ const (
 	FieldAckURL       = "ack_url"
 	FieldMajorUpdates = "major_updates"
 	FieldSenders      = "emergency_senders"
+	FieldRate         = "messages_per_minute"
 	// FieldFormerSenders is kept by the leader. It holds the devices that were once an emergency sender or had the modem.
 	FieldFormerSenders = "former_senders"
 )
@@ -58,6 +59,7 @@ func Definition() record.Kind {
 		},
 		text(FieldAckURL, "Address for acknowledgement links"),
 		{Name: FieldMajorUpdates, Label: "Send major incident updates", Rule: record.RuleRegister, Type: record.TypeFlag},
+		{Name: FieldRate, Label: "Messages per minute", Rule: record.RuleRegister, Type: record.TypeInteger},
 		{Name: FieldSenders, Label: "Emergency senders", Rule: record.RuleSet, Type: record.TypeRef, Target: identity.Device},
 		{Name: FieldFormerSenders, Label: "Former emergency senders", Rule: record.RuleSet, Type: record.TypeRef, Target: identity.Device},
 		{Name: connection.FieldCertificate, Label: "Trusted certificate", Rule: record.RuleText, Type: record.TypeMarkdown},

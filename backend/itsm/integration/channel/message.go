@@ -19,7 +19,13 @@ type Message struct {
 	// AckCode acknowledges a page in a reply. Only channels whose type HasReplies ask for it.
 	AckCode string
 	Urgent  bool
+	// Prompt says how to answer a message that is no page. It replaces the wording around AckLink, and is never shortened.
+	Prompt  string
+	Buttons []Button // for ntfy
 }
+
+// Button sends a reply when it is pressed.
+type Button struct{ Label, Reply string }
 
 // Reply is an incoming SMS, or the press of a button in ntfy.
 type Reply struct {

@@ -35,6 +35,7 @@ button { font: inherit; font-weight: 600; width: 100%; padding: 1rem; border: 0;
 <h1>{{.Heading}}</h1>
 <p>{{.Text}}</p>
 {{if .Button}}<form method="post"><button>{{.Button}}</button></form>{{end}}
+{{range .Answers}}<form method="post"><p><button name="answer" value="{{.Digit}}">{{.Label}}</button></p></form>{{end}}
 </main>
 `))
 
@@ -44,6 +45,7 @@ type ackResponse struct {
 	locale       i18n.Locale
 	heading      string
 	text, button i18n.Text
+	answers      []linkAnswer
 }
 
 // ServeHTTP serves the acknowledgement links below outbound.AckPath. GET only shows a button, because chat and mail programs fetch links
@@ -57,7 +59,10 @@ func (p *Pager) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	r.Body = http.MaxBytesReader(w, r.Body, formBytesMax)
 	digits := r.PostFormValue("Digits")
 	isCall := r.PostForm.Has("Digits")
-	response := p.answerLink(r, r.Method == http.MethodPost && (!isCall || digits == ackDigit))
+	response, isStaffAlert := p.answerStaffLink(r, digits+r.PostFormValue("answer"))
+	if !isStaffAlert {
+		response = p.answerLink(r, r.Method == http.MethodPost && (!isCall || digits == ackDigit))
+	}
 	w.Header().Set("Cache-Control", "no-store")
 	if isCall {
 		response.writeTwiML(w)
@@ -145,8 +150,9 @@ func (a ackResponse) writeHTML(w http.ResponseWriter) {
 	w.Header().Set("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; form-action 'self'; frame-ancestors 'none'")
 	w.Header().Set("Referrer-Policy", "no-referrer")
 	w.WriteHeader(a.status)
-	_ = ackPage.Execute(w, map[string]string{ // it fails only if the client has gone
+	_ = ackPage.Execute(w, map[string]any{ // it fails only if the client has gone
 		"Language": a.locale.Tag(), "Heading": a.heading, "Text": a.locale.Text(a.text), "Button": a.locale.Text(a.button),
+		"Answers": a.answers,
 	})
 }
 

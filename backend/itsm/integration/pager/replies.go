@@ -70,7 +70,7 @@ func (p *Pager) fetchReplies(ctx context.Context, state *record.State, since tim
 	defer cancel()
 	client, _, err := p.open(state)
 	if err == nil {
-		err = client.ReadReplies(ctx, since, p.replyHandler(ctx, channel.ConfigOf(state)))
+		err = client.ReadReplies(ctx, since, p.channelReplyHandler(ctx, channel.ConfigOf(state)))
 	}
 	if err != nil {
 		p.Log.Debug("replies cannot be fetched", "channel", state.ID, "error", err)

@@ -26,6 +26,9 @@ var notificationChannels = feature.Feature{Since: "0.3.0", Code: fault.Unavailab
 	"channel.olderNode", "A sync node runs an older version of Holdfast. Upgrade all nodes before you create a channel.",
 )}
 
+// channelRates are in a field that older nodes do not know.
+var channelRates = feature.Feature{Since: "0.4.0"}
+
 // ChannelList holds the notification channels, and the devices that can send through them.
 type ChannelList struct {
 	Channels []ChannelView   `json:"channels"`
@@ -140,6 +143,11 @@ func RequestedConfig(r *site.ReadContext, request *SaveChannelRequest, before *r
 // while a node is known to be older, because that node would hold back this device's later edits too.
 func ChannelDrafts(r *site.ReadContext, id record.ID, before *record.State, c channel.Config, paused bool) ([]record.Draft, error) {
 	fields := channelFields(c, paused)
+	if c.PerMinute > 0 && (before == nil || before.Integer(channel.FieldRate) == 0) {
+		if err := r.Desk.Features().Require("api.saveChannel", channelRates); err != nil {
+			return nil, err
+		}
+	}
 	if before != nil {
 		mutations := channelMutations(before, fields, c.Senders)
 		if len(mutations) == 0 {

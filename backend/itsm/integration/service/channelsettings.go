@@ -27,6 +27,7 @@ type ChannelSettings struct {
 	AckURL       string   `json:"ackUrl,omitempty" doc:"where phones reach a gateway, for acknowledgement links"`
 	Certificate  string   `json:"certificate,omitempty" doc:"a certificate to trust, in PEM"`
 	MajorUpdates bool     `json:"majorUpdates,omitempty"`
+	PerMinute    int      `json:"perMinute,omitempty" minimum:"0" maximum:"60000" doc:"the provider's limit, which staff alerts obey; by default 60, and 10 for a modem"`
 	Paused       bool     `json:"paused,omitempty"`
 	Senders      []string `json:"senders,omitempty" maxItems:"50" doc:"the ids of the devices that are emergency senders"`
 }
@@ -37,7 +38,7 @@ func channelSettingsOf(state *record.State) ChannelSettings {
 	settings := ChannelSettings{
 		Name: c.Name, Type: string(c.Type), URL: c.URL, Account: c.Account, From: c.From, To: c.To, ContentType: c.ContentType,
 		Template: c.Template, Header: c.Header, Port: c.Port, AckURL: c.AckURL, Certificate: c.Certificate, MajorUpdates: c.MajorUpdates,
-		Paused: state.Shown(connection.FieldPaused).AsFlag(),
+		Paused: state.Shown(connection.FieldPaused).AsFlag(), PerMinute: c.PerMinute,
 	}
 	settings.ModemDevice = site.IDOrEmpty(c.ModemDevice)
 	for _, sender := range c.Senders {
@@ -53,19 +54,23 @@ func (s *ChannelSettings) config() channel.Config {
 	return channel.Config{
 		Name: trim(s.Name), Type: channel.Type(s.Type), URL: trim(s.URL), Account: trim(s.Account), From: trim(s.From), To: trim(s.To),
 		ContentType: s.ContentType, Template: trim(s.Template), Header: trim(s.Header), Port: trim(s.Port), AckURL: trim(s.AckURL),
-		Certificate: trim(s.Certificate), MajorUpdates: s.MajorUpdates,
+		Certificate: trim(s.Certificate), MajorUpdates: s.MajorUpdates, PerMinute: s.PerMinute,
 	}
 }
 
 // channelFields returns the values of a channel's fields, except for its senders. An empty setting has the empty value.
 func channelFields(c channel.Config, paused bool) map[string]record.Value {
+	var rate record.Value
+	if c.PerMinute > 0 {
+		rate = record.Integer(int64(c.PerMinute))
+	}
 	return map[string]record.Value{
 		trait.FieldTitle: record.Text(c.Name), channel.FieldType: record.Text(string(c.Type)), connection.FieldURL: record.Text(c.URL),
 		connection.FieldUser: record.Text(c.Account), channel.FieldFrom: record.Text(c.From), channel.FieldTo: record.Text(c.To),
 		channel.FieldContentType: record.Text(c.ContentType), channel.FieldTemplate: record.Text(c.Template),
 		channel.FieldHeader: record.Text(c.Header), channel.FieldPort: record.Text(c.Port), channel.FieldAckURL: record.Text(c.AckURL),
 		channel.FieldModemDevice: record.Ref(c.ModemDevice), connection.FieldCertificate: record.Text(c.Certificate),
-		channel.FieldMajorUpdates: record.Flag(c.MajorUpdates), connection.FieldPaused: record.Flag(paused),
+		channel.FieldMajorUpdates: record.Flag(c.MajorUpdates), connection.FieldPaused: record.Flag(paused), channel.FieldRate: rate,
 	}
 }
 

@@ -163,6 +163,15 @@ func (s *StandIn) listMessages(r *http.Request) (int, string) {
 			})
 		}
 	}
-	page, _ := json.Marshal(map[string]any{"messages": messages}) // plain data always encodes
+	query := r.URL.Query()
+	first, _ := strconv.Atoi(query.Get("PageToken"))
+	size, _ := strconv.Atoi(cmp.Or(query.Get("PageSize"), "50"))
+	var next any
+	if first+size < len(messages) {
+		query.Set("PageToken", strconv.Itoa(first+size))
+		next = r.URL.Path + "?" + query.Encode()
+	}
+	messages = messages[min(first, len(messages)):min(first+size, len(messages))]
+	page, _ := json.Marshal(map[string]any{"messages": messages, "next_page_uri": next}) // plain data always encodes
 	return http.StatusOK, string(page)
 }

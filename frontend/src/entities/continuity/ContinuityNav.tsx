@@ -7,6 +7,7 @@ const links = [
   ['plans', '/continuity/plans'],
   ['events', '/continuity/events'],
   ['majors', '/continuity/majors'],
+  ['staffAlerts', '/continuity/staff-alerts'],
   ['analyses', '/continuity/analyses'],
   ['contacts', '/continuity/contacts'],
   ['pack', '/continuity/pack'],

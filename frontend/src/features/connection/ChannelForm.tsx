@@ -6,6 +6,7 @@ import { channelApi } from '@/bridge/channels';
 import { isChat, recipientKinds } from '@/entities/connection/channelTypes';
 import { useText } from '@/state/language';
 import { Form, useForm } from '@/ui/Form';
+import { WholeNumberInput } from '@/ui/inputs/NumberInputs';
 import { MultiSelect, Select } from '@/ui/inputs/Select';
 import { channelTypes, isRequired, providerForms, requestPlaceholders } from './channelFields';
 
@@ -130,6 +131,17 @@ export function ChannelForm({ id, saved, devices, onSaved, onCancel }: ChannelFo
         />
       )}
       <TextInput label={messages.ackUrl} description={messages.ackUrlHint} {...bind('ackUrl')} />
+      {!isChat(type) && (
+        <WholeNumberInput
+          label={messages.perMinute}
+          description={messages.perMinuteHint}
+          upTo={60_000}
+          value={settings.perMinute === 0 ? null : (settings.perMinute ?? null)}
+          onChange={(perMinute) => {
+            change({ perMinute: perMinute ?? 0 });
+          }}
+        />
+      )}
       <Checkbox
         label={messages.majorUpdates}
         checked={settings.majorUpdates ?? false}

@@ -160,6 +160,7 @@ const remedies: Readonly<Record<keyof Catalogue['errorCodes'], Remedy>> = {
   shared_draft: 'understood',
   paging: 'again',
   automation_review: 'again',
+  staff_alert: 'again',
   outdated_filters: 'again',
   removed_classes: 'again',
   removed_values: 'again',

@@ -1,0 +1,65 @@
+package pager
+
+import (
+	"crypto/hmac"
+	"net/http"
+	"path"
+	"slices"
+
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/integration/outbound"
+	"holdfast/backend/itsm/staffalert"
+	staffservice "holdfast/backend/itsm/staffalert/service"
+)
+
+// linkAnswer is a button on the page of a staff alert's link.
+type linkAnswer struct{ Digit, Label string }
+
+// answerStaffLink returns the response to a recipient's link, or false if the link is not that of a staff alert. A POST with the digit of
+// an option, from a button or a voice call, saves the answer.
+func (p *Pager) answerStaffLink(r *http.Request, digit string) (ackResponse, bool) {
+	records, token := p.desk.Records(), path.Base(r.URL.Path)
+	id, _ := outbound.TicketOfToken(token)
+	if state := records.Get(id); state == nil || state.Kind != staffalert.Kind {
+		return ackResponse{}, false
+	}
+	a, answer := staffservice.Read(records, records.Get(id)), staffalert.Answer{At: p.Services.Now()}
+	for _, via := range a.Channels {
+		key := p.ackKey(records, via)
+		isTheirs := func(person record.ID) bool {
+			return hmac.Equal([]byte(token), []byte(outbound.AckToken(key, id, id, person)))
+		}
+		if at := slices.IndexFunc(a.People, isTheirs); key != nil && at >= 0 {
+			answer.Person, answer.Channel = a.People[at], via
+		}
+	}
+	if answer.Person == (record.ID{}) || !a.Collects(answer.At) || records.Get(id).Archived {
+		locale := i18n.For(r.Header.Get("Accept-Language"), p.desk.Locale().Tag())
+		return ackResponse{
+			status: http.StatusNotFound, locale: locale,
+			heading: locale.Text(i18n.T("pager.linkInvalidHeading", "This link does not work")),
+			text:    i18n.T("staffAlert.linkInvalid", "The link is incomplete or has expired. Please call the service desk."),
+		}, true
+	}
+	locale := p.desk.LocaleFor(records.Get(answer.Person))
+	response := ackResponse{status: http.StatusOK, locale: locale, heading: a.Heading(locale), text: i18n.Verbatim(a.Message)}
+	for _, option := range staffalert.Options {
+		response.answers = append(response.answers, linkAnswer{option.Digit, locale.Text(option.Label)})
+		if r.Method != http.MethodPost || option.Digit != digit {
+			continue
+		}
+		var err error
+		answer.Choice = option.Choice
+		if answer.ID, err = p.desk.NewID(); err == nil && staffalert.Current(a.Answers[answer.Person]) != option.Choice {
+			err = p.saveForStaffAlert(r.Context(), []record.Mutation{answer.Mutation(id)})
+		}
+		response.text = i18n.T("staffAlert.answerSaved", "Thank you. Your answer has been recorded: {{.answer}}.", "answer", option.Label)
+		if err != nil {
+			p.Log.Error("an answer to a staff alert cannot be saved", "error", err)
+			response.status = http.StatusServiceUnavailable
+			response.text = i18n.T("staffAlert.answerNotSaved", "Your answer could not be saved. Try again, or call the service desk.")
+		}
+	}
+	return response, true
+}

@@ -1,0 +1,265 @@
+package pager
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/google/uuid"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/integration/channel"
+	"holdfast/backend/itsm/integration/outbound"
+	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/people/paging"
+	"holdfast/backend/itsm/staffalert"
+	staffservice "holdfast/backend/itsm/staffalert/service"
+	"holdfast/backend/itsm/ticket"
+)
+
+const (
+	// replyOverlap is how far back from the newest reply the next poll reads, because a provider may list a reply late.
+	replyOverlap = 2 * time.Minute
+	// unmatchedMax bounds what strangers can add to a staff alert.
+	unmatchedMax = 500
+	// matchedDigits is the length of the ending by which phone numbers are looked up; see channel.SameAddress.
+	matchedDigits = 7
+)
+
+// replyCursor says how far a channel's replies have been read, and for which staff alerts.
+type replyCursor struct {
+	alerts string
+	newest time.Time
+}
+
+// startPolling starts fetching a channel's replies, at the pace and on the devices of Pager.startPolling.
+func (s *staffSender) startPolling(ctx context.Context, r *round, c channel.Config, alerts []*staffalert.Alert, hasSent bool) {
+	state, isModem := s.channels[c.ID], c.Type == channel.Modem
+	isResponsible := r.contact.IsLeader && !isModem || r.isSender(c.ID) && (isModem || hasSent || !r.contact.NoLeaderSince.IsZero())
+	if !c.Type.HasReplies() || !isResponsible || !state.polling.TryLock() {
+		return
+	}
+	interval, since, ids := slowPolls*s.pager.PollInterval, r.now, ""
+	for _, a := range alerts {
+		if since, ids = clock.Earlier(since, a.Started.Add(-staffalert.ClockSkew)), ids+a.ID.String(); a.Sends(r.now) {
+			interval = quickPolls * s.pager.PollInterval
+		}
+	}
+	if time.Since(state.polledAt) < interval {
+		state.polling.Unlock()
+		return
+	}
+	if state.replies.alerts != ids {
+		state.replies = replyCursor{alerts: ids}
+	}
+	settings, since := r.committed.Get(c.ID), clock.Later(since, state.replies.newest.Add(-replyOverlap))
+	s.start(&state.polling, func() {
+		newest, err := s.fetchReplies(ctx, settings, since)
+		if state.polledAt = time.Now(); err == nil {
+			state.replies.newest = clock.Later(state.replies.newest, newest)
+		}
+		if ctx.Err() == nil {
+			s.recordReplyStatus(ctx, c.ID, alerts, err)
+		}
+	})
+}
+
+// fetchReplies saves the answers among a channel's replies since a time, and returns the time of the newest reply.
+func (s *staffSender) fetchReplies(ctx context.Context, settings *record.State, since time.Time) (newest time.Time, err error) {
+	ctx, cancel := context.WithTimeout(ctx, outbound.SendTimeout)
+	defer cancel()
+	client, _, err := s.pager.open(settings)
+	if err != nil {
+		return newest, err
+	}
+	via := channel.ConfigOf(settings)
+	if via.Type == channel.Modem {
+		return newest, client.ReadReplies(ctx, since, s.pager.channelReplyHandler(ctx, via))
+	}
+	collector := answerCollector{pager: s.pager, via: via}
+	err = client.ReadReplies(ctx, since, func(reply channel.Reply) error {
+		newest = clock.Later(newest, reply.At)
+		return collector.add(reply)
+	})
+	return newest, errors.Join(err, collector.save(ctx))
+}
+
+// recordReplyStatus notes in the logs when fetching replies begins to fail, and when it works again. Otherwise everybody would just
+// look silent.
+func (s *staffSender) recordReplyStatus(ctx context.Context, id record.ID, alerts []*staffalert.Alert, failure error) {
+	var reason i18n.Text
+	if failure != nil {
+		reason = reasonOf(failure)
+	}
+	for _, a := range alerts {
+		if _, hadFailed := a.ReplyFailures[id]; hadFailed != (failure != nil) {
+			s.addResult(a.ID, staffalert.ReplyStatus(id, reason))
+		}
+	}
+	_ = s.writeResults(ctx) // the next pass tries again and reports the failure
+}
+
+// channelReplyHandler is replyHandler, except for a modem. That deletes a reply once it is handled, so whoever reads it must save both
+// acknowledgements and answers to staff alerts.
+func (p *Pager) channelReplyHandler(ctx context.Context, via channel.Config) func(channel.Reply) error {
+	acknowledge, collector := p.replyHandler(ctx, via), answerCollector{pager: p, via: via}
+	if via.Type != channel.Modem {
+		return acknowledge
+	}
+	return func(reply channel.Reply) error {
+		return errors.Join(acknowledge(reply), collector.add(reply), collector.save(ctx))
+	}
+}
+
+// answerCollector turns the replies of one poll into answers. It reads the staff alerts once, at the first reply.
+type answerCollector struct {
+	pager *Pager
+	via   channel.Config
+
+	records   *desk.RecordCache
+	alerts    []*staffalert.Alert
+	byAddress map[string][]addressee
+	pageCodes []string
+	unsaved   []record.Mutation
+	unmatched int
+	previous  time.Time // of the last reply
+}
+
+// addressee is a recipient of a staff alert with one of their addresses.
+type addressee struct {
+	alert   *staffalert.Alert
+	person  record.ID
+	address string
+}
+
+// lookupKey returns what equal addresses have in common.
+func lookupKey(address string) string {
+	if number := channel.PhoneNumber(address); number != "" {
+		return number[max(len(number)-matchedDigits, 0):]
+	}
+	return address
+}
+
+func (c *answerCollector) load() {
+	p := c.pager
+	c.records, c.byAddress = p.desk.Records(), map[string][]addressee{}
+	now := p.Services.Now()
+	for _, state := range staffservice.Recent(c.records, now) {
+		if a := staffservice.Read(c.records, state); a.Collects(now) && slices.Contains(a.Channels, c.via.ID) {
+			c.alerts = append(c.alerts, a)
+		}
+	}
+	if len(c.alerts) == 0 {
+		return
+	}
+	for _, incident := range integrationservice.RecentlyEdited(c.records, ticket.Incident, now.Add(-outbound.AgeMax)) {
+		for _, e := range paging.Log(incident) {
+			if key := p.ackKey(c.records, e.Channel); key != nil && !e.IsUpdate {
+				c.pageCodes = append(c.pageCodes, outbound.AckCode(c.via.Type, key, e.Alert, e.Person))
+			}
+		}
+	}
+}
+
+// addresseesOf returns the recipients who have an address. It indexes them at the first call, so that known replies cost nothing.
+func (c *answerCollector) addresseesOf(address string) []addressee {
+	if len(c.byAddress) == 0 {
+		for _, a := range c.alerts {
+			for _, id := range a.People {
+				if person := c.records.Get(id); person != nil {
+					for _, own := range append(identity.PhoneNumbers(person), staffalert.AddressOf(person, c.via)) {
+						c.byAddress[lookupKey(own)] = append(c.byAddress[lookupKey(own)], addressee{a, id, own})
+					}
+				}
+			}
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(c.byAddress[lookupKey(address)]), func(found addressee) bool {
+		return !channel.SameAddress(found.address, address)
+	})
+}
+
+// looksLikeCode matches a page's code, even a mistyped one, with at most one word on either side.
+var looksLikeCode = regexp.MustCompile(`^\W*(\pL+\W+)?\d{3} ?\d{3}(\W+\pL+)?\W*$`)
+
+// add notes the answers that a reply gives, unless they are known or it is about a page.
+func (c *answerCollector) add(reply channel.Reply) error {
+	if c.records == nil {
+		c.load()
+	}
+	// The id leaves out the channel, because SMS and calls may share a number.
+	id := uuid.NewSHA1(uuid.Nil, fmt.Append(nil, reply.From, "\n", reply.At.Unix(), "\n", reply.Text))
+	answer := staffalert.Answer{
+		ID: id, Choice: staffalert.Interpret(reply.Text), Text: strings.TrimSpace(strings.ToValidUTF8(reply.Text, "")),
+		Channel: c.via.ID, At: paging.Earlier(reply.At, c.pager.Services.Now()),
+	}
+	if answer.At.Equal(c.previous.Truncate(time.Second)) { // providers give whole seconds, and the later answer must win
+		answer.At = c.previous.Add(time.Millisecond)
+	}
+	switch c.previous = answer.At; {
+	case len(c.alerts) == 0, slices.ContainsFunc(c.alerts, func(a *staffalert.Alert) bool { return a.HasAnswer(id) }):
+	case c.via.Type == channel.Ntfy:
+		c.addButtonPress(reply, answer)
+	case answer.Choice == staffalert.Other && looksLikeCode.MatchString(reply.Text):
+	case !slices.ContainsFunc(c.pageCodes, func(code string) bool { return outbound.ContainsCode(reply.Text, code) }):
+		c.addText(reply, answer)
+	}
+	return c.records.Err()
+}
+
+// addButtonPress notes the press of a button in ntfy. Anybody can write to the reply topic, so only a signed code counts.
+func (c *answerCollector) addButtonPress(reply channel.Reply, answer staffalert.Answer) {
+	code, digit, _ := strings.Cut(reply.Text, staffalert.ButtonSeparator)
+	answer.Choice, answer.Text = staffalert.Interpret(digit), ""
+	key := c.pager.ackKey(c.records, c.via.ID)
+	for _, to := range c.addresseesOf(reply.From) {
+		if key != nil && answer.Choice != staffalert.Other && code == outbound.AckCode(channel.Ntfy, key, to.alert.ID, to.person) {
+			answer.Person = to.person
+			c.unsaved = append(c.unsaved, answer.Mutation(to.alert.ID))
+			return
+		}
+	}
+}
+
+// addText notes an SMS for the recipient who has its number. If several have it or none, nobody can tell who wrote it, so it is kept with
+// its number for somebody to read.
+func (c *answerCollector) addText(reply channel.Reply, answer staffalert.Answer) {
+	var alerts []*staffalert.Alert
+	var people []record.ID
+	for _, to := range c.addresseesOf(reply.From) {
+		alerts, people = append(alerts, to.alert), append(people, to.person)
+	}
+	if len(slices.Compact(people)) == 1 {
+		if a := staffalert.Answered(alerts, people[0], answer.At); a != nil {
+			answer.Person = people[0]
+			c.unsaved = append(c.unsaved, answer.Mutation(a.ID))
+		}
+		return
+	}
+	for _, a := range slices.Backward(c.alerts) {
+		if !answer.At.Before(a.Started.Truncate(time.Second)) {
+			if c.unmatched++; len(a.Answers[record.ID{}])+c.unmatched <= unmatchedMax {
+				answer.Text = reply.From + ": " + answer.Text
+				c.unsaved = append(c.unsaved, answer.Mutation(a.ID))
+			}
+			return
+		}
+	}
+}
+
+// save writes the answers that have been noted.
+func (c *answerCollector) save(ctx context.Context) (err error) {
+	for part := range slices.Chunk(c.unsaved, entriesPerEdit) {
+		err = errors.Join(err, c.pager.saveForStaffAlert(ctx, part))
+	}
+	c.unsaved = nil
+	return err
+}

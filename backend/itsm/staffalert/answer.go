@@ -1,0 +1,120 @@
+package staffalert
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+	"unicode"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+)
+
+// The choices of an answer. Other is a reply that somebody has to read.
+const (
+	CanWork    = "can_work"
+	CannotWork = "cannot_work"
+	NeedHelp   = "need_help"
+	Other      = "other"
+)
+
+// Option is an answer that recipients are offered.
+type Option struct {
+	Digit, Choice string
+	Label         i18n.Text
+	phrases       []string // further wordings, in lower case and without punctuation
+}
+
+// Options are the same for every staff alert, so that a late reply keeps its meaning.
+var Options = []Option{
+	{"1", CanWork, i18n.T("staffAlert.canWork", "I can work"), []string{"can work", "kann arbeiten", "arbeitsfähig"}},
+	{"2", CannotWork, i18n.T("staffAlert.cannotWork", "I cannot work"), []string{
+		"cannot work", "cant work", "i cant work", "i can not work", "kann nicht arbeiten", "nicht arbeitsfähig",
+	}},
+	{"3", NeedHelp, i18n.T("staffAlert.needHelp", "I need help"), []string{"sos"}},
+}
+
+// Answer is what a recipient replied, chose on the page of their link, or told somebody.
+type Answer struct {
+	ID           record.ID
+	Person       record.ID // zero if the number is not a recipient's
+	Choice, Text string    // Text is plain
+	Channel      record.ID // zero if Author recorded it
+	At           time.Time
+	Author       record.ID // comes from the edit, and Mutation ignores it
+}
+
+// Mutation returns the mutation that adds the answer to a staff alert. Answers with the same id are stored once.
+func (a Answer) Mutation(alert record.ID) record.Mutation {
+	named := map[string]record.Value{"choice": record.Text(a.Choice), "at": record.Instant(clock.At(a.At))}
+	for key, value := range map[string]record.Value{
+		"person": record.Ref(a.Person), "channel": record.Ref(a.Channel), trait.ItemText: record.Text(a.Text),
+	} {
+		if len(value) > 0 {
+			named[key] = value
+		}
+	}
+	return record.Mutation{Op: record.OpAppend, Record: alert, Field: FieldAnswers, Item: a.ID, Value: record.Named(named)}
+}
+
+func parseAnswer(item record.Item) Answer {
+	named := item.Value.AsNamed()
+	return Answer{
+		ID: item.ID, Person: named["person"].AsRef(), Choice: named["choice"].AsText(), Text: named[trait.ItemText].AsText(),
+		Channel: named["channel"].AsRef(), At: named["at"].AsInstant().Time(), Author: item.Author,
+	}
+}
+
+// Current returns the choice that a person's answers amount to, or "" if there are none. A "thanks" does not replace a call for help.
+func Current(answers []Answer) (choice string) {
+	for _, answer := range answers {
+		if answer.Choice != Other || choice == "" {
+			choice = answer.Choice
+		}
+	}
+	return choice
+}
+
+var (
+	// clauseEnd is punctuation that is not inside a number, a time or a range.
+	clauseEnd = regexp.MustCompile(`[,.;:)–—-]+(\s|$)|[,;!\n]`)
+	helpWord  = regexp.MustCompile(`\b(help|hilfe)\b`)
+	// helpNotWanted matches a refusal of help, an offer of it, and thanks for it.
+	helpNotWanted = regexp.MustCompile(
+		`\b(no|without|(not|dont) need( any)?|i can|happy to|for (the|your)|keine|ohne|für (die|eure|ihre|deine)) (help|hilfe)\b`,
+	)
+	decimalComma = regexp.MustCompile(`^\d,\d`)
+)
+
+// Interpret returns the choice that a reply means, in any of the program's languages. A digit counts only as a clause of its own,
+// because "1 person is hurt" does not mean that somebody can work. A request for help anywhere in the reply comes first.
+func Interpret(reply string) string {
+	reply = strings.TrimSpace(reply)
+	clauses := clauseEnd.Split(reply, -1)
+	if slices.ContainsFunc(clauses, func(clause string) bool {
+		return helpWord.MatchString(helpNotWanted.ReplaceAllString(words(clause), ""))
+	}) {
+		return NeedHelp
+	}
+	first := words(clauses[0])
+	for _, option := range Options {
+		phrases := slices.Clone(option.phrases)
+		for _, language := range i18n.Languages() {
+			phrases = append(phrases, words(i18n.For(language.Tag).Text(option.Label)))
+		}
+		isDigit := first == option.Digit && !decimalComma.MatchString(reply)
+		if isDigit || slices.Contains(phrases, strings.TrimPrefix(first, option.Digit+" ")) {
+			return option.Choice
+		}
+	}
+	return Other
+}
+
+// words returns a text's letters, digits and question marks in lower case, with single spaces between its words.
+func words(text string) string {
+	text = strings.NewReplacer("'", "", "’", "").Replace(strings.ToLower(text))
+	return strings.Join(strings.FieldsFunc(text, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) && r != '?' }), " ")
+}

@@ -1,0 +1,2 @@
+export { NewStaffAlertScreen } from './NewStaffAlertScreen';
+export { StaffAlertAnswers } from './StaffAlertAnswers';
