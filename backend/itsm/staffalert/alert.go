@@ -49,9 +49,10 @@ type Alert struct {
 	// ReplyFailures says why the replies of a channel cannot be fetched at present.
 	ReplyFailures map[record.ID]i18n.Text
 
-	isGenuine bool
-	firstSent map[record.ID]time.Time
-	answerIDs map[record.ID]bool
+	isGenuine   bool
+	firstSent   map[record.ID]time.Time
+	answerIDs   map[record.ID]bool
+	cannotFetch map[[2]record.ID]bool // by channel and device
 }
 
 // progress orders the events of one message.
@@ -65,6 +66,7 @@ func Parse(state, committed *record.State, maySend func(person record.ID) bool) 
 		IsExercise: state.Shown(FieldExercise).AsFlag(), IsStopped: state.Shown(FieldStopped).AsFlag() || state.Archived,
 		People: decodeIDs(state.Shown(FieldRecipients)), Outcomes: map[Key]paging.Entry{}, Answers: map[record.ID][]Answer{},
 		ReplyFailures: map[record.ID]i18n.Text{}, firstSent: map[record.ID]time.Time{}, answerIDs: map[record.ID]bool{},
+		cannotFetch: map[[2]record.ID]bool{},
 	}
 	for _, item := range state.Fields[FieldRounds].Items {
 		isTentative := committed == nil ||
@@ -117,6 +119,7 @@ func union(ids, more []record.ID) []record.ID {
 
 func (a *Alert) addEntry(e paging.Entry) {
 	if e.Alert == (record.ID{}) { // see ReplyStatus
+		a.cannotFetch[[2]record.ID{e.Channel, record.ID(e.Device)}] = e.Event == paging.Failed
 		if delete(a.ReplyFailures, e.Channel); e.Event == paging.Failed {
 			a.ReplyFailures[e.Channel] = e.Reason
 		}
@@ -145,6 +148,11 @@ func ReplyStatus(channel record.ID, reason i18n.Text) paging.Entry {
 		return paging.Entry{Event: paging.Acknowledged, Channel: channel, IsUpdate: true}
 	}
 	return paging.Entry{Event: paging.Failed, Channel: channel, Reason: reason, IsUpdate: true}
+}
+
+// CannotFetch reports whether a device's last word on a channel's replies was a failure.
+func (a *Alert) CannotFetch(channel record.ID, device record.DeviceID) bool {
+	return a.cannotFetch[[2]record.ID{channel, record.ID(device)}]
 }
 
 // CanResend reports whether another round may be ordered: the staff alert is not stopped, and says what its first sender wrote.

@@ -9,8 +9,10 @@ func TestInterpret(t *testing.T) {
 			"I can work, no help needed", "1, I don't need help", "Arbeitsfähig",
 		},
 		CannotWork: {"2", "I can’t work", "ICH KANN NICHT ARBEITEN.", "2: no trains"},
-		NeedHelp:   {"3", "I need help", "Ich brauche Hilfe", "HILFE!!", "1, but I need help", "no power, please help", "I cannot work need help"},
-		Other:      {"", "1 person is hurt", "2 Stunden später", "1,5 hours late", "1:30", "11", "OK", "I can work?", "Danke für die Hilfe"},
+		NeedHelp: {
+			"3", "I need help", "Ich brauche Hilfe", "HILFE!!", "1, but I need help", "no power, please help", "I cannot work need help",
+		},
+		Other: {"", "1 person is hurt", "2 Stunden später", "1,5 hours late", "1:30", "11", "OK", "I can work?", "Danke für die Hilfe"},
 	} {
 		for _, reply := range replies {
 			if got := Interpret(reply); got != want {

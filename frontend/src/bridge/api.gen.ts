@@ -6118,6 +6118,125 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/staff-alerts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Send a staff alert */
+        post: operations["send-staff-alert"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/staff-alerts/options": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the audiences and channels for a staff alert */
+        get: operations["staff-alert-options"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/staff-alerts/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Count the recipients of a staff alert before sending it */
+        post: operations["preview-staff-alert"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/staff-alerts/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get who has received and answered a staff alert */
+        get: operations["staff-alert-progress"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/staff-alerts/{id}/answers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Record a recipient's answer to a staff alert */
+        post: operations["record-staff-answer"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/staff-alerts/{id}/resend": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Resend a staff alert to those who have not answered */
+        post: operations["resend-staff-alert"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/staff-alerts/{id}/stop": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Stop sending a staff alert */
+        post: operations["stop-staff-alert"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/status": {
         parameters: {
             query?: never;
@@ -8664,6 +8783,11 @@ export interface components {
             modemDevice?: string;
             name: string;
             paused?: boolean;
+            /**
+             * Format: int64
+             * @description the provider's limit, which staff alerts obey; by default 60, and 10 for a modem
+             */
+            perMinute?: number;
             /** @description a modem's serial port */
             port?: string;
             /** @description the ids of the devices that are emergency senders */
@@ -14612,6 +14736,14 @@ export interface components {
             tier: "core" | "supporting" | "linked" | "data" | "register" | "reference";
             title: string;
         };
+        ResendStaffAlertRequest: {
+            channels: string[] | null;
+            /**
+             * Format: int64
+             * @description the number of rounds that the client has seen, so that a retry sends nothing twice
+             */
+            rounds: number;
+        };
         RestrictedWork: {
             members: string[];
             /** Format: int64 */
@@ -15219,6 +15351,22 @@ export interface components {
         SendNoticeInputBody: {
             text: string;
         };
+        SendStaffAlertRequest: {
+            /** @enum {string} */
+            audience: "site" | "department" | "service" | "everybody";
+            channels: string[] | null;
+            /** @description the site's code, the department's name or the service's id */
+            group?: string;
+            /**
+             * Format: uuid
+             * @description generated by the client, so that a retry sends nothing twice
+             */
+            id: string;
+            isExercise?: boolean;
+            /** @description plain text */
+            message?: string;
+            title: string;
+        };
         ServiceCost: {
             /**
              * Format: int64
@@ -15644,6 +15792,146 @@ export interface components {
             /** @enum {string} */
             kind: "incident" | "request";
             title: string;
+        };
+        StaffAlertAudience: {
+            /** @enum {string} */
+            audience: "site" | "department" | "service" | "everybody";
+            channels: string[] | null;
+            /** @description the site's code, the department's name or the service's id */
+            group?: string;
+        };
+        StaffAlertChannel: {
+            /**
+             * @description how recipients answer; a chat room gets one post and no answers
+             * @enum {string}
+             */
+            answers: "reply" | "button" | "link" | "room";
+            id: string;
+            isSuggested: boolean;
+            name: string;
+            /** @description why nothing can be sent through it at present */
+            warning?: string;
+        };
+        StaffAlertContact: {
+            id: string;
+            name: string;
+            phone?: string;
+        };
+        StaffAlertDelivery: {
+            /** @description its name */
+            channel: string;
+            reason?: string;
+            /**
+             * @description unsent: stopped or too late
+             * @enum {string}
+             */
+            status: "waiting" | "unsent" | "sent" | "delivered" | "undelivered" | "failed";
+        };
+        StaffAlertOptions: {
+            channels: components["schemas"]["StaffAlertChannel"][];
+            departments: components["schemas"]["Choice"][];
+            services: components["schemas"]["Choice"][];
+            sites: components["schemas"]["Choice"][];
+            /**
+             * Format: int64
+             * @description the limit for the title and the message together, in UTF-8
+             */
+            textBytes: number;
+        };
+        StaffAlertPreview: {
+            /** @description the rest would not be sent, because it would leave too late */
+            isTooSlow: boolean;
+            /** Format: int64 */
+            messages: number;
+            /**
+             * Format: int64
+             * @description how long the slowest channel needs, rounded up
+             */
+            minutes: number;
+            /** Format: int64 */
+            recipients: number;
+            /**
+             * Format: int64
+             * @description the active people who are left out because they have no site or department
+             */
+            unassigned: number;
+            /** @description the recipients who have no address for any of the channels */
+            unreachable: components["schemas"]["StaffAlertContact"][];
+        };
+        StaffAlertProgress: {
+            /** @description the ids of the latest round's channels */
+            channels: string[];
+            isExercise: boolean;
+            mayAnswer: boolean;
+            mayResend: boolean;
+            mayStop: boolean;
+            message: string;
+            /**
+             * Format: date-time
+             * @description of the latest round
+             */
+            orderedAt?: string;
+            orderedBy: string;
+            /** @description by name */
+            recipients: components["schemas"]["StaffAlertRecipient"][];
+            /** @description the posts to chat rooms */
+            rooms: components["schemas"]["StaffAlertDelivery"][];
+            /** Format: int64 */
+            rounds: number;
+            /**
+             * @description sent: no message waits; ended: answers are no longer fetched
+             * @enum {string}
+             */
+            state: "sending" | "sent" | "stopped" | "ended";
+            /** @description as recipients see it in the site's language */
+            title: string;
+            /** @description the replies from numbers that are no recipient's */
+            unmatched: components["schemas"]["StaffAnswer"][];
+            /**
+             * Format: int64
+             * @description the messages that have not been tried yet
+             */
+            waiting: number;
+            warnings: string[];
+        };
+        StaffAlertRecipient: {
+            /** @description oldest first */
+            answers: components["schemas"]["StaffAnswer"][];
+            /** @description empty if no channel has an address for them */
+            deliveries: components["schemas"]["StaffAlertDelivery"][];
+            id: string;
+            name: string;
+            phone?: string;
+            /**
+             * @description unreached: no answer, and no message has arrived or is on its way
+             * @enum {string}
+             */
+            status: "need_help" | "cannot_work" | "other" | "can_work" | "silent" | "unreached";
+        };
+        StaffAnswer: {
+            /** Format: date-time */
+            at: string;
+            /** @description its name */
+            channel?: string;
+            /** @enum {string} */
+            choice: "need_help" | "cannot_work" | "other" | "can_work";
+            id: string;
+            /** @description who entered an answer that came another way */
+            recordedBy?: string;
+            text?: string;
+        };
+        StaffAnswerRequest: {
+            /** @enum {string} */
+            choice: "can_work" | "cannot_work" | "need_help" | "other";
+            /**
+             * Format: uuid
+             * @description generated by the client, so that a retry does not create a duplicate
+             */
+            id: string;
+            /** Format: uuid */
+            person: string;
+            /** @description plain text */
+            text?: string;
         };
         StartDiscoveryScan: {
             /** @description scan from this device instead of the range's node */
@@ -17341,6 +17629,7 @@ export type RequestForm = components['schemas']['RequestForm'];
 export type RequestForms = components['schemas']['RequestForms'];
 export type RequestInputBody = components['schemas']['RequestInputBody'];
 export type RequirementCoverage = components['schemas']['RequirementCoverage'];
+export type ResendStaffAlertRequest = components['schemas']['ResendStaffAlertRequest'];
 export type RestrictedWork = components['schemas']['RestrictedWork'];
 export type RestrictionOptions = components['schemas']['RestrictionOptions'];
 export type RetentionDryRun = components['schemas']['RetentionDryRun'];
@@ -17393,6 +17682,7 @@ export type Secrets = components['schemas']['Secrets'];
 export type SeenApproval = components['schemas']['SeenApproval'];
 export type SeenValue = components['schemas']['SeenValue'];
 export type SendNoticeInputBody = components['schemas']['SendNoticeInputBody'];
+export type SendStaffAlertRequest = components['schemas']['SendStaffAlertRequest'];
 export type ServiceCost = components['schemas']['ServiceCost'];
 export type ServiceRecovery = components['schemas']['ServiceRecovery'];
 export type ServiceStatus = components['schemas']['ServiceStatus'];
@@ -17430,6 +17720,16 @@ export type SoftwareUpdates = components['schemas']['SoftwareUpdates'];
 export type SourceToken = components['schemas']['SourceToken'];
 export type SpaceStatus = components['schemas']['SpaceStatus'];
 export type SplitRequest = components['schemas']['SplitRequest'];
+export type StaffAlertAudience = components['schemas']['StaffAlertAudience'];
+export type StaffAlertChannel = components['schemas']['StaffAlertChannel'];
+export type StaffAlertContact = components['schemas']['StaffAlertContact'];
+export type StaffAlertDelivery = components['schemas']['StaffAlertDelivery'];
+export type StaffAlertOptions = components['schemas']['StaffAlertOptions'];
+export type StaffAlertPreview = components['schemas']['StaffAlertPreview'];
+export type StaffAlertProgress = components['schemas']['StaffAlertProgress'];
+export type StaffAlertRecipient = components['schemas']['StaffAlertRecipient'];
+export type StaffAnswer = components['schemas']['StaffAnswer'];
+export type StaffAnswerRequest = components['schemas']['StaffAnswerRequest'];
 export type StartDiscoveryScan = components['schemas']['StartDiscoveryScan'];
 export type StartEventInputBody = components['schemas']['StartEventInputBody'];
 export type StarterUpdates = components['schemas']['StarterUpdates'];
@@ -30476,6 +30776,233 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["HeldMail"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "send-staff-alert": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SendStaffAlertRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecordView"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "staff-alert-options": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StaffAlertOptions"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "preview-staff-alert": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["StaffAlertAudience"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StaffAlertPreview"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "staff-alert-progress": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StaffAlertProgress"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "record-staff-answer": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["StaffAnswerRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecordView"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "resend-staff-alert": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ResendStaffAlertRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecordView"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "stop-staff-alert": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecordView"];
                 };
             };
             /** @description An error, with a code and a message for users */

@@ -129,7 +129,7 @@ func TestEmergencySenderAlertsStaffAndTheReturningLeaderRepeatsNothing(t *testin
 	for position, m := range sms.WaitFor(t, 5) {
 		switch m.To {
 		case staffPhone(0):
-			apptest.AssertContains(t, m.Text, "EXERCISE: Office closed\nStay at home.", `Reply 1 for "I can work"`)
+			apptest.AssertContains(t, m.Text, "EXERCISE: Office closed Stay at home.", `Reply 1 for "I can work"`)
 		case staffPhone(1):
 			apptest.AssertContains(t, m.Text, "ÜBUNG: Office closed", `3 für "Ich brauche Hilfe"`)
 		case staffPhone(4):
@@ -271,6 +271,59 @@ func TestAFailedStaffAlertIsShownAndIsNotSentLateOrAfterAStop(t *testing.T) {
 	waittest.Equal(t, "the warnings", 0, func() int { return len(progressAt(t, node, late).Warnings) })
 	if got := sms.Received(); len(got) != 1 || !strings.HasPrefix(got[0].Text, "Office open") {
 		t.Errorf("want only the retry of the last staff alert, got %+v", got)
+	}
+}
+
+func TestAStaffAlertKeepsItsRateAndLetsAPagePass(t *testing.T) {
+	node := apptest.New(t)
+	modem, me := startChannel(t, node, channel.Modem, 1), node.Actor().Person.String()
+	addStaff(t, node, 3)
+	node.Set(t, me, "emergency_phone", staffPhone(9))
+	node.Create(t, "rota", apptest.Fields{
+		"title": "Nights", "members": []string{me}, "first_hand_over": time.Now().Add(-time.Hour), "zone": "UTC",
+	})
+	node.Settle(t)
+	path := sendStaffAlert(t, node, staffAlertBody(modem))
+	first := modem.WaitFor(t, 1)[0]
+	incident := reportIncident(t, node, apptest.Fields{"title": "Fire", "caller_name": "Eva"})
+	page := modem.WaitFor(t, 2)[1]
+	if page.To != staffPhone(9) {
+		t.Fatalf("the second message is not the page: %+v", page)
+	}
+	// A modem hands out each reply once, whichever loop asks for it.
+	modem.Reply(first.To, "3")
+	modem.Reply(page.To, regexp.MustCompile(`Reply (\d{6})`).FindStringSubmatch(page.Text)[1])
+	node.WaitForText(t, path, "need_help")
+	waittest.True(t, "the acknowledgement", func() bool {
+		_, found := paging.FirstAcknowledgement(node.Record(t, incident), 0)
+		return found
+	})
+	if progress := progressAt(t, node, path); progress.Waiting != 2 || len(progress.Unmatched) > 0 {
+		t.Errorf("the progress is %+v", progress)
+	}
+}
+
+func TestTheRecipientsOfASiteAndOfAService(t *testing.T) {
+	node := apptest.New(t)
+	staff, code := addStaff(t, node, 4), node.Actor().Site
+	service := node.Create(t, "service", apptest.Fields{"title": "Mail"})
+	node.Create(t, "customer", apptest.Fields{"title": "Board", "services": []string{service}, "members": staff[:1]})
+	node.CreateIncident(t, apptest.Fields{"title": "No mail", "service": service, "caller": staff[1]})
+	node.Set(t, node.Actor().Person.String(), "site", "Elsewhere")
+	for _, id := range staff[1:] {
+		node.Set(t, id, "site", strings.ToLower(code))
+	}
+	node.Set(t, staff[3], "active", false)
+	node.Settle(t)
+	for audience, c := range map[string][2]string{"site": {code, "P0001 P0002 "}, "service": {service, "P0000 P0001 "}} {
+		var names string
+		body := apptest.Fields{"audience": audience, "group": c[0], "channels": []string{}}
+		for _, person := range apptest.Post[staffservice.StaffAlertPreview](t, node, "/staff-alerts/preview", body).Unreachable {
+			names += person.Name + " "
+		}
+		if names != c[1] {
+			t.Errorf("the %s has %s", audience, names)
+		}
 	}
 }
 

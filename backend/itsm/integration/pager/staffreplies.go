@@ -93,14 +93,15 @@ func (s *staffSender) fetchReplies(ctx context.Context, settings *record.State, 
 }
 
 // recordReplyStatus notes in the logs when fetching replies begins to fail, and when it works again. Otherwise everybody would just
-// look silent.
+// look silent. A device reports its failure once, so that it does not take turns with one that works.
 func (s *staffSender) recordReplyStatus(ctx context.Context, id record.ID, alerts []*staffalert.Alert, failure error) {
 	var reason i18n.Text
 	if failure != nil {
 		reason = reasonOf(failure)
 	}
 	for _, a := range alerts {
-		if _, hadFailed := a.ReplyFailures[id]; hadFailed != (failure != nil) {
+		_, isShown := a.ReplyFailures[id]
+		if a.CannotFetch(id, s.pager.Services.Device) != (failure != nil) || isShown && failure == nil {
 			s.addResult(a.ID, staffalert.ReplyStatus(id, reason))
 		}
 	}

@@ -27,7 +27,9 @@ const (
 	throttlePause = 5 * time.Second
 	// pageRetryMargin is how long before and after the retry of a page the channel is kept free for it.
 	pageRetryMargin = 2 * time.Second
-	inquiriesMax    = 10
+	// throttlesMax is how often one message is refused as too frequent before that counts as a failure.
+	throttlesMax = 3
+	inquiriesMax = 10
 )
 
 type staffMessageKey struct {
@@ -40,6 +42,8 @@ type staffTry struct {
 	at       time.Time
 	failures int
 	retryAt  time.Time // zero after success or a permanent refusal
+	// hasFailed says that the log shows a failure. It is false while the provider has only asked to wait.
+	hasFailed bool
 }
 
 // staffMessage is a message that is due.
@@ -99,7 +103,7 @@ func (s *staffSender) nextBatch(r *round, c channel.Config, alerts []*staffalert
 			for _, id := range people {
 				key := staffalert.Key{Round: a.Round.Number, Person: id, Channel: c.ID}
 				try, isTried := s.tries[staffMessageKey{a.ID, key}]
-				if a.IsSent(key) || isTried != isRetry || isTried && (try.retryAt.IsZero() || try.retryAt.After(r.now)) {
+				if a.IsSent(key) || try.hasFailed != isRetry || isTried && (try.retryAt.IsZero() || try.retryAt.After(r.now)) {
 					continue
 				}
 				person := r.records.Get(id)
@@ -190,8 +194,10 @@ func (s *staffSender) recordResult(m staffMessage, receipt string, failure error
 	entry.Receipt = receipt
 	try := staffTry{at: s.pager.Services.Now()}
 	s.mu.Lock()
+	last := s.tries[key]
 	if failure != nil {
-		entry.Event, entry.Reason, try.failures = paging.Failed, reasonOf(failure), s.tries[key].failures+1
+		entry.Event, entry.Reason, try.failures = paging.Failed, reasonOf(failure), last.failures+1
+		try.hasFailed = last.hasFailed || throttling(failure) == 0 || try.failures >= throttlesMax
 		if throttling(failure) > 0 { // the whole channel waits
 			try.retryAt = try.at
 		} else if rejection, is := errors.AsType[*remote.Rejection](failure); !is || !rejection.Permanent {
@@ -200,7 +206,7 @@ func (s *staffSender) recordResult(m staffMessage, receipt string, failure error
 	}
 	s.tries[key] = try
 	s.mu.Unlock()
-	if try.failures <= 1 {
+	if failure == nil || try.hasFailed && !last.hasFailed {
 		s.addResult(m.alert.ID, entry)
 	}
 }

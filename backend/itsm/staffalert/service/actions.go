@@ -42,7 +42,8 @@ func Send(ctx context.Context, r *site.ReadContext, in *SendStaffAlertRequest) (
 	case err != nil:
 	case len(title)+len(message) > staffalert.TextBytesMax:
 		err = invalid(i18n.T(
-			"staffAlert.tooLong", "The title and message are too long for an SMS. Shorten them to {{.max}} characters; an umlaut counts as two.",
+			"staffAlert.tooLong",
+			"The title and message are too long for an SMS. Shorten them to {{.max}} characters; an umlaut counts as two.",
 			"max", staffalert.TextBytesMax,
 		))
 	case len(found.people) == 0:

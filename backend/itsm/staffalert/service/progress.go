@@ -165,7 +165,8 @@ func channelWarnings(r *site.ReadContext, a *staffalert.Alert, c channel.Config,
 	}
 	if reason, hasFailed := a.ReplyFailures[c.ID]; hasFailed && a.Collects(r.AsOf) {
 		warnings = append(warnings, i18n.T(
-			"staffAlert.repliesFail", "Replies through “{{.channel}}” cannot be fetched, so answers may be missing. Holdfast keeps trying. {{.reason}}",
+			"staffAlert.repliesFail",
+			"Replies through “{{.channel}}” cannot be fetched, so answers may be missing. Holdfast keeps trying. {{.reason}}",
 			"channel", c.Name, "reason", reason,
 		))
 	}

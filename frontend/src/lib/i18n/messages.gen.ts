@@ -684,6 +684,8 @@ export interface Messages {
     ackUrl: string;
     ackUrlHint: string;
     majorUpdates: string;
+    perMinute: string;
+    perMinuteHint: string;
     defaultRecipient: (values: { address: string }) => string;
     defaultRecipientHint: string;
     certificate: string;
@@ -1376,6 +1378,7 @@ export interface Messages {
       plans: string;
       events: string;
       majors: string;
+      staffAlerts: string;
       analyses: string;
       contacts: string;
       pack: string;
@@ -2202,6 +2205,7 @@ export interface Messages {
     computer_locked: string;
     pin_wrong: string;
     sign_in_delayed: string;
+    staff_alert: string;
     sign_in_code_wrong: string;
     paging: string;
   };
@@ -3270,6 +3274,13 @@ export interface Messages {
       plural: string;
       create: string;
       emptyTitle: string;
+    };
+    staff_alert: {
+      singular: string;
+      plural: string;
+      create: string;
+      emptyTitle: string;
+      emptyHint: string;
     };
     contract: {
       singular: string;
@@ -6056,6 +6067,84 @@ export interface Messages {
     unblock: string;
     unblocked: (values: { address: string }) => string;
   };
+  staffAlerts: {
+    audience: string;
+    audiences: {
+      site: string;
+      department: string;
+      service: string;
+      everybody: string;
+    };
+    service: string;
+    everybodyHint: string;
+    title: string;
+    message: string;
+    remaining: (values: { count: number }) => string;
+    tooLong: (values: { count: number }) => string;
+    channels: string;
+    noChannels: string;
+    answerWays: {
+      reply: string;
+      button: string;
+      link: string;
+      room: string;
+    };
+    exercise: string;
+    exerciseHint: string;
+    recipientCount: (values: { count: number }) => string;
+    duration: (values: { messages: number; minutes: number }) => string;
+    tooSlow: string;
+    unreachable: (values: { count: number }) => string;
+    withoutSite: (values: { count: number }) => string;
+    withoutDepartment: (values: { count: number }) => string;
+    send: string;
+    confirmSend: (values: { count: number; title: string }) => string;
+    sendNow: string;
+    answers: string;
+    states: {
+      sending: string;
+      sent: string;
+      stopped: string;
+      ended: string;
+    };
+    waiting: (values: { count: number }) => string;
+    answered: (values: { count: number; total: number }) => string;
+    orderedBy: (values: { name: string; rounds: number }) => string;
+    resend: string;
+    resendHint: (values: { count: number }) => string;
+    stop: string;
+    stopWarning: string;
+    show: string;
+    all: string;
+    search: string;
+    statuses: {
+      need_help: string;
+      cannot_work: string;
+      other: string;
+      can_work: string;
+      silent: string;
+      unreached: string;
+    };
+    deliveries: {
+      waiting: string;
+      unsent: string;
+      sent: string;
+      delivered: string;
+      undelivered: string;
+      failed: string;
+    };
+    noAddress: string;
+    recipients: string;
+    recipient: string;
+    answer: string;
+    delivery: string;
+    record: string;
+    recordFor: (values: { name: string }) => string;
+    note: string;
+    saveAnswer: string;
+    recordedBy: (values: { name: string }) => string;
+    unmatched: string;
+  };
   starterUpdates: {
     roles: string;
     requestWorkflow: string;
@@ -6349,6 +6438,7 @@ export interface Messages {
       bia: string;
       plan: string;
       continuity_event: string;
+      staff_alert: string;
       major_incident: string;
       meeting: string;
       release: string;
