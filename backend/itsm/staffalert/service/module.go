@@ -34,7 +34,7 @@ func Extension() site.Extension {
 	return site.Extension{
 		Checks: failureChecks,
 		Kinds: map[string]site.Presenter{staffalert.Kind: {
-			CreatedByArea: true, Needs: staffAlerts, HiddenFromActivity: true,
+			Needs: staffAlerts, HiddenFromActivity: true,
 			ComputedFields: append(slices.Clone(staffalert.ContentFields), staffalert.FieldStopped),
 		}},
 	}
