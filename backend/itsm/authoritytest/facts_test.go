@@ -149,13 +149,14 @@ func statementAttempts(o *office, role string) (attempts []attempt) {
 	return attempts
 }
 
-// staffAlertAttempts sends, resends and rewords a staff alert. Only an agent sends one, in person.
+// staffAlertAttempts sends, resends and rewords a staff alert. Only some roles send one, in person.
 func staffAlertAttempts(o *office, role string) []attempt {
 	round := func(number int) record.Mutation {
 		value := staffalert.EncodeRound(number, nil)
 		return record.Mutation{Op: record.OpAppend, Field: staffalert.FieldRounds, Item: desktest.NewID(o.T), Value: value}
 	}
-	inPerson := func(by route) bool { return o.IsAgent(o.people[role]) && !by.automated && by.action != "import" }
+	maySend := slices.Contains([]string{"technician", "service-owner", "service-manager", administrator}, role)
+	inPerson := func(by route) bool { return maySend && !by.automated && by.action != "import" }
 	title, sent := set("title", record.Text("Stay at home")), o.plant(staffalert.Kind, round(0))
 	return []attempt{
 		{"sending a staff alert", role, o.unsaved(staffalert.Kind), []record.Mutation{title, round(0)}, inPerson},

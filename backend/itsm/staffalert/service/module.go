@@ -55,20 +55,26 @@ func permission(m *record.Mutation) string {
 // guardSending lets only a person's own action send, answer or stop a staff alert, and keeps what was sent from being changed. An
 // administrator's import may bring them as history, which is never sent.
 func guardSending(c *desk.GuardContext) (*record.Reason, error) {
-	actions := []string{staffalert.FieldRounds, staffalert.FieldAnswers, staffalert.FieldStopped}
+	isAction := func(p record.Pair) bool {
+		return p.Field == staffalert.FieldRounds || p.Field == staffalert.FieldAnswers || p.Field == staffalert.FieldStopped
+	}
+	isChange := func(p record.Pair) bool {
+		return slices.Contains(staffalert.ContentFields, p.Field) || p.Field == staffalert.FieldStopped && !p.Value.AsFlag()
+	}
 	for i := range c.Mutations {
 		m := &c.Mutations[i]
 		if c.KindOf(m.Record) != staffalert.Kind || m.Op.Redacts() || m.On != 0 && c.RestoresHistory(m.Record) {
 			continue
 		}
-		if (c.IsAutomated || c.Action == desk.ActionImport) && (slices.Contains(actions, m.Field) || m.Op == record.OpRestore) {
+		written := m.Pairs()
+		if (c.IsAutomated || c.Action == desk.ActionImport) && (slices.ContainsFunc(written, isAction) || m.Op == record.OpRestore) {
 			return desk.Forbidden(i18n.T(
 				"staffAlert.onlyInPerson", "A rule or an import cannot send, answer or stop a staff alert. Use Continuity → Staff alerts.",
 			)), nil
 		}
 		state := c.Existing(m.Record)
 		wasSent := state != nil && len(state.Fields[staffalert.FieldRounds].Items) > 0
-		if wasSent && (slices.Contains(staffalert.ContentFields, m.Field) || m.Field == staffalert.FieldStopped && !m.Value.AsFlag()) {
+		if wasSent && slices.ContainsFunc(written, isChange) {
 			return desk.Invalid(i18n.T(
 				"staffAlert.unchangeable", "A staff alert cannot be changed or restarted after it was sent. Send a new one.",
 			)), nil

@@ -101,13 +101,13 @@ function StaffAlertForm({ options }: { options: StaffAlertOptions }) {
           value={message}
           onChange={setMessage}
         />
-        <ChannelChoice channels={options.channels} value={to.channels} onChange={setChosen} />
         <Checkbox
           label={messages.exercise}
           description={messages.exerciseHint}
           checked={isExercise}
           onChange={setIsExercise}
         />
+        <ChannelChoice channels={options.channels} value={to.channels} onChange={setChosen} />
         {hasAudience && (
           <Loaded query={preview} lines={2}>
             {(data) => <Reach preview={data} audience={audience} />}

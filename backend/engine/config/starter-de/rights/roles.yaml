@@ -24,6 +24,7 @@ rights:
       - licence.*
       - supplier.*
       - major_incident.*
+      - staff_alert.*
       - continuity_event.*
       - bia.*
       - rota.*
@@ -61,6 +62,7 @@ rights:
       - licence.*
       - supplier.*
       - major_incident.*
+      - staff_alert.*
       - continuity_event.*
       - bia.*
       - rota.*
@@ -168,6 +170,7 @@ rights:
       - licence.*
       - supplier.*
       - major_incident.*
+      - staff_alert.*
       - continuity_event.*
       - bia.*
       - rota.*
