@@ -145,7 +145,7 @@ func (s *activeSite) startLocalJobs() {
 	running.Go(func() { s.readiness.Exchange(jobsCtx) })
 	s.scheduler.Start(jobsCtx, &running, append(
 		s.connector.Jobs(), apiimport.Job(s.connector), s.pager.Job(), s.inventoryFolderJob(), s.metricCache.Job(),
-		s.files.EvictionJob(), s.drills.Job(), s.health.Job(), s.readiness.Job(),
+		s.files.EvictionJob(), s.drills.Job(), s.health.Job(), s.readiness.Job(), s.pager.StaffAlertJob(),
 	)...)
 	s.onClose(func() error {
 		cancel()

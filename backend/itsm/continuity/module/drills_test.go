@@ -231,17 +231,20 @@ func TestTheNodesClockEndsADrill(t *testing.T) {
 	waitForOutage(t, behind, "")
 }
 
-func TestOnlySomebodyWhoMayExerciseAPlanStartsADrill(t *testing.T) {
+func TestOnlySomebodyWhoMayEditEventsStartsADrill(t *testing.T) {
 	p := apptest.New(t, apptest.Joinable(), apptest.Frozen())
 	me := p.Actor().Person
 	role := p.Create(t, "plan_role", apptest.Fields{"title": "Servers", "held_by": me})
 	recoveryPlan := p.Create(t, "plan", apptest.Fields{"title": "VPN", "lead_role": role})
 	createPlanStep(t, p, recoveryPlan, "Restore", 10, nil)
 	withoutRole := p.Create(t, "person", apptest.Fields{"title": "Eva"})
+	requester := p.Create(t, "person", apptest.Fields{"title": "Rui", "roles": []string{"requester"}})
 	p.Settle(t)
 	path, body := "/plans/"+recoveryPlan+"/drill", apptest.Fields{"minutes": 30}
-	if code := p.As(withoutRole).Request(t, http.MethodPost, path, body).Code; code != http.StatusForbidden {
-		t.Errorf("a drill by somebody without a role is answered with %d", code)
+	for name, person := range map[string]string{"somebody without a role": withoutRole, "a requester": requester} {
+		if code := p.As(person).Request(t, http.MethodPost, path, body).Code; code != http.StatusForbidden {
+			t.Errorf("a drill by %s is answered with %d", name, code)
+		}
 	}
 
 	start := plan.DrillEntry{What: plan.DrillStarted, Minutes: 30, Responders: []record.ID{me}}

@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/continuity/major"
@@ -138,8 +139,8 @@ func addDrillEntry(ctx context.Context, r *site.ReadContext, event *record.State
 	return GetEvent(ctx, r, event.ID.String())
 }
 
-// guardDrill lets a drill start only by hand and with a new event, so that it takes the permission to exercise a plan. Only the organiser
-// ends it, and only a laptop's own people report on that laptop.
+// guardDrill lets a drill start only by hand and with a new event. It cuts other people's laptops off, so it takes the permission to edit
+// events, while any requester may create one. Only the organiser ends it, and only a laptop's own people report on that laptop.
 func guardDrill(c *desk.GuardContext) (*record.Reason, error) {
 	for i := range c.Mutations {
 		m := &c.Mutations[i]
@@ -152,6 +153,9 @@ func guardDrill(c *desk.GuardContext) (*record.Reason, error) {
 		case c.IsAutomated, c.Action == desk.ActionImport, m.Op != record.OpAppend, (entry.What == plan.DrillStarted) != (event == nil):
 			return desk.Forbidden(i18n.T("drill.onlyByHand", "A drill can only be started on the page of its plan.")), nil
 		case event == nil:
+			if decision := c.Desk.Rulebook().Policy.May(c.Roles, plan.KindEvent+"."+policy.Edit); !decision.Allowed {
+				return desk.Forbidden(decision.Reason), nil
+			}
 		case entry.What == plan.DrillEnded && event.Created.Author != c.Author:
 			return desk.Forbidden(i18n.T(
 				"drill.onlyOrganiser", "Only the person who started the drill can end it. Leave the drill, or cancel the exercise.",
