@@ -4563,8 +4563,25 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
-    "/api/v1/plans/{id}/readiness": {
     "/api/v1/plans/{id}/drill": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get who would take part in a drill, and whether it can start */
+        get: operations["propose-drill"];
+        put?: never;
+        /** Start an exercise in which the responders' laptops ignore the nodes */
+        post: operations["start-drill"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/plans/{id}/readiness": {
         parameters: {
             query?: never;
             header?: never;
@@ -4592,11 +4609,6 @@ export interface paths {
         put?: never;
         /** Ask the devices of all responders for new readiness reports */
         post: operations["check-outage-readiness"];
-        /** Get who would take part in a drill, and whether it can start */
-        get: operations["propose-drill"];
-        put?: never;
-        /** Start an exercise in which the responders' laptops ignore the nodes */
-        post: operations["start-drill"];
         delete?: never;
         options?: never;
         head?: never;
@@ -15415,6 +15427,14 @@ export interface components {
             tier: "core" | "supporting" | "linked" | "data" | "register" | "reference";
             title: string;
         };
+        ResendStaffAlertRequest: {
+            channels: string[] | null;
+            /**
+             * Format: int64
+             * @description the number of rounds that the client has seen, so that a retry sends nothing twice
+             */
+            rounds: number;
+        };
         ResponderDevice: {
             /** @enum {string} */
             contacts: "ok" | "last_known" | "failed" | "unknown" | "unused";
@@ -15432,13 +15452,6 @@ export interface components {
             reportedAt?: string;
             /** @enum {string} */
             runbooks: "ok" | "last_known" | "failed" | "unknown" | "unused";
-        ResendStaffAlertRequest: {
-            channels: string[] | null;
-            /**
-             * Format: int64
-             * @description the number of rounds that the client has seen, so that a retry sends nothing twice
-             */
-            rounds: number;
         };
         RestrictedWork: {
             members: string[];
@@ -18369,8 +18382,8 @@ export type RequestForm = components['schemas']['RequestForm'];
 export type RequestForms = components['schemas']['RequestForms'];
 export type RequestInputBody = components['schemas']['RequestInputBody'];
 export type RequirementCoverage = components['schemas']['RequirementCoverage'];
-export type ResponderDevice = components['schemas']['ResponderDevice'];
 export type ResendStaffAlertRequest = components['schemas']['ResendStaffAlertRequest'];
+export type ResponderDevice = components['schemas']['ResponderDevice'];
 export type RestrictedWork = components['schemas']['RestrictedWork'];
 export type RestrictionOptions = components['schemas']['RestrictionOptions'];
 export type RetentionDryRun = components['schemas']['RetentionDryRun'];
@@ -27926,7 +27939,6 @@ export interface operations {
             };
         };
     };
-    "outage-readiness": {
     "propose-drill": {
         parameters: {
             query?: never;
@@ -27944,7 +27956,6 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["OutageReadiness"];
                     "application/json": components["schemas"]["DrillProposal"];
                 };
             };
@@ -27959,7 +27970,6 @@ export interface operations {
             };
         };
     };
-    "check-outage-readiness": {
     "start-drill": {
         parameters: {
             query?: never;
@@ -27969,7 +27979,6 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
         requestBody: {
             content: {
                 "application/json": components["schemas"]["StartDrillInputBody"];
@@ -27982,8 +27991,69 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["OutageReadiness"];
                     "application/json": components["schemas"]["RecordView"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "outage-readiness": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OutageReadiness"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "check-outage-readiness": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OutageReadiness"];
                 };
             };
             /** @description An error, with a code and a message for users */

@@ -13,6 +13,7 @@ import (
 	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/itsm/people/paging"
 	peopleservice "holdfast/backend/itsm/people/service"
+	"holdfast/backend/itsm/staffalert"
 	"holdfast/backend/itsm/ticket"
 )
 
@@ -60,17 +61,27 @@ func (r *Runner) isPaged(records *desk.RecordCache, device *record.State) bool {
 		slices.ContainsFunc(pages, func(page paging.Page) bool { return slices.Contains(identity.PeopleOf(device), page.Person) })
 }
 
-// hasUnsyncedPage reports whether this device has made a tentative edit to an incident that pages, such as raising or acknowledging it.
+// hasUnsyncedPage reports whether this device has made a tentative edit to an incident that pages, such as raising or acknowledging it, or
+// to a staff alert that is no exercise.
 func (r *Runner) hasUnsyncedPage(records *desk.RecordCache) bool {
 	pages, _ := peopleservice.OpenPages(records, r.Now())
-	for _, incident := range records.Find(ticket.Incident, map[string][]string{query.FacetMark: {query.MarkPending}}) {
-		isOwn := slices.ContainsFunc(r.PendingOf(incident.ID), func(edit *record.Edit) bool { return edit.ID.Device == r.Device })
-		if isOwn && (peopleservice.IsPagedFor(records, incident) ||
-			slices.ContainsFunc(pages, func(page paging.Page) bool { return page.Incident == incident.ID })) {
-			return true
+	isPaging := func(incident *record.State) bool {
+		return peopleservice.IsPagedFor(records, incident) ||
+			slices.ContainsFunc(pages, func(page paging.Page) bool { return page.Incident == incident.ID })
+	}
+	isReal := func(alert *record.State) bool { return !alert.Shown(staffalert.FieldExercise).AsFlag() }
+	return slices.ContainsFunc(r.editedHere(records, ticket.Incident), isPaging) ||
+		slices.ContainsFunc(r.editedHere(records, staffalert.Kind), isReal)
+}
+
+// editedHere returns the records of a kind that have a tentative edit of this device.
+func (r *Runner) editedHere(records *desk.RecordCache, kind string) (edited []*record.State) {
+	for _, state := range records.Find(kind, map[string][]string{query.FacetMark: {query.MarkPending}}) {
+		if slices.ContainsFunc(r.PendingOf(state.ID), func(edit *record.Edit) bool { return edit.ID.Device == r.Device }) {
+			edited = append(edited, state)
 		}
 	}
-	return false
+	return edited
 }
 
 // channelsOf returns the active channels of which a device is an emergency sender or has the modem.

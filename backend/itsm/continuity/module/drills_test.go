@@ -127,6 +127,19 @@ func TestADrillIsolatesRespondersEndsByItselfAndIsEvidence(t *testing.T) {
 	apptest.AssertOmits(t, report, "Dan")
 }
 
+func TestARealStaffAlertLeavesADrill(t *testing.T) {
+	o := newDrillOffice(t)
+	sms := channelstest.Start(t, channel.TwilioSMS)
+	apptest.Call[any](t, o.ana, http.MethodPut, "/channels/"+sms.Config.ID.String(), sms.SaveRequest())
+	o.ana.Set(t, o.ana.Actor().Person.String(), "emergency_phone", "+447700900123")
+	o.start(t, o.ana)
+	apptest.Post[any](t, o.ben, "/staff-alerts", apptest.Fields{
+		"id": record.ID{7}.String(), "audience": "everybody", "channels": []string{sms.Config.ID.String()}, "title": "Office closed",
+	})
+	apptest.AssertContains(t, sms.WaitFor(t, 1)[0].Text, "Office closed")
+	waitForOutage(t, o.ben, "")
+}
+
 func TestARealPageGetsThroughADrill(t *testing.T) {
 	t.Run("from the node to a participant", func(t *testing.T) {
 		o := newDrillOffice(t)

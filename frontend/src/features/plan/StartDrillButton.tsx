@@ -12,10 +12,10 @@ import { FormDialog, useForm } from '@/ui/Form';
 
 const maxMinutes = 480;
 
-/** Lets a user who may exercise a plan start a drill. It affects other people's laptops, so it first shows whose. */
+/** Lets a user who may edit continuity events start a drill. It affects other people's laptops, so it first shows whose. */
 export function StartDrillButton({ plan }: { plan: string }) {
   const t = useText();
-  const mayStart = useKind('continuity_event').detail?.may.create === true;
+  const mayStart = useKind('continuity_event').detail?.may.edit === true;
   const [asking, setAsking] = useState(false);
   const { data } = useQuery({ ...drillProposalQuery(plan), enabled: asking, staleTime: 0 });
   if (!mayStart) return null;
