@@ -103,7 +103,7 @@ func (a *assessment) newRow(people ...record.ID) ResponderDevice {
 		Plan: stateUnknown, Runbooks: stateUnknown, Files: stateUnknown, Contacts: stateUnknown,
 	}
 	for _, person := range people {
-		if duties := a.content.duties[person]; duties != nil {
+		if duties := a.content.Duties[person]; duties != nil {
 			row.People, row.Duties = append(row.People, *a.r.Ref(person)), append(row.Duties, duties...)
 		}
 	}
@@ -216,16 +216,16 @@ func (a *assessment) assessContactWith(to *observed, all []*observed) {
 
 // assessPeople adds the gaps of the plan itself, and the rows of responders without a device.
 func (a *assessment) assessPeople(devices map[record.ID][]*record.State) {
-	for _, person := range a.content.people {
+	for _, person := range a.content.People {
 		if len(devices[person]) == 0 {
 			a.Responders = append(a.Responders, a.newRow(person))
 			a.add(noDeviceGap(a.r.Ref(person)))
 		}
 	}
-	for _, role := range a.content.vacant {
+	for _, role := range a.content.Vacant {
 		a.add(vacantRoleGap(a.r.Ref(role.ID)))
 	}
-	if len(a.content.people)+len(a.content.vacant) == 0 {
+	if len(a.content.People)+len(a.content.Vacant) == 0 {
 		a.add(noRespondersGap(&a.Plan))
 	}
 	if len(a.content.missingRunbooks) > 0 {

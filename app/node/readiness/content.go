@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/continuity/plan"
+	continuityservice "holdfast/backend/itsm/continuity/service"
 	"holdfast/backend/site"
 	"holdfast/build/docs"
 )
@@ -30,7 +31,7 @@ type digests struct {
 // content is what somebody needs to carry out a plan, as this device knows it.
 type content struct {
 	digests
-	responders
+	continuityservice.Responders
 	plan            *record.State
 	files           []record.Hash
 	missingRunbooks []string // the paths that a step names, but the configuration lacks
@@ -50,7 +51,7 @@ func usablePlans(r *site.ReadContext) (all []*content) {
 // contentOf collects a plan, including the plans that it includes.
 func contentOf(r *site.ReadContext, state *record.State) *content {
 	steps, _ := plan.ExpandSteps(r.Cache, state)
-	c := &content{plan: state, responders: respondersOf(r.Cache, state, steps)}
+	c := &content{plan: state, Responders: continuityservice.RespondersOf(r.Cache, state, steps)}
 	var records, files, paths, contacts []string
 	for _, part := range partsOf(r, state, steps) {
 		records = append(records, c.describe(part, slices.Collect(maps.Keys(part.Fields))...)...)
@@ -63,12 +64,12 @@ func contentOf(r *site.ReadContext, state *record.State) *content {
 			paths = append(paths, path)
 		}
 	}
-	for _, role := range c.roles {
+	for _, role := range c.Roles {
 		contacts = append(contacts, c.describe(
 			r.Cache.Get(role.ID), identity.FieldTitle, plan.FieldHolder, plan.FieldDeputy, plan.FieldCalledBy, plan.FieldHotline,
 		)...)
 	}
-	for _, person := range c.contacts {
+	for _, person := range c.Callable {
 		contacts = append(contacts, c.describe(
 			r.Cache.Get(person), identity.FieldTitle, identity.FieldEmail, identity.FieldPhone, identity.FieldMobilePhone,
 			identity.FieldEmergencyPhone,

@@ -130,10 +130,14 @@ func isInAnother(records *desk.RecordCache, device record.ID) bool {
 	return slices.ContainsFunc(continuityservice.RunningDrills(records), func(d *plan.Drill) bool { return d.Laptop(device).IsOffline() })
 }
 
-// respondersOf returns those whom a drill names and who really hold a role in its steps.
+// respondersOf returns those whom a drill names and who really are responders of its plan.
 func respondersOf(records *desk.RecordCache, drill *plan.Drill) []record.ID {
-	steps := plan.EventOf([]*record.State{drill.Event}).Steps
-	return slices.DeleteFunc(plan.RespondersOf(records, steps), func(id record.ID) bool { return !slices.Contains(drill.Responders, id) })
+	recoveryPlan := records.Get(drill.Event.Ref(plan.FieldPlan))
+	if recoveryPlan == nil {
+		return nil
+	}
+	people := continuityservice.RespondersOf(records, recoveryPlan, plan.EventOf([]*record.State{drill.Event}).Steps).People
+	return slices.DeleteFunc(people, func(id record.ID) bool { return !slices.Contains(drill.Responders, id) })
 }
 
 // continueOrLeave keeps this device from the nodes until it has a reason to return. It returns first and records that afterwards, so

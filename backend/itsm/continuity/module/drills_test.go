@@ -280,3 +280,16 @@ func TestOnlySomebodyWhoMayEditEventsStartsADrill(t *testing.T) {
 		t.Error("a drill is offered although a node could not recall the laptops")
 	}
 }
+
+func TestADrillIncludesThePlansLead(t *testing.T) {
+	ana := apptest.New(t)
+	lead, performer := ana.Create(t, "person", apptest.Fields{"title": "Lea"}), ana.Create(t, "person", apptest.Fields{"title": "Per"})
+	leading := ana.Create(t, "plan_role", apptest.Fields{"title": "Crisis lead", "held_by": lead})
+	performing := ana.Create(t, "plan_role", apptest.Fields{"title": "Servers", "held_by": performer})
+	id := ana.Create(t, "plan", apptest.Fields{"title": "Data centre", "lead_role": leading, "owner": ana.Actor().Person})
+	createPlanStep(t, ana, id, "Restore", 10, apptest.Fields{"step_role": performing})
+	ana.AwaitLists(t.Context())
+	proposal := ana.Body(t, "/plans/"+id+"/drill")
+	apptest.AssertContains(t, proposal, lead)
+	apptest.AssertContains(t, proposal, performer)
+}

@@ -156,16 +156,3 @@ func (d *Drill) Laptop(device record.ID) *DrillLaptop {
 	}
 	return nil
 }
-
-// RespondersOf returns the holders and deputies of the roles that perform the steps, each once, in the order of the steps.
-func RespondersOf(records Records, steps []Step) (people []record.ID) {
-	roles := RolesOf(records, steps)
-	for i := range steps {
-		for _, person := range []record.ID{roles[steps[i].Role].Holder, roles[steps[i].Role].Deputy} {
-			if person != (record.ID{}) && !slices.Contains(people, person) {
-				people = append(people, person)
-			}
-		}
-	}
-	return people
-}

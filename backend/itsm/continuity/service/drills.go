@@ -72,7 +72,8 @@ func ProposeDrill(_ context.Context, r *site.ReadContext, recoveryPlan *record.S
 	const minutesMin = 15
 	steps, _ := plan.ExpandSteps(r.Cache, recoveryPlan)
 	forecast, _ := plan.Validate(r.Cache, recoveryPlan)
-	rto, responders := plan.RTO(recoveryPlan, plan.RestoredServices(steps), RecoveryObjectives(r.Cache)), plan.RespondersOf(r.Cache, steps)
+	rto := plan.RTO(recoveryPlan, plan.RestoredServices(steps), RecoveryObjectives(r.Cache))
+	responders := RespondersOf(r.Cache, recoveryPlan, steps).People
 	return DrillProposal{
 		Minutes: min(max(rto, forecast.RecoveryMinutes(), minutesMin), plan.MaxDrillMinutes), Responders: r.Refs(responders),
 		Obstacle: drillObstacle(r, recoveryPlan, responders),
@@ -105,7 +106,7 @@ func StartDrill(ctx context.Context, r *site.ReadContext, recoveryPlan *record.S
 	if err != nil {
 		return site.RecordView{}, err
 	}
-	start := plan.DrillEntry{What: plan.DrillStarted, Minutes: minutes, Responders: plan.RespondersOf(r.Cache, steps)}
+	start := plan.DrillEntry{What: plan.DrillStarted, Minutes: minutes, Responders: RespondersOf(r.Cache, recoveryPlan, steps).People}
 	if why := drillObstacle(r, recoveryPlan, start.Responders); !why.IsZero() {
 		return site.RecordView{}, fault.New(fault.Conflict, "continuity.StartDrill", why)
 	}

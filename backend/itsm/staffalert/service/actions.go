@@ -114,7 +114,7 @@ func Resend(ctx context.Context, r *site.ReadContext, state *record.State, in *R
 	return edit(ctx, r, state, record.Mutation{Op: record.OpAppend, Field: staffalert.FieldRounds, Value: round})
 }
 
-// Stop ends the sending of a staff alert for good. Answers are still collected.
+// Stop ends the sending of a staff alert permanently. Answers are still collected.
 func Stop(ctx context.Context, r *site.ReadContext, state *record.State) (site.RecordView, error) {
 	return edit(ctx, r, state, state.SetMutation(staffalert.FieldStopped, record.Flag(true)))
 }
