@@ -1,6 +1,9 @@
 package staffalert
 
-import "testing"
+import (
+	"slices"
+	"testing"
+)
 
 func TestInterpret(t *testing.T) {
 	for want, replies := range map[string][]string{
@@ -20,4 +23,18 @@ func TestInterpret(t *testing.T) {
 			}
 		}
 	}
+}
+
+func FuzzInterpret(f *testing.F) {
+	for _, reply := range []string{"1, from home", "no", "\xff2", ""} {
+		f.Add(reply)
+	}
+	f.Fuzz(func(t *testing.T, reply string) {
+		if got := Interpret(reply); !slices.Contains([]string{CanWork, CannotWork, NeedHelp, Other}, got) {
+			t.Errorf("%q means %q", reply, got)
+		}
+		if got := Interpret(reply + "\nI need help"); got != NeedHelp {
+			t.Errorf("a call for help after %q means %s", reply, got)
+		}
+	})
 }
