@@ -128,9 +128,12 @@ func TestALargeAmendmentNeitherDelaysTicketsNorStartsOver(t *testing.T) {
 		l.forbidConfidential(t)
 		l.connect()
 	}
+	isResumed := false // the node's background purge can renew the snapshot once more, after the amendment has ended
 	node.onMessage = func(m session.Message) {
-		if want, isWant := m.(*session.SnapshotWant); isWant && (len(want.After) == 0 || want.Unamended == 0) {
-			t.Errorf("the amendment did not resume: %+v", want)
+		if want, isWant := m.(*session.SnapshotWant); isWant {
+			if isResumed = isResumed || want.Unamended > 0; len(want.After) == 0 || !isResumed {
+				t.Errorf("the amendment did not resume: %+v", want)
+			}
 		}
 	}
 	if l.assertConverges(t); !reflect.DeepEqual(laptop.committedRows(t), node.committedRows(t)) {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"holdfast/backend/engine/record"
 )
@@ -39,7 +40,9 @@ func TestOnlyIndependentEditsGoAheadOfAnImport(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			leader, laptop := newStoreOf(t, newSigner("A")), newStoreOf(t, newSigner("B"))
+			later := configIn(t.TempDir(), newSigner("B")) // within one millisecond, the laptop's edits could sort before the leader's
+			later.Wall = func() time.Time { return time.Now().Add(time.Second) }
+			leader, laptop := newStoreOf(t, newSigner("A")), openStore(t, later)
 			imported := saveImport(t, leader)
 			want := []record.EditID{saveAsPerson(t, leader, draftOf(newID(), true, "Independent"))}
 			saveAsPerson(t, laptop, dependent(imported[0]))

@@ -16,6 +16,8 @@ rights:
       - visit.*
       - handover.*
       - asset.*
+      - maintenance_plan.*
+      - inspection.*
       - asset_model.*
       - stocktake.*
       - supply.*
@@ -54,6 +56,8 @@ rights:
       - visit.*
       - handover.*
       - asset.*
+      - maintenance_plan.*
+      - inspection.*
       - asset_model.*
       - stocktake.*
       - supply.*
@@ -162,6 +166,8 @@ rights:
       - visit.*
       - handover.*
       - asset.*
+      - maintenance_plan.*
+      - inspection.*
       - asset_model.*
       - stocktake.*
       - supply.*
