@@ -362,7 +362,8 @@ func (t *Table) Next() (Item, error) {
 	}
 	item := t.queue[0]
 	t.queue = t.queue[1:]
-	return item, nil
+	err := t.shareStaff(&item)
+	return item, err
 }
 
 // cellOf returns the row's value for a field: the first non-empty cell among the columns mapped to it, or the place that they describe.
