@@ -37,6 +37,7 @@ type route struct {
 	name, action string
 	viaNode      bool // a node writes in the person's name
 	automated    bool // the system writes on the person's behalf
+	backdated    bool // the change claims to be Ana's from a year ago
 }
 
 var routes = []route{
@@ -204,7 +205,9 @@ func holds(state *record.State, m record.Mutation) bool {
 	return m.Op == record.OpArchive && state.Archived ||
 		slices.ContainsFunc(field.Values, func(held record.Held) bool { return held.Value.Equal(m.Value) }) ||
 		slices.ContainsFunc(field.Elements, func(element record.Element) bool { return element.Value.Equal(m.Value) }) ||
-		slices.ContainsFunc(field.Items, func(item record.Item) bool { return item.ID == m.Item && item.Author == m.By })
+		slices.ContainsFunc(field.Items, func(item record.Item) bool {
+			return item.ID == m.Item && (m.By == record.ID{} || item.Author == m.By)
+		})
 }
 
 func TestNoRouteAllowsMoreThanEditingByHand(t *testing.T) {
@@ -246,19 +249,20 @@ func TestNoDisguiseAllowsMoreThanEditingByHand(t *testing.T) {
 		if !by.automated && rapid.Bool().Draw(t, "borrows an action") {
 			by.action = rapid.SampledFrom(borrowedActions).Draw(t, "action")
 		}
-		if !a.isAllowed(by) && o.succeeds(a, by, func(draft *record.Draft) { o.disguise(t, draft) }) {
+		by.backdated = rapid.Bool().Draw(t, "backdated")
+		if !a.isAllowed(by) && o.succeeds(a, by, func(draft *record.Draft) { o.disguise(t, by, draft) }) {
 			t.Fatalf("%s: %s succeeds by %+v", a.role, a.name, by)
 		}
 	})
 }
 
 // disguise changes the form of an edit as a modified client could.
-func (o *office) disguise(t *rapid.T, draft *record.Draft) {
+func (o *office) disguise(t *rapid.T, by route, draft *record.Draft) {
 	m := &draft.Mutations[len(draft.Mutations)-1]
 	if draft.Author != (record.ID{}) && rapid.Bool().Draw(t, "claims an administrator's authority") {
 		draft.OnBehalfOf = desktest.Ana
 	}
-	if rapid.Bool().Draw(t, "backdated") {
+	if by.backdated {
 		m.By, m.On = desktest.Ana, clock.At(o.Clock.AddDate(-1, 0, 0))
 	}
 	if rapid.Bool().Draw(t, "concurrent") {

@@ -15,7 +15,6 @@ import (
 	"holdfast/backend/itsm/finance"
 	"holdfast/backend/itsm/governance"
 	"holdfast/backend/itsm/integration/connection"
-	"holdfast/backend/itsm/staffalert"
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/approval"
 )
@@ -24,7 +23,7 @@ import (
 var facts = map[string]func(o *office, role string) []attempt{
 	"restrictions and recipients": audienceAttempts, "approval statuses": statusAttempts, "votes and statements": statementAttempts,
 	"roles, members and accounts": accountAttempts, "grants, attestations and books": attestationAttempts,
-	"staff alerts": staffAlertAttempts,
+	"staff alerts": staffAlertAttempts, "plans and failed inspections": maintenanceAttempts, "drills": drillAttempts,
 }
 
 func never(route) bool { return false }
@@ -147,22 +146,6 @@ func statementAttempts(o *office, role string) (attempts []attempt) {
 		}
 	}
 	return attempts
-}
-
-// staffAlertAttempts sends, resends and rewords a staff alert. Only some roles send one, in person.
-func staffAlertAttempts(o *office, role string) []attempt {
-	round := func(number int) record.Mutation {
-		value := staffalert.EncodeRound(number, nil)
-		return record.Mutation{Op: record.OpAppend, Field: staffalert.FieldRounds, Item: desktest.NewID(o.T), Value: value}
-	}
-	maySend := slices.Contains([]string{"technician", "service-owner", "service-manager", administrator}, role)
-	inPerson := func(by route) bool { return maySend && !by.automated && by.action != "import" }
-	title, sent := set("title", record.Text("Stay at home")), o.plant(staffalert.Kind, round(0))
-	return []attempt{
-		{"sending a staff alert", role, o.unsaved(staffalert.Kind), []record.Mutation{title, round(0)}, inPerson},
-		{"resending a staff alert", role, sent, []record.Mutation{round(1)}, inPerson},
-		{"rewording a staff alert", role, sent, []record.Mutation{title}, never},
-	}
 }
 
 // accountAttempts returns the changes of people, teams and credentials that only administrators may make.

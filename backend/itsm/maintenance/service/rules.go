@@ -87,7 +87,7 @@ func guardIndirectWork(c *desk.GuardContext) (*record.Reason, error) {
 		var needed []string
 		switch {
 		case m.Field == maintenance.FieldResults && m.Op == record.OpAppend:
-			needed = []string{policy.TicketCreate}
+			needed = []string{maintenance.KindInspection + "." + policy.Edit, policy.TicketCreate}
 		case m.Op.Redacts() || c.IsAutomated && m.Op != record.OpCreate && m.Op != record.OpTransition:
 		case c.KindOf(m.Record) == maintenance.KindPlan:
 			needed = []string{
