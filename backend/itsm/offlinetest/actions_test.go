@@ -14,8 +14,10 @@ import (
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm"
+	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/desktest"
 	"holdfast/backend/itsm/governance"
+	"holdfast/backend/itsm/maintenance"
 )
 
 // office is a leader with three laptops. Every sequence starts from its founding state.
@@ -68,10 +70,16 @@ func (o *office) create(r *rapid.T, kind *record.Kind) subject {
 func (o *office) createIn(kind *record.Kind, status string) subject {
 	s := subjectOf(kind, desktest.NewID(o.T))
 	fields := map[string]record.Value{kind.Title: record.Text("Plotter"), s.status: record.Text(status)}
-	if kind.Name == governance.KindPrivacyRequest { // nobody can close it before the leader has searched
-		fields[governance.FieldProgress] = governance.PrivacyProgress{Day: "2026-01-01", IsFinal: true}.Value()
-	}
 	creation := desk.Creation{ID: s.id, Kind: kind.Name, Action: desk.ActionImport, Fields: fields}
+	switch kind.Name {
+	case governance.KindPrivacyRequest: // nobody can close it before the leader has searched
+		fields[governance.FieldProgress] = governance.PrivacyProgress{Day: "2026-01-01", IsFinal: true}.Value()
+	case maintenance.KindPlan: // nobody can activate or resume it without assets and an interval
+		fields[asset.FieldClass], fields[maintenance.FieldInterval] = record.Text("printer"), record.Integer(1)
+	case maintenance.KindInspection: // it neither passes nor fails without a result
+		result := maintenance.InspectionResult{InspectionItem: maintenance.FormOf(nil, nil)[0]}
+		creation.Items = map[string][]record.Value{maintenance.FieldResults: {result.Entry()}}
+	}
 	draft, _, err := o.CreationDraft(desk.Actor{Site: "LYO"}, creation)
 	desktest.Must(o.T, err)
 	o.CommitAsLeader(draft)

@@ -24,6 +24,8 @@ type deed struct {
 	kind         string
 	creates      []string // names for records of that kind; one name stands for one record, whoever creates it
 	claim        string   // two people with the same claim did double work
+	label        string   // the asset tag that it registers
+	reading      int      // what it read off the pump's meter
 	triggersRule bool
 	isJob        bool // it has a file and used a part
 }
@@ -48,6 +50,10 @@ type model struct {
 
 func (m *model) violate(format string, values ...any) {
 	m.violations = append(m.violations, fmt.Sprintf(format, values...))
+}
+
+func (m *model) deedsWhere(matches func(*deed) bool) []*deed {
+	return slices.DeleteFunc(slices.Clone(m.deeds), func(d *deed) bool { return !matches(d) })
 }
 
 // answers returns the deeds that decide the same question as d, including d.

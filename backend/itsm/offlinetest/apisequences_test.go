@@ -14,10 +14,15 @@ import (
 	"holdfast/backend/core/waittest"
 )
 
-// The default seeds are a short range in which many kinds of work collide.
+// Seeds take turns through the vocabulary, verbsPerTurn at a time, so that any defaultSequences in a row use every verb.
+const (
+	defaultSequences = 10
+	verbsPerTurn     = 3
+)
+
 var (
-	sequenceCount = flag.Int("sequences", 10, "the number of sequences that run through the API, each in two orders of reconnection")
-	firstSequence = flag.Int("first-sequence", 116, "the seed of the first sequence that runs through the API")
+	sequenceCount = flag.Int("sequences", defaultSequences, "the number of sequences that run through the API, each in two orders")
+	firstSequence = flag.Int("first-sequence", 0, "the seed of the first sequence that runs through the API")
 	chosenVerbs   = flag.String("verbs", "", "the only verbs that those sequences use, separated by commas")
 )
 
@@ -37,8 +42,8 @@ type sequence struct {
 	choices []int // what people choose afterwards
 }
 
-// sequences draws from a few verbs at a time, because actions from the whole vocabulary would rarely meet.
-var sequences = rapid.Custom(func(r *rapid.T) (s sequence) {
+// drawSequence uses the seed's verbs and a few others, because actions from the whole vocabulary would rarely meet.
+func drawSequence(r *rapid.T, seed int) (s sequence) {
 	// Rapid's own integers favour small values, which would neglect the end of the vocabulary.
 	pick := func(n int) (number int) {
 		for range 10 {
@@ -52,33 +57,50 @@ var sequences = rapid.Custom(func(r *rapid.T) (s sequence) {
 		return *chosenVerbs != "" && !slices.Contains(strings.Split(*chosenVerbs, ","), v.name)
 	})
 	var verbs []verb
-	for range 2 + pick(7) {
+	for i := range verbsPerTurn {
+		verbs = append(verbs, allowed[(seed*verbsPerTurn+i)%len(allowed)])
+	}
+	for range pick(5) {
 		verbs = append(verbs, allowed[pick(len(allowed))])
 	}
-	for range 4 * len(verbs) {
-		v := verbs[pick(len(verbs))]
+	for left := slices.Repeat(verbs, 4); len(left) > 0; {
+		at := pick(len(left))
+		v := left[at]
+		left = slices.Delete(left, at, at+1)
 		s.steps = append(s.steps, step{v, v.people[pick(len(v.people))], pick(2), pick(3) > 0})
 		s.choices = append(s.choices, pick(60))
 	}
 	s.order = rapid.Permutation([]int{ben, cem, dora}).Draw(r, "order")
 	return s
-})
+}
 
 // People act and read only through the HTTP API, so that the test can also judge another release.
 func TestWorkDoneApartKeepsItsMeaningThroughTheAPI(t *testing.T) {
-	end := *firstSequence + *sequenceCount
+	end, trials, unused := *firstSequence+*sequenceCount, 0, slices.Clone(vocabulary)
 	for first := *firstSequence; first < end; first += sequencesPerSite {
 		t.Run(fmt.Sprint("from ", first), func(t *testing.T) {
 			site := newSite(t)
 			for seed := first; seed < min(end, first+sequencesPerSite); seed++ {
-				s := sequences.Example(seed)
+				s := rapid.Custom(func(r *rapid.T) sequence { return drawSequence(r, seed) }).Example(seed)
 				for _, order := range []string{"a", "b"} {
 					name := fmt.Sprint(seed, order)
-					t.Run(name, func(t *testing.T) { (&trial{site: site, sequence: s, t: t, name: name}).run() })
+					t.Run(name, func(t *testing.T) {
+						x := &trial{site: site, sequence: s, t: t, name: name}
+						x.run()
+						trials++
+						for _, d := range x.deeds {
+							unused = slices.DeleteFunc(unused, func(v verb) bool { return v.name == d.verb })
+						}
+					})
 					slices.Reverse(s.order)
 				}
 			}
 		})
+	}
+	if trials >= 2*defaultSequences && *chosenVerbs == "" {
+		for _, v := range unused {
+			t.Errorf("nobody %s in any sequence", v.name)
+		}
 	}
 }
 
@@ -90,19 +112,23 @@ type trial struct {
 	t    *testing.T
 	name string
 
-	ticket, asset, contract, supply string
-	outageTicket, outageService     string
-	message                         string           // a note on the shared ticket
-	logged                          [dora + 1]string // each person's latest ticket
-	onPhone                         shownRecord      // the shared ticket
-	earlierCards                    []card           // left by trials that failed
-	outbox                          []apptest.PhoneAction
-	requiresField, lacksChoice      bool
+	ticket, asset, contract, supply   string
+	outageTicket, outageService       string
+	pump, maintenancePlan, inspection string
+	form                              []inspectionItem
+	drill                             drill
+	staffAlert                        *deed            // the one that everybody knows
+	message                           string           // a note on the shared ticket
+	logged                            [dora + 1]string // each person's latest ticket
+	onPhone                           shownRecord      // the shared ticket
+	earlierCards                      []card           // left by trials that failed
+	outbox                            []apptest.PhoneAction
+	requiresField, lacksChoice        bool
 }
 
 func (x *trial) run() {
-	x.prepare()
 	defer x.cleanUp()
+	x.prepare()
 	for _, laptop := range x.devices[ben:] {
 		laptop.GoOffline(x.t)
 	}
@@ -125,10 +151,11 @@ func (x *trial) run() {
 		x.awaitConfiguration(x.t)
 	}
 	x.require(x.typedTextIsReachable, x.erasedTextIsGone, x.decisionsStandOrWait, x.cardsAreNeeded, x.happensOnce, x.doubleWorkIsFlagged)
-	x.require(x.jobsStayWhole, x.copiesFollowTheirOriginal)
+	x.require(x.jobsStayWhole, x.copiesFollowTheirOriginal, x.labelsLeadToWhatWasTyped, x.inspectionsAddUp, x.newestReadingCounts)
+	x.require(x.drillKeepsItsCourse, x.staffAlertsArriveOnce, x.roundsAndAnswersAddUp)
 	x.settleApart()
 	if x.settleCards() {
-		x.require(x.typedTextIsReachable, x.erasedTextIsGone, x.copiesFollowTheirOriginal)
+		x.require(x.typedTextIsReachable, x.erasedTextIsGone, x.copiesFollowTheirOriginal, x.newestReadingCounts)
 	}
 	x.endOutage()
 	x.finish()
@@ -149,7 +176,7 @@ func (x *trial) prepare() {
 	x.onPhone = show(x.t, x.leader, x.ticket)
 	x.earlierCards = x.cards(x.leader)
 	x.countsBefore = map[string]int{}
-	for _, kind := range []string{"asset", "receipt", "contract"} {
+	for _, kind := range []string{"asset", "receipt", "contract", "staff_alert"} {
 		x.countsBefore[kind] = x.count(x.t, kind)
 	}
 }
@@ -198,6 +225,9 @@ func (x *trial) cleanUp() {
 			laptop.GoOnline(x.t)
 		}
 		x.sync(x.t)
+	}
+	if x.drill.event != "" { // only one can run at a time
+		x.leader.Transition(x.t, x.drill.event, "cancelled")
 	}
 	if x.requiresField || x.lacksChoice {
 		x.resetConfiguration(x.t)

@@ -35,6 +35,7 @@ type site struct {
 	people            []string
 	service, supplier string
 	team              string
+	staff             staff
 	firstIDs          map[string]string // of converted tickets, by their new id
 	choicesFile       string            // its original text
 }
@@ -52,6 +53,7 @@ func newSite(t *testing.T) *site {
 	s.phone = leader.OnPhone(s.people[dora])
 	s.service, s.supplier = leader.Create(t, "service", object{"title": "VPN"}), leader.Create(t, "supplier", object{"title": "Acme"})
 	s.team, s.firstIDs = leader.Create(t, "team", object{"title": "Field service"}), map[string]string{}
+	s.staff = newStaff(t, leader)
 	s.choicesFile = apptest.Get[configFile](t, leader, "/config/file?path=choices.yaml").Text
 	s.draft(t, "automation/plotter.yaml", fmt.Sprintf(ruleFile, "plotter", ""))
 	s.draft(t, "automation/scanner.yaml", fmt.Sprintf(ruleFile, "scanner", ", status: in_progress, reply: We are working on it."))
@@ -154,13 +156,16 @@ func (r shownRecord) text(field string) string {
 	if ref, isRef := value.(object); isRef {
 		value = ref["id"]
 	}
+	if number, isNumber := value.(float64); isNumber {
+		return fmt.Sprint(number)
+	}
 	text, _ := value.(string)
 	return text
 }
 
 func (r shownRecord) has(values object) bool {
 	for field, value := range values {
-		if r.text(field) != value {
+		if r.text(field) != fmt.Sprint(value) {
 			return false
 		}
 	}

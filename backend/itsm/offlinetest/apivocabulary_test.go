@@ -25,6 +25,7 @@ var (
 	everybody     = []int{ana, ben, cem, dora}
 	atDesks       = []int{ana, ben, cem}
 	onLaptops     = []int{ben, cem}
+	onPhones      = []int{ana, dora}
 	administrator = []int{ana}
 )
 
@@ -47,6 +48,13 @@ var vocabulary = []verb{
 	{"adds a person", atDesks, (*trial).addPerson, nil},
 	{"converts", atDesks, (*trial).convert, (*trial).prepareTeam},
 	{"splits", atDesks, (*trial).split, (*trial).prepareMessage},
+	{"inspects", everybody, (*trial).inspect, (*trial).prepareInspection},
+	{"reads a meter", atDesks, (*trial).readMeter, (*trial).prepareInspection},
+	{"registers", onPhones, (*trial).register, nil},
+	{"alerts staff", atDesks, (*trial).alertStaff, (*trial).prepareStaffAlert},
+	{"records an answer", atDesks, (*trial).recordAnswer, (*trial).prepareStaffAlert},
+	{"resends", atDesks, (*trial).resend, (*trial).prepareStaffAlert},
+	{drillVerb, atDesks, (*trial).takePartInDrill, (*trial).startDrill},
 }
 
 // word returns a text that no other trial types.

@@ -31,9 +31,9 @@ func TestErasedTextNeverReturns(t *testing.T) {
 			}
 		}
 	}
-	rapid.Check(t, func(r *rapid.T) {
+	check := func(r *rapid.T, p place) {
 		o.reset()
-		p, l := places[rapid.IntRange(0, len(places)-1).Draw(r, "field")], o.laptops[0]
+		l := o.laptops[0]
 		r.Log(p.kind.Name, p.field.Name)
 		s, name := o.create(r, p.kind), p.field.Name
 		write := func(text string) record.Mutation {
@@ -71,6 +71,13 @@ func TestErasedTextNeverReturns(t *testing.T) {
 		}
 		if bytes.Contains(bytes.ToLower(record.EncodeState(o.States[s.id])), bytes.ToLower([]byte(secret))) {
 			r.Fatal("the erased text is back")
+		}
+	}
+	// Each round takes several fields, because there are more fields than rounds.
+	const stride = 16
+	rapid.Check(t, func(r *rapid.T) {
+		for at := rapid.IntRange(0, stride-1).Draw(r, "first field"); at < len(places); at += stride {
+			check(r, places[at])
 		}
 	})
 }

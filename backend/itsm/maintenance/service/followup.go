@@ -2,6 +2,7 @@ package service
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
@@ -33,30 +34,42 @@ func needsFollowUp(state *record.State) bool {
 	if state.Kind != maintenance.KindInspection {
 		return false
 	}
-	_, isDue := conclusion(state)
-	return isDue || len(unreported(state)) > 0
+	return len(conclusion(state)) > 0 || len(unreported(state)) > 0
 }
 
-// conclusion returns the transition that makes an inspection's status agree with its results, if it does not.
-func conclusion(state *record.State) (m record.Mutation, isDue bool) {
+// conclusion returns the mutations that make an inspection agree with its results. Its time and meter reading are those of the newest
+// report, whichever has arrived first.
+func conclusion(state *record.State) (mutations []record.Mutation) {
 	recorded := maintenance.ResultsOf(state)
 	if len(recorded) == 0 || state.Archived {
-		return m, false
+		return nil
 	}
 	var results []maintenance.InspectionResult
 	for _, result := range recorded {
 		results = append(results, result.InspectionResult)
 	}
-	status, values := outcome(results, recorded[len(recorded)-1].When())
+	newest := recorded[len(recorded)-1]
+	status, values := outcome(results, newest.When())
 	current := state.Text(trait.FieldStatus)
 	if current == maintenance.Cancelled {
 		values[trait.FieldCancelReason] = nil
 	}
-	return transition(state, status, values), current != status && current != maintenance.Failed // an erased result still counts
+	if current != status && current != maintenance.Failed { // an erased result still counts
+		return []record.Mutation{transition(state, status, values)}
+	}
+	for _, field := range slices.Sorted(maps.Keys(values)) {
+		if newest.Edit != recorded[0].Edit && !state.Shown(field).Equal(values[field]) {
+			mutations = append(mutations, state.SetMutation(field, values[field]))
+		}
+	}
+	return mutations
 }
 
 func isConclusionObsolete(c *desk.ProposalContext) (bool, error) {
-	return !exists(c.State) || c.State.Text(trait.FieldStatus) != c.Edit.Mutations[0].From, nil
+	if first := &c.Edit.Mutations[0]; exists(c.State) && first.Op == record.OpTransition {
+		return c.State.Text(trait.FieldStatus) != first.From, nil
+	}
+	return !exists(c.State) || isOvertaken(c), nil
 }
 
 // unreported returns one result for each failed item that has no incident yet. Imported results have had theirs.
@@ -75,8 +88,8 @@ func followUp(c *desk.JobContext) (drafts []record.Draft, err error) {
 	if c.State.Kind != maintenance.KindInspection {
 		return nil, nil
 	}
-	if m, isDue := conclusion(c.State); isDue {
-		drafts = append(drafts, desk.SystemDraft(c.State.Space, actionConclude, []record.Mutation{m}))
+	if mutations := conclusion(c.State); len(mutations) > 0 {
+		drafts = append(drafts, desk.SystemDraft(c.State.Space, actionConclude, mutations))
 	}
 	records := c.Desk.RecordsFrom(c.Reader)
 	for _, result := range unreported(c.State) {

@@ -256,10 +256,15 @@ func isSchedulingObsolete(c *desk.ProposalContext) (bool, error) {
 	case first.Op == record.OpTransition:
 		return c.State.Text(trait.FieldStatus) != first.From || len(maintenance.ResultsOf(c.State)) > 0, nil
 	}
+	return isOvertaken(c), nil
+}
+
+// isOvertaken reports whether a field that a proposal sets has been set since.
+func isOvertaken(c *desk.ProposalContext) bool {
 	return slices.ContainsFunc(c.Edit.Mutations, func(m record.Mutation) bool {
 		by := c.State.Origin(m.Field).Edit
 		return !by.IsZero() && !slices.Contains(m.Seen, by)
-	}), nil
+	})
 }
 
 // transition returns the mutation that changes an inspection's status together with other fields.
