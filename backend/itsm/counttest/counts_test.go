@@ -40,7 +40,7 @@ func TestEveryPlaceShowsTheSameCounts(t *testing.T) {
 			}
 			names, unused := slices.Sorted(maps.Keys(verbs)), maps.Clone(verbs)
 			for range rounds {
-				for _, kind := range []string{"incident", "incident", "request", "task", "change"} {
+				for _, kind := range []string{"incident", "incident", "request", "task", "change", "inspection", "inspection", "inspection", "inspection"} {
 					o.create(kind)
 				}
 				o.finishFollowUps()
@@ -82,6 +82,8 @@ func (o *office) compare() {
 			c.compareTickets(visible.where(item.isTicket))
 			c.compareJobs(visible.of("incident", "request", "task").inViews(c.person)["mine"])
 			c.compareChanges(visible)
+			c.compareInspections(visible.of("inspection"))
+			c.compareAssetsOnPhone(visible.of("asset"))
 		}
 		return c.differences, o.Store().Revision() == before
 	})

@@ -11,6 +11,7 @@ import (
 type item struct {
 	id, kind, title, status, phase               string
 	responsible, caller, mergedInto, closureCode string
+	asset                                        string // of an inspection
 	isArchived, isRestricted, isLate, isFormer   bool
 }
 
@@ -101,7 +102,7 @@ func (o *office) itemOf(state *record.State) item {
 		id: state.ID.String(), kind: state.Kind, title: state.Text(kind.Title), status: state.Text(statusField(kind)),
 		responsible: ref(responsibleField(kind)), caller: ref("caller"), mergedInto: ref("merged_into"),
 		closureCode: state.Text("close_code"), isArchived: state.Archived, isRestricted: ref("restricted_to") != "",
-		isFormer: state.Shown("converted").AsFlag(),
+		isFormer: state.Shown("converted").AsFlag(), asset: ref("inspected_asset"),
 	}
 	if machine, exists := o.Desk().Workflow(i.kind); exists {
 		i.phase = string(machine.Phase(i.status))

@@ -14,6 +14,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/google/uuid"
+
 	"holdfast/app/apptest"
 	"holdfast/app/gateway/portal"
 	"holdfast/backend/core/clock"
@@ -32,6 +34,8 @@ type office struct {
 	t                            *testing.T
 	random                       *rand.Rand
 	ana, tom, eva, team, service string
+	plan                         string
+	pumps                        [2]string
 	portal                       func(page string) string
 
 	created  int
@@ -63,6 +67,7 @@ func newOffice(t *testing.T, seed uint64) *office {
 	o.eva = o.Create(t, "person", object{"title": "Eva", "email": "eva@northlake.example"})
 	o.Create(t, "site", object{"title": "Berlin", "code": "BER"})
 	o.openPortal()
+	o.planMaintenance()
 	return o
 }
 
@@ -105,6 +110,11 @@ func (o *office) create(name string) {
 		status = pick(o, status, "review", "closed", "closed")
 		fields["close_code"] = record.Text(pick(o, "successful", "successful", "unsuccessful"))
 		fields["end"] = record.Instant(clock.At(o.Clock.Now().AddDate(0, 0, pick(o, -1, -100))))
+	}
+	if name == "inspection" {
+		status = pick(o, status, "open", "open")
+		fields["maintenance_plan"] = record.Ref(uuid.MustParse(o.plan))
+		fields["inspected_asset"] = record.Ref(uuid.MustParse(pick(o, o.pumps[:]...)))
 	}
 	fields[statusField(kind)] = record.Text(status)
 	if _, isDated := kind.Field("due_on"); isDated {
@@ -188,6 +198,9 @@ var verbs = map[string]func(o *office, i item, all items) bool{
 		}
 		return isLinked
 	},
+	"pass":     func(o *office, i item, _ items) bool { return o.inspect(i, "pass") },
+	"fail":     func(o *office, i item, _ items) bool { return o.inspect(i, "fail") },
+	"register": func(o *office, _ item, _ items) bool { return o.register() },
 	"wait": func(o *office, _ item, all items) bool {
 		const length = 15 * time.Minute
 		for _, i := range all.where(item.isTicket).once() {
@@ -203,7 +216,7 @@ var verbs = map[string]func(o *office, i item, all items) bool{
 
 // do tries a verb on the generated records in random order, usually tickets first, until one accepts it.
 func (o *office) do(verb string) bool {
-	all := o.items().where(func(i item) bool { return strings.HasPrefix(i.title, "Work ") && i.phase != "" })
+	all := o.items().where(func(i item) bool { return strings.Contains(i.title, "Work ") && i.phase != "" })
 	o.random.Shuffle(len(all), func(a, b int) { all[a], all[b] = all[b], all[a] })
 	tickets := all.where(item.isTicket)
 	for _, i := range slices.Concat(pick(o, tickets, tickets, nil), all) {

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/google/uuid"
+
 	"holdfast/app/apptest"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
@@ -48,6 +50,28 @@ func TestAPhonesAmountKeepsTheCurrencyThatItShowed(t *testing.T) {
 	for id, e := range entries {
 		if got := w.Services().AmountOf(w.Record(t, id), "own_cost"); got.Hundredths != e.hundredths || got.Currency != e.code {
 			t.Errorf("%s stores %v, want %d %s", e.title, got, e.hundredths, e.code)
+		}
+	}
+}
+
+func TestANewRecordFromAPhoneKeepsTheCurrencyThatItShowed(t *testing.T) {
+	w, random := newWorld(t, euro), rand.New(rand.NewPCG(7, 71))
+	w.PublishFile(t, "fields/cost.yaml", "kinds: [incident, asset]\nfields: [{key: cost, label: Cost, type: money}]\n")
+	w.PublishFile(t, "finance/books.yaml", "currency: USD\n")
+	phone := w.OnPhone(w.Actor().Person.String())
+	for _, shown := range []currency{euro, dollar} { // the phone was offline when the base currency changed, or it was not
+		amount := drawAmount(random, shown)
+		for action, input := range map[string]apptest.Fields{
+			"log-ticket": {
+				"kind": "incident", "fields": apptest.Fields{"title": "Dent", "caller_name": "Eva", "channel": "phone", "own_cost": amount},
+			},
+			"register-asset": {"code": "L-" + shown.code, "fields": apptest.Fields{"name": "Dock", "class": "other", "own_cost": amount}},
+		} {
+			input["currency"] = shown.code
+			id := phone.Do(t, action, uuid.NewString(), input).Record
+			if got := w.Services().AmountOf(w.Record(t, id), "own_cost"); got.Hundredths != amount || got.Currency != shown.code {
+				t.Errorf("%s stores %v, want %d %s", action, got, amount, shown.code)
+			}
 		}
 	}
 }

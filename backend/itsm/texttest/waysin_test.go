@@ -18,6 +18,7 @@ import (
 	"holdfast/backend/format/markdown"
 	"holdfast/backend/itsm/integration/connection"
 	"holdfast/backend/itsm/integration/integrationtest"
+	maintenanceservice "holdfast/backend/itsm/maintenance/service"
 )
 
 const requester = "eva@k.example"
@@ -91,6 +92,16 @@ var waysIn = map[string]func(*testing.T, *world, *entry){
 	"ticket from a phone": func(t *testing.T, w *world, e *entry) {
 		fields := apptest.Fields{"title": e.word, "caller": w.eva, "channel": "phone", "description": markdown.Escape(e.typed)}
 		w.OnPhone(w.Actor().Person.String()).Do(t, "log-ticket", uuid.NewString(), apptest.Fields{"kind": "incident", "fields": fields})
+	},
+	"note on a failed item": func(t *testing.T, w *world, e *entry) {
+		kind, _ := w.Desk().Kinds().Kind("inspection")
+		id := w.Create(t, kind.Name, w.RequiredFields(t, kind, "Check", map[string]string{}))
+		answers := apptest.Fields{"check": apptest.Fields{"value": "fail", "note": e.typed}}
+		apptest.Post[any](t, w.App, "/inspections/"+id+"/results", apptest.Fields{"id": uuid.NewString(), "answers": answers})
+		w.WaitForText(t, "/inspections/"+id, `"incident":`)
+		incident := apptest.Get[maintenanceservice.InspectionView](t, w.App, "/inspections/"+id).Reports[0].Results[0].Incident.ID
+		w.Set(t, incident, "title", e.word)
+		w.Set(t, incident, "caller", w.eva)
 	},
 	"portal report": func(t *testing.T, w *world, e *entry) {
 		w.open(t, "report", url.Values{"once": {e.word}, "title": {e.word}, "text": {e.typed}})
