@@ -1,13 +1,15 @@
 package offlinetest
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"holdfast/app/apptest"
 )
 
-const drillVerb = "drills"
+const endsADrill = "ends a drill"
 
 // drill is the trial's exercise.
 type drill struct {
@@ -19,10 +21,15 @@ type drill struct {
 
 func (d *drill) page() string { return "/continuity/events/" + d.event }
 
-// startDrill lets the first person who drills start one while everybody is online, because that needs a node. Only Ana and Dora are
-// responders: a responder's laptop would decide for itself when to reconnect. The continuity area tests that.
+// startDrill lets the first person who will end a drill, or else Ana, start one while everybody is online, because that needs a node.
+// Only Ana and Dora are responders: a responder's laptop would decide for itself when to reconnect. The continuity area tests that.
 func (x *trial) startDrill() {
-	x.drill.organiser = x.steps[slices.IndexFunc(x.steps, func(s step) bool { return s.verb.name == drillVerb })].by
+	if x.drill.event != "" {
+		return
+	}
+	if at := slices.IndexFunc(x.steps, func(s step) bool { return s.verb.name == endsADrill }); at >= 0 {
+		x.drill.organiser = x.steps[at].by
+	}
 	role := x.leader.Create(x.t, "plan_role", object{"title": "Lead " + x.name, "held_by": x.people[ana], "role_deputy": x.people[dora]})
 	plan := x.leader.Create(x.t, "plan", object{"title": "Recovery " + x.name, "lead_role": role})
 	for i, title := range []string{"Restore", "Check"} {
@@ -34,22 +41,27 @@ func (x *trial) startDrill() {
 	x.drill.event = apptest.Post[reference](x.t, device, "/plans/"+plan+"/drill", object{"minutes": 60}).ID
 }
 
-// takePartInDrill ticks a step off. The organiser may end the drill instead, after which the exercise goes on.
-func (x *trial) takePartInDrill(s step) *deed {
-	device, page := x.devices[s.by], x.drill.page()
-	if s.onOwn && apptest.Get[exercisePage](x.t, device, page).Drill.MayEnd {
-		apptest.Post[any](x.t, device, page+"/drill/end", nil)
-		x.drill.ended = x.leader.Clock.Now()
-		return &deed{record: x.drill.event, values: object{"ended": true}}
+func (x *trial) endDrill(s step) *deed {
+	if !apptest.Get[exercisePage](x.t, x.devices[s.by], x.drill.page()).Drill.MayEnd || x.isRepetition(s) {
+		return nil
 	}
+	apptest.Post[any](x.t, x.devices[s.by], x.drill.page()+"/drill/end", nil)
+	x.drill.ended = x.leader.Clock.Now()
+	return &deed{record: x.drill.event, values: object{"ended": true}}
+}
+
+// tickStep is also offered after the drill, because its exercise goes on.
+func (x *trial) tickStep(s step) *deed {
+	device, page := x.devices[s.by], x.drill.page()
 	d := &deed{record: x.drill.event, page: page, typed: x.word("Tick", len(x.deeds)), values: object{"step": s.variant}}
 	apptest.Post[any](x.t, device, page+"/ticks", object{"step": x.drill.steps[s.variant], "what": "done", "text": d.typed})
 	return d
 }
 
 type exercisePage struct {
-	Open  int
-	Drill struct {
+	Open     int
+	Timeline []struct{ Text string }
+	Drill    struct {
 		Organiser reference
 		Ended     time.Time
 		MayEnd    bool
@@ -69,6 +81,11 @@ func (x *trial) drillKeepsItsCourse() {
 	}
 	for person, device := range x.devices {
 		page := apptest.Get[exercisePage](x.t, device, x.drill.page())
+		for _, d := range x.deedsWhere(func(d *deed) bool { return d.record == x.drill.event && d.typed != "" }) {
+			if strings.Count(fmt.Sprint(page.Timeline), d.typed) != 1 {
+				x.violate("the timeline does not show it to %s once: %v", names[person], d)
+			}
+		}
 		ended := page.Drill.Ended.Truncate(time.Second)
 		isOvertaken := len(x.declarations) > 0 && !ended.IsZero() && (x.drill.ended.IsZero() || ended.Before(x.drill.ended))
 		if page.Open != open || page.Drill.Organiser.ID != x.people[x.drill.organiser] || !ended.Equal(x.drill.ended) && !isOvertaken {

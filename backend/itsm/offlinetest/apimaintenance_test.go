@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"testing"
 
 	"github.com/google/uuid"
 
@@ -150,5 +151,20 @@ func (x *trial) newestReadingCounts() {
 	}
 	if got := apptest.Get[struct{ Open int }](x.t, x.leader, "/maintenance-plans/"+x.maintenancePlan).Open; got != want {
 		x.violate("%d inspections are open at a reading of %d, want %d", got, shown.Meter, want)
+	}
+}
+
+// The default sequences rarely have these cases without a disagreement about the meter, which hides them.
+func TestTheNewestReadingCountsWhicheverArrivesFirst(t *testing.T) {
+	s := newSite(t)
+	inspects := verb{name: "inspects", do: (*trial).inspect, prepare: (*trial).prepareInspection}
+	reads := verb{name: "reads a meter", do: (*trial).readMeter}
+	for i, later := range []step{{verb: inspects, by: cem}, {verb: reads, by: cem, variant: 1}} {
+		for _, order := range [][]int{{ben, cem}, {cem, ben}} {
+			name, steps := fmt.Sprint(i, names[order[0]]), []step{{verb: inspects, by: ben}, later}
+			t.Run(name, func(t *testing.T) {
+				(&trial{site: s, sequence: sequence{steps: steps, order: order}, t: t, name: name}).run()
+			})
+		}
 	}
 }

@@ -54,7 +54,8 @@ var vocabulary = []verb{
 	{"alerts staff", atDesks, (*trial).alertStaff, (*trial).prepareStaffAlert},
 	{"records an answer", atDesks, (*trial).recordAnswer, (*trial).prepareStaffAlert},
 	{"resends", atDesks, (*trial).resend, (*trial).prepareStaffAlert},
-	{drillVerb, atDesks, (*trial).takePartInDrill, (*trial).startDrill},
+	{"ticks a step", atDesks, (*trial).tickStep, (*trial).startDrill},
+	{endsADrill, atDesks, (*trial).endDrill, (*trial).startDrill},
 }
 
 // word returns a text that no other trial types.
