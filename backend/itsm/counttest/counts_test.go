@@ -25,6 +25,8 @@ var (
 
 const rounds = 5
 
+var kindsPerRound = append([]string{"incident", "incident", "request", "task", "change"}, slices.Repeat([]string{"inspection"}, 4)...)
+
 func TestEveryPlaceShowsTheSameCounts(t *testing.T) {
 	for seed := *firstSeed; seed < *firstSeed+*seedCount; seed++ {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
@@ -40,7 +42,7 @@ func TestEveryPlaceShowsTheSameCounts(t *testing.T) {
 			}
 			names, unused := slices.Sorted(maps.Keys(verbs)), maps.Clone(verbs)
 			for range rounds {
-				for _, kind := range []string{"incident", "incident", "request", "task", "change", "inspection", "inspection", "inspection", "inspection"} {
+				for _, kind := range kindsPerRound {
 					o.create(kind)
 				}
 				o.finishFollowUps()

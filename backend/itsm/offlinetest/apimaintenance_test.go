@@ -116,14 +116,15 @@ func (x *trial) inspectionsAddUp() {
 			want, failed[item] = "failed", true
 		}
 	}
-	newest := apptest.Get[struct{ Records []struct{ Title string } }](x.t, x.leader, "/records?view=all&kind=incident&sort=-created&limit=99")
+	const path = "/records?view=all&kind=incident&sort=-created&limit=99"
+	newest := apptest.Get[struct{ Records []struct{ Title string } }](x.t, x.leader, path)
 	if got := strings.Count(fmt.Sprint(newest), "(Pump "+x.name+")"); got != len(failed) {
 		x.violate("there are %d incidents for %d failed items", got, len(failed))
 	}
 	for person, device := range x.devices {
 		page := apptest.Get[inspectionPage](x.t, device, "/inspections/"+x.inspection)
 		if got := show(x.t, device, x.inspection).text("status"); got != want || len(page.Reports) != len(reports) {
-			x.violate("%s sees the inspection %s with %d reports, want %s with %d", names[person], got, len(page.Reports), want, len(reports))
+			x.violate("%s sees it %s with %d reports, want %s with %d", names[person], got, len(page.Reports), want, len(reports))
 		}
 		for _, report := range page.Reports {
 			for _, result := range report.Results {
