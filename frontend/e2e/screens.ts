@@ -2,6 +2,7 @@ import { Exchange } from './pages/exchange';
 import { FirstRun } from './pages/firstRun';
 import { writeIncidentLog } from './support/data';
 import { Gallery } from './support/gallery';
+import { operationScreens } from './support/operations';
 import {
   showPath,
   breakDraft,
@@ -56,6 +57,7 @@ journey('screenshots of every screen', async ({ world }) => {
     person: await firstRecordId(a, '/people?sort=title&limit=1'),
   };
   await new Gallery(a.page, world.folder).take(mainScreenshots(ids));
+  await new Gallery(a.page, world.folder).take(await operationScreens(a.device));
 });
 
 journey('screenshots of working offline', async ({ world }) => {

@@ -1,6 +1,10 @@
+import type { Page } from '@playwright/test';
 import { accessibilityViolations } from '../support/accessibility';
-import { unreachableControls, crawlScreens, layoutParts } from '../support/navigation';
+import type { Device } from '../support/device';
+import { unreachableControls, crawlScreens, layoutParts, settleScreen } from '../support/navigation';
+import { operationScreens } from '../support/operations';
 import { withTimeoutPerScreen } from '../support/timeouts';
+import { navigateInApp } from '../support/tour';
 import { expect, journey } from '../support/world';
 
 /** A window of 1280 at 200 %, the smallest laptop, and the largest screen. */
@@ -9,6 +13,15 @@ const sizes = [
   { width: 2560, height: 1440 },
   { width: 1024, height: 768 },
 ];
+
+async function* allScreens(page: Page, device: Device): AsyncGenerator<string> {
+  yield* crawlScreens(page);
+  for (const { name, show } of await operationScreens(device)) {
+    await show(page, navigateInApp);
+    await settleScreen(page);
+    yield name;
+  }
+}
 
 // German has the longer words.
 journey(
@@ -20,7 +33,7 @@ journey(
     const found: string[] = [];
     const walked: string[] = [];
     const checkedParts = new Set<string>();
-    for await (const screen of withTimeoutPerScreen(crawlScreens(page))) {
+    for await (const screen of withTimeoutPerScreen(allScreens(page, site.device))) {
       walked.push(screen);
       // A navigation with an ordered list is a breadcrumb trail, not a row of tabs.
       const unmarkedTabs = page.locator('main header + nav:visible:not(:has([aria-current], ol))');

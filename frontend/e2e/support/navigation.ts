@@ -14,6 +14,13 @@ export async function waitForContent(page: Page): Promise<void> {
   await expect(page.locator('[data-skeleton]')).toHaveCount(0);
 }
 
+/** Waits until the screen that was just opened is ready to be measured. */
+export async function settleScreen(page: Page): Promise<void> {
+  await page.evaluate(() => new Promise((painted) => requestAnimationFrame(() => setTimeout(painted))));
+  await waitForContent(page);
+  await page.evaluate(() => document.querySelector<HTMLElement>(':focus')?.blur()); // a field may have opened its list
+}
+
 const linksIn = (page: Page, selector: string) =>
   page.locator(selector).evaluateAll((links) => links.map((link) => link.getAttribute('href') ?? ''));
 
@@ -35,9 +42,7 @@ export async function* crawlScreens(page: Page): AsyncGenerator<string> {
     if (seen.has(route)) continue;
     seen.add(route);
     await navigateInApp(page, path);
-    await page.evaluate(() => new Promise((painted) => requestAnimationFrame(() => setTimeout(painted))));
-    await waitForContent(page);
-    await page.evaluate(() => document.querySelector<HTMLElement>(':focus')?.blur()); // a field may have opened its list
+    await settleScreen(page);
     const links = await linksIn(page, 'main a[href^="/"]');
     queue.push(...links.filter((link) => !link.startsWith('/api/') && !link.startsWith('/manual/')));
     yield route;
