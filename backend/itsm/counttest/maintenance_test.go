@@ -59,11 +59,13 @@ func (c *comparison) compareInspections(all items) {
 			late++
 		}
 	}
-	want := all.where(func(i item) bool { return !i.isRestricted && (i.responsible == c.person || i.responsible == "") }).inViews("")
+	want := all.where(func(i item) bool {
+		return !i.isRestricted && (i.responsible == c.person || i.responsible == "" && !i.isElsewhere)
+	}).inViews("")
 	c.expect("the phone's inspections", []int{len(held), late}, []int{len(want["open"]), len(want["overdue"])})
 }
 
 func (c *comparison) compareAssetsOnPhone(all items) {
 	held := apptest.PhoneData[struct{ Total int }](c.t, c.OnPhone(c.person), "assets").Total
-	c.expect("the phone's assets", held, len(all.where(func(i item) bool { return !i.isRestricted })))
+	c.expect("the phone's assets", held, len(all.where(func(i item) bool { return !i.isRestricted && !i.isElsewhere })))
 }

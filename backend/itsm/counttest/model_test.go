@@ -12,6 +12,7 @@ type item struct {
 	id, kind, title, status, phase               string
 	responsible, caller, mergedInto, closureCode string
 	asset                                        string // of an inspection
+	isElsewhere                                  bool   // it is at another site than Ana and Tom
 	isArchived, isRestricted, isLate, isFormer   bool
 }
 
@@ -102,7 +103,7 @@ func (o *office) itemOf(state *record.State) item {
 		id: state.ID.String(), kind: state.Kind, title: state.Text(kind.Title), status: state.Text(statusField(kind)),
 		responsible: ref(responsibleField(kind)), caller: ref("caller"), mergedInto: ref("merged_into"),
 		closureCode: state.Text("close_code"), isArchived: state.Archived, isRestricted: ref("restricted_to") != "",
-		isFormer: state.Shown("converted").AsFlag(), asset: ref("inspected_asset"),
+		isFormer: state.Shown("converted").AsFlag(), asset: ref("inspected_asset"), isElsewhere: state.Space.Site() != "LYO",
 	}
 	if machine, exists := o.Desk().Workflow(i.kind); exists {
 		i.phase = string(machine.Phase(i.status))

@@ -216,7 +216,9 @@ var verbs = map[string]func(o *office, i item, all items) bool{
 
 // do tries a verb on the generated records in random order, usually tickets first, until one accepts it.
 func (o *office) do(verb string) bool {
-	all := o.items().where(func(i item) bool { return strings.Contains(i.title, "Work ") && i.phase != "" })
+	all := o.items().where(func(i item) bool {
+		return strings.HasPrefix(strings.TrimPrefix(i.title, "Inspection failed: "), "Work ") && i.phase != ""
+	})
 	o.random.Shuffle(len(all), func(a, b int) { all[a], all[b] = all[b], all[a] })
 	tickets := all.where(item.isTicket)
 	for _, i := range slices.Concat(pick(o, tickets, tickets, nil), all) {
