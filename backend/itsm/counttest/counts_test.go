@@ -20,7 +20,7 @@ import (
 
 var (
 	seedCount = flag.Uint64("seeds", 1, "the number of generated offices")
-	firstSeed = flag.Uint64("first-seed", 6, "the seed of the first one")
+	firstSeed = flag.Uint64("first-seed", 23, "the seed of the first one")
 )
 
 const rounds = 5

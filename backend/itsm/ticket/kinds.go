@@ -63,7 +63,7 @@ func SlotFields(kind string) (start, end string) {
 	return trait.FieldStart, trait.FieldEnd
 }
 
-// FieldNative marks a ticket that a full export restored, and that was created in Holdfast, not in another tool.
+// FieldNative marks a ticket that a full export restored or a move brought, and that was created in Holdfast, not in another tool.
 const FieldNative = "native"
 
 // IsNative reports whether a ticket was created in Holdfast, so that its responses are known.

@@ -16,6 +16,7 @@ import (
 	"holdfast/backend/engine/succession"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/ticket"
 )
 
 // isArrivalObsolete reports whether the edit that creates a moved record at its new site is obsolete: the record already exists there,
@@ -201,6 +202,10 @@ func arrivalDraft(d *desk.Desk, r record.Reader, old *record.State, id record.ID
 		}
 	}
 	mutations = append(mutations, record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedFrom, Value: sitemove.MovedFromValue(old)})
+	// The arrival has the original time of creation, by which the metrics would take the ticket for an import.
+	if ticket.IsTicket(old.Kind) && old.Created.On == 0 && d.Features().IsOn(relocations) {
+		mutations = append(mutations, record.Mutation{Op: record.OpSet, Field: ticket.FieldNative, Value: record.Flag(true)})
+	}
 	if old.Kind == asset.Asset {
 		mutations = withAssetHistory(d, old, mutations)
 	}
