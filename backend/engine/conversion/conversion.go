@@ -96,7 +96,10 @@ func Whole(r record.Reader, state *record.State) *record.State {
 	for _, former := range slices.Backward(formers) {
 		prepend := func(name string, more ...record.Item) {
 			list := whole.Fields[name]
-			list.Rule, list.Items = record.RuleList, slices.Concat(former.Fields[name].Items, more, list.Items)
+			earlier := slices.DeleteFunc(slices.Clone(former.Fields[name].Items), func(item record.Item) bool {
+				return name == trait.FieldPhases && item.When() > whole.Created.When() // by then, the new ticket's status counted
+			})
+			list.Rule, list.Items = record.RuleList, slices.Concat(earlier, more, list.Items)
 			whole.Fields[name] = list
 		}
 		atConversion := func(key, text string) record.Item {

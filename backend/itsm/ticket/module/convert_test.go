@@ -294,3 +294,19 @@ func TestAMoveIncludesWhatCameBeforeAConversion(t *testing.T) {
 	eraseContent(t, p, moved.String(), "description", record.ID{})
 	p.WaitForField(t, first, "description", record.Removed)
 }
+
+func TestWorkOnAFormerTicketDoesNotMoveTheSLAClocks(t *testing.T) {
+	p := apptest.New(t, apptest.FrozenAt(apptest.OfficeStart))
+	former := p.CreateIncident(t, nil)
+	p.CommitEdit(t, former, apptest.Fields{"op": "transition", "to": "on_hold", "with": apptest.Fields{"hold_reason": "Away"}})
+	p.Clock.Advance(10 * time.Minute)
+	request := uuid.MustParse(convert(t, p, former, "request"))
+	p.Settle(t)
+	before := resolutionClock(t, p, request)
+	p.Clock.Advance(10 * time.Minute)
+	p.Transition(t, former, "in_progress")
+	p.Settle(t)
+	if after := resolutionClock(t, p, request); before.State != "running" || !after.Due.Equal(*before.Due) {
+		t.Errorf("the clock was %+v, and is %+v", before, after)
+	}
+}
