@@ -89,3 +89,31 @@ func (d *Desk) checkCustomFields(state *record.State, author record.ID, action s
 	}
 	return missingFieldsFault(machine.Label(to), missing, d.fieldLabels(state.Kind, missing))
 }
+
+// MissingCustomFields returns a record's required custom fields that are visible and empty.
+func MissingCustomFields(kind *record.Kind, state *record.State) (missing []record.Definition) {
+	for _, field := range kind.Fields {
+		if isCustomField(field) && field.Required && field.Shown(state.Shown) && !isFilled(state, field.Name) {
+			missing = append(missing, field)
+		}
+	}
+	return missing
+}
+
+// missingWhenClosed names the missing custom fields that were already required when a record was closed, which an offline author may not
+// have known. A field that became required later says nothing about finished work.
+func (d *Desk) missingWhenClosed(kind *record.Kind, state *record.State) (names []string) {
+	status, then := workflowField(kind), d.Rulebook()
+	if !slices.Contains(d.RulesOf(kind.Name).StaysIncompleteIn, state.Text(status)) {
+		return nil
+	}
+	if then.At != nil {
+		then = then.At(state.Origin(status).When().Time())
+	}
+	for _, field := range MissingCustomFields(kind, state) {
+		if slices.ContainsFunc(then.Fields[kind.Name], func(f record.Definition) bool { return f.Name == field.Name && f.Required }) {
+			names = append(names, field.Name)
+		}
+	}
+	return names
+}

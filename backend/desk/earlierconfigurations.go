@@ -160,13 +160,15 @@ func RemovedFieldsOf(d *Desk, kind *record.Kind, state *record.State) (removed [
 }
 
 // IncompleteFields returns the names of the fields that an unfinished or resolved record needs under the configuration in force: required
-// ones that are empty, and choices that no longer exist. Imported history is taken as it is.
+// ones that are empty, and choices that no longer exist. Imported history is taken as it is. See also KindRules.StaysIncompleteIn.
 func (d *Desk) IncompleteFields(state *record.State) (names []string) {
 	kind, known := d.Kinds().Kind(state.Kind)
 	machine, hasWorkflow := d.Workflow(state.Kind)
-	if !known || !hasWorkflow || state.Archived || wasImported(state) ||
-		!d.IsActive(state) && d.PhaseOf(state) != string(workflow.Resolved) {
+	if !known || !hasWorkflow || state.Archived || wasImported(state) {
 		return nil
+	}
+	if !d.IsActive(state) && d.PhaseOf(state) != string(workflow.Resolved) {
+		return d.missingWhenClosed(kind, state)
 	}
 	var required []string
 	if status := workflowField(kind); state.Origin(status).Author != (record.ID{}) { // the system need not fill what a status requires

@@ -82,6 +82,8 @@ type KindRules struct {
 
 	// Required returns the missing fields that a transition needs in addition to those of the workflow.
 	Required func(to string, value FieldValues) []string
+	// StaysIncompleteIn names the closed statuses in which a record still asks for the custom fields that were required when it got there.
+	StaysIncompleteIn []string
 	// Cleared returns the fields that a transition empties.
 	Cleared func(from, to string) []string
 	// Defaults returns the values with which the form of a transition is prefilled.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"strings"
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -91,6 +92,35 @@ func SetFromPhone(ctx context.Context, v *Services, action PhoneAction, in *Phon
 	}
 	_, err = v.Desk.Edit(ctx, v.Actor, desk.Intent{Record: state.ID, Mutations: mutations})
 	return err
+}
+
+// PhoneCustomFieldDrafts returns the edit that fills in custom fields which a phone showed empty, even if they were removed meanwhile.
+func PhoneCustomFieldDrafts(v *Services, state *record.State, values map[string]any, currency string) ([]record.Draft, error) {
+	if len(values) == 0 {
+		return nil, nil
+	}
+	offline, names := *v, slices.Sorted(maps.Keys(values))
+	var mutations []record.Mutation
+	for _, name := range names {
+		kind, known := offline.Kinds.Kind(state.Kind)
+		if !known || !strings.HasPrefix(name, record.CustomFieldPrefix) {
+			return nil, ErrNotOnPhone()
+		}
+		offline.Desk = desk.WithEarlierField(offline.Desk, kind, name)
+		offline.Kinds = offline.Desk.Kinds()
+		m, err := PhoneSet(&offline, state, name, values[name], SeenValue{})
+		if err != nil {
+			return nil, err
+		}
+		mutations = append(mutations, m)
+	}
+	kind, _ := offline.Kinds.Kind(state.Kind)
+	if needed, err := needsSeenCurrency(v, kind, state, currency, names...); err != nil {
+		return nil, err
+	} else if needed {
+		mutations = append(mutations, state.SetMutation(record.FieldCurrency, record.Text(currency)))
+	}
+	return offline.Desk.EditDrafts(v.Actor, desk.Intent{Record: state.ID, Mutations: mutations})
 }
 
 // needsSeenCurrency reports whether an action that sets fields must also store the currency that its author saw, because the base currency

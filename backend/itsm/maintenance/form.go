@@ -82,6 +82,7 @@ func FormOf(plan *record.State, items []*record.State) (form []InspectionItem) {
 var (
 	decimal        = regexp.MustCompile(`^-?\d{1,15}([.,]\d{1,9})?$`)
 	mayBeThousands = regexp.MustCompile(`^-?[1-9]\d{0,2},\d{3}$`)
+	ambiguous      = regexp.MustCompile(`^(-?[1-9]\d*)[.,](\d{3})$`)
 )
 
 func withPoint(number string) string { return strings.Replace(number, ",", ".", 1) }
@@ -90,6 +91,15 @@ func withPoint(number string) string { return strings.Replace(number, ",", ".", 
 func ParseDecimal(text string) (float64, bool) {
 	number, err := strconv.ParseFloat(withPoint(text), 64)
 	return number, err == nil && decimal.MatchString(text) && !mayBeThousands.MatchString(text)
+}
+
+// Ambiguity returns the two numbers that a person may mean by one separator with three digits after it, each written beyond doubt.
+func Ambiguity(typed string) (whole, fraction string, isAmbiguous bool) {
+	parts := ambiguous.FindStringSubmatch(typed)
+	if parts == nil {
+		return "", "", false
+	}
+	return parts[1] + parts[2], typed + "0", true
 }
 
 // Judge returns the results of a filled form, without the optional items that were left out, or says which answer is not acceptable.

@@ -28,12 +28,24 @@ journey('three assets are inspected in flight mode, and the failed reading opens
   await phone.pair(device);
   await phone.goOffline();
   await phone.restart();
+  const choosePhoto = (buffer: Buffer) =>
+    phone.page.locator('[type=file]').setInputFiles({ name: 'a.png', mimeType: 'image/png', buffer });
   for (const tag of tags) {
     await phone.page.getByRole('link', { name: tag }).tap();
-    await phone.page.getByLabel('Voltage').fill(tag === 'UPS-2' ? '10.9' : '12.4');
+    await phone.page.getByLabel('Voltage').fill(tag === 'UPS-2' ? '10.900' : '12,4 V');
+    if (tag === 'UPS-2') await phone.page.getByRole('button', { name: '10.9 V' }).tap();
+    await expect(phone.page.getByText(tag === 'UPS-2' ? 'Read as 10.9 V' : 'Read as 12.4 V')).toBeVisible();
     await phone.page.getByRole('button', { name: 'Pass' }).tap();
-    await phone.page.locator('[type=file]').setInputFiles({ name: 'a.png', mimeType: 'image/png', buffer: picture });
-    await expect(phone.page.getByRole('img', { name: 'Display' })).toBeVisible();
+    const photos = phone.page.getByRole('img', { name: 'Display' });
+    if (tag === 'UPS-1') {
+      await choosePhoto(Buffer.from('no photo'));
+      await expect(phone.page.getByText('This file is not a photo.')).toBeVisible();
+      await choosePhoto(picture);
+      await phone.page.getByRole('button', { name: 'Remove photo' }).tap();
+      await expect(photos).toHaveCount(0);
+    }
+    await choosePhoto(picture);
+    await expect(photos).toBeVisible();
     if (tag === 'UPS-2') await phone.expectAccessible();
     await phone.page.getByRole('button', { name: 'Finish inspection' }).tap();
     await expect(phone.page.getByRole('heading', { name: 'Inspections' })).toBeVisible();

@@ -2893,6 +2893,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/inspections/{id}/meter": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the last meter reading of an inspection's asset */
+        get: operations["get-inspection-meter"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/inspections/{id}/results": {
         parameters: {
             query?: never;
@@ -11788,6 +11805,10 @@ export interface components {
             type: "check" | "reading" | "photo" | "text" | "meter";
             unit?: string;
         };
+        InspectionMeter: {
+            /** @description missing if the plan has no meter interval, or the meter was never read */
+            last?: components["schemas"]["LastMeterReading"];
+        };
         InspectionReport: {
             /** Format: date-time */
             at: string;
@@ -12003,6 +12024,15 @@ export interface components {
         };
         KnownErrorList: {
             errors: components["schemas"]["KnownError"][];
+        };
+        LastMeterReading: {
+            /**
+             * Format: int64
+             * @description a form asks for confirmation of a larger increase, and of any decrease
+             */
+            maxIncrease: number;
+            /** Format: int64 */
+            reading: number;
         };
         LastReply: {
             /** Format: date-time */
@@ -13781,7 +13811,15 @@ export interface components {
             asset: string;
             due?: string;
             id: string;
+            /**
+             * Format: date-time
+             * @description when the asset was last inspected under this plan
+             */
+            lastInspected?: string;
             location?: string;
+            meter?: components["schemas"]["LastMeterReading"];
+            /** @description the names of the required custom fields that are empty */
+            missing?: string[];
             pictures?: components["schemas"]["PhoneInspectionPicture"][];
             plan: string;
             tag?: string;
@@ -13796,7 +13834,15 @@ export interface components {
             answers: {
                 [key: string]: components["schemas"]["InspectionAnswer"];
             };
+            /** @description the currency that the author saw next to amounts */
+            currency?: string;
+            /** @description the values of custom fields, by name */
+            fields?: {
+                [key: string]: unknown;
+            };
             items: components["schemas"]["InspectionItem"][] | null;
+            /** @description each is named after its item */
+            photos?: components["schemas"]["PhonePhoto"][];
         };
         PhoneInspectionPhoto: {
             file: components["schemas"]["PhoneFile"];
@@ -13806,6 +13852,10 @@ export interface components {
             path: string;
         };
         PhoneInspections: {
+            /** @description of the amounts among them */
+            currency?: string;
+            /** @description the required custom fields that a phone can fill in */
+            fields?: components["schemas"]["PhoneFormField"][];
             /** @description by plan */
             forms: {
                 [key: string]: components["schemas"]["PhoneInspectionForm"];
@@ -18043,6 +18093,7 @@ export type IncompleteBundles = components['schemas']['IncompleteBundles'];
 export type InitialSyncProgress = components['schemas']['InitialSyncProgress'];
 export type InspectionAnswer = components['schemas']['InspectionAnswer'];
 export type InspectionItem = components['schemas']['InspectionItem'];
+export type InspectionMeter = components['schemas']['InspectionMeter'];
 export type InspectionReport = components['schemas']['InspectionReport'];
 export type InspectionSubmission = components['schemas']['InspectionSubmission'];
 export type InspectionView = components['schemas']['InspectionView'];
@@ -18061,6 +18112,7 @@ export type KindStatus = components['schemas']['KindStatus'];
 export type KindView = components['schemas']['KindView'];
 export type KnownError = components['schemas']['KnownError'];
 export type KnownErrorList = components['schemas']['KnownErrorList'];
+export type LastMeterReading = components['schemas']['LastMeterReading'];
 export type LastReply = components['schemas']['LastReply'];
 export type LeaverCredential = components['schemas']['LeaverCredential'];
 export type LeaverCredentials = components['schemas']['LeaverCredentials'];
@@ -24606,6 +24658,37 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["InspectionView"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "get-inspection-meter": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["InspectionMeter"];
                 };
             };
             /** @description An error, with a code and a message for users */

@@ -3,7 +3,7 @@ import { formatLocale } from './i18n';
 /** The largest number of digits, decimals included, that stays exact. */
 const digitsMax = 15;
 
-const decimalSeparatorOf = (language: string): string =>
+export const decimalSeparatorOf = (language: string): string =>
   new Intl.NumberFormat(formatLocale(language)).formatToParts(1.5).find((part) => part.type === 'decimal')?.value ??
   '.';
 

@@ -13,8 +13,10 @@ import (
 // Module returns what the area adds to the API.
 func Module() web.Module {
 	return web.Module{
-		Routes:  register,
-		Classes: web.RouteClasses{web.ForBrowser: {"get-maintenance-plan", "get-inspection", "submit-inspection", "get-asset-maintenance"}},
+		Routes: register,
+		Classes: web.RouteClasses{web.ForBrowser: {
+			"get-maintenance-plan", "get-inspection", "get-inspection-meter", "submit-inspection", "get-asset-maintenance",
+		}},
 	}
 }
 
@@ -26,6 +28,10 @@ func register(router *web.Router, s *web.Server) {
 	web.Handle(
 		router, http.MethodGet, "/inspections/{id}", "get-inspection", "Get an inspection's form and results",
 		web.OfRecord(s, maintenance.KindInspection, service.GetInspection),
+	)
+	web.Handle(
+		router, http.MethodGet, "/inspections/{id}/meter", "get-inspection-meter", "Get the last meter reading of an inspection's asset",
+		web.OfRecord(s, maintenance.KindInspection, service.GetInspectionMeter),
 	)
 	web.Handle(
 		router, http.MethodPost, "/inspections/{id}/results", "submit-inspection",

@@ -23,9 +23,11 @@ func Module() desk.Module {
 		Kinds:     maintenance.Kinds(),
 		Workflows: maintenance.Workflows(),
 		Rules: map[string]desk.KindRules{
-			maintenance.KindPlan:       {Objection: planObjection},
-			maintenance.KindItem:       {Permission: func(*record.Mutation) string { return maintenance.KindPlan + "." + policy.Edit }},
-			maintenance.KindInspection: {Objection: inspectionObjection},
+			maintenance.KindPlan: {Objection: planObjection},
+			maintenance.KindItem: {Permission: func(*record.Mutation) string { return maintenance.KindPlan + "." + policy.Edit }},
+			maintenance.KindInspection: {
+				Objection: inspectionObjection, StaysIncompleteIn: []string{maintenance.Passed, maintenance.Failed},
+			},
 		},
 		Fields: desk.FieldRules{Personal: []string{maintenance.FieldResults}},
 		Guards: []desk.Guard{{Stage: desk.ProtectedFacts, Check: guardIndirectWork}},

@@ -3,7 +3,10 @@ package service
 import (
 	"context"
 	"slices"
+	"strings"
+	"time"
 
+	"holdfast/backend/desk"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/entryfile"
 	"holdfast/backend/engine/query"
@@ -11,6 +14,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/maintenance"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
 )
 
@@ -21,6 +25,9 @@ type PhoneInspections struct {
 	Inspections []PhoneInspection              `json:"inspections" doc:"by due date"`
 	Forms       map[string]PhoneInspectionForm `json:"forms" doc:"by plan"`
 	Omitted     int                            `json:"omitted" doc:"the number of inspections beyond the limit"`
+
+	Fields   []ticketservice.PhoneFormField `json:"fields,omitempty" doc:"the required custom fields that a phone can fill in"`
+	Currency string                         `json:"currency,omitempty" doc:"of the amounts among them"`
 }
 
 // PhoneInspection is an open inspection.
@@ -33,7 +40,10 @@ type PhoneInspection struct {
 	Location string `json:"location,omitempty"`
 	Due      string `json:"due,omitempty"`
 
-	Pictures []PhoneInspectionPicture `json:"pictures,omitempty"`
+	Pictures      []PhoneInspectionPicture `json:"pictures,omitempty"`
+	Missing       []string                 `json:"missing,omitempty" doc:"the names of the required custom fields that are empty"`
+	LastInspected time.Time                `json:"lastInspected,omitzero" doc:"when the asset was last inspected under this plan"`
+	Meter         *LastMeterReading        `json:"meter,omitempty"`
 }
 
 // PhoneInspectionPicture is a photo that was attached before the form is finished.
@@ -77,6 +87,9 @@ func BuildPhoneInspections(_ context.Context, v *site.Services) (PhoneInspection
 	rows = append(rows, elsewhere...)
 	rows, data.Omitted = rows[:min(len(rows), phoneInspectionsMax)], max(0, len(rows)-phoneInspectionsMax)
 	slices.SortFunc(rows, p.compareDue)
+	kind, _ := v.Kinds.Kind(maintenance.KindInspection)
+	custom := requiredCustomFields(v, kind)
+	data.Fields, data.Currency = custom.Fields, custom.Currency
 	for _, row := range rows {
 		plan, of := p.ref(&row, maintenance.FieldPlan), p.ref(&row, maintenance.FieldAsset)
 		one := PhoneInspection{
@@ -85,7 +98,11 @@ func BuildPhoneInspections(_ context.Context, v *site.Services) (PhoneInspection
 		if state := r.Cache.Get(of); state != nil {
 			one.Tag, one.Location = state.Text(asset.FieldTag), state.Text(asset.FieldLocation)
 		}
+		one.LastInspected, one.Meter = p.lastInspected(plan, of), p.lastMeterReading(plan, of)
 		if state := r.Cache.Get(row.ID); state != nil {
+			for _, field := range desk.MissingCustomFields(kind, state) {
+				one.Missing = append(one.Missing, field.Name)
+			}
 			for _, f := range entryfile.Of(state).Current() {
 				if attachment.IsSafeImage(f.Media) {
 					one.Pictures = append(one.Pictures, PhoneInspectionPicture{f.Name, attachment.Path(state.ID, f.ID)})
@@ -100,10 +117,24 @@ func BuildPhoneInspections(_ context.Context, v *site.Services) (PhoneInspection
 	return data, r.Cache.Err()
 }
 
+func requiredCustomFields(v *site.Services, kind *record.Kind) ticketservice.PhoneNewForm {
+	var fields []site.FormField
+	for _, field := range kind.Fields {
+		if field.Required && strings.HasPrefix(field.Name, record.CustomFieldPrefix) {
+			fields = append(fields, v.FormField(kind.Name, field, true))
+		}
+	}
+	return ticketservice.BuildPhoneNewForm(v, kind, fields)
+}
+
 // PhoneInspectionInput is the input of the action "inspect". It is judged by the form that its author saw, which may have changed since.
 type PhoneInspectionInput struct {
 	Items   []maintenance.InspectionItem            `json:"items" minItems:"1" maxItems:"200"`
 	Answers map[string]maintenance.InspectionAnswer `json:"answers" doc:"by the key of their item"`
+
+	Photos   []site.PhonePhoto `json:"photos,omitempty" maxItems:"500" doc:"each is named after its item"`
+	Fields   map[string]any    `json:"fields,omitempty" doc:"the values of custom fields, by name"`
+	Currency string            `json:"currency,omitempty" doc:"the currency that the author saw next to amounts"`
 }
 
 // InspectFromPhone records the results of an inspection, also if it was finished, cancelled or reassigned meanwhile.
@@ -112,7 +143,7 @@ func InspectFromPhone(ctx context.Context, v *site.Services, action site.PhoneAc
 	if err != nil {
 		return err
 	}
-	return saveResults(ctx, v, state, action.ID, action.At, in.Items, in.Answers)
+	return saveResults(ctx, v, state, action.ID, action.At, in)
 }
 
 // PhoneInspectionPhoto is the input of the action "inspection-photo".

@@ -34,10 +34,18 @@ type InspectionSubmission struct {
 // SubmitInspection records the answers to the form that this device knows.
 func SubmitInspection(ctx context.Context, r *site.ReadContext, state *record.State, in *InspectionSubmission) (site.RecordView, error) {
 	id, err := site.ParseID(in.ID)
-	if err == nil {
-		err = saveResults(ctx, r.Services, state, id, r.AsOf, formOf(r.Cache, state.Ref(maintenance.FieldPlan)), in.Answers)
-	}
 	if err != nil {
+		return site.RecordView{}, err
+	}
+	kind, _ := r.Kinds.Kind(state.Kind)
+	if missing := desk.MissingCustomFields(kind, state); len(missing) > 0 && r.Desk.IsActive(state) {
+		return site.RecordView{}, invalid(i18n.T(
+			"maintenance.missingField", "“{{.field}}” is required. Fill it in before you finish the inspection.",
+			"field", i18n.Term(missing[0].Label),
+		))
+	}
+	filled := PhoneInspectionInput{Items: formOf(r.Cache, state.Ref(maintenance.FieldPlan)), Answers: in.Answers}
+	if err := saveResults(ctx, r.Services, state, id, r.AsOf, &filled); err != nil {
 		return site.RecordView{}, err
 	}
 	return r.RecordResponse(r.Store.View(state.ID))
@@ -47,19 +55,20 @@ func formOf(records *desk.RecordCache, plan record.ID) []maintenance.InspectionI
 	return maintenance.FormOf(records.Get(plan), records.Referring(maintenance.KindItem, maintenance.FieldPlan, plan))
 }
 
-// saveResults appends the results of a form, and finishes the inspection if it is still open.
+// saveResults appends the results of a form with its photos, sets its custom fields, and finishes the inspection if it is still open.
 func saveResults(
-	ctx context.Context, v *site.Services, state *record.State, submission record.ID, at time.Time, form []maintenance.InspectionItem,
-	answers map[string]maintenance.InspectionAnswer,
+	ctx context.Context, v *site.Services, state *record.State, submission record.ID, at time.Time, in *PhoneInspectionInput,
 ) error {
 	const op = "api.inspect"
-	results, problem := maintenance.Judge(form, answers)
+	results, problem := maintenance.Judge(in.Items, in.Answers)
 	if !problem.IsZero() {
 		return invalid(problem)
 	}
+	hasPhoto := slices.ContainsFunc(attachment.Of(state), func(f attachment.File) bool { return attachment.IsSafeImage(f.Media) }) ||
+		slices.ContainsFunc(in.Photos, func(photo site.PhonePhoto) bool { return attachment.IsSafeImage(photo.Media) })
 	var entries []record.Mutation
 	for _, result := range results {
-		if result.Type == maintenance.Photo && result.Value != "" && len(state.Fields[attachment.Field].Items) == 0 {
+		if result.Type == maintenance.Photo && result.Value != "" && !hasPhoto {
 			return invalid(i18n.T("maintenance.noPhoto", "The photo for “{{.item}}” is missing. Attach it first.", "item", result.Label))
 		}
 		entries = append(entries, record.Mutation{
@@ -70,10 +79,27 @@ func saveResults(
 	if desk.HasAllEntries(state, entries[:1]) {
 		return nil
 	}
-	drafts, err := v.Desk.EditDrafts(v.Actor, desk.Intent{Record: state.ID, Action: actionInspect, Mutations: entries})
+	fields, err := site.PhoneCustomFieldDrafts(v, state, in.Fields, in.Currency)
 	if err != nil {
 		return err
 	}
+	photos, err := site.ReceivePhotos(ctx, v, in.Photos)
+	if err != nil {
+		return err
+	}
+	for i, photo := range photos {
+		entries = append(entries, record.Mutation{
+			Op: record.OpAppend, Record: state.ID, Field: attachment.Field, Value: photo,
+			Item: uuid.NewSHA1(submission, []byte(in.Photos[i].ID)),
+		})
+	}
+	drafts, err := v.Desk.EditDrafts(v.Actor, desk.Intent{
+		Record: state.ID, Action: actionInspect, Mutations: entries, Blobs: attachment.Blobs(entries),
+	})
+	if err != nil {
+		return err
+	}
+	drafts = append(drafts, fields...)
 	if status, values := outcome(results, clock.At(at)); state.Text(trait.FieldStatus) == maintenance.Open {
 		finish := record.Draft{
 			Space: state.Space, Author: v.Actor.Person, Action: actionFinish,

@@ -44,6 +44,12 @@ func planProblem(edit site.EnteredValues) i18n.Text {
 func itemProblem(edit site.EnteredValues) i18n.Text {
 	for _, field := range []string{maintenance.FieldMin, maintenance.FieldMax} {
 		text := edit.Added.Text(field)
+		if whole, fraction, isAmbiguous := maintenance.Ambiguity(text); isAmbiguous {
+			return i18n.T(
+				"maintenance.ambiguousLimit", "The limit “{{.value}}” can be read in two ways. Enter {{.whole}} or {{.fraction}}.",
+				"value", text, "whole", whole, "fraction", fraction,
+			)
+		}
 		if _, isValid := maintenance.ParseDecimal(text); text != "" && !isValid {
 			return i18n.T(
 				"maintenance.invalidLimit", "“{{.value}}” is not a valid limit. Enter a number without a unit or thousands separators.",

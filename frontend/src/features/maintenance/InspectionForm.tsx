@@ -1,28 +1,31 @@
-import { Button, FileButton, Group, Input, Textarea, TextInput } from '@mantine/core';
+import { Button, FileButton, Group, Input, Textarea } from '@mantine/core';
 import { IconCamera } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { type ChangeEvent, type KeyboardEvent, useRef, useState } from 'react';
+import { type KeyboardEvent, useRef, useState } from 'react';
 import { api } from '@/bridge/api';
 import type { InspectionItem } from '@/bridge/api.gen';
-import { post } from '@/bridge/http';
+import { loaderOf, post } from '@/bridge/http';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { newId } from '@/lib/ids';
+import type { SectionProps } from '@/records/feature';
 import {
   answersOf,
   type FilledItem,
   fillForm,
-  formatLimits,
   isPhotoOf,
   noteKey,
   photoName,
   type TypedAnswers,
 } from '@/records/inspections/answers';
+import { isPicture } from '@/records/inspections/isPicture';
+import { NumberAnswer } from '@/records/inspections/NumberAnswer';
 import { useDraft } from '@/state/drafts';
-import { useLanguage, useText } from '@/state/language';
+import { useText } from '@/state/language';
 import { attachFile, toastFailedUpload } from '@/state/uploads';
 import { Form, useForm } from '@/ui/Form';
 import { SegmentedControl } from '@/ui/SegmentedControl';
+import { useMissingFields } from './useMissingFields';
 
 export const draftKeyOf = (id: string): string => `inspection-${id}`;
 
@@ -30,17 +33,24 @@ const isTyped = (value: unknown): value is TypedAnswers =>
   typeof value === 'object' && value !== null && Object.values(value).every((text) => typeof text === 'string');
 
 /** The form of an inspection. What is entered stays as a draft until the inspection is finished. */
-export function InspectionForm({ id, items }: { id: string; items: readonly InspectionItem[] }) {
+export function InspectionForm({ record, edits, items }: SectionProps & { items: readonly InspectionItem[] }) {
+  const { id } = record;
   const t = useText();
   const client = useQueryClient();
   const [typed, setTyped, dropDraft] = useDraft<TypedAnswers>(draftKeyOf(id), {}, isTyped);
   const [submission, setSubmission] = useState(newId);
   const files = useQuery(queries.attachments(id)).data?.attachments ?? [];
-  const names = files.map(({ name }) => name);
-  const filled = fillForm(t, useLanguage(), items, typed, names);
+  const names = files.filter(({ picture }) => picture).map(({ name }) => name);
+  const lastMeter = useQuery({
+    queryKey: [...keys.stock, 'inspection-meter', id],
+    queryFn: loaderOf('/inspections/{id}/meter', { path: { id } }),
+    enabled: items.some(({ type }) => type === 'meter'),
+  }).data?.last;
+  const filled = fillForm(t, items, typed, names, lastMeter);
+  const missing = useMissingFields({ record, edits });
   const failures = filled.filter(({ failed }) => failed).length;
   const form = useForm(async () => {
-    if (filled.some(({ problem }) => problem !== undefined)) return;
+    if (filled.some(({ problem }) => problem !== undefined) || !(await missing.save())) return;
     await post('/inspections/{id}/results', { path: { id }, body: { id: submission, answers: answersOf(filled) } });
     dropDraft();
     await Promise.all([keys.stock, keys.record(id)].map((queryKey) => client.invalidateQueries({ queryKey })));
@@ -53,7 +63,11 @@ export function InspectionForm({ id, items }: { id: string; items: readonly Insp
     <Form form={form} submitLabel={t.maintenance.finish} noValidate onKeyDown={ignoreEnter}>
       {filled.map((one) => (
         <div key={one.item.key}>
-          <Answer id={id} filled={one} tried={form.tried} text={typed[one.item.key] ?? ''} set={set} />
+          {one.item.type === 'reading' || one.item.type === 'meter' ? (
+            <NumberAnswer filled={one} typed={typed} set={set} tried={form.tried} lastMeter={lastMeter} />
+          ) : (
+            <Answer id={id} filled={one} tried={form.tried} text={typed[one.item.key] ?? ''} set={set} />
+          )}
           {one.failed && (
             <Textarea
               mt={4}
@@ -65,6 +79,7 @@ export function InspectionForm({ id, items }: { id: string; items: readonly Insp
           )}
         </div>
       ))}
+      {missing.inputs(form.tried)}
       {failures > 0 && <p role="status">{t.maintenance.incidents({ count: failures })}</p>}
     </Form>
   );
@@ -83,9 +98,8 @@ interface AnswerProps {
   set: (key: string, text: string) => void;
 }
 
-function Answer({ id, filled: { item, label, failed, problem }, tried, text, set }: AnswerProps) {
+function Answer({ id, filled: { item, label, problem }, tried, text, set }: AnswerProps) {
   const t = useText();
-  const language = useLanguage();
   const error = tried ? problem : undefined;
   if (item.type === 'check' || item.type === 'photo') {
     const choices = (['pass', 'fail'] as const).map((value) => ({ value, label: t.maintenance[value] }));
@@ -106,18 +120,13 @@ function Answer({ id, filled: { item, label, failed, problem }, tried, text, set
       </Input.Wrapper>
     );
   }
-  const input = {
-    label,
-    value: text,
-    onChange: (event: ChangeEvent<{ value: string }>) => set(item.key, event.currentTarget.value),
-  };
-  if (item.type === 'text') return <Textarea {...input} error={error} maxLength={2000} />;
   return (
-    <TextInput
-      {...input}
-      description={formatLimits(t, language, item)}
-      error={failed ? t.maintenance.outOfLimits : error}
-      autoComplete="off"
+    <Textarea
+      label={label}
+      value={text}
+      onChange={(event) => set(item.key, event.currentTarget.value)}
+      error={error}
+      maxLength={2000}
     />
   );
 }
@@ -127,7 +136,11 @@ function Photos({ id, item }: { id: string; item: InspectionItem }) {
   const client = useQueryClient();
   const reset = useRef<() => void>(null);
   const files = useQuery(queries.attachments(id)).data?.attachments ?? [];
-  const attach = async (chosen: File[]) => {
+  const [isRefused, setRefused] = useState(false);
+  const attach = async (offered: File[]) => {
+    const arePictures = await Promise.all(offered.map(isPicture));
+    const chosen = offered.filter((_, index) => arePictures[index]);
+    setRefused(chosen.length < offered.length);
     await Promise.all(chosen.map((file) => attachFile(client, id, file, photoName(item, file))));
     for (const file of chosen) toastFailedUpload(client, t, file);
     reset.current?.();
@@ -146,6 +159,7 @@ function Photos({ id, item }: { id: string; item: InspectionItem }) {
           </Button>
         )}
       </FileButton>
+      {isRefused && <Input.Error role="alert">{t.maintenance.notPicture}</Input.Error>}
     </>
   );
 }

@@ -6,6 +6,7 @@ import { loaderOf } from '@/bridge/http';
 import { keys } from '@/bridge/keys';
 import { formatDateTime } from '@/lib/time';
 import type { SectionProps } from '@/records/feature';
+import { Property } from '@/records/fields/Property';
 import { Html } from '@/records/Html';
 import { formatAnswer, formatLimits } from '@/records/inspections/answers';
 import { numberOf, RecordLink } from '@/records/links';
@@ -19,7 +20,7 @@ import { Table } from '@/ui/Table';
 import { draftKeyOf, InspectionForm } from './InspectionForm';
 
 /** Shows an inspection's results, and its form while it is open or somebody here has begun to fill it in. */
-export function InspectionSection({ record }: SectionProps) {
+export function InspectionSection({ record, edits }: SectionProps) {
   const t = useText();
   const { id } = record;
   const mayEdit = useMay('inspection.edit');
@@ -32,6 +33,20 @@ export function InspectionSection({ record }: SectionProps) {
   const hasDraft = (readDraft(draftKeyOf(id)) ?? null) !== null;
   return (
     <>
+      {!isOpen &&
+        !hasDraft &&
+        record.fields
+          .filter(({ name }) => record.incomplete?.includes(name) === true)
+          .map((field) => (
+            <Property
+              key={field.name}
+              recordId={id}
+              kind={record.kind}
+              field={field}
+              siblings={record.fields}
+              edits={edits}
+            />
+          ))}
       {data.reports.map((report, index) => (
         <Report key={index} report={report} />
       ))}
@@ -39,7 +54,7 @@ export function InspectionSection({ record }: SectionProps) {
         <Section title={t.maintenance.form}>
           <Stack gap="md" maw={520}>
             {data.instructionsHtml !== '' && <Html html={data.instructionsHtml} />}
-            <InspectionForm id={id} items={data.form} />
+            <InspectionForm record={record} edits={edits} items={data.form} />
           </Stack>
         </Section>
       )}

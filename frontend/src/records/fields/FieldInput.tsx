@@ -7,6 +7,7 @@ import { reportQueries } from '@/bridge/reports';
 import { parseEmails } from '@/lib/email';
 import { isMinutesField } from '@/lib/minutes';
 import { rateField } from '@/lib/numbers';
+import { limitFields, meterFields, plainReading } from '@/lib/readings';
 import { asList } from '@/state/mutations';
 import { useLanguage, useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
@@ -19,6 +20,7 @@ import { MultiPicker, type MultiPickerProps } from '@/ui/inputs/MultiPicker';
 import { AmountInput, MinutesInput, RateInput, WholeNumberInput } from '@/ui/inputs/NumberInputs';
 import { type FallbackAction, Picker, pickerSearchText } from '@/ui/inputs/Picker';
 import { filterOptions, withSelectedOptions } from '@/ui/inputs/pickerOptions';
+import { ReadingInput } from '@/ui/inputs/ReadingInput';
 import { CertificateEditor, certificateField } from './CertificateEditor';
 import { MarkdownEditor } from './MarkdownEditor';
 import { RefInput, RefsInput } from './RefInput';
@@ -66,6 +68,16 @@ export function FieldInput(given: FieldInputProps) {
   const { spec, value, onChange } = props;
   if (spec.rule === 'set') return <SetInput {...props} />;
   if (spec.name === rateField) return <ExchangeRateInput {...props} />;
+  if (meterFields.includes(spec.name))
+    return <ReadingInput {...labelProps(props)} isMeter value={number(value)} onChange={onChange} />;
+  if (limitFields.includes(spec.name))
+    return (
+      <ReadingInput
+        {...labelProps(props)}
+        value={text(value) === '' ? null : Number(text(value).replace(',', '.'))}
+        onChange={(limit) => onChange(limit === null ? null : plainReading(limit))}
+      />
+    );
   if (spec.name === 'currency' || spec.name === 'base_currency')
     return (
       <CurrencyInput

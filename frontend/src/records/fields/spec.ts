@@ -7,6 +7,7 @@ import { unescapeMarkdown } from '@/lib/literalText';
 import { isMinutesField, withoutMinutesUnit } from '@/lib/minutes';
 import { formatAmount } from '@/lib/money';
 import { decimalFields, rateField, formatExchangeRate, formatTypedDecimal } from '@/lib/numbers';
+import { formatReading, limitFields } from '@/lib/readings';
 import { formatDateOrTime, formatDate, formatDurationMinutes, parseInstant } from '@/lib/time';
 import { storedDateToInstant } from '@/lib/dateOnly';
 import { siteZone, zoneNames } from '@/lib/zone';
@@ -163,6 +164,7 @@ export function formatFieldValue(
     case 'ref':
       return display ?? '';
     default:
+      if (limitFields.includes(field.name ?? '')) return formatReading(rawText(value).replace(',', '.'), language);
       if (decimalFields.has(field.name ?? '')) return formatTypedDecimal(rawText(value), language);
       return field.name === rateField ? formatExchangeRate(rawText(value), language) : rawText(value);
   }

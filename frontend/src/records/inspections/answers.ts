@@ -1,11 +1,14 @@
-import type { InspectionAnswer, InspectionItem } from '@/bridge/api.gen';
-import { type Catalogue, formatLocale } from '@/lib/i18n';
-import { parseNumber } from '@/lib/numbers';
+import type { InspectionAnswer, InspectionItem, LastMeterReading } from '@/bridge/api.gen';
+import type { Catalogue } from '@/lib/i18n';
+import { formatReading, parseReading, type Reading } from '@/lib/readings';
 
 /** What was typed into a form, by the item's key. A remark is under `noteKey`. */
 export type TypedAnswers = Readonly<Record<string, string>>;
 
 export const noteKey = (item: InspectionItem): string => `${item.key}-note`;
+
+/** Holds the unusual meter reading that the person has confirmed. */
+export const confirmedKey = 'meter-confirmed';
 
 /** An item with what was entered for it. The node judges it again by the same rules. */
 export interface FilledItem {
@@ -13,11 +16,12 @@ export interface FilledItem {
   label: string;
   answer: InspectionAnswer;
   failed: boolean;
+  reading: Reading;
+  /** what is unusual about a meter reading, which must then be confirmed */
+  doubt: string | undefined;
   /** why the form cannot be finished yet */
   problem: string | undefined;
 }
-
-const readingDecimals = 4;
 
 /** A photo belongs to the item after which it is named. */
 export const photoName = (item: InspectionItem, file: File): string =>
@@ -30,23 +34,20 @@ export const isPhotoOf = (item: InspectionItem, name: string): boolean => name.s
 /** Reads and judges what was entered. `photos` holds the names of the inspection's photos. */
 export function fillForm(
   t: Catalogue,
-  language: string,
   items: readonly InspectionItem[],
   typed: TypedAnswers,
   photos: readonly string[],
+  lastMeter?: LastMeterReading,
 ): FilledItem[] {
   return items.map((item) => {
     const text = typed[item.key]?.trim() ?? '';
-    let value = text;
-    let invalid: string | undefined;
-    if (item.type === 'photo') {
-      value = String(photos.filter((name) => isPhotoOf(item, name)).length || '');
-    } else if (text !== '' && (item.type === 'reading' || item.type === 'meter')) {
-      const decimals = item.type === 'meter' ? 0 : readingDecimals;
-      const number = parseNumber(text, language, decimals);
-      if (number !== null && (decimals > 0 || number >= 0)) value = String(number / 10 ** decimals);
-      else [value, invalid] = ['', decimals > 0 ? t.maintenance.notNumber : t.common.notWhole];
-    }
+    const isMeter = item.type === 'meter';
+    const isNumber = isMeter || item.type === 'reading';
+    const reading = isNumber ? parseReading(t, text, { unit: item.unit, isMeter }) : {};
+    let value = isNumber ? String(reading.value ?? '') : text;
+    if (item.type === 'photo') value = String(photos.filter((name) => isPhotoOf(item, name)).length || '');
+    const doubt = isMeter ? doubtAbout(t, reading.value, lastMeter) : undefined;
+    const unconfirmed = typed[confirmedKey] === value ? undefined : doubt;
     const isOutside = Number(value) < Number(item.min) || Number(value) > Number(item.max);
     const failed = item.type === 'check' ? value === 'fail' : value !== '' && isOutside;
     return {
@@ -54,16 +55,24 @@ export function fillForm(
       label: item.optional === true ? t.maintenance.optional({ label: t.term(item.label) }) : t.term(item.label),
       answer: item.type === 'text' ? { note: text } : { value, note: failed ? (typed[noteKey(item)] ?? '') : '' },
       failed,
-      problem: invalid ?? (value === '' && item.optional !== true ? t.maintenance.unanswered : undefined),
+      reading,
+      doubt,
+      problem:
+        reading.problem ??
+        unconfirmed ??
+        (value === '' && item.optional !== true ? t.maintenance.unanswered : undefined),
     };
   });
 }
 
+function doubtAbout(t: Catalogue, value: number | undefined, last: LastMeterReading | undefined): string | undefined {
+  if (value === undefined || last === undefined) return undefined;
+  if (value < last.reading) return t.maintenance.meterLower;
+  return value - last.reading > last.maxIncrease ? t.maintenance.meterHigher : undefined;
+}
+
 export const answersOf = (filled: readonly FilledItem[]): Record<string, InspectionAnswer> =>
   Object.fromEntries(filled.map(({ item, answer }) => [item.key, answer]));
-
-const formatReading = (number: string, language: string, unit = '') =>
-  `${Number(number).toLocaleString(formatLocale(language), { maximumFractionDigits: 9 })} ${unit}`.trim();
 
 /** Returns an answer as a person reads it, without its note. */
 export function formatAnswer(t: Catalogue, language: string, item: InspectionItem, value = ''): string {

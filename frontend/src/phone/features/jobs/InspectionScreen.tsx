@@ -1,34 +1,41 @@
-import { Button, FileButton, Input, Textarea, TextInput } from '@mantine/core';
-import { type ChangeEvent, useRef, useState } from 'react';
+import { Button, Input, Textarea } from '@mantine/core';
+import { type ChangeEvent, useState } from 'react';
 import { useLocation, useParams } from 'wouter';
-import type { InspectionItem, PhoneInspection, PhoneInspectionForm } from '@/bridge/api.gen';
+import type { PhoneFormField, PhoneInspection, PhoneInspectionForm } from '@/bridge/api.gen';
+import { fieldLabel } from '@/lib/i18n';
 import { useStore } from '@/lib/store';
 import {
   answersOf,
+  confirmedKey,
   type FilledItem,
   fillForm,
   formatAnswer,
-  formatLimits,
-  isPhotoOf,
   noteKey,
-  photoName,
 } from '@/records/inspections/answers';
 import { DueDay } from '@/records/inspections/DueDay';
+import { NumberAnswer } from '@/records/inspections/NumberAnswer';
+import { isFieldApplicable } from '@/state/fieldConditions';
 import { useLanguage, useText } from '@/state/language';
 import { useDataset } from '../../datasets';
 import { drafts } from '../../drafts';
 import { enqueue, useUnsent } from '../../outbox';
+import { LastInspected, useKnownInspections } from '../../ui/InspectionRows';
 import { ActionBar, Buttons, Inline, Notice, RenderedText } from '../../ui/layout';
 import { NotOnPhone, Screen } from '../../ui/Screen';
+import { photosOn } from '../logging/DraftPhotos';
+import { FormInput } from './FormInput';
+import { optionsOf, parseInput } from './formValues';
+import { InspectionPhotos } from './InspectionPhotos';
 import classes from './jobs.module.css';
-import { Picture, UnsentPicture } from './Picture';
-import { scalePhoto } from './scalePhoto';
 import { useDraftForm } from './useDraftForm';
 import { useTap } from './useTap';
 
 interface Assignment {
   inspection: PhoneInspection;
   form: PhoneInspectionForm;
+  /** the required custom fields */
+  fields?: PhoneFormField[] | undefined;
+  currency?: string | undefined;
 }
 
 /** Shows an inspection's form. One that was begun stays as it was then, even if a sync changes the form or takes the inspection away. */
@@ -37,9 +44,9 @@ export function InspectionScreen() {
   const data = useDataset('inspections');
   const begun = useStore(drafts).find(({ key }) => key.startsWith(`${id}/`))?.baseline as Assignment | undefined;
   const isFinished = useUnsent('inspect').some(({ record }) => record === id);
-  const inspection = data?.inspections.find((one) => one.id === id);
+  const inspection = useKnownInspections().find((one) => one.id === id);
   const form = inspection && data?.forms[inspection.plan];
-  const assignment = inspection && form ? { inspection, form } : begun;
+  const assignment = inspection && form ? { inspection, form, fields: data?.fields, currency: data?.currency } : begun;
   if (assignment === undefined || isFinished) return <NotOnPhone back="/inspections" />;
   return <InspectionForm key={id} {...assignment} />;
 }
@@ -50,71 +57,67 @@ function InspectionForm(current: Assignment) {
   const [, navigate] = useLocation();
   const tap = useTap();
   const [tried, setTried] = useState(false);
-  const { id, title, location, tag, due, pictures = [] } = current.inspection;
+  const [isScaling, setScaling] = useState(false);
+  const { id, title, location, tag, due, lastInspected, meter, pictures = [] } = current.inspection;
+  const screen = `/inspections/${id}`;
   const { baseline, texts, keys, setText } = useDraftForm(id, current);
   const { items, instructionsHtml } = baseline.form;
-  const unsent = useUnsent('inspection-photo').filter(({ record }) => record === id);
-  const names = [...pictures, ...unsent.map(({ input }) => input.file)].map(({ name }) => name);
-  const filled = fillForm(t, language, items, texts, names);
+  const photos = photosOn(useStore(drafts), screen);
+  const names = [...pictures, ...photos].map(({ name }) => name);
+  const filled = fillForm(t, items, texts, names, meter);
+  const { fields: defined = [], currency } = baseline;
+  const values = Object.fromEntries(
+    defined.map((field) => [field.name, parseInput(field, texts[field.name] ?? '', language)]),
+  );
+  // An answer can make a further field required.
+  const fields = defined.filter(
+    ({ name, shownWhen }) =>
+      baseline.inspection.missing?.includes(name) === true ||
+      (Boolean(shownWhen?.length) && isFieldApplicable(shownWhen, values)),
+  );
+  const displayOf = (field: PhoneFormField, text = '') =>
+    `${fieldLabel(t, field.label)}: ${optionsOf(t, field)?.find(({ value }) => value === text)?.label ?? text}`;
   const failures = filled.filter(({ failed }) => failed).length;
   const finish = async () => {
     setTried(true);
-    const open = filled.find(({ problem }) => problem !== undefined);
-    if (open !== undefined) return document.getElementById(open.item.key)?.scrollIntoView({ block: 'center' });
+    const open =
+      filled.find(({ problem }) => problem !== undefined)?.item.key ??
+      fields.find(({ name }) => values[name] === null)?.name;
+    if (open !== undefined) return document.getElementById(open)?.scrollIntoView({ block: 'center' });
     const line = ({ item, label, answer }: FilledItem) =>
       `${label}: ${formatAnswer(t, language, item, answer.value)} ${answer.note ?? ''}`.trim();
     const isSaved = await enqueue('inspect', {
       record: id,
-      input: { items, answers: answersOf(filled) },
+      input: {
+        items,
+        answers: answersOf(filled),
+        photos,
+        fields: Object.fromEntries(fields.map(({ name }) => [name, values[name]])),
+        currency,
+      },
       label: (t) => t.maintenance.finish,
       subject: title,
-      text: filled.map(line).join('\n'),
-      drafts: keys,
+      text: [...filled.map(line), ...fields.map((field) => displayOf(field, texts[field.name]))].join('\n'),
+      photos,
+      drafts: [...keys, ...photos.map((photo) => `${screen}/${photo.id}`)],
     });
     if (isSaved) navigate('/inspections', { replace: true });
   };
-  const answerTo = ({ item, label, failed, problem }: FilledItem) => {
+  const set = (key: string, text: string) =>
+    setText(key, text, key === confirmedKey && text !== '' ? { display: t.maintenance.confirmMeter } : {});
+  const answerTo = (one: FilledItem) => {
+    const { item, label, problem } = one;
     const error = tried && problem;
     if (item.type === 'text') return <Textarea {...bind(item.key)} label={label} error={error} maxLength={2000} />;
-    if (item.type === 'reading' || item.type === 'meter') {
-      // The decimal keypad has no minus sign.
-      const mayBeNegative = item.type === 'reading' && !(Number(item.min) >= 0);
-      return (
-        <TextInput
-          {...bind(item.key)}
-          label={label}
-          description={formatLimits(t, language, item)}
-          inputMode={mayBeNegative ? 'text' : 'decimal'}
-          autoComplete="off"
-          error={failed ? t.maintenance.outOfLimits : error}
-        />
-      );
-    }
+    if (item.type === 'reading' || item.type === 'meter')
+      return <NumberAnswer filled={one} typed={texts} set={set} tried={tried} lastMeter={meter} />;
     return (
       <Input.Wrapper role="group" aria-label={label} label={label} labelElement="div" error={error}>
-        {item.type === 'photo' && (
-          <ul className={classes.photos}>
-            {pictures
-              .filter(({ name }) => isPhotoOf(item, name))
-              .map(({ path }) => (
-                <li key={path}>
-                  <Picture source={path} name={label} />
-                </li>
-              ))}
-            {unsent
-              .filter(({ input }) => isPhotoOf(item, input.file.name))
-              .map((action) => (
-                <li key={action.id}>
-                  <UnsentPicture action={action.id} name={label} />
-                </li>
-              ))}
-          </ul>
-        )}
-        <Buttons>
-          {item.type === 'photo' ? (
-            <PhotoButton inspection={current.inspection} item={item} />
-          ) : (
-            (['pass', 'fail'] as const).map((value) => (
+        {item.type === 'photo' ? (
+          <InspectionPhotos inspection={current.inspection} item={item} screen={screen} onBusy={setScaling} />
+        ) : (
+          <Buttons>
+            {(['pass', 'fail'] as const).map((value) => (
               <Button
                 key={value}
                 variant={texts[item.key] === value ? 'filled' : 'default'}
@@ -123,9 +126,9 @@ function InspectionForm(current: Assignment) {
               >
                 {t.maintenance[value]}
               </Button>
-            ))
-          )}
-        </Buttons>
+            ))}
+          </Buttons>
+        )}
       </Input.Wrapper>
     );
   };
@@ -138,6 +141,7 @@ function InspectionForm(current: Assignment) {
       <Inline>
         <span className="muted">{[location, tag].filter(Boolean).join(' · ')}</span>
         <DueDay day={due} />
+        <LastInspected at={lastInspected} />
       </Inline>
       {instructionsHtml !== '' && <RenderedText html={instructionsHtml} />}
       {filled.map((one) => (
@@ -146,39 +150,23 @@ function InspectionForm(current: Assignment) {
           {one.failed && <Textarea {...bind(noteKey(one.item))} label={t.maintenance.note} maxLength={2000} />}
         </div>
       ))}
+      {fields.map((field) => (
+        <div key={field.name} id={field.name}>
+          <FormInput
+            field={field}
+            currency={currency}
+            value={texts[field.name] ?? ''}
+            setValue={(text) => setText(field.name, text, { display: text && displayOf(field, text) })}
+          />
+          {tried && (texts[field.name] ?? '').trim() === '' && <Input.Error>{t.maintenance.unanswered}</Input.Error>}
+        </div>
+      ))}
       {failures > 0 && <Notice tone="risk">{t.maintenance.incidents({ count: failures })}</Notice>}
       <ActionBar>
-        <Button onClick={(click) => tap(click, finish)}>{t.maintenance.finish}</Button>
+        <Button disabled={isScaling} onClick={(click) => tap(click, finish)}>
+          {t.maintenance.finish}
+        </Button>
       </ActionBar>
     </Screen>
-  );
-}
-
-function PhotoButton({ inspection, item }: { inspection: PhoneInspection; item: InspectionItem }) {
-  const t = useText();
-  const reset = useRef<() => void>(null);
-  const [isBusy, setBusy] = useState(false);
-  const attach = async (chosen: File | null) => {
-    if (chosen === null) return;
-    setBusy(true);
-    const photo = await scalePhoto(chosen);
-    await enqueue('inspection-photo', {
-      record: inspection.id,
-      input: {},
-      label: (t) => t.phoneJobs.photo,
-      subject: inspection.title,
-      file: new File([photo], photoName(item, photo), { type: photo.type }),
-    });
-    reset.current?.();
-    setBusy(false);
-  };
-  return (
-    <FileButton accept="image/*" capture="environment" resetRef={reset} onChange={attach}>
-      {(button) => (
-        <Button variant="default" loading={isBusy} {...button}>
-          {t.phoneJobs.takePhoto}
-        </Button>
-      )}
-    </FileButton>
   );
 }

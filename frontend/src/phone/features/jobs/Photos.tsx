@@ -50,7 +50,13 @@ export function PhotoButtons(props: PhotoButtonsProps) {
   );
 }
 
-function PhotoButton({ add, onBusy, label, capture }: PhotoButtonsProps & { label: string; capture?: 'environment' }) {
+/** A button for the camera, with `capture`, or else for the gallery. */
+export function PhotoButton({
+  add,
+  onBusy,
+  label,
+  capture,
+}: PhotoButtonsProps & { label: string; capture?: 'environment' }) {
   const reset = useRef<() => void>(null);
   const [isBusy, setBusy] = useState(false);
   const attach = async (files: File[]) => {

@@ -43,7 +43,8 @@ export function DraftPhotos({ screen, subject, onBusy }: DraftPhotosProps) {
   );
 }
 
-function DraftPhoto({ photo, remove }: { photo: PhonePhoto; remove: () => void }) {
+/** A list item with a photo that can still be removed. */
+export function DraftPhoto({ photo, remove }: { photo: PhonePhoto; remove: () => void }) {
   const t = useText();
   const source = useActionFile(photo.id);
   return (

@@ -1,0 +1,78 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/maintenance"
+	"holdfast/backend/site"
+)
+
+// plausibleIntervals is the number of meter intervals that may pass between two readings without a question.
+const plausibleIntervals = 2
+
+// LastMeterReading is what a form compares a new meter reading with.
+type LastMeterReading struct {
+	Reading     int64 `json:"reading"`
+	MaxIncrease int64 `json:"maxIncrease" doc:"a form asks for confirmation of a larger increase, and of any decrease"`
+}
+
+// InspectionMeter is the meter of an inspection's asset.
+type InspectionMeter struct {
+	Last *LastMeterReading `json:"last,omitempty" doc:"missing if the plan has no meter interval, or the meter was never read"`
+}
+
+// GetInspectionMeter returns the last reading of the meter that an inspection's form asks for.
+func GetInspectionMeter(_ context.Context, r *site.ReadContext, state *record.State) (InspectionMeter, error) {
+	p := newPlanner(r.Cache, r.Tables, r.AsOf)
+	return InspectionMeter{p.lastMeterReading(state.Ref(maintenance.FieldPlan), state.Ref(maintenance.FieldAsset))}, nil
+}
+
+// carriedOut returns the inspections of an asset that have results, the newest first.
+func (p *planner) carriedOut(of record.ID) []query.Row {
+	rows := rowsOf(p.inspections, p.inspections.Matching(map[string][]string{maintenance.FieldAsset: {of.String()}}))
+	rows = slices.DeleteFunc(rows, func(row query.Row) bool { return p.inspections.Date(&row, maintenance.FieldInspectedAt) == 0 })
+	slices.SortFunc(rows, func(a, b query.Row) int {
+		return cmp.Compare(p.inspections.Date(&b, maintenance.FieldInspectedAt), p.inspections.Date(&a, maintenance.FieldInspectedAt))
+	})
+	return rows
+}
+
+// lastInspected returns when an asset was last inspected under a plan, or zero.
+func (p *planner) lastInspected(plan, of record.ID) time.Time {
+	for _, row := range p.carriedOut(of) {
+		if p.ref(&row, maintenance.FieldPlan) == plan {
+			return p.inspections.Date(&row, maintenance.FieldInspectedAt).Time()
+		}
+	}
+	return time.Time{}
+}
+
+// lastMeterReading returns the newest reading of an asset's meter, under whichever plan it was taken. It returns nil if there is none,
+// or if this plan does not ask for one.
+func (p *planner) lastMeterReading(planID, assetID record.ID) *LastMeterReading {
+	plan, of := p.records.Get(planID), p.records.Get(assetID)
+	if plan == nil || of == nil || plan.Integer(maintenance.FieldMeterInterval) <= 0 {
+		return nil
+	}
+	reading, readAt := asset.MeterOf(of)
+	for _, row := range p.carriedOut(assetID) {
+		at := p.inspections.Date(&row, maintenance.FieldInspectedAt).Time()
+		if at.Before(readAt) {
+			break
+		}
+		if state := p.records.Get(row.ID); state != nil && len(state.Shown(asset.FieldMeter)) > 0 {
+			reading, readAt = state.Integer(asset.FieldMeter), at
+			break
+		}
+	}
+	if readAt.IsZero() {
+		return nil
+	}
+	return &LastMeterReading{reading, plausibleIntervals * plan.Integer(maintenance.FieldMeterInterval)}
+}
