@@ -67,7 +67,8 @@ func TestRequiredCustomField(t *testing.T) {
 	submit(t, app, before, passed)
 	app.Clock.Advance(time.Minute)
 	const path, file = "fields/inspection.yaml", "kinds: [inspection]\nfields: [{key: permit, label: Permit, type: text, required: true}]\n"
-	if edited, err := app.Services().Config.Edit(t.Context(), path, file, app.DraftCommit(t, path)); err != nil || len(edited.Problems) > 0 {
+	edited, err := app.Services().Config.Edit(t.Context(), path, file, app.DraftCommit(t, path))
+	if err != nil || len(edited.Problems) > 0 {
 		t.Fatal(err, edited)
 	}
 	app.Publish(t)

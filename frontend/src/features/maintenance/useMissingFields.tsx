@@ -15,7 +15,7 @@ export function useMissingFields({ record, edits }: SectionProps) {
   const fields = record.fields.filter(({ name }) => record.incomplete?.includes(name) === true);
   // A switch that was left alone says no.
   const valueOf = ({ name, type }: FieldView) => values[name] ?? (type === 'flag' ? false : null);
-  const isEmpty = (field: FieldView) => String(valueOf(field) ?? '').trim() === '';
+  const isEmpty = (field: FieldView) => rawText(valueOf(field)).trim() === '';
   return {
     inputs: (tried: boolean) =>
       fields.map((field) => (
