@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"holdfast/backend/core/clock"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -50,7 +49,7 @@ type Alert struct {
 	ReplyFailures map[record.ID]i18n.Text
 
 	isGenuine   bool
-	firstSent   map[record.ID]time.Time
+	sentAt      map[record.ID][]time.Time // by person
 	answerIDs   map[record.ID]bool
 	cannotFetch map[[2]record.ID]bool // by channel and device
 }
@@ -65,7 +64,7 @@ func Parse(state, committed *record.State, maySend func(person record.ID) bool) 
 		ID: state.ID, Title: state.Text(trait.FieldTitle), Message: state.Text(FieldMessage),
 		IsExercise: state.Shown(FieldExercise).AsFlag(), IsStopped: state.Shown(FieldStopped).AsFlag() || state.Archived,
 		People: decodeIDs(state.Shown(FieldRecipients)), Outcomes: map[Key]paging.Entry{}, Answers: map[record.ID][]Answer{},
-		ReplyFailures: map[record.ID]i18n.Text{}, firstSent: map[record.ID]time.Time{}, answerIDs: map[record.ID]bool{},
+		ReplyFailures: map[record.ID]i18n.Text{}, sentAt: map[record.ID][]time.Time{}, answerIDs: map[record.ID]bool{},
 		cannotFetch: map[[2]record.ID]bool{},
 	}
 	for _, item := range state.Fields[FieldRounds].Items {
@@ -126,11 +125,13 @@ func (a *Alert) addEntry(e paging.Entry) {
 		return
 	}
 	a.Log = append(a.Log, e)
-	if key := KeyOf(e); slices.Index(progress, e.Event) >= slices.Index(progress, a.Outcomes[key].Event) {
+	key := KeyOf(e)
+	known, isTried := a.Outcomes[key]
+	if slices.Index(progress, e.Event) >= slices.Index(progress, known.Event) && (!isTried || e.AddressMark != NoRecord) {
 		a.Outcomes[key] = e
 	}
 	if e.Event == paging.Sent {
-		a.firstSent[e.Person] = paging.Earlier(a.firstSent[e.Person], e.At)
+		a.sentAt[e.Person] = append(a.sentAt[e.Person], e.At)
 	}
 }
 
@@ -180,14 +181,19 @@ func (a *Alert) Unsent(channel record.ID) []record.ID {
 	var first, rest []record.ID
 	for _, person := range a.People {
 		switch {
-		case len(a.Answers[person]) > 0 || a.IsSent(Key{a.Round.Number, person, channel}):
-		case a.firstSent[person].IsZero():
+		case a.HasAnswered(person) || a.IsSent(Key{a.Round.Number, person, channel}):
+		case len(a.sentAt[person]) == 0:
 			first = append(first, person)
 		default:
 			rest = append(rest, person)
 		}
 	}
 	return append(first, rest...)
+}
+
+// HasAnswered reports whether a person has answered this staff alert. A copy does not count, because they may not have received it yet.
+func (a *Alert) HasAnswered(person record.ID) bool {
+	return slices.ContainsFunc(a.Answers[person], func(answer Answer) bool { return !answer.IsCopy })
 }
 
 // HasAnswer reports whether an answer with an id is recorded, even if it has been erased.
@@ -200,13 +206,30 @@ const (
 	logDelay = 5 * time.Second
 )
 
-// Answered returns the staff alert that a person's reply at a time is about, or nil. That is the newest one that had been sent to them,
-// and otherwise the oldest one that was on its way. alerts are in the order of their start, and all have the person as a recipient.
-func Answered(alerts []*Alert, person record.ID, at time.Time) *Alert {
-	for _, a := range slices.Backward(alerts) {
-		if sent := a.firstSent[person]; !sent.IsZero() && !at.Before(clock.Later(a.Started.Truncate(time.Second), sent.Add(-logDelay))) {
-			return a
+// HadStarted reports whether the staff alert had been ordered at the time of a reply, which providers give in whole seconds.
+func (a *Alert) HadStarted(at time.Time) bool { return !at.Before(a.Started.Truncate(time.Second)) }
+
+// TakesCopy reports whether a recipient's answer to another staff alert must be shown on this one too. People reply to whichever message
+// is at hand, and somebody who watches a real staff alert must not miss a call for help.
+func (a *Alert) TakesCopy(answer Answer) bool {
+	return !a.IsExercise && answer.NeedsAttention() && a.HadStarted(answer.At) && !a.HasAnswer(answer.ID)
+}
+
+// Answered returns the staff alert that a reply from the phone of some people is about, or nil. That is the one whose message they were
+// sent last, and otherwise the oldest one that was on its way. alerts are in the order of their start, and each is for one of the people.
+func Answered(alerts []*Alert, people []record.ID, at time.Time) (answered *Alert) {
+	var latest time.Time
+	for _, a := range alerts {
+		for _, person := range people {
+			for _, sent := range a.sentAt[person] {
+				if a.HadStarted(at) && !at.Before(sent.Add(-logDelay)) && !sent.Before(latest) {
+					answered, latest = a, sent
+				}
+			}
 		}
+	}
+	if answered != nil {
+		return answered
 	}
 	for _, a := range alerts {
 		if !at.Before(a.Started.Add(-ClockSkew)) {

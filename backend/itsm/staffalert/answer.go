@@ -45,6 +45,27 @@ type Answer struct {
 	Channel      record.ID // zero if Author recorded it
 	At           time.Time
 	Author       record.ID // comes from the edit, and Mutation ignores it
+	// IsCopy says that it answers another staff alert, and is repeated here so that nobody misses it.
+	IsCopy bool
+}
+
+// NeedsAttention reports whether an answer asks for help, or is a text that somebody must read.
+func (a Answer) NeedsAttention() bool {
+	return a.Choice == NeedHelp || a.Choice == Other && !courtesy.MatchString(a.Text)
+}
+
+const numberSeparator = ": "
+
+// FromNumber returns the answer as it is kept when nobody can tell who wrote it. The number is part of the text, and is erased with it.
+func (a Answer) FromNumber(number string) Answer {
+	a.Person, a.Text = record.ID{}, number+numberSeparator+a.Text
+	return a
+}
+
+// SplitNumber is the reverse of FromNumber.
+func (a Answer) SplitNumber() (number string, answer Answer) {
+	number, a.Text, _ = strings.Cut(a.Text, numberSeparator)
+	return number, a
 }
 
 // Mutation returns the mutation that adds the answer to a staff alert. Answers with the same id are stored once.
@@ -57,6 +78,9 @@ func (a Answer) Mutation(alert record.ID) record.Mutation {
 			named[key] = value
 		}
 	}
+	if a.IsCopy {
+		named["copy"] = record.Flag(true)
+	}
 	return record.Mutation{Op: record.OpAppend, Record: alert, Field: FieldAnswers, Item: a.ID, Value: record.Named(named)}
 }
 
@@ -64,16 +88,26 @@ func parseAnswer(item record.Item) Answer {
 	named := item.Value.AsNamed()
 	return Answer{
 		ID: item.ID, Person: named["person"].AsRef(), Choice: named["choice"].AsText(), Text: named[trait.ItemText].AsText(),
-		Channel: named["channel"].AsRef(), At: named["at"].AsInstant().Time(), Author: item.Author,
+		Channel: named["channel"].AsRef(), At: named["at"].AsInstant().Time(), Author: item.Author, IsCopy: named["copy"].AsFlag(),
 	}
 }
 
-// Current returns the choice that a person's answers amount to, or "" if there are none. A "thanks" does not replace a call for help.
+// Current returns the choice that a person's answers amount to, or "" if there are none. A text that follows an answer makes it Other
+// until somebody records an answer, but never hides a call for help.
 func Current(answers []Answer) (choice string) {
+	var isUnread bool
 	for _, answer := range answers {
-		if answer.Choice != Other || choice == "" {
-			choice = answer.Choice
+		switch {
+		case answer.Choice != Other:
+			choice, isUnread = answer.Choice, isUnread && answer.Channel != (record.ID{})
+		case choice == "" || choice == Other:
+			choice = Other
+		case answer.NeedsAttention():
+			isUnread = true
 		}
+	}
+	if isUnread && choice != NeedHelp {
+		return Other
 	}
 	return choice
 }
@@ -87,6 +121,11 @@ var (
 		`\b(no|without|(not|dont) need( any)?|i can|happy to|for (the|your)|keine|ohne|für (die|eure|ihre|deine)) (help|hilfe)\b`,
 	)
 	decimalComma = regexp.MustCompile(`^\d,\d`)
+	// courtesy matches a reply that only thanks or confirms.
+	courtesy = regexp.MustCompile(
+		`(?i)^((ok(ay)?|(many )?thanks|thank you( very much)?|thx|got it|understood|noted|danke( ?schön| sehr)?|vielen dank|alles klar|` +
+			`verstanden|[👍👌][🏻-🏿]?)[\s.,!]*)+$`,
+	)
 )
 
 // Interpret returns the choice that a reply means, in any of the program's languages. A digit counts only as a clause of its own,

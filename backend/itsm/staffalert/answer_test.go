@@ -2,7 +2,10 @@ package staffalert
 
 import (
 	"slices"
+	"strings"
 	"testing"
+
+	"holdfast/backend/engine/record"
 )
 
 func TestInterpret(t *testing.T) {
@@ -21,6 +24,28 @@ func TestInterpret(t *testing.T) {
 			if got := Interpret(reply); got != want {
 				t.Errorf("%q means %s, want %s", reply, got, want)
 			}
+		}
+	}
+}
+
+func TestCurrent(t *testing.T) {
+	for replies, want := range map[string]string{
+		"OK": Other, "Who is this?|1": CanWork, "1|2": CannotWork, "3|1": CanWork,
+		"1|OK, thanks!|Vielen Dank.|👍🏽": CanWork, "1|I am trapped": Other, "1|OK but trapped": Other, "1|🔥": Other, "1|ok?": Other, "1|": Other,
+		"1|I am trapped|Thanks": Other, "1|I am trapped|1": Other, "1|I am trapped|recorded 2": CannotWork, "recorded 1|I am trapped": Other,
+		"3|I am trapped": NeedHelp, "1|I am trapped|3": NeedHelp, "3|I am trapped|recorded 1": CanWork,
+	} {
+		var answers []Answer
+		for reply := range strings.SplitSeq(replies, "|") {
+			text, isRecorded := strings.CutPrefix(reply, "recorded ")
+			answer := Answer{Choice: Interpret(text), Text: text}
+			if !isRecorded {
+				answer.Channel = record.ID{1}
+			}
+			answers = append(answers, answer)
+		}
+		if got := Current(answers); got != want {
+			t.Errorf("%q amounts to %s, want %s", replies, got, want)
 		}
 	}
 }

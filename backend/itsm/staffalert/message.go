@@ -1,6 +1,8 @@
 package staffalert
 
 import (
+	"crypto/sha256"
+	"encoding/hex"
 	"strings"
 
 	"holdfast/backend/core/i18n"
@@ -30,6 +32,15 @@ func AddressOf(person *record.State, c channel.Config) string {
 		}
 	}
 	return ""
+}
+
+// NoRecord is the address mark of a message that failed because the sending device lacks the person's record.
+const NoRecord = "none"
+
+// AddressMark returns what the log keeps of an address: enough to notice a correction, and too little to recover the address.
+func AddressMark(address string) string {
+	sum := sha256.Sum256([]byte(address))
+	return hex.EncodeToString(sum[:2])
 }
 
 // ReceivesSMS reports whether recipients can answer a channel's message with an SMS.

@@ -16557,6 +16557,8 @@ export interface components {
              * @description how long the slowest channel needs, rounded up
              */
             minutes: number;
+            /** @description the sites that this device does not sync; people stored there are left out */
+            missingSites?: components["schemas"]["SiteName"][];
             /** Format: int64 */
             recipients: number;
             /**
@@ -16594,7 +16596,7 @@ export interface components {
             state: "sending" | "sent" | "stopped" | "ended";
             /** @description as recipients see it in the site's language */
             title: string;
-            /** @description the replies from numbers that are no recipient's */
+            /** @description the replies from numbers that no recipient has, or several */
             unmatched: components["schemas"]["StaffAnswer"][];
             /**
              * Format: int64
@@ -16608,7 +16610,11 @@ export interface components {
             answers: components["schemas"]["StaffAnswer"][];
             /** @description empty if no channel has an address for them */
             deliveries: components["schemas"]["StaffAlertDelivery"][];
+            /** @description false if their answers are only copies, or from a shared number */
+            hasAnswered: boolean;
             id: string;
+            /** @description this device lacks the person's record, and so their name and addresses */
+            isMissing?: boolean;
             name: string;
             phone?: string;
             /**
@@ -16625,6 +16631,10 @@ export interface components {
             /** @enum {string} */
             choice: "need_help" | "cannot_work" | "other" | "can_work";
             id: string;
+            /** @description it answers another staff alert */
+            isCopy?: boolean;
+            /** @description the names of the recipients who have the number, if it is not known who wrote */
+            owners?: string[];
             /** @description who entered an answer that came another way */
             recordedBy?: string;
             text?: string;

@@ -200,22 +200,30 @@ func (s *staffSender) writeResults(ctx context.Context) (failures error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for alert, entries := range s.unwritten {
-		var mutations []record.Mutation
-		var err error
-		for _, e := range entries[:min(len(entries), entriesPerEdit)] {
-			item, idErr := s.pager.desk.NewID()
-			mutations, err = append(mutations, e.Mutation(alert, item)), cmp.Or(err, idErr)
-		}
-		if err == nil {
-			err = s.pager.saveForStaffAlert(ctx, mutations)
-		}
-		if failures = errors.Join(failures, err); err == nil {
-			if s.unwritten[alert] = entries[len(mutations):]; len(entries) == len(mutations) {
-				delete(s.unwritten, alert)
+		for part := range slices.Chunk(entries, entriesPerEdit) {
+			if err := s.writeEntries(ctx, alert, part); err != nil {
+				failures = errors.Join(failures, err)
+				break
 			}
+			s.unwritten[alert] = s.unwritten[alert][len(part):]
+		}
+		if len(s.unwritten[alert]) == 0 {
+			delete(s.unwritten, alert)
 		}
 	}
 	return failures
+}
+
+func (s *staffSender) writeEntries(ctx context.Context, alert record.ID, entries []paging.Entry) error {
+	var mutations []record.Mutation
+	for _, e := range entries {
+		item, err := s.pager.desk.NewID()
+		if err != nil {
+			return err
+		}
+		mutations = append(mutations, e.Mutation(alert, item))
+	}
+	return s.pager.saveForStaffAlert(ctx, mutations)
 }
 
 // saveForStaffAlert saves results or answers in one edit, in the same name as appendEntry and also after ctx has ended.

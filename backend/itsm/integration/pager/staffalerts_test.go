@@ -197,21 +197,6 @@ func TestAnswersAndAcknowledgementsAreKeptApart(t *testing.T) {
 	}
 }
 
-func TestAReplyBelongsToTheLatestStaffAlertOnly(t *testing.T) {
-	node := apptest.New(t)
-	sms := startChannel(t, node, channel.TwilioSMS, 6000)
-	addStaff(t, node, 2)
-	first := sendStaffAlert(t, node, staffAlertBody(sms))
-	sms.WaitFor(t, 2)
-	sms.Reply(staffPhone(0), "1")
-	waitForStatuses(t, node, first, "can_work silent")
-	second := sendStaffAlert(t, node, staffAlertBody(sms))
-	node.WaitForText(t, second, `"state":"sent"`)
-	sms.Reply(staffPhone(1), "3")
-	waitForStatuses(t, node, second, "silent need_help")
-	waitForStatuses(t, node, first, "can_work silent")
-}
-
 func TestStaffAnswerByLinkButtonAndKey(t *testing.T) {
 	node := apptest.New(t)
 	stop, err := node.ServeAcknowledgements(program.AckListener{Address: "127.0.0.1:0"})
@@ -228,6 +213,7 @@ func TestStaffAnswerByLinkButtonAndKey(t *testing.T) {
 		identity.FieldPageChannels, channel.EncodeRoutes([]channel.Route{{Channel: ntfy.Config.ID, Address: "p2"}}),
 	))
 	node.Settle(t)
+	other := sendStaffAlert(t, node, staffAlertBody(startChannel(t, node, channel.HTTPSMS, 6000)))
 	path := sendStaffAlert(t, node, staffAlertBody(voice, mail, ntfy, chat))
 	calls := voice.WaitFor(t, 3)
 	voice.Press(t, calls[slices.IndexFunc(calls, func(m channelstest.Message) bool { return m.To == staffPhone(0) })])
@@ -246,6 +232,7 @@ func TestStaffAnswerByLinkButtonAndKey(t *testing.T) {
 	page, _ := io.ReadAll(response.Body)
 	apptest.AssertContains(t, string(page), "has been recorded: I need help", `value="1">I can work`)
 	waitForStatuses(t, node, path, "can_work need_help can_work")
+	waitForStatuses(t, node, other, "silent need_help silent")
 }
 
 func TestAFailedStaffAlertIsShownAndIsNotSentLateOrAfterAStop(t *testing.T) {

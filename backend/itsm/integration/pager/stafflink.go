@@ -1,12 +1,15 @@
 package pager
 
 import (
+	"cmp"
+	"context"
 	"crypto/hmac"
 	"net/http"
 	"path"
 	"slices"
 
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/integration/outbound"
 	"holdfast/backend/itsm/staffalert"
@@ -51,8 +54,8 @@ func (p *Pager) answerStaffLink(r *http.Request, digit string) (ackResponse, boo
 		}
 		var err error
 		answer.Choice = option.Choice
-		if answer.ID, err = p.desk.NewID(); err == nil && staffalert.Current(a.Answers[answer.Person]) != option.Choice {
-			err = p.saveForStaffAlert(r.Context(), []record.Mutation{answer.Mutation(id)})
+		if answer.ID, err = p.desk.NewID(); err == nil {
+			err = p.saveLinkAnswer(r.Context(), records, a, answer)
 		}
 		response.text = i18n.T("staffAlert.answerSaved", "Thank you. Your answer has been recorded: {{.answer}}.", "answer", option.Label)
 		if err != nil {
@@ -62,4 +65,19 @@ func (p *Pager) answerStaffLink(r *http.Request, digit string) (ackResponse, boo
 		}
 	}
 	return response, true
+}
+
+// saveLinkAnswer saves an answer wherever it changes something, so that a reloaded page adds nothing.
+func (p *Pager) saveLinkAnswer(ctx context.Context, records *desk.RecordCache, answered *staffalert.Alert, answer staffalert.Answer) error {
+	alerts := slices.DeleteFunc(staffservice.Collecting(records, answer.At), func(a *staffalert.Alert) bool {
+		return a.ID == answered.ID || staffalert.Current(a.Answers[answer.Person]) == answer.Choice
+	})
+	given := answered.Answers[answer.Person]
+	if last := len(given) - 1; last < 0 || given[last].IsCopy || given[last].Choice != answer.Choice {
+		alerts = append(alerts, answered)
+	}
+	if mutations := answerMutations(alerts, answered, answer); len(mutations) > 0 {
+		return cmp.Or(p.saveForStaffAlert(ctx, mutations), records.Err())
+	}
+	return records.Err()
 }

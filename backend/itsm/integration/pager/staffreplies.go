@@ -14,7 +14,6 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
-	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/integration/channel"
 	"holdfast/backend/itsm/integration/outbound"
@@ -30,8 +29,6 @@ const (
 	replyOverlap = 2 * time.Minute
 	// unmatchedMax bounds what strangers can add to a staff alert.
 	unmatchedMax = 500
-	// matchedDigits is the length of the ending by which phone numbers are looked up; see channel.SameAddress.
-	matchedDigits = 7
 )
 
 // replyCursor says how far a channel's replies have been read, and for which staff alerts.
@@ -126,39 +123,22 @@ type answerCollector struct {
 	via   channel.Config
 
 	records   *desk.RecordCache
-	alerts    []*staffalert.Alert
-	byAddress map[string][]addressee
+	alerts    []*staffalert.Alert                  // all that collect answers
+	using     []*staffalert.Alert                  // those of them that were sent through the channel
+	books     map[record.ID]staffalert.AddressBook // by staff alert
 	pageCodes []string
 	unsaved   []record.Mutation
-	unmatched int
-	previous  time.Time // of the last reply
-}
-
-// addressee is a recipient of a staff alert with one of their addresses.
-type addressee struct {
-	alert   *staffalert.Alert
-	person  record.ID
-	address string
-}
-
-// lookupKey returns what equal addresses have in common.
-func lookupKey(address string) string {
-	if number := channel.PhoneNumber(address); number != "" {
-		return number[max(len(number)-matchedDigits, 0):]
-	}
-	return address
+	unmatched map[record.ID]int // by staff alert
+	previous  time.Time         // of the last reply
 }
 
 func (c *answerCollector) load() {
 	p := c.pager
-	c.records, c.byAddress = p.desk.Records(), map[string][]addressee{}
+	c.records, c.books, c.unmatched = p.desk.Records(), map[record.ID]staffalert.AddressBook{}, map[record.ID]int{}
 	now := p.Services.Now()
-	for _, state := range staffservice.Recent(c.records, now) {
-		if a := staffservice.Read(c.records, state); a.Collects(now) && slices.Contains(a.Channels, c.via.ID) {
-			c.alerts = append(c.alerts, a)
-		}
-	}
-	if len(c.alerts) == 0 {
+	c.alerts = staffservice.Collecting(c.records, now)
+	c.using = slices.DeleteFunc(slices.Clone(c.alerts), func(a *staffalert.Alert) bool { return !slices.Contains(a.Channels, c.via.ID) })
+	if len(c.using) == 0 {
 		return
 	}
 	for _, incident := range integrationservice.RecentlyEdited(c.records, ticket.Incident, now.Add(-outbound.AgeMax)) {
@@ -170,22 +150,12 @@ func (c *answerCollector) load() {
 	}
 }
 
-// addresseesOf returns the recipients who have an address. It indexes them at the first call, so that known replies cost nothing.
-func (c *answerCollector) addresseesOf(address string) []addressee {
-	if len(c.byAddress) == 0 {
-		for _, a := range c.alerts {
-			for _, id := range a.People {
-				if person := c.records.Get(id); person != nil {
-					for _, own := range append(identity.PhoneNumbers(person), staffalert.AddressOf(person, c.via)) {
-						c.byAddress[lookupKey(own)] = append(c.byAddress[lookupKey(own)], addressee{a, id, own})
-					}
-				}
-			}
-		}
+// owners returns a staff alert's recipients who have an address. It indexes them at the first call, so that known replies cost little.
+func (c *answerCollector) owners(a *staffalert.Alert, address string) []record.ID {
+	if c.books[a.ID] == nil {
+		c.books[a.ID] = staffalert.NewAddressBook(a.People, c.records.Get, c.via)
 	}
-	return slices.DeleteFunc(slices.Clone(c.byAddress[lookupKey(address)]), func(found addressee) bool {
-		return !channel.SameAddress(found.address, address)
-	})
+	return c.books[a.ID].Owners(address)
 }
 
 // looksLikeCode matches a page's code, even a mistyped one, with at most one word on either side.
@@ -205,13 +175,15 @@ func (c *answerCollector) add(reply channel.Reply) error {
 	if answer.At.Equal(c.previous.Truncate(time.Second)) { // providers give whole seconds, and the later answer must win
 		answer.At = c.previous.Add(time.Millisecond)
 	}
+	isKnown := slices.ContainsFunc(c.alerts, func(a *staffalert.Alert) bool { return a.HasAnswer(id) })
+	lacksCopy := slices.ContainsFunc(c.alerts, func(a *staffalert.Alert) bool { return a.TakesCopy(answer) })
 	switch c.previous = answer.At; {
-	case len(c.alerts) == 0, slices.ContainsFunc(c.alerts, func(a *staffalert.Alert) bool { return a.HasAnswer(id) }):
+	case len(c.using) == 0, isKnown && !lacksCopy:
 	case c.via.Type == channel.Ntfy:
 		c.addButtonPress(reply, answer)
 	case answer.Choice == staffalert.Other && looksLikeCode.MatchString(reply.Text):
 	case !slices.ContainsFunc(c.pageCodes, func(code string) bool { return outbound.ContainsCode(reply.Text, code) }):
-		c.addText(reply, answer)
+		c.addText(reply.From, answer, isKnown)
 	}
 	return c.records.Err()
 }
@@ -221,39 +193,73 @@ func (c *answerCollector) addButtonPress(reply channel.Reply, answer staffalert.
 	code, digit, _ := strings.Cut(reply.Text, staffalert.ButtonSeparator)
 	answer.Choice, answer.Text = staffalert.Interpret(digit), ""
 	key := c.pager.ackKey(c.records, c.via.ID)
-	for _, to := range c.addresseesOf(reply.From) {
-		if key != nil && answer.Choice != staffalert.Other && code == outbound.AckCode(channel.Ntfy, key, to.alert.ID, to.person) {
-			answer.Person = to.person
-			c.unsaved = append(c.unsaved, answer.Mutation(to.alert.ID))
-			return
+	for _, a := range c.using {
+		for _, person := range c.owners(a, reply.From) {
+			if key != nil && answer.Choice != staffalert.Other && code == outbound.AckCode(channel.Ntfy, key, a.ID, person) {
+				answer.Person = person
+				c.unsaved = append(c.unsaved, answerMutations(c.alerts, a, answer)...)
+				return
+			}
 		}
 	}
 }
 
-// addText notes an SMS for the recipient who has its number. If several have it or none, nobody can tell who wrote it, so it is kept with
-// its number for somebody to read.
-func (c *answerCollector) addText(reply channel.Reply, answer staffalert.Answer) {
-	var alerts []*staffalert.Alert
-	var people []record.ID
-	for _, to := range c.addresseesOf(reply.From) {
-		alerts, people = append(alerts, to.alert), append(people, to.person)
-	}
-	if len(slices.Compact(people)) == 1 {
-		if a := staffalert.Answered(alerts, people[0], answer.At); a != nil {
-			answer.Person = people[0]
-			c.unsaved = append(c.unsaved, answer.Mutation(a.ID))
+// answerMutations returns what a person's choice by link or button adds to the staff alert that it names, and to their other ones.
+func answerMutations(alerts []*staffalert.Alert, answered *staffalert.Alert, answer staffalert.Answer) (mutations []record.Mutation) {
+	for _, a := range alerts {
+		answer.IsCopy = a.ID != answered.ID
+		if !a.HasAnswer(answer.ID) && (!answer.IsCopy || a.TakesCopy(answer) && slices.Contains(a.People, answer.Person)) {
+			mutations = append(mutations, answer.Mutation(a.ID))
 		}
-		return
 	}
-	for _, a := range slices.Backward(c.alerts) {
-		if !answer.At.Before(a.Started.Truncate(time.Second)) {
-			if c.unmatched++; len(a.Answers[record.ID{}])+c.unmatched <= unmatchedMax {
-				answer.Text = reply.From + ": " + answer.Text
-				c.unsaved = append(c.unsaved, answer.Mutation(a.ID))
+	return mutations
+}
+
+// addText notes an SMS for the staff alert that it answers, unless it is known, and for those that take a copy.
+func (c *answerCollector) addText(from string, answer staffalert.Answer, isKnown bool) {
+	var theirs []*staffalert.Alert
+	var people []record.ID
+	var answered *staffalert.Alert
+	for _, a := range c.using {
+		for _, person := range c.owners(a, from) {
+			if theirs = append(theirs, a); !slices.Contains(people, person) {
+				people = append(people, person)
 			}
+		}
+		if a.HadStarted(answer.At) {
+			answered = a
+		}
+	}
+	if len(people) > 0 {
+		answered = staffalert.Answered(theirs, people, answer.At)
+	}
+	if answered != nil && !isKnown {
+		c.note(answered, from, people, answer)
+	}
+	for _, a := range c.alerts {
+		if answer.IsCopy = a != answered; (answer.IsCopy || isKnown) && a.TakesCopy(answer) {
+			c.note(a, from, people, answer)
+		}
+	}
+}
+
+// note adds an SMS to a staff alert. people are the channel's recipients who have its number. If there are several or none, nobody can
+// tell who wrote it, so it is kept with its number for somebody to read.
+func (c *answerCollector) note(a *staffalert.Alert, from string, people []record.ID, answer staffalert.Answer) {
+	switch owners := c.owners(a, from); {
+	case len(people) == 1 && slices.Equal(owners, people):
+		answer.Person = people[0]
+	case len(owners) > 0:
+		answer = answer.FromNumber(from)
+	case len(people) > 0: // it is from a recipient of other staff alerts only
+		return
+	default:
+		if c.unmatched[a.ID]++; len(a.Answers[record.ID{}])+c.unmatched[a.ID] > unmatchedMax {
 			return
 		}
+		answer = answer.FromNumber(from)
 	}
+	c.unsaved = append(c.unsaved, answer.Mutation(a.ID))
 }
 
 // save writes the answers that have been noted.

@@ -21,8 +21,10 @@ import (
 )
 
 const (
-	// batchTime is how long a device sends before it saves the results and reads the staff alert again. A kill repeats no more than that.
+	// batchTime is how long a device sends before it reads the staff alert again.
 	batchTime = time.Second
+	// unsavedMax is how many messages a device sends before it saves their results. A kill repeats no more than that.
+	unsavedMax = 5
 	// throttlePause is the pause after a provider has refused a message as too frequent without naming a time.
 	throttlePause = 5 * time.Second
 	// pageRetryMargin is how long before and after the retry of a page the channel is kept free for it.
@@ -40,6 +42,8 @@ type staffMessageKey struct {
 // staffTry is how this device's last try of a message ended. It holds even if the log cannot be written.
 type staffTry struct {
 	at       time.Time
+	address  string // empty for a chat room, and if the device lacks the person's record
+	isSent   bool
 	failures int
 	retryAt  time.Time // zero after success or a permanent refusal
 	// hasFailed says that the log shows a failure. It is false while the provider has only asked to wait.
@@ -103,11 +107,21 @@ func (s *staffSender) nextBatch(r *round, c channel.Config, alerts []*staffalert
 			for _, id := range people {
 				key := staffalert.Key{Round: a.Round.Number, Person: id, Channel: c.ID}
 				try, isTried := s.tries[staffMessageKey{a.ID, key}]
-				if a.IsSent(key) || try.hasFailed != isRetry || isTried && (try.retryAt.IsZero() || try.retryAt.After(r.now)) {
+				if a.IsSent(key) || try.isSent {
 					continue
 				}
 				person := r.records.Get(id)
-				if address := staffalert.AddressOf(person, c); address != "" || c.Type.IsChat() {
+				if person == nil && !c.Type.IsChat() && !isTried && r.records.Err() == nil {
+					s.noteMissingRecord(a, key, r.now)
+				}
+				address := staffalert.AddressOf(person, c)
+				if address != try.address { // a corrected number is tried at once, even after a permanent refusal
+					try, isTried = staffTry{}, false
+				}
+				if try.hasFailed != isRetry || isTried && (try.retryAt.IsZero() || try.retryAt.After(r.now)) {
+					continue
+				}
+				if address != "" || c.Type.IsChat() {
 					if batch = append(batch, staffMessage{a, key, address, s.pager.desk.LocaleFor(person)}); len(batch) == size {
 						return batch
 					}
@@ -116,6 +130,17 @@ func (s *staffSender) nextBatch(r *round, c channel.Config, alerts []*staffalert
 		}
 	}
 	return batch
+}
+
+// noteMissingRecord notes for the log that this device cannot send to a person whose record it lacks. The message stays due, for other
+// devices and for this one once the record arrives. The caller holds s.mu.
+func (s *staffSender) noteMissingRecord(a *staffalert.Alert, key staffalert.Key, now time.Time) {
+	s.tries[staffMessageKey{a.ID, key}] = staffTry{at: now}
+	if _, isLogged := a.Outcomes[key]; !isLogged {
+		entry := a.Entry(key, paging.Failed)
+		entry.AddressMark = staffalert.NoRecord
+		s.unwritten[a.ID] = append(s.unwritten[a.ID], entry)
+	}
 }
 
 // isPaging reports whether this device is sending a page through a channel, or is about to repeat one.
@@ -164,7 +189,9 @@ func (s *staffSender) sendBatch(ctx context.Context, settings *record.State, sta
 		if pause := throttling(err); pause > 0 {
 			state.nextSend = clock.Later(state.nextSend, time.Now().Add(pause))
 		}
-		s.recordResult(m, receipt, err)
+		if s.recordResult(m, receipt, err); (i+1)%unsavedMax == 0 {
+			_ = s.writeResults(ctx) // sending goes on even if the disk is full
+		}
 	}
 }
 
@@ -191,10 +218,13 @@ func throttling(failure error) time.Duration {
 // recordResult notes a success, or the first of a series of failures, for the log. It schedules a retry unless the refusal is permanent.
 func (s *staffSender) recordResult(m staffMessage, receipt string, failure error) {
 	entry, key := m.alert.Entry(m.key, paging.Sent), staffMessageKey{m.alert.ID, m.key}
-	entry.Receipt = receipt
-	try := staffTry{at: s.pager.Services.Now()}
+	entry.Receipt, entry.AddressMark = receipt, staffalert.AddressMark(m.address)
+	try := staffTry{at: s.pager.Services.Now(), address: m.address, isSent: failure == nil}
 	s.mu.Lock()
 	last := s.tries[key]
+	if last.address != m.address {
+		last = staffTry{}
+	}
 	if failure != nil {
 		entry.Event, entry.Reason, try.failures = paging.Failed, reasonOf(failure), last.failures+1
 		try.hasFailed = last.hasFailed || throttling(failure) == 0 || try.failures >= throttlesMax
@@ -225,7 +255,7 @@ func (s *staffSender) startInquiries(ctx context.Context, r *round, c channel.Co
 			}
 			age := r.now.Sub(e.At)
 			isDue := time.Since(state.askedAt[e.Receipt]) > max(quickPolls*s.pager.PollInterval, age/2)
-			if isDue && age <= outbound.ReportAgeMax && len(a.Answers[key.Person]) == 0 {
+			if isDue && age <= outbound.ReportAgeMax && !a.HasAnswered(key.Person) {
 				due = append(due, e)
 			}
 		}

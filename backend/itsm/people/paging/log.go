@@ -41,6 +41,7 @@ const (
 	itemRepeat  = "repeat"
 	itemReason  = "reason"
 	itemReceipt = "receipt"
+	itemAddress = "address"
 )
 
 // Entry records that an alert was sent to a person, could not be sent, or was acknowledged by them.
@@ -56,6 +57,8 @@ type Entry struct {
 	Reason i18n.Text
 	// Receipt is the provider's id of an accepted message, if the provider reports deliveries.
 	Receipt string
+	// AddressMark tells whether the message of a staff alert went to the person's present address; see staffalert.AddressMark.
+	AddressMark string
 	// At, Device and Author come from the edit that added the entry, and Mutation ignores them. Author is zero for the system.
 	At     time.Time
 	Device record.DeviceID
@@ -79,6 +82,9 @@ func (e Entry) Mutation(ticket, item record.ID) record.Mutation {
 	if e.Receipt != "" {
 		named[itemReceipt] = record.Text(e.Receipt)
 	}
+	if e.AddressMark != "" {
+		named[itemAddress] = record.Text(e.AddressMark)
+	}
 	if !e.Reason.IsZero() {
 		named[itemReason] = record.Text(e.Reason.Encode())
 	}
@@ -92,7 +98,7 @@ func ParseEntry(value record.Value) (e Entry, ok bool) {
 	e = Entry{
 		Event: Event(named[itemEvent].AsText()), Alert: named[itemAlert].AsRef(), Person: named[itemPerson].AsRef(),
 		Channel: named[itemChannel].AsRef(), Repeat: int(max(named[itemRepeat].AsInteger(), 0)),
-		IsUpdate: named[itemUpdate].AsFlag(), Receipt: named[itemReceipt].AsText(),
+		IsUpdate: named[itemUpdate].AsFlag(), Receipt: named[itemReceipt].AsText(), AddressMark: named[itemAddress].AsText(),
 	}
 	if reason := named[itemReason].AsText(); reason != "" {
 		e.Reason = i18n.Decode(reason, "")

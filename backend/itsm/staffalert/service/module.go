@@ -101,6 +101,16 @@ func maySend(records *desk.RecordCache, person record.ID) bool {
 	return records.Desk().Rulebook().Policy.May(roles, staffalert.PermissionSend).Allowed
 }
 
+// Collecting returns the staff alerts that collect answers, oldest first.
+func Collecting(records *desk.RecordCache, now time.Time) (alerts []*staffalert.Alert) {
+	for _, state := range Recent(records, now) {
+		if a := Read(records, state); a.Collects(now) {
+			alerts = append(alerts, a)
+		}
+	}
+	return alerts
+}
+
 // Recent returns the records of the staff alerts that may still collect answers, oldest first.
 func Recent(records *desk.RecordCache, now time.Time) []*record.State {
 	return integrationservice.RecentlyEdited(records, staffalert.Kind, now.Add(-staffalert.AnswerTime))

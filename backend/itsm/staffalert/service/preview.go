@@ -118,6 +118,8 @@ type StaffAlertPreview struct {
 	Messages    int                 `json:"messages"`
 	Minutes     int                 `json:"minutes" doc:"how long the slowest channel needs, rounded up"`
 	IsTooSlow   bool                `json:"isTooSlow" doc:"the rest would not be sent, because it would leave too late"`
+
+	MissingSites site.MissingSites `json:"missingSites,omitempty" doc:"the sites that this device does not sync; people stored there are left out"`
 }
 
 // StaffAlertContact is a recipient.
@@ -143,6 +145,7 @@ func Preview(ctx context.Context, r *site.ReadContext, in *StaffAlertAudience) (
 	}
 	channels, err := findChannels(r, in.Channels)
 	preview := StaffAlertPreview{Recipients: len(found.people), Unreachable: []StaffAlertContact{}, Unassigned: found.unassigned}
+	preview.MissingSites = r.MissingSites()
 	isReached := map[record.ID]bool{}
 	for _, c := range channels {
 		count := 0

@@ -29,7 +29,7 @@ type StaffAlertProgress struct {
 	Warnings   []i18n.Text           `json:"warnings"`
 	Recipients []StaffAlertRecipient `json:"recipients" doc:"by name"`
 	Rooms      []StaffAlertDelivery  `json:"rooms" doc:"the posts to chat rooms"`
-	Unmatched  []StaffAnswer         `json:"unmatched" doc:"the replies from numbers that are no recipient's"`
+	Unmatched  []StaffAnswer         `json:"unmatched" doc:"the replies from numbers that no recipient has, or several"`
 	MayResend  bool                  `json:"mayResend"`
 	MayStop    bool                  `json:"mayStop"`
 	MayAnswer  bool                  `json:"mayAnswer"`
@@ -41,6 +41,9 @@ type StaffAlertRecipient struct {
 	Status     string               `json:"status" enum:"need_help,cannot_work,other,can_work,silent,unreached" doc:"unreached: no answer, and no message has arrived or is on its way"`
 	Deliveries []StaffAlertDelivery `json:"deliveries" doc:"empty if no channel has an address for them"`
 	Answers    []StaffAnswer        `json:"answers" doc:"oldest first"`
+
+	HasAnswered bool `json:"hasAnswered" doc:"false if their answers are only copies, or from a shared number"`
+	IsMissing   bool `json:"isMissing,omitempty" doc:"this device lacks the person's record, and so their name and addresses"`
 }
 
 // StaffAlertDelivery is the fate of the latest message through one channel.
@@ -58,6 +61,8 @@ type StaffAnswer struct {
 	At         time.Time `json:"at"`
 	Channel    string    `json:"channel,omitempty" doc:"its name"`
 	RecordedBy string    `json:"recordedBy,omitempty" doc:"who entered an answer that came another way"`
+	Owners     []string  `json:"owners,omitempty" doc:"the names of the recipients who have the number, if it is not known who wrote"`
+	IsCopy     bool      `json:"isCopy,omitempty" doc:"it answers another staff alert"`
 }
 
 const (
@@ -80,7 +85,6 @@ func progressOf(r *site.ReadContext, a *staffalert.Alert) StaffAlertProgress {
 	view := StaffAlertProgress{
 		State: "sent", Title: a.Heading(r.Desk.Locale()), Message: a.Message, IsExercise: a.IsExercise, Rounds: a.Round.Number + 1,
 		OrderedBy: r.Desk.NameOf(a.Round.Author), Channels: []string{}, Warnings: []i18n.Text{}, Recipients: []StaffAlertRecipient{},
-		Unmatched: answerViews(r, a.Answers[record.ID{}]),
 	}
 	if !a.Started.IsZero() {
 		view.OrderedAt = a.Round.When().Time()
@@ -92,10 +96,10 @@ func progressOf(r *site.ReadContext, a *staffalert.Alert) StaffAlertProgress {
 		}
 	}
 	waitingFor := map[record.ID]int{}
-	deliveries := func(person record.ID, hasAddress func(channel.Config) bool) (all []StaffAlertDelivery, isReached bool) {
+	deliveries := func(person record.ID) (all []StaffAlertDelivery, isReached bool) {
 		all = []StaffAlertDelivery{}
 		for _, c := range channels {
-			if delivery, hasArrived := deliveryOf(a, person, c, hasAddress(c), r.AsOf); delivery.Status != "" {
+			if delivery, hasArrived := deliveryOf(r, a, person, c); delivery.Status != "" {
 				all, isReached = append(all, delivery), isReached || hasArrived || delivery.Status == waiting
 				if delivery.Status == waiting {
 					waitingFor[c.ID]++
@@ -104,12 +108,18 @@ func progressOf(r *site.ReadContext, a *staffalert.Alert) StaffAlertProgress {
 		}
 		return all, isReached
 	}
-	view.Rooms, _ = deliveries(record.ID{}, func(c channel.Config) bool { return c.Type.IsChat() })
+	view.Rooms, _ = deliveries(record.ID{})
+	owners, shared := matchNumbers(r, a, channels)
+	view.Unmatched = answerViews(r, a.Answers[record.ID{}], owners)
 	for _, id := range a.People {
-		person := r.Cache.Get(id)
-		row := StaffAlertRecipient{contactOf(id, person), staffalert.Current(a.Answers[id]), nil, answerViews(r, a.Answers[id])}
+		person, answers := r.Cache.Get(id), slices.Concat(a.Answers[id], shared[id])
+		slices.SortStableFunc(answers, func(x, y staffalert.Answer) int { return x.At.Compare(y.At) })
+		row := StaffAlertRecipient{
+			StaffAlertContact: contactOf(id, person), Status: staffalert.Current(answers), Answers: answerViews(r, answers, owners),
+			HasAnswered: a.HasAnswered(id), IsMissing: person == nil,
+		}
 		var isReached bool
-		row.Deliveries, isReached = deliveries(id, func(c channel.Config) bool { return staffalert.AddressOf(person, c) != "" })
+		row.Deliveries, isReached = deliveries(id)
 		if row.Status == "" && isReached {
 			row.Status = silent
 		} else if row.Status == "" {
@@ -135,27 +145,83 @@ func progressOf(r *site.ReadContext, a *staffalert.Alert) StaffAlertProgress {
 	return view
 }
 
+// matchNumbers looks up the numbers of the replies that have no person. owners holds, by answer, the names of the recipients who have its
+// number. shared holds, by person, the replies that need attention: any of those people may be in trouble, whereas a "1" clears nobody.
+func matchNumbers(
+	r *site.ReadContext, a *staffalert.Alert, channels []channel.Config,
+) (owners map[record.ID][]string, shared map[record.ID][]staffalert.Answer) {
+	unmatched := a.Answers[record.ID{}]
+	if len(unmatched) == 0 {
+		return nil, nil
+	}
+	owners, shared = map[record.ID][]string{}, map[record.ID][]staffalert.Answer{}
+	book := staffalert.NewAddressBook(a.People, r.Cache.Get, channels...)
+	for _, kept := range unmatched {
+		number, answer := kept.SplitNumber()
+		for _, person := range book.Owners(number) {
+			owners[answer.ID] = append(owners[answer.ID], r.Cache.Get(person).Text(identity.FieldTitle))
+			if answer.NeedsAttention() {
+				shared[person] = append(shared[person], answer)
+			}
+		}
+		slices.SortFunc(owners[answer.ID], r.CompareNames)
+	}
+	return owners, shared
+}
+
 // deliveryOf returns what has become of a person's latest message through a channel, without a status if they were to get none.
-// hasArrived says that one of any round may have reached them.
-func deliveryOf(
-	a *staffalert.Alert, person record.ID, c channel.Config, hasAddress bool, now time.Time,
-) (delivery StaffAlertDelivery, hasArrived bool) {
-	delivery.Channel = c.Name
+// hasArrived says that one of any round may have reached them. The zero id stands for a chat room.
+func deliveryOf(r *site.ReadContext, a *staffalert.Alert, id record.ID, c channel.Config) (delivery StaffAlertDelivery, hasArrived bool) {
+	var last paging.Entry
 	latest := -1
-	for key := (staffalert.Key{Person: person, Channel: c.ID}); key.Round <= a.Round.Number; key.Round++ {
+	for key := (staffalert.Key{Person: id, Channel: c.ID}); key.Round <= a.Round.Number; key.Round++ {
 		if outcome, isTried := a.Outcomes[key]; isTried {
-			delivery.Status, delivery.Reason, latest = string(outcome.Event), outcome.Reason, key.Round
+			last, latest = outcome, key.Round
 			hasArrived = hasArrived || outcome.Event == paging.Sent || outcome.Event == paging.Delivered
 		}
 	}
-	isOwed := hasAddress && latest < a.Round.Number && slices.Contains(a.Round.Channels, c.ID) &&
-		(c.Type.IsChat() || len(a.Answers[person]) == 0)
-	if isOwed && a.Sends(now) {
+	delivery = StaffAlertDelivery{Channel: c.Name, Status: string(last.Event), Reason: last.Reason}
+	person, isRoom := r.Cache.Get(id), id == record.ID{} && c.Type.IsChat()
+	address := staffalert.AddressOf(person, c)
+	isOwed := (isRoom || address != "" && !a.HasAnswered(id)) && slices.Contains(a.Round.Channels, c.ID)
+	switch {
+	case last.Event != paging.Failed && last.Event != paging.Undelivered:
+	case last.AddressMark == staffalert.NoRecord && (person == nil || address != ""):
+		delivery.Reason = missingRecordReason(r, last.Device, person)
+	case person == nil, last.AddressMark == "", last.AddressMark == staffalert.AddressMark(address):
+	case address == "":
+		delivery = StaffAlertDelivery{}
+	default:
+		delivery.Reason = i18n.T("staffAlert.earlierAddress", "This message was for an earlier number or address. Resend to use the new one.")
+		if last.Event == paging.Failed && isOwed && a.Sends(r.AsOf) {
+			delivery.Status, delivery.Reason = waiting, i18n.Text{}
+		}
+	}
+	if isOwed && latest < a.Round.Number && a.Sends(r.AsOf) {
 		delivery.Status, delivery.Reason = waiting, i18n.Text{}
 	} else if isOwed && latest < 0 {
 		delivery.Status = unsent
 	}
 	return delivery, hasArrived
+}
+
+// missingRecordReason says what to do about a sender that lacks a person's record. person is nil if this device lacks it too.
+func missingRecordReason(r *site.ReadContext, sender record.DeviceID, person *record.State) i18n.Text {
+	device := r.Desk.NameOf(identity.DeviceRecord(sender))
+	if person != nil && person.Space.Site() != "" {
+		return i18n.T(
+			"staffAlert.senderLacksSite",
+			"The sending device “{{.device}}” lacks this person's record, which is stored at {{.site}}. Start an emergency sender that "+
+				"syncs that site, or add the site to the device under Sync → Devices.",
+			"device", device, "site", r.SiteName(person.Space.Site()),
+		)
+	}
+	return i18n.T(
+		"staffAlert.senderLacksRecord",
+		"The sending device “{{.device}}” lacks this person's record. Start an emergency sender that syncs all sites, or add the missing "+
+			"sites to the device under Sync → Devices.",
+		"device", device,
+	)
 }
 
 // channelWarnings says why a channel's waiting messages cannot leave, and why its replies are missing.
@@ -173,10 +239,12 @@ func channelWarnings(r *site.ReadContext, a *staffalert.Alert, c channel.Config,
 	return warnings
 }
 
-func answerViews(r *site.ReadContext, answers []staffalert.Answer) []StaffAnswer {
+func answerViews(r *site.ReadContext, answers []staffalert.Answer, owners map[record.ID][]string) []StaffAnswer {
 	views := []StaffAnswer{}
 	for _, answer := range answers {
-		view := StaffAnswer{ID: answer.ID.String(), Choice: answer.Choice, Text: answer.Text, At: answer.At}
+		view := StaffAnswer{
+			ID: answer.ID.String(), Choice: answer.Choice, Text: answer.Text, At: answer.At, Owners: owners[answer.ID], IsCopy: answer.IsCopy,
+		}
 		if via := r.Cache.Get(answer.Channel); via != nil {
 			view.Channel = via.Text(identity.FieldTitle)
 		} else if author := r.Cache.Get(answer.Author); author != nil {

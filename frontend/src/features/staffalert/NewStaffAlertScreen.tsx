@@ -9,6 +9,7 @@ import { keys } from '@/bridge/keys';
 import { newId } from '@/lib/ids';
 import { mayCreate, useKind, useRecordPath } from '@/records/kinds';
 import { useText } from '@/state/language';
+import { useMissingSitesWarning } from '@/state/missingSites';
 import { Form, FormDialog, useForm } from '@/ui/Form';
 import { Select } from '@/ui/inputs/Select';
 import { Page } from '@/ui/page';
@@ -34,7 +35,7 @@ export function NewStaffAlertScreen() {
   );
 }
 
-function StaffAlertForm({ options }: { options: StaffAlertOptions }) {
+export function StaffAlertForm({ options }: { options: StaffAlertOptions }) {
   const t = useText();
   const messages = t.staffAlerts;
   const navigate = useNavigate();
@@ -55,6 +56,8 @@ function StaffAlertForm({ options }: { options: StaffAlertOptions }) {
     enabled: hasAudience,
   });
   const count = preview.data?.recipients ?? 0;
+  const reachable = count - (preview.data?.unreachable.length ?? 0);
+  const missingSites = useMissingSitesWarning(preview.data?.missingSites);
   const left = options.textBytes - new TextEncoder().encode(title.trim() + message.trim()).length;
   const form = useForm(() => {
     setIsConfirming(true);
@@ -110,7 +113,7 @@ function StaffAlertForm({ options }: { options: StaffAlertOptions }) {
         <ChannelChoice channels={options.channels} value={to.channels} onChange={setChosen} />
         {hasAudience && (
           <Loaded query={preview} lines={2}>
-            {(data) => <Reach preview={data} audience={audience} />}
+            {(data) => <Reach preview={data} audience={audience} hasChannel={to.channels.length > 0} />}
           </Loaded>
         )}
       </Form>
@@ -122,7 +125,12 @@ function StaffAlertForm({ options }: { options: StaffAlertOptions }) {
           onClose={close}
           onCancel={close}
         >
-          <p>{messages.confirmSend({ title, count })}</p>
+          <p>
+            {reachable < count
+              ? messages.confirmSendToSome({ title, reachable, count })
+              : messages.confirmSend({ title, count })}
+          </p>
+          {missingSites !== undefined && <p>{missingSites}</p>}
           {isExercise && <p>{messages.exerciseHint}</p>}
         </FormDialog>
       )}
@@ -130,18 +138,31 @@ function StaffAlertForm({ options }: { options: StaffAlertOptions }) {
   );
 }
 
+interface ReachProps {
+  preview: StaffAlertPreview;
+  audience: Audience;
+  hasChannel: boolean;
+}
+
 /** Says how many people a staff alert is for, how long it takes, and who would be missed. */
-function Reach({ preview, audience }: { preview: StaffAlertPreview; audience: Audience }) {
+function Reach({ preview, audience, hasChannel }: ReachProps) {
   const messages = useText().staffAlerts;
   const { recipients, unreachable, unassigned, isTooSlow } = preview;
   const list = useShowMore(unreachable, 20);
-  const hasGaps = recipients === 0 || unreachable.length > 0 || isTooSlow;
+  const missingSites = useMissingSitesWarning(preview.missingSites);
+  const hasGaps = recipients === 0 || unreachable.length > 0 || isTooSlow || missingSites !== undefined;
   return (
     <Alert role="status" color={hasGaps ? 'yellow' : 'gray'} title={messages.recipientCount({ count: recipients })}>
       <Stack gap={4}>
+        {missingSites !== undefined && (
+          <div>
+            {missingSites} {messages.peopleAtMissingSites}
+          </div>
+        )}
+        {!hasChannel && <div>{messages.selectChannel}</div>}
         {preview.messages > 0 && <div>{messages.duration(preview)}</div>}
         {isTooSlow && <div>{messages.tooSlow}</div>}
-        {unreachable.length > 0 && (
+        {hasChannel && unreachable.length > 0 && (
           <div>
             {messages.unreachable({ count: unreachable.length })}{' '}
             {list.shown.map(({ name, phone }) => (phone === undefined ? name : `${name} (${phone})`)).join(', ')}

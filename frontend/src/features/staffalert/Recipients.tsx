@@ -40,7 +40,8 @@ export function StatusBadge({ status }: { status: Status }) {
 }
 
 /** Shows an answer as it was written, with its time and how it came. */
-export function AnswerLine({ answer: { text, choice, at, channel, recordedBy } }: { answer: StaffAnswer }) {
+export function AnswerLine({ answer }: { answer: StaffAnswer }) {
+  const { text, choice, at, channel, recordedBy, owners, isCopy } = answer;
   const messages = useText().staffAlerts;
   return (
     <div style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>
@@ -48,6 +49,8 @@ export function AnswerLine({ answer: { text, choice, at, channel, recordedBy } }
       <span className="muted">
         · <RelativeTime at={at} timed /> ·{' '}
         {recordedBy === undefined ? channel : messages.recordedBy({ name: recordedBy })}
+        {owners && ` · ${messages.numberOf({ names: owners.join(', ') })}`}
+        {isCopy === true && ` · ${messages.copied}`}
       </span>
     </div>
   );
@@ -75,6 +78,7 @@ export function Recipients({ id, recipients, mayAnswer }: RecipientsProps) {
   const [filter, setFilter] = useState<Status | null>(null);
   const [search, setSearch] = useInputState('');
   const [answering, setAnswering] = useState<StaffAlertRecipient | null>(null);
+  const nameOf = ({ name, isMissing }: StaffAlertRecipient) => (isMissing === true ? messages.missingRecord : name);
   const having = (wanted: Status) => recipients.filter(({ status }) => status === wanted);
   const list = useShowMore(
     (filter === null ? statuses.flatMap(having) : having(filter)).filter(({ name, phone = '' }) =>
@@ -114,7 +118,8 @@ export function Recipients({ id, recipients, mayAnswer }: RecipientsProps) {
           key: recipient.id,
           cells: [
             <div key="name">
-              {recipient.name}
+              {nameOf(recipient)}
+              {recipient.isMissing === true && <div className="muted">{messages.missingRecordHint}</div>}
               <div className="muted num" style={{ whiteSpace: 'nowrap' }}>
                 {recipient.phone}
               </div>
@@ -125,7 +130,7 @@ export function Recipients({ id, recipients, mayAnswer }: RecipientsProps) {
                 <AnswerLine key={answer.id} answer={answer} />
               ))}
             </div>,
-            recipient.deliveries.length === 0 && recipient.answers.length === 0
+            recipient.deliveries.length === 0 && !recipient.hasAnswered && recipient.isMissing !== true
               ? messages.noAddress
               : recipient.deliveries.map((delivery, i) => <DeliveryLine key={i} delivery={delivery} />),
             mayAnswer && (
@@ -133,9 +138,9 @@ export function Recipients({ id, recipients, mayAnswer }: RecipientsProps) {
                 key="record"
                 size="compact-xs"
                 variant="subtle"
-                aria-label={messages.recordFor({ name: recipient.name })}
+                aria-label={messages.recordFor({ name: nameOf(recipient) })}
                 onClick={() => {
-                  setAnswering(recipient);
+                  setAnswering({ ...recipient, name: nameOf(recipient) });
                 }}
               >
                 {messages.record}

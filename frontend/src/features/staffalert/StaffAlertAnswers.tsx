@@ -24,8 +24,7 @@ const stateStyles = {
   ended: { tone: 'idle', icon: IconCircleX },
 } as const;
 
-const countSilent = ({ recipients }: StaffAlertProgress) =>
-  recipients.filter(({ answers }) => answers.length === 0).length;
+const countSilent = ({ recipients }: StaffAlertProgress) => recipients.filter(({ hasAnswered }) => !hasAnswered).length;
 
 /** Shows how far a staff alert has come and who has answered, and offers to resend or stop it. */
 export function StaffAlertAnswers({ record: { id } }: SectionProps) {

@@ -6312,6 +6312,13 @@ export interface Messages {
     saveAnswer: string;
     recordedBy: (values: { name: string }) => string;
     unmatched: string;
+    confirmSendToSome: (values: { count: number; reachable: number; title: string }) => string;
+    peopleAtMissingSites: string;
+    selectChannel: string;
+    numberOf: (values: { names: string }) => string;
+    copied: string;
+    missingRecord: string;
+    missingRecordHint: string;
   };
   starterUpdates: {
     roles: string;
