@@ -31,8 +31,10 @@ func TestInterpret(t *testing.T) {
 func TestCurrent(t *testing.T) {
 	for replies, want := range map[string]string{
 		"OK": Other, "Who is this?|1": CanWork, "1|2": CannotWork, "3|1": CanWork,
-		"1|OK, thanks!|Vielen Dank.|👍🏽": CanWork, "1|I am trapped": Other, "1|OK but trapped": Other, "1|🔥": Other, "1|ok?": Other, "1|": Other,
-		"1|I am trapped|Thanks": Other, "1|I am trapped|1": Other, "1|I am trapped|recorded 2": CannotWork, "recorded 1|I am trapped": Other,
+		"1|OK, thanks!|Vielen Dank.|👍🏽": CanWork, "1|I am trapped": Other, "1|OK but trapped": Other,
+		"1|🔥": Other, "1|ok?": Other, "1|": Other,
+		"1|I am trapped|Thanks": Other, "1|I am trapped|1": Other,
+		"1|I am trapped|recorded 2": CannotWork, "recorded 1|I am trapped": Other,
 		"3|I am trapped": NeedHelp, "1|I am trapped|3": NeedHelp, "3|I am trapped|recorded 1": CanWork,
 	} {
 		var answers []Answer

@@ -192,7 +192,9 @@ func deliveryOf(r *site.ReadContext, a *staffalert.Alert, id record.ID, c channe
 	case address == "":
 		delivery = StaffAlertDelivery{}
 	default:
-		delivery.Reason = i18n.T("staffAlert.earlierAddress", "This message was for an earlier number or address. Resend to use the new one.")
+		delivery.Reason = i18n.T(
+			"staffAlert.earlierAddress", "This message was for an earlier number or address. Resend to use the new one.",
+		)
 		if last.Event == paging.Failed && isOwed && a.Sends(r.AsOf) {
 			delivery.Status, delivery.Reason = waiting, i18n.Text{}
 		}
@@ -243,7 +245,8 @@ func answerViews(r *site.ReadContext, answers []staffalert.Answer, owners map[re
 	views := []StaffAnswer{}
 	for _, answer := range answers {
 		view := StaffAnswer{
-			ID: answer.ID.String(), Choice: answer.Choice, Text: answer.Text, At: answer.At, Owners: owners[answer.ID], IsCopy: answer.IsCopy,
+			ID: answer.ID.String(), Choice: answer.Choice, Text: answer.Text, At: answer.At, Owners: owners[answer.ID],
+			IsCopy: answer.IsCopy,
 		}
 		if via := r.Cache.Get(answer.Channel); via != nil {
 			view.Channel = via.Text(identity.FieldTitle)
