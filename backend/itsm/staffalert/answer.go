@@ -120,6 +120,8 @@ var (
 	helpNotWanted = regexp.MustCompile(
 		`\b(no|without|(not|dont) need( any)?|i can|happy to|for (the|your)|keine|ohne|für (die|eure|ihre|deine)) (help|hilfe)\b`,
 	)
+	// reservation marks an answer that somebody must read, such as "1, but I am trapped".
+	reservation  = regexp.MustCompile(`\b(but|however|although|aber|jedoch|allerdings)\b`)
 	decimalComma = regexp.MustCompile(`^\d,\d`)
 	// courtesy matches a reply that only thanks or confirms.
 	courtesy = regexp.MustCompile(
@@ -139,13 +141,15 @@ func Interpret(reply string) string {
 		return NeedHelp
 	}
 	first := words(clauses[0])
+	isQualified := reservation.MatchString(words(reply))
 	for _, option := range Options {
 		phrases := slices.Clone(option.phrases)
 		for _, language := range i18n.Languages() {
 			phrases = append(phrases, words(i18n.For(language.Tag).Text(option.Label)))
 		}
 		isDigit := first == option.Digit && !decimalComma.MatchString(reply)
-		if isDigit || slices.Contains(phrases, strings.TrimPrefix(first, option.Digit+" ")) {
+		isChosen := isDigit || slices.Contains(phrases, strings.TrimPrefix(first, option.Digit+" "))
+		if isChosen && (!isQualified || option.Choice == NeedHelp) {
 			return option.Choice
 		}
 	}

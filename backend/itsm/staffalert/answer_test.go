@@ -26,6 +26,11 @@ func TestInterpret(t *testing.T) {
 			}
 		}
 	}
+	for reply, want := range map[string]string{"1, but I am trapped": Other, "2, aber es brennt": Other, "3, but no hurry": NeedHelp} {
+		if got := Interpret(reply); got != want {
+			t.Errorf("%q means %s, want %s", reply, got, want)
+		}
+	}
 }
 
 func TestCurrent(t *testing.T) {
