@@ -34,7 +34,7 @@ func exportRecords(ctx context.Context, r *site.ReadContext, in *exportRecordsIn
 	if err != nil {
 		return nil, err
 	}
-	columns, err := site.TableColumns(op, kind, in.Columns, in.Headings)
+	columns, err := site.TableColumns(op, kind, in.Columns, in.Headings, site.RelatedFields(r.Services, kind)...)
 	if err != nil {
 		return nil, err
 	}

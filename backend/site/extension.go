@@ -81,6 +81,10 @@ type Presenter struct {
 	ChoiceKinds map[string]string
 	// DisplayAs maps a text field that stores the keys or ids of another field of the kind to that field, and is displayed like it.
 	DisplayAs map[string]string
+	// RelatedColumns maps a text field of another record to the reference that leads to it. Lists and exports give it on request.
+	RelatedColumns map[string]string
+	// WhenRetired says, by reference field, what the area does to open records when the record that they refer to is retired.
+	WhenRetired map[string]i18n.Text
 
 	// PhoneFields names the fields that the phone app's action "set" may edit. Naming the status field allows the action "transition".
 	PhoneFields []string

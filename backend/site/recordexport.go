@@ -135,6 +135,9 @@ func tableCell(v *Services, kind *record.Kind, state *record.State, column strin
 			return tabular.Cell{Text: strconv.Itoa(v.Tables.For(kind.Name).CountLinked(state.ID, &kind.Counted[i])), Number: true}
 		}
 	}
+	if text := relatedText(v, state, column); text != "" {
+		return tabular.Cell{Text: text}
+	}
 	definition, has := kind.Field(column)
 	if !has && column == query.FacetSite {
 		return tabular.Cell{Text: state.Space.Site()}
@@ -191,8 +194,8 @@ func (se *Services) ExportValue(kind *record.Kind, definition record.Definition,
 
 // TableColumns returns the export columns named in wanted; headings replaces their default headings by position. If wanted is empty, it
 // ignores headings and returns every field that fits in a table, the created and changed times and, for records without numbers, the kind.
-// An unknown column is fault.Invalid.
-func TableColumns(op string, kind *record.Kind, wanted, headings []string) ([]TableColumn, error) {
+// related are further fields that wanted may name. An unknown column is fault.Invalid.
+func TableColumns(op string, kind *record.Kind, wanted, headings []string, related ...record.Definition) ([]TableColumn, error) {
 	var known []TableColumn
 	for _, field := range kind.Fields {
 		if field.Rule != record.RuleList && field.Type != record.TypeEntry && !field.Hidden && !record.IsPlacementField(field.Name) {
@@ -203,6 +206,9 @@ func TableColumns(op string, kind *record.Kind, wanted, headings []string) ([]Ta
 	known = append(known, BuiltInColumns...)
 	for _, counted := range kind.Counted {
 		known = append(known, TableColumn{Name: counted.Name, Heading: counted.Label, Label: i18n.Term(counted.Label)})
+	}
+	for _, field := range related {
+		known = append(known, TableColumn{Name: field.Name, Heading: field.Label, Label: i18n.Term(field.Label)})
 	}
 	if len(wanted) == 0 {
 		columns := known[:fields+2] // including the created and changed times

@@ -208,6 +208,11 @@ func RowWithValues(v *Services, row Row, id record.ID, fields []string) (RecordR
 			full.Display[definition.Name] = strconv.FormatInt(field.Sum, 10)
 		}
 	}
+	for _, name := range fields {
+		if text := relatedText(v, state, name); text != "" {
+			full.Values[name], full.Display[name] = text, text
+		}
+	}
 	for i := range kind.Counted {
 		counted := &kind.Counted[i]
 		if len(fields) == 0 || slices.Contains(fields, counted.Name) {

@@ -37,6 +37,7 @@ type UseGroup struct {
 	Passes     bool      `json:"passes" doc:"the open ones pass to a successor"`
 	Returns    bool      `json:"returns" doc:"without a successor, the field is emptied in the open ones"`
 
+	Effect     i18n.Text        `json:"effect,omitzero" doc:"what happens to the open ones instead, with or without a successor"`
 	Restricted []RestrictedWork `json:"restricted,omitempty" doc:"the open ones that only members of a team can take over"`
 }
 
@@ -77,7 +78,7 @@ func BuildUses(_ context.Context, r *ReadContext, state *record.State) (Uses, er
 			Kind: use.Kind.Name, Field: use.Field.Name, KindLabel: i18n.Term(use.Kind.Label), FieldLabel: i18n.Term(use.Field.Label),
 			Open: len(use.Records), Finished: use.Finished, Records: r.Refs(use.Records[max(0, len(use.Records)-recordsPerUse):]),
 			Passes: use.PassesOn(succession.OpenWork), Returns: succession.ReturnsToQueue(use.Kind, use.Field.Name),
-			Restricted: restrictedWork(r, state, &use),
+			Effect: r.Presenter(use.Kind.Name).WhenRetired[use.Field.Name], Restricted: restrictedWork(r, state, &use),
 		})
 	}
 	return uses, nil

@@ -65,10 +65,7 @@ func (s *Server) perform(
 	lock, _ := s.phoneLocks.LoadOrStore(action.Author, &sync.Mutex{})
 	isNew, err := site.SaveActionOnce(ctx, v, lock.(*sync.Mutex), action, sent.Record, handle)
 	if fault.Is(err, desk.Restricted) { // the usual message would tell a member of the team to wait for a sync
-		err = fault.New(desk.Restricted, op, i18n.T(
-			"api.phoneRestricted",
-			"This record is restricted and is not available on this phone. If you are in its team, enter your text on a desktop. Otherwise, pass it on to that team.",
-		))
+		err = site.RefuseRestrictedAction(ctx, v, op, sent.Record, err)
 	}
 	if err != nil {
 		return site.PhoneActionResult{}, err

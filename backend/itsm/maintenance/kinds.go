@@ -45,7 +45,7 @@ const (
 	FieldPlannedOn   = "planned_on"   // the day in the plan's schedule, which stays when somebody changes the due date
 	FieldInspectedAt = "inspected_at"
 	FieldResults     = "inspection_results" // see Result
-	FieldReported    = "reported_items"     // the keys of the failed items that have an incident
+	FieldReported    = "reported_items"     // says which incident each failed result has
 	FieldWithdrawn   = "withdrawn_by_plan"  // see IsWithdrawn
 )
 
@@ -168,12 +168,12 @@ func Workflows() []workflow.Definition {
 		States: []workflow.State{
 			{Key: Open, Label: "To do", Phase: workflow.Open, Initial: true, Required: []string{trait.FieldTitle}},
 			{Key: Passed, Label: "Passed", Phase: workflow.Closed},
-			{Key: Failed, Label: "Failed", Phase: workflow.Closed},
+			{Key: Failed, Label: "Not passed", Phase: workflow.Closed},
 			{Key: Cancelled, Label: "Cancelled", Phase: workflow.Closed, Required: []string{trait.FieldCancelReason}},
 		},
 		Transitions: []workflow.Transition{
 			{From: Open, To: Passed, Label: "Mark as passed"},
-			{From: Open, To: Failed, Label: "Mark as failed"},
+			{From: Open, To: Failed, Label: "Mark as not passed"},
 			{From: Open, To: Cancelled, Label: "Skip inspection"},
 		},
 	}}

@@ -100,6 +100,7 @@ type Subject struct {
 	// AddedOn is zero for an asset that is older than the plan.
 	AddedOn sla.Date
 	Meter   int64
+	ReadOn  sla.Date // the day of that reading
 	Visits  []Visit
 }
 
@@ -108,10 +109,12 @@ type Slot struct {
 	ID      record.ID
 	Trigger string
 	Due     sla.Date
+	// Planned is the day in the plan's schedule. For a meter, it is the day on which the interval was reached, and zero until then.
+	Planned sla.Date
 }
 
 func (s *Schedule) slot(subject *Subject, trigger, occasion string, due sla.Date) Slot {
-	return Slot{uuid.NewSHA1(s.Plan, []byte(subject.Asset.String()+" "+trigger+" "+occasion)), trigger, due}
+	return Slot{uuid.NewSHA1(s.Plan, []byte(subject.Asset.String()+" "+trigger+" "+occasion)), trigger, due, due}
 }
 
 // Slots returns the inspections that an asset should have open.
@@ -130,7 +133,7 @@ func (subject *Subject) hasOpen(id record.ID) bool {
 // needs reports whether a due date still calls for an inspection. A late inspection also stands for the dates that it has passed.
 func (subject *Subject) needs(day sla.Date) bool {
 	return !day.Before(subject.AddedOn) && !slices.ContainsFunc(subject.Visits, func(v Visit) bool {
-		return (v.IsDone || v.IsSkipped) && v.Planned == day || v.IsDone && !sla.DateOf(v.Ended).Before(day)
+		return (v.IsDone || v.IsSkipped) && v.Trigger != ByMeter && v.Planned == day || v.IsDone && !sla.DateOf(v.Ended).Before(day)
 	})
 }
 
@@ -172,21 +175,33 @@ func (s *Schedule) NextMeter(subject *Subject) (reading int64, since Visit) {
 			since = v
 		}
 	}
-	if subject.Meter < since.Meter-s.MeterInterval/100 {
+	// A replaced meter may pass the old one's reading while its inspection is open.
+	id := s.slot(subject, ByMeter, since.ID.String(), sla.Date{}).ID
+	if subject.Meter < since.Meter-s.MeterInterval/100 || slices.ContainsFunc(subject.Visits, func(v Visit) bool {
+		return v.ID == id && v.IsOpen && v.Meter < since.Meter && v.Meter <= subject.Meter
+	}) {
 		return s.MeterInterval, since
 	}
 	return since.Meter + s.MeterInterval, since
 }
 
-// meterSlot schedules an inspection once nine tenths of the meter interval are used, so that it reaches the devices in time. It stays
-// while the reading is no lower than it was then, because a replaced meter may pass the old one's reading.
+// meterSlot schedules an inspection once nine tenths of the meter interval are used, so that it reaches the devices in time. Once the
+// whole interval is used, it is due from the day of that reading.
 func (s *Schedule) meterSlot(subject *Subject) (slot Slot, isDue bool) {
 	if s.MeterInterval == 0 {
 		return Slot{}, false
 	}
 	next, since := s.NextMeter(subject)
-	slot = s.slot(subject, ByMeter, since.ID.String(), s.Today.Add(s.LeadDays))
-	return slot, subject.Meter >= next-s.MeterInterval/10 || slices.ContainsFunc(subject.Visits, func(v Visit) bool {
-		return v.ID == slot.ID && v.IsOpen && v.Meter < since.Meter && v.Meter <= subject.Meter
-	})
+	reached := subject.ReadOn
+	if previous := sla.DateOf(since.Ended); reached.Before(previous) {
+		reached = previous
+	}
+	if s.Today.Before(reached) {
+		reached = s.Today
+	}
+	slot = s.slot(subject, ByMeter, since.ID.String(), reached)
+	if subject.Meter < next {
+		slot.Due, slot.Planned = s.Today.Add(s.LeadDays), sla.Date{}
+	}
+	return slot, subject.Meter >= next-s.MeterInterval/10
 }

@@ -12258,7 +12258,7 @@ export interface components {
              */
             assets: number;
             form: components["schemas"]["InspectionItem"][];
-            /** @description the next day of its interval */
+            /** @description the next day of its interval; unless it is active, the first that activating it would schedule */
             nextDue?: string;
             /** Format: int64 */
             open: number;
@@ -17551,6 +17551,8 @@ export interface components {
             vacant: boolean;
         };
         UseGroup: {
+            /** @description what happens to the open ones instead, with or without a successor */
+            effect?: string;
             field: string;
             fieldLabel: string;
             /** Format: int64 */

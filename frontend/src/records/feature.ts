@@ -4,10 +4,11 @@ import type { ComponentType } from 'react';
 import type { RecordDetail, RecordView, Row } from '@/bridge/api.gen';
 import type { BulkTarget, Values } from '@/bridge/types';
 import { type Catalogue, lookUp, type Message } from '@/lib/i18n';
-import type { ListDefaults } from '@/lib/recordQuery';
+import type { BuiltInView, ListDefaults } from '@/lib/recordQuery';
 import type { SearchParams } from '@/lib/search';
 import type { RecordEdits } from '@/state/edits';
 import type { OpenedField } from '@/state/typeAhead';
+import type { RecordColumn } from './list/columns';
 
 /** What a feature registers with the app. src/app/features.ts derives routes and navigation from it. */
 export interface Feature {
@@ -121,6 +122,10 @@ export interface KindConfig {
   inNewMenu?: true;
   /** the list's columns, in order */
   columns?: readonly string[];
+  /** further columns that are no field of the kind; `columns` and `viewColumns` may name them */
+  extraColumns?: (t: Catalogue) => RecordColumn[];
+  /** the columns of those built-in views that have their own */
+  viewColumns?: Partial<Record<BuiltInView, readonly string[]>>;
   /** the list's initial view; the default is open records, most recently edited first */
   start?: ListDefaults;
   /** shows a state switcher above the list */
@@ -132,7 +137,7 @@ export interface KindConfig {
   /** renders a record as a card, which enables the card layout */
   card?: ComponentType<RowProps>;
   /** rendered next to the list's actions */
-  listActions?: ComponentType;
+  listActions?: ComponentType<{ view?: BuiltInView }>;
   /** additional bulk actions for the selected records */
   bulkActions?: ComponentType<BulkActionProps>;
   /** additional actions in the menu of a record that the user may edit */

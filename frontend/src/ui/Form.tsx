@@ -5,6 +5,7 @@ import { useText } from '@/state/language';
 import { describeError, dismissMessages, toastError } from '@/state/toasts';
 import { Dialog } from './Dialog';
 import classes from './Form.module.css';
+import { restoreFocus } from './overlays';
 import { findUnresolvedField, waitForPickers } from './unresolvedFields';
 
 export type Failure = ReturnType<typeof describeError>;
@@ -42,7 +43,15 @@ export function useForm(
   // A double click arrives before React can disable the button.
   const inFlight = useRef(false);
   const refusals = useRef<string[]>([]);
-  const fail = (failure: unknown) => {
+  // The submit button is disabled while the form is saved, and so loses the focus.
+  const focusAfterFailure = useRef<Element | null>(null);
+  useLayoutEffect(() => {
+    if (pending) return;
+    restoreFocus(focusAfterFailure.current);
+    focusAfterFailure.current = null;
+  }, [pending]);
+  const fail = (failure: unknown, focused: Element | null) => {
+    focusAfterFailure.current = focused;
     refusals.current.push(describeError(failure).message);
     if (inlineError === true) setError(describeError(failure));
     else toastError(failure);
@@ -69,10 +78,15 @@ export function useForm(
       if (!(saving instanceof Promise)) return;
       inFlight.current = true;
       setPending(true);
-      void saving.catch(fail).finally(() => {
-        inFlight.current = false;
-        setPending(false);
-      });
+      const focused = document.activeElement;
+      void saving
+        .catch((failure: unknown) => {
+          fail(failure, focused);
+        })
+        .finally(() => {
+          inFlight.current = false;
+          setPending(false);
+        });
     },
   };
 }

@@ -51,10 +51,15 @@ document.addEventListener('focusin', ({ target, relatedTarget }) => {
 
 window.addEventListener(
   'keydown',
-  ({ key, isComposing, target }) => {
+  (event) => {
+    const { key, isComposing, target } = event;
     // A field with an open list has this attribute, because Escape closes the list first.
     const isTaken = target instanceof Element && target.matches('[data-mantine-stop-propagation="true"]');
-    if (key === 'Escape' && !isComposing && !isTaken) topOverlay()?.onEscape?.();
+    const overlay = topOverlay();
+    if (key !== 'Escape' || isComposing || isTaken || overlay?.onEscape === undefined) return;
+    // The overlay may have lost the focus, and is gone when the key reaches the page's shortcuts.
+    if (!(target instanceof Node && overlay.element.contains(target))) event.preventDefault();
+    overlay.onEscape();
   },
   { capture: true },
 );
@@ -77,7 +82,7 @@ function push(element: HTMLElement, prefer: string, onEscape?: () => void): void
 }
 
 /** Focuses `target` unless something else has taken the focus. */
-function restoreFocus(target: Element | null | undefined): void {
+export function restoreFocus(target: Element | null | undefined): void {
   if (document.activeElement === document.body && target instanceof HTMLElement) target.focus({ preventScroll: true });
 }
 

@@ -129,6 +129,26 @@ func TestATicketFromAPhoneOutlastsWhatChangedMeanwhile(t *testing.T) {
 	}
 }
 
+func TestATicketFromAPhoneForAnAssetThatWasArchivedOrRestricted(t *testing.T) {
+	s := newLoggingSite(t)
+	archived := s.Create(t, "asset", apptest.Fields{"name": "Old", "class": "printer", "asset_tag": "PR1"})
+	hidden := s.Create(t, "asset", apptest.Fields{"name": "Vault", "class": "printer", "asset_tag": "PR2"})
+	s.CommitEdit(t, archived, apptest.Fields{"op": "archive"})
+	s.Set(t, hidden, "restricted_to", s.CreateTeam(t, "Security", s.App))
+	s.Settle(t)
+	log := func(code, shown string) string {
+		input := ticketInput(t, s.phone, code, nil)
+		input["asset"] = shown
+		return s.phone.Do(t, "log-ticket", uuid.NewString(), input).Record
+	}
+	s.assertLinked(t, log("", archived), archived)
+	s.assertLinked(t, log("PR1", ""), archived)
+	state := s.CommittedRecord(t, log("PR2", hidden))
+	if text := state.Text("description"); text != "The label PR2 could not be linked to an asset." || len(record.LinksOf(state)) > 0 {
+		t.Errorf("the ticket says %q and has the links %v", text, record.LinksOf(state))
+	}
+}
+
 func TestAPhoneLogsARestrictedTicketAndKeepsOnlyItsNumber(t *testing.T) {
 	s := newLoggingSite(t)
 	team := s.CreateTeam(t, "HR", s.App)

@@ -10,6 +10,8 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
+	"holdfast/backend/engine/succession"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/ticket/visit"
 	"holdfast/backend/site"
@@ -55,7 +57,7 @@ type PhoneAssetLinkInput struct {
 }
 
 // findScannedAsset returns the asset that a phone showed for a code, or else the one that has the code now, or the zero id. The one that
-// was shown may have been merged into another, or may have been an unsent registration of a label that the node knew.
+// was shown may have been archived or merged into another, or may have been an unsent registration of a label that the node knew.
 func findScannedAsset(v *site.Services, shown, code string) record.ID {
 	for _, key := range []string{shown, code} {
 		if key == "" {
@@ -64,8 +66,17 @@ func findScannedAsset(v *site.Services, shown, code string) record.ID {
 		if found := findAssetByCode(v, key); found != (record.ID{}) {
 			return found
 		}
+		if id, err := site.ParseID(key); err == nil && key == shown && isMerelyArchived(v.Desk.Records().Get(id)) {
+			return id
+		}
 	}
 	return record.ID{}
+}
+
+// isMerelyArchived reports whether a record is an archived asset that has not been merged or moved. A placeholder is none.
+func isMerelyArchived(state *record.State) bool {
+	return state != nil && state.Kind == asset.Asset && state.Archived && !state.IsPlaceholder() &&
+		succession.MergedInto(state) == record.ID{} && sitemove.MovedTo(state) == ""
 }
 
 // LinkScannedAsset links an asset to a job, unless the two are already linked in any way.

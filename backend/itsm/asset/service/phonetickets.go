@@ -1,6 +1,7 @@
 package service
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -53,24 +54,39 @@ type PhoneTicketInput struct {
 	Asset string `json:"asset,omitempty" doc:"the asset that the phone showed for the code"`
 }
 
-// LogTicketFromPhone creates a ticket that is linked to the scanned asset. If no asset has the code, the description names the code.
+// LogTicketFromPhone creates a ticket that is linked to the scanned asset. If there is none, the description says so, in the same
+// words for an unknown and a restricted asset.
 func LogTicketFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneTicketInput) error {
 	v, c, err := ticketservice.ParsePhoneTicket(v, action, in.Kind, &in.PhoneCreationInput)
 	if err != nil {
 		return err
 	}
 	code := stocktake.CleanCode(in.Code)
-	if found := findScannedAsset(v, in.Asset, code); found != (record.ID{}) {
+	if found := cmp.Or(findScannedAsset(v, in.Asset, code), findArchivedAsset(v, code)); found != (record.ID{}) {
 		ticketKind, _ := v.Kinds.Kind(in.Kind)
 		assetKind, _ := v.Kinds.Kind(asset.Asset)
 		c.Elements[record.FieldLinks] = []record.Value{record.Link{As: link.DefaultType(ticketKind, assetKind), To: found}.Value()}
-	} else if code != "" {
-		label := v.Desk.Locale().Text(i18n.T("asset.labelInDescription", "Asset label: {{.code}}", "code", code))
+	} else if code != "" || in.Asset != "" {
+		problem := i18n.T("asset.labelInDescription", "The label {{.code}} could not be linked to an asset.", "code", code)
+		if code == "" {
+			problem = i18n.T("asset.notLinked", "The asset could not be linked.")
+		}
 		c.Fields[trait.FieldDescription] = record.Text(
-			site.JoinNonEmpty("\n\n", c.Fields[trait.FieldDescription].AsText(), markdown.Escape(label)),
+			site.JoinNonEmpty("\n\n", c.Fields[trait.FieldDescription].AsText(), markdown.Escape(v.Desk.Locale().Text(problem))),
 		)
 	}
 	return site.CreateFromPhone(ctx, v, c, in.Photos)
+}
+
+// findArchivedAsset returns the archived asset of the person's site that has a code as its tag, or the zero id.
+func findArchivedAsset(v *site.Services, code string) record.ID {
+	for _, spelling := range stocktake.CodeCandidates(code) {
+		id, err := record.HolderOf(v.Desk.Views(), record.Space(v.Actor.Site), asset.Asset, asset.FieldTag, record.Text(spelling))
+		if err == nil && isMerelyArchived(v.Desk.Records().Get(id)) {
+			return id
+		}
+	}
+	return record.ID{}
 }
 
 // PhoneLog holds the records that a phone has created, as they are now.

@@ -116,7 +116,8 @@ func TestMeterPlan(t *testing.T) {
 		return expectOpen(t, app, want...)
 	}
 	read(8_000)
-	read(80_000, "A 11-06") // a typing error
+	read(80_000, "A 10-23") // a typing error
+	read(9_100, "A 11-06")
 	read(8_100)
 	id := read(9_000, "A 11-06")[0]
 	app.Clock.Advance(time.Minute)
@@ -125,7 +126,66 @@ func TestMeterPlan(t *testing.T) {
 	read(20_000)
 	read(50) // a new meter
 	read(9_500, "A 11-06")
-	read(13_000, "A 11-06")
+	read(13_000, "A 10-23")
+}
+
+func TestMeterIsDueFromTheDayOnWhichItReachesTheInterval(t *testing.T) {
+	app := newSite(t)
+	far, near, moved := addPrinter(t, app, "A"), addPrinter(t, app, "B"), addPrinter(t, app, "C")
+	app.Create(t, maintenance.KindPlan, fields{"title": "Kit", "class": "printer", "meter_interval": 500}, maintenance.Active)
+	for printer, reading := range map[string]int{far: 5_000, near: 450, moved: 450} {
+		app.Set(t, printer, "meter_reading", reading)
+	}
+	app.Set(t, far, "location", "Basement")
+	app.Set(t, far, "asset_tag", "PR-1")
+	app.Set(t, expectOpen(t, app, "A 10-23", "B 11-06", "C 11-06")[2], "due_on", "2026-11-20")
+	for _, reading := range []int{500, 600} {
+		app.Clock.AdvanceDays(1)
+		app.Set(t, near, "meter_reading", reading)
+		app.Set(t, moved, "meter_reading", reading)
+		expectOpen(t, app, "A 10-23", "B 10-24", "C 11-20")
+	}
+	const overdue = "kind=inspection&view=overdue&sort=due_on"
+	rows := apptest.Get[site.RecordList](t, app, "/records?"+overdue+"&fields=location&fields=asset_tag").Records
+	if len(rows) != 2 || rows[0].Display["location"] != "Basement" || rows[0].Display["asset_tag"] != "PR-1" {
+		t.Errorf("overdue are %+v", rows)
+	}
+	apptest.AssertContains(t, app.Body(t, "/records/export?"+overdue+"&columns=location&columns=asset_tag"), "Basement", "PR-1")
+}
+
+func TestAssetHasOneReadingUnderAllPlans(t *testing.T) {
+	app := newSite(t)
+	printer := app.Create(t, "asset", fields{"name": "A", "class": "printer", "meter_reading": 500})
+	for _, interval := range []int{500, 100_000} {
+		app.Create(t, maintenance.KindPlan, fields{"title": "Kit", "class": "printer", "meter_interval": interval}, maintenance.Active)
+	}
+	id := expectOpen(t, app, "A 10-23")[0]
+	app.Clock.Advance(time.Minute)
+	submit(t, app, id, answers{maintenance.Meter: {Value: "12350"}, maintenance.Check: {Value: maintenance.Pass}})
+	expectOpen(t, app)
+	plans := apptest.Get[service.AssetMaintenance](t, app, "/assets/"+printer+"/maintenance").Plans
+	if len(plans) != 2 || plans[0].Meter != 12_350 || plans[1].Meter != 12_350 {
+		t.Errorf("the asset shows %+v", plans)
+	}
+}
+
+func TestConsequencesAreShownBeforehand(t *testing.T) {
+	app := newSite(t)
+	printer := addPrinter(t, app, "A")
+	plan := app.Create(t, maintenance.KindPlan, fields{
+		"title": "Service", "class": "printer", "repeat_interval": 1, "repeat_unit": "month", "first_due_on": "2026-10-15",
+	})
+	app.Settle(t)
+	if next := apptest.Get[service.MaintenancePlanView](t, app, "/maintenance-plans/"+plan).NextDue; next != "2026-10-15" {
+		t.Errorf("the draft is next due on %s", next)
+	}
+	app.Transition(t, plan, maintenance.Active)
+	expectOpen(t, app, "A 10-15")
+	for _, id := range []string{printer, plan} {
+		apptest.AssertContains(t, app.Body(t, "/records/"+id+"/uses"), "Scheduled inspections are cancelled")
+	}
+	app.Edit(t, printer, fields{"op": "archive"})
+	expectOpen(t, app)
 }
 
 func TestPlanIsValidated(t *testing.T) {

@@ -5,8 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/google/uuid"
-
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
@@ -85,7 +83,7 @@ func (p *planner) covered(plan *record.State) []query.Row {
 	for _, id := range named {
 		ids[id] = true
 	}
-	sorted := slices.SortedFunc(maps.Keys(ids), func(a, b uuid.UUID) int { return slices.Compare(a[:], b[:]) })
+	sorted := slices.SortedFunc(maps.Keys(ids), compareIDs)
 	return slices.DeleteFunc(rowsOf(p.assets, sorted), func(row query.Row) bool { return !p.isInScope(plan, &row) })
 }
 
@@ -114,39 +112,70 @@ func (p *planner) ref(row *query.Row, field string) record.ID {
 	return site.ListedRef(p.inspections, row, field)
 }
 
-// subject describes an asset, with its inspections under a plan, to that plan's schedule.
+// inspectionsByAsset returns the rows of the inspections that match.
+func (p *planner) inspectionsByAsset(wanted map[string][]string) map[record.ID][]query.Row {
+	byAsset := map[record.ID][]query.Row{}
+	for _, row := range rowsOf(p.inspections, p.inspections.Matching(wanted)) {
+		of := p.ref(&row, maintenance.FieldAsset)
+		byAsset[of] = append(byAsset[of], row)
+	}
+	return byAsset
+}
+
+func hasMeter(plan *record.State) bool {
+	return plan != nil && plan.Integer(maintenance.FieldMeterInterval) > 0
+}
+
+// subject describes an asset to a plan's schedule. inspections are the asset's own, under any plan.
 func (p *planner) subject(plan *record.State, of *query.Row, inspections []query.Row) *maintenance.Subject {
-	zone, hasMeter := p.records.ZoneOf(of.Space), plan.Integer(maintenance.FieldMeterInterval) > 0
+	zone := p.records.ZoneOf(of.Space)
 	subject := &maintenance.Subject{Asset: of.ID}
 	if of.Created > plan.Created.When() {
 		subject.AddedOn = sla.DateOf(of.Created.Time().In(zone))
 	}
 	var latest *maintenance.Visit
 	for i := range inspections {
+		if p.ref(&inspections[i], maintenance.FieldPlan) != plan.ID {
+			continue
+		}
 		visit := p.visit(&inspections[i], zone)
 		if subject.Visits = append(subject.Visits, visit); visit.IsDone && (latest == nil || visit.Ended.After(latest.Ended)) {
 			latest = &visit
 		}
 	}
-	if !hasMeter {
+	if !hasMeter(plan) {
 		return subject
 	}
-	var readAt time.Time
-	if state := p.records.Get(of.ID); state != nil {
-		subject.Meter, readAt = asset.MeterOf(state)
-	}
+	reading, readAt := p.meterOf(of.ID, inspections)
+	subject.Meter, subject.ReadOn = reading, sla.DateOf(readAt.In(zone))
 	for i := range subject.Visits {
 		visit := &subject.Visits[i]
 		isLatest := latest != nil && visit.ID == latest.ID
-		if !isLatest && (visit.IsDone || visit.Trigger != maintenance.ByMeter) || p.records.Get(visit.ID) == nil {
-			continue
-		}
-		reading := p.records.Get(visit.ID).Shown(asset.FieldMeter)
-		if visit.Meter = reading.AsInteger(); isLatest && len(reading) > 0 && !visit.Ended.Before(readAt) {
-			subject.Meter = visit.Meter
+		if (isLatest || !visit.IsDone && visit.Trigger == maintenance.ByMeter) && p.records.Get(visit.ID) != nil {
+			visit.Meter = p.records.Get(visit.ID).Integer(asset.FieldMeter)
 		}
 	}
 	return subject
+}
+
+// meterOf returns the newest reading of an asset's one meter: its own, or that of an inspection under any plan.
+func (p *planner) meterOf(of record.ID, inspections []query.Row) (reading int64, at time.Time) {
+	if state := p.records.Get(of); state != nil {
+		reading, at = asset.MeterOf(state)
+	}
+	var newest record.ID
+	newestAt := at
+	for i := range inspections {
+		row := &inspections[i]
+		ended := p.inspections.Date(row, maintenance.FieldInspectedAt)
+		if ended != 0 && !ended.Time().Before(newestAt) && hasMeter(p.records.Get(p.ref(row, maintenance.FieldPlan))) {
+			newest, newestAt = row.ID, ended.Time()
+		}
+	}
+	if state := p.records.Get(newest); state != nil && len(state.Shown(asset.FieldMeter)) > 0 {
+		return state.Integer(asset.FieldMeter), newestAt
+	}
+	return reading, at
 }
 
 func (p *planner) visit(row *query.Row, zone *time.Location) maintenance.Visit {

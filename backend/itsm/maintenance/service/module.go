@@ -29,14 +29,13 @@ func Module() desk.Module {
 		},
 		Fields: desk.FieldRules{Personal: []string{maintenance.FieldResults}},
 		Guards: []desk.Guard{{Stage: desk.ProtectedFacts, Check: guardIndirectWork}},
-		Jobs: []desk.Job{{
-			MayHaveWork:  func(_ *desk.Desk, state *record.State) bool { return needsFollowUp(state) },
-			IsPersistent: needsFollowUp, Propose: followUp,
-		}},
+		Jobs:   []desk.Job{{MayHaveWork: mayNeedFollowUp, IsPersistent: needsFollowUp, Propose: followUp}},
 		Actions: map[string]desk.SystemAction{
-			actionSchedule: {IsObsolete: isSchedulingObsolete, SkipsWorkflow: true},
-			actionConclude: {IsObsolete: isConclusionObsolete, SkipsWorkflow: true},
-			actionReport:   {IsObsolete: func(c *desk.ProposalContext) (bool, error) { return exists(c.State), nil }},
+			actionSchedule:     {IsObsolete: isSchedulingObsolete, SkipsWorkflow: true},
+			actionConclude:     {IsObsolete: isConclusionObsolete, SkipsWorkflow: true},
+			actionReport:       {IsObsolete: func(c *desk.ProposalContext) (bool, error) { return exists(c.State), nil }},
+			actionAddFinding:   {IsObsolete: isFindingAdded},
+			actionMarkReported: {IsObsolete: isFindingMarked},
 		},
 		IsRedundant: isLateFinish,
 	}
@@ -44,12 +43,15 @@ func Module() desk.Module {
 
 // Extension returns what the area tells the generic views and operations about its records.
 func Extension() site.Extension {
+	cancelled := i18n.T("maintenance.areCancelled", "Scheduled inspections are cancelled")
 	return site.Extension{Kinds: map[string]site.Presenter{
 		maintenance.KindPlan: {Needs: Feature, Validate: validator(planProblem)},
 		maintenance.KindItem: {Needs: Feature, Validate: validator(itemProblem), HiddenFromSearch: true},
 		maintenance.KindInspection: {
 			Needs: Feature, PDFSection: addResultsToPDF,
 			ComputedFields: []string{maintenance.FieldTrigger, maintenance.FieldPlannedOn, maintenance.FieldInspectedAt, asset.FieldMeter},
+			RelatedColumns: map[string]string{asset.FieldTag: maintenance.FieldAsset, asset.FieldLocation: maintenance.FieldAsset},
+			WhenRetired:    map[string]i18n.Text{maintenance.FieldAsset: cancelled, maintenance.FieldPlan: cancelled},
 		},
 	}}
 }

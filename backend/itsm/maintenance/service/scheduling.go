@@ -19,10 +19,11 @@ import (
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/maintenance"
 	"holdfast/backend/scheduler"
+	"holdfast/backend/service/sla"
 	"holdfast/backend/site"
 )
 
-// actionSchedule creates, cancels, reopens or reassigns an inspection as its plan demands.
+// actionSchedule creates, cancels, reopens, reassigns or moves an inspection as its plan demands.
 const actionSchedule = "schedule_inspection"
 
 // SchedulingJob names the job that keeps the open inspections in line with the plans.
@@ -76,7 +77,7 @@ func scheduleInspections(ctx context.Context, env *scheduler.Env) error {
 	if inputs == last.inputs {
 		return nil
 	}
-	run := schedulingRun{p, env.Proposals(), map[record.ID]bool{}}
+	run := schedulingRun{p, env.Proposals(), p.inspectionsByAsset(nil), map[record.ID]bool{}}
 	for _, plan := range p.records.Find(maintenance.KindPlan, map[string][]string{trait.FieldStatus: {maintenance.Active}}) {
 		if err := run.schedulePlan(ctx, plan); err != nil {
 			return err
@@ -95,17 +96,13 @@ func scheduleInspections(ctx context.Context, env *scheduler.Env) error {
 type schedulingRun struct {
 	*planner
 	proposals *scheduler.Proposals
+	byAsset   map[record.ID][]query.Row
 	wanted    map[record.ID]bool
 }
 
 func (r *schedulingRun) schedulePlan(ctx context.Context, plan *record.State) error {
-	byAsset := map[record.ID][]query.Row{}
-	for _, row := range rowsOf(r.inspections, r.inspections.Matching(map[string][]string{maintenance.FieldPlan: {plan.ID.String()}})) {
-		of := r.ref(&row, maintenance.FieldAsset)
-		byAsset[of] = append(byAsset[of], row)
-	}
 	for _, of := range r.covered(plan) {
-		subject := r.subject(plan, &of, byAsset[of.ID])
+		subject := r.subject(plan, &of, r.byAsset[of.ID])
 		for _, slot := range r.scheduleAt(plan, of.Space).Slots(subject) {
 			r.wanted[slot.ID] = true
 			mutations, err := r.fill(plan, &of, slot, subject.Meter)
@@ -148,12 +145,13 @@ func (r *schedulingRun) ifInUse(id record.ID) record.ID {
 func (r *schedulingRun) fill(plan *record.State, of *query.Row, slot maintenance.Slot, meter int64) ([]record.Mutation, error) {
 	staffing := r.staffing(plan, of)
 	if row, isListed := r.inspections.Row(slot.ID); isListed && r.isOpen(&row) {
-		return r.restaff(&row, staffing), nil
+		return append(r.restaff(&row, staffing), r.redate(&row, slot)...), nil
 	}
-	due := record.Instant(clock.At(slot.Due.Stored(r.records.ZoneOf(of.Space))))
-	fields := map[string]record.Value{trait.FieldDueOn: due, maintenance.FieldPlannedOn: due}
+	fields := map[string]record.Value{
+		trait.FieldDueOn: r.dayValue(of.Space, slot.Due), maintenance.FieldPlannedOn: r.dayValue(of.Space, slot.Planned),
+	}
 	if slot.Trigger == maintenance.ByMeter {
-		fields = map[string]record.Value{trait.FieldDueOn: due, asset.FieldMeter: record.Integer(meter)}
+		fields[asset.FieldMeter] = record.Integer(meter)
 	}
 	switch state := r.records.Get(slot.ID); {
 	case state == nil:
@@ -196,17 +194,46 @@ func (r *schedulingRun) restaff(row *query.Row, staffing map[string]record.ID) (
 		if state == nil || state.Ref(field) == staffing[field] {
 			continue
 		}
-		by := state.Origin(field).Edit
-		if by.IsZero() || by == state.Created.Edit || r.wasScheduled(state.ID, by) {
+		if r.isAsScheduled(state, field) {
 			mutations = append(mutations, state.SetMutation(field, record.Ref(staffing[field])))
 		}
 	}
 	return mutations
 }
 
-func (r *schedulingRun) wasScheduled(id record.ID, edit record.EditID) bool {
-	history, _ := r.records.Desk().History(id) // without it, the assignment stays
-	return slices.ContainsFunc(history, func(row record.Change) bool { return row.Edit == edit && row.Action == actionSchedule })
+// redate brings an open inspection forward when its meter reaches the interval, and back when that reading is corrected. A due date that
+// somebody or a rule has moved stays.
+func (r *schedulingRun) redate(row *query.Row, slot maintenance.Slot) []record.Mutation {
+	if slot.Trigger != maintenance.ByMeter || r.day(row, maintenance.FieldPlannedOn).IsZero() == slot.Planned.IsZero() {
+		return nil
+	}
+	state := r.records.Get(row.ID)
+	if state == nil || state.Time(maintenance.FieldPlannedOn).IsZero() == slot.Planned.IsZero() {
+		return nil
+	}
+	mutations := []record.Mutation{state.SetMutation(maintenance.FieldPlannedOn, r.dayValue(row.Space, slot.Planned))}
+	if (slot.Planned.IsZero() || slot.Due.Before(r.day(row, trait.FieldDueOn))) && r.isAsScheduled(state, trait.FieldDueOn) {
+		mutations = append(mutations, state.SetMutation(trait.FieldDueOn, r.dayValue(row.Space, slot.Due)))
+	}
+	return mutations
+}
+
+// dayValue returns the value of a date-only field, which is empty for the zero day.
+func (r *schedulingRun) dayValue(space record.Space, day sla.Date) record.Value {
+	if day.IsZero() {
+		return nil
+	}
+	return record.Instant(clock.At(day.Stored(r.records.ZoneOf(space))))
+}
+
+// isAsScheduled reports whether nobody but the plan has set a field of an inspection.
+func (r *schedulingRun) isAsScheduled(state *record.State, field string) bool {
+	by := state.Origin(field).Edit
+	if by.IsZero() || by == state.Created.Edit {
+		return true
+	}
+	history, _ := r.records.Desk().History(state.ID) // without it, the value stays
+	return slices.ContainsFunc(history, func(row record.Change) bool { return row.Edit == by && row.Action == actionSchedule })
 }
 
 // withdrawUnwanted cancels the open inspections that a plan has created and no longer calls for.

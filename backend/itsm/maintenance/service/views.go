@@ -23,15 +23,24 @@ type MaintenancePlanView struct {
 	Assets  int                          `json:"assets" doc:"the number of assets on this device to which it applies"`
 	Open    int                          `json:"open"`
 	Overdue int                          `json:"overdue"`
-	NextDue string                       `json:"nextDue,omitempty" doc:"the next day of its interval"`
+	NextDue string                       `json:"nextDue,omitempty" doc:"the next day of its interval; unless it is active, the first that activating it would schedule"`
 }
 
 // GetPlan returns a plan's form and progress.
 func GetPlan(_ context.Context, r *site.ReadContext, plan *record.State) (MaintenancePlanView, error) {
 	p := newPlanner(r.Cache, r.Tables, r.AsOf)
-	view := MaintenancePlanView{Form: formOf(r.Cache, plan.ID), Assets: len(p.covered(plan))}
+	covered := p.covered(plan)
+	view := MaintenancePlanView{Form: formOf(r.Cache, plan.ID), Assets: len(covered)}
 	schedule := maintenance.ScheduleOf(plan, r.AsOf, r.Zone())
 	view.NextDue = dayText(schedule.NextDay(&maintenance.Subject{AddedOn: schedule.Today}))
+	if !isActive(plan) && len(schedule.Days) > 0 && schedule.Days[0].Before(schedule.Today) {
+		byAsset := p.inspectionsByAsset(map[string][]string{maintenance.FieldPlan: {plan.ID.String()}})
+		if slices.ContainsFunc(covered, func(of query.Row) bool {
+			return schedule.NextDay(p.subject(plan, &of, byAsset[of.ID])) == schedule.Days[0]
+		}) {
+			view.NextDue = dayText(schedule.Days[0])
+		}
+	}
 	wanted := map[string][]string{maintenance.FieldPlan: {plan.ID.String()}, query.FacetPhase: unfinishedPhases}
 	for _, row := range rowsOf(p.inspections, p.inspections.Matching(wanted)) {
 		view.Open++
@@ -63,7 +72,7 @@ type InspectionReport struct {
 	Results []ReportedResult `json:"results"`
 }
 
-// ReportedResult is a result with the incident that it has opened.
+// ReportedResult is a result with the incident that it has opened or was added to.
 type ReportedResult struct {
 	maintenance.InspectionResult
 	Incident *site.RecordSummary `json:"incident,omitempty"`
@@ -91,7 +100,7 @@ func reportsOf(r *site.ReadContext, state *record.State) []InspectionReport {
 			reports = append(reports, InspectionReport{By: r.Ref(result.Author), At: result.When().Time()})
 		}
 		reported := ReportedResult{InspectionResult: result.InspectionResult}
-		if id := incidentID(state.ID, result.Key); result.Failed && r.Cache.Get(id) != nil {
+		if id := incidentOf(state, &result); result.Failed && r.Cache.Get(id) != nil {
 			incident := r.RecordSummary(id)
 			reported.Incident = &incident
 		}
@@ -138,8 +147,7 @@ func GetAssetMaintenance(_ context.Context, r *site.ReadContext, state *record.S
 	of, isListed := p.assets.Row(state.ID)
 	for _, plan := range r.Cache.Find(maintenance.KindPlan, nil) {
 		if isListed && plan.Text(trait.FieldStatus) != maintenance.Draft && r.Desk.IsActive(plan) && p.covers(plan, &of) {
-			own := slices.DeleteFunc(slices.Clone(rows), func(row query.Row) bool { return p.ref(&row, maintenance.FieldPlan) != plan.ID })
-			view.Plans = append(view.Plans, assetPlan(r, p, plan, &of, own))
+			view.Plans = append(view.Plans, assetPlan(r, p, plan, &of, rows))
 		}
 	}
 	return view, nil
@@ -152,7 +160,7 @@ func (p *planner) compareDue(a, b query.Row) int {
 	)
 }
 
-// assetPlan says when an asset is next due under a plan. inspections are its own under that plan, by due date.
+// assetPlan says when an asset is next due under a plan. inspections are its own under any plan, by due date.
 func assetPlan(r *site.ReadContext, p *planner, plan *record.State, of *query.Row, inspections []query.Row) AssetPlan {
 	schedule, subject := p.scheduleAt(plan, of.Space), p.subject(plan, of, inspections)
 	view := AssetPlan{Plan: r.RecordSummary(plan.ID), Meter: subject.Meter}
@@ -160,7 +168,8 @@ func assetPlan(r *site.ReadContext, p *planner, plan *record.State, of *query.Ro
 		return view
 	}
 	due := schedule.NextDay(subject)
-	if at := slices.IndexFunc(inspections, func(row query.Row) bool { return p.isOpen(&row) }); at >= 0 {
+	isNext := func(row query.Row) bool { return p.isOpen(&row) && p.ref(&row, maintenance.FieldPlan) == plan.ID }
+	if at := slices.IndexFunc(inspections, isNext); at >= 0 {
 		view.Inspection, due = r.Ref(inspections[at].ID), cmp.Or(p.day(&inspections[at], trait.FieldDueOn), due)
 	}
 	view.NextDue, view.Overdue = dayText(due), !due.IsZero() && due.Before(schedule.Today)

@@ -24,15 +24,20 @@ export function AssetMaintenance({ record, edits }: SectionProps) {
     queryKey: [...keys.stock, 'maintenance', id],
     queryFn: loaderOf('/assets/{id}/maintenance', { path: { id } }),
   });
-  if (data === undefined || data.plans.length + data.total === 0) return null;
-  const meter = fieldNamed(record, 'meter_reading');
+  const entered = fieldNamed(record, 'meter_reading');
+  const isEntered = (entered?.value ?? null) !== null;
+  if (data === undefined || (data.plans.length + data.total === 0 && !isEntered)) return null;
+  // An inspection or an inventory may have a newer reading than the one that was entered here.
+  const newest = data.plans.find((plan) => plan.meter > 0)?.meter;
+  const meter = entered && newest !== undefined ? { ...entered, value: newest, display: String(newest) } : entered;
+  const hasMeter = isEntered || newest !== undefined || data.plans.some(({ nextMeter }) => nextMeter !== undefined);
   return (
     <Section title={t.maintenance.title}>
       <Stack gap="xs">
         {data.plans.map((plan) => (
           <NextDue key={plan.plan.id} plan={plan} />
         ))}
-        {meter !== undefined && data.plans.some(({ nextMeter }) => nextMeter !== undefined) && (
+        {meter !== undefined && hasMeter && (
           <Property recordId={id} kind={record.kind} field={meter} siblings={record.fields} edits={edits} />
         )}
         {data.total > 0 && (
@@ -56,14 +61,14 @@ export function AssetMaintenance({ record, edits }: SectionProps) {
   );
 }
 
-function NextDue({ plan: { plan, inspection, nextDue, meter, nextMeter } }: { plan: AssetPlan }) {
+function NextDue({ plan: { plan, inspection, nextDue, nextMeter } }: { plan: AssetPlan }) {
   const t = useText();
   return (
     <Group gap="sm">
       <RecordLink record={plan} />
       {plan.status === 'paused' && <StatusBadge status="paused" label={plan.statusLabel ?? ''} phase="paused" />}
       <DueDay day={nextDue} />
-      {nextMeter !== undefined && <span>{t.maintenance.dueAtMeter({ next: nextMeter, current: meter })}</span>}
+      {nextMeter !== undefined && <span>{t.maintenance.dueAtMeter({ next: nextMeter })}</span>}
       {inspection !== undefined && inspection !== null && (
         <RecordLink record={{ ...inspection, kind: 'inspection' }}>{numberOf(inspection)}</RecordLink>
       )}

@@ -31,7 +31,7 @@ const assets: KindConfig = {
   pageActions: MoveAssetButton,
   topSections: [AssetMoves],
   sections: [Assignment, AssetMaintenance, AssetTickets, AssetChanges, Inventory, BookValue, InstalledSoftware],
-  sectionFields: ['software'],
+  sectionFields: ['software', 'meter_reading'],
   imported: true,
 };
 

@@ -13,7 +13,7 @@ const articles: KindConfig = {
   columns: ['number', 'title', 'category', 'status', 'changedAt'],
   start: { view: 'all', sort: '-changedAt' },
   byState: true,
-  listActions: ImportDocumentsButton,
+  listActions: () => <ImportDocumentsButton />,
 };
 
 const knowledgeLabel = (t: Catalogue) => t.navigation.knowledge;

@@ -3,6 +3,8 @@ import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { loaderOf } from '@/bridge/http';
 import { keys } from '@/bridge/keys';
+import { dayOf } from '@/lib/days';
+import type { BuiltInView } from '@/lib/recordQuery';
 import { formatIsoDay } from '@/lib/time';
 import type { SectionProps } from '@/records/feature';
 import { AddRecordButton } from '@/records/form/AddRecordButton';
@@ -10,6 +12,7 @@ import { formatLimits } from '@/records/inspections/answers';
 import { RecordLink } from '@/records/links';
 import { ListButton } from '@/records/page/ListButton';
 import { fieldNamed } from '@/records/page/RecordPage';
+import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
 import { rawText } from '@/state/mutations';
@@ -28,6 +31,7 @@ export function PlanSchedule({ record, edits }: SectionProps) {
   const language = useLanguage();
   const plan = usePlan(record.id);
   const mayEdit = useMay('maintenance_plan.edit');
+  const today = dayOf(useNow());
   if (plan === undefined) return null;
   const from = rawText(fieldNamed(record, 'status')?.value ?? null);
   const isActive = from === 'active';
@@ -37,7 +41,11 @@ export function PlanSchedule({ record, edits }: SectionProps) {
       <Stack gap="xs" align="start">
         <span>{t.maintenance.appliesTo({ count: plan.assets })}</span>
         {plan.nextDue !== undefined && (
-          <span>{t.maintenance.nextDue({ day: formatIsoDay(plan.nextDue, language) })}</span>
+          <span>
+            {t.maintenance[!isActive && plan.nextDue < today ? 'startsOverdue' : 'nextDue']({
+              day: formatIsoDay(plan.nextDue, language),
+            })}
+          </span>
         )}
         {isActive ? (
           <Group gap="md">
@@ -110,17 +118,19 @@ export function ItemPlanLink({ record }: SectionProps) {
 
 export const PlanListLinks = () => <ListButton kind="inspection" />;
 
-export function InspectionListLinks() {
+export function InspectionListLinks({ view }: { view?: BuiltInView }) {
   const t = useText();
   return (
     <>
-      <Button
-        renderRoot={(props) => <Link {...props} to="/inspections" search={{ view: 'overdue' }} />}
-        variant="subtle"
-        color="gray"
-      >
-        {t.tickets.late}
-      </Button>
+      {view !== 'overdue' && (
+        <Button
+          renderRoot={(props) => <Link {...props} to="/inspections" search={{ view: 'overdue' }} />}
+          variant="subtle"
+          color="gray"
+        >
+          {t.tickets.late}
+        </Button>
+      )}
       <ListButton kind="maintenance_plan" />
     </>
   );

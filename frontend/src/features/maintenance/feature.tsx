@@ -2,6 +2,7 @@ import { IconClipboardCheck, IconListCheck, IconTool } from '@tabler/icons-react
 import { type Feature, type KindConfig, listEntry, standardKind } from '@/records/feature';
 import { lazyComponents } from '@/records/lazyComponents';
 import { recordScreens } from '@/records/page/screens';
+import { inspectionColumns } from './inspectionColumns';
 
 const { InspectionListLinks, InspectionSection, ItemPlanLink, PlanForm, PlanListLinks, PlanSchedule } = lazyComponents(
   () => import('./components'),
@@ -31,6 +32,8 @@ const items: KindConfig = {
 const inspections: KindConfig = {
   ...standardKind('inspection', IconClipboardCheck, '/inspections'),
   columns: ['number', 'title', 'status', 'due_on', 'assignee', 'team', 'inspected_at'],
+  extraColumns: inspectionColumns,
+  viewColumns: { overdue: ['number', 'title', 'asset_tag', 'location', 'due_on', 'daysOverdue', 'assignee', 'team'] },
   filters: ['status', 'maintenance_plan', 'team', 'assignee'],
   formFields: ['title', 'maintenance_plan', 'inspected_asset', 'due_on', 'team', 'assignee'],
   start: { view: 'open', sort: 'due_on' },

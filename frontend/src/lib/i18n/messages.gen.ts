@@ -4150,7 +4150,10 @@ export interface Messages {
     nextDue: (values: { day: string }) => string;
     due: (values: { day: string }) => string;
     overdue: (values: { day: string }) => string;
-    dueAtMeter: (values: { current: number; next: number }) => string;
+    overdueBy: string;
+    days: (values: { count: number }) => string;
+    startsOverdue: (values: { day: string }) => string;
+    dueAtMeter: (values: { next: number }) => string;
     history: string;
     allInspections: string;
     results: string;

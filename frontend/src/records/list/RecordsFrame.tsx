@@ -97,7 +97,7 @@ export function RecordsFrame(props: FrameProps) {
       }
       actions={
         <>
-          {Beside !== undefined && <Beside />}
+          {Beside !== undefined && <Beside view={query.view} />}
           <LayoutSwitch kind={kind} cards={listing.card !== undefined} query={query} onQuery={onQuery} />
           {report !== undefined && total !== 0 && <CreateReportButton question={report} />}
           {kind?.traits.includes('mergeable') === true && kind.may.edit && <FindDuplicatesButton kind={kind.name} />}

@@ -21,6 +21,7 @@ import { PersonName, PriorityBadge, StatusBadge } from '@/ui/badges';
 import { PendingDot } from '@/ui/PendingDot';
 import { UnreadDot } from '../unread/UnreadDot';
 import { hasAssetIcon, RecordIcon } from '@/records/RecordIcon';
+import { daysOverdue } from './daysOverdue';
 import classes from './records.module.css';
 
 /** A column of a list of records. */
@@ -233,6 +234,20 @@ function Amount({ row, field }: { row: RecordRow; field: FieldMeta }) {
   return cellText(t, language, row, field, row.currency ?? currencyOf(meta, row.values['currency']));
 }
 
+const isDueDay = (field: FieldMeta): boolean => field.name === 'due_on' && field.day === true;
+
+/** The cell of a due date without a time, which is highlighted once that day has passed. */
+function DueDayCell({ row, text }: { row: RecordRow; text: string }) {
+  const t = useText();
+  if (daysOverdue(row, useNow()) === 0) return text;
+  return (
+    <span className={`${classes.due ?? ''} ${classes.bad ?? ''}`}>
+      <IconAlertTriangle size={14} stroke={1.5} aria-label={t.tickets.overdue} />
+      {text}
+    </span>
+  );
+}
+
 /** The cell of any field: a relative time or the formatted value, with an icon if the choice has one. */
 function Value({ row, field }: { row: RecordRow; field: FieldMeta }) {
   const t = useText();
@@ -241,6 +256,7 @@ function Value({ row, field }: { row: RecordRow; field: FieldMeta }) {
   if (isRelativeTime(field) && typeof value === 'string') return <RelativeTime at={value} />;
   const text = cellText(t, language, row, field);
   if (text === '') return <span className="faint">{t.common.unset}</span>;
+  if (isDueDay(field)) return <DueDayCell row={row} text={text} />;
   if (field.type === 'money') return <Amount row={row} field={field} />;
   if (field.name === sampleSourcesField) return <SampleSourceList sources={asList(value)} />;
   const picture = field.choices?.find((choice) => choice.key === value)?.icon;
@@ -262,7 +278,7 @@ const iconWidth = 22;
  */
 function extraWidthOf(field: FieldMeta): number {
   if (field.name === sampleSourcesField) return textMaxWidth;
-  return (field.choices ?? []).some((choice) => hasAssetIcon(choice.icon)) ? iconWidth : 0;
+  return isDueDay(field) || (field.choices ?? []).some((choice) => hasAssetIcon(choice.icon)) ? iconWidth : 0;
 }
 
 /** Returns the built-in columns by ID. Every row carries their data. */
@@ -377,18 +393,23 @@ export function namedColumns(t: Catalogue, language: Language, names: readonly s
   return names.flatMap((name) => known[name] ?? []);
 }
 
-/** Returns the columns that a feature configured for a kind, all visible by default. They can be any of its fields. */
+/**
+ * Returns the columns that a feature configured for a kind. Those in `chosen` are visible by default, and can be any of its fields or of
+ * the `extra` columns.
+ */
 export function configuredColumns(
   t: Catalogue,
   language: Language,
   kind: KindDetail,
   chosen: readonly string[],
+  extra: readonly RecordColumn[] = [],
 ): RecordColumn[] {
-  const all = columnsOf(t, language, kind, []);
-  return chosen.flatMap((name) => {
+  const all = [...columnsOf(t, language, kind, []), ...extra];
+  const shown = chosen.flatMap((name) => {
     const column = all.find(({ id }) => id === name);
     return column === undefined ? [] : { ...column, shown: true };
   });
+  return [...shown, ...extra.filter(({ id }) => !chosen.includes(id))];
 }
 
 /** Reports whether a field gets no column, because it is too long or is shown in the title column. */

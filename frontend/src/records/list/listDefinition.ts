@@ -1,6 +1,6 @@
 import type { ComponentType } from 'react';
 import type { Catalogue, Language } from '@/lib/i18n';
-import type { ListDefaults } from '@/lib/recordQuery';
+import type { BuiltInView, ListDefaults } from '@/lib/recordQuery';
 import type { RowProps } from '@/records/feature';
 import type { RecordColumn } from './columns';
 
@@ -31,7 +31,7 @@ export interface ListDefinition {
   /** the key under which the column choice is stored; defaults to the first kind */
   name?: string;
   /** custom columns, which come first and are available before the kind's definition has loaded */
-  columns?: (t: Catalogue, language: Language) => RecordColumn[];
+  columns?: (t: Catalogue, language: Language, view: BuiltInView) => RecordColumn[];
   labels?: (t: Catalogue) => Partial<ListLabels>;
   /** the initial view */
   start?: ListDefaults | undefined;
@@ -46,5 +46,5 @@ export interface ListDefinition {
   /** rendered above the rows, by view name */
   viewHeaders?: Partial<Record<string, ComponentType>>;
   /** rendered next to the actions, for example a link to another screen */
-  listActions?: ComponentType | undefined;
+  listActions?: ComponentType<{ view?: BuiltInView }> | undefined;
 }

@@ -23,8 +23,12 @@ export function useColumns({ listing, kind, query, onQuery }: ListLayoutProps): 
   const t = useText();
   const language = useLanguage();
   const [choice, choose] = useColumnChoice(listing.name ?? listing.kinds[0] ?? '');
+  const { view } = query;
   const own = listing.columns;
-  const columns = useMemo(() => columnsOf(t, language, kind, own?.(t, language) ?? []), [t, language, kind, own]);
+  const columns = useMemo(
+    () => columnsOf(t, language, kind, own?.(t, language, view) ?? []),
+    [t, language, kind, own, view],
+  );
   const named = query.columns?.join(' ');
   const seen = useMemo(() => {
     const wanted = named?.split(' ');

@@ -168,7 +168,7 @@ function LoadedKindList({
 
 /** Builds a list definition from a kind's configuration and labels. */
 function buildListDefinition(kind: ResolvedKind, detail: KindDetail, language: Language): ListDefinition {
-  const { columns, list, start, byState, filters, listActions, listHeader, card } = kind;
+  const { columns, extraColumns, viewColumns, list, start, byState, filters, listActions, listHeader, card } = kind;
   return {
     kinds: [kind.kind],
     address: `${list.to}${formatSearch(list.search ?? {})}`,
@@ -176,7 +176,12 @@ function buildListDefinition(kind: ResolvedKind, detail: KindDetail, language: L
       const { create, emptyTitle, emptyHint = t.records.emptyHint } = kind.texts(t);
       return { newOne: create, emptyTitle, emptyHint };
     },
-    ...(columns === undefined ? {} : { columns: (t) => configuredColumns(t, language, detail, columns) }),
+    ...(columns === undefined
+      ? {}
+      : {
+          columns: (t, _, view) =>
+            configuredColumns(t, language, detail, viewColumns?.[view] ?? columns, extraColumns?.(t)),
+        }),
     start,
     byState,
     filters,

@@ -9,7 +9,8 @@ export function UseList({ uses, successor }: { uses: Uses; successor?: string | 
   const messages = useText().uses;
   if (uses.groups.length + uses.files.length === 0) return <p className="muted">{messages.none}</p>;
   const hasSuccessor = typeof successor === 'string';
-  const ofGroup = ({ passes, returns, open, field, restricted = [] }: UseGroup) => {
+  const ofGroup = ({ passes, returns, open, field, effect, restricted = [] }: UseGroup) => {
+    if (effect !== undefined && open > 0) return effect;
     if (!passes || open === 0) return messages.stays;
     if (hasSuccessor) {
       const count = restricted.reduce((sum, work) => sum + (work.members.includes(successor) ? 0 : work.open), 0);
