@@ -1,9 +1,9 @@
 package service
 
 import (
-	"cmp"
 	"context"
 	"slices"
+	"strings"
 	"time"
 
 	"holdfast/backend/core/i18n"
@@ -62,7 +62,11 @@ func LogTicketFromPhone(ctx context.Context, v *site.Services, action site.Phone
 		return err
 	}
 	code := stocktake.CleanCode(in.Code)
-	if found := cmp.Or(findScannedAsset(v, in.Asset, code), findArchivedAsset(v, code)); found != (record.ID{}) {
+	found := findScannedAsset(v, in.Asset, code)
+	if found == (record.ID{}) {
+		found = findArchivedAsset(v, code)
+	}
+	if found != (record.ID{}) {
 		ticketKind, _ := v.Kinds.Kind(in.Kind)
 		assetKind, _ := v.Kinds.Kind(asset.Asset)
 		c.Elements[record.FieldLinks] = []record.Value{record.Link{As: link.DefaultType(ticketKind, assetKind), To: found}.Value()}
@@ -78,12 +82,21 @@ func LogTicketFromPhone(ctx context.Context, v *site.Services, action site.Phone
 	return site.CreateFromPhone(ctx, v, c, in.Photos)
 }
 
-// findArchivedAsset returns the archived asset of the person's site that has a code as its tag, or the zero id.
+// findArchivedAsset returns the newest archived asset that has a code, or the zero id. No list holds them, so it reads each one.
 func findArchivedAsset(v *site.Services, code string) record.ID {
-	for _, spelling := range stocktake.CodeCandidates(code) {
-		id, err := record.HolderOf(v.Desk.Views(), record.Space(v.Actor.Site), asset.Asset, asset.FieldTag, record.Text(spelling))
-		if err == nil && isMerelyArchived(v.Desk.Records().Get(id)) {
-			return id
+	if code == "" {
+		return record.ID{}
+	}
+	spellings := stocktake.CodeCandidates(code)
+	for _, id := range slices.Backward(v.Tables.Retired(func(kind string, _ bool) bool { return kind == asset.Asset })) {
+		state, err := v.Store.View(id)
+		if err != nil || !isMerelyArchived(state) {
+			continue
+		}
+		for _, known := range []string{state.Text(asset.FieldTag), state.Text(asset.FieldSerial), state.Text(record.FieldNumber)} {
+			if slices.ContainsFunc(spellings, func(spelling string) bool { return strings.EqualFold(spelling, known) }) {
+				return id
+			}
 		}
 	}
 	return record.ID{}
