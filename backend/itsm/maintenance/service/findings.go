@@ -212,7 +212,8 @@ func (f *finding) newIncident(records *desk.RecordCache) desk.Creation {
 		"item", i18n.Term(f.Label), "asset", cmp.Or(of.Text(asset.FieldName), inspection.Text(trait.FieldTitle)),
 	)
 	id := incidentID(inspection.ID, f.Key)
-	if exists(records.Get(id)) { // it is archived, or has readers who may not see this finding
+	// The first is archived, or has readers who may not see this finding. Without a mark, it was committed after the inspection was read.
+	if len(reportedTo(inspection, f.Key)) > 0 && exists(records.Get(id)) {
 		id = uuid.NewSHA1(id, f.entry[:])
 	}
 	return desk.Creation{
