@@ -12,7 +12,7 @@ func (s *activeSite) newDrillRunner() *drill.Runner {
 	return &drill.Runner{Config: drill.Config{
 		Desk: s.desk, Device: p.folder.Device.ID(), IsNode: s.replica.IsNode(), Now: p.config.Wall, PendingOf: s.store.PendingOf,
 		Contact: s.drillContact, PollInterval: p.config.PollInterval,
-		Isolate: func(id record.ID, devices []record.DeviceID) string {
+		Isolate: func(id record.ID, devices []record.DeviceID) (string, map[record.DeviceID]string) {
 			return s.cluster.Syncer().SetDrill(syncer.Drill{ID: id, Devices: devices})
 		},
 	}}

@@ -91,7 +91,7 @@ type KindRules struct {
 	Objection func(d *Desk, state *record.State, to string, value FieldValues) (required []string, why i18n.Text)
 	// TransitionForm returns the further fields of a transition's form. Objections are then raised on submission, not in advance.
 	TransitionForm func(to string, state *record.State) (required, offered []record.Definition)
-	// PreviewTransition adds to an offered transition what it would do to other records.
+	// PreviewTransition adds to an offered transition its warning, and what it would do to other records.
 	PreviewTransition func(d *Desk, state *record.State, step *OfferedTransition, person record.ID) error
 	// Cascade returns the author's edits of other records that follow from an edit. They wait with it if it is parked.
 	Cascade func(d *Desk, actor Actor, state *record.State, mutations []record.Mutation) ([]record.Draft, error)

@@ -18,6 +18,7 @@ type OfferedTransition struct {
 	Optional  []record.Definition // optional fields of its form
 	Allowed   bool
 	Why       i18n.Text               // why it is not allowed
+	Warning   i18n.Text               // what the person must confirm before taking it
 	Through   []string                // intermediate states, if it takes more than one transition
 	OpenTasks int                     // the number of open tasks, for a transition that resolves or closes the record
 	Defaults  map[string]record.Value // values with which its form is prefilled

@@ -32,6 +32,7 @@ type Transition struct {
 	Expired   []string          `json:"expired,omitempty" doc:"fields whose values belong to an earlier status; do not prefill them"`
 	Allowed   bool              `json:"allowed"`
 	Reason    i18n.Text         `json:"reason,omitzero"`
+	Warning   i18n.Text         `json:"warning,omitzero" doc:"show it and ask for confirmation first"`
 	Phase     string            `json:"phase,omitempty" doc:"the phase of the state that it leads to"`
 	Through   []string          `json:"through,omitempty" doc:"the labels of the intermediate states, if it takes several transitions"`
 	Tasks     int               `json:"tasks,omitempty" doc:"the number of open tasks, if the transition ends the work; ask for confirmation first"`
@@ -72,6 +73,7 @@ func (se *Services) TransitionViews(kind string, steps []desk.OfferedTransition)
 			Label:    step.Label,
 			Allowed:  step.Allowed,
 			Reason:   step.Why,
+			Warning:  step.Warning,
 			Required: []FormField{},
 			Phase:    se.Desk.Phase(kind, step.To),
 			Tasks:    step.OpenTasks,

@@ -28,12 +28,14 @@ type Drill struct {
 }
 
 // RecallFunc returns why a device must return from a drill, or "". isCutOff says that the device that is asked is in a real outage.
-type RecallFunc func(drill record.ID, device record.DeviceID, isCutOff bool) string
+// left holds why each device that has left the drill did so.
+type RecallFunc func(drill record.ID, device record.DeviceID, isCutOff bool) (reason string, left map[record.DeviceID]string)
 
 // drillState is this device's part in a drill.
 type drillState struct {
 	Drill
-	recalled string // why a peer has called it back
+	recalled string                     // why a peer has called it back
+	left     map[record.DeviceID]string // by the latest answer of a node with a leader; replaced, never modified
 	// answeredAt is when a node with a leader last answered, in real time. It outlasts the drill, so that reconnecting is no outage.
 	answeredAt time.Time
 }
@@ -62,28 +64,29 @@ type drillCard struct {
 
 // drillAnswer follows the cards. Without a recall, the connection is closed and no session begins.
 type drillAnswer struct {
-	Recall    string `cbor:"1,keyasint,omitempty"`
-	HasLeader bool   `cbor:"2,keyasint,omitempty"`
+	Recall    string                     `cbor:"1,keyasint,omitempty"`
+	HasLeader bool                       `cbor:"2,keyasint,omitempty"`
+	Left      map[record.DeviceID]string `cbor:"3,keyasint,omitempty"`
 }
 
 // errKeptApart ends a connection because of a drill. Like a cancellation, it is not shown as a failure.
 var errKeptApart = fmt.Errorf("a drill keeps the devices apart: %w", context.Canceled)
 
 // SetDrill begins, changes or ends this device's part in a drill. It returns the reason if a peer has recalled the device, which has then
-// resumed syncing already.
-func (s *Syncer) SetDrill(drill Drill) (recalled string) {
+// resumed syncing already, and what the nodes have said about those that have left.
+func (s *Syncer) SetDrill(drill Drill) (recalled string, left map[record.DeviceID]string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if drill.ID != s.drill.ID {
 		s.endDrillSessions()
-		s.drill.recalled = ""
+		s.drill.recalled, s.drill.left = "", nil
 		if drill.ID != (record.ID{}) {
 			s.drill.answeredAt = time.Now()
 		}
 	}
 	s.drill.Drill = drill
 	s.endAvoidedSessions()
-	return s.drill.recalled
+	return s.drill.recalled, s.drill.left
 }
 
 // endDrillSessions ends the sessions with desktops and dials at once, so that a device that returns to the nodes does not connect the
@@ -171,7 +174,8 @@ func (s *Syncer) answerDrill(drill record.ID, device record.DeviceID) drillAnswe
 	if s.cfg.Recall == nil {
 		return drillAnswer{Recall: RecallUnsupported}
 	}
-	return drillAnswer{Recall: s.cfg.Recall(drill, device, isCutOff), HasLeader: hasLeader}
+	reason, left := s.cfg.Recall(drill, device, isCutOff)
+	return drillAnswer{Recall: reason, HasLeader: hasLeader, Left: left}
 }
 
 // recordDrillAnswer notes that the nodes work, and ends this device's part in the drill if it is recalled.
@@ -185,7 +189,7 @@ func (s *Syncer) recordDrillAnswer(drill record.ID, from record.DeviceID, answer
 		p.lastError = nil
 	}
 	if answer.HasLeader {
-		s.drill.answeredAt = time.Now()
+		s.drill.answeredAt, s.drill.left = time.Now(), answer.Left
 	}
 	if s.drill.recalled = answer.Recall; answer.Recall != "" {
 		s.endDrillSessions()

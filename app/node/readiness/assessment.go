@@ -11,7 +11,6 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/site"
 )
 
@@ -20,8 +19,6 @@ const (
 	silentAfter = 2 * reportInterval
 	// answerTime is how long a device may take to answer a check, which includes its probes.
 	answerTime = 15 * time.Second
-	// maxDeliveryAge is how long a delivery proves that a channel works.
-	maxDeliveryAge = 30 * 24 * time.Hour
 )
 
 // reporting is needed on a responder's device to send reports, and on nodes to pass them on.
@@ -39,7 +36,7 @@ type assessment struct {
 	undecided []string
 }
 
-// observed is a responder's device with its latest report, which is zero if there is none to go by.
+// observed is a responder's device or an emergency sender, with its latest report, which is zero if there is none to go by.
 type observed struct {
 	report
 	id        record.ID
@@ -65,15 +62,15 @@ func (m *Monitor) assess(r *site.ReadContext, c *content, reports map[record.ID]
 	}
 	for _, device := range devices {
 		a.assessDevice(device, devices)
-		a.assessContactWith(device, devices)
+		a.Gaps = append(a.Gaps, a.contactGaps(device, devices)...)
 	}
 	a.assessPeople(byPerson)
-	a.assessChannels(reports)
+	senders := a.assessChannels(reports, check, devices)
 	m.dateGaps(a.Gaps, r.AsOf)
 	if len(a.Gaps) > 0 {
 		a.State = "not_ready"
 	}
-	if slices.ContainsFunc(devices, func(device *observed) bool { return device.isAwaited }) {
+	if slices.ContainsFunc(append(senders, devices...), func(device *observed) bool { return device.isAwaited }) {
 		a.State = "checking"
 	}
 	return a
@@ -119,21 +116,26 @@ func (a *assessment) assessDevice(device *observed, all []*observed) {
 	for _, other := range all {
 		row.Reaches = append(row.Reaches, a.contactBetween(device, other))
 	}
-	switch {
-	case device.isOld:
-		a.add(oldReleaseGap(device))
-	case device.At.IsZero():
-		a.add(noReportGap(device, a.r.Desk.Features().WhyOff(reporting)))
-	default:
+	if !device.At.IsZero() {
 		if a.Oldest.IsZero() || device.At.Before(a.Oldest) {
 			a.Oldest = device.At
 		}
 		a.assessHolding(device, &row)
 	}
-	if device.isSilent {
-		a.add(silentGap(device))
+	a.Gaps, a.Responders = append(a.Gaps, a.reportGaps(device)...), append(a.Responders, row)
+}
+
+// reportGaps returns the gap of a device whose present state is unknown, or none.
+func (a *assessment) reportGaps(device *observed) []ReadinessGap {
+	switch {
+	case device.isOld:
+		return []ReadinessGap{oldReleaseGap(device)}
+	case device.At.IsZero():
+		return []ReadinessGap{noReportGap(device, a.r.Desk.Features().WhyOff(reporting))}
+	case device.isSilent:
+		return []ReadinessGap{silentGap(device)}
 	}
-	a.Responders = append(a.Responders, row)
+	return nil
 }
 
 // assessHolding compares what a device has reported with this device's copy of the plan.
@@ -172,7 +174,7 @@ func (a *assessment) contactBetween(from, to *observed) DirectContact {
 	probe := from.Contacts[to.id]
 	view := DirectContact{State: statePassed, ReachedAt: probe.ReachedAt}
 	switch {
-	case from == to:
+	case from.id == to.id:
 		view.State = stateUnused
 	case probe.Result == "" || to.isOld:
 		view.State = stateUnknown
@@ -184,9 +186,9 @@ func (a *assessment) contactBetween(from, to *observed) DirectContact {
 	return view
 }
 
-// assessContactWith adds a gap for each reason for which running devices have not reached a running device. A failure that involves a
+// contactGaps returns a gap for each reason for which running devices have not reached a running device. A failure that involves a
 // silent device says nothing about the network.
-func (a *assessment) assessContactWith(to *observed, all []*observed) {
+func (a *assessment) contactGaps(to *observed, all []*observed) (gaps []ReadinessGap) {
 	var results []cluster.ProbeResult
 	sources, address := map[cluster.ProbeResult][]string{}, ""
 	for _, from := range all {
@@ -210,8 +212,9 @@ func (a *assessment) assessContactWith(to *observed, all []*observed) {
 		sources[probe.Result] = append(sources[probe.Result], from.label)
 	}
 	for _, result := range results {
-		a.add(contactGap(to, result, sources[result], address))
+		gaps = append(gaps, contactGap(to, result, sources[result], address))
 	}
+	return gaps
 }
 
 // assessPeople adds the gaps of the plan itself, and the rows of responders without a device.
@@ -230,35 +233,6 @@ func (a *assessment) assessPeople(devices map[record.ID][]*record.State) {
 	}
 	if len(a.content.missingRunbooks) > 0 {
 		a.add(missingRunbooksGap(&a.Plan, a.content.missingRunbooks))
-	}
-}
-
-// assessChannels adds the paging channels and their gaps.
-func (a *assessment) assessChannels(reports map[record.ID]*signedReport) {
-	channels := pagingRecords(a.r)
-	delivered, hasSender := lastDeliveries(a.r, reports), false
-	for _, track := range channels {
-		view := ChannelReadiness{
-			Channel: *a.r.Ref(track.Channel.ID), LastDelivery: delivered[track.Channel.ID], Senders: []string{},
-			IsConfirmed: track.Channel.Type.ReportsDelivery(),
-		}
-		for _, device := range integrationservice.SendersOf(a.r.Cache, track.Channel) {
-			view.Senders, hasSender = append(view.Senders, device.Text(identity.FieldTitle)), true
-		}
-		switch {
-		case !track.Failure.IsZero():
-			a.add(failedChannelGap(&view.Channel, track.Failure))
-		case a.r.AsOf.Sub(view.LastDelivery) >= maxDeliveryAge:
-			a.add(unprovenChannelGap(&view.Channel))
-		default:
-			view.IsReady = true
-		}
-		a.Channels = append(a.Channels, view)
-	}
-	if len(channels) == 0 {
-		a.add(noChannelGap())
-	} else if !hasSender {
-		a.add(noSenderGap(&a.Channels[0].Channel))
 	}
 }
 

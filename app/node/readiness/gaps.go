@@ -1,6 +1,8 @@
 package readiness
 
 import (
+	"slices"
+
 	"holdfast/app/node/cluster"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/site"
@@ -151,20 +153,59 @@ func missingRunbooksGap(plan *site.Ref, paths []string) ReadinessGap {
 	)
 }
 
-func failedChannelGap(channel *site.Ref, failure i18n.Text) ReadinessGap {
-	return recordGap("channel_failed", channel,
-		i18n.T("readiness.channelFailed", "A page did not arrive. {{.failure}}.", "failure", failure),
+func failedChannelGap(channel *site.Ref, failure i18n.Text, isTest bool) ReadinessGap {
+	problem := i18n.T("readiness.channelFailed", "A page did not arrive. {{.failure}}.", "failure", failure)
+	if isTest {
+		problem = i18n.T("readiness.channelTestFailed", "Pages may not arrive. {{.failure}}.", "failure", failure)
+	}
+	return recordGap("channel_failed", channel, problem,
 		i18n.T("readiness.channelFailedFix", "Correct the channel's settings or the person's number, and select “Send test message”."),
 	)
 }
 
-func unprovenChannelGap(channel *site.Ref) ReadinessGap {
-	return recordGap("channel_unproven", channel,
-		i18n.T(
-			"readiness.channelUnproven", "The channel “{{.channel}}” has no known delivery in the last 30 days.", "channel", channel.Title,
-		),
+// unprovenChannelGap is for a channel without a delivery that counts. wasReset says that a recent change or failed test voids earlier ones.
+func unprovenChannelGap(channel *site.Ref, wasReset bool) ReadinessGap {
+	problem := i18n.T(
+		"readiness.channelUnproven", "The channel “{{.channel}}” has no known delivery in the last 30 days.", "channel", channel.Title,
+	)
+	if wasReset {
+		problem = i18n.T(
+			"readiness.channelReset",
+			"The channel “{{.channel}}” has no known delivery since its connection settings or secret were saved, or a test failed.",
+			"channel", channel.Title,
+		)
+	}
+	return recordGap("channel_unproven", channel, problem,
 		i18n.T("readiness.channelUnprovenFix", "Open the channel and select “Send test message”."),
 	)
+}
+
+func outdatedSenderGap(sender *observed) ReadinessGap {
+	return deviceGap("outdated", sender,
+		i18n.T("readiness.outdatedSender", "{{.device}} lacks the channel's current settings or secret.", "device", sender.label),
+		i18n.T("readiness.outdatedSenderFix", "Let both that device and this one sync. If that does not help, enter the secret again."),
+	)
+}
+
+// noReadySenderGap is for a channel each of whose emergency senders has a gap. It names those causes and their fixes. If all senders are
+// silent, it is as old as the last one's silence.
+func noReadySenderGap(channel *site.Ref, causes []ReadinessGap) ReadinessGap {
+	problems := []i18n.Text{i18n.T(
+		"readiness.noReadySender", "No emergency sender of the channel “{{.channel}}” is known to be ready.", "channel", channel.Title,
+	)}
+	var fixes []i18n.Text
+	for _, cause := range causes {
+		problems = append(problems, cause.Problem)
+		if !slices.ContainsFunc(fixes, func(fix i18n.Text) bool { return fix.String() == cause.Fix.String() }) {
+			fixes = append(fixes, cause.Fix)
+		}
+	}
+	fixes = append(fixes, i18n.T("readiness.noReadySenderFix", "You can also open the channel and add another emergency sender."))
+	gap := recordGap("no_ready_sender", channel, i18n.Join(" ", problems...), i18n.Join(" ", fixes...))
+	if !slices.ContainsFunc(causes, func(cause ReadinessGap) bool { return cause.Since.IsZero() }) {
+		gap.Since = slices.MaxFunc(causes, func(a, b ReadinessGap) int { return a.Since.Compare(b.Since) }).Since
+	}
+	return gap
 }
 
 func noSenderGap(channel *site.Ref) ReadinessGap {

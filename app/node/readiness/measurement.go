@@ -19,7 +19,7 @@ import (
 const reportInterval = time.Hour
 
 // measure publishes a new report if the facts have changed, somebody has asked for one, or one is due. A desktop reports only while one of
-// its people is a responder.
+// its people is a responder, or it is an emergency sender.
 func (m *Monitor) measure(ctx context.Context, r *site.ReadContext, plans []*content, commit uint64) error {
 	m.mu.Lock()
 	isAsked := m.isAsked
@@ -27,7 +27,7 @@ func (m *Monitor) measure(ctx context.Context, r *site.ReadContext, plans []*con
 	m.mu.Unlock()
 	reports, _ := m.latest()
 	previous := cmp.Or(reports[m.self], &signedReport{}).content
-	measured := facts{IsServer: m.isServer, Plans: map[record.ID]holding{}}
+	measured := facts{IsServer: m.isServer, Plans: map[record.ID]holding{}, Channels: map[record.ID]uint32{}}
 	// Reading every file is too much work for each round.
 	isThorough := isAsked || r.AsOf.YearDay() != previous.At.YearDay()
 	byPerson, others := devicesByPerson(r.Cache, reports), map[record.ID]bool{}
@@ -41,10 +41,23 @@ func (m *Monitor) measure(ctx context.Context, r *site.ReadContext, plans []*con
 			others[device.ID] = true
 		}
 	}
+	isSender := false
+	for _, track := range pagingRecords(r) {
+		for _, sender := range integrationservice.SendersOf(r.Cache, track.Channel) {
+			if sender.ID == m.self {
+				isSender = true
+				if _, err := r.Unseal(r.Cache.Get(track.Channel.ID)); err == nil {
+					measured.Channels[track.Channel.ID] = channelDigest(r, track.Channel.ID)
+				}
+			} else if len(measured.Plans) > 0 {
+				others[sender.ID] = true
+			}
+		}
+	}
 	delete(others, m.self)
 	if m.replica.IsNode() {
 		measured.Deliveries = lastDeliveries(r, reports)
-	} else if len(measured.Plans) == 0 {
+	} else if len(measured.Plans) == 0 && !isSender {
 		return r.Cache.Err()
 	}
 	if measured.Contacts = previous.Contacts; !m.cluster.IsPaused() {
@@ -88,8 +101,8 @@ func (m *Monitor) countMissing(files []record.Hash, isThorough bool) (missing in
 }
 
 // pagingRecords returns the track records of the paging channels, which are the same for all plans.
-func pagingRecords(r *site.ReadContext) []integrationservice.PagingRecord {
-	return site.Memo(r, func() []integrationservice.PagingRecord { return integrationservice.PagingRecords(r.Cache, r.AsOf) })
+func pagingRecords(r *site.ReadContext) []integrationservice.TrackRecord {
+	return site.Memo(r, func() []integrationservice.TrackRecord { return integrationservice.PagingRecords(r.Cache, r.AsOf) })
 }
 
 // lastDeliveries returns when each channel last delivered. The nodes' reports remember deliveries whose incidents are no longer recent.
@@ -98,8 +111,9 @@ func lastDeliveries(r *site.ReadContext, reports map[record.ID]*signedReport) ma
 	for _, track := range pagingRecords(r) {
 		last := track.LastDelivery
 		for id, signed := range reports {
-			if device := r.Cache.Get(id); device != nil && device.Text(identity.FieldRole) == identity.RoleNode {
-				last = clock.Later(last, signed.content.Deliveries[track.Channel.ID])
+			device, remembered := r.Cache.Get(id), signed.content.Deliveries[track.Channel.ID]
+			if device != nil && device.Text(identity.FieldRole) == identity.RoleNode && remembered.After(track.Since) {
+				last = clock.Later(last, remembered)
 			}
 		}
 		if !last.IsZero() {

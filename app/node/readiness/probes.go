@@ -15,7 +15,7 @@ const (
 	retryPause = roundInterval * 3 / 4
 )
 
-// prober decides when to probe the other responders' devices. The zero value is ready for use.
+// prober decides when to probe the other responders' devices and the emergency senders. The zero value is ready for use.
 type prober struct {
 	completeAt time.Time // when it last probed all
 	attempts   map[record.ID]attempt

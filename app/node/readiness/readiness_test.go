@@ -20,6 +20,7 @@ import (
 	"holdfast/backend/itsm"
 	"holdfast/backend/itsm/continuity/plan"
 	"holdfast/backend/itsm/integration/channel"
+	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/remote/channels/channelstest"
 	"holdfast/backend/site"
 )
@@ -50,9 +51,7 @@ func newOffice(t *testing.T) *office {
 	ana.Settle(t)
 	ana.Transition(t, o.plan, plan.InForce)
 	o.sms = channelstest.Start(t, channel.HTTPSMS)
-	sender := identity.DeviceRecord(o.ben.Services().Device).String()
-	apptest.Call[any](t, ana, http.MethodPut, "/channels/"+o.sms.Config.ID.String(), o.sms.SaveRequest(sender))
-	ana.Settle(t)
+	o.saveChannel(o.sms.SaveRequest(deviceOf(o.ben)))
 	o.expect(ana, "channel_unproven")
 	o.sendTest()
 	for _, device := range o.running {
@@ -299,5 +298,103 @@ func TestReportsDescribeNoKindThatCanBeRestricted(t *testing.T) {
 		if _, canBeRestricted := kind.Field(record.FieldRestrictedTo); canBeRestricted {
 			t.Errorf("a record of the kind %s can be restricted", name)
 		}
+	}
+}
+
+// channelStatus returns what the channel's own page shows.
+func (o *office) channelStatus() integrationservice.ConnectionJob {
+	o.ana.Settle(o.t)
+	return apptest.Get[integrationservice.ConnectionBoard](o.t, o.ana, "/connections").Connections[0].Jobs[0]
+}
+
+// saveChannel saves the channel a second after everything before it.
+func (o *office) saveChannel(request map[string]any) {
+	o.ana.Clock.Advance(time.Second)
+	apptest.Call[any](o.t, o.ana, http.MethodPut, "/channels/"+o.sms.Config.ID.String(), request)
+	o.ana.Settle(o.t)
+}
+
+func deviceOf(app *apptest.App) string { return identity.DeviceRecord(app.Services().Device).String() }
+
+func TestOnlyADeliveryAfterTheLastChangeAndFailedTestProvesAChannel(t *testing.T) {
+	o := newOffice(t)
+	expect := func(isFailing, isUnproven bool, codes ...string) {
+		t.Helper()
+		o.expect(o.ana, codes...)
+		o.expect(o.cem, codes...)
+		if job := o.channelStatus(); job.Trouble.IsZero() == isFailing || job.Unproven != isUnproven {
+			t.Fatalf("the channel's page shows %+v", job)
+		}
+	}
+	change := func(setting, value string) {
+		request := o.sms.SaveRequest(deviceOf(o.ben), deviceOf(o.cem))
+		delete(request, "secret")
+		request["settings"].(map[string]any)[setting] = value
+		o.saveChannel(request)
+	}
+	change("name", "Renamed") // The new sender makes the leader encrypt the secret again.
+	expect(false, false)
+	change("from", "+4915550100")
+	expect(false, true, "channel_unproven")
+	change("name", "Restored")
+	o.sendTest()
+	expect(false, false)
+	o.saveChannel(o.sms.SaveRequest(deviceOf(o.ben), deviceOf(o.cem))) // Only the secret is new.
+	expect(false, true, "channel_unproven")
+	o.sendTest()
+	expect(false, false)
+
+	o.ana.Clock.Advance(time.Second)
+	o.sms.SetFailing(true)
+	test := apptest.Fields{"to": channelstest.Recipient(channel.HTTPSMS)}
+	o.ana.AssertRefused(t, "/channels/"+o.sms.Config.ID.String()+"/test", test, "refused")
+	expect(true, false, "channel_failed")
+	apptest.AssertContains(t, o.ana.Body(t, o.path()), "test message failed (503")
+	o.ana.Clock.Advance(25 * time.Hour)
+	expect(false, true, "channel_unproven")
+	o.sms.SetFailing(false)
+	o.sendTest()
+	expect(false, false)
+}
+
+func TestAChannelNeedsOneSenderThatReportsAndIsReached(t *testing.T) {
+	o := newOffice(t)
+	dora := o.ana.AddDesktop(t, "Dora")
+	waittest.True(t, "Dora to reach the node", func() bool { return o.ana.Desk().IsAgent(dora.Actor().Person) })
+	o.running = append(o.running, dora)
+	doras := deviceOf(dora)
+	setSenders := func(senders ...string) {
+		request := o.sms.SaveRequest(senders...)
+		delete(request, "secret")
+		o.saveChannel(request)
+	}
+	expectCause := func(cause string) {
+		t.Helper()
+		waittest.For(t, cause, func() (string, bool) {
+			view := o.expect(o.ana, "no_ready_sender")
+			text := view.Gaps[0].Problem.String() + view.Gaps[0].Fix.String()
+			return text, strings.Contains(text, cause) && !view.Channels[0].IsReady
+		})
+	}
+	setSenders(doras)
+	if view := o.expect(o.ana); len(view.Responders) != 2 || len(view.Channels[0].ReadySenders) != 1 {
+		t.Errorf("%+v", view)
+	}
+
+	if err := dora.Health().Cluster.Listener().Close(); err != nil {
+		t.Fatal(err)
+	}
+	o.checkNow(o.ana, 2)
+	expectCause("(Dora) cannot be reached directly")
+	o.stop(dora)
+	o.saveChannel(o.sms.SaveRequest(doras))
+	o.sendTest()
+	expectCause("(Dora) lacks the channel's current settings or secret")
+	o.ana.Clock.Advance(3 * time.Hour)
+	expectCause("(Dora) is not reporting")
+
+	setSenders(doras, deviceOf(o.ben))
+	if via := o.expect(o.ana).Channels[0]; len(via.Senders) != 2 || len(via.ReadySenders) != 1 {
+		t.Errorf("%+v", via)
 	}
 }

@@ -30,7 +30,8 @@ type report struct {
 type facts struct {
 	IsServer   bool                    `json:"server,omitempty"`     // nobody works on it in an outage
 	Plans      map[record.ID]holding   `json:"plans,omitempty"`      // those in which one of its people responds
-	Contacts   map[record.ID]contact   `json:"contacts,omitempty"`   // by the device of another responder
+	Contacts   map[record.ID]contact   `json:"contacts,omitempty"`   // by the device of another responder, or an emergency sender
+	Channels   map[record.ID]uint32    `json:"channels,omitempty"`   // the channelDigest of those that it is a sender of and can decrypt
 	Deliveries map[record.ID]time.Time `json:"deliveries,omitempty"` // by channel; only from nodes, which hold the pages of all sites
 }
 

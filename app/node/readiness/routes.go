@@ -73,6 +73,7 @@ type ChannelReadiness struct {
 	LastDelivery time.Time `json:"lastDelivery,omitzero"`
 	IsConfirmed  bool      `json:"confirmed" doc:"the provider reports deliveries; otherwise lastDelivery is when it accepted a message"`
 	Senders      []string  `json:"senders" doc:"the names of its emergency senders"`
+	ReadySenders []string  `json:"readySenders" doc:"the names of those that report, hold its settings and are reached by the responders' devices"`
 }
 
 // APIModule returns the routes for a plan's readiness. Whoever may read the plan may use them.

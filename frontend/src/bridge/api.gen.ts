@@ -9073,6 +9073,8 @@ export interface components {
             /** Format: date-time */
             lastDelivery?: string;
             ready: boolean;
+            /** @description the names of those that report, hold its settings and are reached by the responders' devices */
+            readySenders: string[];
             /** @description the names of its emergency senders */
             senders: string[];
         };
@@ -9533,6 +9535,8 @@ export interface components {
             throttled?: boolean;
             tried: boolean;
             trouble?: string;
+            /** @description for a channel: no message is known to have been sent since its connection settings or secret changed, or a test failed */
+            unproven?: boolean;
         };
         ConnectionSecret: {
             /** @description the secret is the password of a mailbox's SMTP relay */
@@ -9589,6 +9593,10 @@ export interface components {
             aim: string;
             /** @description for a single control: all evidence, oldest first */
             evidence?: components["schemas"]["RecordSummary"][];
+            /** @description by the id of a drill among the evidence: what it failed to demonstrate */
+            findings?: {
+                [key: string]: string;
+            };
             /** Format: date-time */
             lastHeld?: string;
             level: string;
@@ -10369,6 +10377,8 @@ export interface components {
             /** Format: date-time */
             ended?: string;
             event: components["schemas"]["RecordSummary"];
+            /** @description once it has ended: that several laptops joined, but none reached another */
+            finding?: string;
             /** @description this device's part */
             here?: components["schemas"]["DrillParticipant"];
             /** @description it is running, and you are its organiser */
@@ -10572,6 +10582,8 @@ export interface components {
              */
             rto: number;
             services: components["schemas"]["ServiceRecovery"][];
+            /** @description why an exercise does not validate a recovery; recovery is then no measured time */
+            shortfall?: string;
             /**
              * Format: date-time
              * @description the start of the outage
@@ -16100,6 +16112,8 @@ export interface components {
              */
             rto: number;
             service: components["schemas"]["Ref"];
+            /** @description in an exercise: its recovery step is not done, so back is no measured time */
+            unproven?: boolean;
         };
         ServiceStatus: {
             /**
@@ -17406,6 +17420,8 @@ export interface components {
             /** @description the labels of the intermediate states, if it takes several transitions */
             through?: string[];
             to: string;
+            /** @description show it and ask for confirmation first */
+            warning?: string;
         };
         TreatmentOption: {
             chosen: boolean;

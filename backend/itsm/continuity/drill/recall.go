@@ -1,6 +1,7 @@
 package drill
 
 import (
+	"cmp"
 	"slices"
 
 	"holdfast/backend/desk"
@@ -21,24 +22,33 @@ import (
 const reasonRecalled = "recalled"
 
 // Recall returns why another device must return from a drill, by what this device knows, or "". Only a node's clock ends the drill. If this
-// device is cut off from the nodes, it also recalls a laptop that could carry its real page to them.
-func (r *Runner) Recall(id record.ID, device record.DeviceID, isCutOff bool) string {
+// device is cut off from the nodes, it also recalls a laptop that could carry its real page to them. left holds why each laptop
+// that has left did so.
+func (r *Runner) Recall(id record.ID, device record.DeviceID, isCutOff bool) (reason string, left map[record.DeviceID]string) {
 	records := r.Desk.Records()
 	drill, laptop := plan.DrillOf(records, records.Get(id)), records.Get(identity.DeviceRecord(device))
-	var reason string
 	if drill != nil && laptop != nil { // a device that is behind knows neither
 		reason = r.reasonToEnd(records, drill, r.IsNode)
-		if reason == "" && (r.isPaged(records, laptop) || isCutOff && r.hasUnsyncedPage(records)) {
+		if reason == "" && r.isPaged(records, laptop) {
 			reason = plan.EndedByPage
+		}
+		if isCutOff {
+			reason = cmp.Or(reason, r.reasonToSync(records))
+		}
+		left = map[record.DeviceID]string{}
+		for _, other := range drill.Laptops {
+			if !other.Left.IsZero() {
+				left[record.DeviceID(other.Device)] = other.Reason
+			}
 		}
 		if owner := records.Get(laptop.Ref(identity.FieldPerson)); owner != nil && !identity.IsActive(owner) {
 			reason = reasonRecalled
 		}
 	}
 	if records.Err() != nil {
-		return reasonRecalled
+		return reasonRecalled, nil
 	}
-	return reason
+	return reason, left
 }
 
 // reasonToEnd returns why a drill is over for everybody, or "".
@@ -61,17 +71,17 @@ func (r *Runner) isPaged(records *desk.RecordCache, device *record.State) bool {
 		slices.ContainsFunc(pages, func(page paging.Page) bool { return slices.Contains(identity.PeopleOf(device), page.Person) })
 }
 
-// hasUnsyncedPage reports whether this device has made a tentative edit to an incident that pages, such as raising or acknowledging it, or
-// to a staff alert that is no exercise.
-func (r *Runner) hasUnsyncedPage(records *desk.RecordCache) bool {
-	pages, _ := peopleservice.OpenPages(records, r.Now())
-	isPaging := func(incident *record.State) bool {
-		return peopleservice.IsPagedFor(records, incident) ||
-			slices.ContainsFunc(pages, func(page paging.Page) bool { return page.Incident == incident.ID })
-	}
+// reasonToSync returns why a tentative edit of this device must reach the leader, or "". Any edit of an incident must, because only the
+// leader runs the rules, which may make it page. So must that of a staff alert that is no exercise.
+func (r *Runner) reasonToSync(records *desk.RecordCache) string {
 	isReal := func(alert *record.State) bool { return !alert.Shown(staffalert.FieldExercise).AsFlag() }
-	return slices.ContainsFunc(r.editedHere(records, ticket.Incident), isPaging) ||
-		slices.ContainsFunc(r.editedHere(records, staffalert.Kind), isReal)
+	switch {
+	case slices.ContainsFunc(r.editedHere(records, staffalert.Kind), isReal):
+		return plan.EndedByPage
+	case len(r.editedHere(records, ticket.Incident)) > 0:
+		return plan.EndedByIncident
+	}
+	return ""
 }
 
 // editedHere returns the records of a kind that have a tentative edit of this device.

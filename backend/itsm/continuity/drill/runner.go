@@ -40,8 +40,8 @@ type Config struct {
 	PendingOf func(record.ID) []*record.Edit
 	Contact   func() Contact
 	// Isolate makes the device sync only with the others in a drill, which are among devices, or with everybody for the zero id. It returns
-	// the reason if another device has recalled this one.
-	Isolate      func(drill record.ID, devices []record.DeviceID) (recalled string)
+	// the reason if another device has recalled this one, and why each laptop that is known to have left did so.
+	Isolate      func(drill record.ID, devices []record.DeviceID) (recalled string, left map[record.DeviceID]string)
 	PollInterval time.Duration
 }
 
@@ -119,7 +119,7 @@ func (r *Runner) joinOrEnd(ctx context.Context, records *desk.RecordCache, drill
 	entry := plan.DrillEntry{What: plan.DrillJoined, Device: device.ID}
 	if r.IsNode || slices.ContainsFunc(channelsOf(records, device.ID), func(c channel.Config) bool { return c.Type == channel.Modem }) {
 		entry.What = plan.DrillConnected
-	} else if r.isPaged(records, device) || r.hasUnsyncedPage(records) || isInAnother(records, device.ID) {
+	} else if r.isPaged(records, device) || r.reasonToSync(records) != "" || isInAnother(records, device.ID) {
 		return nil
 	}
 	return r.record(ctx, drill, owner, entry)
@@ -151,14 +151,16 @@ func (r *Runner) continueOrLeave(ctx context.Context, records *desk.RecordCache)
 	}
 	laptop, contact := drill.Laptop(device.ID), r.Contact()
 	r.reason = cmp.Or(r.reason, r.reasonToEnd(records, drill, contact.IsCutOff))
-	if r.reason == "" && (r.isPaged(records, device) || r.hasUnsyncedPage(records)) {
+	if r.reason == "" && r.isPaged(records, device) {
 		r.reason = plan.EndedByPage
 	}
+	r.reason = cmp.Or(r.reason, r.reasonToSync(records))
 	if r.reason == "" && records.Err() != nil {
 		r.reason = reasonRecalled
 	}
+	var left map[record.DeviceID]string
 	if r.reason == "" {
-		r.reason = r.Isolate(r.current, devicesOf(records, drill.Responders))
+		r.reason, left = r.Isolate(r.current, devicesOf(records, drill.Responders))
 	}
 	if r.reason != "" {
 		r.Isolate(record.ID{}, nil)
@@ -167,6 +169,14 @@ func (r *Runner) continueOrLeave(ctx context.Context, records *desk.RecordCache)
 	isInDrill := func(peer record.DeviceID) bool { return drill.Laptop(identity.DeviceRecord(peer)).IsOffline() }
 	if !laptop.HasReached && slices.ContainsFunc(contact.Connected, isInDrill) {
 		return r.record(ctx, drill, laptop.Person, plan.DrillEntry{What: plan.DrillReached, Device: device.ID})
+	}
+	for peer, reason := range left {
+		if other := drill.Laptop(identity.DeviceRecord(peer)); other.IsOffline() && other.HeardLeft.IsZero() {
+			heard := plan.DrillEntry{What: plan.DrillHeard, Reason: reason, Device: device.ID, Other: other.Device}
+			if err := r.record(ctx, drill, laptop.Person, heard); err != nil {
+				return err
+			}
+		}
 	}
 	return nil
 }

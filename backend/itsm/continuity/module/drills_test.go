@@ -16,6 +16,7 @@ import (
 	continuityservice "holdfast/backend/itsm/continuity/service"
 	"holdfast/backend/itsm/integration/channel"
 	"holdfast/backend/itsm/people/paging"
+	peopleservice "holdfast/backend/itsm/people/service"
 	"holdfast/backend/remote/channels/channelstest"
 	"holdfast/backend/site"
 )
@@ -86,7 +87,7 @@ func TestADrillIsolatesRespondersEndsByItselfAndIsEvidence(t *testing.T) {
 	dan := o.ana.AddDesktop(t, "Dan")
 	waittest.True(t, "Dan", func() bool { return o.ana.Has(dan.Actor().Person) })
 	away := o.ana.Create(t, "plan_role", apptest.Fields{"title": "Network", "held_by": o.ana.Actor().Person})
-	createPlanStep(t, o.ana, o.plan, "Check", 5, apptest.Fields{"step_role": away})
+	check := createPlanStep(t, o.ana, o.plan, "Check", 5, apptest.Fields{"step_role": away})
 	control := o.ana.Create(t, "control", apptest.Fields{"title": "Plans are tested", "indicator": "plans_exercised"})
 	o.start(t, o.ben)
 
@@ -120,11 +121,16 @@ func TestADrillIsolatesRespondersEndsByItselfAndIsEvidence(t *testing.T) {
 		return !drill.Ended.IsZero() && drill.Participants[0].State == "returned" && drill.Participants[1].State == "returned"
 	})
 	apptest.AssertOmits(t, o.ana.Body(t, "/controls/"+control), o.event)
+	apptest.Post[any](t, o.ana, o.path()+"/ticks", apptest.Fields{"step": check, "what": "done"})
 	o.ana.Transition(t, o.event, "validated")
 	o.ana.WaitForText(t, "/controls/"+control, o.event)
 	report := o.ana.PDFText(t, o.path()+"/report", "drill")
 	apptest.AssertContains(t, report, "Drill without sync nodes", "The time was up.", "Ben", "Cem", "Stayed connected", "RTO")
-	apptest.AssertOmits(t, report, "Dan")
+	apptest.AssertOmits(t, report, "Dan", "not demonstrated")
+
+	apptest.Post[any](t, o.ana, o.path()+"/ticks", apptest.Fields{"step": check, "what": "reopened"})
+	apptest.AssertOmits(t, o.ana.Body(t, "/controls/"+control), o.event)
+	apptest.AssertContains(t, o.ana.PDFText(t, o.path()+"/report", "drill"), "20 min, not demonstrated")
 }
 
 func TestARealStaffAlertLeavesADrill(t *testing.T) {
@@ -150,6 +156,23 @@ func TestARealPageGetsThroughADrill(t *testing.T) {
 		o.ana.WaitForText(t, o.path(), "A real page took precedence.")
 		if outageOf(o.cem) != site.OutageDrill {
 			t.Error("the drill has ended for somebody who was not paged")
+		}
+		o.cem.WaitForText(t, o.path(), `"state":"returned","status":"A real page took precedence."`)
+	})
+	t.Run("from a participant, through a rule", func(t *testing.T) {
+		o := newDrillOffice(t)
+		o.ana.PublishFile(t, "automation/payments.yaml",
+			"label: Payments\nwhen: [created, changed]\nif: {title: [payments]}\nthen:\n  fields: {impact: '1', urgency: '1'}\n")
+		o.putOnCall(t, o.ana)
+		earlier := o.ana.CreateIncident(t, apptest.Fields{"title": "Shop slow"})
+		o.start(t, o.ana)
+		logged := o.ben.CreateIncident(t, apptest.Fields{"title": "No payments"})
+		o.ana.WaitForField(t, logged, "priority", "1")
+		o.cem.WaitForText(t, o.path(), "An incident was logged or edited")
+		o.cem.Set(t, earlier, "title", "Slow payments")
+		o.ana.WaitForField(t, earlier, "priority", "1")
+		if pages, _ := peopleservice.OpenPages(o.ana.Desk().Records(), o.ana.Clock.Now()); len(pages) != 2 {
+			t.Errorf("the pages are %+v", pages)
 		}
 	})
 	t.Run("from a participant, past an emergency sender", func(t *testing.T) {
@@ -206,6 +229,7 @@ func TestADrillSurvivesARestartAndCanBeLeftOrEnded(t *testing.T) {
 	o.cem.AssertRefused(t, o.path()+"/drill/end", nil, "Only the person who started the drill")
 	apptest.Post[any](t, o.cem, o.path()+"/drill/leave", nil)
 	o.ana.WaitForText(t, o.path(), "The participant left the drill.")
+	o.ben.WaitForText(t, o.path(), "The participant left the drill.")
 	if outageOf(o.ben) != site.OutageDrill {
 		t.Error("Cem has ended the drill for Ben")
 	}
@@ -260,6 +284,10 @@ func TestOnlySomebodyWhoMayEditEventsStartsADrill(t *testing.T) {
 		}
 	}
 
+	for _, minutes := range []int{0, plan.MaxDrillMinutes + 1} {
+		p.AssertRefused(t, path, apptest.Fields{"minutes": minutes}, "minutes")
+	}
+
 	start := plan.DrillEntry{What: plan.DrillStarted, Minutes: 30, Responders: []record.ID{me}}
 	event := p.Record(t, startExercise(t, p, recoveryPlan))
 	added := []record.Mutation{start.Mutation(event.ID, record.ID{1})}
@@ -292,4 +320,24 @@ func TestADrillIncludesThePlansLead(t *testing.T) {
 	proposal := ana.Body(t, "/plans/"+id+"/drill")
 	apptest.AssertContains(t, proposal, lead)
 	apptest.AssertContains(t, proposal, performer)
+}
+
+func TestADrillInWhichNoLaptopReachedAnotherSaysSo(t *testing.T) {
+	const finding = "2 laptops joined the drill, but none is known to have reached another."
+	o := newDrillOffice(t)
+	control := o.ana.Create(t, "control", apptest.Fields{"title": "Plans are tested", "indicator": "plans_exercised"})
+	o.ana.Settle(t)
+	for _, p := range []*apptest.App{o.ben, o.cem} {
+		if err := p.Health().Cluster.Listener().Close(); err != nil {
+			t.Fatal(err)
+		}
+	}
+	o.event = apptest.Post[site.RecordView](t, o.ana, "/plans/"+o.plan+"/drill", apptest.Fields{"minutes": 30}).ID
+	waitForOutage(t, o.ben, site.OutageDrill)
+	waitForOutage(t, o.cem, site.OutageDrill)
+	apptest.Post[any](t, o.ana, o.path()+"/ticks", apptest.Fields{"step": o.step, "what": "done"})
+	o.ana.Transition(t, o.event, "validated")
+	apptest.AssertContains(t, o.ana.Body(t, o.path()), finding)
+	o.ana.WaitForText(t, "/controls/"+control, `"`+o.event+`":"`+finding)
+	apptest.AssertContains(t, o.ana.PDFText(t, o.path()+"/report", "drill"), finding)
 }

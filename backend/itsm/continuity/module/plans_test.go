@@ -11,6 +11,7 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/format/pdf/pdftest"
+	continuityplan "holdfast/backend/itsm/continuity/plan"
 	continuityservice "holdfast/backend/itsm/continuity/service"
 	"holdfast/backend/site"
 )
@@ -252,4 +253,53 @@ func TestAnExerciseValidatesNothingWithoutACompletedStep(t *testing.T) {
 		}
 	}
 	p.Transition(t, event, "validated")
+}
+
+func TestOnlyACompleteExerciseValidatesARecovery(t *testing.T) {
+	const warning = "1 step is not done"
+	p := apptest.New(t, apptest.Frozen())
+	for _, c := range []struct {
+		name, occasion, answer, recovery string
+		counts                           bool
+	}{
+		{"open", "exercise", "yes", "", false},
+		{"skipped", "exercise", "yes", "skipped", false},
+		{"done", "exercise", "yes", "done", true},
+		{"ruled out", "exercise", "no", "", true},
+		{"real", "real", "yes", "", true},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			service := p.Create(t, "service", apptest.Fields{"title": "Shop", "continuity_class": "critical"})
+			id := p.Create(t, "plan", apptest.Fields{"title": "Power", "restores": []string{service}})
+			decision := createPlanStep(t, p, id, "Still down?", 5, apptest.Fields{continuityplan.FieldAnswers: []string{"yes", "no"}})
+			restore := createPlanStep(t, p, id, "Restore", 10, apptest.Fields{
+				continuityplan.FieldDecision: decision, continuityplan.FieldAnswer: "yes",
+			})
+			event := apptest.Post[site.RecordView](t, p, "/plans/"+id+"/start", apptest.Fields{"occasion": c.occasion}).ID
+			path := "/continuity/events/" + event
+			apptest.Post[any](t, p, path+"/ticks", apptest.Fields{"step": decision, "what": "done", "answer": c.answer})
+			if c.recovery != "" {
+				apptest.Post[any](t, p, path+"/ticks", apptest.Fields{"step": restore, "what": c.recovery})
+			}
+			isWarned := strings.Contains(p.Body(t, "/records/"+event), `"warning":"`+warning)
+			p.Transition(t, event, "validated")
+			report, view := p.PDFText(t, path+"/report", "exercise"), apptest.Get[continuityservice.EventView](t, p, path)
+			p.AwaitLists(t.Context())
+			unproven := apptest.Get[continuityservice.Readiness](t, p, "/continuity/readiness").Unproven
+			for claim, isMade := range map[string]bool{
+				"no warning":            !isWarned,
+				"no shortfall":          view.Shortfall.IsZero(),
+				"a measured recovery":   !view.Services[0].Unproven,
+				"RTO met in the report": strings.Contains(report, "1 h, met"),
+				"a complete report":     !strings.Contains(report, warning),
+				"a tested service": !slices.ContainsFunc(unproven, func(s continuityservice.UntestedService) bool {
+					return s.Service.ID == service
+				}),
+			} {
+				if isMade != c.counts {
+					t.Errorf("%s: %t", claim, isMade)
+				}
+			}
+		})
+	}
 }

@@ -27,6 +27,7 @@ const (
 	DrillConnected = "connected" // it takes part, but has duties for which it stays connected
 	DrillReached   = "reached"   // it has synced directly with another laptop in the drill
 	DrillLeft      = "left"
+	DrillHeard     = "heard" // it was told that another laptop has left, whose own entry it cannot get during the drill
 )
 
 // Why a drill has ended, or a laptop has left it.
@@ -36,6 +37,7 @@ const (
 	EndedByExercise  = "finished" // the exercise has ended
 	EndedByEmergency = "emergency"
 	EndedByPage      = "page"
+	EndedByIncident  = "incident" // it has an edit of an incident, which a rule may make page
 	EndedByChoice    = "choice"
 )
 
@@ -43,6 +45,7 @@ const (
 type DrillEntry struct {
 	What, Reason string
 	Device       record.ID
+	Other        record.ID // for DrillHeard: the laptop that has left
 	// Minutes and Responders belong to the start.
 	Minutes    int
 	Responders []record.ID
@@ -53,6 +56,9 @@ func (e DrillEntry) Value() record.Value {
 	named := map[string]record.Value{"what": record.Text(e.What), "reason": record.Text(e.Reason), "people": encodeIDs(e.Responders...)}
 	if e.Device != (record.ID{}) {
 		named["device"] = encodeIDs(e.Device)
+	}
+	if e.Other != (record.ID{}) {
+		named["other"] = encodeIDs(e.Other)
 	}
 	if e.Minutes > 0 {
 		named[trait.ItemMinutes] = record.Integer(int64(e.Minutes))
@@ -71,6 +77,7 @@ func DecodeDrillEntry(value record.Value) DrillEntry {
 	return DrillEntry{
 		What: named["what"].AsText(), Reason: named["reason"].AsText(), Device: cmp.Or(decodeIDs(named["device"])...),
 		Minutes: min(boundedMinutes(named[trait.ItemMinutes]), MaxDrillMinutes), Responders: decodeIDs(named["people"]),
+		Other: cmp.Or(decodeIDs(named["other"])...),
 	}
 }
 
@@ -91,6 +98,8 @@ type DrillLaptop struct {
 	Joined, Left            time.Time
 	Reason                  string // why it has left
 	IsConnected, HasReached bool
+	// HeardLeft is when another laptop was told that it has left. It is only shown, so that no laptop decides for another.
+	HeardLeft time.Time
 }
 
 // IsOffline reports whether the laptop has joined to ignore the nodes, and has not left.
@@ -134,6 +143,10 @@ func (d *Drill) apply(entry DrillEntry, author record.ID, at time.Time) {
 	case laptop == nil:
 	case entry.What == DrillReached:
 		laptop.HasReached = true
+	case entry.What == DrillHeard:
+		if other := d.Laptop(entry.Other); other.IsOffline() && other.HeardLeft.IsZero() {
+			other.HeardLeft, other.Reason = at, entry.Reason
+		}
 	case entry.What == DrillLeft && laptop.Left.IsZero():
 		laptop.Left, laptop.Reason = at, entry.Reason
 	}

@@ -40,6 +40,7 @@ type Progress struct {
 
 	predecessors, successors []*Progress
 	scheduled, complete      bool
+	isRuledOut               bool      // by an answer, and not merely because its decision was skipped
 	personFreeAt             time.Time // when the responsible person becomes free
 }
 
@@ -195,6 +196,10 @@ func (p *Progress) deriveStatus(earlier map[string]*Progress, start time.Time) {
 	ruledOut := slices.ContainsFunc(p.OnlyIf, func(c Condition) bool {
 		decision := earlier[c.Decision]
 		return decision != nil && !decision.IsOpen() && !slices.Contains(decision.GivenAnswers, c.Answer)
+	})
+	p.isRuledOut = ruledOut && slices.ContainsFunc(p.OnlyIf, func(c Condition) bool {
+		decision := earlier[c.Decision]
+		return decision != nil && (decision.isRuledOut || decision.Status == Finished && !slices.Contains(decision.GivenAnswers, c.Answer))
 	})
 	switch {
 	case p.Status != "":

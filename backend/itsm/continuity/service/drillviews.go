@@ -22,6 +22,7 @@ type DrillView struct {
 	Until        time.Time          `json:"until" doc:"the planned end"`
 	Ended        time.Time          `json:"ended,omitzero"`
 	Reason       i18n.Text          `json:"reason,omitzero" doc:"why it has ended"`
+	Finding      i18n.Text          `json:"finding,omitzero" doc:"once it has ended: that several laptops joined, but none reached another"`
 	MayEnd       bool               `json:"mayEnd" doc:"it is running, and you are its organiser"`
 	Here         *DrillParticipant  `json:"here,omitempty" doc:"this device's part"`
 	Participants []DrillParticipant `json:"participants" doc:"each responder, once for each laptop that has joined"`
@@ -52,10 +53,29 @@ func drillReason(reason string) i18n.Text {
 		return i18n.T("drill.reasonEmergency", "A real emergency or major incident took precedence.")
 	case plan.EndedByPage:
 		return i18n.T("drill.reasonPage", "A real page took precedence.")
+	case plan.EndedByIncident:
+		return i18n.T("drill.reasonIncident", "An incident was logged or edited, and may have to page somebody.")
 	case plan.EndedByChoice:
 		return i18n.T("drill.reasonChoice", "The participant left the drill.")
 	}
 	return i18n.T("drill.reasonRecalled", "A sync node recalled the laptop.")
+}
+
+// DrillFinding says that several laptops joined a record's drill and none reached another. Otherwise it returns the zero Text.
+func DrillFinding(records plan.Records, event *record.State) i18n.Text {
+	drill := plan.DrillOf(records, event)
+	if drill == nil {
+		return i18n.Text{}
+	}
+	joined := slices.DeleteFunc(slices.Clone(drill.Laptops), func(l plan.DrillLaptop) bool { return l.IsConnected })
+	if len(joined) < 2 || slices.ContainsFunc(joined, func(l plan.DrillLaptop) bool { return l.HasReached }) {
+		return i18n.Text{}
+	}
+	return i18n.T(
+		"drill.noneReached",
+		"{{.number}} laptops joined the drill, but none is known to have reached another. Syncing without the nodes was not demonstrated.",
+		"number", len(joined),
+	)
 }
 
 // currentDrill returns the running drill that concerns the user or this device, or nil.
@@ -89,7 +109,7 @@ func buildDrillView(r *site.ReadContext, drill *plan.Drill) *DrillView {
 		Ended: drill.Ended, MayEnd: drill.Ended.IsZero() && drill.Organiser == r.Actor.Person, Participants: []DrillParticipant{},
 	}
 	if !drill.Ended.IsZero() {
-		view.Reason = drillReason(drill.Reason)
+		view.Reason, view.Finding = drillReason(drill.Reason), DrillFinding(r.Cache, drill.Event)
 	}
 	completed := completedSteps(plan.EventOf(plan.RecordsOf(r.Cache, drill.Event)))
 	for _, person := range drill.Responders {
@@ -120,9 +140,9 @@ func withLaptop(part DrillParticipant, name string, laptop *plan.DrillLaptop, dr
 		part.State, part.Status = "connected", i18n.T("drill.connected", "Stayed connected, because it is a sync node or has a modem.")
 		return part
 	}
-	part.From, part.Until = laptop.Joined, cmp.Or(laptop.Left, drill.Ended)
+	part.From, part.Until = laptop.Joined, cmp.Or(laptop.Left, laptop.HeardLeft, drill.Ended)
 	switch {
-	case !laptop.Left.IsZero():
+	case !laptop.Left.IsZero() || !laptop.HeardLeft.IsZero():
 		part.State, part.Status = "returned", drillReason(laptop.Reason)
 	case drill.Ended.IsZero():
 		part.State, part.Status = "offline", i18n.T("drill.offline", "Ignores the sync nodes.")

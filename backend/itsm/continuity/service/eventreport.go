@@ -33,7 +33,7 @@ func EventPDF(ctx context.Context, r *site.ReadContext, id string, localizer sit
 		return "", nil, err
 	}
 	view, first := buildEventView(r, event), event.Records[0]
-	view.Timeline = eventTimeline(r, event)
+	view.Timeline, view.Drill = eventTimeline(r, event), eventDrill(r, event)
 	title, occasion := first.Shown(trait.FieldTitle).AsText(), i18n.T("continuity.exerciseReport", "Exercise report")
 	if view.Real {
 		occasion = i18n.T("continuity.emergencyReport", "Emergency report")
@@ -45,7 +45,7 @@ func EventPDF(ctx context.Context, r *site.ReadContext, id string, localizer sit
 	p := pdf.New(letter)
 	p.Title(localizer.Text(occasion)+" "+r.NumberOf(first), title)
 	printOutcome(p, event, &view, localizer)
-	printDrill(p, eventDrill(r, event), localizer)
+	printDrill(p, view.Drill, localizer)
 	printDelays(p, &view, localizer)
 	var results []string
 	for _, state := range event.Records {
@@ -90,12 +90,21 @@ func compareWithObjective(localizer site.Localizer, actual, objective int) strin
 	return localizer.Text(i18n.T("continuity.objectiveMet", "{{.objective}}, met", "objective", localizer.Minutes(objective)))
 }
 
-// compareWithRTO describes whether a recovery time met the RTO, both in minutes. It returns a dash if there is no RTO.
-func compareWithRTO(localizer site.Localizer, actual, rto int) string {
-	if rto == 0 {
-		return "–"
+// describeRecovery returns a recovery time and whether it met the RTO, both given in minutes. A recovery that is not proven meets no RTO,
+// and has a time only as the forecast of an event in progress.
+func describeRecovery(localizer site.Localizer, view *EventView, actual, rto int, isProven bool) (duration, verdict string) {
+	duration, verdict = "–", "–"
+	if isProven || view.Ended.IsZero() {
+		duration = localizer.Minutes(actual)
 	}
-	return compareWithObjective(localizer, actual, rto)
+	if rto > 0 && isProven {
+		verdict = compareWithObjective(localizer, actual, rto)
+	} else if rto > 0 {
+		verdict = localizer.Text(i18n.T(
+			"continuity.objectiveUnproven", "{{.objective}}, not demonstrated", "objective", localizer.Minutes(rto),
+		))
+	}
+	return duration, verdict
 }
 
 // printOutcome prints an event's times and data loss, and compares each service's recovery with its RTO and RPO. For a cancelled event,
@@ -115,9 +124,16 @@ func printOutcome(p *pdf.Document, event *plan.Event, view *EventView, localizer
 		p.Fields(facts)
 		return
 	}
+	if !view.Shortfall.IsZero() {
+		p.Text(localizer.Text(view.Shortfall))
+	}
+	if view.Drill != nil && !view.Drill.Finding.IsZero() {
+		p.Text(localizer.Text(view.Drill.Finding))
+	}
+	duration, verdict := describeRecovery(localizer, view, view.Recovery, view.RTO, view.Shortfall.IsZero())
 	facts = append(facts,
-		pdf.Field{Name: localizer.Text(i18n.T("continuity.recoveryTime", "Recovery time")), Value: localizer.Minutes(view.Recovery)},
-		pdf.Field{Name: localizer.Text(i18n.T("continuity.rto", "RTO")), Value: compareWithRTO(localizer, view.Recovery, view.RTO)},
+		pdf.Field{Name: localizer.Text(i18n.T("continuity.recoveryTime", "Recovery time")), Value: duration},
+		pdf.Field{Name: localizer.Text(i18n.T("continuity.rto", "RTO")), Value: verdict},
 	)
 	if view.DataLost != nil {
 		facts = append(facts, pdf.Field{
@@ -137,9 +153,8 @@ func printOutcome(p *pdf.Document, event *plan.Event, view *EventView, localizer
 		if recovery.RPO != nil && view.DataLost != nil {
 			rpo = compareWithObjective(localizer, *view.DataLost, *recovery.RPO)
 		}
-		services.Rows = append(services.Rows, []string{
-			recovery.Service.Title, localizer.Minutes(recovery.Back), compareWithRTO(localizer, recovery.Back, recovery.RTO), rpo,
-		})
+		duration, verdict := describeRecovery(localizer, view, recovery.Back, recovery.RTO, !recovery.Unproven)
+		services.Rows = append(services.Rows, []string{recovery.Service.Title, duration, verdict, rpo})
 	}
 	if len(services.Rows) > 0 {
 		p.Table(services)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -17,15 +18,16 @@ import (
 // EventView is the progress or the outcome of a continuity event.
 type EventView struct {
 	RecoverySchedule
-	Records  []site.RecordSummary `json:"records" doc:"several if people started the event separately while offline"`
-	Real     bool                 `json:"real" doc:"it is not an exercise"`
-	Start    time.Time            `json:"start" doc:"the start of the outage"`
-	Ended    time.Time            `json:"ended,omitzero"`
-	Open     int                  `json:"open" doc:"the number of steps that are neither done nor skipped"`
-	DataLost *int                 `json:"dataLost,omitempty" doc:"minutes from the last restorable copy to the start"`
-	Free     []site.Ref           `json:"free" doc:"role holders who have no step to work on"`
-	Drill    *DrillView           `json:"drill,omitempty"`
-	Timeline []TimelineLine       `json:"timeline" nullable:"true" doc:"oldest first"`
+	Records   []site.RecordSummary `json:"records" doc:"several if people started the event separately while offline"`
+	Real      bool                 `json:"real" doc:"it is not an exercise"`
+	Start     time.Time            `json:"start" doc:"the start of the outage"`
+	Ended     time.Time            `json:"ended,omitzero"`
+	Open      int                  `json:"open" doc:"the number of steps that are neither done nor skipped"`
+	Shortfall i18n.Text            `json:"shortfall,omitzero" doc:"why an exercise does not validate a recovery; recovery is then no measured time"`
+	DataLost  *int                 `json:"dataLost,omitempty" doc:"minutes from the last restorable copy to the start"`
+	Free      []site.Ref           `json:"free" doc:"role holders who have no step to work on"`
+	Drill     *DrillView           `json:"drill,omitempty"`
+	Timeline  []TimelineLine       `json:"timeline" nullable:"true" doc:"oldest first"`
 }
 
 // TimelineLine is one entry in an event's timeline.
@@ -65,6 +67,12 @@ func buildEventView(r *site.ReadContext, event *plan.Event) EventView {
 		if forecast.Steps[i].IsOpen() {
 			view.Open++
 		}
+	}
+	shortfall := event.Shortfall()
+	view.Shortfall = describeShortfall(shortfall)
+	for i := range view.Services {
+		recovery := &view.Services[i]
+		recovery.Unproven = slices.ContainsFunc(shortfall.Services, func(id record.ID) bool { return id.String() == recovery.Service.ID })
 	}
 	if !event.LastBackup.IsZero() {
 		view.DataLost = new(max(plan.Minutes(event.Start.Sub(event.LastBackup)), 0))

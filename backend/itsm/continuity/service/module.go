@@ -27,7 +27,7 @@ func Module() desk.Module {
 			},
 			plan.KindEvent: {
 				Cascade: cascadeEventStatus, Family: eventRecords, Permission: eventPermission, Objection: eventObjection,
-				Complete: exerciseValidation.Mark,
+				Complete: exerciseValidation.Mark, PreviewTransition: warnOfShortfall,
 			},
 			outage.Kind: {IsDone: outage.HasEnd},
 			major.Kind:  {Cascade: cascadeMajorStatus, Family: majorRecords},

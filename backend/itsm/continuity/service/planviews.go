@@ -55,10 +55,11 @@ type RecoveryStep struct {
 
 // ServiceRecovery says when a service is restored.
 type ServiceRecovery struct {
-	Service site.Ref `json:"service"`
-	Back    int      `json:"back"`
-	RTO     int      `json:"rto" doc:"0: there is no objective"`
-	RPO     *int     `json:"rpo,omitempty"`
+	Service  site.Ref `json:"service"`
+	Back     int      `json:"back"`
+	RTO      int      `json:"rto" doc:"0: there is no objective"`
+	RPO      *int     `json:"rpo,omitempty"`
+	Unproven bool     `json:"unproven,omitempty" doc:"in an exercise: its recovery step is not done, so back is no measured time"`
 }
 
 // PlanView is a plan with its forecast schedule.

@@ -21,6 +21,27 @@ var exerciseValidation = desk.StatusCondition{
 	},
 }
 
+// describeShortfall says why an exercise does not count. It returns the zero Text if nothing is missing.
+func describeShortfall(s plan.Shortfall) i18n.Text {
+	if s.Steps == 0 {
+		return i18n.Text{}
+	}
+	return i18n.N(
+		"continuity.shortfall", s.Steps,
+		"{{.count}} step is not done, so this exercise does not count as validated recovery or as evidence.",
+		"{{.count}} steps are not done, so this exercise does not count as validated recovery or as evidence.",
+	)
+}
+
+// warnOfShortfall adds a warning to the transition that marks an incomplete exercise as restored.
+func warnOfShortfall(d *desk.Desk, state *record.State, step *desk.OfferedTransition, _ record.ID) error {
+	records := d.Records()
+	if step.To == plan.Validated {
+		step.Warning = describeShortfall(plan.EventOf(plan.RecordsOf(records, state)).Shortfall())
+	}
+	return records.Err()
+}
+
 func canBeValidated(records *desk.RecordCache, state *record.State, value desk.FieldValues) bool {
 	return value(plan.FieldOccasion).AsText() != plan.Exercise || plan.EventOf(plan.RecordsOf(records, state)).HasCompletedStep()
 }

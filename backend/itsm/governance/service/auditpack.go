@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/engine/audit"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
+	continuityservice "holdfast/backend/itsm/continuity/service"
 	"holdfast/backend/itsm/governance"
 	"holdfast/backend/service/task"
 	"holdfast/backend/site"
@@ -50,7 +51,12 @@ func (b *DossierBuilder) AddControls(ctx context.Context, auditRecord *record.St
 		}
 		b.AddRecord(ctx, control, facts...)
 		for _, evidence := range evidenceOf(b.ReadContext, control) {
-			b.AddRecord(ctx, evidence)
+			var findings []audit.Fact
+			if finding := continuityservice.DrillFinding(b.Cache, evidence); !finding.IsZero() {
+				label := b.Localizer.Text(i18n.T("drill.finding", "Finding"))
+				findings = append(findings, audit.Fact{Label: label, Text: b.Localizer.Text(finding)})
+			}
+			b.AddRecord(ctx, evidence, findings...)
 		}
 	}
 }

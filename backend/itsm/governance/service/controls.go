@@ -26,6 +26,7 @@ type ControlView struct {
 	Aim      string               `json:"aim"`
 	Proofs   []ControlResult      `json:"proofs"`
 	Evidence []site.RecordSummary `json:"evidence,omitempty" doc:"for a single control: all evidence, oldest first"`
+	Findings map[string]i18n.Text `json:"findings,omitempty" doc:"by the id of a drill among the evidence: what it failed to demonstrate"`
 	Serves   []string             `json:"serves,omitempty" doc:"for a single control: the requirements that it covers"`
 }
 
@@ -185,7 +186,13 @@ func evidenceOf(r *site.ReadContext, control *record.State) []*record.State {
 // GetControl evaluates a control and adds its evidence and the framework requirements that it covers.
 func GetControl(ctx context.Context, r *site.ReadContext, state *record.State, localizer site.Localizer) (ControlView, error) {
 	view := evaluateControl(ctx, r, state, localizer)
-	view.Evidence = r.RecordSummaries(evidenceOf(r, state))
+	evidence := evidenceOf(r, state)
+	view.Evidence, view.Findings = r.RecordSummaries(evidence), map[string]i18n.Text{}
+	for _, item := range evidence {
+		if finding := continuityservice.DrillFinding(r.Cache, item); !finding.IsZero() {
+			view.Findings[item.ID.String()] = finding
+		}
+	}
 	frameworks, err := governanceconfig.Frameworks(r.Config.Published().Configuration())
 	for _, written := range governance.References(state) {
 		view.Serves = append(view.Serves, describeRequirement(frameworks, written, localizer))

@@ -30,6 +30,14 @@ const (
 	FieldFormerSenders = "former_senders"
 )
 
+// ConnectionFields returns the fields that decide, together with the secret, whether the provider takes a message.
+func ConnectionFields() []string {
+	return []string{
+		FieldType, connection.FieldURL, connection.FieldUser, connection.FieldCertificate, FieldFrom, FieldTemplate, FieldHeader,
+		FieldContentType, FieldPort, FieldModemDevice,
+	}
+}
+
 // Definition returns the record kind of a channel. Like every connection, it is privileged and organisation-wide.
 func Definition() record.Kind {
 	text := func(name, label string, types ...Type) record.Definition {

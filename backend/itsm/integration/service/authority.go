@@ -142,17 +142,20 @@ func sourceOrigins(records *desk.RecordCache, conn *record.State) (origins []rec
 		}
 	}
 	for _, holder := range connection.SecretHolders(conn) {
-		secret := records.Get(connection.SecretID(holder.ID))
-		if secret == nil {
-			continue
+		if secret := records.Get(connection.SecretID(holder.ID)); secret != nil {
+			origins = append(origins, secretOrigin(records, secret))
 		}
-		entered := []record.Origin{secret.Origin(connection.FieldSealed)}
-		if entered[0].Author == (record.ID{}) { // the leader has encrypted it again for other nodes
-			entered = append(entered, editsByPeople(records, secret.ID, connection.FieldSealed)...)
-		}
-		origins = append(origins, entered[len(entered)-1])
 	}
 	return origins
+}
+
+// secretOrigin returns the edit in which a secret was last entered.
+func secretOrigin(records *desk.RecordCache, secret *record.State) record.Origin {
+	entered := []record.Origin{secret.Origin(connection.FieldSealed)}
+	if entered[0].Author == (record.ID{}) { // the leader has encrypted it again for other nodes
+		entered = append(entered, editsByPeople(records, secret.ID, connection.FieldSealed)...)
+	}
+	return entered[len(entered)-1]
 }
 
 // editsByPeople returns the committed edits in which people wrote a field, oldest first.
@@ -160,7 +163,7 @@ func editsByPeople(records *desk.RecordCache, id record.ID, field string) (origi
 	rows, _ := records.Desk().History(id)
 	for _, row := range rows {
 		if row.Field == field && row.Author != (record.ID{}) && row.Result != "" && row.Result != record.Parked {
-			origins = append(origins, record.Origin{Edit: row.Edit, Author: row.Author})
+			origins = append(origins, record.Origin{Edit: row.Edit, Author: row.Author, At: row.At})
 		}
 	}
 	return origins

@@ -52,13 +52,13 @@ func SendTestMessage(ctx context.Context, r *site.ReadContext, state *record.Sta
 	}
 	plain, err := r.Unseal(state)
 	if err == nil {
+		var receipt string
 		client, err := channels.OpenWithSecret(c, plain)
-		if err != nil {
-			return TestMessageResult{}, err
+		if err == nil {
+			receipt, err = client.Send(ctx, channel.TestMessage(c, uuid.New(), to, r.Cache.Get(r.Actor.Person)))
 		}
-		receipt, err := client.Send(ctx, channel.TestMessage(c, uuid.New(), to, r.Cache.Get(r.Actor.Person)))
 		if err != nil {
-			return TestMessageResult{}, ExplainRejection(op, err)
+			return TestMessageResult{}, cmp.Or(recordFailedTest(ctx, r, delivery, err, plain), ExplainRejection(op, err))
 		}
 		return TestMessageResult{Receipt: receipt}, recordAcceptedTest(ctx, r, c.ID, to, receipt)
 	}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"sync"
 	"time"
 
 	"github.com/google/uuid"
@@ -54,6 +53,7 @@ type ConnectionJob struct {
 	Stale       bool      `json:"stale,omitempty" doc:"this device has no working leader, so the other fields may be out of date"`
 	NeedsSecret bool      `json:"needsSecret,omitempty" doc:"the only trouble is that no secret has been entered yet"`
 	Throttled   bool      `json:"throttled,omitempty" doc:"the only trouble is that the server has asked for a pause"`
+	Unproven    bool      `json:"unproven,omitempty" doc:"for a channel: no message is known to have been sent since its connection settings or secret changed, or a test failed"`
 }
 
 // Traffic lists inbound and outbound messages, newest first.
@@ -82,7 +82,7 @@ const maxTrafficLines = 20
 func ListConnections(_ context.Context, r *site.ReadContext) (ConnectionBoard, error) {
 	board := ConnectionBoard{Connections: []ConnectionView{}}
 	isStale := r.Sync.Status().Outage != nil
-	failures := sync.OnceValue(func() map[record.ID]loggedDelivery { return standingFailures(r.Cache, r.AsOf) })
+	tracks := trackRecords(r.Cache, r.AsOf)
 	for _, state := range Connections(r.Cache) {
 		view := ConnectionView{
 			Connection: r.RecordSummary(state.ID), Paused: !connection.IsActive(state),
@@ -94,10 +94,10 @@ func ListConnections(_ context.Context, r *site.ReadContext) (ConnectionBoard, e
 		}
 		for _, direction := range connection.Jobs(state) {
 			job := connectionJob(r, state, direction)
-			if state.Kind == connection.KindChannel && job.Trouble.IsZero() { // pages bypass the job
-				if page := failures()[state.ID]; page.isFailure() {
-					job.Trouble, job.Since = page.describe(r.Cache), page.At
-				}
+			at := slices.IndexFunc(tracks, func(track TrackRecord) bool { return track.Channel.ID == state.ID })
+			if at >= 0 && job.Trouble.IsZero() { // pages and most test messages bypass the job
+				job.Trouble, job.Since = tracks[at].Failure, tracks[at].FailedAt
+				job.Unproven = job.Trouble.IsZero() && !tracks[at].hasSent
 			}
 			job.Stale = isStale
 			view.Jobs = append(view.Jobs, job)

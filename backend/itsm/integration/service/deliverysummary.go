@@ -24,7 +24,7 @@ func DeliverySummary(readable, unfiltered *desk.RecordCache, now time.Time) (sum
 	}
 	hidden := map[record.ID]bool{}
 	for _, d := range standingDeliveries(unfiltered, now) {
-		if d.isFailure() && len(paging.Log(readable.Get(d.incident))) == 0 {
+		if d.isFailure() && !d.isTest && len(paging.Log(readable.Get(d.incident))) == 0 {
 			hidden[d.Alert] = true
 		}
 	}
@@ -56,6 +56,8 @@ func (d loggedDelivery) describe(records *desk.RecordCache) i18n.Text {
 		return i18n.T("channel.latestDelivered", "{{.channel}}: delivered", "channel", via)
 	case !d.isFailure():
 		return i18n.T("channel.latestMissed", "{{.subject}}: missed call", "subject", subject)
+	case d.isTest:
+		return i18n.T("channel.latestTestFailed", "{{.channel}}: test message failed ({{.reason}})", "channel", via, "reason", d.Reason)
 	case d.Event == paging.Undelivered:
 		return i18n.T("channel.latestUndelivered", "{{.subject}}: not delivered ({{.reason}})", "subject", subject, "reason", reason)
 	}

@@ -45,7 +45,8 @@ func standingDeliveries(records *desk.RecordCache, now time.Time) (standing []lo
 }
 
 // replaces reports whether an earlier message no longer says anything once d has followed it. A failure takes a test of its channel, or
-// another message to its person. Acceptance disproves a refusal, but only a delivery report disproves a delivery report.
+// another message to its person. Acceptance disproves a refusal, but only a delivery report disproves a delivery report. A failed test
+// takes any message that arrives.
 func (d loggedDelivery) replaces(earlier loggedDelivery) bool {
 	switch {
 	case earlier.Channel == record.ID{}: // the person had no address
@@ -54,16 +55,24 @@ func (d loggedDelivery) replaces(earlier loggedDelivery) bool {
 		return false
 	case !earlier.isFailure():
 		return true
+	case d.isFailedTest():
+		return earlier.isTest
+	case earlier.isTest:
+		return d.hasArrived
 	}
 	return (d.isTest || d.Person == earlier.Person) && (d.IsReport() || !earlier.IsReport())
 }
 
-// loggedDelivery is an entry about a message in the alert log of an incident, or a successful test message in the same form.
+// loggedDelivery is an entry about a message in the alert log of an incident, or a test message in the same form.
 type loggedDelivery struct {
 	paging.Entry
 	incident record.ID
 	isTest   bool
+	// hasArrived says that the provider has confirmed the delivery or, if it reports none, accepted the message.
+	hasArrived bool
 }
+
+func (d loggedDelivery) isFailedTest() bool { return d.isTest && d.isFailure() }
 
 // recentDeliveries returns the messages of the RecentlyEdited incidents and the channels' tests after a time, oldest first.
 func recentDeliveries(records *desk.RecordCache, active []channel.Config, since time.Time) (all []loggedDelivery) {
@@ -75,7 +84,12 @@ func recentDeliveries(records *desk.RecordCache, active []channel.Config, since 
 		}
 	}
 	for _, c := range active {
-		all = append(all, successfulTests(records, c.ID, since)...)
+		all = append(all, finishedTests(records, c.ID, since)...)
+		for i := range all {
+			if d := &all[i]; d.Channel == c.ID {
+				d.hasArrived = d.Event == paging.Delivered || d.Event == paging.Sent && !c.Type.ReportsDelivery()
+			}
+		}
 	}
 	slices.SortStableFunc(all, func(a, b loggedDelivery) int { return a.At.Compare(b.At) })
 	return all

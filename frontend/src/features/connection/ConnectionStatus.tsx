@@ -23,6 +23,7 @@ const stateBadges = {
   needsSecret: { tone: 'idle', icon: IconClock },
   throttled: { tone: 'idle', icon: IconClock },
   stale: { tone: 'idle', icon: IconPlugConnectedX },
+  unproven: { tone: 'risk', icon: IconClock },
   untried: { tone: 'idle', icon: IconClock },
 } as const;
 
@@ -43,9 +44,10 @@ export function ConnectionJobs({ view }: { view: ConnectionView }) {
     return <span>{view.connection.kind === 'portal' ? messages.served : messages.noServer}</span>;
   return (
     <Stack gap={4}>
-      {view.jobs.map(({ direction, tried, trouble, needsSecret, throttled, answer, since }) => {
+      {view.jobs.map(({ direction, tried, trouble, needsSecret, throttled, unproven, answer, since }) => {
         const troubled = needsSecret === true ? 'needsSecret' : throttled === true ? 'throttled' : 'fails';
-        const reported = trouble !== undefined ? troubled : tried ? 'works' : 'untried';
+        const untroubled = unproven === true ? 'unproven' : 'works';
+        const reported = trouble !== undefined ? troubled : tried ? untroubled : 'untried';
         const state = isStale && reported === 'works' ? 'stale' : reported;
         return (
           <div key={direction}>
@@ -54,6 +56,7 @@ export function ConnectionJobs({ view }: { view: ConnectionView }) {
               {since !== undefined && <RelativeTime at={since} />}
             </Group>
             {trouble !== undefined && <div>{trouble}</div>}
+            {state === 'unproven' && <div>{messages.unprovenHint}</div>}
             {answer !== undefined && <div className="muted">{t.errors.technicalDetail({ detail: answer })}</div>}
           </div>
         );

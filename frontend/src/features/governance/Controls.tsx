@@ -156,7 +156,10 @@ export function ControlEvidence({ record }: SectionProps) {
             </li>
           ))}
         </ul>
-        <RecordLines records={evidence.filter(({ id }) => id !== proofs.at(-1)?.records?.[0]?.id).reverse()} />
+        <RecordLines
+          notes={control.findings}
+          records={evidence.filter(({ id }) => id !== proofs.at(-1)?.records?.[0]?.id).reverse()}
+        />
       </Section>
     </>
   );

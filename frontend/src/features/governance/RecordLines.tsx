@@ -14,8 +14,14 @@ export function NumberedRecordLink({ record }: { record: Linked }) {
   );
 }
 
-/** Lists links to records with their status, ten at a time. */
-export function RecordLines({ records }: { records: readonly Linked[] }) {
+/** Lists links to records with their status, ten at a time. `notes` holds a remark for some of them, by id. */
+export function RecordLines({
+  records,
+  notes,
+}: {
+  records: readonly Linked[];
+  notes?: Readonly<Record<string, string>> | undefined;
+}) {
   const t = useText();
   const paging = useShowMore(records, 10);
   return (
@@ -25,6 +31,7 @@ export function RecordLines({ records }: { records: readonly Linked[] }) {
           <li key={record.id}>
             <div className={shared.wide}>
               <NumberedRecordLink record={record} />
+              {notes?.[record.id] !== undefined && <div>{notes[record.id]}</div>}
             </div>
             <span className="muted">{t.term(record.statusLabel ?? '')}</span>
           </li>

@@ -1,4 +1,5 @@
 import { Button } from '@mantine/core';
+import { IconAlertTriangle } from '@tabler/icons-react';
 import type { DrillParticipant, DrillView, EventView } from '@/bridge/api.gen';
 import { continuityFiles } from '@/bridge/continuity';
 import { formatClockTime } from '@/lib/time';
@@ -6,6 +7,7 @@ import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import { numberOf } from '@/records/links';
 import { savePdf } from '@/records/pdf/savePdf';
+import { ToneBadge } from '@/ui/badges';
 import { Section } from '@/ui/page';
 import { Table } from '@/ui/Table';
 
@@ -38,6 +40,11 @@ export function DrillSection({ drill, event }: { drill: DrillView; event: EventV
           : t.drill.endedAt({ time: time(drill.ended), reason: drill.reason ?? '' })}{' '}
         {awaitsConfirmation && t.drill.confirmHint}
       </p>
+      {drill.finding !== undefined && (
+        <p>
+          <ToneBadge tone="bad" icon={IconAlertTriangle} label={drill.finding} wrap />
+        </p>
+      )}
       <Table
         scrollable
         label={t.drill.title}

@@ -1,4 +1,4 @@
-import { IconMinus, IconUrgent } from '@tabler/icons-react';
+import { IconAlertTriangle, IconMinus, IconUrgent } from '@tabler/icons-react';
 import { useEffect, useState } from 'react';
 import type { EventView } from '@/bridge/api.gen';
 import { formatClockTime, formatDurationMinutes } from '@/lib/time';
@@ -23,6 +23,7 @@ export function EventClock({ event }: { event: EventView }) {
   const language = useLanguage();
   const now = useNow();
   const isRunning = event.ended === undefined;
+  const isUnproven = !isRunning && event.shortfall !== undefined;
   const late = event.steps
     .filter((step) => step.late > 0 && isOpen(step))
     .map(
@@ -50,15 +51,17 @@ export function EventClock({ event }: { event: EventView }) {
             : []),
           {
             label: isRunning ? t.plans.forecast : t.plans.recoveryTime,
-            value: formatDurationMinutes(t, event.recovery),
-            hint: time(event.recovery),
+            ...(isUnproven
+              ? { value: '–' }
+              : { value: formatDurationMinutes(t, event.recovery), hint: time(event.recovery) }),
           },
-          rtoMetric(t, event),
+          rtoMetric(t, event, isUnproven),
           ...(event.dataLost === undefined
             ? []
             : [{ label: t.plans.dataLost, value: formatDurationMinutes(t, event.dataLost) }]),
         ]}
       />
+      {isUnproven && <ToneBadge tone="bad" icon={IconAlertTriangle} label={event.shortfall ?? ''} wrap />}
       {isRunning && (
         <div>
           <span className="muted">{t.plans.late}:</span> {late.join(', ') || t.plans.nobody}

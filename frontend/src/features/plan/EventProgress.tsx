@@ -66,7 +66,11 @@ export function EventProgress({ record }: SectionProps) {
               }}
             />
           </Section>
-          <ServiceRecoveryTable services={event.services} dataLost={event.dataLost} />
+          <ServiceRecoveryTable
+            services={event.services}
+            dataLost={event.dataLost}
+            hasEnded={event.ended !== undefined}
+          />
           <Timeline id={record.id} event={event} />
         </div>
       )}
@@ -98,7 +102,7 @@ function MySteps({ id, event }: { id: string; event: EventView }) {
       ))}
       {event.open === 0 && (
         <Group gap="sm">
-          {t.plans.allDone}
+          {event.shortfall ?? t.plans.allDone}
           <Button
             onClick={() =>
               void edits.save('transition', [{ op: 'transition', from: 'active', to: 'validated', with: {} }])

@@ -17,28 +17,34 @@ const describeMargin = (t: Catalogue, actual: number, objective: number): string
 
 /**
  * Returns the RTO of a plan or event as a metric, with the margin by which the recovery time meets or misses it. Both
- * are in minutes; an RTO of 0 means that none is set.
+ * are in minutes; an RTO of 0 means that none is set. A recovery that an exercise has not demonstrated meets no RTO.
  */
-export function rtoMetric(t: Catalogue, { recovery, rto }: { recovery: number; rto: number }): MetricSummaryItem {
+export function rtoMetric(
+  t: Catalogue,
+  { recovery, rto }: { recovery: number; rto: number },
+  isUnproven = false,
+): MetricSummaryItem {
   if (rto === 0) return { label: t.continuity.objective, value: '–' };
   return {
     label: t.continuity.objective,
     value: formatDurationMinutes(t, rto),
-    hint: describeMargin(t, recovery, rto),
-    bad: recovery > rto,
+    hint: isUnproven ? t.plans.unproven : describeMargin(t, recovery, rto),
+    bad: isUnproven || recovery > rto,
   };
 }
 
 /**
  * Compares each service's recovery time with its RTO, and `dataLost` (in minutes, the same for all services) with its
- * RPO. Without `dataLost`, the RPO is shown without a comparison.
+ * RPO. Without `dataLost`, the RPO is shown without a comparison. Until the event has ended, the times of unproven services are forecasts.
  */
 export function ServiceRecoveryTable({
   services,
   dataLost,
+  hasEnded = false,
 }: {
   services: readonly ServiceRecovery[];
   dataLost?: number | undefined;
+  hasEnded?: boolean;
 }) {
   const t = useText();
   const objectiveCell = (actual: number | undefined, objective: number | undefined) => {
@@ -54,6 +60,17 @@ export function ServiceRecoveryTable({
       />
     );
   };
+  const unprovenCell = (rto: number) =>
+    rto === 0 ? (
+      '–'
+    ) : (
+      <ToneBadge
+        tone="bad"
+        icon={IconAlertTriangle}
+        label={`${formatDurationMinutes(t, rto)} (${t.plans.unproven})`}
+        wrap
+      />
+    );
   if (services.length === 0) return null;
   return (
     <Section title={t.serviceStatus.services}>
@@ -63,12 +80,13 @@ export function ServiceRecoveryTable({
         columns={[t.continuity.service, t.plans.recoveryTime, t.continuity.objective, `${t.plans.dataLost} (RPO)`].map(
           (label) => ({ label }),
         )}
-        rows={services.map(({ service, back, rto, rpo }) => ({
+        rows={services.map(({ service, back, rto, rpo, unproven }) => ({
           key: service.id,
           cells: [
             <RecordLink key="service" record={service} />,
-            formatDurationMinutes(t, back),
-            objectiveCell(back, rto === 0 ? undefined : rto),
+            ...(hasEnded && unproven === true
+              ? ['–', unprovenCell(rto)]
+              : [formatDurationMinutes(t, back), objectiveCell(back, rto === 0 ? undefined : rto)]),
             objectiveCell(dataLost, rpo),
           ],
         }))}

@@ -42,7 +42,16 @@ export function StartDrillButton({ plan }: { plan: string }) {
   );
 }
 
-function StartDrillDialog({ plan, proposal, close }: { plan: string; proposal: DrillProposal; close: () => void }) {
+/** Asks for a drill's duration. One that is out of range is refused rather than corrected, because a drill starts at once. */
+export function StartDrillDialog({
+  plan,
+  proposal,
+  close,
+}: {
+  plan: string;
+  proposal: DrillProposal;
+  close: () => void;
+}) {
   const t = useText();
   const navigate = useNavigate();
   const pathOf = useRecordPath();
@@ -50,12 +59,13 @@ function StartDrillDialog({ plan, proposal, close }: { plan: string; proposal: D
   const form = useForm(async () => navigate({ to: pathOf(await drillApi.start(plan, Number(minutes))) }), {
     inlineError: true,
   });
+  const isValid = Number(minutes) >= 1 && Number(minutes) <= maxMinutes;
   const names = proposal.responders.map(({ title }) => title).join(', ');
   return (
     <FormDialog
       title={t.drill.start}
       form={form}
-      disabled={proposal.obstacle !== undefined || minutes === ''}
+      disabled={proposal.obstacle !== undefined || !isValid}
       submitLabel={t.drill.start}
       onClose={close}
       onCancel={close}
@@ -65,6 +75,8 @@ function StartDrillDialog({ plan, proposal, close }: { plan: string; proposal: D
         label={t.drill.minutes}
         min={1}
         max={maxMinutes}
+        clampBehavior="none"
+        error={isValid ? undefined : t.drill.minutesInvalid({ max: maxMinutes })}
         allowDecimal={false}
         allowNegative={false}
         value={minutes}

@@ -1369,6 +1369,8 @@ export interface Messages {
     };
     storeRelay: string;
     throttled: string;
+    unproven: string;
+    unprovenHint: string;
   };
   continuity: {
     title: string;
@@ -1901,6 +1903,7 @@ export interface Messages {
       reached: string;
       steps: string;
     };
+    minutesInvalid: (values: { max: number }) => string;
   };
   durations: {
     minutes: (values: { count: number }) => string;
@@ -4503,6 +4506,7 @@ export interface Messages {
     noDelivery: string;
     senders: string;
     noSenders: string;
+    senderNotReady: (values: { name: string }) => string;
   };
   pages: {
     acknowledge: string;
@@ -5069,6 +5073,7 @@ export interface Messages {
     saveAndAddAnother: string;
     stepAdded: (values: { title: string }) => string;
     stepKeys: string;
+    unproven: string;
   };
   presence: {
     label: string;

@@ -32,9 +32,9 @@ function initialValues(record: RecordView, { required, offered = [], expired = [
   );
 }
 
-/** Reports whether a transition needs a dialog, because it requires fields, would leave tasks open or retires the record. */
+/** Reports whether a transition needs a dialog, because it requires fields, has a warning, leaves tasks open or retires the record. */
 export const needsTransitionForm = (next: Transition): boolean =>
-  (next.required ?? []).length > 0 || (next.tasks ?? 0) > 0 || next.retires === true;
+  (next.required ?? []).length > 0 || (next.tasks ?? 0) > 0 || next.retires === true || next.warning !== undefined;
 
 interface TransitionFormProps {
   record: RecordView;
@@ -102,6 +102,11 @@ export function TransitionForm({ record, from, next, edits, reply = '', close }:
       submitLabel={t.term(next.label)}
       onBack={close}
     >
+      {next.warning !== undefined && (
+        <Alert variant="light" color="yellow">
+          {next.warning}
+        </Alert>
+      )}
       {(next.tasks ?? 0) > 0 && (
         <Alert variant="light" color="yellow" title={t.tasks.stillOpen({ count: next.tasks ?? 0 })}>
           {t.tasks.stillOpenHint}

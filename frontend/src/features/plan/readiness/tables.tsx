@@ -129,7 +129,7 @@ export function ChannelTable({ channels }: { channels: readonly ChannelReadiness
       <Table
         label={t.channels}
         columns={[t.channel, t.status, t.lastDelivery, t.senders].map((label) => ({ label }))}
-        rows={channels.map(({ channel, ready, lastDelivery, confirmed, senders }) => ({
+        rows={channels.map(({ channel, ready, lastDelivery, confirmed, senders, readySenders }) => ({
           key: channel.id,
           cells: [
             <RecordLink key="channel" record={channel} />,
@@ -141,7 +141,8 @@ export function ChannelTable({ channels }: { channels: readonly ChannelReadiness
                 <RelativeTime at={lastDelivery} timed /> · {confirmed ? t.delivered : t.accepted}
               </>
             ),
-            senders.join(', ') || t.noSenders,
+            senders.map((name) => (readySenders.includes(name) ? name : t.senderNotReady({ name }))).join(', ') ||
+              t.noSenders,
           ],
         }))}
       />
