@@ -9,6 +9,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/google/uuid"
+
 	"holdfast/app/apptest"
 	"holdfast/backend/format/pdf/pdftest"
 	continuityplan "holdfast/backend/itsm/continuity/plan"
@@ -286,6 +288,9 @@ func TestOnlyACompleteExerciseValidatesARecovery(t *testing.T) {
 			report, view := p.PDFText(t, path+"/report", "exercise"), apptest.Get[continuityservice.EventView](t, p, path)
 			p.AwaitLists(t.Context())
 			unproven := apptest.Get[continuityservice.Readiness](t, p, "/continuity/readiness").Unproven
+			if last, _ := continuityplan.LastExercise(p.Desk().Records(), uuid.MustParse(id)); last.IsZero() {
+				t.Error("it does not count as an exercise of the plan")
+			}
 			for claim, isMade := range map[string]bool{
 				"no warning":            !isWarned,
 				"no shortfall":          view.Shortfall.IsZero(),

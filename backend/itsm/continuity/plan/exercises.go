@@ -13,13 +13,14 @@ import (
 // defaultExerciseMonths applies if a plan sets no exercise interval.
 const defaultExerciseMonths = 12
 
-// CountsAsExercise reports whether an event has ended, was not cancelled, had at least one step done, and has no Shortfall.
+// CountsAsExercise reports whether an event has ended, was not cancelled, and had at least one step done. A drill must have no
+// Shortfall either, whereas another exercise may deliberately cover a part of its plan.
 func CountsAsExercise(states []*record.State) bool {
 	if EndOf(states).IsZero() || IsCancelled(states) {
 		return false
 	}
 	event := EventOf(states)
-	return event.HasCompletedStep() && event.Shortfall().Steps == 0
+	return event.HasCompletedStep() && (len(states[0].Fields[FieldDrill].Items) == 0 || event.Shortfall().Steps == 0)
 }
 
 // Shortfall is what an exercise has not demonstrated.
@@ -86,9 +87,11 @@ func LastExercise(records Records, plan record.ID) (last time.Time, services []r
 			continue
 		}
 		last = clock.Later(last, EndOf(event))
+		unproven := EventOf(event).Shortfall().Services
 		for _, item := range event[0].Fields[FieldObjectives].Items {
-			service, _ := decodeObjective(item.Value)
-			services = append(services, service)
+			if service, _ := decodeObjective(item.Value); !slices.Contains(unproven, service) {
+				services = append(services, service)
+			}
 		}
 	}
 	return last, services

@@ -28,8 +28,8 @@ func describeShortfall(s plan.Shortfall) i18n.Text {
 	}
 	return i18n.N(
 		"continuity.shortfall", s.Steps,
-		"{{.count}} step is not done, so this exercise does not count as validated recovery or as evidence.",
-		"{{.count}} steps are not done, so this exercise does not count as validated recovery or as evidence.",
+		"{{.count}} step is not done, so this exercise has not demonstrated the recovery.",
+		"{{.count}} steps are not done, so this exercise has not demonstrated the recovery.",
 	)
 }
 
