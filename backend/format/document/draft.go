@@ -80,7 +80,7 @@ func (d *draft) chooseTitle() {
 			break
 		}
 	}
-	heading = d.mainHeadingAfter(heading)
+	heading = d.mainHeadingAfter(d.headingAfterPath(heading))
 	words := oneLine(textOf(heading))
 	if d.isFromNotion() && is(heading, "h1") {
 		d.Title = words
@@ -92,6 +92,9 @@ func (d *draft) chooseTitle() {
 	shared, all := sharedWords(name, words)
 	if hasPeers && shared > 0 && opensNoSection(heading) {
 		hasPeers = false
+	}
+	if sectionName.MatchString(words) && shared == 0 && all > 0 && !placeholderTitle.MatchString(name) {
+		hasPeers = true // The heading would suit any document.
 	}
 	if d.Title == "" && (is(heading, "h1") && (!hasPeers || strings.Contains(d.windowTitle, words)) ||
 		d.windowTitle == "" && shared > 0 && (!hasPeers || 2*shared > all && is(heading, "h1"))) {
@@ -124,6 +127,31 @@ func (d *draft) chooseTitle() {
 	if strings.EqualFold(emptyBrackets.ReplaceAllString(words, ""), d.Title) && find(heading, "img a") == nil && !isSection {
 		remove(heading)
 	}
+}
+
+// sectionName matches the headings that only name the first section.
+var sectionName = regexp.MustCompile(`(?i)^(\d[\d.]* )?(overview|introduction|purpose|scope|(executive )?summary|definitions|background|` +
+	`description|objectives?|prerequisites|symptoms|(table of )?contents|überblick|übersicht|einleitung|zweck|geltungsbereich)[.:]?$`)
+
+// headingAfterPath makes a first heading that only states the path of its file a paragraph. It returns the heading that may be the title
+// instead, which is the main one right after it, or nil. Any other heading is returned unchanged.
+func (d *draft) headingAfterPath(first *html.Node) *html.Node {
+	const linesMax = 2
+	words := oneLine(textOf(first))
+	if first == nil || extension(words) != extension(d.Path) ||
+		!strings.HasPrefix(words, "/") && !strings.EqualFold(path.Base(words), path.Base(d.Path)) || extension(words) == "" {
+		return first
+	}
+	first.Data = "p"
+	for next, lines := first.NextSibling, 0; next != nil && lines <= linesMax; next = next.NextSibling {
+		if is(next, "h1") {
+			return next
+		}
+		if !isBlank(next) {
+			lines++
+		}
+	}
+	return nil
 }
 
 // mainHeadingAfter returns the only main heading if nothing but notices in lesser headings precedes it, and it agrees with the file's

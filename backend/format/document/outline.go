@@ -16,9 +16,13 @@ var fontSize = regexp.MustCompile(`;font-size:([\d.]+)(pt|px)`)
 type look struct {
 	size       float64 // the smallest, in points
 	bold, code bool
+	italic     bool
 }
 
 func (l look) rank() float64 {
+	if l.bold && l.italic {
+		return l.size + 0.0625
+	}
 	if l.bold {
 		return l.size + 0.25
 	}
@@ -30,19 +34,19 @@ func lookOf(node *html.Node, size float64, f format) look {
 	if isText(node) && !isBlank(node) {
 		isCode := f.code && f.link == nil && !f.struck
 		if strings.TrimSpace(node.Data) == ":" { // Authors often leave it out when they format a line.
-			return look{math.Inf(1), true, isCode}
+			return look{math.Inf(1), true, isCode, true}
 		}
-		return look{size, f.bold, isCode}
+		return look{size, f.bold, isCode, f.italic}
 	}
 	if found := fontSize.FindStringSubmatch(";" + styleOf(node)); found != nil {
 		if size, _ = strconv.ParseFloat(found[1], 64); found[2] == "px" { // It is zero if malformed.
 			size *= 0.75
 		}
 	}
-	common, f := look{math.Inf(1), true, true}, f.within(node)
+	common, f := look{math.Inf(1), true, true, true}, f.within(node)
 	for inner := range node.ChildNodes() {
 		l := lookOf(inner, size, f)
-		common = look{min(common.size, l.size), common.bold && l.bold, common.code && l.code}
+		common = look{min(common.size, l.size), common.bold && l.bold, common.code && l.code, common.italic && l.italic}
 	}
 	return common
 }
@@ -192,7 +196,11 @@ func (d *draft) readOutline() {
 	}
 	const boldMin = 3
 	found := withoutCoverFields(withNumberedItems(lines, headingsAmong(lines, line.isHeading)))
-	if marked > 0 && len(found) <= boldMin*marked {
+	isBeside := marked > 0 && len(found) < 2 // Only bold lines can outnumber the marked headings.
+	if isBeside {
+		found = withoutCoverFields(headingsAmong(lines, line.isBoldHeading))
+	}
+	if marked > 0 && len(found) <= boldMin*marked || isBeside && len(found) <= 2*boldMin {
 		return // The author knows how to mark a heading. A few among many formatted by hand came with pasted text.
 	}
 	if markColonHeadings(lines); len(found) < 2 {
@@ -211,8 +219,12 @@ func (d *draft) readOutline() {
 	}
 	slices.Sort(ranks)
 	ranks = slices.Compact(ranks)
+	top := 2
+	if isBeside && len(ranks) > 1 && len(findAll(d.body, "h1")) > 1 {
+		top = 1 // Bold lines with levels of their own continue the marked sections, and are not part of the last one.
+	}
 	for _, l := range found {
-		promote(l.node, 1+len(ranks)-slices.Index(ranks, l.rank()))
+		promote(l.node, top-1+len(ranks)-slices.Index(ranks, l.rank()))
 	}
 	d.warn(headingsGuessed)
 }

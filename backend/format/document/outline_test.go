@@ -136,6 +136,11 @@ func TestTitlesAtTheStartOfADocument(t *testing.T) {
 		{"VPN.docx", docx(paragraph("", "Open the VPN client") + text), "VPN"},
 		{"a.docx", docx(paragraph("", "Project title: Backup plan") + text), "Backup plan"},
 		{"lab2_mail.md", "## Lab 2: Mail\n## Aim\nx", "Lab 2: Mail"},
+		{"Policy-5-Devices.md", "# **Overview**\nx\n## Detail\nx", "Policy 5 Devices"},
+		{"overview.md", "# Overview\nx", "Overview"},
+		{"triage.md", "# /ops/triage.md\n\nTag: A\n\n# First response\nx\n## Steps\nx", "First response"},
+		{"evidence.md", "# /ops/evidence.md\n\nTag: A\n\n## Symptoms\nx", "Evidence"},
+		{"mounts.md", "# /etc/fstab\nx", "/etc/fstab"},
 		{"mail.md", "## Mail on Linux\nx\n## Mail on Windows\nx", "Mail"},
 		{"a.html", `<div id=main-header><ol id=breadcrumbs><li><a href=index.html>IT</a></ol><span id=title-text>Help : A : B</span></div>` +
 			`<div id=main-content>x</div>`, "A : B"},
@@ -185,4 +190,13 @@ func TestHeadingsAroundNumberedOnesNeedNoNumber(t *testing.T) {
 		source, want = source+"<p><b>"+heading+"</b><p>"+instruction, want+"\n## "+heading+"\n"+instruction
 	}
 	expect(t, read(t, "a.html", source), want[1:], headingsGuessed)
+}
+
+func TestManyBoldLinesAreHeadingsBesideAFewMarkedOnes(t *testing.T) {
+	source, want := "<h1>History</h1><p>a<h1>Owners</h1><p>b", "# History\na\n# Owners\nb"
+	for _, section := range []string{"Impact", "Response", "Backup", "Recovery"} {
+		source += "<p><b>" + section + "</b><p><b><i>Purpose</i></b><p>c"
+		want += "\n# " + section + "\n## *Purpose*\nc"
+	}
+	expect(t, read(t, "a.html", source), want, headingsGuessed)
 }
