@@ -371,6 +371,12 @@ func describeWarning(warning site.ImportWarning) i18n.Text {
 			"The column “{{.column}}” has dates in the future or before the record was created (rows: {{.rows}}). Check them, and the date format.",
 			"column", warning.Column, "rows", warning.Count,
 		)
+	case exchange.WarnOverridden:
+		return i18n.T(
+			"command.warningOverridden",
+			"Holdfast replaces values from the column “{{.column}}” during or right after the import (rows: {{.rows}}), because other fields or today’s date imply another value. Check these rows.",
+			"column", warning.Column, "rows", warning.Count,
+		)
 	case "repeated_key":
 		return i18n.T(
 			"command.warningRepeatedKey",

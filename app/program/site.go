@@ -385,8 +385,8 @@ func (s *activeSite) startImports(context.Context) error {
 		Tables: func() *query.Tables { return s.tables }, CatchUp: func(ctx context.Context) { s.feed.CatchUp(ctx) },
 		Configuration: func() *config.Configuration { return s.config.Published().Configuration() },
 		May:           s.desk.Has,
-		Validate: func(draft record.Draft, newTeams ...record.ID) (i18n.Text, error) {
-			return s.desk.PredictRefusal(s.program.folder.Device.ID(), draft, clock.At(s.program.config.Wall()), newTeams...)
+		Predict: func(draft record.Draft, newTeams ...record.ID) (desk.Prediction, error) {
+			return s.desk.Predict(s.program.folder.Device.ID(), draft, clock.At(s.program.config.Wall()), newTeams...)
 		},
 		ValidateInput: func(ctx context.Context, draft record.Draft) error { return site.ValidateInput(ctx, s.services, draft) },
 		Zone:          s.zone, DefaultRestriction: s.desk.Restrictions().PredictDefault,

@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"maps"
 	"slices"
 
 	"holdfast/backend/core/clock"
@@ -9,15 +10,23 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
 )
 
-// PredictRefusal evaluates a draft by the leader's rules against this replica's records, as if device had made it at the time at, and saves
-// nothing. It returns the message with which the leader would refuse it, or the empty text. For a simple new ticket it checks only the
-// permission and the protected facts, because an import may have a million of them.
+// Prediction is what the leader would do with a draft.
+type Prediction struct {
+	Refusal i18n.Text // empty if it would accept the draft
+	// Overridden holds, by field, what the leader's rules and timers would at once put in place of the draft's values for its first record.
+	Overridden map[string]record.Value
+}
+
+// Predict evaluates a draft by the leader's rules against this replica's records, as if device had made it at the time at, and saves
+// nothing. For a simple new ticket it checks only the permission and the protected facts, because an import may have a million of them.
 // newTeams are the teams that earlier drafts will have created.
-func (d *Desk) PredictRefusal(device record.DeviceID, draft record.Draft, at clock.Stamp, newTeams ...record.ID) (i18n.Text, error) {
+func (d *Desk) Predict(device record.DeviceID, draft record.Draft, at clock.Stamp, newTeams ...record.ID) (Prediction, error) {
 	if refusal, err := d.Restrictions().predictRouting(draft); !refusal.IsZero() || err != nil {
-		return refusal, err
+		return Prediction{Refusal: refusal}, err
 	}
 	records := views{readOnce{d.store, map[record.ID]*record.State{}}}
 	if existing, err := records.Committed(draft.Mutations[0].Record); err == nil && existing == nil &&
@@ -27,9 +36,9 @@ func (d *Desk) PredictRefusal(device record.DeviceID, draft record.Draft, at clo
 			reason, err = d.protectFacts(records, draft)
 		}
 		if reason == nil || err != nil {
-			return i18n.Text{}, err
+			return Prediction{}, err
 		}
-		return reason.Message(), nil
+		return Prediction{Refusal: reason.Message()}, nil
 	}
 	edit := &record.Edit{
 		Header: record.Header{
@@ -41,11 +50,57 @@ func (d *Desk) PredictRefusal(device record.DeviceID, draft record.Draft, at clo
 		},
 		Payload: record.Payload{Mutations: draft.Mutations, Blobs: draft.Blobs, OnBehalfOf: draft.OnBehalfOf},
 	}
-	outcome, _, err := record.Evaluate(withNewTeams{records, newTeams}, timedDecider{d.Decider(), at}, d.Kinds(), edit, at)
-	if err != nil || outcome.Reason == nil {
-		return i18n.Text{}, err
+	outcome, touched, err := record.Evaluate(withNewTeams{records, newTeams}, timedDecider{d.Decider(), at}, d.Kinds(), edit, at)
+	if err != nil {
+		return Prediction{}, err
 	}
-	return outcome.Reason.Message(), nil
+	if outcome.Reason != nil {
+		return Prediction{Refusal: outcome.Reason.Message()}, nil
+	}
+	if state := touched[draft.Mutations[0].Record]; state != nil {
+		return Prediction{Overridden: d.overriddenValues(draft.Mutations, d.afterTimedEdits(records, state, at))}, nil
+	}
+	return Prediction{}, nil
+}
+
+// afterTimedEdits returns a record with the values that the timed edits which are already due will set.
+func (d *Desk) afterTimedEdits(r record.Reader, state *record.State, now clock.Stamp) *record.State {
+	const editsMax = 4 // An inactivity rule stays due, because its list entry is not applied here.
+	for range editsMax {
+		draft, due, _ := d.TimedEdit(r, state, now.Time())
+		if !due {
+			break
+		}
+		next := *state
+		next.Fields = maps.Clone(state.Fields)
+		for name, value := range ValuesSetBy(draft.Mutations)[state.ID] {
+			next.Fields[name] = record.Field{Rule: state.Fields[name].Rule, Values: []record.Held{{Value: value, Origin: state.Changed}}}
+		}
+		if machine, hasWorkflow := d.WorkflowOf(state); hasWorkflow && draft.Mutations[0].Op == record.OpTransition {
+			for _, name := range d.hooks.expiredReasons(machine, draft.Mutations[0].From, draft.Mutations[0].Value.AsText()) {
+				delete(next.Fields, name)
+			}
+		}
+		state = &next
+	}
+	return state
+}
+
+// overriddenValues returns a record's values where they differ from those that mutations set. Texts are merged, and resolved tickets close
+// as a matter of course, so neither counts.
+func (d *Desk) overriddenValues(mutations []record.Mutation, state *record.State) map[string]record.Value {
+	overridden := map[string]record.Value{}
+	for _, m := range mutations {
+		if m.Record != state.ID || len(m.Value) == 0 || m.Op != record.OpSet && m.Op != record.OpTransition {
+			continue
+		}
+		closes := m.Op == record.OpTransition && d.RulesOf(state.Kind).IsTicket &&
+			d.Phase(state.Kind, m.Value.AsText()) == string(workflow.Resolved)
+		if overridden[m.Field] = state.Shown(m.Field); closes || overridden[m.Field].Equal(m.Value) {
+			delete(overridden, m.Field)
+		}
+	}
+	return overridden
 }
 
 // predictRouting returns why this device could not save a draft that restricts a record, or the empty text.
@@ -102,6 +157,6 @@ func (d validator) isSimpleTicketCreation(mutations []record.Mutation) bool {
 	return known && !slices.ContainsFunc(mutations[1:], func(m record.Mutation) bool {
 		field, known := kind.Field(m.Field)
 		return m.Record != mutations[0].Record || !known || sitemove.IsMoveField(m.Field) || m.Field == record.FieldRestrictedTo ||
-			!slices.Contains(allowedOps[field.Rule], m.Op) || len(m.With) > 0
+			!slices.Contains(allowedOps[field.Rule], m.Op) || len(m.With) > 0 || m.Field == trait.FieldHeldUntil
 	})
 }

@@ -38,7 +38,8 @@ func TestPredictedRefusalsMatchTheLeaders(t *testing.T) {
 		},
 	} {
 		draft := record.Draft{Space: record.SiteSpace("LYO"), Author: c.author, Action: desk.ActionImport, Mutations: c.mutations}
-		foreseen, err := h.PredictRefusal(record.DeviceOf(h.DeviceKey(c.device)), draft, clock.At(h.Clock))
+		prediction, err := h.Predict(record.DeviceOf(h.DeviceKey(c.device)), draft, clock.At(h.Clock))
+		foreseen := prediction.Refusal
 		if err != nil {
 			t.Fatal(err)
 		}

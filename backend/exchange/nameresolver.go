@@ -34,18 +34,18 @@ func ambiguousName(kinds record.Catalogue, column, cell, kind string, count int)
 // for a cell that means nobody. It queues a new record if none exists, and an update if the table adds details to an existing person.
 // problem is set if the name is ambiguous, or if it is unknown and its kind is not created from a name alone.
 func (t *Table) resolveName(item *Item, field record.Definition, cell string) (id record.ID, problem i18n.Text, err error) {
-	ref := parsePerson(cell)
-	if ref == (personRef{}) {
-		return record.ID{}, i18n.Text{}, nil
-	}
-	if field.Target == identity.Person {
-		return t.resolvePersonCell(item, field, t.people.reference(ref, cell))
-	}
 	target, known := t.kinds.Kind(field.Target)
 	if known && nameFields[field.Target] == nil {
 		if err := t.options.Directory.IndexKind(target); err != nil {
 			return record.ID{}, i18n.Text{}, err
 		}
+	}
+	ref := t.parseName(field.Target, cell)
+	if ref == (personRef{}) {
+		return record.ID{}, i18n.Text{}, nil
+	}
+	if field.Target == identity.Person {
+		return t.resolvePersonCell(item, field, t.people.reference(ref, cell))
 	}
 	found := t.options.Directory.Match(field.Target, cell)
 	switch len(found) {

@@ -141,6 +141,8 @@ type Survey struct {
 	recordRows    int    // the rows that are neither unreadable nor notes
 	hasUnusedText []bool // by column; its short cells are then reported too, so that the count is that of the rows which lose a value
 
+	termlessRenewals int // see lacksRenewalTerm
+
 	strays strayRows
 	gaps   timeGaps
 
@@ -544,8 +546,8 @@ func (t *Table) buildMutations(item *Item, cells []string, existing *record.Stat
 	}
 	b.add(record.Mutation{Op: record.OpCreate, Kind: t.kind.Name})
 	steps := []func() (i18n.Text, error){
-		b.addFields, b.addImpliedTerms, b.addCurrency, b.addSnipeITReferences, b.addState, b.addComments, b.addDetails,
-		b.addModelDefaults,
+		b.addFields, b.addImpliedTerms, b.addCurrency, b.addSnipeITReferences, b.addState, b.addComments, b.warnOfUntracedCells,
+		b.addDetails, b.addModelDefaults,
 	}
 	for _, step := range steps {
 		if problem, err := step(); !problem.IsZero() || err != nil {

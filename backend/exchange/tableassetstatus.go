@@ -58,15 +58,22 @@ func (b *rowBuilder) alignStatusAndUser() {
 	}
 }
 
-var lastContactHeading = regexp.MustCompile(`^last(seen|report|contact|boot|sync|logon|communicat|heartbeat)`)
+var (
+	lastContactHeading = regexp.MustCompile(`last(seen|report|contact|boot|sync|log[oi]n|signin|communicat|heartbeat|activ|online|connect)`)
+	// operationHeading matches the joined headings that say nothing about a device on a shelf.
+	operationHeading = regexp.MustCompile(`^(business|asset|system)?(criticality|environment|dataclassification|uptime|rto)$`)
+)
 
-// listsRunningDevices reports whether a table without statuses says when each of its assets was last online.
+// listsRunningDevices reports whether a table without statuses says when each of its assets was last online, or what role
+// it has in operations.
 func (t *Table) listsRunningDevices() bool {
 	if t.kind.Name != asset.Asset || !t.isFreeForm(t.kind) || (kindFit{fields: t.Mapping.Fields}).mapsAnyOf(asset.FieldStatus) {
 		return false
 	}
 	for i, heading := range t.Headings {
-		if lastContactHeading.MatchString(vocabulary.Joined(heading)) && 2*t.sample.columns[i].Count(shape.IsDate) > len(t.sample.ahead) {
+		joined, values := vocabulary.Joined(heading), t.sample.columns[i]
+		if lastContactHeading.MatchString(joined) && 2*values.Count(shape.IsDate) > len(t.sample.ahead) ||
+			operationHeading.MatchString(joined) && 2*len(values) > len(t.sample.ahead) {
 			return true
 		}
 	}

@@ -13,12 +13,21 @@ import (
 	"holdfast/backend/exchange/vocabulary"
 )
 
+// maintainedFields lists, by kind, the fields that the leader's jobs rewrite from other records, which a dry run cannot foresee.
+var maintainedFields = map[string][]string{
+	"access": {trait.FieldStatus, trait.FieldHeldUntil, "access_ending"}, "inspection": {trait.FieldStatus, trait.FieldHeldUntil},
+	"control": {"noted_result"}, "mail": {"mail_outcome"},
+}
+
 // listAssumptions says what the import supplies or decides for the whole table, which no warning about a cell would show.
 func (t *Table) listAssumptions() (texts []i18n.Text) {
 	if t.snipe != nil {
 		return nil
 	}
-	texts = slices.Concat(t.rows.Remarks, t.describeGuessedValues(), t.describeOtherStates(), t.describeTimes(), t.strays.describe())
+	texts = slices.Concat(
+		t.rows.Remarks, t.rows.DescribeOmissions(), t.describeGuessedValues(), t.describeOtherStates(), t.describeTimes(),
+		t.strays.describe(),
+	)
 	if len(t.emptyWords) > 0 {
 		texts = append(texts, i18n.T(
 			"exchange.assumedPlaceholders", "These values count as empty: {{.values}}.", "values", strings.Join(t.emptyWords, ", "),
@@ -31,6 +40,22 @@ func (t *Table) listAssumptions() (texts []i18n.Text) {
 			"column", t.Headings[column],
 		))
 	}
+	for _, name := range maintainedFields[t.kind.Name] {
+		if heading := t.headingOf(name); heading != "" {
+			texts = append(texts, i18n.T(
+				"exchange.assumedMaintained",
+				"Holdfast updates the field of the column “{{.column}}” automatically, so the imported values may change soon afterwards.",
+				"column", heading,
+			))
+		}
+	}
+	if t.termlessRenewals > 0 {
+		texts = append(texts, i18n.T(
+			"exchange.assumedNoRenewalTerm",
+			"Some contracts renew automatically but have no renewal term ({{.count}}). They expire on their end date unless you add the term in months.",
+			"count", t.termlessRenewals,
+		))
+	}
 	if t.Mapping.NamesByValues {
 		texts = append(texts, i18n.T(
 			"exchange.assumedNames", "No column is mapped to “{{.field}}”, so new records are named after their first values.",
@@ -38,7 +63,14 @@ func (t *Table) listAssumptions() (texts []i18n.Text) {
 		))
 	}
 	for _, name := range []string{t.stateField(), trait.FieldPriority} {
-		if field, has := t.kind.Field(name); has && !slices.Contains(t.targets, name) {
+		field, has := t.kind.Field(name)
+		if has && !slices.Contains(t.targets, name) && name == t.stateField() && t.Mapping.State != "" {
+			texts = append(texts, i18n.T(
+				"exchange.assumedState",
+				"No column is mapped to “{{.field}}”, so new records get the status “{{.status}}” unless their other values imply another.",
+				"field", i18n.Term(field.Label), "status", i18n.Term(t.stateLabel(t.kind.Name, t.Mapping.State)),
+			))
+		} else if has && !slices.Contains(t.targets, name) {
 			texts = append(texts, i18n.T(
 				"exchange.assumedDefault",
 				"No column is mapped to “{{.field}}”, so new records get the default value unless their other values imply one.",

@@ -41,7 +41,7 @@ func (t *Table) nextRow() (tabular.Row, error) {
 		}
 		field, _ := t.kind.Field(t.targets[i])
 		if isNull(cell) && t.targets[i] != "" && t.targets[i] != t.kind.Title && t.targets[i] != record.FieldRestrictedTo &&
-			!t.parts[i].IsOfName() {
+			!t.parts[i].IsOfName() && !t.namesRecord(field.Target, cell) {
 			row.Cells[i] = ""
 			continue
 		}

@@ -136,6 +136,9 @@ func (t *Table) lookUpChoiceKey(field, word string) (key string, known bool) {
 			return found, true
 		}
 	}
+	if field == ticket.FieldCategory && t.namesRecord(ticket.Category, word) {
+		return "", false
+	}
 	return "", isBlank(word) || field != t.stateField() && vocabulary.IsNoValue(word) ||
 		field == ticket.FieldCategory && vocabulary.IsEmptyName(word)
 }

@@ -126,7 +126,7 @@ func (t *Table) ensureSurvey(known *Survey) error {
 func (t *Table) scanRows() error {
 	t.people, t.standIns = newPeopleIndex(), map[nameKey]int{}
 	t.Samples, t.hasUnusedText = make([][]string, len(t.Headings)), make([]bool, len(t.Headings))
-	t.filledRows = make([]int, len(t.Headings))
+	t.filledRows, t.gaps.end = make([]int, len(t.Headings)), map[choiceWord]int{}
 	s := &surveyor{table: t, evidence: make([]dates.Evidence, len(t.Headings)), words: map[FoundWord]int{}}
 	s.hints, s.names, s.partners = map[string]map[string]int{}, map[string]bool{}, map[string]string{}
 	s.categoryColumn, s.categories = slices.IndexFunc(t.Headings, vocabulary.IsStatusCategory), map[string]string{}
@@ -215,6 +215,9 @@ func (s *surveyor) inspectRow(cells []string) {
 	s.collectStateHint(cells)
 	s.collectCategory(cells)
 	t.countTimeGaps(cells)
+	if t.lacksRenewalTerm(cells) {
+		t.termlessRenewals++
+	}
 	t.askAboutCurrency(cells)
 	t.askAboutComma(cells)
 	t.switchKind(t.defaultKind)

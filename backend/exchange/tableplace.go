@@ -108,7 +108,8 @@ func (t *Table) joinPlace(p *place, cells []string) string {
 	field, _ := t.kind.Field(p.field)
 	for _, i := range p.columns {
 		part := strings.TrimSuffix(joinLines(cells[i]), ".0")
-		if isBlank(part) || vocabulary.IsNoValue(part) || strings.EqualFold(part, "unknown") || t.isEmptyName(field, i, part) {
+		isEmpty := isBlank(part) || vocabulary.IsNoValue(part) || strings.EqualFold(part, "unknown") || t.isEmptyName(field, i, part)
+		if isEmpty && !t.namesRecord(field.Target, part) {
 			continue
 		}
 		if slices.Contains(p.labelled, i) && shape.IsShortCode(part) {

@@ -22,17 +22,32 @@ func (t *Table) isEmptyName(field record.Definition, column int, cell string) bo
 		return false
 	}
 	if vocabulary.IsNoValue(cell) {
-		return true
+		return !t.namesRecord(field.Target, cell)
 	}
 	return len(t.options.Directory.Match(field.Target, cell)) == 0 &&
 		(!strings.EqualFold(cell, "NA") || !slices.ContainsFunc(t.sample.columns[column], vocabulary.IsWorldRegion))
+}
+
+// namesRecord reports whether an existing record has exactly the name in a cell, which is then no placeholder.
+func (t *Table) namesRecord(kind, cell string) bool {
+	return cell != "" && t.options.Directory != nil &&
+		slices.ContainsFunc(t.options.Directory.Match(kind, cell), func(entry DirectoryEntry) bool { return entry.Title == cell })
+}
+
+// parseName is parsePerson for a cell that refers to a record of a kind.
+func (t *Table) parseName(kind, cell string) personRef {
+	ref := parsePerson(cell)
+	if ref == (personRef{}) && t.namesRecord(kind, cell) {
+		ref.name = cell
+	}
+	return ref
 }
 
 // collectEmptyWords notes the first placeholders among names, so that the preview can say that they count as empty.
 func (t *Table) collectEmptyWords(field record.Definition, column int, cell string) {
 	const wordsMax = 12
 	if t.isEmptyName(field, column, cell) && !isBlank(cell) || field.Type == record.TypeRef && vocabulary.IsEmptyName(cell) &&
-		!isBlank(cell) && field.Name != record.FieldRestrictedTo {
+		!isBlank(cell) && field.Name != record.FieldRestrictedTo && !t.namesRecord(field.Target, cell) {
 		if word := cell + " (" + t.Headings[column] + ")"; len(t.emptyWords) < wordsMax && !slices.Contains(t.emptyWords, word) {
 			t.emptyWords = append(t.emptyWords, word)
 		}

@@ -1,7 +1,6 @@
 package exchange
 
 import (
-	"bytes"
 	"cmp"
 	"math"
 	"regexp"
@@ -36,20 +35,13 @@ func (t *Table) priceByAnnualCost() {
 	}
 }
 
-// warnOfDerivedTerms reports a row's annual cost or notice deadline if the contract's other terms replace it with another value.
-func (b *rowBuilder) warnOfDerivedTerms() {
-	value := func(field string) record.Value {
-		if at := b.indexOf(field); at >= 0 {
-			return b.item.Mutations[at].Value
-		}
-		return nil
+// lacksRenewalTerm reports whether a row has a contract that renews automatically, but does not say for how long.
+func (t *Table) lacksRenewalTerm(cells []string) bool {
+	if t.kind.Name != contract.Contract {
+		return false
 	}
-	derived := contract.DerivedFields(value, b.table.zone)
-	for _, field := range []string{contract.FieldAnnualCost, contract.FieldNoticeDeadline} {
-		if given := value(field); len(given) > 0 && !bytes.Equal(given, derived[field]) {
-			b.warnOfLoss(field)
-		}
-	}
+	renewal, _ := t.choiceKey(contract.FieldRenewal, t.cellOf(cells, contract.FieldRenewal))
+	return renewal == string(contract.ByMonths) && isBlank(t.cellOf(cells, contract.FieldRenewalMonths))
 }
 
 // pricePeriod returns the period for which the heading of the price says that it is paid, or "".
@@ -97,9 +89,6 @@ func (b *rowBuilder) addImpliedTerms() (problem i18n.Text, err error) {
 		if t.hasSeatPrices() && t.costBasis() == "seat" {
 			b.multiplyPriceBySeats()
 		}
-	}
-	if b.table.kind.Name == contract.Contract && b.table.isFreeForm(b.table.kind) {
-		b.warnOfDerivedTerms()
 	}
 	return i18n.Text{}, nil
 }

@@ -134,7 +134,8 @@ func (b *rowBuilder) omits(field record.Definition, column int, cell string) boo
 	case b.filled[field.Name] && field.Type == record.TypeMarkdown && isLongText(cell) && cell != t.cellOf(b.cells, field.Name):
 		t.warn(WarnUnusedText, column, cell)
 	case field.Name == trait.FieldTags && isDash(cell), field.Name == t.kind.Title && t.hasNullTitle(b.cells),
-		field.Type == record.TypeText && field.Target != "" && isBlank(cell), t.isEmptyName(field, column, cell):
+		field.Type == record.TypeText && field.Target != "" && isBlank(cell) && !t.namesRecord(field.Target, cell),
+		t.isEmptyName(field, column, cell):
 		return true
 	case b.filled[field.Name] && b.isOutranked(field, column, cell):
 		t.warn(WarnPartial, column, cell)
@@ -420,6 +421,9 @@ func (b *rowBuilder) addTransition(name, key, phase string) {
 		}
 	}
 	resolved, closed := b.completionTimes(phase)
+	if resolved.Before(b.resolved) {
+		b.warnOfLoss(trait.FieldResolvedAt)
+	}
 	b.add(record.Mutation{
 		Op: record.OpTransition, Field: name, Value: record.Text(key), On: stampOrZero(firstNonZeroTime(closed, resolved, b.created)),
 	})

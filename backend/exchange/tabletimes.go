@@ -157,6 +157,9 @@ func (t *rowTimes) completionTimes(phase string) (resolved, closed time.Time) {
 		closed = firstNonZeroTime(t.closed, t.resolved, last)
 		resolved = t.resolved
 	}
+	if hour, minute, _ := closed.Clock(); hour+minute == 0 && resolved.After(closed) && resolved.Sub(closed) < 24*time.Hour {
+		closed = resolved // A closing date without a time of day must not erase that of the resolution.
+	}
 	if resolved.After(closed) && !closed.IsZero() {
 		resolved = closed
 	}

@@ -265,7 +265,7 @@ func (r *recordUpdate) clearEmptyCells(cells []string) []record.Mutation {
 		if name == trait.FieldCaller {
 			cell = r.requesterOf(cells).cellText()
 		}
-		isEmpty := isBlank(cell) || field.Type == record.TypeRef && vocabulary.IsNobody(cell)
+		isEmpty := (isBlank(cell) || field.Type == record.TypeRef && vocabulary.IsNobody(cell)) && !r.namesRecord(field.Target, cell)
 		if isEmpty && !r.isUnreadable(name) && !slices.ContainsFunc(cleared, func(m record.Mutation) bool { return m.Field == name }) {
 			cleared = append(cleared, record.Mutation{Op: record.OpSet, Record: r.existing.ID, Field: name})
 		}

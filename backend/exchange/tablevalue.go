@@ -39,7 +39,7 @@ func (t *Table) parseDate(column int, text string) (time.Time, bool) {
 
 // requesterOf returns the ticket's requester. Some tools write the name in one column and the address in another.
 func (t *Table) requesterOf(cells []string) personRef {
-	person := parsePerson(separatePeople(t.cellOf(cells, trait.FieldCaller)))
+	person := t.parseName(identity.Person, separatePeople(t.cellOf(cells, trait.FieldCaller)))
 	if address := parsePerson(t.cellOf(cells, vocabulary.CallerAddress)).address; person.address == "" &&
 		!strings.Contains(person.name, ";") { // It may belong to any of several requesters.
 		person.address = address

@@ -5,15 +5,19 @@ import (
 	"strings"
 
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/dates"
 	"holdfast/backend/exchange/vocabulary"
 )
 
 // timeGaps counts the rows for which the import must assume a time.
-type timeGaps struct{ start, end int }
+type timeGaps struct {
+	start int
+	end   map[choiceWord]int // by status, whose meaning is only certain after the survey
+}
 
-// countTimeGaps counts a row that lacks its creation time, or has ended without saying when.
+// countTimeGaps counts a row that lacks its creation time, or a time at which it ended.
 func (t *Table) countTimeGaps(cells []string) {
 	if !t.hasField(trait.FieldClosedAt) {
 		return
@@ -25,9 +29,20 @@ func (t *Table) countTimeGaps(cells []string) {
 	if lacks(vocabulary.CreatedAt) {
 		t.gaps.start++
 	}
-	if lacks(trait.FieldResolvedAt) && lacks(trait.FieldClosedAt) && t.hasEnded(t.cellOf(cells, trait.FieldStatus)) {
-		t.gaps.end++
+	if lacks(trait.FieldResolvedAt) && lacks(trait.FieldClosedAt) && len(t.gaps.end) < choiceCacheMax {
+		t.gaps.end[choiceWord{t.kind, trait.FieldStatus, t.cellOf(cells, trait.FieldStatus)}]++
 	}
+}
+
+// countUndatedEnds returns how many rows have ended without saying when. It needs the survey.
+func (t *Table) countUndatedEnds() (count int) {
+	defer func(kind *record.Kind) { t.kind = kind }(t.kind)
+	for status, rows := range t.gaps.end {
+		if t.kind = status.kind; t.hasEnded(status.word) {
+			count += rows
+		}
+	}
+	return count
 }
 
 // describeTimes says which times are assumed, and which of several columns supplies one. It needs the survey.
@@ -39,11 +54,11 @@ func (t *Table) describeTimes() (texts []i18n.Text) {
 			"count", t.gaps.start,
 		))
 	}
-	if t.gaps.end > 0 {
+	if count := t.countUndatedEnds(); count > 0 {
 		texts = append(texts, i18n.T(
 			"exchange.assumedEnd",
 			"Some finished records have no resolution or closing time ({{.count}}). They get the time of their last update or comment, or else of their creation, so reports will not show their real time to resolution.",
-			"count", t.gaps.end,
+			"count", count,
 		))
 	}
 	winners := map[string]int{}

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"math"
 	"slices"
+	"strings"
 
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/vocabulary"
@@ -78,6 +79,12 @@ func (s *surveyor) suggestChoice(word FoundWord) string {
 	if word.Field == asset.FieldClass && vocabulary.IsKVM(word.Word) &&
 		slices.ContainsFunc(s.table.Words, func(other FoundWord) bool { return other.Key == "network_device" }) {
 		guesses = []string{"other"} // The list describes the equipment in racks.
+	}
+	if word.Field == asset.FieldClass && strings.EqualFold(word.Word, "sw") {
+		guesses = []string{"network_device", "other"} // It means a switch, unless the list only tells hardware from software.
+		if slices.ContainsFunc(s.table.Words, func(other FoundWord) bool { return strings.EqualFold(other.Word, "hw") }) {
+			guesses[0] = "software"
+		}
 	}
 	if word.Field == vocabulary.TicketKind {
 		if !s.table.hasField(trait.FieldCaller) {

@@ -45,6 +45,7 @@ const (
 	WarnPartial    = "partial"     // the field cannot hold all that the row has for it
 
 	WarnUnlikelyDate = "unlikely_date" // the record was created or ended in the future, or ended before its creation
+	WarnOverridden   = "overridden"    // the leader's rules or timers replace the value at once
 )
 
 // Warning reports cells of one column that are not imported or need checking, although their rows are not rejected.

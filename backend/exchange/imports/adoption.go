@@ -44,7 +44,7 @@ func (i *InventoryImporter) Adopt(ctx context.Context, state *record.State, name
 	mutation.On = max(clock.At(cmdb.Now), state.Changed.At+1)
 	item := exchange.Item{Mutations: []record.Mutation{mutation}}
 	draft := item.Draft(state.Space, im.config.Actor.Person)
-	reason, err := im.config.Validate(draft)
+	reason, err := im.config.refusalOf(draft)
 	if err != nil {
 		return err
 	}

@@ -78,9 +78,8 @@ type Config struct {
 	RequiredFields func(kind string) []string
 	// Choices returns the options of a choice field.
 	Choices func(kind, field string) []site.Choice
-	// Validate returns why the Raft cluster would reject an import's edit, or the zero Text if it would accept it. newTeams are
-	// those that the import creates earlier.
-	Validate func(draft record.Draft, newTeams ...record.ID) (i18n.Text, error)
+	// Predict returns what the Raft cluster would do with an import's edit. newTeams are those that the import creates earlier.
+	Predict func(draft record.Draft, newTeams ...record.ID) (desk.Prediction, error)
 	// ValidateInput fails with fault.Invalid if a person could not enter the values of an edit.
 	ValidateInput func(context.Context, record.Draft) error
 	// DefaultRestriction returns the name of the team to which the configuration would restrict a record after the mutations, or "".
@@ -98,6 +97,12 @@ type Config struct {
 	Zone func() *time.Location
 	Wall func() time.Time
 	Log  *slog.Logger
+}
+
+// refusalOf returns why the Raft cluster would reject an import's edit, or the zero Text if it would accept it.
+func (c *Config) refusalOf(draft record.Draft) (i18n.Text, error) {
+	prediction, err := c.Predict(draft)
+	return prediction.Refusal, err
 }
 
 // Imports manages the import jobs of this process. Close cancels them and waits.
@@ -368,9 +373,12 @@ func (im *Imports) Plan(ctx context.Context, id, mapping string, corrections sit
 		}
 		summary := exchange.NewSummary()
 		if !source.hasOpenQuestions {
-			isTable := source.view != nil && !source.isInventory
+			table := source.view
+			if source.isInventory {
+				table = nil
+			}
 			items, stop := exchange.ReadAhead(exchange.WithAttachments(ctx, redirectedSource{source, store.undone}, im.config.Files, true))
-			summary, err = exchange.Plan(ctx, im.withValidation(ctx, j, items, isTable), im.progress(j))
+			summary, err = exchange.Plan(ctx, im.withValidation(ctx, j, items, table), im.progress(j))
 			stop()
 		}
 		if source.documents != nil && err == nil {
@@ -389,14 +397,16 @@ func (im *Imports) Plan(ctx context.Context, id, mapping string, corrections sit
 
 // withValidation wraps source so that it rejects the items that the Raft leader would reject. It saves their reasons in j.refused, so
 // that Run leaves them out. It also notes which of the other items get a default restriction. The rows of a table are validated
-// like typed input too, whereas an export is restored as it was.
-func (im *Imports) withValidation(ctx context.Context, j *job, source exchange.Source, isTable bool) exchange.Source {
+// like typed input too, whereas an export, for which table is nil, is restored as it was.
+func (im *Imports) withValidation(ctx context.Context, j *job, source exchange.Source, table *site.ImportTable) exchange.Source {
 	j.refused = map[record.ID]i18n.Text{}
 	var newTeams []record.ID
 	return exchange.WithValidation(source, func(item *exchange.Item) (i18n.Text, error) {
 		draft := item.Draft(im.space(), im.config.Actor.Person)
-		reason, err := im.config.Validate(draft, newTeams...)
-		if reason.IsZero() && err == nil && isTable {
+		prediction, err := im.config.Predict(draft, newTeams...)
+		reason := prediction.Refusal
+		if reason.IsZero() && err == nil && table != nil {
+			im.reportOverrides(item, table, prediction.Overridden)
 			if err = im.config.ValidateInput(ctx, draft); fault.Is(err, fault.Invalid) {
 				reason, err = fault.MessageOf(err), nil
 			}
@@ -452,6 +462,7 @@ func (im *Imports) Run(ctx context.Context, id string) error {
 		im.config.CatchUp(ctx) // Once the import has ended, every script would wait for the lists' backlog.
 		im.update(j, func(view *site.Import) {
 			view.Result = im.planOf(&summary)
+			view.Result.Warnings = append(view.Result.Warnings, overrideWarnings(view.Plan)...)
 			j.imported = summary.Records
 		})
 		return cmp.Or(err, store.finish(&summary))

@@ -111,7 +111,7 @@ func (im *Imports) planInventories(ctx context.Context, cmdb *reconcile.CMDB, al
 		for _, item := range plan.Items {
 			reason := item.Problem
 			if reason.IsZero() && len(item.Mutations) > 0 && !item.Continuation {
-				if reason, err = im.config.Validate(item.Draft(im.space(), im.config.Actor.Person)); err != nil {
+				if reason, err = im.config.refusalOf(item.Draft(im.space(), im.config.Actor.Person)); err != nil {
 					return nil, err
 				}
 			}

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/visibility"
 	"holdfast/backend/exchange"
@@ -22,13 +23,13 @@ func (im *Imports) forRequest(ctx context.Context) *Imports {
 		filter = filter.WithoutNotes(all.Kinds())
 	}
 	own.Store = readersStore{all.Store, filter}
-	own.Validate = func(draft record.Draft, newTeams ...record.ID) (i18n.Text, error) {
+	own.Predict = func(draft record.Draft, newTeams ...record.ID) (desk.Prediction, error) {
 		for i, m := range draft.Mutations {
 			if (i == 0 || m.Record != draft.Mutations[i-1].Record) && filter.HidesID(m.Record) {
-				return recordHidden, nil
+				return desk.Prediction{Refusal: recordHidden}, nil
 			}
 		}
-		return all.Validate(draft, newTeams...)
+		return all.Predict(draft, newTeams...)
 	}
 	return &Imports{own, im.jobTable}
 }

@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
 )
@@ -29,9 +29,9 @@ func (im *Imports) forJob(j *job) (*Imports, *runStore) {
 		}
 	}
 	own.Store = store
-	own.Validate = func(draft record.Draft, newTeams ...record.ID) (i18n.Text, error) {
+	own.Predict = func(draft record.Draft, newTeams ...record.ID) (desk.Prediction, error) {
 		store.undone.Redirect(&exchange.Item{Mutations: draft.Mutations}) // an inventory is validated before its source returns it
-		return im.config.Validate(draft, newTeams...)
+		return im.config.Predict(draft, newTeams...)
 	}
 	return &Imports{own, im.jobTable}, store
 }
@@ -54,7 +54,7 @@ func (s *runStore) Append(ctx context.Context, drafts ...record.Draft) ([]record
 		return nil, err
 	}
 	releases = slices.DeleteFunc(releases, func(release record.Draft) bool {
-		refusal, err := s.imports.config.Validate(release)
+		refusal, err := s.imports.config.refusalOf(release)
 		return err != nil || !refusal.IsZero()
 	})
 	if len(releases) > 0 {

@@ -209,7 +209,7 @@ func (p *undoPlan) isOwn(id record.EditID) bool { return p.run.Edits.has(id) || 
 
 // keepIfRefused keeps a record if the leader would refuse the step, or if the person could not archive the record by hand.
 func (p *undoPlan) keepIfRefused(step *undoStep, state *record.State) error {
-	refusal, err := p.config.Validate(step.draft)
+	refusal, err := p.config.refusalOf(step.draft)
 	if err == nil && refusal.IsZero() && step.isCreated && !migration.IsCopy(state) { // nobody archives a copy by hand
 		byHand := desk.Intent{Record: step.id, Action: "archive", Mutations: []record.Mutation{{Op: record.OpArchive}}}
 		if _, refused := p.config.Desk.EditDrafts(p.config.Actor, byHand); refused != nil {

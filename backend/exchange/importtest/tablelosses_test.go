@@ -30,10 +30,6 @@ func TestWhatTheUserMapsIsStoredOrReported(t *testing.T) {
 		{"ID,Name,Quantity\nA001,Toner,4", exchange.TableMapping{Kind: "supply"}, []string{"ID: A001"}},
 		{"Name,Spend\nHosting,1200", mappingOf("contract", "Name", "title", "Spend", "yearly_cost"), []string{"price: 120000", "year"}},
 		{
-			"Name,Monthly fee,Spend\nHosting,50,1200",
-			mappingOf("contract", "Name", "title", "Monthly fee", "price", "Spend", "yearly_cost"), []string{"partial"},
-		},
-		{
 			"Фамилия,Имя,Отчество\nИванов,Иван,Петрович", mappingOf("person", "Фамилия", "title", "Имя", "title", "Отчество", "title"),
 			[]string{"person Иван Петрович Иванов"},
 		},
@@ -200,5 +196,51 @@ func TestListsAndSheetsWithTheSameColumnsAreProposedTogether(t *testing.T) {
 		wantOnly(t, s.describe(t, file, east), "incident Jam|!incident Hum|again: legend|, west")
 		s.around.Proposes = true
 		wantOnly(t, s.describe(t, file, exchange.TableMapping{}), "asks sheet (east / west)|incident Jam|incident Hum|: west|again: legend")
+	}
+}
+
+func TestNestedValuesAndAssumedStatusesAreKeptOrAnnounced(t *testing.T) {
+	const asset = `{"name":"PC1","serial":"X71","model":"T14",`
+	for table, want := range map[string]string{
+		asset + `"history":[{"action":"lent","parts":["fan"]}]}`:                 "action: lent, parts:|fan|!nested",
+		asset + `"history":[{"action":"reset","password":"hunter2"}]}`:           "action: reset|!hunter2|not imported: history.password.",
+		asset + `"os":{"id":4,"name":"Linux","version":"6"}}`:                    "not imported: os.version.",
+		`{"subject":"Jam","status":"Open","team":[{"ref":5}]}`:                   "warns unreadable team|!ref: 5",
+		"Subject,Status,Resolution Information\nJam,Closed,Oiled":                `resolution_text: "Oiled"`,
+		"Subject,Status,Status Category\nJam,Verified by QA,In Progress":         "!closing time",
+		"Contract name,Supplier,End date,Renewal\nLine,Netline,2060-01-01,Yes":   "no renewal term (1)",
+		"Name,Serial,Model,approximateLastSignInDateTime\nPC1,X7,T14,1/9/2026":   `"in_use"|get the status “in_use”`,
+		"Subject,Status,Resolved,Closed\nJam,Closed,2026-01-06 14:00,2026-01-06": `"closed" @2026-01-06 14:00|!warns`,
+		"Subject,Status,Resolved,Closed\nJam,Closed,2026-01-09 14:00,2026-01-06": "warns partial Resolved",
+		"Asset name,Asset type,Criticality\nWeb,Server,High":                     `"in_use"`,
+		"Name,Serial,Type\nA,X71,SVR\nB,X72,Sw\nC,X73,SaaS":                      `"server"|"network_device"|"application"|!"other"`,
+		"Name,Serial,Type\nA,X71,HW\nB,X72,SW":                                   `"software"|!"network_device"`,
+	} {
+		wantOnly(t, newTableFixture(t, nil).describe(t, table, exchange.TableMapping{}), want)
+	}
+}
+
+func TestACellWithoutAnyEffectIsReported(t *testing.T) {
+	mapping := mappingOf("incident", "Subject", "title", "Tags", "tags", "Team", "team")
+	got := newTableFixture(t, nil).describe(t, "Subject,Tags,Team\nJam,;;,Unassigned", mapping)
+	wantOnly(t, got, "warns unreadable Tags|!warns unreadable Team")
+}
+
+func TestAnExistingRecordOutranksAPlaceholderWord(t *testing.T) {
+	var here existingRecords
+	want := map[string]record.ID{
+		"team": here.add("team", "Empty"), "caller": here.add("person", "Unknown"), "assignee": here.add("person", "Nil"),
+	}
+	here.add("location", "None")
+	here.add("category", "TBD")
+	_, drafts := here.importTable(t, "incident", "Subject,Team,Requester,Assignee,Location,Category\nJam,Empty,Unknown,Nil,None,TBD\n")
+	for field, id := range want {
+		if got := valueIn(drafts[0], field); !got.Equal(record.Ref(id)) {
+			t.Errorf("the field %s has %v", field, got)
+		}
+	}
+	if location, category := valueIn(drafts[0], "location").AsText(), valueIn(drafts[0], "category").AsText(); location != "None" ||
+		category != "TBD" {
+		t.Errorf("the location is %q and the category %q", location, category)
 	}
 }

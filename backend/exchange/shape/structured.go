@@ -12,6 +12,8 @@ var (
 	lineBreak  = regexp.MustCompile(`(?i)\s*<br\s*/?>\s*`)
 	structure  = regexp.MustCompile(`^(\[\s*)?\{\s*(\}|["'][^"']+["']\s*:)|^\[\s*(\]$|["'].*["']\s*\]$)|^@\{\w+=|^\[object Object\]`)
 	dotNetType = regexp.MustCompile(`^(System|Microsoft)\.(\w+\[\]|(Collections|Graph|ActiveDirectory)\.\S+)$`)
+	// spelledOut matches a line in which the JSON reader has written an object without a name.
+	spelledOut = regexp.MustCompile(`(?m)^\{[^"'{}:]+: .*\}$`)
 	token      = regexp.MustCompile(quotedText + `(\s*:)?|[{},]`)
 )
 
@@ -28,6 +30,8 @@ func Unpack(cell string) (names []string, isPacked bool) {
 	case cell == "":
 	case strings.IndexByte("{[@", cell[0]) >= 0 && structure.MatchString(cell):
 		return namesIn(cell), true
+	case strings.Contains(cell, "}") && spelledOut.MatchString(cell):
+		return strings.Split(spelledOut.ReplaceAllString(cell, ""), "\n"), true
 	case strings.Contains(cell, "<") && lineBreak.MatchString(cell):
 		return strings.FieldsFunc(lineBreak.ReplaceAllString(cell, "\n"), func(r rune) bool { return r == '\n' }), true
 	}

@@ -70,11 +70,12 @@ var (
 			{"virtual_machine", "virtual vm kvm ec2 vps nutanix hyperv instance"}, {"access_point", "wireless wifi wlan"},
 			{"laptop", "laptop notebook macbook thinkpad latitude elitebook probook portat portable ноутбук"},
 			{"printer", "print impres imprim druck scan copier laserjet принтер мфу"},
-			{"server", "server servidor serveur esx poweredge proliant сервер"},
-			{"network_device", "switch router firewall network netzwerk reseau gateway vpn balancer modem коммутатор маршрутизатор"},
+			{"server", "server svr srv servidor serveur esx poweredge proliant сервер"},
+			{"network_device", `switch router rtr firewall fw network netzwerk reseau gateway vpn balancer modem
+				коммутатор маршрутизатор`},
 			{"tablet", "tablet ipad"}, {"phone", "phone telef smartphone iphone celular voip телефон"},
 			{"screen", "display screen pantalla ecran bildschirm монитор"},
-			{"desktop", "desktop workstation optiplex imac tower"}, {"computer", "comput pc ordinateur ordenador rechner компьютер"},
+			{"desktop", "desktop workstation optiplex imac tower"}, {"computer", "comput pc endpoint ordinateur ordenador rechner компьютер"},
 			{"database", "database db sql"}, {"storage", "storage nas backup"}, {"ups", "nobreak"}, {"certificate", "certif"},
 			{"application", "app saas portal platform website"}, {"software", "software licen"},
 		},
@@ -99,7 +100,8 @@ func Guesses(field, word, usual string) []string {
 			return []string{"other"}
 		}
 		words = slices.DeleteFunc(words, func(part string) bool { return slices.Contains(ambiguousClasses, part) })
-		return slices.Concat(kindsByStems(word, guessStems[field]), words, []string{"other"})
+		whole := kindsByStems(strings.ToLower(word), guessStems[field]) // Words splits "SaaS" and "MacBook" at their capitals.
+		return slices.Concat(kindsByStems(word, guessStems[field]), whole, words, []string{"other"})
 	case "type":
 		return append(kindsByStems(word, guessStems[field]), "normal")
 	}

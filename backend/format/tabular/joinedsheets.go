@@ -72,7 +72,7 @@ func (t *Table) join(parts []joinedPart, originHeading string) {
 			parts[i].columns = append(parts[i].columns, at[key][used[key]])
 			used[key]++
 		}
-		t.Above = append(t.Above, part.table.Above...)
+		t.Above, t.Remarks = append(t.Above, part.table.Above...), append(t.Remarks, part.table.Remarks...)
 	}
 	if at[strings.ToLower(originHeading)] != nil {
 		originHeading += " in the file"

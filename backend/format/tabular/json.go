@@ -36,12 +36,13 @@ func (t *Table) openObjects(from io.ReadSeeker) error {
 	if err != nil || t.Question != nil {
 		return err
 	}
+	t.omitted = &omissions{}
 	if len(lists) == 1 {
 		return t.openList(from, lists[0])
 	}
 	var parts []joinedPart
 	for _, list := range lists {
-		part := &Table{Options: Options{Encoding: t.Encoding, Sheet: list.name()}}
+		part := &Table{Options: Options{Encoding: t.Encoding, Sheet: list.name()}, omitted: t.omitted}
 		if err := part.openList(&cursor{file: from}, list); err != nil {
 			return err
 		}
@@ -77,7 +78,7 @@ func (c *cursor) Seek(offset int64, whence int) (at int64, err error) {
 // openList opens one list. Unless the columns are known, it first reads every object, because the last may add a member.
 func (t *Table) openList(from io.ReadSeeker, list objectList) error {
 	t.HeadingLine = 1
-	columns := &objectColumns{at: map[string][]int{}}
+	columns := &objectColumns{at: map[string][]int{}, omitted: t.omitted}
 	for _, heading := range t.Columns {
 		columns.add(heading)
 	}
@@ -377,13 +378,14 @@ func scalarText(token json.Token) string {
 type objectColumns struct {
 	headings []string
 	at       map[string][]int
+	omitted  *omissions
 }
 
 // assign calls put with the column index and text of each cell of a JSON object, adding columns as needed. A heading that repeats within
 // the object, as with comments, gets a separate column each time.
 func (c *objectColumns) assign(members []member, put func(column int, text string)) {
 	used := map[string]int{}
-	for _, cell := range cellsOf(members) {
+	for _, cell := range c.omitted.cellsOf("", members) {
 		heading := strings.Join(strings.Fields(cleanCell(cell.heading)), " ")
 		nth := used[heading]
 		used[heading]++

@@ -33,8 +33,8 @@ var (
 )
 
 // cellsOf flattens an object into cells. A nested person or thing becomes its name, a list has one entry per line, and each comment
-// gets its own column.
-func cellsOf(members []member) (cells []objectCell) {
+// gets its own column. path precedes the headings.
+func (o *omissions) cellsOf(path string, members []member) (cells []objectCell) {
 	for _, m := range members {
 		switch value := m.value.(type) {
 		case string:
@@ -43,38 +43,67 @@ func cellsOf(members []member) (cells []objectCell) {
 			isBody := slices.Contains(bodyNames, m.name) && textOf(members, keyNames) != ""
 			if name := displayName(value); name != "" && !isBody {
 				cells = append(cells, objectCell{m.name, name})
+				o.noteRest(path+m.name, value, name)
 				continue
 			}
-			for _, inner := range cellsOf(value) {
+			for _, inner := range o.cellsOf(path+m.name+".", value) {
 				cells = append(cells, objectCell{m.name + " " + inner.heading, inner.text})
 			}
 		case []any:
-			cells = append(cells, listCells(m.name, value)...)
+			comments, lines := o.listCells(path, m.name, value)
+			if cells = append(cells, comments...); len(lines) > 0 || len(comments) == 0 {
+				cells = append(cells, objectCell{m.name, strings.Join(lines, "\n")})
+			}
 		}
 	}
 	return cells
 }
 
-// listCells flattens a JSON array. Each comment becomes a cell of its own, and strings and named objects share one cell, a line each.
-// Nested arrays, and objects without a text, name or address, are dropped.
-func listCells(name string, list []any) (cells []objectCell) {
-	var lines []string
+// listCells flattens a JSON array. Each comment becomes a cell of its own, and everything else a line.
+func (o *omissions) listCells(path, name string, list []any) (comments []objectCell, lines []string) {
 	for _, one := range list {
-		switch one := one.(type) {
-		case string:
-			lines = append(lines, one)
-		case []member:
-			if text := textOf(one, textNames); text != "" {
-				cells = append(cells, commentCell(name, one, text))
-			} else if label := displayName(one); label != "" {
-				lines = append(lines, label)
+		object, _ := one.([]member)
+		if text := textOf(object, textNames); text != "" {
+			comments = append(comments, commentCell(name, object, text))
+			o.noteRest(path+name, object, comments[len(comments)-1].text)
+		} else if label := displayName(object); label != "" {
+			lines = append(lines, label)
+			o.noteRest(path+name, object, label)
+		} else if text := o.spellOut(path+name, one); text != "" {
+			lines = append(lines, text)
+		}
+	}
+	return comments, lines
+}
+
+// secretName matches the members that spellOut withholds, because the heading of their column does not show what they are.
+var secretName = regexp.MustCompile(`(?i)pass(w|ph|code)|pwd|secret|token|credential|community|(api|licen[cs]e|product|private|recovery).?key`)
+
+// spellOut returns a value of any shape as text, such as "{action: repaired, parts: [fan, disk]}", without its empty members.
+func (o *omissions) spellOut(path string, value any) string {
+	var parts []string
+	brackets := "[]"
+	switch value := value.(type) {
+	case string:
+		return value
+	case []any:
+		for _, one := range value {
+			parts = append(parts, o.spellOut(path, one))
+		}
+	case []member:
+		brackets = "{}"
+		for _, m := range value {
+			if text := o.spellOut(path+"."+m.name, m.value); text != "" && secretName.MatchString(m.name) {
+				o.add(path + "." + m.name)
+			} else if text != "" {
+				parts = append(parts, m.name+": "+text)
 			}
 		}
 	}
-	if len(lines) > 0 || len(cells) == 0 {
-		cells = append(cells, objectCell{name, strings.Join(lines, "\n")})
+	if parts = slices.DeleteFunc(parts, func(part string) bool { return part == "" }); len(parts) == 0 {
+		return ""
 	}
-	return cells
+	return brackets[:1] + strings.Join(strings.Fields(strings.Join(parts, ", ")), " ") + brackets[1:]
 }
 
 // commentCell formats a comment as Jira's CSV export does: "time;author;text". An internal comment gets internalHeading instead of heading.

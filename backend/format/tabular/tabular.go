@@ -68,6 +68,8 @@ type Table struct {
 	Head []Row
 	// Remarks say which parts of the file or of its source the rows leave out.
 	Remarks []i18n.Text
+	omitted *omissions // nil unless the file is JSON
+	merged  []mergedColumn
 	rows    rowReader
 	ahead   []Row          // read by joinLines, and not used
 	parts   []joinedPart   // the sheets or lists, if there are several
@@ -151,7 +153,7 @@ func (t *Table) Next() (Row, error) {
 		if last := len(t.Headings) - 1; t.gathersRest && len(row.Cells) > last {
 			row.Cells = append(row.Cells[:last:last], strings.TrimSpace(strings.Join(row.Cells[last:], "\n\n")))
 		}
-		return fitToWidth(row, len(t.Headings)), nil
+		return t.fillMergedColumns(fitToWidth(row, len(t.Headings))), nil
 	}
 }
 

@@ -78,7 +78,11 @@ func (t *Table) readSheet(book *excelize.File) error {
 	if err != nil {
 		return invalidFileError(i18n.T("tabular.sheetNotFound", "The workbook has no readable sheet {{.sheet}}.", "sheet", t.Sheet), err)
 	}
-	return t.readHeadings(sheet)
+	if err := t.readHeadings(sheet); err != nil {
+		return err
+	}
+	t.findMergedColumns()
+	return nil
 }
 
 // countLines counts the lines of a sheet up to a limit. A chart has none.

@@ -441,7 +441,8 @@ func TestOnlyAnAdministratorUndoesACopy(t *testing.T) {
 	manager := s.Record(t, s.Create(t, "person", apptest.Fields{"title": "Mia", "roles": []string{"service-manager"}}))
 	state := s.ticket(1)
 	undo := exchange.Item{Mutations: []record.Mutation{exchange.UndoCreation(state, 0)}}
-	refusal, err := s.Desk().PredictRefusal(s.Services().Device, undo.Draft(state.Space, manager.ID), state.Changed.At)
+	prediction, err := s.Desk().Predict(s.Services().Device, undo.Draft(state.Space, manager.ID), state.Changed.At)
+	refusal := prediction.Refusal
 	if err != nil || !strings.Contains(refusal.String(), "read-only copy") {
 		t.Errorf("the refusal is %q (%v)", refusal, err)
 	}

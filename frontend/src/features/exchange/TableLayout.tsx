@@ -129,7 +129,8 @@ export function TableLayout({ importId, table: planned, correct, reread, onTouch
             {text}
           </p>
         ))}
-      {hasColumns && omitted.length > 0 && (
+      {/* Once the file has been checked, the assumptions and warnings name these columns. */}
+      {hasColumns && (isConfirming || changed) && omitted.length > 0 && (
         <p role="note" className={classes.hint}>
           {t.importExport.omittedColumns({ columns: [...new Set(omitted)].join(', ') })}
         </p>

@@ -2905,6 +2905,7 @@ export interface Messages {
       checked_in: (values: { column: string; rows: string }) => string;
       circular: (values: { column: string; rows: string }) => string;
       shared_key: (values: { column: string; rows: string }) => string;
+      overridden: (values: { column: string; rows: string }) => string;
       unlikely_date: (values: { column: string; rows: string }) => string;
       repeated_key: (values: { column: string; rows: string }) => string;
     };
