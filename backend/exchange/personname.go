@@ -63,13 +63,14 @@ func separatePeople(cell string) string {
 var conjunction = regexp.MustCompile(` (&|/|\+|and|und) `)
 
 // separateJoinedNames puts semicolons between the full names in a cell such as "Bo Holt & Anna Roy". Companies and departments are
-// written like that too, so it needs a known first name.
+// written like that too, so it needs a slash or a known first name.
 func separateJoinedNames(cell string) string {
 	if strings.Count(cell, " ") < 4 || !conjunction.MatchString(cell) {
 		return cell
 	}
 	names := shape.Column(conjunction.Split(cell, -1))
-	if names.All(shape.IsFullName) && slices.ContainsFunc(names, shape.MentionsGivenName) && !shape.MentionsCompany(cell) {
+	areSeveral := strings.Contains(cell, " / ") || slices.ContainsFunc(names, shape.MentionsGivenName)
+	if areSeveral && names.All(shape.IsFullName) && !shape.MentionsCompany(cell) {
 		return strings.Join(names, ";")
 	}
 	return cell

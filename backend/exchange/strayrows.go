@@ -26,11 +26,12 @@ func (o *occurrences) addIf(applies bool, row tabular.Row) {
 }
 
 // strayRows are the rows that can be read, but may not be one record each.
-type strayRows struct{ joined, swallowing, headings, namesakes, requesters occurrences }
+type strayRows struct{ hidden, joined, swallowing, headings, namesakes, requesters occurrences }
 
 // findStrays counts a row among the strays that it belongs to.
 func (s *surveyor) findStrays(row tabular.Row) {
 	t := s.table
+	t.strays.hidden.addIf(row.Hidden, row)
 	t.strays.joined.addIf(row.Joined, row)
 	t.strays.swallowing.addIf(slices.ContainsFunc(row.Cells, t.holdsRow), row)
 	t.strays.headings.addIf(t.beginsOtherTable(row.Cells), row)
@@ -91,6 +92,13 @@ func (t *Table) beginsOtherTable(cells []string) bool {
 }
 
 func (s strayRows) describe() (texts []i18n.Text) {
+	if o := s.hidden; o.count > 0 {
+		texts = append(texts, i18n.T(
+			"exchange.assumedHiddenRows",
+			"Rows that the workbook hides or filters out are imported too ({{.count}}, the first in line {{.line}}). To leave them out, delete them.",
+			"count", o.count, "line", strconv.Itoa(o.line),
+		))
+	}
 	if o := s.joined; o.count > 0 {
 		texts = append(texts, i18n.T(
 			"exchange.assumedLineBreaks",

@@ -58,6 +58,7 @@ func TestOddRowsKeepTheirMeaning(t *testing.T) {
 		},
 		{"Subject,Status,Status\nJam,Open,Paid", `status: "new"|Status (2)`},
 		{"Subject,Status,Comment,Comment\nJam,Open,Oiled,Dried", `"Oiled"|"Dried"|!(2)`},
+		{"Subject,Status,Requester\nJam,Open,Bo Holt / Al Roy", "caller: Bo Holt|watchers: Al Roy"},
 		{"Subject,Status,Requester\nJam,Open,Paul Holt & Maria Kern", "caller: Paul Holt|watchers: Maria Kern"},
 		{"Employee ID,Name,Email\n1001,Bo Holt,bo@a.org\n1002,Bo Holt,bo@a.org", `"1001"|"1002"|warns shared_key Email|!repeated_key`},
 		{"Name,Email\nBo Holt,bo_a.org#EXT#@b.onmicrosoft.com", `email: "bo@a.org"`},

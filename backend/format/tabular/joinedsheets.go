@@ -96,7 +96,7 @@ func (j *joinedRows) next() (Row, error) {
 		if own.Line += part.offset; err != nil || !own.Problem.IsZero() {
 			return own, err
 		}
-		row := Row{Line: own.Line, Cells: make([]string, j.width), Displayed: map[int]string{}}
+		row := Row{Line: own.Line, Cells: make([]string, j.width), Hidden: own.Hidden, Displayed: map[int]string{}}
 		for i, column := range part.columns {
 			row.Cells[column] = own.Cells[i]
 			if shown, differs := own.Displayed[i]; differs {

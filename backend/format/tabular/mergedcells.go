@@ -2,7 +2,6 @@ package tabular
 
 import (
 	"bytes"
-	"strings"
 
 	"github.com/xuri/excelize/v2"
 
@@ -17,7 +16,7 @@ type mergedColumn struct {
 
 // findMergedColumns notes the cells below the headings that span several rows.
 func (t *Table) findMergedColumns() {
-	if t.book == nil || !hasMergedCells(t.book) {
+	if t.book == nil || !anySheet(t.book, func(xml []byte) bool { return bytes.Contains(xml, []byte("mergeCell ")) }) {
 		return
 	}
 	ranges, _ := t.book.GetMergeCells(t.Sheet, true) // A damaged sheet is reported when its rows are read.
@@ -35,17 +34,6 @@ func (t *Table) findMergedColumns() {
 			"range", names[0],
 		))
 	}
-}
-
-// hasMergedCells searches the unparsed sheets, because the library parses a whole sheet to list its merged cells.
-func hasMergedCells(book *excelize.File) (found bool) {
-	book.Pkg.Range(func(name, content any) bool {
-		path, _ := name.(string)
-		data, _ := content.([]byte)
-		found = strings.Contains(path, "worksheets/") && bytes.Contains(data, []byte("mergeCell "))
-		return !found
-	})
-	return found
 }
 
 // fillMergedColumns copies the texts of merged cells into a row that they span. Rows must come in order.

@@ -52,6 +52,7 @@ type Row struct {
 	Cells   []string
 	Problem i18n.Text // why it cannot be read; there are no cells then
 	Ragged  bool      // trailing empty cells may be omitted, as in a workbook
+	Hidden  bool      // a workbook hides it, or filters it out
 	Joined  bool      // it was put together from several lines; see joinLines
 	// Displayed holds, by column, how a workbook shows the numbers that Cells has unformatted. It may name their currency.
 	Displayed map[int]string

@@ -50,6 +50,7 @@ func openWorkbook(from io.Reader, size int64, options Options) (*Table, error) {
 		isChosen := slices.ContainsFunc(names, func(chosen string) bool { return strings.EqualFold(chosen, name) })
 		return isChosen || countLines(book, name, 2) < 2
 	}))
+	t.remarkOnUncalculatedFormulas(book)
 	if len(names) == 1 {
 		return t, t.readSheet(book)
 	}
@@ -94,33 +95,15 @@ func countLines(book *excelize.File, name string, limit int) (lines int) {
 	return lines
 }
 
-// formulaBytesMax bounds the workbooks in which formulas are looked up, because the library parses the whole sheet for that.
-const formulaBytesMax = 1 << 20
-
-// HasOnlyFormulas reports whether nobody has typed anything into a row of a workbook, as in the prepared rows of a template.
-func (t *Table) HasOnlyFormulas(row Row) bool {
-	if t.book == nil {
-		return false
-	}
-	for _, part := range slices.Backward(t.parts) {
-		if row.Line > part.offset {
-			own := Row{Line: row.Line - part.offset}
-			for _, column := range part.columns {
-				own.Cells = append(own.Cells, row.Cells[column])
-			}
-			return part.table.HasOnlyFormulas(own)
-		}
-	}
-	for i, cell := range row.Cells {
-		if cell == "" {
-			continue
-		}
-		name, _ := excelize.CoordinatesToCellName(i+1, row.Line) // An invalid name has no formula.
-		if formula, err := t.book.GetCellFormula(t.Sheet, name); err != nil || formula == "" {
-			return false
-		}
-	}
-	return true
+// anySheet reports whether the unparsed XML of any sheet satisfies has. That is much faster than having the library parse a sheet.
+func anySheet(book *excelize.File, has func(xml []byte) bool) (found bool) {
+	book.Pkg.Range(func(name, content any) bool {
+		path, _ := name.(string)
+		data, _ := content.([]byte)
+		found = strings.Contains(path, "worksheets/") && has(data)
+		return !found
+	})
+	return found
 }
 
 // chooseSheet returns the only sheet with a table, or else the only non-empty sheet, or asks which one is meant, the fullest first.
@@ -212,6 +195,7 @@ func (s *sheetReader) next() (Row, error) {
 		return Row{}, io.EOF
 	}
 	s.line++
+	isHidden := s.shown.GetRowOpts().Hidden
 	shown, err := s.shown.Columns()
 	if err != nil {
 		return Row{
@@ -231,7 +215,7 @@ func (s *sheetReader) next() (Row, error) {
 			displayed[i] = cellAt(shown, i)
 		}
 	}
-	return Row{Line: s.line, Cells: cells, Ragged: true, Displayed: displayed}, nil
+	return Row{Line: s.line, Cells: cells, Ragged: true, Hidden: isHidden, Displayed: displayed}, nil
 }
 
 // cellAt returns the cell at index i, or "" beyond the end of the row.
@@ -254,13 +238,26 @@ func isRounded(shown string, number float64) bool {
 	return err == nil && number != math.Trunc(number) && math.Abs(whole-number) < 1
 }
 
-// cellText returns a spreadsheet cell's text for import: a date or time in ISO 8601 form, a number unformatted, and anything else as
-// displayed. A cell that is displayed as digits only keeps them, including leading zeros, unless the display rounds its number. shown is
-// the cell as the spreadsheet displays it, and raw is its stored value.
+// isPercentage reports whether shown is a hundred times the number. A format can also append a percent sign without multiplying.
+func isPercentage(shown string, number float64) bool {
+	digits, hasSign := strings.CutSuffix(strings.TrimSpace(shown), "%")
+	if !hasSign {
+		return false
+	}
+	percent, err := strconv.ParseFloat(strings.TrimSpace(digits), 64)
+	return err == nil && math.Abs(percent-100*number) <= math.Abs(percent-number)
+}
+
+// cellText returns a spreadsheet cell's text for import: a date or time in ISO 8601 form, a number or percentage unrounded, and anything
+// else as displayed. A cell that is displayed as digits only keeps them, including leading zeros, unless the display rounds its number.
+// shown is the cell as the spreadsheet displays it, and raw is its stored value.
 func (s *sheetReader) cellText(shown, raw string) string {
 	number, err := strconv.ParseFloat(raw, 64)
 	if err != nil || shown == raw || onlyDigits(shown) && !isRounded(shown, number) {
 		return shown
+	}
+	if isPercentage(shown, number) {
+		return strconv.FormatFloat(math.Round(number*1e10)/1e8, 'f', -1, 64) + "%"
 	}
 	if !looksLikeDate.MatchString(shown) {
 		return raw
