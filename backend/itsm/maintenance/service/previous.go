@@ -8,7 +8,6 @@ import (
 
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/maintenance"
 	"holdfast/backend/site"
 )
@@ -56,21 +55,11 @@ func (p *planner) lastInspected(plan, of record.ID) time.Time {
 // lastMeterReading returns the newest reading of an asset's meter, under whichever plan it was taken. It returns nil if there is none,
 // or if this plan does not ask for one.
 func (p *planner) lastMeterReading(planID, assetID record.ID) *LastMeterReading {
-	plan, of := p.records.Get(planID), p.records.Get(assetID)
-	if plan == nil || of == nil || plan.Integer(maintenance.FieldMeterInterval) <= 0 {
+	plan := p.records.Get(planID)
+	if !hasMeter(plan) {
 		return nil
 	}
-	reading, readAt := asset.MeterOf(of)
-	for _, row := range p.carriedOut(assetID) {
-		at := p.inspections.Date(&row, maintenance.FieldInspectedAt).Time()
-		if at.Before(readAt) {
-			break
-		}
-		if state := p.records.Get(row.ID); state != nil && len(state.Shown(asset.FieldMeter)) > 0 {
-			reading, readAt = state.Integer(asset.FieldMeter), at
-			break
-		}
-	}
+	reading, readAt := p.meterOf(assetID, p.carriedOut(assetID))
 	if readAt.IsZero() {
 		return nil
 	}
