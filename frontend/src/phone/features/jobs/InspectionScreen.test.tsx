@@ -25,7 +25,10 @@ const data = {
   fields: [{ name: 'own_permit', label: 'Permit', type: 'text', required: true }],
 };
 
-beforeEach(() => stored.set({ actions: [], datasets: [{ name: 'inspections', version: '1', data }] }));
+beforeEach(async () => {
+  await clearDatabase();
+  stored.set({ actions: [], datasets: [{ name: 'inspections', version: '1', data }] });
+});
 afterEach(async () => {
   await clearDatabase();
   stored.set({ actions: [], datasets: [] });
