@@ -68,6 +68,7 @@ type Condition struct {
 type Facts struct {
 	Values    map[string][]string // by field, for those that FactsOf collects
 	LeadHours int                 // the lead time in hours from creation to start; negative if unknown
+	Stored    Risk                // the risk that the change has now
 }
 
 // matches reports whether a change has an accepted value in every field that the condition names and, if it sets Notice, a shorter lead
@@ -102,7 +103,7 @@ type Assessment struct {
 
 // Assess computes the risk of a change from the weighted answers (by question key) and from the first matching condition, and the higher of
 // the two applies. If any answer is missing or out of range, its question is listed as unanswered, the score is -1, and only the condition
-// counts.
+// counts. The risk is then not determined if the change already has a higher one.
 func (m *RiskModel) Assess(answers map[string]int, facts Facts) Assessment {
 	a := Assessment{Score: -1}
 	for _, question := range m.Questions {
@@ -127,7 +128,7 @@ func (m *RiskModel) Assess(answers map[string]int, facts Facts) Assessment {
 		if !c.matches(facts) {
 			continue
 		}
-		if c.Risk.rank() > a.Risk.rank() {
+		if c.Risk.rank() > a.Risk.rank() && (a.Score >= 0 || !c.Risk.Below(facts.Stored)) {
 			a.Risk, a.Condition = c.Risk, c.Label
 		}
 		break
@@ -207,7 +208,7 @@ func (m *RiskModel) FactsOf(
 	value func(field string) record.Value, elements func(field string) []record.Value,
 	fieldOf func(id record.ID, field string) record.Value, created time.Time,
 ) Facts {
-	facts := Facts{Values: map[string][]string{}, LeadHours: -1}
+	facts := Facts{Values: map[string][]string{}, LeadHours: -1, Stored: Risk(value(FieldRisk).AsText())}
 	for i := range m.Fields {
 		switch field, name := &m.Fields[i], m.Fields[i].Name; {
 		case field.Rule == record.RuleSet:
@@ -226,7 +227,10 @@ func (m *RiskModel) FactsOf(
 		}
 	}
 	if start := value(trait.FieldStart); len(start) > 0 && !created.IsZero() {
-		facts.LeadHours = max(int(start.AsInstant().Time().Sub(created)/time.Hour), 0)
+		// An imported change that began before its record was created was planned in another tool, with unknown notice.
+		if lead := start.AsInstant().Time().Sub(created); lead > 0 || len(value(trait.FieldSource)) == 0 {
+			facts.LeadHours = max(int(lead/time.Hour), 0)
+		}
 	}
 	return facts
 }

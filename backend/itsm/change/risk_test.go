@@ -56,4 +56,11 @@ func TestHigherRiskOfAnswersAndConditionsApplies(t *testing.T) {
 	if got := scale.Assess(nil, soon); got.Risk != change.Moderate {
 		t.Errorf("what begins in three hours is %q", got.Risk)
 	}
+	soon.Stored = change.High
+	if got := scale.Assess(nil, soon); got.Risk != "" || got.Condition != "" {
+		t.Errorf("the condition %q lowers a chosen risk to %q", got.Condition, got.Risk)
+	}
+	if got := scale.Assess(answered(0, 0, 0, 0, 0, 0, 0), soon); got.Risk != change.Moderate {
+		t.Errorf("complete answers leave the chosen risk, or give %q", got.Risk)
+	}
 }
