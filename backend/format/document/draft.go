@@ -93,7 +93,7 @@ func (d *draft) chooseTitle() {
 	if hasPeers && shared > 0 && opensNoSection(heading) {
 		hasPeers = false
 	}
-	if sectionName.MatchString(words) && shared == 0 && all > 0 && !placeholderTitle.MatchString(name) {
+	if (sectionName.MatchString(words) || isLabel(words)) && shared == 0 && all > 0 && !placeholderTitle.MatchString(name) {
 		hasPeers = true // The heading would suit any document.
 	}
 	if d.Title == "" && (is(heading, "h1") && (!hasPeers || strings.Contains(d.windowTitle, words)) ||
@@ -131,7 +131,8 @@ func (d *draft) chooseTitle() {
 
 // sectionName matches the headings that only name the first section.
 var sectionName = regexp.MustCompile(`(?i)^(\d[\d.]* )?(overview|introduction|purpose|scope|(executive )?summary|definitions|background|` +
-	`description|objectives?|prerequisites|symptoms|(table of )?contents|überblick|übersicht|einleitung|zweck|geltungsbereich)[.:]?$`)
+	`description|objectives?|prerequisites|symptoms|(table of )?contents|überblick|übersicht|einleitung|ziel|zweck|` +
+	`beschreibung|geltungsbereich)[.:]?$`)
 
 // headingAfterPath makes a first heading that only states the path of its file a paragraph. It returns the heading that may be the title
 // instead, which is the main one right after it, or nil. Any other heading is returned unchanged.

@@ -61,6 +61,7 @@ type line struct {
 	opensSection       bool // the result of markColonHeadings
 	isUnlabelled       bool // it stands out, or would without the style of a list
 	isPhase            bool // the result of markPhases
+	depth              int  // the result of markDepths
 }
 
 var sectionNumber = regexp.MustCompile(`^(\d\d?(\.\d\d?)*\.?\s|(?i:step|schritt|phase|part|teil|section|abschnitt|chapter|kapitel|` +
@@ -129,12 +130,31 @@ func markPhases(lines []line) {
 	}
 }
 
-// rank puts a phase above the other lines of its look.
+var stepNumber = regexp.MustCompile(`^(?i:step|schritt|paso|passo|[eé]tape|stap) \d`)
+
+// markDepths puts "2.1" and "Step 1" below an earlier "2." of the same look.
+func markDepths(lines []line) {
+	hasSections := map[look]bool{}
+	for at, l := range lines {
+		label, _, _ := strings.Cut(l.text, " ")
+		switch label = strings.TrimSuffix(label, "."); {
+		case !l.isHeading() || !sectionNumber.MatchString(l.text):
+		case strings.Trim(label, "0123456789") == "":
+			hasSections[l.look] = true
+		case hasSections[l.look] && stepNumber.MatchString(l.text):
+			lines[at].depth = 1
+		case hasSections[l.look]:
+			lines[at].depth = min(strings.Count(label, "."), 4)
+		}
+	}
+}
+
+// rank puts a phase above the other lines of its look, and a subsection below them.
 func (l line) rank() float64 {
 	if l.isPhase {
 		return l.look.rank() + 0.125
 	}
-	return l.look.rank()
+	return l.look.rank() - float64(l.depth)/128
 }
 
 // linesOf returns the blocks with words or pictures.
@@ -167,6 +187,7 @@ func linesOf(body *html.Node) (lines []line) {
 			lines[at].isSection = decimalLabel.MatchString(attribute(l.node, itemLabel))
 		}
 	}
+	markDepths(lines)
 	return lines
 }
 

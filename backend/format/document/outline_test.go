@@ -56,6 +56,13 @@ func TestBoldLinesAreHeadingsIfNothingElseIs(t *testing.T) {
 		"Read this.\n## Purpose\nAsk us.\n## Scope\nAsk us.\n**sudo reboot**\nAsk us.\n**Owner:**\nAsk us.\n## Updates\nAsk us.", headingsGuessed)
 }
 
+func TestNumbersNestHeadingsOfOneLook(t *testing.T) {
+	body := paragraph("", "Read this.") + sized(10, "1. Scope") + sized(10, "1.1 Offices") + paragraph("", "Ask us.") +
+		sized(10, "2. Procedure") + sized(10, "Step 1: Identify") + paragraph("", "Ask us.")
+	expect(t, read(t, "a.docx", docx(body)),
+		"Read this.\n## 1\\. Scope\n### 1.1 Offices\nAsk us.\n## 2\\. Procedure\n### Step 1: Identify\nAsk us.", headingsGuessed)
+}
+
 func TestAColourThatIsACellsOnlyContentIsReported(t *testing.T) {
 	table := func(fill string) string {
 		row := `<w:tr><w:tc>` + paragraph("", "a") + `</w:tc><w:tc><w:tcPr><w:shd w:fill="` + fill + `"/></w:tcPr><w:p/></w:tc></w:tr>`
@@ -137,6 +144,7 @@ func TestTitlesAtTheStartOfADocument(t *testing.T) {
 		{"a.docx", docx(paragraph("", "Project title: Backup plan") + text), "Backup plan"},
 		{"lab2_mail.md", "## Lab 2: Mail\n## Aim\nx", "Lab 2: Mail"},
 		{"Policy-5-Devices.md", "# **Overview**\nx\n## Detail\nx", "Policy 5 Devices"},
+		{"Postfach_erstellen.md", "# Ziel:\nx\n## Schritte:\nx", "Postfach erstellen"},
 		{"overview.md", "# Overview\nx", "Overview"},
 		{"triage.md", "# /ops/triage.md\n\nTag: A\n\n# First response\nx\n## Steps\nx", "First response"},
 		{"evidence.md", "# /ops/evidence.md\n\nTag: A\n\n## Symptoms\nx", "Evidence"},
