@@ -38,7 +38,7 @@ func (t *Table) guessColumns(kind *record.Kind) columnGuess {
 	if !vocabulary.HasNouns(kind.Name) {
 		return g
 	}
-	g.proposeJiraKey()
+	g.proposeKey()
 	g.chooseKey()
 	g.mapProblemNumbers()
 	for i, heading := range t.Headings {

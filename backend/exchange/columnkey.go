@@ -38,12 +38,17 @@ func (g *columnGuess) chooseKey() {
 	}
 }
 
-// proposeJiraKey preselects the number that people know from Jira. A command keeps its key, from which the ids of its rows are derived.
-func (g *columnGuess) proposeJiraKey() {
+// proposeKey preselects the number that people know from Jira, or the id that a device keeps when it is renamed. A command keeps its key,
+// from which the ids of its rows are derived.
+func (g *columnGuess) proposeKey() {
 	t := g.table
 	for i, heading := range t.Headings {
-		if values := t.sample.columns[i]; t.options.Proposes && t.Tool == "" && ticket.IsTicket(g.kind.Name) &&
-			vocabulary.Joined(heading) == "jirakey" && len(values) == len(t.sample.ahead) && values.IsUnique() {
+		values := t.sample.columns[i]
+		if !t.options.Proposes || t.Tool != "" || len(values) != len(t.sample.ahead) || !values.IsUnique() {
+			continue
+		}
+		if ticket.IsTicket(g.kind.Name) && vocabulary.Joined(heading) == "jirakey" ||
+			g.kind.Name == asset.Asset && g.Key == "" && vocabulary.IsIdentifier(asset.Asset, heading) && values.All(shape.IsGUID) {
 			g.Key = heading
 		}
 	}

@@ -73,8 +73,12 @@ func (t *Table) judgeKinds(fits []kindFit) []string {
 		!t.hasTicketValues(fitOf(fits, ticket.Incident)) {
 		leading = slices.Insert(leading, 0, change.Change) // Change requests have ticket numbers too.
 	}
+	// A workbook may have a sheet for each kind, and is named after only one of them.
+	ofSheet := slices.DeleteFunc(vocabulary.KindsOfFile(t.rows.Sheet), func(kind string) bool {
+		return !fitOf(fits, kind).hasName || !slices.Contains(candidates[:first], kind)
+	})
 	var choices []string
-	for _, kind := range slices.Concat(leading, likely, named, candidates, commonKinds) {
+	for _, kind := range slices.Concat(ofSheet, leading, likely, named, candidates, commonKinds) {
 		if len(choices) < kindChoicesMax && !slices.Contains(choices, kind) {
 			choices = append(choices, kind)
 		}

@@ -14,8 +14,8 @@ var likelyStems = sync.OnceValue(func() []cue {
 		tickets  = "incident request"
 		assigned = `assign|atribu|asign|attribu|assegn|zugew|toegew|affectea$`
 		place    = `(^|[^al])locat|locali|loka(al|si)|ubica|standort|emplacement|campus|building|gebaude|edific|predio|batiment|room|raum|` +
-			`floor|branch|filial|sucursal|agencia|cidade|ciudad|unidade|datacent|warehouse|^(site|sede|sala|office|city|ville|stadt|town|` +
-			`plant|ward|setor)`
+			`floor|branch|filial|sucursal|agencia|cidade|ciudad|unidade|datacent|warehouse|^(site|sede|sala|office|city($|[^p])|` +
+			`ville|stadt|town|plant|ward|setor)`
 		tag = `(^|asset|it|id)tag|patrim|inventa|activofijo|etiqu|cespit|anlage|barcode|` +
 			`(asset|store|stock|control).*(no|nr|id|code|number)$`
 		staff       = `(empl|staff|personal|personnel|mitarbeit|funcionario|сотрудник|табел)`
@@ -57,7 +57,7 @@ var likelyStems = sync.OnceValue(func() []cue {
 		newCue("asset", "left_on", `decommission|dispos|retire|baja|baixa|scrap`, nil),
 		newCue("asset", "own_processor", `proce(ss?ador|ssor|sseur)|prozessor|cpu`, isNamed),
 		newCue("asset", "own_ip_address", `^(primary|mgmt|management)?ip(v?4)?($|add)`, shape.HasDigit),
-		newCue("asset", "class", `^(device)?(role|type|tipo|typ)$|[ck]ategor`, nil),
+		newCue("asset", "class", `^(device|ci)?(role|type|tipo|typ|class)$|[ck]ategor`, nil),
 		newCue("asset", "own_memory", `memor|^ram|ram(gb|mb)?$|speicher`, nil),
 		newCue("asset supply contract licence", "supplier", `suppl|vendor|proveed|fornec|fourniss|liefer|leveranc|fornit|resell`, isNamed),
 		newCue("asset supply contract licence service", "price", amount, nil),

@@ -263,8 +263,10 @@ func (s *surveyor) inspectCell(column int, cell string) {
 			s.evidence[column].Add(cell)
 		}
 	case slices.Contains(commentFields, target):
-		if parsed := parseComment(cell); parsed.when != "" {
-			s.evidence[column].Add(parsed.when)
+		for _, parsed := range parseComments(cell) {
+			if parsed.when != "" {
+				s.evidence[column].Add(parsed.when)
+			}
 		}
 	case field.Type == record.TypeChoice, target == vocabulary.TicketKind:
 		s.countWord(target, cell)

@@ -479,39 +479,6 @@ func (b *rowBuilder) setTime(field string, at time.Time) {
 	}
 }
 
-// addComments adds the row's replies and notes, each with its time and author if the cell has them. An unknown author is queued as a new
-// person, and problem says why an author could not be resolved.
-func (b *rowBuilder) addComments() (problem i18n.Text, err error) {
-	t := b.table
-	for i, target := range t.targets {
-		cell := strings.TrimSpace(b.cells[i])
-		if !slices.Contains(commentFields, target) || isDash(cell) {
-			continue
-		}
-		parsed := parseComment(cell)
-		at, isDated := t.parseDate(i, parsed.when)
-		if !isDated {
-			parsed = comment{text: cell}
-		}
-		m := record.Mutation{
-			Op: record.OpAppend, Field: target, Item: t.deriveID("said", fmt.Sprint(b.item.Record, i, cell)),
-			Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(t.toMarkdown(parsed.text))}),
-		}
-		if isDated {
-			m.On = stamp(at)
-		}
-		if person := parsePerson(t.nameOfAccount(b.cells, parsed.account)); person != (personRef{}) {
-			author := record.Definition{Name: target, Target: identity.Person}
-			if m.By, problem, err = t.resolveName(b.item, author, person.cellText()); !problem.IsZero() || err != nil {
-				return problem, err
-			}
-			t.reportMissingName(m.By, person.name)
-		}
-		b.add(m)
-	}
-	return i18n.Text{}, nil
-}
-
 // addSource adds mutations that store which tool a row came from and its number there. It skips an update whose row has no number or the
 // record's Holdfast number, and a new record with neither a number nor a change time. A kind that several tools may report on gets
 // checksums of the row's values instead, and for a kind without the Imported trait the number is only noted in the import item.

@@ -112,19 +112,6 @@ func (t *Table) findTimeColumns() {
 	})
 }
 
-// lastCommentTime returns the time of the row's latest dated comment, or zero.
-func (t *Table) lastCommentTime(cells []string) (last time.Time) {
-	for i, target := range t.targets {
-		if !slices.Contains(commentFields, target) {
-			continue
-		}
-		if at, ok := t.parseDate(i, parseComment(strings.TrimSpace(cells[i])).when); ok && at.After(last) {
-			last = at
-		}
-	}
-	return last
-}
-
 func invalidDateMessage(heading, cell string) i18n.Text {
 	return i18n.T(
 		"exchange.invalidDate", "The value “{{.value}}” in the column {{.column}} is not a date. Use a format such as 2026-04-03 14:05.",

@@ -1,7 +1,6 @@
 package exchange
 
 import (
-	"regexp"
 	"strings"
 	"time"
 
@@ -13,21 +12,6 @@ import (
 	"holdfast/backend/exchange/shape"
 	"holdfast/backend/exchange/vocabulary"
 )
-
-// comment is a comment cell, with the time and author that Jira writes before the text.
-type comment struct {
-	when, account, text string
-}
-
-var jiraComment = regexp.MustCompile(`(?s)^(\d[^;\n]{5,40});([^;\n]{1,100});(.*)$`)
-
-// parseComment splits Jira's "time;account;text" form. Any other cell is all text.
-func parseComment(cell string) comment {
-	if m := jiraComment.FindStringSubmatch(cell); m != nil {
-		return comment{when: m[1], account: m[2], text: strings.TrimSpace(m[3])}
-	}
-	return comment{text: cell}
-}
 
 // parseDate parses a date in the date order of its column.
 func (t *Table) parseDate(column int, text string) (time.Time, bool) {

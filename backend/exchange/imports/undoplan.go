@@ -229,6 +229,9 @@ func (p *undoPlan) effectiveRows(rows []record.Change) []record.Change {
 	})
 	for _, other := range p.runs {
 		var undone []string
+		if other.UndoneAt != nil && other.ID != p.run.ID {
+			undone = []string{trait.FieldReplies, trait.FieldNotes} // An undo cannot remove them, and they are nobody's work.
+		}
 		for i := 0; i < len(rows) && len(other.Undo) > 0 && other.ID != p.run.ID; i++ {
 			if other.Undo.has(rows[i].Edit) {
 				undone = append(undone, rows[i].Field)

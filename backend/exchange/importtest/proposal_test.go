@@ -128,6 +128,17 @@ func TestAProposalReadsTablesThatLackTheUsualColumns(t *testing.T) {
 	}
 }
 
+func TestAProposalRecognisesARenamedDeviceByItsID(t *testing.T) {
+	const table = "deviceId,deviceName,model,operatingSystem\n5bf21a4b-9b35-4c89-a51b-faa4350841c5,%s,T14,Windows"
+	s := newTableFixture(t, nil)
+	s.around.Proposes = true
+	items, _ := s.read(t, strings.Replace(table, "%s", "PC1", 1), exchange.TableMapping{})
+	renamed, _ := s.read(t, strings.Replace(table, "%s", "PC2", 1), exchange.TableMapping{})
+	if items[0].Kind != "asset" || items[0].Record != renamed[0].Record {
+		t.Errorf("the rows became %+v and %+v", items, renamed)
+	}
+}
+
 func TestNeitherNaNNorAColumnWithALikeHeadingSuppliesAValue(t *testing.T) {
 	mapping := exchange.TableMapping{Kind: "incident", Fields: map[string]string{"Title": "title", "Agent": "assignee"}}
 	got := newTableFixture(t, nil).describe(t, "Title,Agent,AGENT\nJam,nan,Firefox", mapping)

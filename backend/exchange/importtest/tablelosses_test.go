@@ -199,6 +199,19 @@ func TestListsAndSheetsWithTheSameColumnsAreProposedTogether(t *testing.T) {
 	}
 }
 
+func TestASheetSaysMoreAboutItsKindThanTheFileName(t *testing.T) {
+	var book strings.Builder
+	if err := tabular.WriteSheets(&book, []tabular.Sheet{{
+		Name: "Software_Inventory", Headings: []string{"Software ID", "Software Name", "License Key", "Vendor", "Owner", "Status"},
+		Rows: [][]tabular.Cell{tabular.TextCells("SW001", "Office", "XXXX-AAAA", "Fenwick", "Bo Holt", "Active")},
+	}}); err != nil {
+		t.Fatal(err)
+	}
+	s := newTableFixture(t, nil)
+	s.around.Proposes, s.around.FileName = true, "Asset_Inventory.xlsx"
+	wantOnly(t, s.describe(t, book.String(), exchange.TableMapping{}), "licence Office|!asset")
+}
+
 func TestNestedValuesAndAssumedStatusesAreKeptOrAnnounced(t *testing.T) {
 	const asset = `{"name":"PC1","serial":"X71","model":"T14",`
 	for table, want := range map[string]string{
@@ -214,6 +227,8 @@ func TestNestedValuesAndAssumedStatusesAreKeptOrAnnounced(t *testing.T) {
 		"Subject,Status,Resolved,Closed\nJam,Closed,2026-01-09 14:00,2026-01-06": "warns partial Resolved",
 		"Asset name,Asset type,Criticality\nWeb,Server,High":                     `"in_use"`,
 		"Name,Serial,Type\nA,X71,SVR\nB,X72,Sw\nC,X73,SaaS":                      `"server"|"network_device"|"application"|!"other"`,
+		"ci_name,ci_type,tier,serial\nauth,Microservice,Tier-1,X71":              `"in_use"|"application"|!location`,
+		"Subject,Status,Work notes\nJam,Open,Mon 9:00 Bo: oiled":                 "one comment of yours, dated to the ticket: Work notes",
 		"Name,Serial,Type\nA,X71,HW\nB,X72,SW":                                   `"software"|!"network_device"`,
 	} {
 		wantOnly(t, newTableFixture(t, nil).describe(t, table, exchange.TableMapping{}), want)

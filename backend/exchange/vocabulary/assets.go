@@ -11,7 +11,7 @@ var assetHeadings = indexSynonyms(map[string]string{
 	ChangedAt: `updated, updated at, last update, last updated, last inventory, dernière modification, geändert, letzte änderung`,
 	"name": `name, item name, asset name, device name, computer name, hostname, host name, device, computer,
 		asset, nom, nom de l'appareil, rechner, rechnername, gerätename`,
-	"class":           `class, category, type, asset type, device type, asset category, item type, catégorie`,
+	"class":           `class, category, type, asset type, device type, asset category, item type, ci type, ci class, catégorie`,
 	"status":          `status, state, checkout type, asset status, statut, état`,
 	"asset_tag":       `asset tag, tag, asset number, asset no, asset id, inventory number, inventory no, inventory tag, numéro d'inventaire, inventarnummer`,
 	"serial":          `serial number, serial, serial no, s/n, sn, service tag, numéro de série, seriennummer`,

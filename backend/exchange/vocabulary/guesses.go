@@ -78,7 +78,7 @@ var (
 			{"desktop", "desktop workstation optiplex imac tower"},
 			{"computer", "comput pc endpoint ordinateur ordenador rechner компьютер"},
 			{"database", "database db sql"}, {"storage", "storage nas backup"}, {"ups", "nobreak"}, {"certificate", "certif"},
-			{"application", "app saas portal platform website"}, {"software", "software licen"},
+			{"application", "app saas portal platform website microservice service"}, {"software", "software licen"},
 		},
 	}
 )

@@ -114,7 +114,7 @@ it('blocks the import until an edited mapping has been checked', async () => {
   expect(importNow).toBeEnabled();
   await userEvent.setup().type(screen.getByRole('textbox', { name: 'Mapping' }), '!');
   expect(importNow).toBeDisabled();
-  expect(importNow).toHaveAccessibleDescription('The settings have changed. Check the file again before importing.');
+  expect(importNow).toHaveAccessibleDescription('Check the file with these settings before importing.');
   await userEvent.setup().click(screen.getByRole('button', { name: 'Reset mapping' }));
   expect(importNow).toBeEnabled();
   expect(run).not.toHaveBeenCalled();
