@@ -19,6 +19,7 @@ import (
 	"holdfast/backend/itsm/finance"
 	"holdfast/backend/itsm/governance"
 	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/maintenance"
 	"holdfast/backend/itsm/reporting"
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/site"
@@ -42,6 +43,8 @@ var constrainedValues = map[string][2]string{
 	governance.FieldRetainedKind: {"incident", "request"},
 	connection.FieldIssuer:       {"https://one.example", "https://two.example"},
 	governance.FieldAwareAt:      {"2026-03-10T12:00:00Z", "2026-03-11T12:00:00Z"}, // before the breach is reported
+	maintenance.FieldMin:         {"1", "2"},
+	maintenance.FieldMax:         {"8", "9"},
 
 	connection.FieldTenant:        {"one.example", "two.example"},
 	connection.FieldClient:        {"11111111-1111-4111-8111-111111111111", "22222222-2222-4222-8222-222222222222"},
