@@ -6,13 +6,15 @@ import { Page } from './page';
 interface AreaNavProps {
   label: string;
   links: readonly { to: string; label: string }[];
-  /** Maps the path of a screen without a link of its own to the link that is marked while it is open. */
+  /** Maps the path of a screen without a link of its own to the link that is marked while it is open. `$id` stands for a record. */
   parents?: Readonly<Record<string, string>>;
 }
 
+const recordId = /[\da-f-]{36}/;
+
 /** A row of links between related screens, such as contracts, licences and suppliers. */
 export function AreaNav({ label, links, parents }: AreaNavProps) {
-  const parent = useLocation({ select: ({ pathname }) => parents?.[pathname] });
+  const parent = useLocation({ select: ({ pathname }) => parents?.[pathname.replace(recordId, '$id')] });
   return (
     <nav className={classes.tabs} aria-label={label}>
       {links.map((link) => (

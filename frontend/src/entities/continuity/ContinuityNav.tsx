@@ -16,6 +16,7 @@ const links = [
 
 const parents = {
   '/continuity/steps': '/continuity/plans',
+  '/continuity/plans/$id/readiness': '/continuity/plans',
 };
 
 /** Navigates between the continuity screens. */
