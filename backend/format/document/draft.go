@@ -76,7 +76,7 @@ func (d *draft) chooseTitle() {
 		if is(node, "h1 h2 h3") {
 			heading = node
 		}
-		if heading != nil || isText(node) && !isBlank(node) {
+		if heading != nil || isText(node) && !isBlank(node) && !is(node.Parent, "a") { // A link to the parent page may come first.
 			break
 		}
 	}

@@ -74,10 +74,16 @@ func (d *draft) readHTML(f *folder, text string) error {
 }
 
 // titleOnSite returns the title of a page whose first heading is the name of its site: another heading that the window's title begins or
-// ends with. It returns "" for other pages.
+// ends with, or the only other one if it agrees with the file's name. It returns "" for other pages.
 func (d *draft) titleOnSite(root *html.Node) string {
 	first := find(root, "h1")
 	site := oneLine(textOf(first))
+	if others := findAll(root, "h2"); first != nil && is(first.Parent, "header") && site == d.windowTitle && len(others) == 1 {
+		inSite, _ := sharedWords(titleOfFile(d.Path), site)
+		if inOther, _ := sharedWords(titleOfFile(d.Path), textOf(others[0])); inSite == 0 && inOther > 0 {
+			return oneLine(textOf(others[0]))
+		}
+	}
 	if first == nil || find(first, "a") == nil && !is(first.Parent, "a") && !standsBesideMenu(first) {
 		return ""
 	}

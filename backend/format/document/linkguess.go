@@ -37,7 +37,8 @@ func (f *folder) guess(from *draft, address string, isPicture bool) target {
 		case webAddress.MatchString(address):
 			return above != "" && strings.HasSuffix(fold(whole), "/"+above+"/"+fold(name))
 		default:
-			return isElsewhere || among(above, ". .. / wiki") || above == fold(path.Base(path.Dir(whole)))
+			return isElsewhere || among(above, ". .. / wiki") || above == fold(path.Base(path.Dir(whole))) ||
+				path.Dir(whole) == "/" && path.Dir(from.Path) == "." && !isPicture // The address may name the imported folder itself.
 		}
 	})
 }

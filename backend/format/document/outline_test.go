@@ -145,6 +145,8 @@ func TestTitlesAtTheStartOfADocument(t *testing.T) {
 		{"lab2_mail.md", "## Lab 2: Mail\n## Aim\nx", "Lab 2: Mail"},
 		{"Policy-5-Devices.md", "# **Overview**\nx\n## Detail\nx", "Policy 5 Devices"},
 		{"Postfach_erstellen.md", "# Ziel:\nx\n## Schritte:\nx", "Postfach erstellen"},
+		{"README.md", "[Up](../README.md)\n# Hypervisors\nx\n## Topics\nx", "Hypervisors"},
+		{"eduroam.html", `<title>Ann Lee</title><header><h1>Ann Lee</h1></header><h2>Eduroam on Linux</h2><p>x`, "Eduroam on Linux"},
 		{"overview.md", "# Overview\nx", "Overview"},
 		{"triage.md", "# /ops/triage.md\n\nTag: A\n\n# First response\nx\n## Steps\nx", "First response"},
 		{"evidence.md", "# /ops/evidence.md\n\nTag: A\n\n## Symptoms\nx", "Evidence"},

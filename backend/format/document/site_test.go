@@ -128,5 +128,6 @@ func TestALinkIsExactOrReported(t *testing.T) {
 	for _, address := range []string{"/project/b/", "../b.md", "/b.md"} {
 		expect(t, read(t, "d/a.md", "[a]("+address+")", "d/b.md", "x", "e.md", "x"), "[a](/p/d/b.md)", targetGuessed(address, "d/b.md"))
 	}
+	expect(t, read(t, "a.md", "[a](HowTo/b.md)", "b.md", "x"), "[a](/p/b.md)", targetGuessed("HowTo/b.md", "b.md"))
 	expect(t, read(t, "a.md", "[[b]]", "c/b.md", "x", "d/b.md", "x"), "[b](/p/c/b.md)", targetGuessed("b", "c/b.md"))
 }

@@ -211,10 +211,17 @@ func (s *siteFrame) beginsSite(node *html.Node, names, text string) bool {
 	if s.hasTitle && (is(node, "button") || e.text < edgeBytes && sidebarName.MatchString(names)) { // The sidebar has lost its menu.
 		return true
 	}
+	if headerName.MatchString(names) && slices.ContainsFunc(findAll(node, "a"), signsOut) {
+		return true
+	}
 	precedesText := e.text > 0 && s.hasTitle || e.links >= linksMin && !s.isNarrowed && len(s.headings) > 0
 	return e.isMenu() && !offersFile(node) &&
 		(stepLabel.MatchString(text) || headerName.MatchString(names) && !isPartOfBox(node) || precedesText && !isIntroduced(node))
 }
+
+var signOutAddress = regexp.MustCompile(`(?i)(log|sign)[-_]?(out|off)`)
+
+func signsOut(link *html.Node) bool { return signOutAddress.MatchString(attribute(link, "href")) }
 
 // endsSite judges an element at the bottom of the page. Within an area for content, a footer can be the author's own.
 func (s *siteFrame) endsSite(node *html.Node, names, text string) bool {

@@ -36,6 +36,11 @@ func TestTheUnmarkedFrameOfASiteIsQuoted(t *testing.T) {
 	}
 }
 
+func TestABannerWithTheReadersAccountIsLeftOut(t *testing.T) {
+	const page = `<div class=header_container>Signed in as Ann Lee <a href=/logout>Exit</a></div><p>Connect the device to the network first.`
+	expect(t, read(t, "a.html", page), "Connect the device to the network first.", frameRemoved("Signed in as Ann Lee Exit"))
+}
+
 func TestContentThatResemblesAFrameStays(t *testing.T) {
 	for source, want := range map[string]string{
 		"<h2>See also</h2><div class=social>" + threeLinks + "</div>": "## See also\n" + linksAsText,
