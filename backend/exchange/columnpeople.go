@@ -148,7 +148,8 @@ func (g *columnGuess) preferTeam() {
 		if !isRequestersDepartment(trait.FieldTeam, heading) || units.Most(isKnown) {
 			continue
 		}
-		if canImportField(g.kind, trait.FieldCaller) && units.Count(shape.MentionsBusiness) > 1 && units.Many(shape.MentionsBusiness) {
+		if n := units.Count(shape.MentionsBusiness); canImportField(g.kind, trait.FieldCaller) &&
+			(n > 2 || n > 1 && units.Many(shape.MentionsBusiness)) {
 			g.Fields[heading] = trait.FieldOtherDetails
 		}
 	}

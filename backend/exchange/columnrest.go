@@ -96,6 +96,20 @@ func (t *Table) proposeNotes() {
 	}
 }
 
+// affectedItemHeading matches the joined headings under which ServiceNow names the asset that a record is about.
+var affectedItemHeading = regexp.MustCompile(`^(affected)?(configurationitem|cmdbci|ci)s?$`)
+
+// proposeAffectedItem preselects the additional details for such a column, so that a search for the asset finds the record.
+func (t *Table) proposeAffectedItem() {
+	for _, heading := range t.Headings {
+		_, isChosen := t.options.Corrected[heading]
+		if t.options.Proposes && t.isDetected && !isChosen && t.Mapping.Fields[heading] == "" &&
+			affectedItemHeading.MatchString(vocabulary.Joined(heading)) && canImportField(t.kind, trait.FieldOtherDetails) {
+			t.Mapping.Fields[heading] = trait.FieldOtherDetails
+		}
+	}
+}
+
 // hasUnknownReaders reports whether neither the file nor the user says who may read the comments under a heading.
 func (t *Table) hasUnknownReaders(heading string) bool {
 	if !t.hasField(trait.FieldCaller) || t.options.Corrected[heading] != "" {

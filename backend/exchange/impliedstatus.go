@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/dates"
 	"holdfast/backend/exchange/vocabulary"
@@ -165,5 +166,19 @@ func (t *Table) outcomeColumn() int {
 func (b *rowBuilder) addClosureCode(state string) {
 	if column := b.table.outcomeColumn(); column >= 0 && b.update == nil && b.phaseOf(state) == "closed" && !b.isCancelledChange() {
 		b.setDefault(change.FieldClosureCode, textOrNil(closureCodeIn(b.cells[column])), nil)
+	}
+}
+
+// awaitedParty matches the statuses that say for whom or what a ticket waits.
+var awaitedParty = regexp.MustCompile(`(?i)^(awaiting|waiting|pending|on hold|wartet?|en attente|esperando|aguardando)\W+\pL`)
+
+// addHoldReason makes such a status the hold reason of a new ticket, unless a column supplies that.
+func (b *rowBuilder) addHoldReason(state string) {
+	t := b.table
+	if b.update != nil || b.phaseOf(state) != "paused" || !t.hasField(trait.FieldHoldReason) || t.headingOf(trait.FieldHoldReason) != "" {
+		return
+	}
+	if word := t.cellOf(b.cells, trait.FieldStatus); awaitedParty.MatchString(word) {
+		b.setDefault(trait.FieldHoldReason, record.Text(word), nil)
 	}
 }

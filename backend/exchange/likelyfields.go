@@ -3,6 +3,7 @@ package exchange
 import (
 	"cmp"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -84,7 +85,7 @@ func (t *Table) likelyFields(columns []int) map[int]string {
 	}
 	columns = slices.DeleteFunc(slices.Clone(columns), func(i int) bool {
 		heading := vocabulary.Joined(t.Headings[i])
-		return t.holdsTimesOfDay(i) ||
+		return t.holdsTimesOfDay(i) || t.kind.Name == asset.Asset && editorHeading.MatchString(heading) ||
 			otherSubject.MatchString(heading) && !(t.kind.Name == identity.Person && strings.HasPrefix(heading, "manager"))
 	})
 	for _, i := range columns {
@@ -131,6 +132,9 @@ func (t *Table) likelyFields(columns []int) map[int]string {
 	t.addPlaceParts(likely, columns)
 	return likely
 }
+
+// editorHeading matches the joined headings that name who maintains a row, and not who has its asset.
+var editorHeading = regexp.MustCompile(`^(last)?(creat|modifi|updat|enter|add|check)edby$`)
 
 // isInTitles reports whether a sampled name already contains the first value of a column.
 func (t *Table) isInTitles(column int) bool {
@@ -230,7 +234,9 @@ func (t *Table) valueEvidence(likely map[int]string) []fieldEvidence {
 	isRequester := func(name string) bool { return slices.Contains(requesters, name) }
 	holdsTitles := func(values shape.Column) bool {
 		isIdentifier := func(value string) bool { return shape.HasDigit(value) && !strings.Contains(value, " ") }
-		return t.isVaried(values) && !(t.kind.Name == change.Change && values.Most(isIdentifier))
+		isMeasure := func(value string) bool { return isDigits(value[:1]) }
+		return t.isVaried(values) && !(t.kind.Name == change.Change && values.Most(isIdentifier)) &&
+			!(t.kind.Name == asset.Asset && kindFit{fields: t.Mapping.Fields}.mapsAnyOf(asset.FieldModel) && values.Most(isMeasure))
 	}
 	evidence := []fieldEvidence{
 		{knowledge.FieldBody, most(isLongText)},

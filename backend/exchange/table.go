@@ -278,6 +278,7 @@ func (t *Table) mapColumns(kinds record.Catalogue) error {
 	}
 	t.askAboutColumns()
 	t.proposeNotes()
+	t.proposeAffectedItem()
 	clear(t.choiceCache) // The guesses were made before the kind was known.
 	if t.Mapping.State == "" && t.listsRunningDevices() {
 		t.Mapping.State, _ = t.choiceKey(asset.FieldStatus, asset.InUse)

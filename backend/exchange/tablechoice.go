@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/change"
+	"holdfast/backend/itsm/problem"
 	"holdfast/backend/itsm/ticket"
 )
 
@@ -53,7 +54,8 @@ func (t *Table) isApproximated(field, word, key string) bool {
 	_, isMapped := t.Mapping.Words[field][word]
 	isBroad := field == asset.FieldClass && (key == "network_device" || key == "other")
 	isNear := t.snipe == nil && vocabulary.IsNearMatch(field, word) || field == trait.FieldStatus && t.categories[word] != ""
-	return key != "" && (isNear || isMapped && ticket.IsTicket(t.kind.Name) || (isMapped || isBroad) && t.keepsRest()) &&
+	isWork := ticket.IsTicket(t.kind.Name) || t.kind.Name == problem.Problem || t.kind.Name == change.Change
+	return key != "" && (isNear || isMapped && isWork || (isMapped || isBroad) && t.keepsRest()) &&
 		t.options.Choice(t.kind.Name, field, word) == ""
 }
 

@@ -313,6 +313,8 @@ func textOrNil(text string) record.Value {
 // toMarkdown converts HTML, Jira markup or another tool's plain text to Markdown, and returns other text unchanged.
 func (t *Table) toMarkdown(text string) string {
 	switch {
+	case strings.Contains(text, "[/code]") && markup.IsHTML(text): // ServiceNow puts these markers around HTML.
+		return markup.FromHTML(strings.NewReplacer("[code]", "", "[/code]", "").Replace(text))
 	case markup.IsHTML(text) && (t.Tool != vocabulary.Jira || !markup.HasWikiCode(text)):
 		return markup.FromHTML(text)
 	case markup.IsEscapedHTML(text):
@@ -375,6 +377,7 @@ func (b *rowBuilder) addState() (problem i18n.Text, err error) {
 		return i18n.Text{}, nil
 	}
 	b.addClosureCode(key)
+	b.addHoldReason(key)
 	b.addTransition(name, key, b.phaseOf(key))
 	return i18n.Text{}, nil
 }
@@ -408,8 +411,10 @@ func (b *rowBuilder) addTransition(name, key, phase string) {
 	if b.update != nil {
 		from := b.update.existing.Shown(name).AsText()
 		if before = b.phaseOf(from); from == key {
-			b.setTime(trait.FieldResolvedAt, b.resolved)
-			b.setTime(trait.FieldClosedAt, b.closed)
+			if phase != "open" && phase != "paused" {
+				b.setTime(trait.FieldResolvedAt, b.resolved)
+				b.setTime(trait.FieldClosedAt, b.closed)
+			}
 			return
 		}
 		if before == "closed" && phase == "resolved" {

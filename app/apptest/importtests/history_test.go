@@ -36,10 +36,20 @@ func TestAnImportedChangeKeepsItsRisk(t *testing.T) {
 		"CHG0001,Swap,Normal,High,Closed,2024-03-01 08:00\nCHG0002,Patch,Normal,Low,Closed,2024-03-02 08:00\n"
 	ana, _, _ := apptest.NewOffice(t)
 	importSettled(t, ana, "change", table)
-	if swap, patch := activeTitled(t, ana, "Swap"), activeTitled(t, ana, "Patch"); swap.Text("risk") != "high" || patch.Text("risk") != "low" {
+	swap, patch := activeTitled(t, ana, "Swap"), activeTitled(t, ana, "Patch")
+	if swap.Text("risk") != "high" || patch.Text("risk") != "low" {
 		t.Errorf("the risks are %s and %s", swap.Text("risk"), patch.Text("risk"))
 	}
 	if plan := importSettled(t, ana, "change", table).Plan; plan.Change > 0 {
+		t.Errorf("a repetition plans %+v", plan)
+	}
+}
+
+func TestAnOpenTicketGetsNoResolutionTimeFromARepeatedImport(t *testing.T) {
+	const table = "Number,Title,Status,Created,Resolved\nINC0071,Jam,New,2024-03-01 08:00,2024-03-02 08:00\n"
+	ana, _, _ := apptest.NewOffice(t)
+	importSettled(t, ana, "incident", table)
+	if plan := importSettled(t, ana, "incident", table).Plan; plan.Change > 0 {
 		t.Errorf("a repetition plans %+v", plan)
 	}
 }

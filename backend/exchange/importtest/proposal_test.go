@@ -82,6 +82,7 @@ func TestPartsOfWordsPreselectAField(t *testing.T) {
 		{"asset", "Name,Model,Store SI No\nP1,T14,ST7068", "Store SI No:unrecognised>asset_tag"},
 		{"asset", "Name,Model,Cost Center\nP1,T14,101", "Cost Center:unrecognised"},
 		{"asset", "Name,Model,business_process\nP1,T14,Payroll", "business_process:unrecognised"},
+		{"asset", "Name,Model,Created By\nP1,T14,Anna Holt", "Created By:unrecognised"},
 		{"asset", "Asset tag,shelf_name\nT100,A1", "shelf_name:unrecognised"},
 		{"asset", "Name,Model,Site,Floor No\nP1,T14,Lyon,2", "Floor No:unrecognised>location"},
 		{"asset", "Name,Model,Service Level\nP1,T14,Gold", "Service Level:unrecognised"},
@@ -120,6 +121,8 @@ func TestAProposalReadsTablesThatLackTheUsualColumns(t *testing.T) {
 	for _, c := range []struct{ file, table, want string }{
 		{"tickets.csv", "Priority,Team,Status\nHigh,Network,Open\nLow,Desk,Closed", "incident High, Network"},
 		{"pay.csv", "FirstName,LastName,Office,Title,StartDate\n" + strings.Repeat("Bo,Holt,Ulm,DevOps,1977/04/09\n", 4), "person Bo Holt"},
+		{"incident.csv", "Number,Short description,Assignment group,Configuration item\nINC0071,Jam,Desk,PR-7", "item: PR-7"},
+		{"problem.csv", "Number,Title,Status\nPRB0071,Jams,Patch available", "Status: Patch available"},
 		{"users.csv", "id,user name\n1,Bo Holt\n2,Eva Kern\n3,Ana Costa\n4,Cem Aydin", "person Eva Kern"},
 	} {
 		s := newTableFixture(t, nil)

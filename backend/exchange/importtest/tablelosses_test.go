@@ -229,6 +229,8 @@ func TestNestedValuesAndAssumedStatusesAreKeptOrAnnounced(t *testing.T) {
 		"Name,Serial,Type\nA,X71,SVR\nB,X72,Sw\nC,X73,SaaS":                      `"server"|"network_device"|"application"|!"other"`,
 		"ci_name,ci_type,tier,serial\nauth,Microservice,Tier-1,X71":              `"in_use"|"application"|!location`,
 		"Subject,Status,Work notes\nJam,Open,Mon 9:00 Bo: oiled":                 "one comment of yours, dated to the ticket: Work notes",
+		"Subject,Status\nJam,Awaiting Vendor\nHum,On hold":                       `hold_reason: "Awaiting Vendor"|!hold_reason: "On hold"`,
+		"Subject,Status,Work notes\nJam,Open,[code]<b>Oiled</b>[/code]":          `notes: "**Oiled**"`,
 		"Name,Serial,Type\nA,X71,HW\nB,X72,SW":                                   `"software"|!"network_device"`,
 	} {
 		wantOnly(t, newTableFixture(t, nil).describe(t, table, exchange.TableMapping{}), want)

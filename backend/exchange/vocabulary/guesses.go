@@ -75,7 +75,7 @@ var (
 				коммутатор маршрутизатор`},
 			{"tablet", "tablet ipad"}, {"phone", "phone telef smartphone iphone celular voip телефон"},
 			{"screen", "display screen pantalla ecran bildschirm монитор"},
-			{"desktop", "desktop workstation optiplex imac tower"},
+			{"desktop", "desktop workstation optiplex imac tower bureau"},
 			{"computer", "comput pc endpoint ordinateur ordenador rechner компьютер"},
 			{"database", "database db sql"}, {"storage", "storage nas backup"}, {"ups", "nobreak"}, {"certificate", "certif"},
 			{"application", "app saas portal platform website microservice service"}, {"software", "software licen"},

@@ -150,6 +150,22 @@ export function TableLayout({ importId, table: planned, correct, reread, onTouch
   );
 }
 
+/** Returns a function that lists what the values in a table's field can become. */
+function useChoices(table: ImportTable) {
+  const t = useText();
+  const kinds = useImportableKinds();
+  const fields = useMeta()?.kinds.find((kind) => kind.name === table.kind)?.fields ?? [];
+  return (field: string) =>
+    field === ticketKind
+      ? kinds
+          .filter((kind) => ticketKinds.includes(kind.kind))
+          .map((kind) => ({ value: kind.kind, label: kind.texts(t).singular }))
+      : (fields.find((known) => known.name === field)?.choices ?? []).map((choice) => ({
+          value: choice.key,
+          label: t.term(choice.label),
+        }));
+}
+
 /** Renders the importer's questions about a table, each as a dropdown, or as a text input if it has no choices. */
 function Questions({
   table,
@@ -163,10 +179,10 @@ function Questions({
   answer: (about: string, key: string) => void;
 }) {
   const t = useText();
-  const fields = useMeta()?.kinds.find((kind) => kind.name === table.kind)?.fields ?? [];
+  const choicesOf = useChoices(table);
   const suggestions = table.words.flatMap(({ field, word, suggested }) => {
-    const choice = fields.find(({ name }) => name === field)?.choices?.find(({ key }) => key === suggested);
-    return choice === undefined ? [] : [`${word} → ${t.term(choice.label)}`];
+    const choice = choicesOf(field).find(({ value }) => value === suggested);
+    return choice === undefined ? [] : [`${word} → ${choice.label}`];
   });
   return table.questions.map((question) => {
     if (!isShown(question.about)) return null;
@@ -221,18 +237,9 @@ function ValueMappings({
   choose: (field: string, word: string, key: string) => void;
 }) {
   const t = useText();
-  const meta = useMeta();
   const kinds = useImportableKinds();
-  const fields = meta?.kinds.find((kind) => kind.name === table.kind)?.fields ?? [];
-  const choicesOf = (field: string) =>
-    field === ticketKind
-      ? kinds
-          .filter((kind) => ticketKinds.includes(kind.kind))
-          .map((kind) => ({ value: kind.kind, label: kind.texts(t).singular }))
-      : (fields.find((known) => known.name === field)?.choices ?? []).map((choice) => ({
-          value: choice.key,
-          label: t.term(choice.label),
-        }));
+  const fields = useMeta()?.kinds.find((kind) => kind.name === table.kind)?.fields ?? [];
+  const choicesOf = useChoices(table);
   const unmappedPlaceholder = (word: ImportTable['words'][number]) => {
     if (word.field === ticketKind) return kinds.find((kind) => kind.kind === table.kind)?.texts(t).singular;
     return word.kept === true ? t.importExport.newCategory : t.importExport.noCounterpart;
