@@ -234,8 +234,11 @@ func (d *draft) removeNavigation(f *folder) {
 		}
 	}
 	heading := oneLine(textOf(find(whole, "h1")))
-	if d.Title == "" && find(d.body, "h1") == nil && strings.HasPrefix(d.windowTitle, heading) &&
-		!strings.HasSuffix(d.windowTitle, " "+oneLine(textOf(find(d.body, headings)))) {
+	inWindow, _ := sharedWords(titleOfFile(d.Path), d.windowTitle)
+	inHeading, all := sharedWords(titleOfFile(d.Path), heading)
+	isWindowStale := inWindow == 0 && all > 0 && inHeading == all // It was copied from another page.
+	if d.Title == "" && find(d.body, "h1") == nil && (isWindowStale || strings.HasPrefix(d.windowTitle, heading) &&
+		!strings.HasSuffix(d.windowTitle, " "+oneLine(textOf(find(d.body, headings))))) {
 		d.Title = heading
 	}
 	surroundings := findAll(d.body, navigation)

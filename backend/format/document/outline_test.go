@@ -147,6 +147,9 @@ func TestTitlesAtTheStartOfADocument(t *testing.T) {
 		{"Postfach_erstellen.md", "# Ziel:\nx\n## Schritte:\nx", "Postfach erstellen"},
 		{"README.md", "[Up](../README.md)\n# Hypervisors\nx\n## Topics\nx", "Hypervisors"},
 		{"eduroam.html", `<title>Ann Lee</title><header><h1>Ann Lee</h1></header><h2>Eduroam on Linux</h2><p>x`, "Eduroam on Linux"},
+		{"a.docx", docx(`<w:p><w:pPr><w:pStyle w:val="Title"/></w:pPr>` + run("Policy") +
+			`<w:r><w:br/></w:r>` + run("Contents") + `</w:p>` + text), "Policy"},
+		{"monitors.html", `<title>Printers</title><header><h1>Monitors</h1></header><main><p>Check the cable first.`, "Monitors"},
 		{"overview.md", "# Overview\nx", "Overview"},
 		{"triage.md", "# /ops/triage.md\n\nTag: A\n\n# First response\nx\n## Steps\nx", "First response"},
 		{"evidence.md", "# /ops/evidence.md\n\nTag: A\n\n## Symptoms\nx", "Evidence"},

@@ -300,7 +300,7 @@ func (w *word) classify(p, source *html.Node, style string) {
 	}
 	switch {
 	case among(name, titleStyles) && w.titles <= 1 && w.Title == "" && !isBlank(p):
-		w.Title, w.title, p.Data = textOf(p), p, "h1"
+		w.Title, w.title, p.Data = withoutContentsTitle(textOf(p)), p, "h1"
 	case among(name, titleStyles) && w.titles == 1 && w.title != nil && w.title.Parent == p.Parent && !isBlank(p):
 		remove(p)
 		p.Data = "span"

@@ -71,7 +71,16 @@ func readTypedItem(p *html.Node) {
 func isHeadingText(p *html.Node) bool {
 	const wordsMax = 20
 	text := oneLine(textOf(p))
-	return text != "" && (len(strings.Fields(text)) <= wordsMax || !strings.HasSuffix(text, "."))
+	words := len(strings.Fields(text))
+	return text != "" && (words <= wordsMax || words <= 2*wordsMax && !strings.ContainsAny(text[len(text)-1:], ".:;"))
+}
+
+// withoutContentsTitle drops the last line of a title if it only heads the table of contents on the next page.
+func withoutContentsTitle(title string) string {
+	if at := strings.LastIndexByte(strings.TrimSpace(title), '\n'); at > 0 && contentsTitle.MatchString(oneLine(title[at:])) {
+		return title[:at]
+	}
+	return title
 }
 
 // removeCallouts leaves out the text boxes with only a number or letter, which mean nothing away from their place on a picture.
