@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/governance"
+	"holdfast/backend/itsm/ticket"
 )
 
 // suits reports whether most values of a column are what a field holds. A guess from an unknown heading needs this.
@@ -45,6 +46,11 @@ func (t *Table) suits(kind *record.Kind, name string, column int) bool {
 		return values.Most(shape.IsWords) && !values.Most(isYesOrNo)
 	}
 	return len(values) > 0 && !values.Most(isYesOrNo)
+}
+
+// referenceTexts hold as text the name of something that other tools keep in a table of its own.
+var referenceTexts = []string{
+	identity.FieldDepartment, "company", asset.FieldModel, asset.FieldManufacturer, ticket.FieldCategory, ticket.FieldSubcategory,
 }
 
 // misfit returns the cause of a warning if the values of a column contradict the field that its heading names, and otherwise "". A few
@@ -85,7 +91,7 @@ func (t *Table) misfit(kind *record.Kind, name string, column int) string {
 		contradicts = none(func(value string) bool {
 			return shape.IsWords(value) && !isYesOrNo(value) || len(t.options.Directory.Match(field.Target, value)) > 0
 		})
-	case field.Target != "":
+	case field.Target != "", slices.Contains(referenceTexts, name):
 		contradicts = values.All(func(value string) bool { return shape.IsGUID(value) && !strings.Contains(value, "-") })
 	}
 	if contradicts {

@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/money"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/contract"
 )
 
 // The question about a comma before three digits, and its answers.
@@ -61,7 +62,11 @@ func (t *Table) readAmount(column int, cell, currency string) (int64, bool) {
 	if ok && !isExact {
 		t.warn(WarnThirdDecimal, column, cell)
 	}
-	words := strings.FieldsFunc(cell, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.Is(unicode.Sc, r) })
+	amount := cell
+	if t.kind.Name == contract.Contract && t.targets[column] == contract.FieldPrice {
+		amount = periodSuffix.ReplaceAllString(cell, "") // It becomes the billing period.
+	}
+	words := strings.FieldsFunc(amount, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.Is(unicode.Sc, r) })
 	if ok && len(words) > 0 && len(words) > len(currencyMarks(cell)) {
 		t.warn(WarnPartial, column, cell)
 	}

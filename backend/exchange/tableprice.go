@@ -27,6 +27,21 @@ var (
 	}
 )
 
+// periodSuffix matches the end of a price such as "48,000/year", or "40 monthly". Its groups follow the order of pricePeriods.
+var periodSuffix = regexp.MustCompile(
+	`(?i) ?(?:(?:/ ?|\b(?:per|pro) )(?:(month|mo|monat)|(quarter|qtr|quartal)|(year|yr|annum|jahr))|(monthly)|(quarterly)|(annually|yearly))$`,
+)
+
+// periodOfPrice returns the period that a price names after its amount, or "".
+func periodOfPrice(cell string) contract.Period {
+	for i, word := range periodSuffix.FindStringSubmatch(cell) {
+		if i > 0 && word != "" {
+			return pricePeriods[(i-1)%3].period
+		}
+	}
+	return ""
+}
+
 // priceByAnnualCost imports the annual cost of contracts as their price if they have no other, because it is derived from the price.
 func (t *Table) priceByAnnualCost() {
 	at := slices.Index(t.targets, contract.FieldAnnualCost)
@@ -72,7 +87,7 @@ func (b *rowBuilder) addImpliedTerms() (problem i18n.Text, err error) {
 	switch t := b.table; {
 	case t.snipe != nil:
 	case t.kind.Name == contract.Contract && b.indexOf(contract.FieldPrice) >= 0:
-		if period := t.pricePeriod(); period != "" {
+		if period := cmp.Or(periodOfPrice(t.cellOf(b.cells, contract.FieldPrice)), t.pricePeriod()); period != "" {
 			if at := b.indexOf(contract.FieldPeriod); at >= 0 && b.item.Mutations[at].Value.AsText() != string(period) {
 				b.warnOfLoss(contract.FieldPeriod) // An annual cost that is billed monthly is no monthly price.
 				b.item.Mutations[at].Value = record.Text(string(period))

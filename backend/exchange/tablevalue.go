@@ -1,6 +1,7 @@
 package exchange
 
 import (
+	"cmp"
 	"strings"
 	"time"
 
@@ -23,8 +24,18 @@ func (t *Table) parseDate(column int, text string) (time.Time, bool) {
 
 // requesterOf returns the ticket's requester. Some tools write the name in one column and the address in another.
 func (t *Table) requesterOf(cells []string) personRef {
-	person := t.parseName(identity.Person, separatePeople(t.cellOf(cells, trait.FieldCaller)))
-	if address := parsePerson(t.cellOf(cells, vocabulary.CallerAddress)).address; person.address == "" &&
+	name, addressCell := "", t.cellOf(cells, vocabulary.CallerAddress)
+	for _, i := range t.order {
+		switch cell := strings.TrimSpace(cells[i]); {
+		case t.targets[i] != trait.FieldCaller:
+		case t.parts[i] == vocabulary.Address && shape.IsEmail(cell):
+			addressCell = cmp.Or(addressCell, cell)
+		default:
+			name = cmp.Or(name, cell)
+		}
+	}
+	person := t.parseName(identity.Person, separatePeople(cmp.Or(name, t.cellOf(cells, trait.FieldCaller))))
+	if address := parsePerson(addressCell).address; person.address == "" &&
 		!strings.Contains(person.name, ";") { // It may belong to any of several requesters.
 		person.address = address
 	}
@@ -57,7 +68,13 @@ func (t *Table) parseScalar(field record.Definition, column int, word, currency 
 			return record.Instant(stamp(at)), i18n.Text{}, nil
 		}
 	case record.TypeInteger:
-		if n, ok := t.readQuantity(field, column, word); ok {
+		n, ok := t.readQuantity(field, column, word)
+		// Inventories write -1 for an unknown size, and a small one must not be rounded to nothing.
+		if unitOf(field) != "" && (word == "-1" || ok && n == 0 && strings.ContainsAny(word, "123456789")) {
+			t.warn(WarnUnreadable, column, word)
+			return nil, i18n.Text{}, nil
+		}
+		if ok {
 			return record.Integer(n), i18n.Text{}, nil
 		}
 	case record.TypeMoney:
