@@ -4,6 +4,7 @@ import (
 	"context"
 	"net/http"
 
+	"holdfast/backend/core/fault"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
 )
@@ -33,7 +34,7 @@ func (s *routes) registerSync(router *web.Router) {
 	web.Handle(
 		router, http.MethodPost, "/sync/pause", "sync-pause", "Pause syncing and work offline", web.WithoutInput(s.Server, syncPause),
 	)
-	web.Handle(router, http.MethodPost, "/sync/resume", "sync-resume", "Resume syncing", web.WithoutInput(s.Server, syncResume))
+	web.Handle(router, http.MethodPost, "/sync/resume", "sync-resume", "Resume syncing", s.resumeSync)
 	web.Handle(
 		router, http.MethodGet, "/sync/waiting", "sync-waiting", "List the edits that are not committed yet",
 		web.WithReadContext(s.Server, listPendingEdits),
@@ -135,6 +136,15 @@ func syncPause(ctx context.Context, r *site.ReadContext) (site.SyncStatus, error
 		return site.SyncStatus{}, err
 	}
 	return site.SyncStatusView(ctx, r)
+}
+
+// resumeSync repeats a request that finds the site closed, because the first news after a pause can make the device reopen it.
+func (s *routes) resumeSync(ctx context.Context, in *web.None) (*web.Body[site.SyncStatus], error) {
+	resume := web.WithoutInput(s.Server, syncResume)
+	if status, err := resume(ctx, in); !fault.Is(err, fault.Unavailable) {
+		return status, err
+	}
+	return resume(ctx, in)
 }
 
 // syncResume resumes synchronisation after a pause, and responds with the sync status.
