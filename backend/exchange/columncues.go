@@ -96,6 +96,9 @@ var cues = sync.OnceValue(func() []cue {
 		of("asset", "location", `^(office|physical|branch|site|datacent(er|re))(location|name)?$`, shape.IsWords),
 		of("asset", "class", ``, func(value string) bool { return shape.IsWords(value) && !shape.HasDigit(value) }),
 
+		of("article", "title", `^(question|frage)$`, nil),
+		of("article", "body", `^(answer|antwort)$`, nil),
+
 		of(work, "created_at", `creat|open|submi|report|logged|raised|receiv|^(request(ed)?|call|ticket|incident|issue|complaint|log)(at|on|date)$|^timestamp$|^datetime$`, nil),
 		of(work, "resolved_at", `resol|solved|complet|fixed|finish`, nil),
 		of(work, "closed_at", `clos`, nil),

@@ -38,8 +38,8 @@ func (t *Table) guessColumns(kind *record.Kind) columnGuess {
 	if !vocabulary.HasNouns(kind.Name) {
 		return g
 	}
-	g.proposeKey()
 	g.chooseKey()
+	g.proposeKey()
 	g.mapProblemNumbers()
 	for i, heading := range t.Headings {
 		field, values := g.Fields[heading], t.sample.columns[i]

@@ -38,8 +38,8 @@ func (g *columnGuess) chooseKey() {
 	}
 }
 
-// proposeKey preselects the number that people know from Jira, or the id that a device keeps when it is renamed. A command keeps its key,
-// from which the ids of its rows are derived.
+// proposeKey preselects the number that people know instead of a database's id, or the id that a device keeps when it is renamed. A
+// command keeps its key, from which the ids of its rows are derived.
 func (g *columnGuess) proposeKey() {
 	t := g.table
 	for i, heading := range t.Headings {
@@ -50,6 +50,11 @@ func (g *columnGuess) proposeKey() {
 		if ticket.IsTicket(g.kind.Name) && vocabulary.Joined(heading) == "jirakey" ||
 			g.kind.Name == asset.Asset && g.Key == "" && vocabulary.IsIdentifier(asset.Asset, heading) && values.All(shape.IsGUID) {
 			g.Key = heading
+		}
+		if key := slices.Index(t.Headings, g.Key); g.Key != "" && t.sample.columns[key].All(shape.IsGUID) &&
+			t.holdsNumbersOf(g.kind.Name, i) && vocabulary.IsIdentifier(g.kind.Name, heading) {
+			g.Key = heading
+			delete(g.Fields, heading)
 		}
 	}
 }

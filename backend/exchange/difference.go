@@ -3,7 +3,11 @@ package exchange
 import (
 	"cmp"
 	"slices"
+	"strings"
+	"time"
 
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 )
@@ -32,6 +36,44 @@ func (i *Item) addDifference(field string, existing, imported record.Value, kept
 func (r *recordUpdate) keepLocalValue(item *Item, field string, imported record.Value) {
 	item.addKept(r.labelOf(field))
 	item.addDifference(field, r.existing.Shown(field), imported, true)
+}
+
+// reportKeptCell reports a text, number or date that differs from the value which a record that is known by its name keeps. Other cells
+// cannot be read without queueing records.
+func (t *Table) reportKeptCell(item *Item, column int, cell string, existing *record.State) {
+	field, _ := t.kind.Field(t.targets[column])
+	stored := existing.Shown(field.Name)
+	if cell = strings.TrimSpace(cell); isBlank(cell) || len(stored) == 0 || field.Rule != record.RuleRegister || t.secret[column] ||
+		field.Name == t.kind.Title || field.Name == identity.FieldSite {
+		return
+	}
+	value := stored
+	switch at, isDate := t.parseDate(column, cell); {
+	case field.Type == record.TypeText && differ(cell, stored.AsText()):
+		value = record.Text(joinLines(cell))
+	case field.Type == record.TypeInstant && field.Day && isDate && t.storedDate(at).Sub(stored.AsInstant().Time()).Abs() >= 24*time.Hour:
+		value = record.Instant(stamp(t.storedDate(at)))
+	case field.Type == record.TypeInteger && field.Unit == "":
+		if n, isNumber := parseInteger(cell); isNumber {
+			value = record.Integer(n)
+		}
+	case field.Type == record.TypeMoney && !t.hasSeatPrices():
+		if cents, isAmount := parseCents(cell); isAmount {
+			value = record.Integer(cents)
+		}
+	}
+	if !value.Equal(stored) && len(t.onlyImported(existing, field.Name)) == 0 {
+		item.addKept(t.labelOf(field.Name))
+		item.addDifference(field.Name, stored, value, true)
+	}
+}
+
+// unchangedReason returns why an item for an existing record has nothing to store.
+func (i *Item) unchangedReason() i18n.Text {
+	if len(i.Kept) == 0 {
+		return recordExists()
+	}
+	return i18n.T("exchange.recordExistsEdited", "The record already exists. The values that differ were edited in Holdfast and are kept.")
 }
 
 // describeUpdates adds to i.Differences what the item's mutations would change in the existing record, under that record's current title.

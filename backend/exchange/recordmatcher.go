@@ -315,6 +315,7 @@ func (t *Table) fillMissingFields(item *Item, cells []string, existing *record.S
 	for i, target := range t.targets {
 		isOpen := isUnset(existing.Fields[target]) || slices.Contains(correctable, target)
 		if !isOpen && !deactivates(target) && target != t.kind.CurrencyField() {
+			t.reportKeptCell(item, i, cells[i], existing)
 			missing[i] = ""
 		}
 	}
@@ -340,7 +341,7 @@ func (t *Table) fillMissingFields(item *Item, cells []string, existing *record.S
 	}
 	currencyUpdate{kind: t.kind, currencies: t.options.Currencies, existing: existing}.apply(item, t.rowCurrency(missing), nil)
 	if len(item.Mutations) == 0 {
-		item.Skip = recordExists()
+		item.Skip = item.unchangedReason()
 	}
 	return i18n.Text{}, nil
 }

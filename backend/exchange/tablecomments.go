@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
+	"holdfast/backend/exchange/vocabulary"
 )
 
 // comment is one reply or note in a cell.
@@ -70,12 +71,30 @@ func (b *rowBuilder) addComments() (problem i18n.Text, err error) {
 			comments = comments[:stored]
 		}
 		for _, c := range slices.Backward(comments) {
+			if b.repeatsOtherColumn(i, c) {
+				continue
+			}
 			if problem, err := b.addComment(i, c); !problem.IsZero() || err != nil {
 				return problem, err
 			}
 		}
 	}
 	return i18n.Text{}, nil
+}
+
+// repeatsOtherColumn reports whether a comment in ServiceNow's combined journal also stands in the column of its own field.
+func (b *rowBuilder) repeatsOtherColumn(column int, c comment) bool {
+	t := b.table
+	if vocabulary.Joined(t.Headings[column]) != "commentsandworknotes" {
+		return false
+	}
+	for i, cell := range b.cells {
+		if t.Headings[i] != t.Headings[column] && slices.Contains(commentFields, t.targets[i]) &&
+			slices.ContainsFunc(parseComments(strings.TrimSpace(cell)), func(other comment) bool { return other.written == c.written }) {
+			return true
+		}
+	}
+	return false
 }
 
 func (b *rowBuilder) commentID(column int, c comment) record.ID {

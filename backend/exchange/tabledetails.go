@@ -2,6 +2,7 @@ package exchange
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -33,6 +34,11 @@ func (b *rowBuilder) addDetails() (problem i18n.Text, err error) {
 		}
 		cell = cmp.Or(t.teams[i], cell)
 		if (t.targets[i] == trait.FieldOtherDetails || t.teams[i] != "" || b.isDisplaced(i) || t.isHomelessKey(i)) && !isBlank(cell) {
+			if t.snipe == nil && sentenceBreak.MatchString(strings.TrimSpace(cell)) {
+				lines = append(lines, formatLongDetail(t.Headings[i], cell))
+				t.markKept(i)
+				continue
+			}
 			if t.snipe == nil {
 				cell = joinLines(cell)
 				if strings.HasSuffix(cell, ".0") && isKeyHeading(t.Headings[i]) {
@@ -122,6 +128,20 @@ func (b *rowBuilder) addNote(text string) {
 // formatDetail returns a heading and its value as one item of a Markdown list.
 func formatDetail(heading, value string) string {
 	return "- " + markdown.Escape(heading+": "+strings.Join(strings.Fields(value), " "))
+}
+
+// sentenceBreak matches where a line of prose ends, unlike one in a list of things.
+var sentenceBreak = regexp.MustCompile(`[.,:!?\n]\s*\n`)
+
+// formatLongDetail is like formatDetail, but keeps the lines of the value.
+func formatLongDetail(heading, value string) string {
+	var lines []string
+	for line := range strings.Lines(heading + ": " + strings.TrimSpace(value)) {
+		if line = strings.Join(strings.Fields(line), " "); line != "" {
+			lines = append(lines, markdown.Escape(line))
+		}
+	}
+	return "- " + strings.Join(lines, "  \n  ")
 }
 
 // parseDetail returns the canonical heading and the value of a line that formatDetail wrote.

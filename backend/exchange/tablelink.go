@@ -23,7 +23,7 @@ type linkTarget struct {
 // table again after they exist adds the links. A yes or no is ignored, and so is a plain number in a column that may hold a count of links.
 func (b *rowBuilder) addLinks(column int, cell string) error {
 	t := b.table
-	if isDigits(cell) && vocabulary.MayCount(t.Headings[column]) {
+	if cell == "0" || isDigits(cell) && vocabulary.MayCount(t.Headings[column]) {
 		return nil
 	}
 	for _, word := range strings.FieldsFunc(cell, func(r rune) bool { return r == ';' || r == ',' || r == '\n' }) {

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"holdfast/backend/core/clock"
-	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/record/textmerge"
 	"holdfast/backend/engine/trait"
@@ -76,13 +75,8 @@ func (r *recordUpdate) apply(item *Item, cells []string, complete func()) {
 	switch {
 	case len(item.Mutations) > 0 && len(facts.Value) > 0:
 		item.Mutations = append(item.Mutations, r.withUpdateTime(facts))
-	case len(item.Mutations) > 0:
-	case len(item.Kept) > 0:
-		item.Skip = i18n.T(
-			"exchange.recordExistsEdited", "The record already exists. The values that differ were edited in Holdfast and are kept.",
-		)
-	default:
-		item.Skip = recordExists()
+	case len(item.Mutations) == 0:
+		item.Skip = item.unchangedReason()
 	}
 	if !item.Skip.IsZero() && r.hasSeveralSources() && !facts.Value.Equal(r.existing.Shown(trait.FieldSource)) {
 		item.Mutations, item.FactsOnly = []record.Mutation{r.withUpdateTime(facts)}, true

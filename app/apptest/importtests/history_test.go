@@ -54,6 +54,14 @@ func TestAnOpenTicketGetsNoResolutionTimeFromARepeatedImport(t *testing.T) {
 	}
 }
 
+func TestAnEditThatAFileContradictsIsReportedForALicenceToo(t *testing.T) {
+	ana, _, _ := apptest.NewOffice(t)
+	importSettled(t, ana, "licence", "Name,Seats\nChat,500\n")
+	ana.CommitEdit(t, activeTitled(t, ana, "Chat").ID.String(), apptest.Fields{"op": "set", "field": "seats", "value": 777})
+	plan := ana.PlanImport(t, "Name,Seats\nChat,550\n")
+	apptest.AssertContains(t, ana.Body(t, "/imports/"+plan.ID), "edited in Holdfast and are kept", "777", "550")
+}
+
 func TestNotesOfAnUndoneImportDoNotKeepARecord(t *testing.T) {
 	ana, _, _ := apptest.NewOffice(t)
 	first := importSettled(t, ana, "asset", "Name,Asset Tag,Cost centre\nnb-1,A-1,K-1\n").ID

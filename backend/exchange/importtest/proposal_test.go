@@ -123,6 +123,8 @@ func TestAProposalReadsTablesThatLackTheUsualColumns(t *testing.T) {
 		{"pay.csv", "FirstName,LastName,Office,Title,StartDate\n" + strings.Repeat("Bo,Holt,Ulm,DevOps,1977/04/09\n", 4), "person Bo Holt"},
 		{"incident.csv", "Number,Short description,Assignment group,Configuration item\nINC0071,Jam,Desk,PR-7", "item: PR-7"},
 		{"problem.csv", "Number,Title,Status\nPRB0071,Jams,Patch available", "Status: Patch available"},
+		{"problems.csv", "problem_id,problem_number,title\n9945bf02-b8a5-4709-b4f5-0b62d84a270e,PRB0000001,Jams", `number: "PRB0000001"`},
+		{"kb_articles.csv", "Question,Answer\nHow do I print?,Select the printer and press Start.", "article How do I print?"},
 		{"users.csv", "id,user name\n1,Bo Holt\n2,Eva Kern\n3,Ana Costa\n4,Cem Aydin", "person Eva Kern"},
 	} {
 		s := newTableFixture(t, nil)

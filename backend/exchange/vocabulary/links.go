@@ -33,7 +33,7 @@ func LinkOf(heading string) (linkType string, isLink bool) {
 // countHeadings are link headings under which some tools write the number of links instead of the records.
 var countHeadings = indexSynonyms(
 	map[string]string{"counted": `incidents, affected incidents, linked incidents, linked issues, linked tickets, related incidents, related tickets, störungen,
-	verknüpfte tickets, verknüpfte störungen, links, verknüpfungen`},
+	verknüpfte tickets, verknüpfte störungen, links, verknüpfungen, child incidents`},
 )
 
 // MayCount reports whether a plain number under this column heading may say how many records are linked, instead of identifying one.
