@@ -116,7 +116,7 @@ func (d *draft) chooseTitle() {
 	if inWindow, _ := sharedWords(name, d.windowTitle); d.windowTitle != "" && inWindow == 0 && all > 0 && shared == all && !hasPeers {
 		d.windowTitle = words // The window shows only the name of the site.
 	}
-	if placeholderTitle.MatchString(name) {
+	if placeholderTitle.MatchString(name) && (!hasPeers || hasHeadingWords(words)) {
 		name = cmp.Or(words, name)
 	}
 	d.Title = cmp.Or(emptyBrackets.ReplaceAllString(cmp.Or(oneLine(d.Title), d.windowTitle), ""), capitalised(name), path.Base(d.Path))

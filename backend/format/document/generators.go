@@ -75,7 +75,7 @@ func restoreCodeLine(line *html.Node) {
 		!strings.HasSuffix(textOf(line), "\n"):
 		addText(line, "\n")
 	case is(line, "div") && is(line.Parent, "div") && (child(line, "code") != nil && matches(line.Parent, ".container") ||
-		matches(line.Parent, ".code .fragment")):
+		matches(line.Parent, ".code .fragment")) && find(line.Parent, "p "+headings) == nil: // Prose may have been typed into pasted code.
 		line.Parent.Data = "pre"
 	}
 }

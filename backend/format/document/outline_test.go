@@ -63,6 +63,11 @@ func TestNumbersNestHeadingsOfOneLook(t *testing.T) {
 		"Read this.\n## 1\\. Scope\n### 1.1 Offices\nAsk us.\n## 2\\. Procedure\n### Step 1: Identify\nAsk us.", headingsGuessed)
 }
 
+func TestProseInAWrapperForCodeStaysProse(t *testing.T) {
+	expect(t, read(t, "a.html", `<p>Read this.<div class=container><div class=line><code>ls</code><h2>Next</h2><p>Ask us.</div></div>`),
+		"Read this.\n`ls`\n## Next\nAsk us.")
+}
+
 func TestAColourThatIsACellsOnlyContentIsReported(t *testing.T) {
 	table := func(fill string) string {
 		row := `<w:tr><w:tc>` + paragraph("", "a") + `</w:tc><w:tc><w:tcPr><w:shd w:fill="` + fill + `"/></w:tcPr><w:p/></w:tc></w:tr>`
@@ -150,6 +155,7 @@ func TestTitlesAtTheStartOfADocument(t *testing.T) {
 		{"a.docx", docx(`<w:p><w:pPr><w:pStyle w:val="Title"/></w:pPr>` + run("Policy") +
 			`<w:r><w:br/></w:r>` + run("Contents") + `</w:p>` + text), "Policy"},
 		{"monitors.html", `<title>Printers</title><header><h1>Monitors</h1></header><main><p>Check the cable first.`, "Monitors"},
+		{"README.md", "## Sign in with the password from your letter, and then change it at once.\nx\n## Print\nx", "README"},
 		{"overview.md", "# Overview\nx", "Overview"},
 		{"triage.md", "# /ops/triage.md\n\nTag: A\n\n# First response\nx\n## Steps\nx", "First response"},
 		{"evidence.md", "# /ops/evidence.md\n\nTag: A\n\n## Symptoms\nx", "Evidence"},
