@@ -69,7 +69,8 @@ func (t *Table) addPlace(p place) {
 			return part.Name != "" && parts[other].Name == part.Name && len(t.sample.columns[other]) > 0
 		})
 		isOtherDetail := p.field == trait.FieldOtherDetails &&
-			(!part.IsKnown || part.NeedsLabel || t.sample.columns[i].Most(vocabulary.IsAssetState)) // "State" may be a status.
+			(!part.IsKnown || part.NeedsLabel || strings.HasSuffix(vocabulary.Normalise(t.Headings[i]), " id") ||
+				t.sample.columns[i].Most(vocabulary.IsAssetState)) // "State" may be a status.
 		if competes || isOtherDetail {
 			continue
 		}

@@ -71,6 +71,8 @@ func (t *Table) impliedTitle(cells []string) string {
 		if text := t.cellOf(cells, trait.FieldDescription); !isBlank(text) {
 			text = markdown.Unescape(t.toMarkdown(text))
 			return cmp.Or(firstLine(vocabulary.AfterGreeting(text)), firstLine(text))
+		} else if title := t.substituteTitle(cells); title != "" && t.keyColumn < 0 {
+			return title
 		}
 	}
 	_, label := t.identifyingCell(cells)

@@ -70,3 +70,13 @@ func TestNotesOfAnUndoneImportDoNotKeepARecord(t *testing.T) {
 	ana.Settle(t)
 	expectUndo(t, ana, first, "map[asset:1] 0 []")
 }
+
+func TestARevertedPriceDoesNotKeepAContract(t *testing.T) {
+	const table = "title,effective_date,expiry_date,status,value_usd\nLine,2025-04-01,2060-03-31,Active,"
+	ana, _, _ := apptest.NewOffice(t)
+	first := importSettled(t, ana, "contract", table+"85000").ID
+	second := importSettled(t, ana, "contract", table+"90000").ID
+	apptest.Post[map[string]any](t, ana, "/imports/"+second+"/undo", nil)
+	ana.Settle(t)
+	expectUndo(t, ana, first, "map[contract:1] 0 []")
+}

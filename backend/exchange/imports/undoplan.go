@@ -229,9 +229,6 @@ func (p *undoPlan) effectiveRows(rows []record.Change) []record.Change {
 	})
 	for _, other := range p.runs {
 		var undone []string
-		if other.UndoneAt != nil && other.ID != p.run.ID {
-			undone = []string{trait.FieldReplies, trait.FieldNotes} // An undo cannot remove them, and they are nobody's work.
-		}
 		for i := 0; i < len(rows) && len(other.Undo) > 0 && other.ID != p.run.ID; i++ {
 			if other.Undo.has(rows[i].Edit) {
 				undone = append(undone, rows[i].Field)
@@ -248,9 +245,10 @@ func (p *undoPlan) effectiveRows(rows []record.Change) []record.Change {
 }
 
 // isLaterWork reports whether a history row is a reason to keep a created record. The system's own work, such as an SLA breach, is
-// none, unless it brings a message or data from outside.
+// none, unless it brings a message or data from outside. Neither is what an undone import has left, such as a note.
 func (p *undoPlan) isLaterWork(row record.Change) bool {
 	isFromOutside := row.Action == desk.ActionImport || row.Action == desk.ActionUpsert ||
 		row.Field == trait.FieldReplies || row.Field == trait.FieldNotes
-	return !p.isOwn(row.Edit) && (row.Author != record.ID{} || isFromOutside)
+	isUndone := slices.ContainsFunc(p.runs, func(r run) bool { return r.UndoneAt != nil && r.Edits.has(row.Edit) })
+	return !p.isOwn(row.Edit) && !isUndone && (row.Author != record.ID{} || isFromOutside)
 }

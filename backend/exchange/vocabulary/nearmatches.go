@@ -12,7 +12,8 @@ var nearMatches = map[string]map[string]bool{
 		won't do, won't fix, declined, rejected, denied, abandoned, closed incomplete, closed skipped, in transit, returned, reserved,
 		staged, loaned, on loan, borrowed, broken, faulty, damaged, defective, not working, out of order, failed, rma, lost, stolen,
 		lost/stolen, missing, undeployable, broken - not fixable, obsolete, end of life, eol, written off, decommissioning,
-		pending disposal, awaiting disposal, for disposal, to be disposed, sold, donated, defekt, verloren, verkauft, en panne, vendu`),
+		pending disposal, awaiting disposal, for disposal, to be disposed, sold, donated, defekt, verloren, verkauft, en panne, vendu,
+		robado, roubado, furtado, perdido, extraviado, siniestrado`),
 }
 
 // IsNearMatch reports whether a known word is no exact synonym of its choice, as "Scanner" is of a printer. Neither is a status that is
@@ -20,5 +21,6 @@ var nearMatches = map[string]map[string]bool{
 func IsNearMatch(field, word string) bool {
 	plain := englishValues(Normalise(word))
 	joined := strings.ReplaceAll(plain, " ", "")
-	return nearMatches[field][joined] || field == "status" && !strings.HasSuffix(joined, strings.ReplaceAll(knownState(plain), " ", ""))
+	return nearMatches[field][joined] || nearMatches[field][compact(word)] ||
+		field == "status" && !strings.HasSuffix(joined, strings.ReplaceAll(knownState(plain), " ", ""))
 }
