@@ -48,7 +48,7 @@ func (t *Table) suits(kind *record.Kind, name string, column int) bool {
 	return len(values) > 0 && !values.Most(isYesOrNo)
 }
 
-// referenceTexts hold as text the name of something that other tools keep in a table of its own.
+// referenceTexts are the text fields for which other tools may export a database id instead of a name.
 var referenceTexts = []string{
 	identity.FieldDepartment, "company", asset.FieldModel, asset.FieldManufacturer, ticket.FieldCategory, ticket.FieldSubcategory,
 }

@@ -38,7 +38,7 @@ func (r *recordUpdate) keepLocalValue(item *Item, field string, imported record.
 	item.addDifference(field, r.existing.Shown(field), imported, true)
 }
 
-// reportKeptCell reports a text, number or date that differs from the value which a record that is known by its name keeps. Other cells
+// reportKeptCell reports a text, number or date that is not imported because somebody has entered another one. Cells of other types
 // cannot be read without queueing records.
 func (t *Table) reportKeptCell(item *Item, column int, cell string, existing *record.State) {
 	field, _ := t.kind.Field(t.targets[column])
@@ -48,11 +48,13 @@ func (t *Table) reportKeptCell(item *Item, column int, cell string, existing *re
 		return
 	}
 	value := stored
-	switch at, isDate := t.parseDate(column, cell); {
+	switch {
 	case field.Type == record.TypeText && differ(cell, stored.AsText()):
 		value = record.Text(joinLines(cell))
-	case field.Type == record.TypeInstant && field.Day && isDate && t.storedDate(at).Sub(stored.AsInstant().Time()).Abs() >= 24*time.Hour:
-		value = record.Instant(stamp(t.storedDate(at)))
+	case field.Type == record.TypeInstant && field.Day:
+		if at, isDate := t.parseDate(column, cell); isDate && t.storedDate(at).Sub(stored.AsInstant().Time()).Abs() >= 24*time.Hour {
+			value = record.Instant(stamp(t.storedDate(at)))
+		}
 	case field.Type == record.TypeInteger && field.Unit == "":
 		if n, isNumber := parseInteger(cell); isNumber {
 			value = record.Integer(n)

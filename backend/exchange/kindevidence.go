@@ -74,11 +74,11 @@ func (t *Table) judgeKinds(fits []kindFit) []string {
 		leading = slices.Insert(leading, 0, change.Change) // Change requests have ticket numbers too.
 	}
 	// A workbook may have a sheet for each kind, and is named after only one of them.
-	ofSheet := slices.DeleteFunc(vocabulary.KindsOfFile(t.rows.Sheet), func(kind string) bool {
-		return !fitOf(fits, kind).hasName || !slices.Contains(candidates[:first], kind)
-	})
+	if first > 0 && fitOf(fits, candidates[0]).hasName && slices.Contains(vocabulary.KindsOfFile(t.rows.Sheet), candidates[0]) {
+		leading = slices.Insert(leading, 0, candidates[0])
+	}
 	var choices []string
-	for _, kind := range slices.Concat(ofSheet, leading, likely, named, candidates, commonKinds) {
+	for _, kind := range slices.Concat(leading, likely, named, candidates, commonKinds) {
 		if len(choices) < kindChoicesMax && !slices.Contains(choices, kind) {
 			choices = append(choices, kind)
 		}

@@ -57,7 +57,7 @@ func (s *surveyor) findStrays(row tabular.Row) {
 func (t *Table) holdsRow(cell string) bool {
 	separator := t.rows.Separator
 	_, rest, _ := strings.Cut(cell, "\n")
-	for line := range strings.Lines(htmlEntity.ReplaceAllString(rest, "")) { // These end with a semicolon.
+	for line := range strings.Lines(htmlEntity.ReplaceAllString(rest, "")) { // Their semicolons separate nothing.
 		if separator != "" && len(t.Headings) > 2 &&
 			strings.Count(line, separator) >= len(t.Headings)-1 && 2*strings.Count(line, separator+" ") < len(t.Headings)-1 {
 			return true

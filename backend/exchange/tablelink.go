@@ -20,7 +20,7 @@ type linkTarget struct {
 }
 
 // addLinks links the row's record to the records whose numbers a cell lists. Unknown records are left out and reported; importing the
-// table again after they exist adds the links. A yes or no is ignored, and so is a plain number in a column that may hold a count of links.
+// table again after they exist adds the links. A yes, no or zero is ignored, and so is a number in a column that may count links.
 func (b *rowBuilder) addLinks(column int, cell string) error {
 	t := b.table
 	if cell == "0" || isDigits(cell) && vocabulary.MayCount(t.Headings[column]) {

@@ -50,7 +50,7 @@ func (x *trial) endDrill(s step) *deed {
 	return &deed{record: x.drill.event, values: object{"ended": true}}
 }
 
-// tickStep is also offered after the drill, because its exercise goes on.
+// tickStep is also offered after the drill, because its exercise continues.
 func (x *trial) tickStep(s step) *deed {
 	device, page := x.devices[s.by], x.drill.page()
 	d := &deed{record: x.drill.event, page: page, typed: x.word("Tick", len(x.deeds)), values: object{"step": s.variant}}

@@ -164,7 +164,7 @@ func (a *Alert) Sends(now time.Time) bool {
 	return a.CanResend(now) && now.Sub(a.Round.At.Time()) <= SendTime
 }
 
-// Collects reports whether answers are still fetched. That goes on after a stop. An imported round is only history.
+// Collects reports whether answers are still fetched. That continues after a stop. An imported round is only history.
 func (a *Alert) Collects(now time.Time) bool {
 	return !a.Started.IsZero() && a.Round.On == 0 && now.Sub(a.Round.At.Time()) <= AnswerTime
 }

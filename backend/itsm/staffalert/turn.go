@@ -28,9 +28,9 @@ type Turn struct {
 	Interval time.Duration
 }
 
-// MaySend reports whether it is the device's turn. A long list must not be sent by two devices side by side, so whoever is sending goes
-// on, even when a leader returns, and the others wait until it has been silent for a while. If two find each other sending, both pause,
-// and their different delays decide who continues.
+// MaySend reports whether it is the device's turn. A long list must not be sent by two devices side by side, so whoever is sending
+// continues, even when a leader returns, and the others wait until it has been silent for a while. If two find each other sending, both
+// pause, and their different delays decide who continues.
 func (t *Turn) MaySend(now time.Time) bool {
 	isLeader, ordered, silence := !t.LeaderSince.IsZero(), t.Round.At.Time(), outbound.SendTimeout+t.Interval
 	if !t.IsSender && (!isLeader || t.IsModem) {

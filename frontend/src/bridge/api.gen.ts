@@ -12300,7 +12300,7 @@ export interface components {
              */
             assets: number;
             form: components["schemas"]["InspectionItem"][];
-            /** @description the next day of its interval; unless it is active, the first that activating it would schedule */
+            /** @description the next due date; for an inactive plan, the first after activation */
             nextDue?: string;
             /** Format: int64 */
             open: number;

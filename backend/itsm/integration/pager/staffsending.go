@@ -190,7 +190,7 @@ func (s *staffSender) sendBatch(ctx context.Context, settings *record.State, sta
 			state.nextSend = clock.Later(state.nextSend, time.Now().Add(pause))
 		}
 		if s.recordResult(m, receipt, err); (i+1)%unsavedMax == 0 {
-			_ = s.writeResults(ctx) // sending goes on even if the disk is full
+			_ = s.writeResults(ctx) // sending continues even if the disk is full
 		}
 	}
 }

@@ -23,7 +23,7 @@ type MaintenancePlanView struct {
 	Assets  int                          `json:"assets" doc:"the number of assets on this device to which it applies"`
 	Open    int                          `json:"open"`
 	Overdue int                          `json:"overdue"`
-	NextDue string                       `json:"nextDue,omitempty" doc:"the next day of its interval; unless it is active, the first that activating it would schedule"`
+	NextDue string                       `json:"nextDue,omitempty" doc:"the next due date; for an inactive plan, the first after activation"`
 }
 
 // GetPlan returns a plan's form and progress.
