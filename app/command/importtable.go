@@ -392,7 +392,7 @@ func describeWarning(warning site.ImportWarning) i18n.Text {
 	case "duplicate_name":
 		return i18n.T(
 			"command.warningDuplicateName",
-			"The column “{{.column}}” repeats names (rows: {{.rows}}). Duplicate rows are skipped, and the others become separate records. Give different records different names.",
+			"The column “{{.column}}” repeats names (rows: {{.rows}}). Rows that differ become separate records. Give different records different names.",
 			"column", warning.Column, "rows", warning.Count,
 		)
 	}

@@ -15,7 +15,7 @@ var (
 	// otherScale matches the joined headings of columns that use the words of statuses and priorities for something else.
 	otherScale = regexp.MustCompile(`sla|warrant|payment|invoice|complian|virus|edr|mdm|patch|backup|encrypt|firewall|agent|user|employee|` +
 		`customer|environ|^env|power|condition|satisf|sentiment|complex|effort|difficult|confiden|predict|previous|^old|^from|support|` +
-		`renewal|test|department|location|impact|urgen|prior|risk|likel|probab|categor|type|action|tier|note|comment`)
+		`renewal|profile|enrol|test|department|location|impact|urgen|prior|risk|likel|probab|categor|type|action|tier|note|comment`)
 	// choiceHeadings match the joined headings that may announce each field, whatever else they mention.
 	choiceHeadings = map[string]*regexp.Regexp{
 		trait.FieldStatus:   regexp.MustCompile(`stat(us|e|ut)(name|code|id|label)?$|lifecycle|stage$|disposition`),

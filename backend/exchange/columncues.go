@@ -80,6 +80,7 @@ var cues = sync.OnceValue(func() []cue {
 		of("asset", "supplier", `^vendor(name)?$`, nil),
 		of("asset", "user", `^`+holder+`((display|full)?name|email(address)?|upn|principalname|`+namePart+`)?$`, nil),
 		of("asset", "user", `^(assignee|custodian|(issued|allocated)to|fullname|`+namePart+`)$`, nil),
+		of("asset", "user", `^(registeredowners|usernames)$`, nil),
 		of("asset", "owner", `^(owner|responsible)(id|user|person|login)$|^idowner$|^personincharge$|^ownedby$`, nil),
 		of("asset", "owner", `^managedby$`, func(value string) bool { return shape.IsPersonsName(value) || shape.IsEmail(value) }),
 		of("asset", "warranty_until", `warrant.*(exp|end|until|date)|(exp|end).*warrant`, nil),
@@ -176,7 +177,7 @@ var cues = sync.OnceValue(func() []cue {
 
 // otherSubject matches the headings of columns about a deadline or about somebody else, whose values resemble the record's own.
 var otherSubject = regexp.MustCompile(`due|^sla|target|expected|deadline|reopen|timeto|manager|supervisor|emergency|alternat|recovery|fax|` +
-	`gateway|netmask|subnet|dnsserver|^previous|^former|residual|posting|grouptag`)
+	`gateway|netmask|subnet|dnsserver|^previous|^former|residual|posting|grouptag|^profilestat`)
 
 // otherParty matches the headings of columns about somebody who deals with a person or a supplier.
 var otherParty = regexp.MustCompile(`owner|buyer|approver|sponsor|request[eo]r|edby|assistant|guardian|parent|spouse|mentor|boss|reportsto`)

@@ -186,7 +186,8 @@ func (t *Table) isNamedAfter(column int, field string) bool {
 	forms := append(vocabulary.Shortenings(t.kind.Name, t.sample.wordings[0][column]), heading)
 	return slices.ContainsFunc(forms, func(form string) bool {
 		named := fieldForHeading(t.kind, form, t.Tool)
-		return named == field || named == vocabulary.CallerAddress && field == trait.FieldCaller
+		return named == field || field == identity.FieldJobTitle && vocabulary.Normalise(form) == "title" ||
+			named == vocabulary.CallerAddress && field == trait.FieldCaller
 	})
 }
 

@@ -199,7 +199,7 @@ func (t *Table) kindByValues(fits []kindFit, byHeadings []string) string {
 		t.valuesOf(device, asset.FieldName, asset.FieldClass, asset.FieldModel, asset.FieldManufacturer).Many(shape.MentionsDevice),
 		isBest(device) && device.mapsAnyOf(asset.FieldSerial) && device.mapsAnyOf(asset.FieldModel) &&
 			!fitOf(fits, ticket.Incident).hasName,
-		isBest(device) && device.mapsAnyOf(fieldMemory, "own_processor", "own_operating_system"),
+		isBest(device) && len(t.valuesOf(device, fieldMemory, "own_processor", "own_operating_system")) > 0,
 		device.mapsAnyOf("own_operating_system", "own_ip_address", "own_mac_address") &&
 			t.valuesOf(device, asset.FieldName).Most(shape.IsThing):
 		return device.kind

@@ -187,6 +187,9 @@ func (i *peopleIndex) reference(person personRef, cell string) personReference {
 		mention: mention{name: person.name, address: person.address, login: login, written: cell}, label: cell, key: full.name,
 		full: mention{name: full.name, address: full.address, login: login}, adds: mention{name: full.name, address: full.address},
 	}
+	if name, login := cutLogin(full.name); login != "" && ref.login == "" {
+		ref.name, ref.login, ref.full.name, ref.full.login, ref.adds.name = name, login, name, login, name
+	}
 	if full.address != "" && len(i.addresses[normaliseName(full.name)]) > 1 {
 		ref.key, ref.adds.address = full.cellText(), ""
 	}

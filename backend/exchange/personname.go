@@ -79,9 +79,6 @@ func separateJoinedNames(cell string) string {
 	return cell
 }
 
-// guestAccount matches the principal name that Entra makes of a guest's address, at which no mail arrives.
-var guestAccount = regexp.MustCompile(`^(.+)_([^_]+\.[^_]+)#EXT#@.+$`)
-
 // nameSuffix matches a degree or a generation after a name's comma, with any remark in brackets.
 var nameSuffix = regexp.MustCompile(`^(Ph\.? ?D|M\.?D|M\.?B\.?A|[BM]\.?Sc|Ed\.D|J\.D|RN|CPA|Esq|[JS]r|II|III|IV)\.?( \(.*\))?$`)
 

@@ -107,6 +107,9 @@ type Table struct {
 	amountHeadings map[int]string // cache of amountHeading by column
 	accountColumns []accountColumn
 
+	landmarks          []landmark
+	loginsAreAddresses bool // see lacksAddresses
+
 	checksPeople []bool // by column; see isStrayUnit
 	namesByLabel bool   // see listsNewAssets
 	listsDetails bool   // the additional details are composed of columns, and are not a text of their own
@@ -325,6 +328,8 @@ func (t *Table) mapColumns(kinds record.Catalogue) error {
 	t.findPlaces()
 	t.findTimeColumns()
 	t.findLabelColumns()
+	t.findLandmarks()
+	t.loginsAreAddresses = t.lacksAddresses()
 	t.accountColumns = t.findAccountColumns()
 	if t.options.Proposes && t.snipe == nil {
 		t.Mapping.NamesByValues = !t.canIdentifyRecords()
@@ -555,8 +560,8 @@ func (t *Table) buildMutations(item *Item, cells []string, existing *record.Stat
 	}
 	b.add(record.Mutation{Op: record.OpCreate, Kind: t.kind.Name})
 	steps := []func() (i18n.Text, error){
-		b.addFields, b.addImpliedTerms, b.addCurrency, b.addSnipeITReferences, b.addState, b.addComments, b.warnOfUntracedCells,
-		b.addDetails, b.addModelDefaults,
+		b.addFields, b.addAddressOfLogin, b.addImpliedTerms, b.addCurrency, b.addSnipeITReferences, b.addState, b.addComments,
+		b.warnOfUntracedCells, b.addDetails, b.addModelDefaults,
 	}
 	for _, step := range steps {
 		if problem, err := step(); !problem.IsZero() || err != nil {

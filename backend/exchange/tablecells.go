@@ -31,6 +31,9 @@ func isFormulaError(cell string) bool {
 func (t *Table) nextRow() (tabular.Row, error) {
 	row, err := t.readRow()
 	t.warnings, t.teams, t.displayed = nil, nil, row.Displayed
+	if len(row.Cells) > 0 && row.Problem.IsZero() {
+		row.Problem = t.describeShift(row.Cells)
+	}
 	for i, cell := range row.Cells {
 		if isLostValue(cell) {
 			if t.targets[i] != "" {

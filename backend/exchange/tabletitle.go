@@ -67,6 +67,10 @@ func (t *Table) impliedTitle(cells []string) string {
 		if _, label := t.identifyingCell(cells); label != "" && !vocabulary.IsPlaceholder(asset.FieldModel, model) {
 			return model + " " + label
 		}
+	case t.kind.Name == identity.Person && (t.Mapping.NamesByValues || slices.Contains(t.targets, t.kind.Title)):
+		if account := cmp.Or(t.cellOf(cells, identity.FieldEmail), t.cellOf(cells, identity.FieldLogin)); account != "" {
+			return account
+		}
 	case t.titlesFromText():
 		if text := t.cellOf(cells, trait.FieldDescription); !isBlank(text) {
 			text = markdown.Unescape(t.toMarkdown(text))
@@ -88,10 +92,7 @@ func (t *Table) impliedTitle(cells []string) string {
 	switch {
 	case t.namesByLabel && t.identityKey(cells) != "":
 		return label
-	case t.kind.Name == identity.Person:
-		if t.Mapping.NamesByValues {
-			return cmp.Or(t.cellOf(cells, identity.FieldEmail), t.cellOf(cells, identity.FieldLogin), t.firstValues(cells))
-		}
+	case t.kind.Name == identity.Person && !t.Mapping.NamesByValues:
 		return t.cellOf(cells, identity.FieldEmail)
 	case t.Mapping.NamesByValues, t.kind.Name == contract.Contract && !isNamedByNumber(t.kind.Name, t.Mapping.Key):
 		return t.firstValues(cells)

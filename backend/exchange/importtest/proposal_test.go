@@ -336,12 +336,18 @@ func TestAGroupTagAndALetterAreNotProposedForFields(t *testing.T) {
 	}
 }
 
-// wantProposals checks cases that consist of a file's name, its content, and a part of what is proposed for it.
+// wantProposals checks cases that consist of a file's name, its content, and parts of what is proposed for it. Bars separate the parts,
+// and an exclamation mark stands before one that must be absent.
 func wantProposals(t *testing.T, cases [][3]string) {
 	t.Helper()
 	for _, c := range cases {
 		s := newTableFixture(t, nil)
 		s.around.Proposes, s.around.FileName = true, c[0]
-		wantParts(t, s.describe(t, c[1], exchange.TableMapping{}), c[2])
+		got := s.describe(t, c[1], exchange.TableMapping{})
+		for want := range strings.SplitSeq(c[2], "|") {
+			if text, isAbsent := strings.CutPrefix(want, "!"); strings.Contains(got, text) == isAbsent {
+				t.Errorf("%s\nbecame\n%swant %s", c[1], got, want)
+			}
+		}
 	}
 }

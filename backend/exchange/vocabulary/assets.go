@@ -14,7 +14,7 @@ var assetHeadings = indexSynonyms(map[string]string{
 	"class":           `class, category, type, asset type, device type, asset category, item type, ci type, ci class, catégorie`,
 	"status":          `status, state, checkout type, asset status, statut, état`,
 	"asset_tag":       `asset tag, tag, asset number, asset no, asset id, inventory number, inventory no, inventory tag, numéro d'inventaire, inventarnummer`,
-	"serial":          `serial number, serial, serial no, s/n, sn, service tag, numéro de série, seriennummer`,
+	"serial":          `serial number, device serial number, serial, serial no, s/n, sn, service tag, numéro de série, seriennummer`,
 	"manufacturer":    `manufacturer, brand, make, vendor, fabricant, marque, hersteller`,
 	"model":           `model, model name, product, modèle, modell`,
 	"location":        `location, checked out to location, default location, place, room, building, site, lieu, standort, ort, raum`,
@@ -144,7 +144,7 @@ func PartOf(tool, heading string) Part {
 		{Login, []string{"username", "login", "benutzername", "identifiant"}},
 		{Given, []string{"firstname", "givenname", "forename", "vorname", "prenom"}},
 		{Surname, []string{"lastname", "surname", "familyname", "nachname", "nomdefamille"}},
-		{Address, []string{"email", "emailaddress", "upn", "principalname", "courriel"}},
+		{Address, []string{"email", "emailaddress", "upn", "principalname", "usernames", "courriel"}},
 	} {
 		if slices.ContainsFunc(part.words, func(word string) bool { return strings.HasSuffix(plain, word) }) {
 			return part.Part

@@ -43,7 +43,7 @@ var ticketHeadings = indexSynonyms(map[string]string{
 	"location": `location, ort, lieu, raum, room, place, gebäude, building, site, standort, office, branch, branch office,
 		niederlassung, filiale, campus, agence`,
 	"tags":     `tags, labels, tag, label, schlagworte, schlagwörter, stichwörter, stichworte, étiquettes, mots-clés`,
-	"watchers": `watchers, watch list, beobachter, observateurs, observateur, cc, watcher, custom field (request participants)`,
+	"watchers": `watchers, watch list, beobachter, observateurs, observateur, interesados, cc, watcher, custom field (request participants)`,
 	"resolved_at": `resolved, resolved at, resolved time, resolved on, resolved date, solved at, solution date, resolution date,
 		date de résolution, résolu le, gelöst am, erledigt am, behoben am`,
 	"closed_at": `closed, closed at, closed time, closed on, closed date, closing date, close date, date de clôture, clos le,

@@ -1,0 +1,56 @@
+package exchange
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/exchange/vocabulary"
+)
+
+var (
+	// guestAccount matches the principal name that Entra makes of a guest's address, at which no mail arrives.
+	guestAccount = regexp.MustCompile(`^(.+)_([^_]+\.[^_]+)#EXT#@.+$`)
+	// privateDomain matches the principal names of directories whose domains receive no mail.
+	privateDomain = regexp.MustCompile(`(?i)(@[^.]*|\.(local|lan|home|corp|internal|intranet|lab|ad|loc))$`)
+	// namedLogin matches a name with a word in brackets after it.
+	namedLogin = regexp.MustCompile(`^(\S+ .+) \(([a-z][a-z0-9._-]+)\)$`)
+)
+
+// addAddressOfLogin gives a person the email address that their login is, if the list has no column for addresses.
+func (b *rowBuilder) addAddressOfLogin() (problem i18n.Text, err error) {
+	if t := b.table; t.loginsAreAddresses {
+		address := guestAccount.ReplaceAllString(t.cellOf(b.cells, identity.FieldLogin), "$1@$2")
+		if isAddress(address) && !privateDomain.MatchString(address) {
+			b.setDefault(identity.FieldEmail, textOrNil(address), nil)
+		}
+	}
+	return i18n.Text{}, nil
+}
+
+// lacksAddresses reports whether a list of people has no values for email addresses, not even in a column that the user leaves out.
+func (t *Table) lacksAddresses() bool {
+	for i, target := range t.targets {
+		if (target == identity.FieldEmail || target == "" && t.parts[i] == vocabulary.Address) && len(t.sample.columns[i]) > 0 {
+			return false
+		}
+	}
+	return t.kind.Name == identity.Person && t.snipe == nil
+}
+
+// cutLogin separates "Bo Holt (bholt)". The word in brackets must contain the start of a name, unlike a remark such as "external".
+func cutLogin(written string) (name, login string) {
+	const startBytes = 4
+	if !strings.HasSuffix(written, ")") {
+		return written, ""
+	}
+	m := namedLogin.FindStringSubmatch(written)
+	if m == nil || !slices.ContainsFunc(strings.Fields(vocabulary.Normalise(m[1])), func(word string) bool {
+		return len(word) > 2 && strings.Contains(m[2], word[:min(len(word), startBytes)])
+	}) {
+		return written, ""
+	}
+	return m[1], m[2]
+}

@@ -1,0 +1,49 @@
+package importtest
+
+import "testing"
+
+func TestExportsOfEntraAndIntuneNeedNoMapping(t *testing.T) {
+	const template = "Name [displayName] Required,User name [userPrincipalName] Required,Job title [jobTitle]\nBo Holt,"
+	wantProposals(t, [][3]string{
+		{"export.csv", template + "bo@example.org,Clerk", `login: "bo@example.org"|email: "bo@example.org"`},
+		{"export.csv", template + "bo@corp.local,Clerk", `login: "bo@corp.local"|!email:`},
+		{"export.csv", template + "bo_example.org#EXT#@contoso.example,Clerk", `email: "bo@example.org"`},
+		{"export.csv", "DisplayName,UserPrincipalName,Mail\nBo Holt,bo@example.org,\nAl Roy,al@example.org,roy@example.org", `!email: "bo@`},
+		{
+			"export.csv", "DisplayName,GivenName,Surname,OperatingSystem,PhysicalId,State,UserPrincipalName\nBo Holt,Bo,Holt,,,,bo@example.org",
+			"person Bo Holt|!asset|!asks",
+		},
+		{"export.csv", "DisplayName,title,department,mail\nBo Holt,Clerk,Sales,bo@example.org", `job_title: "Clerk"|!asks`},
+		{"export.csv", "Device Serial Number,Windows Product ID,Hardware Hash\n5CG1457YL8,,T0GHBAEA", `asset 5CG1457YL8`},
+		{"export.csv", "Serial number,Manufacturer,Model,Profile status\n5CG1457YL8,HP,EliteBook,Assigned", `!"in_use"`},
+		{
+			"export.csv", "displayName,operatingSystem,registeredOwners,userNames,model\nLT-100,Windows,Bo Holt,bo@example.org,Latitude",
+			`user: Bo Holt|email: "bo@example.org"|!person bo@`,
+		},
+	})
+}
+
+func TestAccountsNamePeopleWithoutNames(t *testing.T) {
+	wantProposals(t, [][3]string{
+		{"users.csv", "Login,Last name,First name,Active\ntech,,,Yes\nbholt,Holt,Bo,Yes", "person tech|person Bo Holt|!line 2:"},
+		{"hosts.csv", "Hostname,IP address,Model\nweb1,10.0.0.1,R740\n,10.0.0.2,", "asset 10.0.0.2"},
+	})
+}
+
+func TestALoginInBracketsIsNoPartOfAName(t *testing.T) {
+	const table = "Subject,Priority,Requester\nJam,Low,"
+	wantProposals(t, [][3]string{
+		{"tickets.csv", table + "Bo Holt (bholt)", `caller: Bo Holt|login: "bholt"|!(bholt)`},
+		{"tickets.csv", table + "Bo Holt (bholt)\nHum,Low,Bo Holt (bholt2)", `login: "bholt"|login: "bholt2"`},
+		{"tickets.csv", table + "Bo Holt (external)", `caller: Bo Holt (external)|!login`},
+	})
+}
+
+func TestShiftedCellsRejectTheirRow(t *testing.T) {
+	const table = "Subject,Status,Priority,Created,Requester\nJam,Open,Low,2026-01-02,Bo\nHum,Open,Low,2026-01-02,Al\nFan,New,High,2026-01-03,Al\n"
+	wantProposals(t, [][3]string{
+		{"tickets.csv", table + "Open,Low,2026-01-02,Al,", "“Open” is under Subject, not Status|!asks values|!incident Open"},
+		{"tickets.csv", table + "Dust,mites,Open,Low,2026-01-02", "“Open” is under Priority, not Status|!incident Dust"},
+		{"tickets.csv", table + "Dust,Open,Whenever,soon,Al", "incident Dust|!wrong columns"},
+	})
+}
