@@ -88,7 +88,23 @@ func (m matcher) matchPeople(who mention, options matchOptions) []DirectoryEntry
 			return found
 		}
 	}
+	if account := who.account(); account != "" {
+		return m.matchPeople(mention{login: account}, options)
+	}
 	return nil
+}
+
+// account returns the login in `CORP\bholt` or "Bo Holt (bholt)" if the source says nothing else about the person, and otherwise "".
+func (who mention) account() string {
+	text := cmp.Or(who.name, who.login)
+	if who.address != "" || differ(text, who.login) {
+		return ""
+	}
+	if at := strings.LastIndexByte(text, '\\'); at >= 0 {
+		return text[at+1:]
+	}
+	_, login := cutLogin(text)
+	return login
 }
 
 // matchIdentifiers returns the people with the main address, else the login, else an additional address, else a former one.
@@ -165,7 +181,7 @@ func (m matcher) claim(id record.ID, who mention) {
 
 // FindAccount returns the only person whose account an inventory reports, or the zero id.
 func (d *Directory) FindAccount(account string) record.ID {
-	for _, login := range []string{account, account[strings.LastIndex(account, `\`)+1:]} { // Windows puts the domain first
+	for _, login := range []string{account, givenNameFirst(account)} {
 		if entry, found := onlyMatch(newMatcher(d).matchPeople(mention{login: login}, inventoryMatching)); found {
 			return entry.ID
 		}

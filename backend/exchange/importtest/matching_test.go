@@ -191,6 +191,8 @@ func TestEverySourceMatchesPeopleAlike(t *testing.T) {
 	}{
 		{"name", "mara  LIND", "Mara Lind", nil},
 		{"login", "MLind", "Mara Lind", nil},
+		{"login with a domain", `CORP\mlind`, "Mara Lind", nil},
+		{"login in brackets", "M. Lind (mlind)", "Mara Lind", nil},
 		{"address", "M. Berg <MARA@example.org>", "Mara Lind", nil},
 		{"additional address", "berg@example.org", "Mara Lind", nil},
 		{"additional address and name", "Mara Lind <berg@example.org>", "Mara Lind", nil},
@@ -207,7 +209,7 @@ func TestEverySourceMatchesPeopleAlike(t *testing.T) {
 		{"namesake with another address", "Mara Lind <other@example.org>", "new1", nil},
 		{"ambiguous name", "Sam Day", "-", except{"api": "new1"}},
 		{"archived", "gus@example.org", "Gus Left", notAnAccount},
-		{"surname first", "Lind, Mara", "Mara Lind", notAnAccount},
+		{"surname first", "Lind, Mara", "Mara Lind", nil},
 		{"stored with the surname first", "Low, Ben", "Low, Ben", nil},
 		{"without accents", "Zoe Muller", "Zoë Müller", notAnAccount},
 		{"with some accents", "Zoe Müller", "Zoë Müller", notAnAccount},

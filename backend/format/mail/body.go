@@ -30,6 +30,7 @@ func (m *Mail) readBody(e *enmime.Envelope) {
 	parts := leavesOf(e.Root)
 	hasCalendarFile := slices.ContainsFunc(parts, func(part *enmime.Part) bool { return isCalendar(part) && part.FileName != "" })
 	for _, part := range parts {
+		m.Files = append(m.Files, takeUuencodedFiles(part)...)
 		file := File{Name: part.FileName, Media: part.ContentType, Content: part.Content}
 		switch {
 		case !isFile(part), isOwnLogo(part, logos):

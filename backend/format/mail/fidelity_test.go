@@ -101,6 +101,9 @@ func TestEveryAttachmentIsAttachedOnceAndUnchanged(t *testing.T) {
 		{with("Content-Type: text/csv; charset=iso-8859-1\n" + file + "=a.csv\n\nB\xfcro"), "Hi [a.csv B\xfcro]"},
 		{with(file + "*1=\"%20.txt\"; filename*0*=iso-8859-15''5%A4\n\nx"), "Hi [5€%20.txt x]"},
 		{with(file + "=a\nContent-Transfer-Encoding: x-uuencode\n\nbegin 644 a\n#0V%T\n`\nend"), "Hi [a Cat]"},
+		{"\nHi\nbegin 644 a.txt\r\n#0V%T\r\n`\r\nend\r\nbegin 600 b\n#1&]G\n \nend\n", "Hi [a.txt Cat] [b Dog]"},
+		{"\nbegin 644 a\nSTEPS\nend", "begin 644 aSTEPSend"},
+		{with(file + "=\"Fr\xf6sche.txt\"\n\nx"), "Hi [Frösche.txt x]"},
 		{multipartOf("digest", "\nSubject: x"), " [attachment.eml Subject: x]"},
 		{multipartOf("alternative", "\nHi", "Content-Type: text/watch-html\n\nHi"), "Hi"},
 	})
@@ -110,6 +113,8 @@ func TestDamagedEncodingsAreReadAsFarAsPossible(t *testing.T) {
 	const encoded = "Content-Transfer-Encoding: base64\n\n"
 	checkContents(t, [][2]string{
 		{encoded + "RGlzaw==\nIGZ1bGw", "Disk full"},
+		{"Content-Type: multipart/report;\n\nDisk full", "Disk full partial"},
+		{"Content-Type: multipart/mixed;\n boundary=b\nThis is MIME.\n--b\nContent-Type: text/plain\n\nDisk full\n--b--\n", "Disk full partial"},
 		{encoded + "RGlzayBmd", "Disk f partial"},
 		{encoded + "RGlz!\n ayBmdWxs", "Disk full partial"},
 		{encoded + "RGlzay4=\nScanned for viruses", "Disk.Scanned for viruses partial"},

@@ -4,9 +4,9 @@ import (
 	"bytes"
 	"cmp"
 	"image"
-	"mime"
-	"path"
+	"regexp"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/jhillyerd/enmime/v2"
 )
@@ -26,8 +26,11 @@ var mimeParser = enmime.NewParser(
 // envelope.
 func readEnvelope(source []byte) (*enmime.Envelope, error) {
 	root, err := mimeParser.ReadParts(bytes.NewReader(source))
-	if err != nil {
-		return nil, err
+	if err != nil || root.FirstChild == nil && strings.HasPrefix(root.ContentType, "multipart/") {
+		if root, err = mimeParser.ReadParts(bytes.NewReader(repairHeaders(source))); err != nil {
+			return nil, err
+		}
+		root.Errors = append(root.Errors, &enmime.Error{Name: enmime.ErrorMalformedHeader, Severe: true})
 	}
 	wrappersLeft := wrappersMax
 	decodePart(root, &wrappersLeft)
@@ -43,6 +46,21 @@ func readEnvelope(source []byte) (*enmime.Envelope, error) {
 	}
 	envelope.HTML = strings.Join(pages, "\n")
 	return envelope, envelope.GatherNestedErrors()
+}
+
+var (
+	headerLines   = regexp.MustCompile(`^(?:(?:[!-9;-~]+:|[ \t]).*\n)+`)
+	multipartType = regexp.MustCompile(`(?im)^content-type:\s*multipart/`)
+)
+
+// repairHeaders ends the headers before the first line that is none, and makes a mail plain text if it names no boundary for its parts.
+func repairHeaders(source []byte) []byte {
+	head := headerLines.Find(source)
+	body := source[len(head):]
+	if !bytes.Contains(bytes.ToLower(head), []byte("boundary")) {
+		head = multipartType.ReplaceAll(head, []byte("X-$0"))
+	}
+	return bytes.Join([][]byte{head, body}, []byte("\n"))
 }
 
 // leavesOf returns the parts that have content of their own, in the sender's order.
@@ -87,6 +105,10 @@ func completeHeaders(part *enmime.Part) {
 			part.Disposition, part.FileName, part.ContentID = typed.Disposition, typed.FileName, typed.ContentID
 		}
 	}
+	both := disposition + ";" + part.Header.Get("Content-Type")
+	if piece := namePiece.FindStringSubmatch(both); piece != nil && strings.ContainsRune(part.FileName, utf8.RuneError) {
+		part.FileName = piece[3] + strings.TrimSpace(piece[4]) // The parser has replaced the bytes that are not UTF-8.
+	}
 	part.FileName = decodeHeader(cmp.Or(extendedName(disposition), extendedName(part.Header.Get("Content-Type")), part.FileName))
 	// The first part may be the mail's text although it has a name.
 	isLaterFile := part.FileName != "" && part.Parent != nil && part.Parent.FirstChild != part &&
@@ -99,7 +121,7 @@ func completeHeaders(part *enmime.Part) {
 	case part.Parent != nil && part.Parent.ContentType == "multipart/digest":
 		part.ContentType = "message/rfc822"
 	case part.FileName != "" || part.Disposition == "attachment":
-		part.ContentType, _, _ = strings.Cut(cmp.Or(mime.TypeByExtension(path.Ext(part.FileName)), unknownMedia), ";")
+		part.ContentType = mediaOfName(part.FileName)
 	}
 }
 

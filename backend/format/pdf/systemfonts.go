@@ -25,13 +25,19 @@ func systemFontPaths() []string {
 	case "darwin":
 		return []string{"/System/Library/Fonts/Supplemental/Arial Unicode.ttf", "/Library/Fonts/Arial Unicode.ttf"}
 	}
-	return []string{
+	paths := []string{
 		"/usr/share/fonts/truetype/droid/DroidSansFallbackFull.ttf", "/usr/share/fonts/google-droid-sans-fonts/DroidSansFallbackFull.ttf",
 		"/usr/share/fonts/truetype/wqy/wqy-zenhei.ttc", "/usr/share/fonts/wqy-zenhei-fonts/wqy-zenhei.ttc",
 		"/usr/share/fonts/truetype/wqy/wqy-microhei.ttc",
 		"/usr/share/fonts/truetype/arphic/uming.ttc", "/usr/share/fonts/opentype/ipafont-gothic/ipag.ttf",
 		"/usr/share/fonts/truetype/nanum/NanumGothic.ttf",
 	}
+	if home, err := os.UserHomeDir(); err == nil {
+		for _, path := range paths {
+			paths = append(paths, filepath.Join(home, ".local/share/fonts", filepath.Base(path)))
+		}
+	}
+	return paths
 }
 
 // readFont reads a system font file, or returns nil if it is missing or cannot be embedded.
