@@ -320,7 +320,7 @@ func describeWarning(warning site.ImportWarning) i18n.Text {
 	case "third_decimal":
 		return i18n.T(
 			"command.warningThirdDecimal",
-			"The column “{{.column}}” has amounts with three decimals, which are rounded to two (rows: {{.rows}}).",
+			"The column “{{.column}}” has amounts with more than two decimals, which are rounded (rows: {{.rows}}).",
 			"column", warning.Column, "rows", warning.Count,
 		)
 	case "unknown_class":

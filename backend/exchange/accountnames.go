@@ -15,8 +15,8 @@ var (
 	guestAccount = regexp.MustCompile(`^(.+)_([^_]+\.[^_]+)#EXT#@.+$`)
 	// privateDomain matches the principal names of directories whose domains receive no mail.
 	privateDomain = regexp.MustCompile(`(?i)(@[^.]*|\.(local|lan|home|corp|internal|intranet|lab|ad|loc))$`)
-	// namedLogin matches a name with a word in brackets after it.
-	namedLogin = regexp.MustCompile(`^(\S+ .+) \(([a-z][a-z0-9._-]+)\)$`)
+	// namedLogin matches a name with a word in brackets after it that is not capitalised like another name.
+	namedLogin = regexp.MustCompile(`^(\S+ .+) \(((?:[a-z]|[A-Z]{2})[\w.-]+)\)$`)
 )
 
 // addAddressOfLogin gives a person the email address that their login is, if the list has no column for addresses.
@@ -48,7 +48,7 @@ func cutLogin(written string) (name, login string) {
 	}
 	m := namedLogin.FindStringSubmatch(written)
 	if m == nil || !slices.ContainsFunc(strings.Fields(vocabulary.Normalise(m[1])), func(word string) bool {
-		return len(word) > 2 && strings.Contains(m[2], word[:min(len(word), startBytes)])
+		return len(word) > 2 && strings.Contains(strings.ToLower(m[2]), word[:min(len(word), startBytes)])
 	}) {
 		return written, ""
 	}

@@ -74,6 +74,8 @@ func (t *Table) misfit(kind *record.Kind, name string, column int) string {
 		contradicts = values.Most(t.isChoiceOf(kind, governance.FieldImpact))
 	case name == identity.FieldLogin && kind.Name == identity.Person:
 		contradicts = len(values) > fewRows && values.Most(func(value string) bool { return strings.Contains(value, " ") })
+	case name == asset.FieldManufacturer:
+		contradicts = none(shape.IsWords) || values.All(shape.IsGUID)
 	case name == identity.FieldJobTitle:
 		contradicts = values.Most(shape.MentionsSalutation)
 	case name == identity.FieldRoles && kind.Name == identity.Person:
@@ -104,7 +106,7 @@ func (t *Table) misfit(kind *record.Kind, name string, column int) string {
 func (t *Table) canRead(field record.Definition, column int, value string) (ok bool) {
 	switch field.Type {
 	case record.TypeMoney:
-		_, ok = parseCents(value)
+		_, ok, _ = parseAmount(value, "", false)
 	case record.TypeInteger:
 		_, ok, _ = parseQuantity(value, "", field)
 	default:

@@ -74,6 +74,7 @@ var likelyStems = sync.OnceValue(func() []cue {
 		newCue("supplier", "contacts", `contact|ansprech|contato`, shape.IsFullName),
 		newCue("supply", "quantity", `stock|quant|qt[yd]|cantidad|bestand|menge|count|availab`, nil),
 		newCue("supply", "item_number", `sku|part(no|number)|item(no|id|code|number)`, nil),
+		newCue("licence", "users", `mail|user|principal|assign`, shape.IsEmail),
 		newCue("licence", "seats", `seat|licen.*(count|total|qty)|(total|purchas).*licen|quant|qty`, nil),
 
 		newCue("risk", "title", `threat|scenario|statement`, isNamed),

@@ -16,9 +16,11 @@ var (
 	amountPattern  = regexp.MustCompile(`^(\D*)` + groupedDigits + `(?:[.,](\d{1,2})0*)?(\D*)$`)
 	// multiplier matches what would make an amount a thousand or a million times larger.
 	multiplier = regexp.MustCompile(`(?i)^\p{Zs}*(k|m|t|tsd|mio|mrd|bn|keur|teur|kusd|thousand|millions?|millionen)\b`)
-	// thousandths splits an amount before its last separator, its first two decimals and its third.
-	thousandths = regexp.MustCompile(`^(.*\d)([.,])(\d\d)(\d)(\D*)$`)
-	nonDigit    = regexp.MustCompile(`\D`)
+	// thousandths splits an amount before its last separator, its first two decimals and its further ones.
+	thousandths = regexp.MustCompile(`^(.*\d)([.,])(\d\d)(\d+)(\D*)$`)
+	// floatNoise matches the further decimals of an amount that is exact apart from binary arithmetic.
+	floatNoise = regexp.MustCompile(`^(0+$|0{8}|9{8})`)
+	nonDigit   = regexp.MustCompile(`\D`)
 )
 
 // parseInteger parses a number without a fraction, such as 1200, 1,200 or 1200.0.
@@ -51,18 +53,19 @@ func parseCents(text string) (int64, bool) {
 }
 
 // parseAmount is like parseCents, but reads three last digits as decimals in a workbook's number (isNumber), after another separator of
-// thousands, and in a currency with three decimals, where only Tunisia writes a comma. isExact is false if it has rounded the third.
+// thousands, and in a currency with three decimals, where only Tunisia writes a comma. More digits are always decimals.
+// isExact is false if it has rounded them.
 func parseAmount(text, currency string, isNumber bool) (cents int64, ok, isExact bool) {
 	if m := thousandths.FindStringSubmatch(text); m != nil {
 		units, separator := m[1][strings.IndexAny(m[1], "0123456789"):], m[2]
 		isCustomary := money.Decimals(currency) == 3 && (separator == "." || currency == "TND" || units == "0")
-		if !strings.Contains(units, separator) && (isNumber || isCustomary || nonDigit.MatchString(units)) {
+		if !strings.Contains(units, separator) && (isNumber || isCustomary || len(m[4]) > 1 || nonDigit.MatchString(units)) {
 			cents, ok = parseCents(m[1] + separator + m[3] + m[5])
 			if m[4] >= "5" {
 				signed, _ := parseCents(m[1] + separator + "01" + m[5]) // cents has no sign if it is 0
 				cents += max(-1, min(signed, 1))
 			}
-			return cents, ok, m[4] == "0"
+			return cents, ok, floatNoise.MatchString(m[4])
 		}
 	}
 	cents, ok = parseCents(text)

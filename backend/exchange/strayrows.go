@@ -27,7 +27,7 @@ func (o *occurrences) addIf(applies bool, row tabular.Row) {
 
 // strayRows are the rows that can be read, but may not be one record each.
 type strayRows struct {
-	hidden, joined, swallowing, headings, namesakes, requesters, lone occurrences
+	hidden, joined, swallowing, headings, namesakes, requesters, lone, untitled occurrences
 
 	full     int         // the rows with fullRowCellsMin values or more
 	lastLine int         // of the previous row
@@ -75,6 +75,9 @@ func (s *surveyor) findStrays(row tabular.Row) {
 		name := normaliseName(t.explicitTitle(row.Cells))
 		t.strays.namesakes.addIf(name != "" && s.names[name], row)
 		s.names[name] = true
+	}
+	if slices.Contains(t.targets, t.kind.Title) && t.snipe == nil && t.explicitTitle(row.Cells) == "" && !t.isAnnotationRow(row.Cells) {
+		t.strays.untitled.addIf(t.impliedTitle(row.Cells) != "", row)
 	}
 	if row.Displayed != nil && t.explicitTitle(row.Cells) == "" && t.rows.HasOnlyFormulas(row) {
 		t.recordRows--
@@ -160,6 +163,13 @@ func (s strayRows) describe() (texts []i18n.Text) {
 		texts = append(texts, i18n.T(
 			"exchange.assumedLoneValues",
 			"Some rows have only one value ({{.count}}, the first in line {{.line}}). If they are not records, delete them.",
+			"count", o.count, "line", strconv.Itoa(o.line),
+		))
+	}
+	if o := s.untitled; o.count > 0 {
+		texts = append(texts, i18n.T(
+			"exchange.assumedTitles",
+			"Rows without a name or title are named after their other values ({{.count}}, the first in line {{.line}}). If they are not records, delete them.",
 			"count", o.count, "line", strconv.Itoa(o.line),
 		))
 	}

@@ -122,6 +122,7 @@ type Table struct {
 
 	rowCounts rowCounts
 	copy      int // see copyNumber; of the current row
+	seats     int // see gatherSeats; of the current row
 
 	checkout checkout
 	warnings []Warning      // for the current row
@@ -150,6 +151,7 @@ type Survey struct {
 	termlessRenewals int // see lacksRenewalTerm
 
 	commaNames commaNames
+	seatGroups map[string]seatGroup
 
 	strays strayRows
 	gaps   timeGaps
@@ -420,7 +422,7 @@ func (t *Table) headingOf(field string) string {
 // missing fields filled. It skips annotation rows, repeats of an earlier row and existing records that are not to be updated. It rejects a
 // row with a number that the spreadsheet rounded, an ambiguous match, an invalid value, or no title for an unmatched record.
 func (t *Table) queueRow(row tabular.Row) error {
-	if t.skipUnlessData(row) {
+	if t.skipUnlessData(row) || t.gatherSeats(row) {
 		return nil
 	}
 	if number := t.sourceNumber(row.Cells); isRounded(number) {

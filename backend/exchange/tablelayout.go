@@ -106,6 +106,7 @@ type surveyor struct {
 
 	unreadable string // see findUnreadable
 	equal      string // see findEqualRow
+	seats      string // the title of the first licence that has several rows
 	rowCounts  rowCounts
 
 	categoryColumn int
@@ -126,7 +127,7 @@ func (t *Table) ensureSurvey(known *Survey) error {
 
 // scanRows reads all rows to collect samples, choice words, people and date formats, and adds the resulting questions.
 func (t *Table) scanRows() error {
-	t.people, t.standIns = newPeopleIndex(), map[nameKey]int{}
+	t.people, t.standIns, t.seatGroups = newPeopleIndex(), map[nameKey]int{}, map[string]seatGroup{}
 	t.Samples, t.hasUnusedText = make([][]string, len(t.Headings)), make([]bool, len(t.Headings))
 	t.filledRows, t.gaps.end = make([]int, len(t.Headings)), map[choiceWord]int{}
 	s := &surveyor{table: t, evidence: make([]dates.Evidence, len(t.Headings)), words: map[FoundWord]int{}, rowCounts: rowCounts{}}
@@ -146,6 +147,7 @@ func (t *Table) scanRows() error {
 		if row.Problem.IsZero() {
 			s.inspectRow(row.Cells)
 			s.findStrays(row)
+			s.collectSeat(row)
 		}
 		if t.Rows++; t.options.OnScanned != nil {
 			t.options.OnScanned(t.Rows)
@@ -160,6 +162,7 @@ func (t *Table) scanRows() error {
 	s.askAboutValues()
 	s.askAboutUnreadable()
 	s.askAboutEqualRows()
+	s.askAboutSeats()
 	if s.comma != "" {
 		t.addQuestion(
 			"commas",

@@ -62,6 +62,7 @@ type Answers struct {
 
 	Unreadable string `yaml:"unreadable,omitempty" json:"unreadable,omitempty"` // dates and numbers: reject or as-text
 	Equal      string `yaml:"equal,omitempty" json:"equal,omitempty"`           // rows that nothing tells apart: one record, or each its own
+	Seats      string `yaml:"seats,omitempty" json:"seats,omitempty"`           // a licence's rows for each user: together or apart
 
 	// the currencies for which $, ¥, kr and Rs stand
 	Dollar string `yaml:"dollar,omitempty" json:"dollar,omitempty"`
@@ -85,7 +86,7 @@ func (a *Answers) answerTo(about string) *string {
 		"encoding": &a.Encoding, "separator": &a.Separator, QuestionSheet: &a.Sheet, "dates": &a.Dates, "zone": &a.Zone,
 		"commas": &a.Commas, "inactive": &a.Inactive, QuestionHeadings: &a.Headings, QuestionValues: &a.Values, questionScale: &a.Scale,
 		"edited": &a.Edited, QuestionColumns: &a.Columns, questionUnreadable: &a.Unreadable, questionEqualRows: &a.Equal,
-		"cost": &a.Cost, "keys": &a.Keys, "item": &a.Item,
+		"cost": &a.Cost, "keys": &a.Keys, "item": &a.Item, questionSeats: &a.Seats,
 		"dollar": &a.Dollar, "yen": &a.Yen, "krone": &a.Krone, "rupee": &a.Rupee, questionAmounts: &a.Amounts,
 	}[about]
 }

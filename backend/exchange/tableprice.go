@@ -77,9 +77,11 @@ func periodOfHeading(heading string) contract.Period {
 	return ""
 }
 
-// hasSeatPrices reports whether the heading of the licences' price says that it is for one seat.
+// hasSeatPrices reports whether the licences' price seems to be for one seat, because its heading says so or each row is a seat.
 func (t *Table) hasSeatPrices() bool {
-	return t.snipe == nil && t.kind.Name == licence.Licence && perSeat.MatchString(vocabulary.Joined(t.headingOf(licence.FieldPrice)))
+	heading := t.headingOf(licence.FieldPrice)
+	return t.snipe == nil && t.kind.Name == licence.Licence && heading != "" &&
+		(t.Mapping.Seats == seatsTogether || perSeat.MatchString(vocabulary.Joined(heading)))
 }
 
 // costBasis returns the answer to the question about seat prices: seat or total.
@@ -104,6 +106,9 @@ func (b *rowBuilder) addImpliedTerms() (problem i18n.Text, err error) {
 		}
 		if period := t.pricePeriod(); period == contract.PerMonth || period == contract.PerQuarter {
 			b.warnOfLoss(licence.FieldPrice) // A licence has no billing period.
+		}
+		if t.seats > 0 {
+			b.setDefault(licence.FieldSeats, record.Integer(int64(t.seats)), nil)
 		}
 		if t.hasSeatPrices() && t.costBasis() == "seat" {
 			b.multiplyPriceBySeats()

@@ -28,6 +28,7 @@ func (s *surveyor) findUnreadable(column int, cell string) {
 	isRead := true
 	switch field, _ := t.kind.Field(t.targets[column]); {
 	case field.Name == asset.FieldWarrantyUntil && isDigits(cell): // These are months.
+	case isLifecycleTime(t.targets[column]) && vocabulary.IsEmptyName(cell):
 	case t.isTimeField(t.targets[column]):
 		if _, isRead = dates.Read(cell, dates.DayFirst, time.UTC); !isRead {
 			_, isRead = dates.Read(cell, dates.MonthFirst, time.UTC)

@@ -1,9 +1,6 @@
 package exchange
 
-import (
-	"holdfast/backend/exchange/shape"
-	"holdfast/backend/exchange/vocabulary"
-)
+import "holdfast/backend/exchange/vocabulary"
 
 // substituteTitle names a ticket, an asset or similar work whose title is empty after its other values. It returns "" for a row with
 // too few of them to be a record.
@@ -14,9 +11,6 @@ func (t *Table) substituteTitle(cells []string) string {
 		if (t.targets[i] != "" || i == t.keyColumn) && !isBlank(cell) {
 			values++
 		}
-	}
-	if address := t.cellOf(cells, "own_ip_address"); values < valuesMin && shape.IsIP(address) {
-		return address
 	}
 	if isKnownByName(t.kind) || values < valuesMin || isHoldfastNumber(t.kind, number) {
 		return ""

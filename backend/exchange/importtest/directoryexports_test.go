@@ -26,7 +26,7 @@ func TestExportsOfEntraAndIntuneNeedNoMapping(t *testing.T) {
 func TestAccountsNamePeopleWithoutNames(t *testing.T) {
 	wantProposals(t, [][3]string{
 		{"users.csv", "Login,Last name,First name,Active\ntech,,,Yes\nbholt,Holt,Bo,Yes", "person tech|person Bo Holt|!line 2:"},
-		{"hosts.csv", "Hostname,IP address,Model\nweb1,10.0.0.1,R740\n,10.0.0.2,", "asset 10.0.0.2"},
+		{"users.csv", "Login,Last name,First name,Active\ntech,,,Yes\nbholt,Holt,Bo,Yes", "named after their other values (1, the first in line 2)"},
 	})
 }
 
@@ -45,5 +45,15 @@ func TestShiftedCellsRejectTheirRow(t *testing.T) {
 		{"tickets.csv", table + "Open,Low,2026-01-02,Al,", "“Open” is under Subject, not Status|!asks values|!incident Open"},
 		{"tickets.csv", table + "Dust,mites,Open,Low,2026-01-02", "“Open” is under Priority, not Status|!incident Dust"},
 		{"tickets.csv", table + "Dust,Open,Whenever,soon,Al", "incident Dust|!wrong columns"},
+	})
+}
+
+func TestValuesOutweighAMisleadingHeader(t *testing.T) {
+	wantProposals(t, [][3]string{
+		{"printers.csv", "Modelo,Serial,MARÇO\nSL-M4020,ZD71,4607\nSL-M4020,ZD72,184", "!manufacturer:"},
+		{"assets.csv", "Name,Serial,Price\npc-1,X71,320.09999999999997\npc-2,X72,12.3456", "pc-1 price: 32010|pc-2 price: 1235|!asks unreadable"},
+		{"assets.csv", "service_tag,model,serial\n600004771,EliteDesk,BRJ92941VR", `serial: "BRJ92941VR"`},
+		{"tickets.csv", "Subject,Priority,Closed\nJam,5 - Minimal,2026-01-05\nHum,Low,NA", `priority: "5"|!asks unreadable`},
+		{"tickets.csv", "Subject,Priority,Requester\nJam,Low,Bo Holt (BHolt)\nHum,Low,Christopher Roy (Chris)", `login: "BHolt"|Roy (Chris)`},
 	})
 }

@@ -11,19 +11,20 @@ var assetHeadings = indexSynonyms(map[string]string{
 	ChangedAt: `updated, updated at, last update, last updated, last inventory, dernière modification, geändert, letzte änderung`,
 	"name": `name, item name, asset name, device name, computer name, hostname, host name, device, computer,
 		asset, nom, nom de l'appareil, rechner, rechnername, gerätename`,
-	"class":           `class, category, type, asset type, device type, asset category, item type, ci type, ci class, catégorie`,
-	"status":          `status, state, checkout type, asset status, statut, état`,
-	"asset_tag":       `asset tag, tag, asset number, asset no, asset id, inventory number, inventory no, inventory tag, numéro d'inventaire, inventarnummer`,
-	"serial":          `serial number, device serial number, serial, serial no, s/n, sn, service tag, numéro de série, seriennummer`,
-	"manufacturer":    `manufacturer, brand, make, vendor, fabricant, marque, hersteller`,
-	"model":           `model, model name, product, modèle, modell`,
-	"location":        `location, checked out to location, default location, place, room, building, site, lieu, standort, ort, raum`,
-	"user":            `user, assigned to, checked out to, used by, assigned user, holder, utilisateur, checked out to username, checked out to first name, checked out to last name, checked out to email`,
-	"supplier":        `supplier, reseller, fournisseur, lieferant`,
-	"order_number":    `order number, purchase order, po number, invoice number, numéro de commande, bestellnummer`,
-	"purchased_at":    `purchase date, purchased, purchased on, bought, bought on, date of purchase, date d'achat, kaufdatum`,
-	"price":           `price, purchase cost, purchase price, cost, value, valeur, prix, kaufpreis, anschaffungswert`,
-	"warranty_until":  `warranty until, warranty, warranty end, warranty expires, warranty months, warranty expiration, garantie`,
+	"class":        `class, category, type, asset type, device type, asset category, item type, ci type, ci class, catégorie`,
+	"status":       `status, state, checkout type, asset status, statut, état`,
+	"asset_tag":    `asset tag, tag, asset number, asset no, asset id, inventory number, inventory no, inventory tag, numéro d'inventaire, inventarnummer`,
+	"serial":       `serial number, device serial number, serial, serial no, s/n, sn, service tag, numéro de série, seriennummer`,
+	"manufacturer": `manufacturer, brand, make, vendor, fabricant, marque, hersteller`,
+	"model":        `model, model name, product, modèle, modell`,
+	"location":     `location, checked out to location, default location, place, room, building, site, lieu, standort, ort, raum`,
+	"user":         `user, assigned to, checked out to, used by, assigned user, holder, utilisateur, checked out to username, checked out to first name, checked out to last name, checked out to email`,
+	"supplier":     `supplier, reseller, fournisseur, lieferant`,
+	"order_number": `order number, purchase order, po number, invoice number, numéro de commande, bestellnummer`,
+	"purchased_at": `purchase date, purchased, purchased on, bought, bought on, date of purchase, date d'achat, kaufdatum`,
+	"price":        `price, purchase cost, purchase price, cost, value, valeur, prix, kaufpreis, anschaffungswert`,
+	"warranty_until": `warranty until, warranty, warranty end, warranty expires, warranty months, warranty expiration, garantie,
+		informations financières et administratives - durée de garantie, financial and administrative information - warranty duration`,
 	"notes":           `notes, asset notes, comment, comments, remarks, commentaires, bemerkung, bemerkungen`,
 	"owner":           `owner, responsible, responsable`,
 	"own_memory":      `memory, ram, components memory, arbeitsspeicher`,
@@ -44,7 +45,7 @@ func IsPreferred(heading string) bool { return slices.Contains(preferredHeadings
 // IsFallback reports whether a column is used only when the others for the same field are empty.
 func IsFallback(kind, heading string) bool {
 	switch Normalise(heading) {
-	case "default location", "severity", "user id":
+	case "default location", "severity", "user id", "service tag":
 		return true
 	case "name":
 		return kind == "person" || kind == "incident" || kind == "request"

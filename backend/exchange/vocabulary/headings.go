@@ -31,7 +31,7 @@ var ticketHeadings = indexSynonyms(map[string]string{
 	"impact":      `impact, auswirkung, custom field (impact), ausmaß`,
 	"urgency":     `urgency, dringlichkeit, dringend, dringend?, urgence, urgent, urgent?, eilig, custom field (urgency)`,
 	"category":    `category, kategorie, catégorie, help topic, rubrik, ticket category`,
-	"subcategory": `subcategory, sub-category, unterkategorie, sous-catégorie`,
+	"subcategory": `subcategory, sub-category, sub-category l1, subcategory 1, unterkategorie, sous-catégorie`,
 	"channel":     `source, channel, contact type, create channel, kanal, quelle, eingangskanal, canal, source de la demande, request source`,
 	"caller": `caller, caller id, reporter, requester, requester - requester, demandeur, demandeur - demandeur, from, full name, customer, kunde, melder, anrufer, gemeldet von, wer, who, requested by,
 		opened for, client, appelant, contact, contact name, requester name, reported by, user, benutzer, anwender, name, utilisateur`,

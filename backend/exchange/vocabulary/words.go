@@ -47,7 +47,7 @@ var priorities = indexSynonyms(map[string]string{
 	"2": `high, hoch, haute, élevée, important, wichtig, p2, prio 2, sev2, sev 2`,
 	"3": `medium, moderate, normal, mittel, moyenne, normale, modérée, p3, prio 3, standard, med, sev3, sev 3`,
 	"4": `low, niedrig, gering, basse, faible, minor, p4, prio 4, sev4, sev 4`,
-	"5": `lowest, very low, planning, sehr niedrig, très basse, très faible, trivial, planung, p5, prio 5`,
+	"5": `lowest, very low, minimal, planning, sehr niedrig, très basse, très faible, trivial, planung, p5, prio 5`,
 }, eastAsianPriorities)
 
 // risks maps priorities to the risks of a change that have the same words.

@@ -225,6 +225,11 @@ func checkMarkdown(text string) error {
 	return nil
 }
 
+var (
+	titleProperty = regexp.MustCompile(`(?im)^title\s*[:=]`)
+	beginsUpper   = regexp.MustCompile(`^\p{Lu}`) // A name in lower case identifies a page, and is not its title.
+)
+
 // readFrontMatter reads the YAML or simple TOML before a text, and returns the rest. If that cannot be read, it is kept as code.
 func (d *draft) readFrontMatter(text string) string {
 	const bytesMax = 8 << 10
@@ -244,6 +249,9 @@ func (d *draft) readFrontMatter(text string) string {
 	var others []string
 	for _, property := range properties {
 		key, values := strings.Join(scalars(property.Key), ""), scalars(property.Value)
+		if key == "name" && !titleProperty.MatchString(found[0]) && beginsUpper.MatchString(strings.Join(values, "")) {
+			key = "title"
+		}
 		switch strings.ToLower(key) {
 		case "title":
 			d.Title = htmlEntity.ReplaceAllStringFunc(strings.Join(values, ", "), html.UnescapeString)

@@ -19,6 +19,7 @@ import (
 var (
 	wikiLink       = regexp.MustCompile(`^(!?)\[\[([^\[\]\n]{1,300})\]\]`)
 	admonition     = regexp.MustCompile(`^ {0,3}(?:(!!!|\?\?\?\+?|:::+|///+ ) *\{?([A-Za-z][\w-]*)\}?(?: inline(?: end)?)?(.*)|=== +(".*"))\s*$`)
+	directiveTitle = regexp.MustCompile(`^\s*\{(?:title="([^"]*)"|(\w+))\}\s*$`)
 	pictureOptions = regexp.MustCompile(`(^|\|) *\d+(x\d+)? *$|\|? *(width|height|align) *= *\w+%?|alt=`)
 	htmlTag        = regexp.MustCompile(`<(/?)([A-Za-z][\w-]*)([^<>]*)`)
 )
@@ -116,7 +117,7 @@ const untitledKind = "tab"
 
 // panelTitle joins the kind of a box, an ASCII word such as "warning", and its title. Either can be empty.
 func panelTitle(kind, title string) string {
-	title = strings.Trim(title, ` "[]|`)
+	title = strings.Trim(directiveTitle.ReplaceAllString(title, "$1$2"), ` "[]|`)
 	if kind == "" || kind == untitledKind || strings.EqualFold(kind, title) {
 		return title
 	}

@@ -18,6 +18,27 @@ func TestSiteGeneratorTags(t *testing.T) {
 	expect(t, read(t, "a.md", "{% include b.md %}"), "{% include b.md %}", templateKept("{% include b.md %}"))
 }
 
+func TestDirectives(t *testing.T) {
+	for source, want := range map[string]string{
+		":::alert{warn}\na\n:::":                       "> **Alert: warn**\n> a",
+		":::tab{title=\"Mac\"}\na\n:::":                "> **Mac**\n> a",
+		`::download[Guide]{src="b.md"}`:                "[Guide](/p/b.md)",
+		`:qr{value="https://example.org" label="App"}`: "[App](https://example.org)",
+		"Use a:hover{color}.":                          "Use a:hover{color}.",
+	} {
+		expect(t, read(t, "a.md", source, "b.md", "x"), want)
+	}
+	expect(t, read(t, "a.md", "::youtube{#kzCw}"), "::youtube{#kzCw}", templateKept("::youtube{#kzCw}"))
+}
+
+func TestACapitalisedNameInTheFrontMatterIsTheTitle(t *testing.T) {
+	for properties, want := range map[string]string{"name: Setup": "Setup", "name: setup": "Mail", "title: VPN\nname: Setup": "VPN"} {
+		if got := read(t, "a.md", "---\n"+properties+"\n---\n# Mail\nText").Pages[0].Title; got != want {
+			t.Errorf("%q gives the title %q, want %q", properties, got, want)
+		}
+	}
+}
+
 func TestPicturesOfASite(t *testing.T) {
 	for _, source := range []string{
 		"![](/img/a.png)", "![](/project/img/a.png)", "![]({{ site.baseurl }}/img/a.png)", "![]({{ 'img/a.png' | relative_url }})",

@@ -17,9 +17,10 @@ const (
 )
 
 var (
-	// templateTag matches a code span, which stays as it is, or a tag of Hugo, Liquid, MDX or kramdown.
+	// templateTag matches a code span, which stays as it is, or a tag of Hugo, Liquid, MDX or kramdown, or a directive.
 	templateTag = regexp.MustCompile("``.*?``|`[^`]*`" + `|\{\{[<%].*?[>%]\}\}|\{%.*?%\}|\{\{.*?\}\}|\{/\*.*?\*/\}|\{:[^}]*\}|` +
-		`</?[A-Z][a-z]\w*(?:\s[^<>]*|/)?>|=\{(?:useBaseUrl|require)\([^}]*\}`)
+		`</?[A-Z][a-z]\w*(?:\s[^<>]*|/)?>|=\{(?:useBaseUrl|require)\([^}]*\}|\B:+[a-z]+(?:\[[^\]]*\])?\{[^{}]*\}`)
+	directive    = regexp.MustCompile(`^::?[a-z]+(?:\[(.*)\])?\{(.*)\}$`)
 	tagParts     = regexp.MustCompile(`^[{<%\s-]*(/\s*|end)?([\w./-]*\w)(.*?)[\s/%>}-]*$`)
 	tagArgument  = regexp.MustCompile(`(?:([\w-]+)=)?(?:"([^"]*)"|'([^']*)'|(\S+))`)
 	closingTag   = regexp.MustCompile(`(?:\{%-?\s*end|\{\{[<%]\s*/\s*|</)([\w-]+)`)
@@ -171,6 +172,8 @@ func (t *templates) tag(tag, line string) string {
 	switch address := builtAddress.FindStringSubmatch(tag); {
 	case tag[0] == '`' || t.fence != "":
 		return tag
+	case tag[0] == ':':
+		return t.directive(tag)
 	case address != nil && tag[0] == '=':
 		return `="` + address[1] + `"`
 	case address != nil:
@@ -199,6 +202,23 @@ func (t *templates) tag(tag, line string) string {
 	if parts[1] == "" && (tag[0] == '{' && (!isVariable || t.isSitePage) || strings.HasSuffix(tag, "/>")) || strings.HasPrefix(tag, "</") {
 		t.warn(templateKept(fmt.Sprintf("%.100s", tag)))
 	}
+	return tag
+}
+
+// directive returns a link for a directive such as ::download[Form]{src="a.pdf"}. Those with three colons open a box, and are read later.
+func (t *templates) directive(tag string) string {
+	parts := directive.FindStringSubmatch(tag)
+	if parts == nil {
+		return tag
+	}
+	arguments := tagArguments(parts[2])
+	if webAddress.MatchString(arguments["value"]) {
+		arguments["url"] = arguments["value"]
+	}
+	if address := cmp.Or(arguments["src"], arguments["href"], arguments["url"]); address != "" {
+		return inlineTag("file", map[string]string{"src": address, "title": cmp.Or(parts[1], arguments["label"])})
+	}
+	t.warn(templateKept(fmt.Sprintf("%.100s", tag)))
 	return tag
 }
 

@@ -2874,6 +2874,7 @@ export interface Messages {
       keys: string;
       item: string;
       values: string;
+      seats: string;
       equal: string;
       unreadable: string;
       headings: string;
@@ -2937,6 +2938,8 @@ export interface Messages {
       unmapped: string;
       each: string;
       one: string;
+      together: string;
+      apart: string;
       'as-text': string;
       reject: string;
       absent: string;

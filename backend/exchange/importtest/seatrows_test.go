@@ -1,0 +1,28 @@
+package importtest
+
+import (
+	"strings"
+	"testing"
+
+	"holdfast/backend/exchange"
+)
+
+const seatList = "Software,Assigned To,Price\nRider,Bo Holt,10\nSpine,Al Roy,5\nRider,Al Roy,10\nRider,,10"
+
+func TestRowsForEachUserAreProposedAsOneLicence(t *testing.T) {
+	wantProposals(t, [][3]string{
+		{"licences.csv", seatList, "asks seats (together)|asks cost (seat)|Rider seats: 3|Rider price: 3000|Spine seats: 1|users: Bo Holt|users: Al Roy"},
+		{"licences.csv", "Product,Email\nRider,bo@example.org\nRider,al@example.org", "Rider seats: 2"},
+		{"licences.csv", "Software,Assigned To,Expiry\nRider,Bo Holt,2027-01-05\nRider,Al Roy,2028-01-05", "!asks seats"},
+		{"licences.csv", "Software,Assigned To,Seats\nRider,Bo Holt,5\nRider,Al Roy,5", "!asks seats"},
+	})
+}
+
+func TestRowsForEachUserStayApartUnlessTheUserAgrees(t *testing.T) {
+	for answer, want := range map[string]int{"": 3, "apart": 3, "together": 1} {
+		got := newTableFixture(t, nil).describe(t, seatList, exchange.TableMapping{Kind: "licence", Answers: exchange.Answers{Seats: answer}})
+		if strings.Count(got, "licence Rider") != want {
+			t.Errorf("the answer %q should give %d licences, but gives\n%s", answer, want, got)
+		}
+	}
+}

@@ -1,0 +1,81 @@
+package exchange
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/format/tabular"
+	"holdfast/backend/itsm/contract/licence"
+)
+
+// questionSeats is the question whether the rows that differ only in their user are the seats of one licence.
+const (
+	questionSeats = "seats"
+	seatsTogether = "together"
+	seatsApart    = "apart"
+)
+
+// seatGroup holds the rows of one licence in a list that has a row for each seat.
+type seatGroup struct {
+	line  int      // of the first row
+	users []string // one for each row; empty for a free seat
+}
+
+// seatKey returns what the rows of one licence have in common and the column of their users, or -1 if the table cannot list seats.
+func (t *Table) seatKey(cells []string) (key string, users int) {
+	users = slices.Index(t.targets, licence.FieldUsers)
+	if t.kind.Name != licence.Licence || users < 0 || t.snipe != nil || t.keyColumn >= 0 || t.headingOf(licence.FieldSeats) != "" {
+		return "", -1
+	}
+	shared := slices.Clone(cells)
+	for i, target := range t.targets {
+		if target == "" || target == licence.FieldUsers {
+			shared[i] = ""
+		}
+	}
+	return normaliseRow(shared), users
+}
+
+// collectSeat adds a row to the group of its licence, if the question may be asked.
+func (s *surveyor) collectSeat(row tabular.Row) {
+	t := s.table
+	key, users := t.seatKey(row.Cells)
+	if users < 0 || !t.options.Proposes && t.Mapping.Seats == "" {
+		return
+	}
+	group, isKnown := t.seatGroups[key]
+	if isKnown {
+		s.seats = cmp.Or(s.seats, t.cellOf(row.Cells, t.kind.Title))
+	}
+	t.seatGroups[key] = seatGroup{cmp.Or(group.line, row.Line), append(group.users, strings.TrimSpace(row.Cells[users]))}
+}
+
+func (s *surveyor) askAboutSeats() {
+	if t := s.table; s.seats != "" {
+		t.Mapping.Seats = cmp.Or(t.Mapping.Seats, seatsTogether)
+		t.addQuestion(
+			questionSeats, t.Mapping.Seats,
+			QuestionChoice{seatsTogether, i18n.Verbatim(truncateSample(s.seats))}, QuestionChoice{Key: seatsApart},
+		)
+	}
+}
+
+// gatherSeats gives the first row of a licence the users of all its rows. It queues any later one as skipped, and reports whether it did.
+func (t *Table) gatherSeats(row tabular.Row) (isSkipped bool) {
+	if t.seats = 0; t.Mapping.Seats != seatsTogether {
+		return false
+	}
+	key, users := t.seatKey(row.Cells)
+	group, isKnown := t.seatGroups[key]
+	switch {
+	case users < 0 || !isKnown:
+	case group.line == row.Line:
+		row.Cells[users], t.seats = strings.Join(slices.DeleteFunc(slices.Clone(group.users), isBlank), ";"), len(group.users)
+	default:
+		t.queue = append(t.queue, Item{Line: row.Line, Skip: i18n.T("exchange.furtherSeat", "The line is a seat of an earlier line’s licence.")})
+		return true
+	}
+	return false
+}
