@@ -27,7 +27,7 @@ func (s *surveyor) findUnreadable(column int, cell string) {
 	}
 	isRead := true
 	switch field, _ := t.kind.Field(t.targets[column]); {
-	case field.Name == asset.FieldWarrantyUntil && isDigits(cell): // These are months.
+	case field.Name == asset.FieldWarrantyUntil && isQuantity(cell, field): // These are months.
 	case isLifecycleTime(t.targets[column]) && vocabulary.IsEmptyName(cell):
 	case t.isTimeField(t.targets[column]):
 		if _, isRead = dates.Read(cell, dates.DayFirst, time.UTC); !isRead {
@@ -39,6 +39,11 @@ func (s *surveyor) findUnreadable(column int, cell string) {
 	if !isRead && !isBlank(cell) && !vocabulary.IsNoValue(cell) {
 		s.unreadable = t.Headings[column] + ": " + t.sampleOf(column, cell)
 	}
+}
+
+func isQuantity(cell string, field record.Definition) bool {
+	_, ok, _ := parseQuantity(cell, "", field)
+	return ok
 }
 
 // askAboutUnreadable proposes to import such rows, if their kind has a place for the cell.

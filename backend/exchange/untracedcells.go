@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/vocabulary"
+	"holdfast/backend/itsm/asset"
 )
 
 // warnOfUntracedCells reports the mapped cells that have led to neither a mutation nor a warning, whatever the reason. The additional
@@ -37,6 +38,9 @@ func (b *rowBuilder) needsNoMutation(field record.Definition, column int, cell s
 		return b.update != nil
 	case field.Rule == record.RuleCounter: // A count of zero changes nothing.
 		return true
+	case field.Name == asset.FieldWarrantyUntil:
+		months, isCounted, _ := parseQuantity(cell, "", field)
+		return isCounted && months == 0
 	case field.Type == record.TypeLink:
 		yes, isFlag := vocabulary.ParseBool(cell)
 		return isFlag && !yes || !isFlag && !isDigits(cell) || slices.Contains(b.item.LeftOut, unresolvedLinksKey)
