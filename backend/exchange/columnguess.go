@@ -3,6 +3,7 @@ package exchange
 import (
 	"maps"
 	"slices"
+	"strings"
 
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -43,7 +44,7 @@ func (t *Table) guessColumns(kind *record.Kind) columnGuess {
 	g.mapProblemNumbers()
 	for i, heading := range t.Headings {
 		field, values := g.Fields[heading], t.sample.columns[i]
-		isExcluded := field == "" && (isFieldOf(kind, heading) || vocabulary.IsRegion(t.Headings, i))
+		isExcluded := field == "" && (isFieldOf(kind, heading) || strings.HasPrefix(heading, "__") || vocabulary.IsRegion(t.Headings, i))
 		if field != "" && (t.misfit(kind, field, i) != "" || g.isSeller(i)) {
 			delete(g.Fields, heading)
 			g.mapUnitsToTeam(i, field)

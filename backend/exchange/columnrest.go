@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
+	"holdfast/backend/exchange/shape"
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/format/tabular"
 	"holdfast/backend/itsm/asset"
@@ -101,9 +102,9 @@ var affectedItemHeading = regexp.MustCompile(`^(affected)?(configurationitem|cmd
 
 // proposeAffectedItem preselects the additional details for such a column, so that a search for the asset finds the record.
 func (t *Table) proposeAffectedItem() {
-	for _, heading := range t.Headings {
+	for i, heading := range t.Headings {
 		_, isChosen := t.options.Corrected[heading]
-		if t.options.Proposes && t.isDetected && !isChosen && t.Mapping.Fields[heading] == "" &&
+		if t.options.Proposes && t.isDetected && !isChosen && t.Mapping.Fields[heading] == "" && !t.sample.columns[i].Most(shape.IsGUID) &&
 			affectedItemHeading.MatchString(vocabulary.Joined(heading)) && canImportField(t.kind, trait.FieldOtherDetails) {
 			t.Mapping.Fields[heading] = trait.FieldOtherDetails
 		}

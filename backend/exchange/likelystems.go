@@ -64,11 +64,12 @@ var likelyStems = sync.OnceValue(func() []cue {
 		newCue("asset supplier contract licence service article risk", "owner", `owner|eigner|responsa|verantw|propiet|propriet`, isNamed),
 
 		newCue("person", "superior", `manager|supervis|reportsto|vorgesetz|jefe|gestor`, nil),
+		newCue("person", "login", `^(alias|mailnickname)$`, nil),
 		newCue("person", "employee_number", staffNumber, shape.HasDigit),
 		newCue("person", "department", `^service$|^(groupe?|gruppe|grupo)1?$|подразд|depart|dept|abteil|afdel|division|setor|sector|reparto|faculty|отдел|部`, isNamed),
 		newCue("person", "job_title", `job|title|position|cargo|puesto|fun[ck]|fonction|ruolo|jabatan|должн`, isNamed),
 		newCue("person", "company", `compan|organi|empresa|firma|societe|организ`, isNamed),
-		newCue("person", "work_location", `locat|office|site|sede|город|офис|филиал|`+place, isNamed),
+		newCue("person", "work_location", `locat|office|site|sede|^ort$|город|офис|филиал|`+place, isNamed),
 		newCue("person supplier", "phone", `phon|telef|fone|телеф|電話|电话`, shape.IsPhone),
 		newCue("location", "address", `addr|adress|street|strasse|direcc|endere|indirizzo`, nil),
 		newCue("supplier", "contacts", `contact|ansprech|contato`, shape.IsFullName),

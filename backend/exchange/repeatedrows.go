@@ -97,7 +97,8 @@ func (t *Table) distinguishingCells(cells []string) string {
 func (t *Table) findLabelColumns() {
 	t.labelColumns = nil
 	for i, target := range t.targets {
-		if values := t.sample.columns[i]; t.kind.Name == asset.Asset && target == trait.FieldOtherDetails && len(values) > fewRows &&
+		isLabel := target == trait.FieldOtherDetails || target == trait.FieldSourceNumber || target == "" && i == t.keyColumn
+		if values := t.sample.columns[i]; t.kind.Name == asset.Asset && isLabel && len(values) > fewRows &&
 			values.IsUnique() && values.Most(shape.HasDigit) && !values.CountsRows() && !values.Many(shape.IsDate) {
 			t.labelColumns = append(t.labelColumns, i)
 		}

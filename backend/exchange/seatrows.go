@@ -74,8 +74,12 @@ func (t *Table) gatherSeats(row tabular.Row) (isSkipped bool) {
 	case group.line == row.Line:
 		row.Cells[users], t.seats = strings.Join(slices.DeleteFunc(slices.Clone(group.users), isBlank), ";"), len(group.users)
 	default:
-		t.queue = append(t.queue, Item{Line: row.Line, Skip: i18n.T("exchange.furtherSeat", "The line is a seat of an earlier line’s licence.")})
+		t.queue = append(t.queue, Item{Line: row.Line, Skip: furtherSeat()})
 		return true
 	}
 	return false
+}
+
+func furtherSeat() i18n.Text {
+	return i18n.T("exchange.furtherSeat", "The line checks out another seat of a licence that appears earlier in the file.")
 }

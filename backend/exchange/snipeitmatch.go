@@ -90,7 +90,11 @@ func (s *snipeImport) groupRows(rows []snipeRow) (entries []*snipeEntry) {
 			s.queueRepetition(first, row)
 			continue
 		}
-		counts[key]++
+		if counts[key]++; counts[key] > 1 && s.kind.Name == identity.Location {
+			s.warnings = row.warnings
+			s.warn(WarnDuplicateName, slices.Index(s.targets, s.kind.Title), title)
+			row.warnings = s.warnings
+		}
 		byContent[content] = &snipeEntry{
 			snipeRow: row, title: title, id: s.deriveID("snipe-it:"+s.kind.Name, key+"\x1f"+strconv.Itoa(counts[key])),
 		}
@@ -117,9 +121,12 @@ func (s *snipeImport) identityOf(title string, cells []string) string {
 	return normaliseRow(parts)
 }
 
-// contentOf returns what two rows of one identity must also share to be the same record. Snipe-IT keeps logins and the names of locations
-// unique, and a licence's rows may differ in their holders.
+// contentOf returns what two rows of one identity must also share to be the same record. Snipe-IT keeps logins unique, locations of one
+// name may have different addresses, and a licence's rows may differ in their holders.
 func (s *snipeImport) contentOf(cells []string) string {
+	if s.kind.Name == identity.Location {
+		return normaliseName(s.cellOf(cells, identity.FieldAddress))
+	}
 	if distinguishingFields[s.kind.Name] == nil {
 		return ""
 	}
@@ -137,7 +144,7 @@ func (s *snipeImport) queueRepetition(first *snipeEntry, row snipeRow) {
 	item := Item{Line: row.Line, Kind: s.kind.Name, Title: first.title, Skip: duplicateRecord()}
 	if s.kind.Name == licence.Licence && !slices.Equal(first.Cells, row.Cells) {
 		first.seats = append(first.seats, row.Cells)
-		item.Skip = i18n.T("exchange.furtherSeat", "The line checks out another seat of a licence that appears earlier in the file.")
+		item.Skip = furtherSeat()
 	} else {
 		s.warnings = nil
 		s.warn(WarnDuplicateName, slices.Index(s.targets, s.kind.Title), first.title)

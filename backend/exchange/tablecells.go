@@ -53,6 +53,11 @@ func (t *Table) nextRow() (tabular.Row, error) {
 			continue
 		}
 		row.Cells[i] = t.plainPersonCell(field, t.unpack(field, i, markup.PlainLine(cell)))
+		if address := row.Cells[i]; t.kind.Name == identity.Person && field.Name == identity.FieldEmail && t.snipe == nil &&
+			!isBlank(address) && !strings.Contains(address, "@") {
+			t.warn(WarnUnreadable, i, cell)
+			row.Cells[i] = ""
+		}
 		if err == nil && strings.Contains(cell, ".") && t.snipe == nil && slices.Contains(identifierFields, t.targets[i]) {
 			row.Cells[i], err = t.repairIdentifier(field, row.Cells[i])
 		}

@@ -202,6 +202,9 @@ func (s *surveyor) inspectRow(cells []string) {
 		s.findZone(strings.Join(cells, " "))
 		return
 	}
+	if t.isOtherObject(cells) {
+		return
+	}
 	t.switchKind(t.rowKind(cells, nil))
 	t.recordRows++
 	for i, cell := range cells {

@@ -97,7 +97,8 @@ func SuggestTable(header []string, kind *record.Kind) TableMapping {
 	mapping := TableMapping{Kind: kind.Name, Fields: map[string]string{}}
 	tool := vocabulary.Tool(header)
 	for _, column := range header {
-		if name := fieldForHeading(kind, column, tool); name != vocabulary.Number && canImportField(kind, name) {
+		if name := fieldForHeading(kind, column, tool); name != vocabulary.Number && canImportField(kind, name) &&
+			!strings.HasPrefix(column, "__") { // ServiceNow's "__status" is about the export.
 			mapping.Fields[column] = name
 		}
 	}

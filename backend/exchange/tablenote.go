@@ -1,6 +1,7 @@
 package exchange
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -13,7 +14,8 @@ import (
 	"holdfast/backend/format/tabular"
 )
 
-// skipUnlessData queues a row as skipped if it is an annotation or a deleted record, and reports whether it did.
+// skipUnlessData queues a row as skipped if it is an annotation, a deleted record or no person in a list of people, and reports
+// whether it did.
 func (t *Table) skipUnlessData(row tabular.Row) bool {
 	item := Item{Line: row.Line}
 	switch {
@@ -21,11 +23,28 @@ func (t *Table) skipUnlessData(row tabular.Row) bool {
 		item.Skip = i18n.T("exchange.annotationRow", "The line is a note about the table, not a data row.")
 	case t.snipe != nil && t.snipe.file.IsDeleted(row.Cells):
 		item.Skip = i18n.T("exchange.deletedInSnipeIT", "The record is deleted in Snipe-IT.")
+	case t.isOtherObject(row.Cells):
+		item.Skip = i18n.T("exchange.notAPerson", "The line describes a group, a computer or a room, not a person.")
 	default:
 		return false
 	}
 	t.queue = append(t.queue, item)
 	return true
+}
+
+var (
+	objectTypeHeading = regexp.MustCompile(`(?i)^(obj(ect)?|recipient|account|entry)[ _]?(type(details)?|class)$`)
+	otherObject       = regexp.MustCompile(`(?i)(group|computer|organizationalunit|(room|equipment)mailbox)$`)
+)
+
+// isOtherObject reports whether a directory's list of people says that a row is something else.
+func (t *Table) isOtherObject(cells []string) bool {
+	for i := 0; t.kind.Name == identity.Person && i < len(cells); i++ {
+		if t.targets[i] == "" && objectTypeHeading.MatchString(t.Headings[i]) && otherObject.MatchString(strings.TrimSpace(cells[i])) {
+			return true
+		}
+	}
+	return false
 }
 
 // isAnnotationRow reports whether a row describes the table instead of a record: it has no content, as a line of dashes, or, in a table of

@@ -503,6 +503,9 @@ func (b *rowBuilder) addSource() {
 	t := b.table
 	number := t.sourceNumber(b.cells)
 	if t.hasSeveralSources() { // the number in other tools is a separate field
+		if number != "" && t.targets[t.keyColumn] == "" && t.isFreeForm(t.kind) {
+			b.setDefault(trait.FieldSourceNumber, record.Text(number), nil)
+		}
 		b.addSourceChecksums()
 		return
 	}

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"holdfast/app/apptest"
+	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange/imports"
 	integration "holdfast/backend/itsm/integration/service"
@@ -203,6 +204,21 @@ func TestAnUndoneCorrectionDoesNotKeepTheRecordsOfTheFirstImport(t *testing.T) {
 	second := importSettled(t, p, "incident", fmt.Sprintf(file, "Scanner")).ID
 	expectUndo(t, p, second, "map[] 1 []")
 	expectUndo(t, p, first, "map[incident:1 person:1] 0 []")
+}
+
+func TestTheMoveToASuccessorDoesNotKeepAnImportedRecord(t *testing.T) {
+	p := apptest.New(t)
+	id := importSettled(t, p, "incident", "Title,Category\nPrinter jams,Hardware\n").ID
+	state := activeTitled(t, p, "Printer jams")
+	move := desk.Intent{
+		Record: state.ID, Action: desk.ActionReplaceRemoved,
+		Mutations: []record.Mutation{state.SetMutation("category", record.Text("software"))},
+	}
+	if _, err := p.Desk().Edit(t.Context(), p.Actor(), move); err != nil {
+		t.Fatal(err)
+	}
+	p.Settle(t)
+	expectUndo(t, p, id, "map[incident:1] 0 []")
 }
 
 func TestUndoneFilesCanBeImportedAgain(t *testing.T) {

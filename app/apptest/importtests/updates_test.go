@@ -10,7 +10,7 @@ import (
 	"holdfast/backend/site"
 )
 
-func TestDuplicateNamesAreImportedOnceWithAWarning(t *testing.T) {
+func TestDuplicateNamesAreImportedWithAWarning(t *testing.T) {
 	checkDuplicateNames(t, `name,address,address2,city,state,country,zip,manager,manager username,currency
 Depot,1 Quay Street,,Lyon,,FR,69001,,,EUR
 Annex,2 Mill Lane,,Lyon,,FR,69002,,,EUR
@@ -23,12 +23,12 @@ func TestDuplicateNamesInTheSampleOfSnipeIT(t *testing.T) {
 	checkDuplicateNames(t, testinput.ReadShared(t, "corpora/snipe-it/locations-sample.csv"))
 }
 
-// checkDuplicateNames takes a table of locations in which two names occur twice.
+// checkDuplicateNames takes a table of locations in which two names occur twice, with different addresses.
 func checkDuplicateNames(t *testing.T, file string) {
 	p := apptest.New(t)
 	rows := strings.Count(strings.TrimSpace(file), "\n")
 	first := p.ImportDetected(t, file).Plan
-	if first.Create["location"] != rows-2 || first.Skip != 2 {
+	if first.Create["location"] != rows || first.Skip != 0 {
 		t.Errorf("%d rows give %+v", rows, first)
 	}
 	apptest.AssertContains(t, fmt.Sprint(first.Warnings), "duplicate_name name 2")

@@ -245,10 +245,11 @@ func (p *undoPlan) effectiveRows(rows []record.Change) []record.Change {
 }
 
 // isLaterWork reports whether a history row is a reason to keep a created record. The system's own work, such as an SLA breach, is
-// none, unless it brings a message or data from outside. Neither is what an undone import has left, such as a note.
+// none, unless it brings a message or data from outside. Neither is what an undone import has left, such as a note, or the move to
+// the successor of a removed choice.
 func (p *undoPlan) isLaterWork(row record.Change) bool {
 	isFromOutside := row.Action == desk.ActionImport || row.Action == desk.ActionUpsert ||
 		row.Field == trait.FieldReplies || row.Field == trait.FieldNotes
 	isUndone := slices.ContainsFunc(p.runs, func(r run) bool { return r.UndoneAt != nil && r.Edits.has(row.Edit) })
-	return !p.isOwn(row.Edit) && !isUndone && (row.Author != record.ID{} || isFromOutside)
+	return !p.isOwn(row.Edit) && !isUndone && row.Action != desk.ActionReplaceRemoved && (row.Author != record.ID{} || isFromOutside)
 }

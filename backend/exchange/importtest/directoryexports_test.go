@@ -1,6 +1,10 @@
 package importtest
 
-import "testing"
+import (
+	"testing"
+
+	"holdfast/backend/exchange"
+)
 
 func TestExportsOfEntraAndIntuneNeedNoMapping(t *testing.T) {
 	const template = "Name [displayName] Required,User name [userPrincipalName] Required,Job title [jobTitle]\nBo Holt,"
@@ -21,6 +25,26 @@ func TestExportsOfEntraAndIntuneNeedNoMapping(t *testing.T) {
 			`user: Bo Holt|email: "bo@example.org"|!person bo@`,
 		},
 	})
+}
+
+func TestAListOfPeopleKeepsOnlyPeopleAndRealAddresses(t *testing.T) {
+	const table = "DisplayName,Department,EmailAddress,alias,objType\nBo Holt,IT,bo@example.org,bholt,user\n"
+	wantProposals(t, [][3]string{
+		{"users.csv", table + "Big Wigs,,wigs@example.org,wigs,group", `person Bo Holt|login: "bholt"|!person Big Wigs|not a person`},
+		{"users.csv", table + "Al Roy,IT,NotSet,aroy,user", "person Al Roy|!NotSet|!warns unreadable"},
+		{"users.csv", table + "Al Roy,IT,ask Bo,aroy,user", "person Al Roy|!ask Bo|warns unreadable EmailAddress"},
+	})
+}
+
+func TestAnAssetKeepsTheNumberThatTheUserChoseAsItsKey(t *testing.T) {
+	const table = "ID,Name,Serial\n182,pdu,X71\n190,pdu,X71\n211,ups,X73\n305,fan,X74"
+	mapping := exchange.TableMapping{Kind: "asset", Key: "ID", Fields: map[string]string{"Name": "name", "Serial": "serial"}}
+	wantParts(t, newTableFixture(t, nil).describe(t, table, mapping), `source_number: "182"`, `source_number: "190"`)
+}
+
+func TestServiceNowsOwnColumnsAboutTheExportAreIgnored(t *testing.T) {
+	const table = "number,opened_at,short_description,state,__status,cmdb_ci\nINC0000002,2026-01-05,Jam,New,success,"
+	wantProposals(t, [][3]string{{"incident.csv", table + "109562a3c611227500a7b7ff98cc0dc7", "incident Jam|!asks values|!109562"}})
 }
 
 func TestAccountsNamePeopleWithoutNames(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-var noValue = regexp.MustCompile(`^(none|n a|tbd|not (set|specified|available|applicable|assigned)|unassigned|(no|without|keine?|ohne|` +
+var noValue = regexp.MustCompile(`^(none|n a|tbd|not ?(set|specified|available|applicable|assigned)|unassigned|(no|without|keine?|ohne|` +
 	`aucune?|sans) (groupe?|gruppe|team|agent|assignee|owner|user|manager|department|abteilung|company|location|standort|category|` +
 	`kategorie|priority|product|service|supplier|vendor|e ?mail|phone|value|data))$`)
 

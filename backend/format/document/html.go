@@ -54,6 +54,9 @@ func (d *draft) readHTML(f *folder, text string) error {
 	d.readWordPage()
 	d.Title = cmp.Or(d.Title, d.titleOnSite(root))
 	sheets, hasScript := f.styleSheetsOf(d, root), find(root, "script") != nil
+	if hasScript {
+		d.revealContent()
+	}
 	d.readBreadcrumbs()
 	d.removeNavigation(f)
 	d.unfold()

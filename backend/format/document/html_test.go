@@ -79,6 +79,7 @@ func TestLayoutLosesNoWordsOrLinks(t *testing.T) {
 		expect(t, read(t, "a.html", source), want)
 	}
 	expect(t, read(t, "a.html", "<h3>Why?</h3><div hidden>b</div>"), "### Why?\nb", interactive)
+	expect(t, read(t, "a.html", `<div style="display:none">Plug it in.</div><script>a.hidden = false</script>`), "Plug it in.", interactive)
 	expect(t, read(t, "a.html", "<p id=menu><a href=b>b</a> <a href=c>c</a><p class=menu>Open the file"),
 		"Open the file", navigationRemoved)
 }

@@ -131,4 +131,20 @@ func (d *draft) entitle(pane, control *html.Node) {
 	remove(control)
 }
 
+// revealContent shows a hidden element that holds most of the text, which a script shows once the page has loaded.
+func (d *draft) revealContent() {
+	var largest *html.Node
+	most, all := 0, 0
+	for node := range d.body.ChildNodes() {
+		if size := len(oneLine(textOf(node))); !is(node, unseenInHTML) {
+			if all += size; size > most {
+				largest, most = node, size
+			}
+		}
+	}
+	if 2*most > all && is(largest, "div main article section") && isHidden(largest) {
+		reveal(largest)
+	}
+}
+
 func reveal(pane *html.Node) { setAttribute(pane, "role", "tabpanel") }
