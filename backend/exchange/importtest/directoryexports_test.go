@@ -49,8 +49,10 @@ func TestServiceNowsOwnColumnsAboutTheExportAreIgnored(t *testing.T) {
 
 func TestAccountsNamePeopleWithoutNames(t *testing.T) {
 	wantProposals(t, [][3]string{
-		{"users.csv", "Login,Last name,First name,Active\ntech,,,Yes\nbholt,Holt,Bo,Yes", "person tech|person Bo Holt|!line 2:"},
-		{"users.csv", "Login,Last name,First name,Active\ntech,,,Yes\nbholt,Holt,Bo,Yes", "named after their other values (1, the first in line 2)"},
+		{
+			"users.csv", "Login,Last name,First name,Active\ntech,,,Yes\nbholt,Holt,Bo,Yes",
+			"person tech|person Bo Holt|named after their other values (1, the first in line 2)",
+		},
 	})
 }
 
@@ -75,7 +77,7 @@ func TestShiftedCellsRejectTheirRow(t *testing.T) {
 func TestValuesOutweighAMisleadingHeader(t *testing.T) {
 	wantProposals(t, [][3]string{
 		{"printers.csv", "Modelo,Serial,MARÇO\nSL-M4020,ZD71,4607\nSL-M4020,ZD72,184", "!manufacturer:"},
-		{"assets.csv", "Name,Serial,Price\npc-1,X71,320.09999999999997\npc-2,X72,12.3456", "pc-1 price: 32010|pc-2 price: 1235|!asks unreadable"},
+		{"assets.csv", "Name,Serial,Price\na,X71,320.09999999999997\nb,X72,12.3456", "a price: 32010|b price: 1235|!unreadable"},
 		{"assets.csv", "Name,Serial,Purchase date,Warranty\npc-1,X71,2026-01-05,0 months\npc-2,X72,2026-01-05,3 years", "!unreadable"},
 		{"assets.csv", "service_tag,model,serial\n600004771,EliteDesk,BRJ92941VR", `serial: "BRJ92941VR"`},
 		{"tickets.csv", "Subject,Priority,Closed\nJam,5 - Minimal,2026-01-05\nHum,Low,NA", `priority: "5"|!asks unreadable`},

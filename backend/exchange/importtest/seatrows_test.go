@@ -20,7 +20,8 @@ func TestRowsForEachUserAreProposedAsOneLicence(t *testing.T) {
 
 func TestRowsForEachUserStayApartUnlessTheUserAgrees(t *testing.T) {
 	for answer, want := range map[string]int{"": 3, "apart": 3, "together": 1} {
-		got := newTableFixture(t, nil).describe(t, seatList, exchange.TableMapping{Kind: "licence", Answers: exchange.Answers{Seats: answer}})
+		mapping := exchange.TableMapping{Kind: "licence", Answers: exchange.Answers{Seats: answer}}
+		got := newTableFixture(t, nil).describe(t, seatList, mapping)
 		if strings.Count(got, "licence Rider") != want {
 			t.Errorf("the answer %q should give %d licences, but gives\n%s", answer, want, got)
 		}
