@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/shape"
 	"holdfast/backend/exchange/vocabulary"
+	"holdfast/backend/itsm/contract/licence"
 )
 
 // matchAddresses gives each column of email addresses to the people whose names they contain, because a heading such as "E-mail" does
@@ -45,7 +46,8 @@ func (g *columnGuess) ownerOfAddresses(column int) (owner string) {
 	t, most := g.table, len(g.table.sample.columns[column])
 	for i, heading := range t.Headings {
 		field, _ := g.kind.Field(g.Fields[heading])
-		if field.Target != identity.Person || field.Rule != record.RuleRegister || t.sample.columns[i].Many(shape.IsEmail) {
+		namesOne := field.Rule == record.RuleRegister || g.kind.Name == licence.Licence
+		if field.Target != identity.Person || !namesOne || t.sample.columns[i].Many(shape.IsEmail) {
 			continue
 		}
 		score := 0
@@ -55,7 +57,7 @@ func (g *columnGuess) ownerOfAddresses(column int) (owner string) {
 			}
 			local, _, _ := strings.Cut(strings.ToLower(row.Cells[column]), "@")
 			if slices.ContainsFunc(strings.Fields(vocabulary.Normalise(row.Cells[i])), func(word string) bool {
-				return len(word) >= wordBytesMin && strings.Contains(local, word)
+				return word == local || len(word) >= wordBytesMin && strings.Contains(local, word)
 			}) {
 				score += 2
 			}

@@ -84,6 +84,16 @@ func (t *Table) notePeopleColumns() {
 	}
 }
 
+// proposeEmployeeNumbers takes plain numbers under "User ID" for those of employees, because few logins are.
+func (g *columnGuess) proposeEmployeeNumbers() {
+	for i, heading := range g.table.Headings {
+		if g.table.options.Proposes && g.Fields[heading] == identity.FieldLogin && vocabulary.Joined(heading) == "userid" &&
+			g.table.sample.columns[i].All(isDigits) && len(g.headingsOf(identity.FieldEmployeeNumber)) == 0 {
+			g.Fields[heading] = identity.FieldEmployeeNumber
+		}
+	}
+}
+
 // mapUnitsToTeam maps a column of departments under a heading such as "Owner" to the team.
 func (g *columnGuess) mapUnitsToTeam(column int, field string) {
 	definition, _ := g.kind.Field(field)

@@ -87,6 +87,8 @@ func (i *Item) describeUpdates(kind *record.Kind, existing *record.State) {
 		case m.Op == record.OpCount:
 			sum := existing.Fields[m.Field].Sum
 			i.addDifference(m.Field, record.Integer(sum), record.Integer(sum+m.Delta), false)
+		case m.Op == record.OpRemove:
+			i.addDifference(m.Field, m.Value, nil, false)
 		case m.Op == record.OpAppend:
 			i.addDifference(m.Field, nil, m.Value.AsNamed()[trait.ItemText], false)
 		default:

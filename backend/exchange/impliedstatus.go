@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/dates"
+	"holdfast/backend/exchange/shape"
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/change"
@@ -45,19 +46,23 @@ var (
 
 // mapEndFlag takes the status from a column such as "Resolved" or "In service" with yes and no, if no other column has it.
 func (g *columnGuess) mapEndFlag() {
-	isFlag := func(word string) bool {
-		_, known := vocabulary.ParseBool(word)
-		return known
-	}
 	for _, i := range g.open {
 		heading := g.table.Headings[i]
 		isAsked := ticket.IsTicket(g.kind.Name) && endFlagHeading.MatchString(vocabulary.Joined(heading)) ||
 			g.kind.Name == asset.Asset && useFlagHeading.MatchString(vocabulary.Joined(heading)) ||
 			g.kind.Name == knowledge.Article && articleFlagHeading.MatchString(vocabulary.Joined(heading))
-		if isAsked && g.isFree(i, trait.FieldStatus) && g.table.sample.columns[i].All(isFlag) {
+		if isAsked && g.isFree(i, trait.FieldStatus) && g.table.holdsFlags(i) {
 			g.Fields[heading] = trait.FieldStatus
 		}
 	}
+}
+
+// holdsFlags reports whether a column has yes and no, and otherwise only placeholders.
+func (t *Table) holdsFlags(column int) bool {
+	return shape.Column(slices.DeleteFunc(slices.Clone(t.sample.columns[column]), vocabulary.IsEmptyName)).All(func(word string) bool {
+		_, known := vocabulary.ParseBool(word)
+		return known
+	})
 }
 
 // mapEndTime takes the resolution time of tickets from a column such as "End", if no other column says when they ended. A column with

@@ -49,7 +49,12 @@ func (s *surveyor) collectSeat(row tabular.Row) {
 	if isKnown {
 		s.seats = cmp.Or(s.seats, t.cellOf(row.Cells, t.kind.Title))
 	}
-	t.seatGroups[key] = seatGroup{cmp.Or(group.line, row.Line), append(group.users, strings.TrimSpace(row.Cells[users]))}
+	t.seatGroups[key] = seatGroup{cmp.Or(group.line, row.Line), append(group.users, t.userOfSeat(row.Cells))}
+}
+
+// userOfSeat returns the user of a row, whose name and email address may be in two columns.
+func (t *Table) userOfSeat(cells []string) string {
+	return t.combinePersonColumns(cells, licence.FieldUsers, t.cellOf(cells, licence.FieldUsers))
 }
 
 func (s *surveyor) askAboutSeats() {
@@ -72,6 +77,11 @@ func (t *Table) gatherSeats(row tabular.Row) (isSkipped bool) {
 	switch {
 	case users < 0 || !isKnown:
 	case group.line == row.Line:
+		for i, target := range t.targets {
+			if target == licence.FieldUsers {
+				row.Cells[i] = ""
+			}
+		}
 		row.Cells[users], t.seats = strings.Join(slices.DeleteFunc(slices.Clone(group.users), isBlank), ";"), len(group.users)
 	default:
 		t.queue = append(t.queue, Item{Line: row.Line, Skip: furtherSeat()})

@@ -228,3 +228,17 @@ func monthsAfter(day time.Time, months int) time.Time {
 	last := first.AddDate(0, 1, -1).Day()
 	return first.AddDate(0, 0, min(day.Day(), last)-1)
 }
+
+// refinesClass lets a further column supply the class if the first says only "other", and reports whether it did.
+func (b *rowBuilder) refinesClass(target, cell string) bool {
+	if target != asset.FieldClass || !b.filled[target] || b.table.kind.Name != asset.Asset || b.table.snipe != nil {
+		return false
+	}
+	at := b.indexOf(target)
+	key, _ := b.table.choiceKey(target, cell)
+	if at < 0 || b.item.Mutations[at].Value.AsText() != "other" || key == "" || key == "other" {
+		return false
+	}
+	b.item.Mutations[at].Value = record.Text(key)
+	return true
+}

@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/markup"
 	"holdfast/backend/exchange/shape"
+	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/format/tabular"
 )
 
@@ -45,6 +46,10 @@ func (t *Table) nextRow() (tabular.Row, error) {
 		field, _ := t.kind.Field(t.targets[i])
 		if isNull(cell) && t.targets[i] != "" && t.targets[i] != t.kind.Title && t.targets[i] != record.FieldRestrictedTo &&
 			!t.parts[i].IsOfName() && !t.namesRecord(field.Target, cell) {
+			row.Cells[i] = ""
+			continue
+		}
+		if field.Rule == record.RuleState && vocabulary.IsEmptyName(cell) && t.holdsFlags(i) {
 			row.Cells[i] = ""
 			continue
 		}
@@ -108,7 +113,7 @@ func (t *Table) unpack(field record.Definition, column int, cell string) string 
 // nameTexts are the text fields that other tools fill from records of their own.
 var nameTexts = []string{
 	trait.FieldTags, identity.FieldDepartment, "company", "location", "work_location", "subcategory", "model", "manufacturer",
-	"own_processor", "own_operating_system", "own_ip_address", "own_mac_address",
+	"software", "own_processor", "own_operating_system", "own_ip_address", "own_mac_address",
 }
 
 // isNull reports whether a cell holds what databases and scripts write for no value.

@@ -41,7 +41,7 @@ func (b *rowBuilder) addDetails() (problem i18n.Text, err error) {
 				continue
 			}
 			if t.snipe == nil {
-				cell = joinLines(cell)
+				cell = joinLines(strings.ReplaceAll(cell, "<br>", "\n"))
 				if strings.HasSuffix(cell, ".0") && isKeyHeading(t.Headings[i]) {
 					cell = plainIdentifier(cell)
 				}

@@ -17,6 +17,7 @@ import (
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/contract"
+	"holdfast/backend/itsm/contract/licence"
 	"holdfast/backend/itsm/contract/supplier"
 	"holdfast/backend/itsm/ticket"
 )
@@ -84,7 +85,7 @@ func (b *rowBuilder) addFields() (problem i18n.Text, err error) {
 			b.setDefault(target, textOrNil(b.table.articleText(b.cells)), nil)
 			continue
 		}
-		if b.omits(field, i, cell) {
+		if b.refinesClass(target, cell) || b.omits(field, i, cell) {
 			continue
 		}
 		if field.Type == record.TypeLink {
@@ -99,6 +100,8 @@ func (b *rowBuilder) addFields() (problem i18n.Text, err error) {
 		case target == trait.FieldCaller:
 			cell = b.table.requesterOf(b.cells).cellText()
 		case field.Type == record.TypeRef && field.Target == identity.Person && field.Rule == record.RuleRegister:
+			cell = b.table.combinePersonColumns(b.cells, target, cell)
+		case target == licence.FieldUsers && b.table.kind.Name == licence.Licence && b.table.snipe == nil && b.table.seats == 0:
 			cell = b.table.combinePersonColumns(b.cells, target, cell)
 		case target == contract.FieldNotice && b.table.kind.Name == contract.Contract:
 			cell = b.splitNotice(i, cell)

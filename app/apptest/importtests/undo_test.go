@@ -311,6 +311,43 @@ func TestACorrectedListUpdatesPeopleWithoutAnUndo(t *testing.T) {
 	}
 }
 
+func TestACorrectedListOfSeatsUpdatesItsLicences(t *testing.T) {
+	p := apptest.New(t)
+	importSeats := func(users ...string) site.Import {
+		file := "Software,User,Email,Cost\n"
+		for _, name := range users {
+			file += fmt.Sprintf("Rider,%s Holt,%s.holt@example.org,10\n", name, strings.ToLower(name))
+		}
+		defer p.Settle(t)
+		return p.ImportTable(t, "licence", file, site.ImportCorrections{Answers: map[string]string{"seats": "together"}})
+	}
+	expectSeats := func(want string) {
+		t.Helper()
+		state, users := activeTitled(t, p, "Rider"), []string{}
+		for _, id := range state.Refs("users") {
+			users = append(users, p.Record(t, id.String()).Text("email"))
+		}
+		slices.Sort(users)
+		got := fmt.Sprint(state.Shown("seats").AsInteger(), state.Shown("price").AsInteger(), users)
+		if got = strings.ReplaceAll(got, ".holt@example.org", ""); got != want {
+			t.Fatalf("the licence has %s, want %s", got, want)
+		}
+	}
+	importSeats("Ana", "Ben")
+	expectSeats("2 2000 [ana ben]")
+	corrected := importSeats("Ana", "Eva", "Ida")
+	expectSeats("3 3000 [ana eva ida]")
+	expectUndo(t, p, corrected.ID, "map[person:2] 1 []")
+	expectSeats("2 2000 [ana ben]")
+
+	rider, ben := activeTitled(t, p, "Rider").ID.String(), activeTitled(t, p, "Ben Holt").ID.String()
+	p.CommitEdit(t, rider, apptest.Fields{"op": "remove", "field": "users", "value": ben})
+	if plan := importSeats("Ana", "Ben").Plan; len(plan.Kept) != 1 {
+		t.Errorf("the removed user is not reported: %+v", plan.Kept)
+	}
+	expectSeats("2 2000 [ana]")
+}
+
 func TestUndoRevertsAStockOnce(t *testing.T) {
 	p := apptest.New(t)
 	const file = "Name,Category,Total,Remaining\nToner,Parts,20,"

@@ -1,6 +1,7 @@
 package importtest
 
 import (
+	"strings"
 	"testing"
 
 	"holdfast/backend/exchange"
@@ -79,6 +80,12 @@ func TestValuesOutweighAMisleadingHeader(t *testing.T) {
 		{"printers.csv", "Modelo,Serial,MARÇO\nSL-M4020,ZD71,4607\nSL-M4020,ZD72,184", "!manufacturer:"},
 		{"assets.csv", "Name,Serial,Price\na,X71,320.09999999999997\nb,X72,12.3456", "a price: 32010|b price: 1235|!unreadable"},
 		{"assets.csv", "Name,Serial,Purchase date,Warranty\npc-1,X71,2026-01-05,0 months\npc-2,X72,2026-01-05,3 years", "!unreadable"},
+		{"assets.csv", "Name,Serial,InService\npc-1,X71,Y\npc-2,X72,NA", `"in_use"|asset pc-2|!line 3:`},
+		{"assets.csv", "Name,Serial,Software,Cards\npc-1,X71,vim<br>git,A<br>B", `software: "vim"|software: "git"|Cards: A, B`},
+		{"assets.csv", "Name,Serial,PurcDate,PurcFrom,Invoice\npc-1,X71,2026-01-05,Cosmo,120961", `supplier: "Cosmo"|order_number: "120961"`},
+		{"assets.csv", "Name,Serial,Category,Type\npc-1,X71,Audio,Computer\nmic,X72,Audio,", `class: "computer"`},
+		{"assets.csv", "Name,Category,Type\n" + strings.Repeat("mic,Audio,Amp\n", 50) + "pc-1,Audio,Computer", `class: "computer"`},
+		{"users.csv", "user_id,Vorname,Nachname,Abteilung\n1122,Bo,Holt,IT", `employee_number: "1122"|!login`},
 		{"assets.csv", "service_tag,model,serial\n600004771,EliteDesk,BRJ92941VR", `serial: "BRJ92941VR"`},
 		{"tickets.csv", "Subject,Priority,Closed\nJam,5 - Minimal,2026-01-05\nHum,Low,NA", `priority: "5"|!asks unreadable`},
 		{"tickets.csv", "Subject,Priority,Requester\nJam,Low,Bo Holt (BHolt)\nHum,Low,Christopher Roy (Chris)", `login: "BHolt"|Roy (Chris)`},

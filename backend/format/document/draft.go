@@ -210,7 +210,7 @@ func opensNoSection(heading *html.Node) bool {
 
 // sharedWords counts the words of a file's name that a heading contains, and all of them.
 func sharedWords(name, heading string) (shared, all int) {
-	for _, word := range longWord.FindAllString(fold(name), -1) {
+	for _, word := range longWord.FindAllString(fold(wordStart.ReplaceAllString(name, "$1 $2")), -1) {
 		if all++; strings.Contains(fold(heading), word) {
 			shared++
 		}
@@ -219,8 +219,9 @@ func sharedWords(name, heading string) (shared, all int) {
 }
 
 var (
-	longWord = regexp.MustCompile(`\pL{3,}`)
-	notionID = regexp.MustCompile(` [0-9a-f]{32}$`)
+	longWord  = regexp.MustCompile(`\pL{3,}`)
+	wordStart = regexp.MustCompile(`(\p{Ll}{3})(\p{Lu}\p{Ll}{2})`)
+	notionID  = regexp.MustCompile(` [0-9a-f]{32}$`)
 	// placeholderTitle matches what editors and templates call a document that nobody has named.
 	placeholderTitle = regexp.MustCompile(`(?i)^((untitled|unbenannt(es)?|new|neue?s?|microsoft|word|html|web|my|do[ck](ument)?|page|seite|` +
 		`site|title|titel|index|readme|home|insert title here)[\s\d()-]*)+$|\{\{`)

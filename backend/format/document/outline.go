@@ -199,13 +199,22 @@ func hasHeadingWords(text string) bool {
 // notHeading matches a sentence, a caption, a remark in brackets, an address or a command.
 var notHeading = regexp.MustCompile(`(?i)[.,;!]$|^\(.*\)$|^(fig(ure|\.)|table|abb(ildung|\.)|tabelle) ?\d|://|^[\]#>]|[=$\\{}<>|]| --?\pL`)
 
+// unfinished matches the end of a title that continues on the next line.
+var unfinished = regexp.MustCompile(`(?i) (and|&|of|for|the|to|und|für|der|de|del|para|et|pour)$`)
+
 // readOutline finds the title and headings of an author who formats them by hand.
 func (d *draft) readOutline() {
 	lines := linesOf(d.body)
 	if title := d.titleAmong(lines); title >= 0 {
+		heading := lines[title].node
 		d.Title = lines[title].text
-		promote(lines[title].node, 1)
-		lines = lines[title+1:]
+		promote(heading, 1)
+		if lines = lines[title+1:]; len(lines) > 0 && unfinished.MatchString(d.Title) && find(lines[0].node, "img a") == nil {
+			d.Title += " " + lines[0].text
+			addText(heading, " "+lines[0].text)
+			remove(lines[0].node)
+			lines = lines[1:]
+		}
 	} else if d.Title == "" && d.windowTitle == "" {
 		d.Title = d.plainTitle(lines)
 	}
@@ -395,7 +404,7 @@ func (d *draft) titleAmong(lines []line) int {
 		if is(l.node, headings) {
 			break
 		}
-		if l.standsOut && (title < 0 || l.rank() > lines[title].rank()) {
+		if l.standsOut && !contentsTitle.MatchString(l.text) && (title < 0 || l.rank() > lines[title].rank()) {
 			title = at
 		}
 	}

@@ -227,3 +227,17 @@ func TestAHeadingBeforeTheIntroductionIsTheTitle(t *testing.T) {
 		t.Errorf("the title is %q", c.Pages[0].Title)
 	}
 }
+
+func TestTitlesOfCoversAndSites(t *testing.T) {
+	const prose = "<p>The plan covers all servers of the site, and says who restores which of them.</p>"
+	large := func(text string) string { return `<p style="font-size:20pt"><b>` + text + "</b></p>" }
+	for _, c := range [][3]string{
+		{"CPD.html", large("ÍNDEX") + prose, "CPD"},
+		{"BYOD.html", large("Risks of BYOD and") + "<p>What to Do About Them</p>" + prose, "Risks of BYOD and What to Do About Them"},
+		{"outlookMail.html", "<title>Resnet</title><h3>Outlook Mail Setup</h3>" + prose, "Outlook Mail Setup"},
+	} {
+		if got := read(t, c[0], c[1]).Pages[0].Title; got != c[2] {
+			t.Errorf("%s has the title %q, want %q", c[0], got, c[2])
+		}
+	}
+}
