@@ -7,6 +7,7 @@ import (
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
+	"holdfast/backend/exchange/shape"
 	"holdfast/backend/exchange/vocabulary"
 )
 
@@ -40,14 +41,15 @@ func (t *Table) lacksAddresses() bool {
 	return t.kind.Name == identity.Person && t.snipe == nil
 }
 
-// cutLogin separates "Bo Holt (bholt)". The word in brackets must contain the start of a name, unlike a remark such as "external".
-func cutLogin(written string) (name, login string) {
+// cutLogin separates "Bo Holt (bholt)". The word in brackets must contain the start of a name, unlike a remark such as "external". In
+// a file where such logins are usual, a digit suffices.
+func cutLogin(written string, isUsual bool) (name, login string) {
 	const startBytes = 4
 	if !strings.HasSuffix(written, ")") {
 		return written, ""
 	}
 	m := namedLogin.FindStringSubmatch(written)
-	if m == nil || !slices.ContainsFunc(strings.Fields(vocabulary.Normalise(m[1])), func(word string) bool {
+	if m == nil || !(isUsual && shape.HasDigit(m[2])) && !slices.ContainsFunc(strings.Fields(vocabulary.Normalise(m[1])), func(word string) bool {
 		return len(word) > 2 && strings.Contains(strings.ToLower(m[2]), word[:min(len(word), startBytes)])
 	}) {
 		return written, ""

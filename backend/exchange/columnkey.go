@@ -24,7 +24,9 @@ func (g *columnGuess) chooseKey() {
 		names := t.valuesOf(kindFit{fields: g.Fields}, g.kind.Title)
 		isShared := len(keys) > fewRows && 4*len(keys.Distinct()) < 3*len(names.Distinct()) && !keys.IsUnique()
 		isHouseNumber := t.options.Proposes && at > 0 && at+1 < len(t.Headings) && vocabulary.Joined(t.Headings[at+1]) == "street"
-		if isShared || isHouseNumber || at > 0 && 2*len(keys) < len(t.sample.ahead) && vocabulary.IsIdentifier(g.kind.Name, t.Headings[0]) {
+		restarts := t.options.Proposes && g.kind.Name == asset.Asset && keys.CountsRows() && !keys.IsUnique() // in each section
+		if isShared || isHouseNumber || restarts ||
+			at > 0 && 2*len(keys) < len(t.sample.ahead) && vocabulary.IsIdentifier(g.kind.Name, t.Headings[0]) {
 			g.Key = ""
 		}
 	}

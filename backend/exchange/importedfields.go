@@ -65,33 +65,3 @@ func asCorrection(existing *record.State, m *record.Mutation) bool {
 func isUnset(field record.Field) bool {
 	return len(field.Values) == 0 || len(field.Values) == 1 && len(field.Values[0].Value) == 0 && field.Values[0].On != 0
 }
-
-// correctSets compares the members that a row gives the sets of an existing record with the stored ones. The users of a licence follow
-// the file while only imports have written them. Other sets may grant access, so their missing members are only reported.
-func (t *Table) correctSets(item *Item, imported []record.Mutation, existing *record.State) {
-	var users []record.ID
-	followsFile := t.kind.Name == licence.Licence && len(t.onlyImported(existing, licence.FieldUsers)) > 0
-	for _, m := range imported {
-		isUser := followsFile && m.Field == licence.FieldUsers
-		if isUser {
-			users = append(users, m.Value.AsRef())
-		}
-		isSame := func(stored record.Element) bool { return stored.Value.Equal(m.Value) }
-		switch {
-		case m.Op != record.OpAdd || slices.ContainsFunc(existing.Fields[m.Field].Elements, isSame):
-		case isUser:
-			item.Mutations = append(item.Mutations, m)
-		default:
-			item.addKept(t.labelOf(m.Field))
-			item.addDifference(m.Field, nil, m.Value, true)
-		}
-	}
-	for _, stored := range existing.Refs(licence.FieldUsers) {
-		// A row that is not known to list all users, such as one assignment, removes nobody.
-		if followsFile && t.seats > 0 && !slices.Contains(users, stored) {
-			m := record.Mutation{Op: record.OpRemove, Record: existing.ID, Field: licence.FieldUsers, Value: record.Ref(stored)}
-			existing.FillSeen(&m)
-			item.Mutations = append(item.Mutations, m)
-		}
-	}
-}

@@ -269,6 +269,7 @@ func (t *Table) valueEvidence(likely map[int]string) []fieldEvidence {
 		{trait.FieldStatus, holdsChoices(trait.FieldStatus)},
 		{identity.FieldLogin, func(values shape.Column) bool { return values.IsUnique() && values.Most(shape.IsDottedLogin) }},
 		{asset.FieldClass, holdsChoices(asset.FieldClass)},
+		{"own_ip_address", func(values shape.Column) bool { return t.isVaried(values) && values.Most(shape.IsIP) }},
 		{asset.FieldManufacturer, most(func(value string) bool { return shape.MentionsMaker(value) && !strings.Contains(value, " ") })},
 		{"own_operating_system", most(func(value string) bool { return shape.MentionsSystem(value) && !isLongText(value) })},
 		{asset.FieldModel, most(shape.MentionsMaker)},

@@ -349,6 +349,7 @@ func (t *Table) fillMissingFields(item *Item, cells []string, existing *record.S
 			item.Mutations = append(item.Mutations, m)
 		}
 	}
+	t.reportKeptSeats(item, existing, correctable)
 	t.correctSets(item, imported.Mutations, existing)
 	currencyUpdate{kind: t.kind, currencies: t.options.Currencies, existing: existing}.apply(item, t.rowCurrency(missing), nil)
 	if len(item.Mutations) == 0 {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/format/tabular"
 	"holdfast/backend/itsm/contract/licence"
 )
@@ -88,6 +89,15 @@ func (t *Table) gatherSeats(row tabular.Row) (isSkipped bool) {
 		return true
 	}
 	return false
+}
+
+// reportKeptSeats reports that somebody has entered another number of seats than the file has rows for.
+func (t *Table) reportKeptSeats(item *Item, existing *record.State, correctable []string) {
+	stored, counted := existing.Shown(licence.FieldSeats), record.Integer(int64(t.seats))
+	if t.seats > 0 && len(stored) > 0 && !stored.Equal(counted) && !slices.Contains(correctable, licence.FieldSeats) {
+		item.addKept(t.labelOf(licence.FieldSeats))
+		item.addDifference(licence.FieldSeats, stored, counted, true)
+	}
 }
 
 func furtherSeat() i18n.Text {

@@ -109,6 +109,7 @@ type Table struct {
 
 	landmarks          []landmark
 	loginsAreAddresses bool // see lacksAddresses
+	mixesNumbers       bool // see isNumberedByKind
 
 	checksPeople []bool // by column; see isStrayUnit
 	namesByLabel bool   // see listsNewAssets
@@ -152,6 +153,7 @@ type Survey struct {
 
 	commaNames commaNames
 	seatGroups map[string]seatGroup
+	outdated   map[int]bool // by line; see findOutdatedRows
 
 	strays strayRows
 	gaps   timeGaps
@@ -331,7 +333,7 @@ func (t *Table) mapColumns(kinds record.Catalogue) error {
 	t.findTimeColumns()
 	t.findLabelColumns()
 	t.findLandmarks()
-	t.loginsAreAddresses = t.lacksAddresses()
+	t.loginsAreAddresses, t.mixesNumbers = t.lacksAddresses(), t.isNumberedByKind()
 	t.accountColumns = t.findAccountColumns()
 	if t.options.Proposes && t.snipe == nil {
 		t.Mapping.NamesByValues = !t.canIdentifyRecords()

@@ -1,6 +1,7 @@
 package exchange
 
 import (
+	"slices"
 	"strings"
 
 	"holdfast/backend/engine/record"
@@ -25,7 +26,19 @@ func (t *Table) rowKind(cells []string, existing *record.State) *record.Kind {
 	if kind, known := t.kinds.Kind(name); known {
 		return kind
 	}
+	if t.mixesNumbers {
+		if kind, known := t.kinds.Kind(vocabulary.KindOfNumber(t.sourceNumber(cells))); known && kind.Has(trait.Imported) {
+			return kind
+		}
+	}
 	return t.defaultKind
+}
+
+// isNumberedByKind reports whether most keys are another tool's numbers for the table's kind of ticket, such as INC0010023, so that
+// those with other prefixes show other kinds.
+func (t *Table) isNumberedByKind() bool {
+	return ticket.IsTicket(t.kind.Name) && t.keyColumn >= 0 && !slices.Contains(t.targets, vocabulary.TicketKind) &&
+		t.sample.columns[t.keyColumn].Most(func(number string) bool { return vocabulary.KindOfNumber(number) == t.kind.Name })
 }
 
 // kindFromNumber returns the ticket kind that the row's number indicates, or the default kind. Ticket lists exported by Holdfast mix

@@ -109,6 +109,8 @@ type surveyor struct {
 	seats      string // the title of the first licence that has several rows
 	rowCounts  rowCounts
 
+	versions map[string][]rowVersion // by ticket
+
 	categoryColumn int
 	categories     map[string]string // see collectCategory
 }
@@ -133,6 +135,7 @@ func (t *Table) scanRows() error {
 	s := &surveyor{table: t, evidence: make([]dates.Evidence, len(t.Headings)), words: map[FoundWord]int{}, rowCounts: rowCounts{}}
 	s.hints, s.names, s.partners = map[string]map[string]int{}, map[string]bool{}, map[string]string{}
 	s.categoryColumn, s.categories = slices.IndexFunc(t.Headings, vocabulary.IsStatusCategory), map[string]string{}
+	s.versions = map[string][]rowVersion{}
 	for _, above := range t.rows.Above {
 		s.findZone(above)
 	}
@@ -148,6 +151,7 @@ func (t *Table) scanRows() error {
 			s.inspectRow(row.Cells)
 			s.findStrays(row)
 			s.collectSeat(row)
+			s.collectVersion(row)
 		}
 		if t.Rows++; t.options.OnScanned != nil {
 			t.options.OnScanned(t.Rows)
@@ -157,6 +161,7 @@ func (t *Table) scanRows() error {
 	s.followStatusCategories()
 	s.resolveDateOrders()
 	s.resolveZone()
+	s.findOutdatedRows()
 	t.findRatingScales()
 	t.askAboutScale()
 	s.askAboutValues()

@@ -14,8 +14,8 @@ import (
 	"holdfast/backend/format/tabular"
 )
 
-// skipUnlessData queues a row as skipped if it is an annotation, a deleted record or no person in a list of people, and reports
-// whether it did.
+// skipUnlessData queues a row as skipped if it is an annotation, a deleted or outdated record, or no person in a list of people. It
+// reports whether it did.
 func (t *Table) skipUnlessData(row tabular.Row) bool {
 	item := Item{Line: row.Line}
 	switch {
@@ -23,6 +23,8 @@ func (t *Table) skipUnlessData(row tabular.Row) bool {
 		item.Skip = i18n.T("exchange.annotationRow", "The line is a note about the table, not a data row.")
 	case t.snipe != nil && t.snipe.file.IsDeleted(row.Cells):
 		item.Skip = i18n.T("exchange.deletedInSnipeIT", "The record is deleted in Snipe-IT.")
+	case t.outdated[row.Line]:
+		item.Skip = i18n.T("exchange.outdatedRow", "A later line has a more recent version of the ticket.")
 	case t.isOtherObject(row.Cells):
 		item.Skip = i18n.T("exchange.notAPerson", "The line describes a group, a computer or a room, not a person.")
 	default:

@@ -342,10 +342,11 @@ func TestACorrectedListOfSeatsUpdatesItsLicences(t *testing.T) {
 
 	rider, ben := activeTitled(t, p, "Rider").ID.String(), activeTitled(t, p, "Ben Holt").ID.String()
 	p.CommitEdit(t, rider, apptest.Fields{"op": "remove", "field": "users", "value": ben})
-	if plan := importSeats("Ana", "Ben").Plan; len(plan.Kept) != 1 {
-		t.Errorf("the removed user is not reported: %+v", plan.Kept)
+	p.Set(t, rider, "seats", 10)
+	if plan := importSeats("Ana", "Ben", "Uma").Plan; len(plan.Kept) != 2 {
+		t.Errorf("the removed user and the seats are not both reported: %+v", plan.Kept)
 	}
-	expectSeats("2 2000 [ana]")
+	expectSeats("10 3000 [ana uma]")
 }
 
 func TestUndoRevertsAStockOnce(t *testing.T) {

@@ -42,7 +42,7 @@ var symbols = map[string]string{
 	"CN¥": "CNY", "RMB": "CNY", "US$": "USD", "C$": "CAD", "CA$": "CAD", "A$": "AUD", "AU$": "AUD", "NZ$": "NZD", "S$": "SGD", "HK$": "HKD",
 	"NT$": "TWD", "MX$": "MXN", "R$": "BRL", "₹": "INR", "₩": "KRW", "₽": "RUB", "₺": "TRY", "TL": "TRY", "₪": "ILS", "₫": "VND", "₴": "UAH",
 	"₦": "NGN", "₱": "PHP", "฿": "THB", "ZŁ": "PLN", "KČ": "CZK", "FT": "HUF", "LEI": "RON", "R": "ZAR", "RM": "MYR", "RP": "IDR",
-	"KD": "KWD", "BD": "BHD",
+	"KD": "KWD", "BD": "BHD", "U$D": "USD", "U$S": "USD",
 }
 
 // IsCode reports whether a text is the code of a currency, in upper case.

@@ -14,7 +14,7 @@ func TestRowsForEachUserAreProposedAsOneLicence(t *testing.T) {
 		{"licences.csv", seatList, "asks seats (together)|asks cost (seat)|Rider seats: 3|Rider price: 3000|Spine seats: 1|users: Bo Holt|users: Al Roy"},
 		{"licences.csv", "Software,User,Email\nRider,Bo Holt,bo@example.org\nRider,Al Roy,al@example.org", `seats: 2|email: "al@example.org"`},
 		{"licences.csv", "Software,User,Email\nRider,Bo Holt,bo@example.org\nSpine,Al Roy,al@example.org", "users: Bo Holt|!person bo@"},
-		{"licences.csv", "Product,Email\nRider,bo@example.org\nRider,al@example.org", "Rider seats: 2"},
+		{"licences.csv", "Product,Email\nRider,bo@example.org\nRider,al@example.org", `Rider seats: 2|metric: "`},
 		{"licences.csv", "Software,Assigned To,Expiry\nRider,Bo Holt,2027-01-05\nRider,Al Roy,2028-01-05", "!asks seats"},
 		{"licences.csv", "Software,Assigned To,Seats\nRider,Bo Holt,5\nRider,Al Roy,5", "!asks seats"},
 	})

@@ -224,7 +224,7 @@ var (
 	notionID  = regexp.MustCompile(` [0-9a-f]{32}$`)
 	// placeholderTitle matches what editors and templates call a document that nobody has named.
 	placeholderTitle = regexp.MustCompile(`(?i)^((untitled|unbenannt(es)?|new|neue?s?|microsoft|word|html|web|my|do[ck](ument)?|page|seite|` +
-		`site|title|titel|index|readme|home|insert title here)[\s\d()-]*)+$|\{\{`)
+		`site|title|titel|index|readme|home|accueil|in[ií]cio|startseite|insert title here)[\s\d()-]*)+$|\{\{`)
 	titleSeparator = regexp.MustCompile(` (?:[|·•—–»-]|::) `)
 	emptyBrackets  = regexp.MustCompile(` \(\)$`) // A script would fill them.
 )

@@ -25,7 +25,8 @@ func headingAt(rows []Row) int {
 		if len(row.Cells) > 0 && strings.HasPrefix(row.Cells[0], "#TYPE ") {
 			continue // PowerShell names the type of its objects there.
 		}
-		if i+1 < len(rows) && row.Ragged && countsColumns(row.Cells) || precedesHeadings(rows[i:]) {
+		if i+1 < len(rows) && row.Ragged && countsColumns(row.Cells) || precedesHeadings(rows[i:]) ||
+			i+2 < len(rows) && isSummary(row.Cells) {
 			continue
 		}
 		if filled := filledCells(row.Cells); filled > 0 && 2*filled >= fullest && (filled > 1 || fullest == 1) &&
@@ -44,6 +45,17 @@ func isCaption(cells []string, fullest int) bool {
 		return true
 	}
 	return len(filled) > 2 && len(slices.Compact(filled)) == 1 && strings.Contains(first, " ")
+}
+
+// isSummary reports whether a row has several labels with their counts, such as "Spare:" and 26.
+func isSummary(cells []string) bool {
+	counts := 0
+	for i := 1; i < len(cells); i++ {
+		if count := strings.TrimSpace(cells[i]); count != "" && onlyDigits(count) && strings.HasSuffix(strings.TrimSpace(cells[i-1]), ":") {
+			counts++
+		}
+	}
+	return counts > 1
 }
 
 func cleanHeading(cell string) string { return strings.Join(strings.Fields(cleanCell(cell)), " ") }

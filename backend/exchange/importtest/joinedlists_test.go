@@ -1,0 +1,35 @@
+package importtest
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestTheMostRecentRowOfATicketIsImported(t *testing.T) {
+	const table = "Issue key,Issue id,Summary,Status,Updated\nIT-1,7,Jam,Open,2026-01-05\nIT-1,7,Jam,Done,2026-01-07\nIT-1,7,Jam,Open,2026-01-06"
+	wantProposals(t, [][3]string{{"Jira.csv", table, `status: "resolved"|more recent version|!status: "new"`}})
+}
+
+func TestNumbersShowTheKindsInAMixedList(t *testing.T) {
+	const table = "Number,Short description,Priority\nINC0000001,Jam,Low\nINC0000002,Hum,Low\nINC0000003,Fan,Low\n"
+	wantProposals(t, [][3]string{
+		{"tickets.csv", table + "CHG0000004,Patch,Low\nRITM0000005,Mouse,Low", "incident Jam|change Patch|request Mouse"},
+		{"tickets.csv", table + "KB0000004,Guide,Low", "incident Guide"},
+	})
+}
+
+func TestListsWithSectionsAndSummaries(t *testing.T) {
+	wantProposals(t, [][3]string{
+		{
+			"computers.csv", "ID,Type,Model,User\n1,PC,T14,Bo Holt\n2,PC,T14,Al Roy\n3,PC,T14,Sin Usuario\n1,PC,T14,Uma Fenn\n2,PC,T14,",
+			"user: Uma Fenn|!repeated_key|!person Sin",
+		},
+		{"assets.csv", "Summary:,Working:,1,Spare:,1\nName,Model,Serial,User,Room\na,T14,X71,Bo Holt,1\nb,T14,X72,,2", `serial: "X71"`},
+		{"assets.csv", "Name,Serial,Costo (U$D)\na,X71,356", `currency: "USD"`},
+		{"printers.csv", "Modelo,Serie,Conexao\nM3145,R4V1,10.0.0.1\nM3145,R4V2,10.0.0.2", `own_ip_address: "10.0.0.1"`},
+		{
+			"tickets.csv", "Subject,Priority,Requester\n" + strings.Repeat("Jam,Low,Bo Holt (bholt)\n", 4) + "Hum,Low,Al Roy (ar14)",
+			`login: "ar14"`,
+		},
+	})
+}
