@@ -49,10 +49,11 @@ func cutLogin(written string, isUsual bool) (name, login string) {
 		return written, ""
 	}
 	m := namedLogin.FindStringSubmatch(written)
-	if m == nil || !(isUsual && shape.HasDigit(m[2])) && !slices.ContainsFunc(strings.Fields(vocabulary.Normalise(m[1])), func(word string) bool {
+	isInLogin := func(word string) bool {
 		return len(word) > 2 && strings.Contains(strings.ToLower(m[2]), word[:min(len(word), startBytes)])
-	}) {
-		return written, ""
 	}
-	return m[1], m[2]
+	if m != nil && (isUsual && shape.HasDigit(m[2]) || slices.ContainsFunc(strings.Fields(vocabulary.Normalise(m[1])), isInLogin)) {
+		return m[1], m[2]
+	}
+	return written, ""
 }

@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/exchange/shape"
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/contract/licence"
 	"holdfast/backend/itsm/ticket"
 )
 
@@ -205,7 +206,8 @@ func (t *Table) hasUnusualValues(column int, field record.Definition) bool {
 		}
 		return isWhole && 5*values.Count(isPerson) < 4*len(values)
 	case field.Name == t.kind.Title && isKnownByName(t.kind) && 2*len(values) <= len(t.sample.columns[column]):
-		return len(t.sample.ahead) > fewRows // Rows with the same name would become one record.
+		// Rows with the same name would become one record, which is right for the seats of a licence.
+		return len(t.sample.ahead) > fewRows && t.kind.Name != licence.Licence
 	case field.Name == t.kind.Title && !isKnownByName(t.kind) && t.kind.Name != asset.Asset &&
 		(values.Most(shape.IsCode) || 2*len(t.sample.columns[column]) < len(t.sample.ahead)):
 		return true

@@ -60,7 +60,8 @@ var likelyStems = sync.OnceValue(func() []cue {
 		newCue("asset", "own_ip_address", `^(primary|mgmt|management)?ip(v?4)?($|add)`, shape.HasDigit),
 		newCue("asset", "class", `^(device|ci)?(role|type|tipo|typ|class)$|[ck]ategor`, nil),
 		newCue("asset", "own_memory", `memor|^ram|ram(gb|mb)?$|speicher`, nil),
-		newCue("asset supply contract licence", "supplier", `suppl|vendor|(purc.*|bought)from|proveed|fornec|fourniss|liefer|leveranc|fornit|resell`, isNamed),
+		newCue("asset", "supplier", `(purc.*|bought)from`, isNamed),
+		newCue("asset supply contract licence", "supplier", `suppl|vendor|proveed|fornec|fourniss|liefer|leveranc|fornit|resell`, isNamed),
 		newCue("asset supply contract licence service", "price", amount, nil),
 		newCue("asset supplier contract licence service article risk", "owner", `owner|eigner|responsa|verantw|propiet|propriet`, isNamed),
 

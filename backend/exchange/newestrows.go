@@ -16,8 +16,8 @@ const versionedRowsMax = 200_000
 
 // rowVersion is one of the rows of a ticket, as in a file that was joined from several exports.
 type rowVersion struct {
-	line    int
-	changed string // the cell with the time of the last update
+	position int
+	changed  string // the cell with the time of the last update
 }
 
 // collectVersion notes a row under its ticket's number. In an unknown layout, rows with other titles are other tickets.
@@ -31,10 +31,10 @@ func (s *surveyor) collectVersion(row tabular.Row) {
 		key += "\x1f" + t.explicitTitle(row.Cells)
 	}
 	key = strings.Clone(key)
-	s.versions[key] = append(s.versions[key], rowVersion{row.Line, strings.Clone(t.momentIn(row.Cells, column))})
+	s.versions[key] = append(s.versions[key], rowVersion{t.position, strings.Clone(t.momentIn(row.Cells, column))})
 }
 
-// findOutdatedRows notes the lines that come before a ticket's most recently updated row. Those after it are skipped as repetitions.
+// findOutdatedRows notes the rows that come before a ticket's most recently updated one. Those after it are skipped as repetitions.
 func (s *surveyor) findOutdatedRows() {
 	t := s.table
 	t.outdated = map[int]bool{}
@@ -47,7 +47,7 @@ func (s *surveyor) findOutdatedRows() {
 			}
 		}
 		for _, version := range versions[:newest] {
-			t.outdated[version.line] = true
+			t.outdated[version.position] = true
 		}
 	}
 }

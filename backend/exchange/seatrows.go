@@ -20,8 +20,8 @@ const (
 
 // seatGroup holds the rows of one licence in a list that has a row for each seat.
 type seatGroup struct {
-	line  int      // of the first row
-	users []string // one for each row; empty for a free seat
+	position int      // of the first row
+	users    []string // one for each row; empty for a free seat
 }
 
 // seatKey returns what the rows of one licence have in common and the column of their users, or -1 if the table cannot list seats.
@@ -50,7 +50,7 @@ func (s *surveyor) collectSeat(row tabular.Row) {
 	if isKnown {
 		s.seats = cmp.Or(s.seats, t.cellOf(row.Cells, t.kind.Title))
 	}
-	t.seatGroups[key] = seatGroup{cmp.Or(group.line, row.Line), append(group.users, t.userOfSeat(row.Cells))}
+	t.seatGroups[key] = seatGroup{cmp.Or(group.position, t.position), append(group.users, t.userOfSeat(row.Cells))}
 }
 
 // userOfSeat returns the user of a row, whose name and email address may be in two columns.
@@ -77,7 +77,7 @@ func (t *Table) gatherSeats(row tabular.Row) (isSkipped bool) {
 	group, isKnown := t.seatGroups[key]
 	switch {
 	case users < 0 || !isKnown:
-	case group.line == row.Line:
+	case group.position == t.position, t.isRead: // Only a first row can have been postponed.
 		for i, target := range t.targets {
 			if target == licence.FieldUsers {
 				row.Cells[i] = ""

@@ -108,6 +108,7 @@ type Table struct {
 	accountColumns []accountColumn
 
 	landmarks          []landmark
+	objectColumn       int  // see isOtherObject; or -1
 	loginsAreAddresses bool // see lacksAddresses
 	mixesNumbers       bool // see isNumberedByKind
 
@@ -124,6 +125,7 @@ type Table struct {
 	rowCounts rowCounts
 	copy      int // see copyNumber; of the current row
 	seats     int // see gatherSeats; of the current row
+	position  int // of the current row, from 1; all rows of a JSON file may be in one line
 
 	checkout checkout
 	warnings []Warning      // for the current row
@@ -153,7 +155,7 @@ type Survey struct {
 
 	commaNames commaNames
 	seatGroups map[string]seatGroup
-	outdated   map[int]bool // by line; see findOutdatedRows
+	outdated   map[int]bool // by position; see findOutdatedRows
 
 	strays strayRows
 	gaps   timeGaps
@@ -250,7 +252,7 @@ func (t *Table) open(from io.ReadSeeker) error {
 	t.supplyHeadings(rows)
 	t.rows, t.Headings, t.fileOptions = rows, rows.Headings, rows.Options
 	t.applyNumberedHeadings()
-	t.sample.ahead, t.sample.failure = nil, nil
+	t.sample.ahead, t.sample.failure, t.position = nil, nil, 0
 	return nil
 }
 
@@ -333,6 +335,7 @@ func (t *Table) mapColumns(kinds record.Catalogue) error {
 	t.findTimeColumns()
 	t.findLabelColumns()
 	t.findLandmarks()
+	t.objectColumn = slices.IndexFunc(t.Headings, objectTypeHeading.MatchString)
 	t.loginsAreAddresses, t.mixesNumbers = t.lacksAddresses(), t.isNumberedByKind()
 	t.accountColumns = t.findAccountColumns()
 	if t.options.Proposes && t.snipe == nil {

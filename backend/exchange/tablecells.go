@@ -31,6 +31,7 @@ func isFormulaError(cell string) bool {
 // empties a user cell that names a location or an asset (see separateCheckout). Long texts may be whole web pages and are converted later.
 func (t *Table) nextRow() (tabular.Row, error) {
 	row, err := t.readRow()
+	t.position++
 	t.warnings, t.teams, t.displayed = nil, nil, row.Displayed
 	if len(row.Cells) > 0 && row.Problem.IsZero() {
 		row.Problem = t.describeShift(row.Cells)

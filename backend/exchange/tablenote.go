@@ -23,7 +23,7 @@ func (t *Table) skipUnlessData(row tabular.Row) bool {
 		item.Skip = i18n.T("exchange.annotationRow", "The line is a note about the table, not a data row.")
 	case t.snipe != nil && t.snipe.file.IsDeleted(row.Cells):
 		item.Skip = i18n.T("exchange.deletedInSnipeIT", "The record is deleted in Snipe-IT.")
-	case t.outdated[row.Line]:
+	case t.outdated[t.position] && !t.isRead:
 		item.Skip = i18n.T("exchange.outdatedRow", "A later line has a more recent version of the ticket.")
 	case t.isOtherObject(row.Cells):
 		item.Skip = i18n.T("exchange.notAPerson", "The line describes a group, a computer or a room, not a person.")
@@ -41,12 +41,8 @@ var (
 
 // isOtherObject reports whether a directory's list of people says that a row is something else.
 func (t *Table) isOtherObject(cells []string) bool {
-	for i := 0; t.kind.Name == identity.Person && i < len(cells); i++ {
-		if t.targets[i] == "" && objectTypeHeading.MatchString(t.Headings[i]) && otherObject.MatchString(strings.TrimSpace(cells[i])) {
-			return true
-		}
-	}
-	return false
+	at := t.objectColumn
+	return t.kind.Name == identity.Person && at >= 0 && t.targets[at] == "" && otherObject.MatchString(strings.TrimSpace(cells[at]))
 }
 
 // isAnnotationRow reports whether a row describes the table instead of a record: it has no content, as a line of dashes, or, in a table of

@@ -6,8 +6,22 @@ import (
 )
 
 func TestTheMostRecentRowOfATicketIsImported(t *testing.T) {
-	const table = "Issue key,Issue id,Summary,Status,Updated\nIT-1,7,Jam,Open,2026-01-05\nIT-1,7,Jam,Done,2026-01-07\nIT-1,7,Jam,Open,2026-01-06"
+	const table = "Issue key,Issue id,Summary,Status,Updated\n" +
+		"IT-1,7,Jam,Open,2026-01-05\nIT-1,7,Jam,Done,2026-01-07\nIT-1,7,Jam,Open,2026-01-06"
 	wantProposals(t, [][3]string{{"Jira.csv", table, `status: "resolved"|more recent version|!status: "new"`}})
+}
+
+func TestRowsInOneLineOfJSONAreToldApart(t *testing.T) {
+	ticket := func(id, subject, day string) string {
+		return `{"id":"` + id + `","subject":"` + subject + `","priority":"Low","updated":"2026-01-` + day + `"}`
+	}
+	wantProposals(t, [][3]string{
+		{
+			"tickets.json", "[" + ticket("1", "Jam", "05") + "," + ticket("1", "Jam", "07") + "," + ticket("2", "Hum", "05") + "]",
+			"incident Jam|incident Hum|more recent version",
+		},
+		{"licences.json", `[{"software":"Rider","user":"Bo Holt"},{"software":"Rider","user":"Al Roy"}]`, "seats: 2|another seat"},
+	})
 }
 
 func TestNumbersShowTheKindsInAMixedList(t *testing.T) {
