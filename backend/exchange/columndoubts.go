@@ -109,6 +109,8 @@ func (t *Table) findDoubts() []ColumnDoubt {
 			}
 		case (isUnknown || t.Tool == vocabulary.ServiceNow && t.isCustomColumn(heading)) && t.mayHoldField(i):
 			unrecognised = append(unrecognised, i)
+		case t.options.Proposes && t.mayHoldJobTitles(i):
+			doubts[i].Reason = DoubtUnrecognised
 		case t.Tool == vocabulary.GLPI && t.options.Proposes && t.mayHoldField(i) && !vocabulary.IsProgress(heading):
 			if t.kind.Name == asset.Asset {
 				unrecognised = append(unrecognised, i)

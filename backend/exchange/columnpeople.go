@@ -84,6 +84,14 @@ func (t *Table) notePeopleColumns() {
 	}
 }
 
+// mayHoldJobTitles reports whether a directory's description is as short and as complete as the job titles that the list lacks.
+func (t *Table) mayHoldJobTitles(column int) bool {
+	values := t.sample.columns[column]
+	return t.kind.Name == identity.Person && vocabulary.Joined(t.Headings[column]) == "description" &&
+		2*len(values) > len(t.sample.ahead) && !values.Many(shape.IsSentence) &&
+		len(t.valuesOf(kindFit{fields: t.Mapping.Fields}, identity.FieldJobTitle)) == 0
+}
+
 // proposeEmployeeNumbers takes plain numbers under "User ID" for those of employees, because few logins are.
 func (g *columnGuess) proposeEmployeeNumbers() {
 	for i, heading := range g.table.Headings {

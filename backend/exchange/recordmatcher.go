@@ -25,7 +25,11 @@ func (t *Table) assignID(item *Item, cells []string) (existing *record.State, er
 	existing, err = t.deriveRowID(item, cells)
 	if err == nil && t.sharesNumber(item, cells) {
 		t.warn(WarnSharedKey, t.keyColumn, cells[t.keyColumn])
-		if existing, err = t.lookUp(item, t.sourceNumber(cells)+"\x1f\x1f"+strings.ToLower(item.Title)); existing == nil && err == nil {
+		key := t.sourceNumber(cells) + "\x1f\x1f" + strings.ToLower(item.Title)
+		if t.hasWordForNumber(cells) {
+			key += "\x1f" + t.creationCell(cells) + "\x1f" + t.cellOf(cells, trait.FieldCaller)
+		}
+		if existing, err = t.lookUp(item, key); existing == nil && err == nil {
 			return t.adoptUndoneID(item, cells)
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/exchange/shape"
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/ticket"
 )
 
 var (
@@ -140,7 +141,13 @@ func (t *Table) sharesNumber(item *Item, cells []string) bool {
 	if !isRepeated {
 		t.titlesByID[item.Record] = strings.Clone(item.Title)
 	}
-	return isRepeated && first != item.Title && areUnlike(first, item.Title) && t.explicitTitle(cells) != "" && t.isFreeForm(t.kind)
+	isRetitled := isRepeated && first != item.Title && areUnlike(first, item.Title) && t.explicitTitle(cells) != ""
+	return (isRetitled || isRepeated && t.hasWordForNumber(cells)) && t.isFreeForm(t.kind)
+}
+
+// hasWordForNumber reports whether a ticket's number is a remark such as "Phone call", which many tickets may have.
+func (t *Table) hasWordForNumber(cells []string) bool {
+	return ticket.IsTicket(t.kind.Name) && !shape.HasDigit(t.sourceNumber(cells))
 }
 
 // warnOfRepeatedKey names the values for which a row is skipped as the repetition of an earlier one.

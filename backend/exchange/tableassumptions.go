@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/exchange/shape"
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/itsm/change"
+	"holdfast/backend/itsm/contract"
 )
 
 // maintainedFields lists, by kind, the fields that the leader's jobs rewrite from other records, which a dry run cannot foresee.
@@ -49,6 +50,14 @@ func (t *Table) listAssumptions() (texts []i18n.Text) {
 				"column", heading,
 			))
 		}
+	}
+	if heading := t.headingOf(contract.FieldPrice); t.kind.Name == contract.Contract && heading != "" && t.pricePeriod() == "" &&
+		t.headingOf(contract.FieldPeriod) == "" {
+		texts = append(texts, i18n.T(
+			"exchange.assumedWholeTerm",
+			"A price under “{{.column}}” is for the whole term unless it names a period. For yearly prices, map the column to “Annual cost”.",
+			"column", heading,
+		))
 	}
 	if t.termlessRenewals > 0 {
 		texts = append(texts, i18n.T(

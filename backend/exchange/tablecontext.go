@@ -23,7 +23,7 @@ func contextualFields(header []string, kind *record.Kind, fields map[string]stri
 		found = personNameFields(header, fields)
 	}
 	for i, heading := range header {
-		if vocabulary.IsRegion(header, i) {
+		if vocabulary.IsRegion(header, i) || heading == "Parent" && slices.Contains(header, "Parent key") { // Jira's is then an internal id.
 			found[heading] = ""
 		}
 	}

@@ -20,10 +20,10 @@ var (
 		heading *regexp.Regexp
 		period  contract.Period
 	}{
-		{regexp.MustCompile(`month`), contract.PerMonth},
+		{regexp.MustCompile(`month|^mrr`), contract.PerMonth},
 		{regexp.MustCompile(`quarter`), contract.PerQuarter},
-		{regexp.MustCompile(`annu|year|jahr`), contract.PerYear},
-		{regexp.MustCompile(`total|value|contractamount|award`), contract.Once},
+		{regexp.MustCompile(`annu|year|jahr|anual|^acv|^arr(usd|eur|$)`), contract.PerYear},
+		{regexp.MustCompile(`total|value|contractamount|award|^tcv`), contract.Once},
 	}
 )
 

@@ -40,6 +40,12 @@ func TestListsWithSectionsAndSummaries(t *testing.T) {
 		},
 		{"assets.csv", "Summary:,Working:,1,Spare:,1\nName,Model,Serial,User,Room\na,T14,X71,Bo Holt,1\nb,T14,X72,,2", `serial: "X71"`},
 		{"assets.csv", "Name,Serial,Costo (U$D)\na,X71,356", `currency: "USD"`},
+		{"contracts.csv", "Title,Supplier,Start,End,ACV (USD)\nOffice,Contoso,2025-01-01,2028-12-31,1850", `price_period: "year`},
+		{"contracts.csv", "Title,Supplier,Start,End,Price\nOffice,Contoso,2025-01-01,2028-12-31,1850", "for the whole term"},
+		{"tickets.csv", "Ticket No,Description,Priority\nWorkshop,It jams,Low\nWorkshop,It hums,Low", "incident It jams|incident It hums"},
+		{"servers.csv", "Host name,Model,Status\n\"web1,\"\"R740\"\",In use\"\n\"web2,R640,In use\"", `asset web1|model: "R740"|asset web2`},
+		{"users.csv", "Name,SamAccountName,Description\nBo Holt,bholt,Kokki", "asks columns"},
+		{"Jira.csv", "Issue key,Issue id,Summary,Parent,Parent key\nIT-1,7,Jam,,\nIT-2,8,Hum,7,IT-1", "incident Hum|!unresolved"},
 		{"printers.csv", "Modelo,Serie,Conexao\nM3145,R4V1,10.0.0.1\nM3145,R4V2,10.0.0.2", `own_ip_address: "10.0.0.1"`},
 		{
 			"tickets.csv", "Subject,Priority,Requester\n" + strings.Repeat("Jam,Low,Bo Holt (bholt)\n", 4) + "Hum,Low,Al Roy (ar14)",

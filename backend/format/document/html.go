@@ -87,6 +87,13 @@ func (d *draft) titleOnSite(root *html.Node) string {
 			return oneLine(textOf(others[0]))
 		}
 	}
+	if name := titleOfFile(d.Path); d.windowTitle != "" && len(findAll(root, "h1")) == 1 {
+		inFirst, _ := sharedWords(site, name)
+		if inWindow, _ := sharedWords(d.windowTitle, name); inFirst > 0 && inWindow == 0 && !strings.Contains(d.windowTitle, site) &&
+			spelling(textOf(find(root, "h1 h2 h3"))) == spelling(d.windowTitle) {
+			return site // The site is named in a lesser heading above.
+		}
+	}
 	if first == nil || find(first, "a") == nil && !is(first.Parent, "a") && !standsBesideMenu(first) {
 		return ""
 	}

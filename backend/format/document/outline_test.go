@@ -234,6 +234,7 @@ func TestTitlesOfCoversAndSites(t *testing.T) {
 	for _, c := range [][3]string{
 		{"CPD.html", large("ÍNDEX") + prose, "CPD"},
 		{"BYOD.html", large("Risks of BYOD and") + "<p>What to Do About Them</p>" + prose, "Risks of BYOD and What to Do About Them"},
+		{"backupandsync.html", "<title>Our IT</title><h2>Our IT</h2><h1>Set up Backup</h1>" + prose, "Set up Backup"},
 		{"outlookMail.html", "<title>Resnet</title><h3>Outlook Mail Setup</h3>" + prose, "Outlook Mail Setup"},
 	} {
 		if got := read(t, c[0], c[1]).Pages[0].Title; got != c[2] {

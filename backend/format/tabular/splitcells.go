@@ -1,6 +1,7 @@
 package tabular
 
 import (
+	"encoding/csv"
 	"regexp"
 	"strings"
 )
@@ -33,6 +34,21 @@ func rejoinCells(cells []string, width int) []string {
 		if len(joined) == width {
 			return joined
 		}
+	}
+	return cells
+}
+
+// unwrapRow splits a row that a spreadsheet program has saved as one quoted cell, because it did not recognise the separator. It returns
+// any other cells unchanged.
+func unwrapRow(cells []string, separator string, width int) []string {
+	if trimmedWidth(cells) != 1 || width < 2 || separator == "" || strings.Contains(cells[0], separator+" ") {
+		return cells
+	}
+	reader := csv.NewReader(strings.NewReader(cells[0]))
+	reader.Comma = []rune(separator)[0]
+	rows, err := reader.ReadAll()
+	if err == nil && len(rows) == 1 && len(rows[0]) == width && (width > 2 || strings.Contains(cells[0], `"`)) {
+		return rows[0]
 	}
 	return cells
 }

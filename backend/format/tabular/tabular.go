@@ -142,6 +142,7 @@ func (t *Table) Next() (Row, error) {
 		if isBlankRow(row.Cells) {
 			continue
 		}
+		row.Cells = unwrapRow(row.Cells, t.Separator, len(t.Headings))
 		if row, err = t.joinLines(row); err != nil {
 			return Row{}, err
 		}
