@@ -107,7 +107,7 @@ func (b *rowBuilder) addImpliedTerms() (problem i18n.Text, err error) {
 		if period := t.pricePeriod(); period == contract.PerMonth || period == contract.PerQuarter {
 			b.warnOfLoss(licence.FieldPrice) // A licence has no billing period.
 		}
-		if b.indexOf(licence.FieldUsers) >= 0 && t.headingOf(licence.FieldMetric)+t.headingOf(licence.FieldDevices) == "" {
+		if b.item.IsNew && b.indexOf(licence.FieldUsers) >= 0 && t.headingOf(licence.FieldMetric)+t.headingOf(licence.FieldDevices) == "" {
 			b.setDefault(licence.FieldMetric, record.Text(licence.PerPerson), nil) // Otherwise its users would take no seats.
 		}
 		if t.seats > 0 {
