@@ -23,7 +23,8 @@ func contextualFields(header []string, kind *record.Kind, fields map[string]stri
 		found = personNameFields(header, fields)
 	}
 	for i, heading := range header {
-		if vocabulary.IsRegion(header, i) || heading == "Parent" && slices.Contains(header, "Parent key") { // Jira's is then an internal id.
+		isInternalID := heading == "Parent" && slices.Contains(header, "Parent key") // as in Jira's exports
+		if vocabulary.IsRegion(header, i) || isInternalID {
 			found[heading] = ""
 		}
 	}
