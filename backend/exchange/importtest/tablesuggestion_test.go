@@ -58,8 +58,7 @@ func TestTheSampleFilesOfSnipeITBecomeTheRightKind(t *testing.T) {
 			t.Fatalf("%s gives\n%s", name, formatItems(items))
 		}
 		for _, item := range items {
-			repeated := name == "locations" && (item.Line == 16 || item.Line == 18) // Rocky Mountain House and Airdrie
-			if item.Kind != want[0] || item.IsNew == repeated {
+			if item.Kind != want[0] || !item.IsNew {
 				t.Errorf("%s, line %d: kind %q. %s%s", name, item.Line, item.Kind, item.Problem, item.Skip)
 			}
 		}
