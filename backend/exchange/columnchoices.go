@@ -46,6 +46,7 @@ func (g *columnGuess) settle() {
 			g.settleChoice(field)
 		}
 	}
+	g.nameByParts()
 	g.proposeEmployeeNumbers()
 	g.mapEndFlag()
 	g.mapEndTime()

@@ -1,6 +1,7 @@
 package exchange
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -25,6 +26,8 @@ func (t *Table) suits(kind *record.Kind, name string, column int) bool {
 	case slices.Contains([]string{kind.Title, trait.FieldDescription, identity.FieldDepartment, "company"}, name) &&
 		values.Most(shape.IsLocator):
 		return false
+	case field.Type == record.TypeMoney && ratingHeading.MatchString(t.Headings[column]):
+		return false
 	case name == asset.FieldTag && len(values.Distinct()) <= len(values)/2:
 		return false
 	case field.Type == record.TypeInstant || isLifecycleTime(name):
@@ -47,6 +50,9 @@ func (t *Table) suits(kind *record.Kind, name string, column int) bool {
 	}
 	return len(values) > 0 && !values.Most(isYesOrNo)
 }
+
+// ratingHeading matches the headings of columns whose "value" is no amount of money.
+var ratingHeading = regexp.MustCompile(`(?i)critical|score|rating`)
 
 // referenceTexts are the text fields for which other tools may export a database id instead of a name.
 var referenceTexts = []string{

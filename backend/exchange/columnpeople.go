@@ -84,6 +84,20 @@ func (t *Table) notePeopleColumns() {
 	}
 }
 
+// nameByParts takes people's names from their first and last names if the column "Name" only repeats their logins.
+func (g *columnGuess) nameByParts() {
+	t, fit := g.table, kindFit{fields: g.Fields}
+	logins, named := t.valuesOf(fit, identity.FieldLogin), g.headingsOf(identity.FieldTitle)
+	parts := slices.DeleteFunc(slices.Clone(t.Headings), func(heading string) bool {
+		return !vocabulary.IsNamePart(heading) || g.Fields[heading] != "" || !g.isFilled(heading)
+	})
+	isLogin := func(name string) bool { return slices.Contains(logins, name) }
+	if g.kind.Name == identity.Person && len(named) == 1 && len(parts) == 2 && t.valuesOf(fit, identity.FieldTitle).Most(isLogin) {
+		delete(g.Fields, named[0])
+		g.Fields[parts[0]], g.Fields[parts[1]] = identity.FieldTitle, identity.FieldTitle
+	}
+}
+
 // mayHoldJobTitles reports whether a directory's description is as short and as complete as the job titles that the list lacks.
 func (t *Table) mayHoldJobTitles(column int) bool {
 	values := t.sample.columns[column]

@@ -91,12 +91,17 @@ func isNameSuffix(before, after string) bool {
 	return nameSuffix.MatchString(after) || mayBeWhole && otherSuffix.MatchString(after)
 }
 
+var legalForm = regexp.MustCompile(`(?i)(^| )(inc|ltda?|llc|llp|plc|corp|gmbh|sarl|srl|eireli|limited|s\.a|s/a|& co)\.?$`)
+
+// endsInLegalForm reports whether a text ends like the name of a company, whose comma separates no first name.
+func endsInLegalForm(text string) bool { return legalForm.MatchString(text) }
+
 // givenNameFirst returns "Ana Ribeiro (IT)" for "Ribeiro, Ana (IT)", and leaves "Ana Ribeiro, Ph.D." as it is.
 func givenNameFirst(name string) string {
 	surname, given, found := strings.Cut(name, ",")
 	surname, given = strings.TrimSpace(surname), strings.TrimSpace(given)
 	if !found || surname == "" || given == "" || strings.Contains(given, ",") || isNameSuffix(surname, given) ||
-		strings.Count(surname, "(") > strings.Count(surname, ")") {
+		strings.Count(surname, "(") > strings.Count(surname, ")") || endsInLegalForm(given) {
 		return name
 	}
 	first := withoutRemark(given)
@@ -142,7 +147,8 @@ func isOneName(names []string, exists func(string) bool) bool {
 	switch {
 	case strings.Contains(names[0], "@") || strings.Contains(names[0], "<"):
 		return false
-	case isNameSuffix(names[0], names[1]), strings.Count(names[0], "(") > strings.Count(names[0], ")"), exists(names[1] + " " + names[0]):
+	case isNameSuffix(names[0], names[1]), strings.Count(names[0], "(") > strings.Count(names[0], ")"), exists(names[1] + " " + names[0]),
+		endsInLegalForm(names[1]) && !endsInLegalForm(names[0]):
 		return true
 	case exists(names[0]) || exists(names[1]):
 		return false

@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/exchange/shape"
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/asset/supply"
 	"holdfast/backend/itsm/ticket"
 )
 
@@ -63,10 +64,11 @@ func (t *Table) withdrawSharedKeys(cells []string) {
 	}
 }
 
-// warnOfRepeatedAsset warns if a new asset has the name of an earlier row and nothing tells the two apart, as in a list with one row for
-// each installed program.
+// warnOfRepeatedAsset warns if a new asset or consumable has the name of an earlier row and nothing tells the two apart, as in a list
+// with one row for each installed program or each delivery.
 func (t *Table) warnOfRepeatedAsset(cells []string) {
-	if t.kind.Name != asset.Asset || t.snipe != nil || t.copy > 0 || t.identityKey(cells) != "" || t.sourceNumber(cells) != "" {
+	if t.kind.Name != asset.Asset && t.kind.Name != supply.Supply || t.snipe != nil || t.copy > 0 || t.identityKey(cells) != "" ||
+		t.sourceNumber(cells) != "" {
 		return
 	}
 	name := t.cellOf(cells, t.kind.Title)

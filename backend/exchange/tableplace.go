@@ -114,7 +114,7 @@ func (t *Table) joinPlace(p *place, cells []string) string {
 			continue
 		}
 		if slices.Contains(p.labelled, i) && shape.IsShortCode(part) {
-			part = vocabulary.PlaceLabel(t.Headings[i]) + " " + part
+			part = vocabulary.PlaceLabel(strings.TrimPrefix(t.Headings[i], "u_")) + " " + part
 		}
 		parts, plain = append(parts, part), append(plain, " "+vocabulary.Normalise(part)+" ")
 	}

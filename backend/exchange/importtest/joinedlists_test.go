@@ -53,3 +53,19 @@ func TestListsWithSectionsAndSummaries(t *testing.T) {
 		},
 	})
 }
+
+func TestCommasAndHeadersThatMislead(t *testing.T) {
+	const tickets = "Subject,Priority,Requester\nJam,Low,"
+	const accounts = "Vorname;Nachname;Benutzername;dn\nBo;Holt;s1;\"uid=s1,ou=A,ou=B,dc=c,dc=d\"\nAl;Roy;s2;\"uid=s2,ou=A,ou=B,dc=c,dc=d\""
+	wantProposals(t, [][3]string{
+		{"tickets.csv", tickets + `"Braga, Simao E Cia Ltda"`, "caller: Braga, Simao E Cia Ltda"},
+		{"tickets.csv", tickets + `"Radumol Fotografia, Quadros E Molduras Ltda"`, "caller: Radumol Fotografia, Quadros E Molduras Ltda"},
+		{"tickets.csv", tickets + `"Contoso, Inc."` + "\nHum,Low,Bo Holt", "caller: Contoso, Inc."},
+		{"users.csv", accounts, "person Bo Holt|person Al Roy"},
+		{"users.csv", "Name,SamAccountName,GivenName,Surname\nbo.holt,bo.holt,Bo,Holt", "person Bo Holt"},
+		{"licences.csv", "Software,Seats,Chave_Licenca\nRider,5,ABCD-1234", "warns secret Chave_Licenca"},
+		{"assets.csv", "Name,Serial,Asset Criticality Value\npc-1,X71,12", "!price:"},
+		{"assets.csv", "Name,Serial,Location,u_floor\npc-1,X71,Lyon,1", "!u floor"},
+		{"consumables.csv", "Item,Quantity\nMouse,50\nMouse,10", "warns duplicate_name"},
+	})
+}

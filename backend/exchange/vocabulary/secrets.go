@@ -6,6 +6,7 @@ var secretHeading = regexp.MustCompile(
 	`passwor[dt]|passphrase|passcode|kennwort|contrasena|senha|wachtwoord|mot ?de ?passe|passord|losenord|hasło|пароль|密码|` +
 		`\b(pw|pwd|mdp|salasana|passwd|pin|puk|secret|token)\b|` +
 		`\b(product|licen[cs]e|activation|recovery|bitlocker|filevault|encryption|private|api) ?keys?\b|` +
+		`\b(chave|clave|cle|chiave) (de |di )?(licen|produ|activa|ativa)|` +
 		`(produkt|lizenz|aktivierungs|wiederherstellungs|bitlocker) ?schlussel`,
 )
 

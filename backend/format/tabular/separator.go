@@ -104,8 +104,12 @@ func rareSeparators(text string) (signs []rune) {
 	return signs
 }
 
-// bestFits keeps the separators that yield the most headings and, among those, the fewest title rows above them.
+// bestFits keeps the separators that yield the most headings and, among those, the fewest title rows above them. One that
+// makes a table of the whole file beats those that fit only its values, as the commas of distinguished names do.
 func bestFits(fits []separatorFit) []separatorFit {
+	if slices.ContainsFunc(fits, func(f separatorFit) bool { return f.above == 0 && f.width > 2 && f.share == 1 }) {
+		fits = slices.DeleteFunc(fits, func(f separatorFit) bool { return f.above > 0 })
+	}
 	widest := 0
 	for _, f := range fits {
 		widest = max(widest, f.width)
