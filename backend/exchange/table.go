@@ -529,7 +529,7 @@ func (t *Table) queueRow(row tabular.Row) error {
 	t.noteIdentifiers(row)
 	t.warnOfUnusedText(row.Cells)
 	item.Warnings, item.isShown = t.warnings, !t.importsSecrets()
-	t.queue = append(t.queue, item)
+	t.queue = append(t.queue, splitSeats(item)...)
 	return nil
 }
 

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"holdfast/app/apptest"
+	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange/imports"
@@ -347,6 +348,19 @@ func TestACorrectedListOfSeatsUpdatesItsLicences(t *testing.T) {
 		t.Errorf("the removed user and the seats are not both reported: %+v", plan.Kept)
 	}
 	expectSeats("10 3000 [ana uma]")
+}
+
+func TestALicenceMayHaveMoreUsersThanOneEditHolds(t *testing.T) {
+	p := apptest.New(t)
+	var file strings.Builder
+	file.WriteString("Software,User\n")
+	for n := range limit.MutationsMax + 1 {
+		fmt.Fprintf(&file, "Rider,user%d@example.org\n", n)
+	}
+	p.ImportTable(t, "licence", file.String(), site.ImportCorrections{Answers: map[string]string{"seats": "together"}})
+	if got := len(activeTitled(t, p, "Rider").Refs("users")); got != limit.MutationsMax+1 {
+		t.Errorf("the licence has %d users", got)
+	}
 }
 
 func TestUndoRevertsAStockOnce(t *testing.T) {
