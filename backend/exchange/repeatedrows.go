@@ -64,9 +64,9 @@ func (t *Table) withdrawSharedKeys(cells []string) {
 	}
 }
 
-// warnOfRepeatedAsset warns if a new asset or consumable has the name of an earlier row and nothing tells the two apart, as in a list
+// warnOfRepeatedName warns if a new asset or consumable has the name of an earlier row and nothing tells the two apart, as in a list
 // with one row for each installed program or each delivery.
-func (t *Table) warnOfRepeatedAsset(cells []string) {
+func (t *Table) warnOfRepeatedName(cells []string) {
 	if t.kind.Name != asset.Asset && t.kind.Name != supply.Supply || t.snipe != nil || t.copy > 0 || t.identityKey(cells) != "" ||
 		t.sourceNumber(cells) != "" {
 		return

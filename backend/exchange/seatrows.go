@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/tabular"
 	"holdfast/backend/itsm/contract/licence"
@@ -101,23 +100,16 @@ func (t *Table) reportKeptSeats(item *Item, existing *record.State, correctable 
 	}
 }
 
-// splitSeats moves the users of a licence into continuations if they do not fit into its edit.
+// splitSeats lets the users of a large licence continue in further edits. They go last, because only the first edit is checked for the
+// required fields.
 func splitSeats(item Item) []Item {
-	if item.Kind != licence.Licence || len(item.Mutations) <= limit.MutationsMax/2 {
+	if item.Kind != licence.Licence || len(item.Mutations) <= editMutationsMax {
 		return []Item{item}
 	}
 	isUser := func(m record.Mutation) bool { return m.Field == licence.FieldUsers }
 	users := slices.DeleteFunc(slices.Clone(item.Mutations), func(m record.Mutation) bool { return !isUser(m) })
-	item.Mutations = slices.DeleteFunc(item.Mutations, isUser)
-	item.Mutations, users = append(item.Mutations, users[:min(1, len(users))]...), users[min(1, len(users)):] // No edit may be empty.
-	items := []Item{item}
-	for part := range slices.Chunk(users, limit.MutationsMax/2) {
-		items = append(items, Item{
-			Line: item.Line, Title: item.Title, Kind: item.Kind, Space: item.Space, Record: item.Record, Mutations: part,
-			Referenced: true, Continuation: true,
-		})
-	}
-	return items
+	item.Mutations = append(slices.DeleteFunc(item.Mutations, isUser), users...)
+	return item.Split()
 }
 
 func furtherSeat() i18n.Text {

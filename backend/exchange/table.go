@@ -523,7 +523,7 @@ func (t *Table) queueRow(row tabular.Row) error {
 	}
 	if item.IsNew {
 		t.noteLeftOut(&item, row.Cells)
-		t.warnOfRepeatedAsset(row.Cells)
+		t.warnOfRepeatedName(row.Cells)
 	}
 	t.warnOfWeakMatch(&item, row.Cells, existing)
 	t.noteIdentifiers(row)

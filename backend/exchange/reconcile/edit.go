@@ -21,9 +21,6 @@ const (
 	refreshInterval = 12 * time.Hour
 	// reportBytesMax lets an edit hold both the old and the new report.
 	reportBytesMax = limit.EditBytesMax / 3
-	// An asset's mutations are split into edits of this size. A Linux computer has thousands of programs.
-	editMutationsMax = limit.MutationsMax / 2
-	editBytesMax     = limit.EditBytesMax * 7 / 10
 )
 
 // editBuilder turns the difference between a device's working copy and its stored state into an import item.
@@ -55,7 +52,7 @@ func (b *batch) itemsOf(d *device) ([]exchange.Item, error) {
 	}
 	e.addReports()
 	e.item.FactsOnly = !e.item.Skip.IsZero() && len(e.item.Mutations) > 0
-	return split(e.item), nil
+	return e.item.Split(), nil
 }
 
 // skipReason says why the inventories do not change the asset.
@@ -249,25 +246,4 @@ func without(texts, others []string) []string {
 		excluded[text] = true
 	}
 	return slices.DeleteFunc(slices.Clone(texts), func(text string) bool { return excluded[text] })
-}
-
-// split moves the mutations that do not fit into one edit into continuation items.
-func split(item exchange.Item) []exchange.Item {
-	all, size := item.Mutations, 0
-	item.Mutations = nil
-	items := []exchange.Item{item}
-	if !item.Problem.IsZero() {
-		return items
-	}
-	for _, m := range all {
-		if size += len(m.Value); size > editBytesMax || len(items[len(items)-1].Mutations) == editMutationsMax {
-			size, items = len(m.Value), append(items, exchange.Item{
-				Line: item.Line, Title: item.Title, Kind: item.Kind, Space: item.Space, Record: item.Record, Referenced: true,
-				Continuation: true,
-			})
-		}
-		last := &items[len(items)-1]
-		last.Mutations = append(last.Mutations, m)
-	}
-	return items
 }

@@ -8,8 +8,8 @@ import (
 )
 
 var noValue = regexp.MustCompile(`^(none|n a|tbd|not ?(set|specified|available|applicable|assigned)|unassigned|(no|without|keine?|ohne|` +
-	`aucune?|sans|sin|sem) (usuario|utilisateur|groupe?|gruppe|team|agent|assignee|owner|user|manager|department|abteilung|company|location|standort|category|` +
-	`kategorie|priority|product|service|supplier|vendor|e ?mail|phone|value|data))$`)
+	`aucune?|sans|sin|sem) (usuario|utilisateur|groupe?|gruppe|team|agent|assignee|owner|user|manager|department|abteilung|` +
+	`company|location|standort|category|kategorie|priority|product|service|supplier|vendor|e ?mail|phone|value|data))$`)
 
 // IsNoValue reports whether a cell says in words that it is empty, as "No Group" does.
 func IsNoValue(cell string) bool {

@@ -53,7 +53,7 @@ var (
 	multipartType = regexp.MustCompile(`(?im)^content-type:\s*multipart/`)
 )
 
-// repairHeaders ends the headers before the first line that is none, and makes a mail plain text if it names no boundary for its parts.
+// repairHeaders ends the headers before the first line that is not a header, and makes a mail plain text if it has no boundary.
 func repairHeaders(source []byte) []byte {
 	head := headerLines.Find(source)
 	body := source[len(head):]
