@@ -1,6 +1,7 @@
 package scheduler
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"maps"
@@ -123,12 +124,14 @@ func (q *Queue) recordIDs() []record.ID {
 	return slices.Collect(maps.Keys(q.ids))
 }
 
-// take removes a record from the queue. It stays in snapshots until finish is called.
-func (q *Queue) take(id record.ID) {
+// take removes records from the queue, all at once. They stay in snapshots until finish is called.
+func (q *Queue) take(ids ...record.ID) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	delete(q.ids, id)
-	q.taken = append(q.taken, id)
+	for _, id := range ids {
+		delete(q.ids, id)
+	}
+	q.taken = append(q.taken, ids...)
 }
 
 // finish notes that the work of the taken records is saved, or that they are queued again.
@@ -180,10 +183,11 @@ func (s *Scheduler) proposeBatch(ctx context.Context, ids []record.ID, round *de
 	var errs []error
 	var saveErr error
 	proposals := s.env.Proposals()
-	for _, id := range ids {
-		s.pending.take(id) // first, so that any later change queues it again
-		drafts, err := s.pendingWorkOf(id, round)
-		if err != nil {
+	s.pending.take(ids...) // first, so that any later change queues them again
+	states, unread := readLastFirst(ids, s.env.Store.Committed)
+	for i, id := range ids {
+		drafts, err := s.pendingWorkOf(states[i], round)
+		if err = cmp.Or(unread[i], err); err != nil {
 			errs = append(errs, err)
 			s.pending.retryLater(id)
 		} else if saveErr = proposals.Add(ctx, drafts...); saveErr != nil {
@@ -207,6 +211,16 @@ func (s *Scheduler) proposeBatch(ctx context.Context, ids []record.ID, round *de
 	return errors.Join(errs...)
 }
 
+// readLastFirst returns the state of each record, or the error in reading it. If a commit changes several of them meanwhile, it shows
+// in the first ones, so that no record's work overtakes that of a lower number.
+func readLastFirst(ids []record.ID, read func(record.ID) (*record.State, error)) ([]*record.State, []error) {
+	states, errs := make([]*record.State, len(ids)), make([]error, len(ids))
+	for i, id := range slices.Backward(ids) {
+		states[i], errs[i] = read(id)
+	}
+	return states, errs
+}
+
 // isRefusal reports whether saving failed because of an edit's content, and not because of the store.
 func isRefusal(err error) bool {
 	return slices.Contains(
@@ -224,11 +238,10 @@ func (s *Scheduler) isRecoverySettled() bool {
 	return recovered.IsZero() || s.env.Now().After(recovered.AddDate(0, 0, recoverySettleDays))
 }
 
-// pendingWorkOf returns the system edits that a record's committed state calls for.
-func (s *Scheduler) pendingWorkOf(id record.ID, round *desk.Round) ([]record.Draft, error) {
-	state, err := s.env.Store.Committed(id)
-	if err != nil || state == nil {
-		return nil, err
+// pendingWorkOf returns the system edits that a record's committed state calls for. The state may be nil.
+func (s *Scheduler) pendingWorkOf(state *record.State, round *desk.Round) ([]record.Draft, error) {
+	if state == nil {
+		return nil, nil
 	}
 	return s.env.Desk.PendingWork(desk.JobContext{
 		Reader: s.env.Store, State: state, Now: s.env.Now(), RecoverySettled: s.isRecoverySettled(), Round: round,

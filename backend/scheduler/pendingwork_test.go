@@ -27,3 +27,16 @@ func TestASnapshotOfTheQueueIncludesWorkInProgress(t *testing.T) {
 		t.Errorf("after the work, a start would queue %v", got)
 	}
 }
+
+func TestACommitDuringAPassShowsInTheLowerNumbers(t *testing.T) {
+	ids, reads := []record.ID{{1}, {2}, {3}}, 0
+	states, _ := readLastFirst(ids, func(id record.ID) (*record.State, error) {
+		reads++
+		return &record.State{ID: id, Archived: reads > 1}, nil
+	})
+	for i, want := range []bool{true, true, false} {
+		if states[i].ID != ids[i] || states[i].Archived != want {
+			t.Errorf("record %d is %v, changed: %v", i+1, states[i].ID, states[i].Archived)
+		}
+	}
+}
