@@ -194,7 +194,8 @@ func RowWithValues(v *Services, row Row, id record.ID, fields []string) (RecordR
 			continue
 		}
 		field := v.shownField(state, definition.Name)
-		view := v.fieldView(kind.Name, definition, &field)
+		var view FieldView
+		view.Value, view.Display = v.fieldValue(kind.Name, &definition, &field)
 		showCurrency(v, kind, state, &definition, &view)
 		if members, set := view.Value.([]any); view.Value == nil || set && len(members) == 0 {
 			continue

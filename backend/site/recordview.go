@@ -153,35 +153,42 @@ func (se *Services) fieldView(kind string, definition record.Definition, field *
 		Seen: formatEditIDs(field.Seen()), Pending: field.Pending, Day: definition.Day, ReadOnly: se.IsReadOnly(kind, definition),
 		Conflicts: []ConcurrentValue{},
 	}
-	switch definition.Rule {
-	case record.RuleSet:
+	view.Value, view.Display = se.fieldValue(kind, &definition, field)
+	for _, element := range field.Elements {
+		view.Seen = append(view.Seen, formatEditIDs(element.Adds)...)
+	}
+	if len(field.Values) == 0 || definition.Rule == record.RuleSet || definition.Rule == record.RuleCounter {
+		return view
+	}
+	shown := field.Values[0]
+	shown.Origin = se.resolveOrigin(shown)
+	view.By, view.At = se.Ref(shown.Author), new(shown.Origin.When().Time())
+	if definition.Type == record.TypeText && definition.Target != "" {
+		view.Names = se.refByTitle(definition.Target, shown.Value.AsText())
+	}
+	for _, other := range field.Conflicts() {
+		view.Conflicts = append(view.Conflicts, se.concurrentValue(kind, definition, other))
+	}
+	return view
+}
+
+// fieldValue returns the JSON form of a field's value and its text, which is all that a list shows. The value is nil if there is none.
+func (se *Services) fieldValue(kind string, definition *record.Definition, field *record.Field) (value any, display string) {
+	switch {
+	case definition.Rule == record.RuleSet:
 		members := make([]any, 0, len(field.Elements))
 		texts := make([]string, 0, len(field.Elements))
 		for _, element := range field.Elements {
 			members = append(members, jsonValue(definition.Type, element.Value))
-			texts = append(texts, se.display(kind, definition, element.Value))
-			view.Seen = append(view.Seen, formatEditIDs(element.Adds)...)
+			texts = append(texts, se.display(kind, *definition, element.Value))
 		}
-		view.Value, view.Display = members, strings.Join(texts, ", ")
-	case record.RuleCounter:
-		view.Value = field.Sum
-	default:
-		if len(field.Values) == 0 {
-			return view
-		}
-		shown := field.Values[0]
-		shown.Origin = se.resolveOrigin(shown)
-		at := shown.Origin.When().Time()
-		view.Value, view.Display = jsonValue(definition.Type, shown.Value), se.display(kind, definition, shown.Value)
-		view.By, view.At = se.Ref(shown.Author), &at
-		if definition.Type == record.TypeText && definition.Target != "" {
-			view.Names = se.refByTitle(definition.Target, shown.Value.AsText())
-		}
-		for _, other := range field.Conflicts() {
-			view.Conflicts = append(view.Conflicts, se.concurrentValue(kind, definition, other))
-		}
+		return members, strings.Join(texts, ", ")
+	case definition.Rule == record.RuleCounter:
+		return field.Sum, ""
+	case len(field.Values) == 0:
+		return nil, ""
 	}
-	return view
+	return jsonValue(definition.Type, field.Values[0].Value), se.display(kind, *definition, field.Values[0].Value)
 }
 
 // refByTitle returns the record of a kind with a title, or nil unless exactly one matches.
