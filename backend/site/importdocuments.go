@@ -19,6 +19,7 @@ type ImportDocuments struct {
 	Kind              string              `json:"kind" enum:"article,runbook"`
 	ImportsRestricted bool                `json:"importsRestricted" doc:"the answer to restricted is import, and not skip"`
 	ReplacesNamesakes bool                `json:"replacesNamesakes" doc:"the answer to namesakes is replace, and not keep"`
+	Titles            map[string]string   `json:"titles,omitempty" doc:"the answers to title:PATH, which replace the detected titles, by path"`
 	Pages             []ImportPage        `json:"pages"`
 	Skipped           []ImportSkippedFile `json:"skipped"`
 }

@@ -223,6 +223,8 @@ type Exchange interface {
 	Chunk(ctx context.Context, id string, number int, chunk []byte) error
 	Plan(ctx context.Context, id string, mapping string, corrections ImportCorrections) error
 	Layout(ctx context.Context, id string, corrections ImportCorrections) (ImportTable, error)
+	// Outcome returns the plan that a dry run with the corrections would give, and leaves the import as it is.
+	Outcome(ctx context.Context, id string, corrections ImportCorrections) (ImportPlan, error)
 	Run(ctx context.Context, id string) error
 	Cancel(id string) error
 	Import(id string) (Import, error)

@@ -20,3 +20,30 @@ func TestTheLayoutShowsTheQuestionsOfACorrectionAndChangesNothing(t *testing.T) 
 		t.Errorf("the import changed from %s to %s", before, after)
 	}
 }
+
+func TestTheOutcomeOfACorrectionIsShownAndChangesNothing(t *testing.T) {
+	p := apptest.New(t)
+	path := "/imports/" + p.PlanImport(t, "Title,Status\nJam,New\nToner,Xqz\n").ID
+	before := p.Body(t, path)
+	for status, want := range map[string]int{"Other": 1, "Xqz": 2} {
+		corrections := site.ImportCorrections{Words: map[string]map[string]string{"status": {status: "new"}}}
+		plan := apptest.Post[site.ImportPlan](t, p, path+"/outcome", corrections)
+		if plan.Create["incident"] != want || plan.Failed != 2-want || len(plan.Preview) == 0 {
+			t.Errorf("with %s mapped, the plan is %+v", status, plan)
+		}
+	}
+	if after := p.Body(t, path); after != before {
+		t.Errorf("the import changed from %s to %s", before, after)
+	}
+}
+
+func TestAPageGetsTheTitleThatWasTypedInThePreview(t *testing.T) {
+	p := apptest.New(t)
+	id := p.PlanDocuments(t, "article", map[string]string{"vpn.md": "# Acme wiki\n\nRestart the client.\n"}).ID
+	p.ReplanImport(t, id, site.ImportCorrections{Answers: map[string]string{"title:vpn.md": " VPN\tguide "}})
+	p.ReplanImport(t, id, site.ImportCorrections{Answers: map[string]string{"namesakes": "keep"}})
+	p.RunImport(t, id)
+	list := p.Body(t, "/records?kind=article")
+	apptest.AssertContains(t, list, `"title":"VPN guide"`)
+	apptest.AssertOmits(t, list, `"title":"Acme wiki"`)
+}

@@ -55,6 +55,10 @@ func (s routes) registerImportsAndExport(router *web.Router) {
 		router, http.MethodPost, "/imports/{id}/layout", "preview-import-layout", "Show how corrections would change a table's layout",
 		s.previewLayout,
 	)
+	web.Handle(
+		router, http.MethodPost, "/imports/{id}/outcome", "preview-import-outcome", "Show what the import would do with corrections",
+		s.previewOutcome,
+	)
 	web.Handle(router, http.MethodPost, "/imports/{id}/run", "run-import", "Run the import", s.runImport)
 	web.Handle(
 		router, http.MethodPost, "/imports/{id}/cancel", "cancel-import", "Cancel the import and keep the records imported so far",
@@ -115,6 +119,14 @@ func (s routes) previewLayout(ctx context.Context, in *layoutInput) (*web.Body[s
 		return nil, err
 	}
 	return web.Respond(v.Exchange.Layout(ctx, in.ID, in.Body))
+}
+
+func (s routes) previewOutcome(ctx context.Context, in *layoutInput) (*web.Body[site.ImportPlan], error) {
+	v, err := s.Services(ctx, "api.previewOutcome")
+	if err != nil {
+		return nil, err
+	}
+	return web.Respond(v.Exchange.Outcome(ctx, in.ID, in.Body))
 }
 
 // runImport starts importing a planned file in the background, and returns the import's state.

@@ -36,6 +36,6 @@ func register(router *web.Router, server *web.Server) {
 var routeClasses = web.RouteClasses{
 	web.ForBrowser: {
 		"begin-import", "cancel-import", "export", "get-import", "import-chunk", "plan-import", "run-import",
-		"list-imports", "preview-import-undo", "undo-import", "preview-import-layout",
+		"list-imports", "preview-import-undo", "undo-import", "preview-import-layout", "preview-import-outcome",
 	},
 }

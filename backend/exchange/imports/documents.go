@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"context"
 	"io"
+	"maps"
 	"slices"
+	"strings"
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -42,9 +44,11 @@ func (im *Imports) openDocuments(ctx context.Context, j *job, s *source, correct
 	d := &documentSource{Imports: im, byPath: map[string]*page{}, queued: map[record.Hash]bool{}}
 	d.view = site.ImportDocuments{
 		Kind: cmp.Or(j.request.Kind, knowledge.Article), Pages: []site.ImportPage{}, Skipped: []site.ImportSkippedFile{},
+		Titles: map[string]string{},
 	}
 	if earlier := j.view.Documents; earlier != nil {
 		d.view.ImportsRestricted, d.view.ReplacesNamesakes = earlier.ImportsRestricted, earlier.ReplacesNamesakes
+		maps.Copy(d.view.Titles, earlier.Titles)
 	}
 	if err := d.applyAnswers(corrections.Answers); err != nil {
 		return err
@@ -65,6 +69,12 @@ func (im *Imports) openDocuments(ctx context.Context, j *job, s *source, correct
 		p := newPage(&collection.Pages[i], i+1, &d.view)
 		d.pages, d.byPath[p.Path] = append(d.pages, p), p
 	}
+	for path := range d.view.Titles {
+		if d.byPath[path] == nil {
+			delete(d.view.Titles, path)
+			return invalidDocuments(i18n.T("imports.noSuchPage", "There is no page {{.path}}. Use a path from the preview.", "path", path))
+		}
+	}
 	if err := d.identify(ctx, target); err != nil {
 		return err
 	}
@@ -80,14 +90,17 @@ func (im *Imports) openDocuments(ctx context.Context, j *job, s *source, correct
 
 func (d *documentSource) applyAnswers(answers map[string]string) error {
 	for about, answer := range answers {
-		switch {
+		switch path, isTitle := strings.CutPrefix(about, "title:"); {
+		case isTitle:
+			d.view.Titles[path] = strings.Join(strings.Fields(answer), " ")
 		case about == "restricted" && (answer == "import" || answer == "skip"):
 			d.view.ImportsRestricted = answer == "import"
 		case about == "namesakes" && (answer == "replace" || answer == "keep"):
 			d.view.ReplacesNamesakes = answer == "replace"
 		case about != exchange.QuestionKind:
 			return invalidDocuments(i18n.T(
-				"imports.documentAnswers", "For documents, the answers are restricted=import or skip, and namesakes=replace or keep.",
+				"imports.documentAnswers",
+				"For documents, the answers are restricted=import or skip, namesakes=replace or keep, and title:PATH=TITLE.",
 			))
 		}
 	}

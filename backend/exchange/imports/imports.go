@@ -378,28 +378,34 @@ func (im *Imports) Plan(ctx context.Context, id, mapping string, corrections sit
 			j.survey = source.survey
 			im.startRowCheck(j, source.survey.Rows)
 		}
-		summary := exchange.NewSummary()
-		if !source.hasOpenQuestions {
-			table := source.view
-			if source.isInventory {
-				table = nil
-			}
-			items, stop := exchange.ReadAhead(exchange.WithAttachments(ctx, redirectedSource{source, store.undone}, im.config.Files, true))
-			summary, err = exchange.Plan(ctx, im.withValidation(ctx, j, items, table), im.progress(j))
-			stop()
-		}
-		if source.documents != nil && err == nil {
-			err = source.documents.finish(ctx, j, &summary, nil)
-		}
+		plan, err := im.dryRun(ctx, j, source, store)
 		im.update(j, func(view *site.Import) {
-			maps.Copy(summary.NewTitles, source.newTitles)
-			view.Plan = im.planOf(&summary)
-			view.Plan.Preview = im.formatPreview(&summary)
-			view.Mapping, view.Columns, view.Table = source.mapping, source.columns, source.view
+			view.Plan, view.Mapping, view.Columns, view.Table = plan, source.mapping, source.columns, source.view
 			view.Total = view.Done
 		})
 		return err
 	})
+}
+
+// dryRun returns what importing the source would do. The plan is empty while questions are open, and incomplete after an error.
+func (im *Imports) dryRun(ctx context.Context, j *job, source *source, store *runStore) (plan *site.ImportPlan, err error) {
+	summary := exchange.NewSummary()
+	if !source.hasOpenQuestions {
+		table := source.view
+		if source.isInventory {
+			table = nil
+		}
+		items, stop := exchange.ReadAhead(exchange.WithAttachments(ctx, redirectedSource{source, store.undone}, im.config.Files, true))
+		summary, err = exchange.Plan(ctx, im.withValidation(ctx, j, items, table), im.progress(j))
+		stop()
+	}
+	if source.documents != nil && err == nil {
+		err = source.documents.finish(ctx, j, &summary, nil)
+	}
+	maps.Copy(summary.NewTitles, source.newTitles)
+	plan = im.planOf(&summary)
+	plan.Preview = im.formatPreview(&summary)
+	return plan, err
 }
 
 // withValidation wraps source so that it rejects the items that the Raft leader would reject. It saves their reasons in j.refused, so

@@ -11,29 +11,45 @@ import (
 
 // Layout returns how an import's table would be read with the corrections, including the questions that they raise, and leaves the import
 // as it is. It fails with fault.Conflict unless the last dry run has read a table.
-func (im *Imports) Layout(ctx context.Context, id string, corrections site.ImportCorrections) (site.ImportTable, error) {
+func (im *Imports) Layout(ctx context.Context, id string, corrections site.ImportCorrections) (table site.ImportTable, err error) {
+	err = im.tryCorrections(ctx, id, &corrections, func(_ *Imports, _ *job, s *source, _ *runStore) error {
+		table = *s.view
+		return nil
+	})
+	return table, err
+}
+
+// Outcome returns the plan that a dry run with the corrections would give, and leaves the import as it is. It fails like Layout.
+func (im *Imports) Outcome(ctx context.Context, id string, corrections site.ImportCorrections) (plan site.ImportPlan, err error) {
+	err = im.tryCorrections(ctx, id, &corrections, func(im *Imports, j *job, s *source, store *runStore) error {
+		planned, err := im.dryRun(ctx, j, s, store)
+		plan = *planned
+		return err
+	})
+	return plan, err
+}
+
+// tryCorrections opens an import's table with the corrections, and passes it to read with a copy of the job.
+func (im *Imports) tryCorrections(
+	ctx context.Context, id string, corrections *site.ImportCorrections, read func(*Imports, *job, *source, *runStore) error,
+) error {
 	j, err := im.find(id)
 	if err != nil {
-		return site.ImportTable{}, err
+		return err
 	}
 	im.mu.Lock()
-	planned := job{view: j.view, request: j.request, path: j.path}
-	isTable := j.view.State == "planned" && cmp.Or(j.format, j.request.As) == "csv"
+	trial := &job{view: j.view, request: j.request, path: j.path, format: j.format}
 	im.mu.Unlock()
-	if !isTable {
-		return site.ImportTable{}, fault.New(
+	if trial.view.State != "planned" || cmp.Or(trial.format, trial.request.As) != "csv" {
+		return fault.New(
 			fault.Conflict, "imports.Layout", i18n.T("imports.noTable", "This import has no checked table. Check the file first."),
 		)
 	}
-	file, err := im.box.Open(planned.path)
+	im, store := im.forRequest(ctx).forJob(trial)
+	s, err := im.openSource(ctx, trial, trial.view.Mapping, corrections)
 	if err != nil {
-		return site.ImportTable{}, err
+		return err
 	}
-	s := &source{file: file, content: file, name: planned.request.Name, mapping: planned.view.Mapping}
 	defer s.close()
-	im, _ = im.forRequest(ctx).forJob(&planned)
-	if err := im.openTable(ctx, s, planned.request.Kind, &corrections); err != nil {
-		return site.ImportTable{}, err
-	}
-	return *s.view, nil
+	return read(im, trial, s, store)
 }

@@ -2773,6 +2773,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/imports/{id}/outcome": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Show what the import would do with corrections */
+        post: operations["preview-import-outcome"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/imports/{id}/run": {
         parameters: {
             query?: never;
@@ -11425,6 +11442,10 @@ export interface components {
             /** @description the answer to namesakes is replace, and not keep */
             replacesNamesakes: boolean;
             skipped: components["schemas"]["ImportSkippedFile"][];
+            /** @description the answers to title:PATH, which replace the detected titles, by path */
+            titles?: {
+                [key: string]: string;
+            };
         };
         ImportError: {
             /** @description identifies the reason in every language, such as unknownState */
@@ -24419,6 +24440,41 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ImportTable"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "preview-import-outcome": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ImportCorrections"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ImportPlan"];
                 };
             };
             /** @description An error, with a code and a message for users */

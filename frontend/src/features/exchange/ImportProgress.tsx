@@ -278,7 +278,14 @@ function ImportPreview({ job, startOver, run }: ImportStageProps) {
           </span>
         )}
       </div>
-      {job.documents !== undefined && <DocumentPages documents={job.documents} />}
+      {job.documents !== undefined && (
+        <DocumentPages
+          documents={job.documents}
+          rename={(path, title) => {
+            run(() => api.planImport(job.id, undefined, { answers: { [`title:${path}`]: title } }));
+          }}
+        />
+      )}
     </div>
   );
 }

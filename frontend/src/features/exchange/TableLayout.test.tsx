@@ -42,7 +42,10 @@ afterEach(() => {
 });
 
 function renderLayout(part: Partial<ImportTable> = {}, corrected: Partial<ImportTable> = {}) {
-  vi.stubGlobal('fetch', () => Promise.resolve(Response.json({ ...table, ...part, ...corrected })));
+  vi.stubGlobal('fetch', (url: string, { body }: { body: string }) => {
+    const plan = { create: { incident: body.includes('"description"') ? 41 : 17 }, change: 0, skip: 0, errors: [] };
+    return Promise.resolve(Response.json(url.endsWith('/outcome') ? plan : { ...table, ...part, ...corrected }));
+  });
   const correct = vi.fn();
   const reread = vi.fn();
   const client = new QueryClient({ defaultOptions: { queries: { staleTime: Infinity } } });
@@ -100,7 +103,7 @@ async function choose(user: ReturnType<typeof userEvent.setup>, name: string | R
   await user.click(screen.getByRole('combobox', { name }));
   await user.click(screen.getByRole('option', { name: option }));
   await waitFor(() => {
-    expect(screen.getByRole('region')).toHaveAttribute('aria-busy', 'false');
+    expect(screen.getAllByRole('region')[0]).toHaveAttribute('aria-busy', 'false');
   });
 }
 
@@ -190,4 +193,13 @@ it('asks what a corrected column leaves open before the columns are confirmed', 
     words: {},
     answers: { dates: 'month-first', columns: 'confirmed' },
   });
+});
+
+it('shows what the answers would import before they are confirmed', async () => {
+  const { correct, user } = renderLayout({ questions: [{ about: 'columns', answer: 'unconfirmed', choices: [] }] });
+  expect(await screen.findByRole('cell', { name: '17' })).toBeVisible();
+  await user.click(screen.getByRole('combobox', { name: 'Bemerkung: Target field' }));
+  await user.click(screen.getByRole('option', { name: 'Description' }));
+  expect(await screen.findByRole('cell', { name: '41' })).toBeVisible();
+  expect(correct).not.toHaveBeenCalled();
 });

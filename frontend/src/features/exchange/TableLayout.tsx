@@ -11,6 +11,7 @@ import { Select } from '@/ui/inputs/Select';
 import { ColumnMappings, hasOwnField, skipOption } from './ColumnMappings';
 import classes from './exchange.module.css';
 import { KindSelect } from './KindSelect';
+import { Outcome } from './Outcome';
 import { columnCorrections, fileQuestions, useCorrectedTable } from './useCorrectedTable';
 
 /** The pseudo-field for a column that says whether a row is an incident, request, problem or change. */
@@ -68,12 +69,10 @@ export function TableLayout({ importId, table: planned, correct, reread, onTouch
       ({ name, field, samples }) => field === undefined && name !== '' && name !== table.key && samples.length > 0,
     )
     .map(({ name }) => name);
-  const check = () => {
-    correct({
-      ...columnCorrections(planned, columns),
-      words,
-      answers: isConfirming ? { ...answers, columns: 'confirmed' } : answers,
-    });
+  const corrections = {
+    ...columnCorrections(planned, columns),
+    words,
+    answers: isConfirming ? { ...answers, columns: 'confirmed' } : answers,
   };
   const answer = (about: string, key: string) => {
     if (fileQuestions.includes(about)) reread(about, key);
@@ -97,7 +96,9 @@ export function TableLayout({ importId, table: planned, correct, reread, onTouch
     <div className={classes.line}>
       <Button
         variant={changed || isConfirming ? 'filled' : 'default'}
-        onClick={check}
+        onClick={() => {
+          correct(corrections);
+        }}
         disabled={!(changed || isConfirming) || unanswered || isFetching}
       >
         {isConfirming ? t.importExport.confirmColumns : t.importExport.checkAgain}
@@ -123,6 +124,7 @@ export function TableLayout({ importId, table: planned, correct, reread, onTouch
       ])}
       {questions((about) => ![...fileQuestions, ...optionQuestions, 'kind', 'columns'].includes(about))}
       {isConfirming && checkButton}
+      {isConfirming && !unanswered && <Outcome importId={importId} corrections={corrections} />}
       {!isConfirming &&
         table.assumptions?.map((text) => (
           <p key={text} role="note" className={classes.hint}>

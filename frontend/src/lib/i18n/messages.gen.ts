@@ -2798,6 +2798,8 @@ export interface Messages {
       runbookHint: string;
       restricted: string;
       namesakes: string;
+      rename: string;
+      titleOf: (values: { path: string }) => string;
       pages: string;
       create: string;
       update: string;
@@ -2957,6 +2959,7 @@ export interface Messages {
     cancel: string;
     mayLeave: string;
     leaveStops: string;
+    outcome: string;
     planTitle: string;
     resultTitle: string;
     resultSoFar: string;
