@@ -447,3 +447,19 @@ func TestAnInterruptedUndoIsListedAndContinued(t *testing.T) {
 		t.Errorf("the import is listed as %+v", got)
 	}
 }
+
+func TestUndoRemovesAnImportedPriceFromTheWholeTimeline(t *testing.T) {
+	p := apptest.New(t)
+	const headings = "ID,Name,Seats,Price\n"
+	importSettled(t, p, "licence", headings+"L-1,Editor,5,100\n")
+	id := importSettled(t, p, "licence", headings+"L-1,Editor,5,900\n").ID
+	if len(activeTitled(t, p, "Editor").Shown("price_from")) == 0 {
+		t.Fatal("the new price has no date")
+	}
+	p.Clock.AdvanceDays(70)
+	expectUndo(t, p, id, "map[] 1 []")
+	expectNoConflicts(t, p)
+	if state := activeTitled(t, p, "Editor"); len(state.Shown("price_from")) > 0 || state.Shown("price").AsInteger() != 100_00 {
+		t.Errorf("the price is %v from %v", state.Shown("price"), state.Shown("price_from"))
+	}
+}

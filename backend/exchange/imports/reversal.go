@@ -31,6 +31,10 @@ func (r reversal) of(fields []string) (mutations []record.Mutation, kept []Impor
 		field, _ := r.kind.Field(record.FieldRestrictedTo)
 		kept = append(kept, ImportUndoKept{Field: field.Label, Reason: keptRestricted})
 	}
+	// The leader dates a changed price. Without its earlier date, the import's price would still be charged for the time until the undo.
+	if !slices.Contains(fields, trait.FieldPriceFrom) {
+		fields = append(slices.Clip(fields), trait.FieldPriceFrom)
+	}
 	for _, name := range fields {
 		field, defined := r.kind.Field(name)
 		first := slices.IndexFunc(r.rows, func(row record.Change) bool { return row.Field == name && r.run.Edits.has(row.Edit) })
@@ -74,7 +78,7 @@ func (r reversal) isEditedSince(field record.Definition, first int, imported []s
 }
 
 func isMonetary(field record.Definition) bool {
-	return field.Denominates || field.Type == record.TypeMoney
+	return field.Denominates || field.Type == record.TypeMoney || field.Name == trait.FieldPriceFrom
 }
 
 func (r reversal) isPartOfStatus(field record.Definition) bool {
