@@ -323,6 +323,9 @@ func (t *Table) mapColumns(kinds record.Catalogue) error {
 			t.keyColumn = i
 		}
 	}
+	if at := slices.Index(t.targets, vocabulary.CallerAddress); at >= 0 && !slices.Contains(t.targets, trait.FieldCaller) {
+		t.targets[at] = trait.FieldCaller // The address is all that names the requester.
+	}
 	t.mapClockColumns(t.isDetected)
 	t.priceByAnnualCost()
 	t.noteUnusedColumns()

@@ -9,9 +9,10 @@ import (
 	"holdfast/backend/itsm/asset"
 )
 
-// isPlaceholder reports whether a value of an asset only stands in for a missing one, such as "No Asset Information".
+// isPlaceholder reports whether a value of an asset only stands in for a missing one, such as "No Asset Information". A location
+// does not come from the firmware, so isEmptyName decides about it.
 func (t *Table) isPlaceholder(field record.Definition, value string) bool {
-	return t.kind.Name == asset.Asset && field.Type == record.TypeText && field.Name != t.kind.Title &&
+	return t.kind.Name == asset.Asset && field.Type == record.TypeText && field.Name != t.kind.Title && field.Name != asset.FieldLocation &&
 		vocabulary.IsPlaceholder(field.Name, value)
 }
 
@@ -43,11 +44,14 @@ func (t *Table) parseName(kind, cell string) personRef {
 	return ref
 }
 
-// collectEmptyWords notes the first placeholders among names, so that the preview can say that they count as empty.
+// collectEmptyWords notes the first placeholders, so that the preview can say that they count as empty. Those for a unique value
+// get a warning instead.
 func (t *Table) collectEmptyWords(field record.Definition, column int, cell string) {
 	const wordsMax = 12
-	if t.isEmptyName(field, column, cell) && !isBlank(cell) || field.Type == record.TypeRef && vocabulary.IsEmptyName(cell) &&
-		!isBlank(cell) && field.Name != record.FieldRestrictedTo && !t.namesRecord(field.Target, cell) {
+	isEmpty := t.isEmptyName(field, column, cell) || field.Rule != record.RuleUnique && t.isPlaceholder(field, cell) ||
+		field.Type == record.TypeRef && vocabulary.IsEmptyName(cell) && field.Name != record.FieldRestrictedTo &&
+			!t.namesRecord(field.Target, cell)
+	if isEmpty && !isBlank(cell) {
 		if word := cell + " (" + t.Headings[column] + ")"; len(t.emptyWords) < wordsMax && !slices.Contains(t.emptyWords, word) {
 			t.emptyWords = append(t.emptyWords, word)
 		}

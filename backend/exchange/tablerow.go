@@ -71,6 +71,8 @@ func (b *rowBuilder) addFields() (problem i18n.Text, err error) {
 		field, ok := b.table.kind.Field(target)
 		if target == vocabulary.CallerAddress && strings.Contains(cell, "@") && !IsSameName(cell, b.table.cellOf(b.cells, target)) {
 			b.table.warn(WarnPartial, i, cell)
+		} else if target == vocabulary.CallerAddress && !strings.Contains(cell, "@") && !isBlank(cell) && !vocabulary.IsEmptyName(cell) {
+			b.table.warn(WarnUnreadable, i, cell)
 		}
 		if !ok || cell == "" || field.Rule == record.RuleState || field.Rule == record.RuleList || isLifecycleTime(target) ||
 			target == trait.FieldOtherDetails && b.table.listsDetails || b.table.snipe.combines(target) || b.table.isClockColumn(i) {

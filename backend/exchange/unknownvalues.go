@@ -47,7 +47,7 @@ func (s *surveyor) collectStateHint(cells []string) {
 }
 
 // askAboutValues suggests a choice for each unknown word. Accepted suggestions join the mapping, and the answer is then used up, so that
-// it never applies to the words of another file.
+// it never applies to the words of another file. Declined ones are not offered again.
 func (s *surveyor) askAboutValues() {
 	t := s.table
 	for i, word := range t.Words {
@@ -58,13 +58,13 @@ func (s *surveyor) askAboutValues() {
 	}
 	if t.Mapping.Values == valuesSuggested {
 		t.acceptSuggestions()
-	} else if slices.ContainsFunc(t.Words, func(word FoundWord) bool { return word.Suggested != "" }) {
+		t.Mapping.Values = ""
+	} else if t.Mapping.Values == "" && slices.ContainsFunc(t.Words, func(word FoundWord) bool { return word.Suggested != "" }) {
 		t.addQuestion(QuestionValues, valuesUnmapped, QuestionChoice{Key: valuesSuggested}, QuestionChoice{Key: valuesUnmapped})
 		if t.options.Proposes && t.isDetected && !t.Mapping.Unconfirmed { // A preview without the suggestions would mislead.
 			t.askToConfirm()
 		}
 	}
-	t.Mapping.Values = ""
 }
 
 // suggestChoice returns the likeliest choice for an unknown word, or "" if its field gets no suggestions.

@@ -128,5 +128,6 @@ func (im *Imports) saveMapping(s *source, id string) error {
 	if mapping.Headings == exchange.HeadingsAbsent {
 		return nil // Made-up headings say nothing about the next file.
 	}
+	mapping.Values = "" // The next file has other words.
 	return im.mappings.save(s.columns, mapping, id, im.config.Wall())
 }

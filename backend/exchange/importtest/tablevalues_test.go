@@ -309,6 +309,8 @@ func TestAnswersCompleteAnUnclearTable(t *testing.T) {
 		{"Name,Content\nTroca de toner,Sala 2\nNovo crachá,Sala 3\nREDE LENTA,Sala 4", "incident", "", `incident REDE LENTA|!person`},
 		{"Name,Content\nPer van Brandt,Jam\nUma Fenn,Hum", "incident", "", `caller: Uma Fenn`},
 		{custom, "incident", "", `line 2:|line 3:|line 4:|asks values (unmapped)`},
+		{custom, "incident", "unmapped", `line 2:|!asks values`},
+		{"Name,Location,Model\nS1,NA,Unknown\nS2,EMEA,T14", "asset", "", `location: "NA"|count as empty: Unknown (Model)`},
 		{custom, "incident", "suggested", `"on_hold"|priority: "1"|status: "resolved"|"in_progress"|!line|!asks values`},
 		{"Holt,Anna,a@example.org,\nRoy,Tom,t@example.org,Sales", "person", "", `person Anna Holt|person Tom Roy|department: "Sales"`},
 		{"7,Printer jams,Open,High,Bo Holt\n8,VPN fails,Closed,Low,Al Roy", "incident", "", `incident Printer jams|caller: Al Roy|"closed"`},

@@ -78,7 +78,7 @@ func (d *draft) chooseTitle() {
 		if is(node, "h1 h2 h3") {
 			heading = node
 		}
-		if heading != nil || isText(node) && !isBlank(node) && !is(node.Parent, "a") { // A link to the parent page may come first.
+		if heading != nil || isText(node) && spelling(node.Data) != "" && !is(node.Parent, "a") { // Links to other pages may come first.
 			break
 		}
 	}
@@ -106,7 +106,8 @@ func (d *draft) chooseTitle() {
 		d.Title = words
 	}
 	if only := findAll(d.body, "h1"); d.Title == "" && d.windowTitle == "" && heading == nil && len(only) == 1 {
-		if shared, all := sharedWords(name, textOf(only[0])); shared > 0 && shared == all { // The title follows a preamble.
+		// The title follows a preamble.
+		if shared, all := sharedWords(name, textOf(only[0])); shared > 0 && shared == all || placeholderTitle.MatchString(name) {
 			d.Title = oneLine(textOf(only[0]))
 		}
 	}

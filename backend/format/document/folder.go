@@ -18,7 +18,7 @@ const indexNames = "index readme _index"
 
 var (
 	systemFile = regexp.MustCompile(`(?i)(^|/)((__MACOSX|\.git|\.svn|\.trash|node_modules)/|` +
-		`((~\$|\._|\.~lock\.|\.git)[^/]*|\.DS_Store|Thumbs\.db|desktop\.ini|\.order)$)`)
+		`((~\$|\._|\.~lock\.|\.git)[^/]*|\.DS_Store|Thumbs\.db|desktop\.ini|\.order|_category_\.json)$)`)
 	attachmentFolder = regexp.MustCompile(`(^|/)(\.attachments|attachments/\d+)/`)
 	// companionFolder matches the folder that Word or a browser saves beside a page, such as Guide_files or Guide-Dateien.
 	companionFolder = regexp.MustCompile(`^(.*)[-_.](?:files|dateien|fichiers|archivos|bestanden|file|pliki|arquivos|filer|fld)/`)

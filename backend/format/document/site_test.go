@@ -163,3 +163,9 @@ func TestAnAddressOfTheSiteFindsThePageOfAFolder(t *testing.T) {
 func TestMarkdownInAnHTMLFileIsConverted(t *testing.T) {
 	expect(t, read(t, "a.html", "# Install notes\n\n## Steps\n\nBoot it."), "## Steps\nBoot it.")
 }
+
+func TestTheOnlyMainHeadingNamesAReadme(t *testing.T) {
+	for _, before := range []string{"[a](https://example.org/a) | [b](https://example.org/b)", "Kept by the service desk."} {
+		expectOutline(t, read(t, "README.md", before+"\n\n# IT handbook\nx"), "README.md: IT handbook <> [] files=0 restricted=false")
+	}
+}

@@ -11,7 +11,8 @@ func docx(body string) string {
 			<Relationship Id="l" Target="b.md" TargetMode="External"/></Relationships>`,
 		"word/header1.xml", "<w:hdr>"+paragraph("", "Internal")+"</w:hdr>",
 		"word/footnotes.xml", `<w:footnotes><w:footnote w:id="7">`+paragraph("", "note")+`</w:footnote></w:footnotes>`,
-		"word/styles.xml", `<w:styles><w:style w:styleId="Own"><w:basedOn w:val="berschrift2"/></w:style></w:styles>`,
+		"word/styles.xml", `<w:styles><w:style w:styleId="Own"><w:basedOn w:val="berschrift2"/></w:style>
+			<w:style w:styleId="Sub"><w:basedOn w:val="berschrift2"/><w:pPr><w:numPr><w:ilvl w:val="2"/></w:numPr></w:pPr></w:style></w:styles>`,
 		"word/numbering.xml", `<w:numbering><w:abstractNum w:abstractNumId="0"><w:lvl w:ilvl="0"><w:lvlText w:val="%1."/></w:lvl>
 			<w:lvl w:ilvl="1"><w:numFmt w:val="lowerLetter"/><w:lvlText w:val="%2)"/></w:lvl></w:abstractNum>
 			<w:num w:numId="1"><w:abstractNumId w:val="0"/></w:num><w:num w:numId="2"><w:abstractNumId w:val="0"/>
@@ -98,4 +99,8 @@ func TestTypedFencesEncloseCode(t *testing.T) {
 	}
 	file := zipped("word/document.xml", "<document><body>"+body+"</body></document>")
 	expect(t, read(t, "a.docx", file), "```bash\ncd /srv\nmake\n```\nDone")
+}
+
+func TestAHeadingStyleWithADeeperNumberIsADeeperHeading(t *testing.T) {
+	expect(t, read(t, "a.docx", docx(paragraph("", "x")+styled("Own", "One")+styled("Sub", "Two"))), "x\n## One\n### Two")
 }

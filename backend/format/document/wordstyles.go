@@ -87,8 +87,12 @@ func (s wordStyles) inherited(style string, names ...string) *html.Node {
 func (s wordStyles) headingLevel(properties *html.Node, style string) int {
 	const bodyText = 9
 	outline := value(properties, "outlineLvl")
+	numbered := min(number(attribute(s.inherited(style, "pPr", "numPr", "ilvl"), "val"), 0)+1, listLevels)
 	for depth := 0; depth < inheritanceMax && outline == "" && style != ""; depth++ {
 		if found := headingStyle.FindStringSubmatch(s.nameOf(style)); found != nil {
+			if depth > 0 { // A style for "1.1" is often based on that for "1".
+				return max(number(found[1], 0), numbered)
+			}
 			return number(found[1], 0)
 		}
 		outline, style = value(child(s.styles[style], "pPr"), "outlineLvl"), value(s.styles[style], "basedOn")

@@ -1,0 +1,43 @@
+package importtest
+
+import (
+	"slices"
+	"testing"
+
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/exchange"
+)
+
+// A cell has a trace if the records, warnings or assumptions differ from those for an empty one.
+func TestEveryMappedCellLeavesATrace(t *testing.T) {
+	for _, name := range []string{"incident", "change", "asset", "person", "licence", "contract", "supplier", "risk", "location"} {
+		s := newTableFixture(t, nil)
+		kind, _ := s.kinds.Kind(name)
+		for _, target := range exchange.TableFields(kind) {
+			field, _ := kind.Field(target)
+			// The description omits sites and the counts of references that match no record.
+			if target == kind.Title || target == identity.FieldSite || field.Type == record.TypeRef && field.Target == "" {
+				continue
+			}
+			describe := func(cell string) string {
+				return s.describe(t, "Name,Zq\nFirst,"+cell+"\nSecond,\n", mappingOf(name, "Name", kind.Title, "Zq", target))
+			}
+			empty := describe("")
+			isLost := func(cell string) bool { return describe(cell) == empty }
+			cells := []string{"Zork", "X", "12", "Default", "bo@example.org", "2026-03-04"}
+			if at := slices.IndexFunc(cells, isLost); at >= 0 {
+				t.Errorf("%q under %s.%s leaves no trace", cells[at], name, target)
+			}
+		}
+	}
+}
+
+func TestARequestersAddressIsNeverDroppedSilently(t *testing.T) {
+	s := newTableFixture(t, nil)
+	const table = "Title,Who,Zq\nJam,Bo Holt,bo@example.org\nHum,Al Roy,aroy\n"
+	mapping := mappingOf("incident", "Title", "title", "Zq", "caller_address")
+	wantParts(t, s.describe(t, table, mapping), `email: "bo@example.org"`)
+	mapping.Fields["Who"] = "caller"
+	wantParts(t, s.describe(t, table, mapping), `email: "bo@example.org"`, "warns unreadable Zq")
+}
