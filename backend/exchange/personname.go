@@ -91,7 +91,7 @@ func isNameSuffix(before, after string) bool {
 	return nameSuffix.MatchString(after) || mayBeWhole && otherSuffix.MatchString(after)
 }
 
-var legalForm = regexp.MustCompile(`(?i)(^| )(inc|ltda?|llc|llp|plc|corp|gmbh|sarl|srl|eireli|limited|s\.a|s/a|& co)\.?$`)
+var legalForm = regexp.MustCompile(`(?i)(^| )(inc|ltda?|llc|llp|plc|corp|gmbh|sarl|srl|eireli|limited|s\.a|s/a|de c\.?v|& co)\.?$`)
 
 // endsInLegalForm reports whether a text ends like the name of a company, whose comma separates no first name.
 func endsInLegalForm(text string) bool { return legalForm.MatchString(text) }

@@ -103,6 +103,7 @@ func (b *rowBuilder) isDisplaced(column int) bool {
 		}
 		return slices.ContainsFunc(t.warnings, func(w Warning) bool {
 			return w.Column == t.Headings[column] && !t.secret[column] && (w.Cause == WarnUnresolved || w.Cause == WarnUnknownClass ||
+				w.Cause == WarnPlaceholder && t.keepsRest() && strings.ContainsAny(word, "123456789") || // It may be real after all.
 				w.Cause == WarnUnreadable && t.keepsUnreadable() || (w.Cause == WarnUnreadable || w.Cause == WarnPartial) && t.keepsRest())
 		})
 	}

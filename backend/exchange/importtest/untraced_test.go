@@ -41,3 +41,12 @@ func TestARequestersAddressIsNeverDroppedSilently(t *testing.T) {
 	mapping.Fields["Who"] = "caller"
 	wantParts(t, s.describe(t, table, mapping), `email: "bo@example.org"`, "warns unreadable Zq")
 }
+
+func TestDoubtfulWordsAreKeptAndPromptsAreNot(t *testing.T) {
+	wantProposals(t, [][3]string{
+		{"a.csv", "Hostname,Serial\npc-1,SN12345\npc-2,Default string", "warns placeholder|Serial: SN12345|!Serial: Default"},
+		{"t.csv", "Subject,Assignee,Category\nJam,No asignado,-Selecciona-", "!person|!category Sel|count as empty"},
+		{"t.csv", "Subject,Requester\nJam,\"KUO, S.A. DE C.V.\"", "caller: KUO, S.A. DE C.V."},
+		{"vendors.csv", "Name,Land,Ort,Straße\nAcme GmbH,DE,Berlin,Hauptstraße 4", "Hauptstraße 4, Berlin, DE"},
+	})
+}

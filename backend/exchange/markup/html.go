@@ -3,6 +3,7 @@ package markup
 
 import (
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -29,6 +30,10 @@ var hidden = map[string]bool{"script": true, "style": true, "head": true, "title
 // inline maps inline elements to their Markdown delimiters.
 var inline = map[string]string{"b": "**", "strong": "**", "em": "_", "i": "_", "code": "`", "s": "~~", "del": "~~"}
 
+// blocks are the elements that stand apart from the text around them and have no Markdown of their own.
+var blocks = strings.Fields(`p div table blockquote address article aside caption center dd details dl dt fieldset figcaption figure
+	footer form header legend main nav option section summary`)
+
 // writer collects Markdown block by block.
 type writer struct {
 	out     strings.Builder
@@ -54,7 +59,7 @@ var (
 	// ServiceNow marks the HTML within a plain text.
 	journalHTML  = regexp.MustCompile(`(?s)\[code\](\s*<.*?)\[/code\]`)
 	blockTags    = regexp.MustCompile(`(?i)<(p|div|li|table|h[1-6]|html|body)[\s>]`)
-	doubledBreak = regexp.MustCompile(`(?i)<br\s*/?> *\r?\n`)
+	doubledBreak = regexp.MustCompile(`(?i)</?br\s*/?> *\r?\n`)
 )
 
 // FromStrictHTML is like FromHTML for a text that is known to be nothing but HTML. Characters that Markdown would interpret stay literal.
@@ -128,12 +133,11 @@ func (w *writer) startTag(token *html.Token) {
 		w.hidden++
 	}
 	w.inCode = w.inCode || token.Data == "code"
-	switch name := token.Data; name {
-	case "br":
-		w.out.WriteString("\n")
-	case "p", "div", "table", "blockquote":
+	if slices.Contains(blocks, token.Data) {
 		w.out.WriteString("\n\n")
-	case "tr":
+	}
+	switch name := token.Data; name {
+	case "br", "tr":
 		w.out.WriteString("\n")
 	case "td", "th":
 		w.out.WriteString(" ")
@@ -182,8 +186,13 @@ func (w *writer) endTag(name string) {
 		w.hidden--
 	}
 	w.inCode = w.inCode && name != "code"
+	if slices.Contains(blocks, name) {
+		w.out.WriteString("\n\n")
+	}
 	switch name {
-	case "p", "div", "table", "blockquote", "h1", "h2", "h3", "h4", "h5", "h6":
+	case "br": // Browsers read </br> as a line break.
+		w.out.WriteString("\n")
+	case "h1", "h2", "h3", "h4", "h5", "h6":
 		w.out.WriteString("\n\n")
 	case "ul", "ol":
 		if len(w.lists) > 0 {

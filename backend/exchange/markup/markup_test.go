@@ -11,6 +11,8 @@ func TestHTMLBecomesReadable(t *testing.T) {
 		`<div style="font-family:Arial">Hello,<br><br>it fails &amp; stops.</div><ul><li>one</li><li>two</li></ul>`: "Hello,\n\nit fails & stops.\n\n- one\n- two",
 		`<p>See <a href="https://example.org/a">the <b>page</b></a>&nbsp;now</p><script>steal()</script>`:           "See [the **page**](https://example.org/a) now",
 		`<ol><li>first<li>second</ol><pre>a  b</pre>`:                                                               "1. first\n2. second\n\n```\na  b\n```",
+
+		"a</br>b<center>c</center>d<dl><dt>e<dd>f</dl>": "a\nb\n\nc\n\nd\n\ne\n\nf",
 	} {
 		if !markup.IsHTML(from) {
 			t.Errorf("%q is not taken for HTML", from)
@@ -28,7 +30,7 @@ func TestNamesAndTitlesHaveNoTags(t *testing.T) {
 	for from, want := range map[string]string{
 		"<b>Björn Strößner</b>": "Björn Strößner", `<p style="x">Printer &amp; scanner<br>jam</p>`: "Printer & scanner jam",
 		"<b> is not bold in replies": "<b> is not bold in replies", "ping <host> fails": "ping <host> fails",
-		"Ana <ana@example.org>": "Ana <ana@example.org>",
+		"Ana <ana@example.org>": "Ana <ana@example.org>", "<p>a</br>b</p>c<li>d": "a b c d",
 	} {
 		if got := markup.PlainLine(from); got != want {
 			t.Errorf("%q became %q, want %q", from, got, want)

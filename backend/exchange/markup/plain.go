@@ -2,12 +2,15 @@ package markup
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 
 	"golang.org/x/net/html"
 )
 
 var opening = regexp.MustCompile(`(?i)^\s*<(a|b|div|em|font|h[1-6]|i|li|p|span|strong|td|u)(?:\s[^<>]*)?>`)
+
+var separating = regexp.MustCompile(`^(br|li|td|th|h[1-6])$`)
 
 // PlainLine strips the HTML that wraps a name or a title. Text that merely mentions a tag is returned unchanged.
 func PlainLine(text string) string {
@@ -26,8 +29,8 @@ func PlainLine(text string) string {
 			return strings.Join(strings.Fields(words.String()), " ")
 		case html.TextToken:
 			words.WriteString(html.UnescapeString(string(tokens.Text())))
-		case html.SelfClosingTagToken, html.StartTagToken:
-			if name, _ := tokens.TagName(); string(name) == "br" || string(name) == "p" || string(name) == "div" {
+		case html.SelfClosingTagToken, html.StartTagToken, html.EndTagToken:
+			if name, _ := tokens.TagName(); separating.Match(name) || slices.Contains(blocks, string(name)) {
 				words.WriteByte(' ')
 			}
 		}

@@ -106,7 +106,8 @@ func KindOfNumber(number string) string {
 // emptyWords stand for a missing name, besides those that IsNoValue knows.
 var emptyWords = compactSet(`na, nil, null, empty, unknown, undefined, unspecified, not defined, not known, not provided, tba,
 	tbc, to be determined, unbekannt, keine, keine angabe, nicht zugewiesen, inconnu, aucun, aucune, non renseigné, desconocido, ninguno,
-	sin asignar, no aplica, sin datos, nenhum, desconhecido, não informado, não se aplica, onbekend, nvt, sconosciuto, nessuno, нет данных`)
+	sin asignar, no aplica, sin datos, nenhum, desconhecido, não informado, não se aplica, onbekend, nvt, sconosciuto, nessuno, нет данных,
+	no asignado, select, select one, please select, bitte wählen, bitte auswählen, selecciona, seleccione, selecione, sélectionner`)
 
 // IsEmptyName reports whether a cell that should name something, such as a location, says that there is nothing.
 func IsEmptyName(cell string) bool {

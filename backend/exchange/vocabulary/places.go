@@ -52,6 +52,9 @@ var (
 // decides, as in "Office floor". An unknown part follows the room or the street.
 func PartOfPlace(heading string, isPostal bool) PlacePart {
 	words := Words(headingNumber.ReplaceAllString(heading, " "))
+	if isPostal && slices.Equal(words, []string{"ort"}) {
+		words[0] = "city"
+	}
 	name, rank := "", 0
 	for i, part := range placeWords {
 		// "Address" and "Location" only qualify another word, as in "Address city".

@@ -35,7 +35,7 @@ func (v *inventory) expect(node *html.Node, unseen, holder string) {
 			v.expect(inner, unseen, holder)
 		}
 	}
-	if is(node, "br tab td th dt "+headings+" "+blocks) {
+	if is(node, "br tab td th dt pre "+headings+" "+blocks) {
 		v.pieces = append(v.pieces, blockEnd)
 	}
 }
@@ -139,12 +139,39 @@ func (v *inventory) missingFrom(result string) (starts []string) {
 	return starts
 }
 
-// reportMissing puts the lost passages of a written page before its other warnings, where the limit on those does not hide them.
+var wordOrBlockEnd = regexp.MustCompile(`[\pL\pN]+|` + blockEnd)
+
+// joinedIn returns the first word of the result that consists of the end of one line of the source and the start of the next, or "".
+func (v *inventory) joinedIn(result string) string {
+	source, isNew := wordOrBlockEnd.FindAllString(strings.Join(v.pieces, ""), -1), map[string]bool{}
+	for _, word := range wordOrBlockEnd.FindAllString(result, -1) {
+		isNew[word] = true
+	}
+	for _, word := range source {
+		delete(isNew, word)
+	}
+	last := ""
+	for at, word := range source {
+		if word == blockEnd {
+			continue
+		}
+		if last != "" && source[at-1] == blockEnd && len(last+word) > sampleSizes[2] && isNew[last+word] {
+			return last + word
+		}
+		last = word
+	}
+	return ""
+}
+
+// reportMissing puts the lost passages and line breaks of a written page before its other warnings, where their limit does not hide them.
 func (d *draft) reportMissing() {
 	others := d.Warnings
 	d.Warnings, d.warned = nil, map[string]bool{}
 	for _, start := range d.missingFrom(d.Title + " " + d.text) {
 		d.warn(passageMissing(start))
+	}
+	if word := d.joinedIn(d.text); word != "" {
+		d.warn(linesJoined(word))
 	}
 	for _, warning := range others {
 		d.warn(warning)

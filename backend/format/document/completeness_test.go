@@ -74,3 +74,17 @@ func TestRemnantsOfNavigationGo(t *testing.T) {
 	expect(t, read(t, "a.docx", docx(paragraph("", "Contents")+"<w:p/><w:sdtContent>"+styled("TOC1", "Scope")+"</w:sdtContent>"+
 		paragraph("", "x"))), "x", contentsRemoved)
 }
+
+func TestCodeFromAnEditorKeepsItsLines(t *testing.T) {
+	const source = `<pre><div class=CodeMirror-measure><pre>xxxx</pre></div><div><pre>cd /srv</pre><pre>make</pre></div>exit</pre>`
+	expect(t, read(t, "a.html", source), "```\ncd /srv\nmake\nexit\n```")
+}
+
+func TestLinesThatRunTogetherAreFound(t *testing.T) {
+	v := inventory{pieces: []string{"install release", blockEnd, "sudo reboot", blockEnd, "log", blockEnd, "out", blockEnd, "logout"}}
+	for result, want := range map[string]string{"install releasesudo reboot": "releasesudo", "release\nsudo log out logout": ""} {
+		if got := v.joinedIn(result); got != want {
+			t.Errorf("%q has %q, want %q", result, got, want)
+		}
+	}
+}

@@ -110,6 +110,10 @@ func passageMissing(start string) i18n.Text {
 		"The passage that begins with “{{.text}}” is missing. Copy it from the original if you need it.", "text", start)
 }
 
+func linesJoined(word string) i18n.Text {
+	return i18n.T("document.linesJoined", "Some lines have run together, as in “{{.text}}”. Compare them with the original.", "text", word)
+}
+
 func marginRemoved(text string) i18n.Text {
 	return i18n.T("document.marginRemoved", "The header or footer “{{.text}}” was left out.", "text", text)
 }

@@ -139,14 +139,19 @@ func textOf(node *html.Node) string {
 	}
 	var text strings.Builder
 	for inner := range node.Descendants() {
+		beginsLine := is(inner, lineElements) || is(inner.PrevSibling, lineElements) && !isBlank(inner) && !strings.HasPrefix(inner.Data, "\n")
+		if is(inner, "br") || beginsLine && text.Len() > 0 && !strings.HasSuffix(text.String(), "\n") {
+			text.WriteByte('\n')
+		}
 		if isText(inner) {
 			text.WriteString(inner.Data)
-		} else if is(inner, "br") || is(inner, "div p li") && text.Len() > 0 && !strings.HasSuffix(text.String(), "\n") {
-			text.WriteByte('\n')
 		}
 	}
 	return text.String()
 }
+
+// lineElements stand on lines of their own. Editors and highlighters use them for the lines of code.
+const lineElements = "div p li pre tr dt dd section " + headings
 
 func oneLine(text string) string { return strings.Join(strings.Fields(printable(text)), " ") }
 

@@ -64,7 +64,7 @@ export function ColumnMappings({ caption, table, columns, chosen, choose }: Prop
                   }}
                 />
                 {column?.due === true && <span className="muted">{t.importExport.dueCalculated}</span>}
-                {column?.doubt !== undefined && (
+                {column?.doubt !== undefined && chosen[name] === undefined && (
                   <span className="muted">{t.importExport.doubts[reasonToShow(column, column.doubt)]}</span>
                 )}
               </>,

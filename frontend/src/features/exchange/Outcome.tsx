@@ -1,5 +1,5 @@
 import { useDebouncedValue } from '@mantine/hooks';
-import { useQuery } from '@tanstack/react-query';
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { post } from '@/bridge/http';
 import { keys } from '@/bridge/keys';
 import type { ImportCorrections } from '@/bridge/types';
@@ -18,13 +18,18 @@ export function Outcome({ importId: id, corrections }: { importId: string; corre
     queryKey: [...keys.importJob(id), 'outcome', settled],
     queryFn: ({ signal }) =>
       post('/imports/{id}/outcome', { path: { id }, body: { ...corrections, propose: true }, signal }),
+    placeholderData: keepPreviousData, // The columns below must not jump while one is being chosen.
     retry: false,
     gcTime: 0,
     staleTime: Infinity,
   });
   return (
     <Loaded query={query} lines={3}>
-      {(plan) => <PlanView done={false} title={t.importExport.outcome} plan={plan} />}
+      {(plan) => (
+        <div aria-busy={query.isFetching} className={query.isFetching ? 'faint' : undefined}>
+          <PlanView done={false} title={t.importExport.outcome} plan={plan} />
+        </div>
+      )}
     </Loaded>
   );
 }
