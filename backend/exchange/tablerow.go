@@ -273,6 +273,9 @@ func (b *rowBuilder) parseValue(field record.Definition, column int, word string
 	case record.TypeInstant, record.TypeInteger, record.TypeMoney, record.TypeFlag:
 		return t.parseScalar(field, column, word, b.amountCurrency())
 	case record.TypeMarkdown:
+		if markup.HasOwnPictures(word) {
+			t.warn(WarnPartial, column, word)
+		}
 		return record.Text(t.toMarkdown(word)), i18n.Text{}, nil
 	}
 	if field.Target == supplier.Supplier { // the field holds a name, and contracts need a record to choose
@@ -329,7 +332,7 @@ func textOrNil(text string) record.Value {
 
 // toMarkdown converts HTML, Jira markup or another tool's plain text to Markdown, and returns other text unchanged.
 func (t *Table) toMarkdown(text string) string {
-	switch {
+	switch text = strings.ReplaceAll(text, "_x000D_", ""); { // Converters of workbooks write a carriage return like that.
 	case strings.Contains(text, "[/code]") && markup.IsHTML(text): // ServiceNow puts these markers around HTML.
 		return markup.FromHTML(strings.NewReplacer("[code]", "", "[/code]", "").Replace(text))
 	case markup.IsHTML(text) && (t.Tool != vocabulary.Jira || !markup.HasWikiCode(text)):
@@ -338,7 +341,7 @@ func (t *Table) toMarkdown(text string) string {
 		return markup.FromHTML(html.UnescapeString(text))
 	case t.Tool == vocabulary.Jira:
 		return markup.FromWiki(jiraMention.ReplaceAllStringFunc(text, t.nameInMention))
-	case vocabulary.WritesPlainText(t.Tool):
+	case vocabulary.WritesPlainText(t.Tool), markup.IsFragile(text) && t.isFreeForm(t.kind):
 		return markup.FromPlain(text)
 	}
 	return text

@@ -50,3 +50,15 @@ func TestDoubtfulWordsAreKeptAndPromptsAreNot(t *testing.T) {
 		{"vendors.csv", "Name,Land,Ort,Straße\nAcme GmbH,DE,Berlin,Hauptstraße 4", "Hauptstraße 4, Berlin, DE"},
 	})
 }
+
+func TestDescriptionsLoseNothingSilently(t *testing.T) {
+	const headings = "Subject,Description\nJam,"
+	wantProposals(t, [][3]string{
+		{"t.csv", headings + `Clear C:\Temp\*.log`, `Temp\\\\\\*.log`},
+		{"t.csv", headings + `**Clear** C:\Temp`, `"**Clear** C:`},
+		{"t.csv", headings + `<p>Clear C:\Temp\*.log</p>`, `Temp\\\\\\*.log`},
+		{"t.csv", headings + "[ERROR]: timeout", `[ERROR]\\: timeout`},
+		{"t.csv", headings + "Tray 2_x000D_", `"Tray 2"`},
+		{"t.csv", headings + "<p>See <img src=cid:1></p>", "warns partial Description"},
+	})
+}

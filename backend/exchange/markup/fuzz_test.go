@@ -24,5 +24,6 @@ func FuzzMarkup(f *testing.F) {
 			}
 		}
 		markup.IsHTML(text)
+		markup.IsFragile(text)
 	})
 }

@@ -2,6 +2,7 @@
 package markup
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strconv"
@@ -13,15 +14,23 @@ import (
 )
 
 var tags = regexp.MustCompile(
-	`(?i)</?(a|b|blockquote|br|code|div|em|h[1-6]|hr|i|img|li|ol|p|pre|s|span|strong|table|td|th|tr|u|ul|font|html|body)(\s[^<>]*)?/?>`,
+	`(?i)</?(a|b|blockquote|br|code|div|em|h[1-6]|hr|i|img|li|ol|p|pre|s|span|strong|table|td|th|tr|u|ul|font|html|body)(\s[^<>]*=[^<>]*)?\s*/?>`,
 )
 
-// IsHTML reports whether a text contains known HTML tags. "<name>" is not one.
+// IsHTML reports whether a text contains known HTML tags. "<name>" is not one, and neither is the middle of "a<b and c>d".
 func IsHTML(text string) bool { return tags.MatchString(text) }
 
 // IsEscapedHTML reports whether a whole text is HTML whose tags are written as character references, as in GLPI's database.
 func IsEscapedHTML(text string) bool {
 	return (strings.HasPrefix(text, "&lt;") || strings.HasPrefix(text, "&#60;")) && IsHTML(html.UnescapeString(text))
+}
+
+// ownPicture matches a picture that is not on the web.
+var ownPicture = regexp.MustCompile(`(?i)(<|&lt;)img\s[^<>]*src=["']?(data:|cid:|/[^/])`)
+
+// HasOwnPictures reports whether HTML shows pictures that are embedded or stored in its tool, which the conversion cannot keep.
+func HasOwnPictures(text string) bool {
+	return strings.Contains(text, "src=") && ownPicture.MatchString(text)
 }
 
 // hidden lists the elements whose text is not displayed.
@@ -39,6 +48,7 @@ type writer struct {
 	out     strings.Builder
 	lists   []int // for each open list: the next number, or 0 if it is unordered
 	links   []string
+	closed  map[string]bool // the elements that have an end tag
 	hidden  int
 	pre     int
 	inCode  bool
@@ -72,25 +82,47 @@ func FromPlain(text string) string {
 }
 
 func (w *writer) convert(text string) string {
+	w.closed = map[string]bool{}
+	for _, end := range endTags.FindAllStringSubmatch(text, -1) {
+		w.closed[strings.ToLower(end[1])] = true
+	}
 	tokens := html.NewTokenizer(strings.NewReader(text))
 	for {
 		switch tokens.Next() {
 		case html.ErrorToken:
+			if rest := string(tokens.Raw()); !strings.Contains(rest, "=") { // Otherwise an export has cut a tag short.
+				w.out.WriteString(markdown.Escape(rest))
+			}
 			return tidy(w.out.String())
 		case html.TextToken:
 			w.writeText(string(tokens.Text()))
 		case html.StartTagToken, html.SelfClosingTagToken:
 			raw := string(tokens.Raw())
 			token := tokens.Token()
-			if strings.Contains(token.Data, "@") || strings.HasPrefix(token.Data, "http") || w.isTyped && token.DataAtom == 0 {
-				w.out.WriteString(markdown.Escape(raw)) // This is an address or a placeholder in angle brackets.
+			if w.hidden == 0 && w.isText(&token) {
+				w.out.WriteString(markdown.Escape(raw))
+			} else {
+				w.startTag(&token)
 			}
-			w.startTag(&token)
 		case html.EndTagToken:
 			name, _ := tokens.TagName()
 			w.endTag(string(name))
 		}
 	}
+}
+
+var endTags = regexp.MustCompile(`</([\w:-]+)`)
+
+// isText reports whether what looks like a start tag is an address, a placeholder such as <server>, or a mention of a tag.
+func (w *writer) isText(token *html.Token) bool {
+	if strings.Contains(token.Data, "@") || strings.HasPrefix(token.Data, "http") || w.isTyped && token.DataAtom == 0 {
+		return true
+	}
+	hasValues := slices.ContainsFunc(token.Attr, func(a html.Attribute) bool { return a.Val != "" })
+	if w.closed[token.Data] || hasValues || token.Type == html.SelfClosingTagToken || strings.Contains(token.Data, ":") {
+		return false
+	}
+	return token.DataAtom == 0 || w.isTyped && (inline[token.Data] != "" || token.Data == "a")
 }
 
 var spaces = regexp.MustCompile(`[ \t\r\n]+`)
@@ -109,9 +141,10 @@ func (w *writer) writeText(raw string) {
 		if text == " " && strings.HasSuffix(w.out.String(), "\n") {
 			return
 		}
-		if w.escapes && !w.inCode && !(len(w.links) > 0 && strings.Contains(text, "://")) { // a link must not contain an autolink
-			text = FromPlain(text)
-		}
+	}
+	isAddress := len(w.links) > 0 && strings.Contains(text, "://") // A link must not contain an autolink.
+	if w.pre == 0 && !w.inCode && !isAddress && (w.escapes || IsFragile(text)) {
+		text = FromPlain(text)
 	}
 	w.out.WriteString(strings.ReplaceAll(text, "\u00a0", " "))
 }
@@ -126,8 +159,8 @@ func attribute(token *html.Token, name string) string {
 	return ""
 }
 
-// startTag writes the Markdown that opens an element, and tracks open lists, links and hidden elements. An image is reduced to its alt
-// text.
+// startTag writes the Markdown that opens an element, and tracks open lists, links and hidden elements. An image on the web becomes a link,
+// and any other its alt text.
 func (w *writer) startTag(token *html.Token) {
 	if hidden[token.Data] && token.Type == html.StartTagToken {
 		w.hidden++
@@ -140,7 +173,9 @@ func (w *writer) startTag(token *html.Token) {
 	case "br", "tr":
 		w.out.WriteString("\n")
 	case "td", "th":
-		w.out.WriteString(" ")
+		if written := strings.TrimRight(w.out.String(), " "); written != "" && !strings.HasSuffix(written, "\n") {
+			w.out.WriteString(" | ")
+		}
 	case "hr":
 		w.out.WriteString("\n\n---\n\n")
 	case "h1", "h2", "h3", "h4", "h5", "h6":
@@ -160,7 +195,11 @@ func (w *writer) startTag(token *html.Token) {
 		w.links = append(w.links, attribute(token, "href"))
 		w.out.WriteString("[")
 	case "img":
-		w.out.WriteString(attribute(token, "alt"))
+		label, address := attribute(token, "alt"), attribute(token, "src")
+		if strings.HasPrefix(address, "http") && len(w.links) == 0 && attribute(token, "width") != "1" { // Tracking pixels say nothing.
+			label = markdown.Link(cmp.Or(label, address), address)
+		}
+		w.out.WriteString(label)
 	default:
 		w.out.WriteString(inline[name])
 	}
