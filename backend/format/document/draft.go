@@ -38,6 +38,7 @@ type draft struct {
 	isBelowRoot    bool            // the result of linksToRoot
 	guesses        []string        // the start of each part that was left out because it looks like a site's frame
 	firstRemote    string          // the address of the first picture on a web server, which stands for all in one warning
+	missingFiles   int             // the number that warnings name
 	attached       map[string]bool // the paths in Files
 	warned         map[string]bool
 	anchors        map[string]string // the result of anchorsOf
@@ -51,6 +52,17 @@ func (d *draft) warn(warning i18n.Text) {
 	}
 	if key := warning.String(); !d.warned[key] {
 		d.warned[key], d.Warnings = true, append(d.Warnings, warning)
+	}
+}
+
+// warnOfMissingFile names only the first missing files, which would otherwise bury the page's other warnings.
+func (d *draft) warnOfMissingFile(name string) {
+	const namedMax = 3
+	if warning := missingFile(name); d.missingFiles < namedMax && !d.warned[warning.String()] {
+		d.missingFiles++
+		d.warn(warning)
+	} else if !d.warned[warning.String()] {
+		d.warn(moreFilesMissing)
 	}
 }
 

@@ -39,7 +39,7 @@ func (f *folder) resolve(d *draft) {
 	}
 	for _, link := range d.attachments {
 		if found := f.follow(d, link, attribute(link, "href")); found.Path == "" {
-			d.warn(missingFile(attribute(link, fileName)))
+			d.warnOfMissingFile(attribute(link, fileName))
 		} else {
 			d.embedded[attribute(link, "href")] = found.File // Other links to it may lack its name.
 		}
@@ -173,7 +173,7 @@ func (f *folder) resolvePicture(d *draft, picture *html.Node) {
 		d.firstRemote = cmp.Or(d.firstRemote, shortAddress(address))
 		d.warn(remotePicture(d.firstRemote))
 	default:
-		d.warn(missingFile(cmp.Or(attribute(picture, fileName), shortAddress(address))))
+		d.warnOfMissingFile(cmp.Or(attribute(picture, fileName), shortAddress(address)))
 		if label == "" && address != "" {
 			label = "[" + printable(path.Base(shortAddress(address))) + "]"
 		}

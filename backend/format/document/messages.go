@@ -128,6 +128,8 @@ func asideKept(start string) i18n.Text {
 		"The sidebar or dialog that begins with “{{.text}}” was kept. Delete it if it does not belong to the article.", "text", start)
 }
 
+var moreFilesMissing = i18n.T("document.moreFilesMissing", "Further pictures or attachments are missing too.")
+
 func missingFile(name string) i18n.Text {
 	return i18n.T("document.missingFile",
 		"The picture or attachment “{{.name}}” is missing. Import the document together with its files.", "name", name)

@@ -169,3 +169,8 @@ func TestTheOnlyMainHeadingNamesAReadme(t *testing.T) {
 		expectOutline(t, read(t, "README.md", before+"\n\n# IT handbook\nx"), "README.md: IT handbook <> [] files=0 restricted=false")
 	}
 }
+
+func TestOnlyTheFirstMissingPicturesAreNamed(t *testing.T) {
+	expect(t, read(t, "a.md", "![a](1.png) ![a](1.png) ![b](2.png) ![c](3.png) ![d](4.png) ![e](5.png)"), "a a b c d e",
+		missingFile("1.png"), missingFile("2.png"), missingFile("3.png"), moreFilesMissing)
+}
