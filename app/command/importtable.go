@@ -371,6 +371,12 @@ func describeWarning(warning site.ImportWarning) i18n.Text {
 			"The column “{{.column}}” has dates in the future or before the record was created (rows: {{.rows}}). Check them, and the date format.",
 			"column", warning.Column, "rows", warning.Count,
 		)
+	case exchange.WarnSeveralPeople:
+		return i18n.T(
+			"command.warningSeveralPeople",
+			"The column “{{.column}}” names several people (rows: {{.rows}}). The first gets the field, and the others become watchers.",
+			"column", warning.Column, "rows", warning.Count,
+		)
 	case exchange.WarnOverridden:
 		return i18n.T(
 			"command.warningOverridden",

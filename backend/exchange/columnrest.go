@@ -97,6 +97,30 @@ func (t *Table) proposeNotes() {
 	}
 }
 
+// proposeJournals preselects the internal notes for a column whose cells are ServiceNow's journals, whatever its heading.
+func (t *Table) proposeJournals() {
+	isJournal := func(cell string) bool { return parseComments(cell)[0].journal != "" }
+	for i, heading := range t.Headings {
+		_, isChosen := t.options.Corrected[heading]
+		if field := t.Mapping.Fields[heading]; t.options.Proposes && t.isDetected && !isChosen &&
+			(field == "" || field == trait.FieldDescription) && t.sample.columns[i].Most(isJournal) && t.hasField(trait.FieldNotes) {
+			t.Mapping.Fields[heading] = trait.FieldNotes
+		}
+	}
+}
+
+// proposeCity preselects the work location for a directory's city, if no other column has values for it.
+func (t *Table) proposeCity() {
+	at := slices.IndexFunc(t.Headings, func(heading string) bool { return heading == "l" || vocabulary.Joined(heading) == "city" })
+	if at < 0 || !t.options.Proposes || !t.isDetected || t.kind.Name != identity.Person || t.Mapping.Fields[t.Headings[at]] != "" {
+		return
+	}
+	_, isChosen := t.options.Corrected[t.Headings[at]]
+	if !isChosen && vocabulary.IsDirectoryExport(t.Headings) && len(t.valuesOf(kindFit{fields: t.Mapping.Fields}, "work_location")) == 0 {
+		t.Mapping.Fields[t.Headings[at]] = "work_location"
+	}
+}
+
 // affectedItemHeading matches the joined headings under which ServiceNow names the asset that a record is about.
 var affectedItemHeading = regexp.MustCompile(`^(affected)?(configurationitem|cmdbci|ci)s?$`)
 

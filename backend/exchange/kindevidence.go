@@ -62,6 +62,10 @@ func (t *Table) judgeKinds(fits []kindFit) []string {
 	leading := slices.DeleteFunc(slices.Clone(named), func(kind string) bool {
 		return 2*len(fitOf(fits, kind).fields) < len(fits[0].fields)
 	})
+	if person := fitOf(fits, identity.Person); len(person.fields) == len(fits[0].fields) && t.supports(person) &&
+		person.mapsAnyOf(identity.FieldEmail) && t.valuesOf(person, identity.FieldTitle).Most(shape.IsFullName) {
+		leading = append(leading, person.kind) // The values outweigh the file's name.
+	}
 	if !t.supports(fitOf(fits, ticket.Incident)) { // Tickets have a field for nearly any column, so their number says little.
 		leading = append(leading, slices.DeleteFunc(slices.Clone(named), func(kind string) bool { return !fitOf(fits, kind).hasName })...)
 		if slices.ContainsFunc(t.Headings, vocabulary.IsNamePart) && slices.Index(likely, ticket.Incident) == 0 {

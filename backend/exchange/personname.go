@@ -80,15 +80,39 @@ func separateJoinedNames(cell string) string {
 }
 
 // nameSuffix matches a degree or a generation after a name's comma, with any remark in brackets.
-var nameSuffix = regexp.MustCompile(`^(Ph\.? ?D|M\.?D|M\.?B\.?A|[BM]\.?Sc|Ed\.D|J\.D|RN|CPA|Esq|[JS]r|II|III|IV)\.?( \(.*\))?$`)
+var nameSuffix = regexp.MustCompile(
+	`^(Ph\.? ?D|Pharm\.? ?D|M\.?D|M\.?B\.?A|M\.?P\.?H|[BM]\.?Sc|Ed\.D|J\.D|R\.?N|CPA|Esq|[JS]r|II|III|IV)\.?( \(.*\))?$`,
+)
 
-// otherSuffix matches any abbreviation that is more than initials, such as "LL.M.", "D.Phil." or "CISSP".
-var otherSuffix = regexp.MustCompile(`^([A-Z]{2,}\.[A-Za-z.]*|[A-Z][a-z]*\.[A-Z][a-z]+\.?|[A-Z]{3,})( \(.*\))?$`)
+// otherSuffix matches any abbreviation that is more than initials, such as "LL.M.", "D.Phil.", "PA-C" or "CISSP".
+var otherSuffix = regexp.MustCompile(`^([A-Z]{2,}[.-][A-Za-z.-]*|[A-Z][a-z]*\.[A-Z][a-z]+\.?|[A-Z]{3,}|D\.O\.)( \(.*\))?$`)
 
-// isNameSuffix reports whether what follows a name's comma is no first name. After a single word, only a known suffix counts.
+// abbreviation matches initials too.
+var abbreviation = regexp.MustCompile(`^([A-Z][a-z]{0,3}[.-]{0,2})*[A-Z]\.?( \(.*\))?$`)
+
+// isNameSuffix reports whether what follows a name's comma is no first name. After a single word, only a known suffix counts. What may be
+// initials counts only if the name has a first name or a suffix already.
 func isNameSuffix(before, after string) bool {
 	mayBeWhole := strings.Contains(before, " ") && before != strings.ToUpper(before)
-	return nameSuffix.MatchString(after) || mayBeWhole && otherSuffix.MatchString(after)
+	return nameSuffix.MatchString(after) || mayBeWhole && (otherSuffix.MatchString(after) ||
+		abbreviation.MatchString(after) && (strings.Contains(before, ",") || beginsWithFirstName(before)))
+}
+
+// splitAtCommas splits a text at the commas that neither precede a name's suffix nor stand in brackets.
+func splitAtCommas(text string) (parts []string) {
+	for part := range strings.SplitSeq(text, ",") {
+		last := len(parts) - 1
+		if last >= 0 && (strings.Count(parts[last], "(") > strings.Count(parts[last], ")") ||
+			isNameSuffix(strings.TrimSpace(parts[last]), strings.TrimSpace(part))) {
+			parts[last] += "," + part
+		} else {
+			parts = append(parts, part)
+		}
+	}
+	for i := range parts {
+		parts[i] = strings.TrimSpace(parts[i])
+	}
+	return parts
 }
 
 var legalForm = regexp.MustCompile(`(?i)(^| )(inc|ltda?|llc|llp|plc|corp|gmbh|sarl|srl|eireli|limited|s\.a|s/a|de c\.?v|& co)\.?$`)
@@ -98,14 +122,15 @@ func endsInLegalForm(text string) bool { return legalForm.MatchString(text) }
 
 // givenNameFirst returns "Ana Ribeiro (IT)" for "Ribeiro, Ana (IT)", and leaves "Ana Ribeiro, Ph.D." as it is.
 func givenNameFirst(name string) string {
-	surname, given, found := strings.Cut(name, ",")
-	surname, given = strings.TrimSpace(surname), strings.TrimSpace(given)
-	if !found || surname == "" || given == "" || strings.Contains(given, ",") || isNameSuffix(surname, given) ||
-		strings.Count(surname, "(") > strings.Count(surname, ")") || endsInLegalForm(given) {
+	if !strings.Contains(name, ",") {
 		return name
 	}
-	first := withoutRemark(given)
-	return first + " " + surname + given[len(first):]
+	parts := splitAtCommas(name)
+	if len(parts) != 2 || slices.Contains(parts, "") || endsInLegalForm(parts[1]) {
+		return name
+	}
+	first, _, _ := strings.Cut(withoutRemark(parts[1]), ",")
+	return first + " " + parts[0] + parts[1][len(first):]
 }
 
 // splitPeople splits a cell that may name several people at semicolons, line breaks and commas. A comma may also be part of one name, as
@@ -117,10 +142,7 @@ func splitPeople(cell string, exists func(name string) bool) []string {
 	parts := strings.FieldsFunc(separateJoinedNames(cell), func(r rune) bool { return r == ';' || r == '\n' })
 	var people []string
 	for _, part := range parts {
-		names := strings.Split(part, ",")
-		for i := range names {
-			names[i] = strings.TrimSpace(names[i])
-		}
+		names := splitAtCommas(part)
 		if len(names) == 2 && isOneName(names, exists) {
 			names = []string{part}
 		}
@@ -147,8 +169,7 @@ func isOneName(names []string, exists func(string) bool) bool {
 	switch {
 	case strings.Contains(names[0], "@") || strings.Contains(names[0], "<"):
 		return false
-	case isNameSuffix(names[0], names[1]), strings.Count(names[0], "(") > strings.Count(names[0], ")"), exists(names[1] + " " + names[0]),
-		endsInLegalForm(names[1]) && !endsInLegalForm(names[0]):
+	case exists(names[1] + " " + names[0]), endsInLegalForm(names[1]) && !endsInLegalForm(names[0]):
 		return true
 	case exists(names[0]) || exists(names[1]):
 		return false

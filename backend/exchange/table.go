@@ -106,6 +106,7 @@ type Table struct {
 
 	amountHeadings map[int]string // cache of amountHeading by column
 	accountColumns []accountColumn
+	impliedClass   string // see findImpliedClass
 
 	landmarks          []landmark
 	objectColumn       int  // see isOtherObject; or -1
@@ -294,6 +295,8 @@ func (t *Table) mapColumns(kinds record.Catalogue) error {
 	t.askAboutColumns()
 	t.proposeNotes()
 	t.proposeAffectedItem()
+	t.proposeJournals()
+	t.proposeCity()
 	clear(t.choiceCache) // The guesses were made before the kind was known.
 	if t.Mapping.State == "" && t.listsRunningDevices() {
 		t.Mapping.State, _ = t.choiceKey(asset.FieldStatus, asset.InUse)
@@ -340,7 +343,7 @@ func (t *Table) mapColumns(kinds record.Catalogue) error {
 	t.findLandmarks()
 	t.objectColumn = slices.IndexFunc(t.Headings, objectTypeHeading.MatchString)
 	t.loginsAreAddresses, t.mixesNumbers = t.lacksAddresses(), t.isNumberedByKind()
-	t.accountColumns = t.findAccountColumns()
+	t.accountColumns, t.impliedClass = t.findAccountColumns(), t.findImpliedClass()
 	if t.options.Proposes && t.snipe == nil {
 		t.Mapping.NamesByValues = !t.canIdentifyRecords()
 	}
@@ -571,7 +574,7 @@ func (t *Table) buildMutations(item *Item, cells []string, existing *record.Stat
 	b.add(record.Mutation{Op: record.OpCreate, Kind: t.kind.Name})
 	steps := []func() (i18n.Text, error){
 		b.addFields, b.addAddressOfLogin, b.addImpliedTerms, b.addCurrency, b.addSnipeITReferences, b.addState, b.addComments,
-		b.warnOfUntracedCells, b.addDetails, b.addModelDefaults,
+		b.warnOfUntracedCells, b.addDetails, b.addModelDefaults, b.addImpliedClass,
 	}
 	for _, step := range steps {
 		if problem, err := step(); !problem.IsZero() || err != nil {

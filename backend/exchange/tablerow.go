@@ -218,6 +218,9 @@ func (b *rowBuilder) addField(field record.Definition, column int, cell string) 
 				b.table.warn(WarnPartial, column, cell)
 				break
 			}
+			if n == 1 {
+				b.table.warn(WarnSeveralPeople, column, cell)
+			}
 		}
 		b.add(record.Mutation{Op: as, Field: into, Value: value})
 	}

@@ -44,8 +44,9 @@ const (
 	WarnRowNumbers = "row_numbers" // the column counts the rows under a heading for serial numbers
 	WarnPartial    = "partial"     // the field cannot hold all that the row has for it
 
-	WarnUnlikelyDate = "unlikely_date" // the record was created or ended in the future, or ended before its creation
-	WarnOverridden   = "overridden"    // the leader's rules or timers replace the value at once
+	WarnSeveralPeople = "several_people" // all but the first become watchers
+	WarnUnlikelyDate  = "unlikely_date"  // the record was created or ended in the future, or ended before its creation
+	WarnOverridden    = "overridden"     // the leader's rules or timers replace the value at once
 )
 
 // Warning reports cells of one column that are not imported or need checking, although their rows are not rejected.

@@ -62,3 +62,15 @@ func TestDescriptionsLoseNothingSilently(t *testing.T) {
 		{"t.csv", headings + "<p>See <img src=cid:1></p>", "warns partial Description"},
 	})
 }
+
+func TestValuesAndFileNamesCompleteTheHeadings(t *testing.T) {
+	const journal = "Number,Short description,Confirmation notes\nINC1,Jam,\"2026-01-05 08:00:00 - Bo Holt (Confirmation notes)\nDone\""
+	wantProposals(t, [][3]string{
+		{"t.csv", journal, `notes: "Done" by Bo Holt|!description`},
+		{"u.csv", "SamAccountName,GivenName,Surname,City\nbholt,Bo,Holt,Lyon", `work_location: "Lyon"`},
+		{"printers.csv", "Hostname,Serial\np1,X71", `class: "printer"|from the name of the file`},
+		{"servers and printers.csv", "Hostname,Serial\np1,X71", "!class:"},
+		{"test-inventory.csv", "name,email,region,department\nJohn Smith,js@example.org,n,sales\nJane Doe,jd@example.org,s,it", "person Jane Doe"},
+		{"t.csv", "Subject,Requester\nJam,Bo Holt; Al Roy", "watchers: Al Roy|warns several_people Requester"},
+	})
+}

@@ -22,7 +22,7 @@ const (
 	controls = ".mw-editsection .mw-jump-link .headerlink .hash-link .md-content__button .octicon " +
 		".footnote-backref .aui-icon .expand-control-image .expand-control-icon .secedit .md-clipboard .copybtn " +
 		".copy-button .copy-btn .anchor-heading .header-anchor .anchorjs-link .skip-link #skip-link .material-icons .lnt .download-all-link"
-	longControls     = ".mw-cite-backlink .printfooter .linenos .rouge-gutter .plugin_attachments_upload_container " +
+	longControls = ".mw-cite-backlink .printfooter .linenos .rouge-gutter .plugin_attachments_upload_container " +
 		".CodeMirror-measure .CodeMirror-gutter-wrapper .cm-gutters .ace_gutter .ace_text-input .line-numbers-wrapper"
 	tablesOfContents = "#toc #TOC #markdown-toc #dw__toc .toc-macro .MsoToc1 .MsoToc2 .MsoToc3 .MsoToc4"
 )

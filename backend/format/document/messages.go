@@ -128,6 +128,9 @@ func asideKept(start string) i18n.Text {
 		"The sidebar or dialog that begins with “{{.text}}” was kept. Delete it if it does not belong to the article.", "text", start)
 }
 
+var wikiMarkup = i18n.T("document.wikiMarkup",
+	"The text seems to use a wiki’s own markup, which is not converted. Export the page as HTML, and import that.")
+
 var moreFilesMissing = i18n.T("document.moreFilesMissing", "Further pictures or attachments are missing too.")
 
 func missingFile(name string) i18n.Text {

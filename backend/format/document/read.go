@@ -153,7 +153,11 @@ func (r *reader) readFile(f *folder, file File) error {
 	case len(file.Content) > MarkupBytesMax:
 		return invalid(documentTooLarge)
 	case among(kind, ".txt .text"):
-		err = d.readText(d.decode(file.Content, ""))
+		text := d.decode(file.Content, "")
+		if wikiHeading.MatchString(text) {
+			d.warn(wikiMarkup)
+		}
+		err = d.readText(text)
 	case among(kind, markdownExtensions):
 		err = d.readMarkdown(r.expandIncludes(f, d, d.decode(file.Content, "")), f.hardWraps)
 	default:

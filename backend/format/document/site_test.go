@@ -174,3 +174,9 @@ func TestOnlyTheFirstMissingPicturesAreNamed(t *testing.T) {
 	expect(t, read(t, "a.md", "![a](1.png) ![a](1.png) ![b](2.png) ![c](3.png) ![d](4.png) ![e](5.png)"), "a a b c d e",
 		missingFile("1.png"), missingFile("2.png"), missingFile("3.png"), moreFilesMissing)
 }
+
+func TestTheMarkupOfAnotherWikiIsReported(t *testing.T) {
+	if page := read(t, "a.txt", "====== Start ======\nText").Pages[0]; len(page.Warnings) != 1 || page.Warnings[0].ID() != wikiMarkup.ID() {
+		t.Errorf("the warnings are %v", page.Warnings)
+	}
+}

@@ -69,3 +69,6 @@ func (d *draft) readText(text string) error {
 	addText(add(d.body, verbatim), markdown.Escape(printable(text)))
 	return nil
 }
+
+// wikiHeading matches a heading of DokuWiki or MediaWiki.
+var wikiHeading = regexp.MustCompile(`(?m)^={2,6} ?\pL[^=\n]*={2,6}\s*$`)

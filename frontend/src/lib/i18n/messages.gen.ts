@@ -2900,6 +2900,7 @@ export interface Messages {
       misfit: (values: { column: string; rows: string }) => string;
       row_numbers: (values: { column: string; rows: string }) => string;
       partial: (values: { column: string; rows: string }) => string;
+      several_people: (values: { column: string; rows: string }) => string;
       guessed_comma: (values: { column: string; rows: string }) => string;
       guessed_scale: (values: { column: string; rows: string }) => string;
       public_comments: (values: { column: string; rows: string }) => string;
