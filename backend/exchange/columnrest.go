@@ -121,6 +121,17 @@ func (t *Table) proposeCity() {
 	}
 }
 
+// proposeWorkLocation preselects that field for people's sites if Holdfast has none of them.
+func (t *Table) proposeWorkLocation() {
+	isSite := func(name string) bool { return len(t.options.Directory.Match(identity.Site, name)) > 0 }
+	for i, heading := range t.Headings {
+		if t.options.Proposes && t.isDetected && t.kind.Name == identity.Person && t.options.Corrected[heading] == "" &&
+			t.Mapping.Fields[heading] == identity.FieldSite && !slices.ContainsFunc(t.sample.columns[i], isSite) && t.isFreeForm(t.kind) {
+			t.Mapping.Fields[heading] = "work_location"
+		}
+	}
+}
+
 // affectedItemHeading matches the joined headings under which ServiceNow names the asset that a record is about.
 var affectedItemHeading = regexp.MustCompile(`^(affected)?(configurationitem|cmdbci|ci)s?$`)
 

@@ -187,7 +187,8 @@ func (i *peopleIndex) complete(person personRef) personRef {
 // reference returns what the whole file says about the person in a cell. If it has several addresses for the name, they tell new people
 // apart, and an existing namesake gets none of them.
 func (i *peopleIndex) reference(person personRef, cell string) personReference {
-	full, login := i.complete(person), i.logins[person]
+	full := i.complete(person)
+	login := cmp.Or(i.logins[person], i.logins[full])
 	ref := personReference{
 		mention: mention{name: person.name, address: person.address, login: login, written: cell}, label: cell, key: full.name,
 		full: mention{name: full.name, address: full.address, login: login}, adds: mention{name: full.name, address: full.address},

@@ -32,8 +32,8 @@ func (t *Table) countStandIn(field record.Definition, cell string) {
 }
 
 // withdrawSharedKeys empties the tags, serial numbers, logins and addresses that would make a row the repetition of an earlier one,
-// although it describes another asset or person.
-func (t *Table) withdrawSharedKeys(cells []string) {
+// although it describes another asset or person. It reports whether that leaves a person without a key, and repeats such a row.
+func (t *Table) withdrawSharedKeys(cells []string) (isRepetition bool) {
 	var fields []string
 	if t.kind.Name == identity.Person {
 		fields = personKeys
@@ -42,7 +42,7 @@ func (t *Table) withdrawSharedKeys(cells []string) {
 		fields = append(fields, field.Name)
 	}
 	if len(fields) == 0 || t.snipe != nil || t.isUpdateList() && !t.namesByLabel {
-		return
+		return false
 	}
 	traits := t.distinguishingCells(cells)
 	for _, name := range fields {
@@ -52,6 +52,10 @@ func (t *Table) withdrawSharedKeys(cells []string) {
 		switch {
 		case key.name == "":
 		case (t.standIns[key] >= standInCountMin || isRepeated && t.describeOthers(first, traits)) && t.isFreeForm(t.kind):
+			if withdrawn := (nameKey{name, key.name + "\x1e" + traits}); t.kind.Name == identity.Person {
+				isRepetition = isRepetition || t.traitsByKey[withdrawn] != ""
+				t.traitsByKey[withdrawn] = traits
+			}
 			for i, target := range t.targets {
 				if target == name && !isBlank(cells[i]) {
 					t.warn(WarnSharedKey, i, cells[i])
@@ -62,6 +66,7 @@ func (t *Table) withdrawSharedKeys(cells []string) {
 			t.traitsByKey[key] = traits
 		}
 	}
+	return isRepetition && !slices.ContainsFunc(fields, func(name string) bool { return t.cellOf(cells, name) != "" })
 }
 
 // warnOfRepeatedName warns if a new asset or consumable has the name of an earlier row and nothing tells the two apart, as in a list

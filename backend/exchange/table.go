@@ -296,6 +296,7 @@ func (t *Table) mapColumns(kinds record.Catalogue) error {
 	t.proposeNotes()
 	t.proposeAffectedItem()
 	t.proposeJournals()
+	t.proposeWorkLocation()
 	t.proposeCity()
 	clear(t.choiceCache) // The guesses were made before the kind was known.
 	if t.Mapping.State == "" && t.listsRunningDevices() {
@@ -448,7 +449,10 @@ func (t *Table) queueRow(row tabular.Row) error {
 		return nil
 	}
 	t.copy = t.copyNumber(row.Cells)
-	t.withdrawSharedKeys(row.Cells)
+	if t.withdrawSharedKeys(row.Cells) {
+		t.queue = append(t.queue, Item{Line: row.Line, Skip: duplicateRecord()})
+		return nil
+	}
 	title, implied := t.titleOf(row.Cells)
 	if title == "" && !t.isUpdateList() && t.rows.HasOnlyFormulas(row) {
 		t.queue = append(t.queue, Item{Line: row.Line, Skip: i18n.T("exchange.formulaRow", "The line has only the results of formulas.")})

@@ -326,8 +326,15 @@ func (s *surveyor) collectPeople(cells []string) {
 	for i, target := range t.targets {
 		if field, _ := t.kind.Field(target); field.Type == record.TypeRef && field.Target == identity.Person {
 			t.commaNames.collect(field, strings.TrimSpace(cells[i]))
+			// Somebody may be created for an earlier row or column that has only the name.
+			if part := t.parts[i]; (part == vocabulary.Address || part == vocabulary.Login) && field.Rule == record.RuleRegister &&
+				target != trait.FieldCaller && t.snipe == nil {
+				t.people.add(parsePerson(t.combinePersonColumns(cells, target, strings.TrimSpace(cells[i]))))
+			}
 			for _, name := range splitPeople(cells[i], func(string) bool { return false }) {
-				t.people.addSpelling(parsePerson(name).name)
+				person := parsePerson(name)
+				t.people.addSpelling(person.name)
+				t.people.add(person)
 			}
 			if t.Tool == vocabulary.Jira && field.Rule == record.RuleRegister && i+1 < len(cells) && cells[i] != "" {
 				if _, seen := t.people.accounts[cells[i+1]]; !seen && jiraAccountID.MatchString(cells[i+1]) {

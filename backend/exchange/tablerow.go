@@ -528,7 +528,7 @@ func (b *rowBuilder) addSource() {
 		number == "" && b.changed.IsZero():
 		return
 	}
-	facts := map[string]record.Value{"system": record.Text(cmp.Or(t.Tool, "table"))}
+	facts := map[string]record.Value{"system": record.Text(t.sourceSystem())}
 	if number != "" {
 		facts["number"] = record.Text(number)
 	}

@@ -10,6 +10,7 @@ import (
 
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
+	"holdfast/backend/exchange/snipeit"
 )
 
 // hasSeveralSources reports whether several tools may describe the same record. Each has its own words for a model or a room, so the
@@ -61,7 +62,7 @@ func (r *recordUpdate) wasCreatedManually() bool {
 // keeping what earlier imports from other sources stored there.
 func (b *rowBuilder) addSourceChecksums() {
 	t := b.table
-	facts := map[string]record.Value{"system": record.Text(cmp.Or(t.Tool, "table"))}
+	facts := map[string]record.Value{"system": record.Text(t.sourceSystem())}
 	checksums := map[string]string{}
 	if b.update != nil {
 		maps.Copy(facts, b.update.existing.Shown(trait.FieldSource).AsNamed())
@@ -85,4 +86,12 @@ func (b *rowBuilder) addSourceChecksums() {
 	}
 	facts[t.checksumFactName()] = record.Text(strings.Join(pairs, " "))
 	b.add(record.Mutation{Op: record.OpSet, Field: trait.FieldSource, Value: record.Named(facts)})
+}
+
+// sourceSystem returns the name of the tool that records show as their origin. Any list with asset tags is read like Snipe-IT's.
+func (t *Table) sourceSystem() string {
+	if t.Tool == "" || t.Tool == snipeit.Tool && t.snipe == nil && !t.checkout.found {
+		return "table"
+	}
+	return t.Tool
 }

@@ -74,3 +74,14 @@ func TestValuesAndFileNamesCompleteTheHeadings(t *testing.T) {
 		{"t.csv", "Subject,Requester\nJam,Bo Holt; Al Roy", "watchers: Al Roy|warns several_people Requester"},
 	})
 }
+
+func TestAPersonGetsWhatAnyRowSaysAboutThem(t *testing.T) {
+	const tickets = "Subject,Requester,Assignee,Assignee email\nJam,Gil Ho,,\nHum,Bo Holt,Gil Ho,gil@example.org"
+	wantProposals(t, [][3]string{
+		{"t.csv", tickets, `email: "gil@example.org"`},
+		{"t.csv", "Subject,Assignee\nJam,Gil Ho\nHum,Gil Ho <gil@example.org>", `email: "gil@example.org"`},
+		{"a.csv", "Hostname,Serial,Owner,User,Username\npc1,X1,Gil Ho,,\npc2,X2,,Gil Ho,gho", `login: "gho"`},
+		{"u.csv", "Name,Username\nDevin Hernandez,dxh\nDarryl He,dxh\nDarryl He,dxh", "line 4: The record appears earlier"},
+		{"u.csv", "Name,Username,Site\nBo Holt,bholt,Downtown", `work_location: "Downtown"`},
+	})
+}

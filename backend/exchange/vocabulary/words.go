@@ -10,7 +10,7 @@ var states = indexSynonyms(map[string]string{
 	"new": `new, draft, requested, not started, neu, nouveau, nouvelle, open, offen, ouvert, ouverte, to do, todo,
 		backlog, selected for development, waiting for support, reopened, wieder offen, submitted, registered, eröffnet, gemeldet,
 		reported, opened, re-opened, reopen, created, logged, received, unassigned, unresolved, triage, needs triage, untriaged,
-		queued, proposed, wishlist, icebox, idea, ready for development`,
+		queued, na fila, en cola, proposed, wishlist, icebox, idea, ready for development`,
 	"assigned": `assigned, zugewiesen, processing (assigned), processing (planned), en cours (attribué),
 		en cours (planifié), in bearbeitung (zugewiesen), in bearbeitung (geplant), attribué, zugeteilt, acknowledged, triaged`,
 	"in_progress": `in progress, work in progress, active, processing, in bearbeitung, en cours, wip, started,

@@ -104,3 +104,8 @@ func TestTypedFencesEncloseCode(t *testing.T) {
 func TestAHeadingStyleWithADeeperNumberIsADeeperHeading(t *testing.T) {
 	expect(t, read(t, "a.docx", docx(paragraph("", "x")+styled("Own", "One")+styled("Sub", "Two"))), "x\n## One\n### Two")
 }
+
+func TestWhiteTextAmidBlackIsHidden(t *testing.T) {
+	const white = `<w:r><w:rPr><w:color w:val="FFFFFF"/></w:rPr><w:t>mark</w:t></w:r>`
+	expect(t, read(t, "a.docx", docx("<w:p>"+run("stri")+white+run("ke")+"</w:p><w:p>"+white+"</w:p>")), "strike\nmark", hiddenText)
+}

@@ -116,7 +116,7 @@ func (w *word) run(into, node *html.Node, style string) {
 			formatted = nil
 		case slices.ContainsFunc(w.fields, func(f *field) bool { return !f.inResult }):
 			w.excuse(part)
-		case isOn(property("vanish")):
+		case isOn(property("vanish")) || w.isWhiteAmidBlack(node, style):
 			w.warn(hiddenText)
 			w.excuse(part)
 		case is(part, "footnoteReference endnoteReference"):
@@ -135,6 +135,21 @@ func (w *word) run(into, node *html.Node, style string) {
 			w.runContent(formatted, part, font)
 		}
 	}
+}
+
+// isWhiteAmidBlack reports whether a run is white text without a background in a paragraph of ordinary text, as a watermark is.
+func (w *word) isWhiteAmidBlack(run *html.Node, style string) bool {
+	colour := func(run *html.Node) string { return strings.ToUpper(value(child(run, "rPr"), "color")) }
+	if colour(run) != "FFFFFF" || !is(run.Parent, "p") || !is(run.Parent.Parent, "body") || isBlank(run) ||
+		find(run.Parent, "shd highlight drawing pict") != nil || w.inherited(style, "pPr", "shd") != nil {
+		return false
+	}
+	for other := range children(run.Parent, "r") {
+		if !isBlank(other) && (colour(other) == "" || colour(other) == "000000") {
+			return true
+		}
+	}
+	return false
 }
 
 // addFormat appends the elements for a run's link and format, and returns the innermost.

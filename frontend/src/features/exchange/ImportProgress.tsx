@@ -217,7 +217,7 @@ function ImportPreview({ job, startOver, run }: ImportStageProps) {
   const errors = plan.errors.filter((error) => rowsInQuestion === 0 || error.code !== 'unknownState');
   const [corrected, setCorrected] = useState(false);
   const [remapped, setRemapped] = useState(false);
-  const unchecked = corrected || remapped;
+  const unchecked = !hasOpenQuestions && (corrected || remapped);
   const leave = () => {
     run(() => api.cancelImport(job.id));
     startOver();
