@@ -74,6 +74,9 @@ func (b *rowBuilder) addFields() (problem i18n.Text, err error) {
 		} else if target == vocabulary.CallerAddress && !strings.Contains(cell, "@") && !isBlank(cell) && !vocabulary.IsEmptyName(cell) {
 			b.table.warn(WarnUnreadable, i, cell)
 		}
+		if cell == "" && target == trait.FieldCaller {
+			cell = b.table.requesterOf(b.cells).cellText() // The row may have only the address.
+		}
 		if !ok || cell == "" || field.Rule == record.RuleState || field.Rule == record.RuleList || isLifecycleTime(target) ||
 			target == trait.FieldOtherDetails && b.table.listsDetails || b.table.snipe.combines(target) || b.table.isClockColumn(i) {
 			continue
@@ -149,12 +152,17 @@ func (b *rowBuilder) omits(field record.Definition, column int, cell string) boo
 		t.warn(WarnUnusedText, column, cell)
 	case field.Name == trait.FieldTags && isDash(cell), field.Name == t.kind.Title && t.hasNullTitle(b.cells),
 		field.Type == record.TypeText && field.Target != "" && isBlank(cell) && !t.namesRecord(field.Target, cell),
-		t.isEmptyName(field, column, cell):
+		t.isEmptyName(field, column, cell), isBlank(cell) && b.hasValueElsewhere(field):
 		return true
 	case b.filled[field.Name] && b.isOutranked(field, column, cell):
 		t.warn(WarnPartial, column, cell)
 	}
 	return b.filled[field.Name]
+}
+
+// hasValueElsewhere reports whether any column has a real value for a field, whose place a cell such as "N/A" must not take.
+func (b *rowBuilder) hasValueElsewhere(field record.Definition) bool {
+	return slices.ContainsFunc(b.table.order, func(i int) bool { return b.table.targets[i] == field.Name && !isBlank(b.cells[i]) })
 }
 
 // isOutranked reports whether a cell is lost because an earlier column has another value for its field. The parts of a person are

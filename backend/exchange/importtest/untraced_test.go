@@ -20,11 +20,12 @@ func TestEveryMappedCellLeavesATrace(t *testing.T) {
 			if target == kind.Title || target == identity.FieldSite || field.Type == record.TypeRef && field.Target == "" {
 				continue
 			}
-			describe := func(cell string) string {
-				return s.describe(t, "Name,Zq\nFirst,"+cell+"\nSecond,\n", mappingOf(name, "Name", kind.Title, "Zq", target))
+			describe := func(cells string) string {
+				mapping := mappingOf(name, "Name", kind.Title, "Zq", target, "Zr", target)
+				return s.describe(t, "Name,Zq,Zr\nFirst,"+cells+"\nSecond,,\n", mapping)
 			}
-			empty := describe("")
-			isLost := func(cell string) bool { return describe(cell) == empty }
+			empty, blank := describe(","), describe("N/A,")
+			isLost := func(cell string) bool { return describe(cell+",") == empty || describe("N/A,"+cell) == blank }
 			cells := []string{"Zork", "X", "12", "Default", "bo@example.org", "2026-03-04"}
 			if at := slices.IndexFunc(cells, isLost); at >= 0 {
 				t.Errorf("%q under %s.%s leaves no trace", cells[at], name, target)
@@ -79,6 +80,7 @@ func TestAPersonGetsWhatAnyRowSaysAboutThem(t *testing.T) {
 	const tickets = "Subject,Requester,Assignee,Assignee email\nJam,Gil Ho,,\nHum,Bo Holt,Gil Ho,gil@example.org"
 	wantProposals(t, [][3]string{
 		{"t.csv", tickets, `email: "gil@example.org"`},
+		{"t.csv", "Subject,Requester,Requester email\nJam,Bo Holt,bo@example.org\nHum,,al@example.org", "caller: al@example.org"},
 		{"t.csv", "Subject,Assignee\nJam,Gil Ho\nHum,Gil Ho <gil@example.org>", `email: "gil@example.org"`},
 		{"a.csv", "Hostname,Serial,Owner,User,Username\npc1,X1,Gil Ho,,\npc2,X2,,Gil Ho,gho", `login: "gho"`},
 		{"u.csv", "Name,Username\nDevin Hernandez,dxh\nDarryl He,dxh\nDarryl He,dxh", "line 4: The record appears earlier"},
