@@ -169,6 +169,7 @@ func TestUnusedReportDataOfALargeSiteLeavesTheMemory(t *testing.T) {
 	p := foundSite(t, t.TempDir())
 	defer closeProgram(t, p)
 	fill(t, p, 20)
+	p.site.feed.CatchUp(t.Context()) // A start judges the size of the site by its lists.
 	var clock manualClock
 	clock.now.Store(time.Now().UnixMilli())
 	config := p.site.metricCache.Config

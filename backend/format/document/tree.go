@@ -139,7 +139,8 @@ func textOf(node *html.Node) string {
 	}
 	var text strings.Builder
 	for inner := range node.Descendants() {
-		beginsLine := is(inner, lineElements) || is(inner.PrevSibling, lineElements) && !isBlank(inner) && !strings.HasPrefix(inner.Data, "\n")
+		followsLine := is(inner.PrevSibling, lineElements) && !isBlank(inner) && !strings.HasPrefix(inner.Data, "\n")
+		beginsLine := followsLine || is(inner, lineElements)
 		if is(inner, "br") || beginsLine && text.Len() > 0 && !strings.HasSuffix(text.String(), "\n") {
 			text.WriteByte('\n')
 		}
