@@ -79,6 +79,9 @@ func (t *Table) likelyFields(columns []int) map[int]string {
 		createsOthers := field.Type == record.TypeRef && !slices.Contains(likelyTargets, field.Target)
 		lacksWords := field.Type == record.TypeMarkdown &&
 			(!t.sample.columns[column].Most(shape.IsWords) || t.sample.columns[column].Most(isOneLetter))
+		if isRequestersDepartment(name, t.Headings[column]) && t.FieldOf(t.Headings[column]) == trait.FieldOtherDetails {
+			return // preferTeam has ruled it out.
+		}
 		if likely[column] == "" && name != "" && isFree(name) && !createsOthers && !lacksWords && t.suits(t.kind, name, column) &&
 			(!t.hasUnusualValues(column, field) || t.citesRows(t.kind, column)) {
 			likely[column] = name

@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/itsm/asset"
 )
 
@@ -224,6 +225,10 @@ func (t *Table) findAccountColumns() (pairs []accountColumn) {
 	}
 	for i, heading := range t.Headings {
 		of, isAccount := strings.CutSuffix(t.normalised(heading), " id")
+		if !isAccount && t.Tool == vocabulary.Jira && i > 0 && strings.HasPrefix(t.normalised(heading), "id ") { // "ID del informador"
+			of = t.normalised(t.Headings[max(byHeading[t.normalised(heading)][0]-1, 0)])
+			isAccount = strings.HasSuffix(t.normalised(heading), " "+of)
+		}
 		if nth := slices.Index(byHeading[t.normalised(heading)], i); isAccount && nth < len(byHeading[of]) {
 			pairs = append(pairs, accountColumn{i, byHeading[of][nth]})
 		}

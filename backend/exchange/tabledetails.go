@@ -104,6 +104,7 @@ func (b *rowBuilder) isDisplaced(column int) bool {
 		return slices.ContainsFunc(t.warnings, func(w Warning) bool {
 			return w.Column == t.Headings[column] && !t.secret[column] && (w.Cause == WarnUnresolved || w.Cause == WarnUnknownClass ||
 				w.Cause == WarnPlaceholder && t.keepsRest() && strings.ContainsAny(word, "123456789") || // It may be real after all.
+				w.Cause == WarnPartial && (target == trait.FieldResolvedAt || target == trait.FieldClosedAt) && t.hasField(trait.FieldCaller) ||
 				w.Cause == WarnUnreadable && t.keepsUnreadable() || (w.Cause == WarnUnreadable || w.Cause == WarnPartial) && t.keepsRest())
 		})
 	}

@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/markup"
+	"holdfast/backend/exchange/shape"
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/contract"
@@ -297,7 +298,11 @@ func (b *rowBuilder) parseValue(field record.Definition, column int, word string
 	if field.Name == identity.FieldEmail && t.kind.Name == identity.Person {
 		word = guestAccount.ReplaceAllString(word, "$1@$2")
 	}
-	if field.Name == t.kind.Title && !isKnownByName(t.kind) { // Its lines are one wrapped sentence.
+	if field.Name == "own_ip_address" && !shape.HasDigit(word) && !strings.Contains(word, "::") && t.keepsRest() { // such as "DHCP"
+		t.warn(WarnUnreadable, column, word)
+		return nil, i18n.Text{}, nil
+	}
+	if field.Name == t.kind.Title { // Its lines are one wrapped name or sentence.
 		word = strings.Join(strings.Fields(word), " ")
 	}
 	if field.Name != identity.FieldSite {

@@ -96,12 +96,18 @@ func (t *Table) impliedTitle(cells []string) string {
 		return t.cellOf(cells, identity.FieldEmail)
 	case t.Mapping.NamesByValues, t.kind.Name == contract.Contract && !isNamedByNumber(t.kind.Name, t.Mapping.Key):
 		return t.firstValues(cells)
-	case !isNamedByNumber(t.kind.Name, t.Mapping.Key) && !t.hasForeignNumbers() && !t.hasNullTitle(cells):
+	case !isNamedByNumber(t.kind.Name, t.Mapping.Key) && !t.hasForeignNumbers() && !t.hasNullTitle(cells) &&
+		!slices.ContainsFunc(namingFields(t.kind.Name, t.keyColumn >= 0), t.namesOtherTickets):
 		return ""
 	case isDigits(label):
 		return strings.ReplaceAll(t.Mapping.Key, "_", " ") + " " + label
 	}
 	return label
+}
+
+// namesOtherTickets reports whether a naming field has a column, so that a ticket which leaves it empty should not be rejected.
+func (t *Table) namesOtherTickets(field string) bool {
+	return ticket.IsTicket(t.kind.Name) && slices.Contains(t.targets, field)
 }
 
 // firstValues joins a row's first two imported values that are neither dates nor plain numbers.

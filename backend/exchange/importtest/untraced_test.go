@@ -87,3 +87,13 @@ func TestAPersonGetsWhatAnyRowSaysAboutThem(t *testing.T) {
 		{"u.csv", "Name,Username,Site\nBo Holt,bholt,Downtown", `work_location: "Downtown"`},
 	})
 }
+
+func TestValuesThatNoFieldTakesAreKept(t *testing.T) {
+	wantProposals(t, [][3]string{
+		{"locations.csv", "Name,Address\n\"Escola Abne\nde Abreu\",Rua 4", "location Escola Abne de Abreu|!Abne, de"},
+		{"a.csv", "Hostname,Serial,IP\np1,X1,10.0.0.4\np2,X2,USB", `IP: USB|warns unreadable IP|!own_ip_address: "USB"`},
+		{"t.csv", "Subject,Priority,Department\nJam,Low,HR\nHum,Low,Finance\nFan,Low,Sales", "Department: HR|!team"},
+		{"tickets.csv", "Ref,Category,Priority\nI-001,Network,Low\nI-002,,Low", "incident I-002"},
+		{"t.csv", "Subject,Status,Resolved,Closed\nJam,Closed,2026-01-07,2026-01-05", "Resolved: 2026-01-07"},
+	})
+}
