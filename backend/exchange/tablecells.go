@@ -80,9 +80,15 @@ func (t *Table) nextRow() (tabular.Row, error) {
 	return row, err
 }
 
+// javaList matches a list without quotation marks, such as "[vpn, printer]".
+var javaList = regexp.MustCompile(`^\[[^\[\]]+, [^\[\]]+\]$`)
+
 // unpack replaces the objects or the list in a cell with their names, one a line, and warns of what its field cannot take.
 func (t *Table) unpack(field record.Definition, column int, cell string) string {
 	names, isPacked := shape.Unpack(cell)
+	if !isPacked && (field.Target == identity.Person || field.Name == trait.FieldTags) && javaList.MatchString(cell) {
+		names, isPacked = strings.Split(cell[1:len(cell)-1], ", "), true
+	}
 	if !isPacked && field.Target == identity.Team && strings.Contains(cell, "\n") {
 		names, isPacked = strings.FieldsFunc(cell, func(r rune) bool { return r == '\n' }), true
 	}

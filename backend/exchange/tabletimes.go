@@ -49,7 +49,7 @@ func (t *Table) parseRowTimes(cells []string) (m rowTimes, problem i18n.Text) {
 			if !at.Equal(*place) {
 				t.warn(WarnPartial, i, cells[i])
 			}
-		case !ok && t.keepsUnreadable():
+		case !ok && t.keepsUnreadable(), ok && isTooEarly(at):
 			t.warn(WarnUnreadable, i, cells[i])
 		case !ok:
 			return m, invalidDateMessage(t.Headings[i], cells[i])
@@ -74,6 +74,9 @@ func (t *Table) parseRowTimes(cells []string) (m rowTimes, problem i18n.Text) {
 	m.lastComment = t.lastCommentTime(cells)
 	return m, i18n.Text{}
 }
+
+// isTooEarly reports whether a time cannot be stored. Databases write such dates, as 1900-01-01 and 1970-01-01, for none.
+func isTooEarly(at time.Time) bool { return at.Year() < 1970 || at.Year() == 1970 && at.YearDay() == 1 }
 
 // notBefore returns start if end precedes it only because it lacks a time of day or seconds, and otherwise end.
 func notBefore(end, start time.Time) time.Time {

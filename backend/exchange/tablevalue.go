@@ -64,7 +64,10 @@ func (t *Table) parseScalar(field record.Definition, column int, word, currency 
 	}
 	switch field.Type {
 	case record.TypeInstant:
-		if at, ok := t.parseDate(column, word); ok {
+		if at, ok := t.parseDate(column, word); ok && isTooEarly(at) {
+			t.warn(WarnUnreadable, column, word)
+			return nil, i18n.Text{}, nil
+		} else if ok {
 			if field.Day {
 				at = t.storedDate(at)
 			}

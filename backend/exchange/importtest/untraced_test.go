@@ -93,6 +93,10 @@ func TestValuesThatNoFieldTakesAreKept(t *testing.T) {
 		{"locations.csv", "Name,Address\n\"Escola Abne\nde Abreu\",Rua 4", "location Escola Abne de Abreu|!Abne, de"},
 		{"a.csv", "Hostname,Serial,IP\np1,X1,10.0.0.4\np2,X2,USB", `IP: USB|warns unreadable IP|!own_ip_address: "USB"`},
 		{"t.csv", "Subject,Priority,Department\nJam,Low,HR\nHum,Low,Finance\nFan,Low,Sales", "Department: HR|!team"},
+		{"a.csv", "Hostname,Serial,Purchased\np1,X1,1900-01-01", "Purchased: 1900-01-01|warns unreadable Purchased|!purchased_at"},
+		{"t.csv", "Subject,Status,Created\nJam,Open,0001-01-01", "incident Jam|warns unreadable Created"},
+		{"a.csv", "Hostname,Serial,Price\np1,X1,>500", "warns partial Price"},
+		{"t.csv", "Subject,Status,Tags\nJam,Open,\"[vpn, printer]\"", `tags: "vpn"|tags: "printer"`},
 		{"tickets.csv", "Ref,Category,Priority\nI-001,Network,Low\nI-002,,Low", "incident I-002"},
 		{"t.csv", "Subject,Status,Resolved,Closed\nJam,Closed,2026-01-07,2026-01-05", "Resolved: 2026-01-07"},
 	})
