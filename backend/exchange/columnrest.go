@@ -8,7 +8,6 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/exchange/shape"
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/format/tabular"
 	"holdfast/backend/itsm/asset"
@@ -86,64 +85,6 @@ var publicHeading = regexp.MustCompile(`repl[yi]|antwort|public|customer visible
 // exposesComments reports whether a column becomes replies, which requesters can read, although neither the file nor the user says so.
 func (t *Table) exposesComments(column int) bool {
 	return t.targets[column] == trait.FieldReplies && t.hasUnknownReaders(t.Headings[column])
-}
-
-// proposeNotes preselects the internal notes for such columns, because what a requester has read cannot be taken back.
-func (t *Table) proposeNotes() {
-	for _, heading := range t.Headings {
-		if t.options.Proposes && t.isDetected && t.Mapping.Fields[heading] == trait.FieldReplies && t.hasUnknownReaders(heading) {
-			t.Mapping.Fields[heading] = trait.FieldNotes
-		}
-	}
-}
-
-// proposeJournals preselects the internal notes for a column whose cells are ServiceNow's journals, whatever its heading.
-func (t *Table) proposeJournals() {
-	isJournal := func(cell string) bool { return parseComments(cell)[0].journal != "" }
-	for i, heading := range t.Headings {
-		_, isChosen := t.options.Corrected[heading]
-		if field := t.Mapping.Fields[heading]; t.options.Proposes && t.isDetected && !isChosen &&
-			(field == "" || field == trait.FieldDescription) && t.sample.columns[i].Most(isJournal) && t.hasField(trait.FieldNotes) {
-			t.Mapping.Fields[heading] = trait.FieldNotes
-		}
-	}
-}
-
-// proposeCity preselects the work location for a directory's city, if no other column has values for it.
-func (t *Table) proposeCity() {
-	at := slices.IndexFunc(t.Headings, func(heading string) bool { return heading == "l" || vocabulary.Joined(heading) == "city" })
-	if at < 0 || !t.options.Proposes || !t.isDetected || t.kind.Name != identity.Person || t.Mapping.Fields[t.Headings[at]] != "" {
-		return
-	}
-	_, isChosen := t.options.Corrected[t.Headings[at]]
-	if !isChosen && vocabulary.IsDirectoryExport(t.Headings) && len(t.valuesOf(kindFit{fields: t.Mapping.Fields}, "work_location")) == 0 {
-		t.Mapping.Fields[t.Headings[at]] = "work_location"
-	}
-}
-
-// proposeWorkLocation preselects that field for people's sites if Holdfast has none of them.
-func (t *Table) proposeWorkLocation() {
-	isSite := func(name string) bool { return len(t.options.Directory.Match(identity.Site, name)) > 0 }
-	for i, heading := range t.Headings {
-		if t.options.Proposes && t.isDetected && t.kind.Name == identity.Person && t.options.Corrected[heading] == "" &&
-			t.Mapping.Fields[heading] == identity.FieldSite && !slices.ContainsFunc(t.sample.columns[i], isSite) && t.isFreeForm(t.kind) {
-			t.Mapping.Fields[heading] = "work_location"
-		}
-	}
-}
-
-// affectedItemHeading matches the joined headings under which ServiceNow names the asset that a record is about.
-var affectedItemHeading = regexp.MustCompile(`^(affected)?(configurationitem|cmdbci|ci)s?$`)
-
-// proposeAffectedItem preselects the additional details for such a column, so that a search for the asset finds the record.
-func (t *Table) proposeAffectedItem() {
-	for i, heading := range t.Headings {
-		_, isChosen := t.options.Corrected[heading]
-		if t.options.Proposes && t.isDetected && !isChosen && t.Mapping.Fields[heading] == "" && !t.sample.columns[i].Most(shape.IsGUID) &&
-			affectedItemHeading.MatchString(vocabulary.Joined(heading)) && canImportField(t.kind, trait.FieldOtherDetails) {
-			t.Mapping.Fields[heading] = trait.FieldOtherDetails
-		}
-	}
 }
 
 // hasUnknownReaders reports whether neither the file nor the user says who may read the comments under a heading.

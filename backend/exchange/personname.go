@@ -100,9 +100,10 @@ func isNameSuffix(before, after string) bool {
 
 // splitAtCommas splits a text at the commas that neither precede a name's suffix nor stand in brackets.
 func splitAtCommas(text string) (parts []string) {
+	const nameBytesMax = 200
 	for part := range strings.SplitSeq(text, ",") {
 		last := len(parts) - 1
-		if last >= 0 && (strings.Count(parts[last], "(") > strings.Count(parts[last], ")") ||
+		if last >= 0 && len(parts[last]) < nameBytesMax && (strings.Count(parts[last], "(") > strings.Count(parts[last], ")") ||
 			isNameSuffix(strings.TrimSpace(parts[last]), strings.TrimSpace(part))) {
 			parts[last] += "," + part
 		} else {

@@ -293,11 +293,7 @@ func (t *Table) mapColumns(kinds record.Catalogue) error {
 		t.unmapRowNumbers()
 	}
 	t.askAboutColumns()
-	t.proposeNotes()
-	t.proposeAffectedItem()
-	t.proposeJournals()
-	t.proposeWorkLocation()
-	t.proposeCity()
+	t.proposeColumns()
 	clear(t.choiceCache) // The guesses were made before the kind was known.
 	if t.Mapping.State == "" && t.listsRunningDevices() {
 		t.Mapping.State, _ = t.choiceKey(asset.FieldStatus, asset.InUse)

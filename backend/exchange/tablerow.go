@@ -447,9 +447,15 @@ func (b *rowBuilder) addTransition(name, key, phase string) {
 	if b.update != nil {
 		from := b.update.existing.Shown(name).AsText()
 		if before = b.phaseOf(from); from == key {
-			if phase != "open" && phase != "paused" {
-				b.setTime(trait.FieldResolvedAt, b.resolved)
-				b.setTime(trait.FieldClosedAt, b.closed)
+			resolved, closed := b.resolved, b.closed
+			if phase != "" && !resolved.IsZero() && !closed.IsZero() { // They are reconciled as for a new record.
+				resolved, closed = b.completionTimes(phase)
+			}
+			if phase == "open" || phase == "paused" {
+				b.warnOfLoss(trait.FieldResolvedAt, trait.FieldClosedAt)
+			} else {
+				b.setTime(trait.FieldResolvedAt, resolved)
+				b.setTime(trait.FieldClosedAt, closed)
 			}
 			return
 		}

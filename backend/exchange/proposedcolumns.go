@@ -1,0 +1,54 @@
+package exchange
+
+import (
+	"regexp"
+	"slices"
+
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/exchange/shape"
+	"holdfast/backend/exchange/vocabulary"
+)
+
+// affectedItemHeading matches the joined headings under which ServiceNow names the asset that a record is about.
+var affectedItemHeading = regexp.MustCompile(`^(affected)?(configurationitem|cmdbci|ci)s?$`)
+
+const fieldWorkLocation = "work_location"
+
+// proposeColumns preselects fields that the user will see, but that an unattended import must not assume.
+func (t *Table) proposeColumns() {
+	if !t.options.Proposes || !t.isDetected {
+		return
+	}
+	for i, heading := range t.Headings {
+		if _, isChosen := t.options.Corrected[heading]; !isChosen {
+			if field := t.proposedField(i); field != "" {
+				t.Mapping.Fields[heading] = field
+			}
+		}
+	}
+}
+
+// proposedField returns a better field for a column than the detected one, or "".
+func (t *Table) proposedField(column int) string {
+	heading, values := t.Headings[column], t.sample.columns[column]
+	field, isPerson := t.Mapping.Fields[heading], t.kind.Name == identity.Person
+	isFree := func(fields ...string) bool { return len(t.valuesOf(kindFit{fields: t.Mapping.Fields}, fields...)) == 0 }
+	isJournal := func(cell string) bool { return parseComments(cell)[0].journal != "" }
+	isSite := func(name string) bool { return len(t.options.Directory.Match(identity.Site, name)) > 0 }
+	switch {
+	case field == trait.FieldReplies && t.hasUnknownReaders(heading): // What a requester has read cannot be taken back.
+		return trait.FieldNotes
+	case (field == "" || field == trait.FieldDescription) && values.Most(isJournal) && t.hasField(trait.FieldNotes) &&
+		isFree(commentFields...): // A further journal usually repeats the others.
+		return trait.FieldNotes
+	case field == "" && affectedItemHeading.MatchString(vocabulary.Joined(heading)) && !values.Most(shape.IsGUID) &&
+		canImportField(t.kind, trait.FieldOtherDetails): // A search for the asset then finds the record.
+		return trait.FieldOtherDetails
+	case isPerson && field == identity.FieldSite && t.isFreeForm(t.kind) && !slices.ContainsFunc(values, isSite),
+		isPerson && field == "" && (heading == "l" || vocabulary.Joined(heading) == "city") && vocabulary.IsDirectoryExport(t.Headings) &&
+			isFree(fieldWorkLocation):
+		return fieldWorkLocation
+	}
+	return ""
+}
