@@ -45,10 +45,18 @@ func (t *Table) proposedField(column int) string {
 	case field == "" && affectedItemHeading.MatchString(vocabulary.Joined(heading)) && !values.Most(shape.IsGUID) &&
 		canImportField(t.kind, trait.FieldOtherDetails): // A search for the asset then finds the record.
 		return trait.FieldOtherDetails
+	case field == trait.FieldPriority && vocabulary.Joined(heading) == "severity" && slices.ContainsFunc(t.Headings, t.givesEveryPriority):
+		return trait.FieldOtherDetails
 	case isPerson && field == identity.FieldSite && t.isFreeForm(t.kind) && !slices.ContainsFunc(values, isSite),
 		isPerson && field == "" && (heading == "l" || vocabulary.Joined(heading) == "city") && vocabulary.IsDirectoryExport(t.Headings) &&
 			isFree(fieldWorkLocation):
 		return fieldWorkLocation
 	}
 	return ""
+}
+
+// givesEveryPriority reports whether a column is called "Priority", and has a value in each of the first rows.
+func (t *Table) givesEveryPriority(heading string) bool {
+	return vocabulary.Joined(heading) == trait.FieldPriority && t.Mapping.Fields[heading] == trait.FieldPriority &&
+		len(t.sample.columns[slices.Index(t.Headings, heading)]) == len(t.sample.ahead)
 }

@@ -134,7 +134,7 @@ func (t *Table) listAssumptions() (texts []i18n.Text) {
 	var details []string
 	for i, heading := range t.Headings {
 		switch target := t.targets[i]; {
-		case len(t.sample.columns[i]) == 0:
+		case len(t.sample.columns[i]) == 0 && (i >= len(t.filledRows) || t.filledRows[i] == 0):
 		case target == trait.FieldOtherDetails && t.listsDetails:
 			details = append(details, heading)
 		case target == trait.FieldNotes && slices.Index(t.Headings, heading) == i && t.hasUnknownReaders(heading) &&

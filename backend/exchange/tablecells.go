@@ -96,6 +96,11 @@ func (t *Table) unpack(field record.Definition, column int, cell string) string 
 	if !isPacked || !isNamed || field.Name == record.FieldRestrictedTo { // An unclear restriction or status must reject its row.
 		return cell
 	}
+	if detailed, hasMore := shape.UnpackDetails(cell, field.Target == identity.Person); detailed != nil {
+		if names = detailed; hasMore {
+			t.warn(WarnPartial, column, cell)
+		}
+	}
 	names = slices.Compact(names)
 	if field.Rule == record.RuleState && (len(names) != 1 || names[0] == "") {
 		return cell

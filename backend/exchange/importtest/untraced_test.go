@@ -89,6 +89,7 @@ func TestAPersonGetsWhatAnyRowSaysAboutThem(t *testing.T) {
 }
 
 func TestValuesThatNoFieldTakesAreKept(t *testing.T) {
+	const person = "Subject,Status,Caller\nJam,Open,\"{'id': 'x7', 'name': 'Bo Holt', "
 	wantProposals(t, [][3]string{
 		{"locations.csv", "Name,Address\n\"Escola Abne\nde Abreu\",Rua 4", "location Escola Abne de Abreu|!Abne, de"},
 		{"a.csv", "Hostname,Serial,IP\np1,X1,10.0.0.4\np2,X2,USB", `IP: USB|warns unreadable IP|!own_ip_address: "USB"`},
@@ -97,6 +98,9 @@ func TestValuesThatNoFieldTakesAreKept(t *testing.T) {
 		{"t.csv", "Subject,Status,Created\nJam,Open,0001-01-01", "incident Jam|warns unreadable Created"},
 		{"a.csv", "Hostname,Serial,Price\np1,X1,>500", "warns partial Price"},
 		{"t.csv", "Subject,Status,Tags\nJam,Open,\"[vpn, printer]\"", `tags: "vpn"|tags: "printer"`},
+		{"t.csv", person + `'email': 'bo@example.org'}"`, `email: "bo@example.org"|caller: Bo Holt|!warns`},
+		{"t.csv", person + `'phone': '555 0100'}"`, "caller: Bo Holt|warns partial Caller"},
+		{"t.csv", "Number,Short description,Caller,Priority,Severity\nINC1,Jam,Bo Holt,1,3", "Severity: 3|!warns"},
 		{"tickets.csv", "Ref,Category,Priority\nI-001,Network,Low\nI-002,,Low", "incident I-002"},
 		{"t.csv", "Subject,Status,Resolved,Closed\nJam,Closed,2026-01-07,2026-01-05", "Resolved: 2026-01-07"},
 	})

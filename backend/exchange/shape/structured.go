@@ -2,7 +2,9 @@ package shape
 
 import (
 	"encoding/json"
+	"maps"
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -29,7 +31,7 @@ func Unpack(cell string) (names []string, isPacked bool) {
 	switch {
 	case cell == "":
 	case strings.IndexByte("{[@", cell[0]) >= 0 && structure.MatchString(cell):
-		return namesIn(cell), true
+		return namesIn(cell, nameOf), true
 	case strings.Contains(cell, "}") && spelledOut.MatchString(cell):
 		return strings.Split(spelledOut.ReplaceAllString(cell, ""), "\n"), true
 	case strings.Contains(cell, "<") && lineBreak.MatchString(cell):
@@ -43,8 +45,33 @@ func IsDotNetType(cell string) bool {
 	return (strings.HasPrefix(cell, "System.") || strings.HasPrefix(cell, "Microsoft.")) && dotNetType.MatchString(cell)
 }
 
-// namesIn returns the texts of a list, or the names of the outermost objects.
-func namesIn(cell string) (names []string) {
+// referenceKey matches the members of an object that mean nothing outside its tool.
+var referenceKey = regexp.MustCompile(`(id|url|type)$|^(self|link|href|key|value)$`)
+
+// UnpackDetails is Unpack for a cell of objects. If arePeople, it writes them as "Name <address>". hasMore reports whether they have
+// further texts, which the names omit. It returns nil for any other cell.
+func UnpackDetails(cell string, arePeople bool) (names []string, hasMore bool) {
+	if !strings.Contains(cell, "{") || !structure.MatchString(cell) {
+		return nil, false
+	}
+	names = namesIn(cell, func(members map[string]string) string {
+		name, address := nameOf(members), ""
+		for _, key := range slices.Sorted(maps.Keys(members)) {
+			switch text := members[key]; {
+			case text == "" || text == name || referenceKey.MatchString(key):
+			case arePeople && address == "" && name != "" && !IsEmail(name) && strings.Contains(key, "mail") && IsEmail(text):
+				address = " <" + text + ">"
+			default:
+				hasMore = hasMore || name != "" && !slices.Contains(nameKeys, key)
+			}
+		}
+		return name + address
+	})
+	return names, hasMore
+}
+
+// namesIn returns the texts of a list, or what name makes of each outermost object.
+func namesIn(cell string, name func(members map[string]string) string) (names []string) {
 	depth, key, members := 0, "", map[string]string{}
 	for _, m := range token.FindAllStringSubmatch(cell, -1) {
 		switch text := unescape(m[1] + m[2]); {
@@ -52,7 +79,7 @@ func namesIn(cell string) (names []string) {
 			depth++
 		case m[0] == "}":
 			if depth--; depth == 0 {
-				names = append(names, nameOf(members))
+				names = append(names, name(members))
 				clear(members)
 			}
 		case m[0] == "," || m[3] != "":

@@ -110,6 +110,11 @@ func passageMissing(start string) i18n.Text {
 		"The passage that begins with “{{.text}}” is missing. Copy it from the original if you need it.", "text", start)
 }
 
+func foreignOrigin(address string) i18n.Text {
+	return i18n.T("document.foreignOrigin",
+		"The page gives {{.address}} as its address, so links to files that were not imported lead there. Check them.", "address", address)
+}
+
 func linesJoined(word string) i18n.Text {
 	return i18n.T("document.linesJoined", "Some lines have run together, as in “{{.text}}”. Compare them with the original.", "text", word)
 }

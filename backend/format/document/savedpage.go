@@ -41,6 +41,9 @@ func (d *draft) onWeb(address string) string {
 	if d.origin != nil && !webAddress.MatchString(address) && !companionFolder.MatchString(fold(address)) {
 		if whole, err := d.origin.Parse(address); err == nil {
 			address = whole.String()
+			if shared, all := sharedWords(titleOfFile(d.Path)+" "+d.windowTitle, unescape(d.origin.String())); shared == 0 && all > 0 {
+				d.warn(foreignOrigin(shortAddress(d.origin.String()))) // A template may have left its own address in the page.
+			}
 		}
 	}
 	if !webAddress.MatchString(address) {

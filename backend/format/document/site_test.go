@@ -180,3 +180,8 @@ func TestTheMarkupOfAnotherWikiIsReported(t *testing.T) {
 		t.Errorf("the warnings are %v", page.Warnings)
 	}
 }
+
+func TestLinksToAnUnrelatedOriginAreReported(t *testing.T) {
+	const source = `<link rel=canonical href="https://example.org/starter/"><p>Get <a href=vpn.msi>it</a>`
+	expect(t, read(t, "vpn.html", source), "Get [it](https://example.org/starter/vpn.msi)", foreignOrigin("https://example.org/starter/"))
+}

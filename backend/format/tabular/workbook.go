@@ -253,6 +253,13 @@ func isPercentage(shown string, number float64) bool {
 // shown is the cell as the spreadsheet displays it, and raw is its stored value.
 func (s *sheetReader) cellText(shown, raw string) string {
 	number, err := strconv.ParseFloat(raw, 64)
+	if err == nil && len(raw) > 16 && strings.Contains(raw, ".") && !strings.ContainsAny(raw, "eE") { // 1.1 is saved as 1.1000000000000001.
+		short := strconv.FormatFloat(number, 'f', -1, 64)
+		if shown == raw {
+			shown = short
+		}
+		raw = short
+	}
 	if err != nil || shown == raw || onlyDigits(shown) && !isRounded(shown, number) {
 		return shown
 	}

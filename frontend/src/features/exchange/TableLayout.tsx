@@ -125,12 +125,11 @@ export function TableLayout({ importId, table: planned, correct, reread, onTouch
       {questions((about) => ![...fileQuestions, ...optionQuestions, 'kind', 'columns'].includes(about))}
       {isConfirming && checkButton}
       {isConfirming && !unanswered && <Outcome importId={importId} corrections={corrections} />}
-      {!isConfirming &&
-        table.assumptions?.map((text) => (
-          <p key={text} role="note" className={classes.hint}>
-            {text}
-          </p>
-        ))}
+      {table.assumptions?.map((text) => (
+        <p key={text} role="note" className={classes.hint}>
+          {text}
+        </p>
+      ))}
       {/* Once the file has been checked, the assumptions and warnings name these columns. */}
       {hasColumns && (isConfirming || changed) && omitted.length > 0 && (
         <p role="note" className={classes.hint}>
