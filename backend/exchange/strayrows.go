@@ -2,6 +2,7 @@ package exchange
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -32,6 +33,22 @@ type strayRows struct {
 	full     int         // the rows with fullRowCellsMin values or more
 	lastLine int         // of the previous row
 	below    occurrences // the lone values that end a sheet after an empty row, which are no records
+	pivot    int         // the line at which a pivot table begins below the records, or 0
+}
+
+// pivotHeading matches the headings that Excel gives to a pivot table.
+var pivotHeading = regexp.MustCompile(`^(Row Labels|Zeilenbeschriftungen|(Count|Sum|Average|Max\.?|Min\.?) of .+|(Anzahl|Summe) von .+)$`)
+
+// isInPivot reports whether a row belongs to a pivot table that follows a sheet's records after an empty row.
+func (t *Table) isInPivot(row tabular.Row) bool {
+	s := &t.strays
+	if s.pivot == 0 && t.rows.Sheet != "" && s.full > fewRows && row.Line > s.lastLine+1 {
+		count := func(test func(string) bool) int { return shape.Column(row.Cells).Count(test) }
+		if found := count(pivotHeading.MatchString); found > 0 && 2*found >= count(shape.IsWords) {
+			s.pivot = row.Line
+		}
+	}
+	return s.pivot > 0 && row.Line >= s.pivot
 }
 
 // fullRowCellsMin is the number of values beside which a row with only one stands out.
@@ -157,6 +174,12 @@ func (s strayRows) describe() (texts []i18n.Text) {
 			"exchange.assumedOneTable",
 			"Line {{.line}} seems to begin another table, but its rows are read with the first table’s headers. Save each table as a file of its own.",
 			"line", strconv.Itoa(o.line),
+		))
+	}
+	if s.pivot > 0 {
+		texts = append(texts, i18n.T(
+			"exchange.assumedPivot", "Line {{.line}} seems to begin a pivot table, so it and all later lines are skipped.",
+			"line", strconv.Itoa(s.pivot),
 		))
 	}
 	if o := s.lone; o.count > 0 && s.full > o.count {

@@ -147,7 +147,7 @@ func (t *Table) scanRows() error {
 		if err != nil {
 			return err
 		}
-		if row.Problem.IsZero() {
+		if row.Problem.IsZero() && !t.isInPivot(row) {
 			s.inspectRow(row.Cells)
 			s.findStrays(row)
 			s.collectSeat(row)

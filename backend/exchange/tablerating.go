@@ -52,7 +52,7 @@ func (t *Table) findRatingScales() {
 			top = usualRatingTops[at]
 		}
 		if m := headingScale.FindStringSubmatch(t.headingOf(field)); m != nil {
-			if stated, _ := parseRating(m[1]); stated >= ratings[len(ratings)-1] && top > 1 {
+			if stated, _ := parseRating(m[1]); stated >= ratings[len(ratings)/2] && top > 1 { // A few numbers beyond it are mistakes.
 				top = stated
 			}
 		}

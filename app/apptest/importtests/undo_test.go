@@ -463,3 +463,17 @@ func TestUndoRemovesAnImportedPriceFromTheWholeTimeline(t *testing.T) {
 		t.Errorf("the price is %v from %v", state.Shown("price"), state.Shown("price_from"))
 	}
 }
+
+func TestAnUndoOfSharedRecordsIsNotEmpty(t *testing.T) {
+	ana, ben, _ := apptest.NewOffice(t)
+	const table = "Number,Short description\nINC001,Printer jams\n"
+	ben.GoOffline(t)
+	id := ben.ImportTable(t, "incident", table, site.ImportCorrections{}).ID
+	importSettled(t, ana, "incident", table)
+	ben.GoOnline(t)
+	ben.Settle(t)
+	ben.CatchUpWith(t, ana)
+	if undo := apptest.Call[imports.ImportUndo](t, ben, http.MethodGet, "/imports/"+id+"/undo", nil); undo.Withdrawn != 1 {
+		t.Errorf("the preview is %+v", undo)
+	}
+}

@@ -31,6 +31,8 @@ type ImportUndo struct {
 	KeptCount int              `json:"keptCount"`
 	Runbooks  int              `json:"runbooks,omitempty" doc:"the number of runbooks removed or reverted in the configuration's draft"`
 
+	Withdrawn int `json:"withdrawn,omitempty" doc:"how many of keptCount stay only until somebody else undoes their import of them"`
+
 	// Restricted records are not in Kept, because the reader may not know which they are.
 	Restricted int `json:"restricted" doc:"how many of keptCount the reader cannot read"`
 }
@@ -190,6 +192,8 @@ func (p *undoPlan) summary(r *site.ReadContext) ImportUndo {
 			result.Archived[step.kind]++
 		} else if !step.isCreated && slices.ContainsFunc(step.draft.Mutations, isVisible) {
 			result.Reverted++
+		} else if step.isCreated && len(step.draft.Mutations) > 0 {
+			result.Withdrawn++
 		}
 		result.KeptCount += len(step.kept)
 		if step.isHidden {

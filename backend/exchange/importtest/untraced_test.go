@@ -105,3 +105,13 @@ func TestValuesThatNoFieldTakesAreKept(t *testing.T) {
 		{"t.csv", "Subject,Status,Resolved,Closed\nJam,Closed,2026-01-07,2026-01-05", "Resolved: 2026-01-07"},
 	})
 }
+
+func TestStrayNumbersAndSharedPrefixesDoNotDecideAColumn(t *testing.T) {
+	const risks = "Risk,Likelihood (1-5),Impact (1-5)\nFire,4,5\nFlood,3,4\nTheft,2,5\n"
+	wantProposals(t, [][3]string{
+		{"risks.csv", risks + "Storm,17,20", `likelihood: "4"|risk_impact: "5"`},
+		{"risks.xlsx", workbookOf(t, "Risk,Likelihood,Impact", "Fire,4,5", "Flood,3,4", "Theft,2,5", "Storm,1,1", "",
+			"Row Labels,Count of Risk", "High,17"), "risk Storm|!risk High|begin a pivot table"},
+		{"licences.csv", "Name,Licence key - Key,Licence key - Count\nEditor,AB-12,5", "secret Licence key - Key|!secret Licence key - Count"},
+	})
+}

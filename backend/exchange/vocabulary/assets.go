@@ -66,7 +66,7 @@ func IsOnlyTicketState(word string) bool {
 // assetStates maps words to asset states.
 var assetStates = indexSynonyms(map[string]string{
 	"ordered": `ordered, on order, in transit, bestellt, commandé, planned`,
-	"in_stock": `in stock, stock, returned, storage, unassigned, ready to deploy, deployable, available, pending, spare,
+	"in_stock": `in stock, stock, returned, devolvido, devolvida, storage, unassigned, ready to deploy, deployable, available, pending, spare,
 		in store, auf lager, lager, bereit zum herausgeben, einsatzbereit, ausstehend, ausstehende, verfügbar, en stock, disponible,
 		unused, not in use, not assigned, idle, inventory, staged, reserved, ready, free, warehouse, unallocated, unissued`,
 	"in_use": `in use, installed, issued, allocated, deployed, active, assigned, user, location, asset, checked out,

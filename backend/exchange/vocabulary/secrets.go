@@ -10,5 +10,10 @@ var secretHeading = regexp.MustCompile(
 		`(produkt|lizenz|aktivierungs|wiederherstellungs|bitlocker) ?schlussel`,
 )
 
+// harmlessPart matches the end of a heading whose beginning only names a group of columns, as in "Licence key - Start date".
+var harmlessPart = regexp.MustCompile(`(?i) - [\pL ]*(date|datum|type?|count|quantity|anzahl|price|preis)$`)
+
 // IsSecret reports whether a heading announces passwords, licence keys or similar values that not every agent may read.
-func IsSecret(heading string) bool { return secretHeading.MatchString(Normalise(heading)) }
+func IsSecret(heading string) bool {
+	return secretHeading.MatchString(Normalise(heading)) && !harmlessPart.MatchString(heading)
+}

@@ -40,12 +40,17 @@ var (
 	headingAttributes = regexp.MustCompile(` \{:? *([.#]\pL|data-[\w-]+=)[^}]*\}$`)
 )
 
+var fenceIndent = regexp.MustCompile("(?m)^[ \u00a0]+```")
+
 // readMarkdown reads the Markdown of other tools by way of HTML, because records have no HTML, footnotes or soft line breaks.
 func (d *draft) readMarkdown(text string, hardWraps bool) error {
 	if err := checkMarkdown(text); err != nil {
 		return err
 	}
 	text = sizedPicture.ReplaceAllString(d.expandTemplates(d.readFrontMatter(text)), "$1)")
+	if strings.Contains(text, "\u00a0") { // Editors show such a space before a fence like any other.
+		text = fenceIndent.ReplaceAllStringFunc(text, strings.NewReplacer("\u00a0", " ").Replace)
+	}
 	if strings.Contains(text, ":::") {
 		text = learnPicture.ReplaceAllString(diagram.ReplaceAllString(text, "```mermaid\n$1```"), "![$2](<$1>)")
 	}

@@ -185,3 +185,7 @@ func TestLinksToAnUnrelatedOriginAreReported(t *testing.T) {
 	const source = `<link rel=canonical href="https://example.org/starter/"><p>Get <a href=vpn.msi>it</a>`
 	expect(t, read(t, "vpn.html", source), "Get [it](https://example.org/starter/vpn.msi)", foreignOrigin("https://example.org/starter/"))
 }
+
+func TestANoBreakSpaceBeforeAFenceIsIndentation(t *testing.T) {
+	expect(t, read(t, "a.md", "a\n\n\u00a0```\nls\n```\n\nb"), "a\n```\nls\n```\nb")
+}

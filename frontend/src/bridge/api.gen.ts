@@ -11677,6 +11677,11 @@ export interface components {
              * @description the number of runbooks removed or reverted in the configuration's draft
              */
             runbooks?: number;
+            /**
+             * Format: int64
+             * @description how many of keptCount stay only until somebody else undoes their import of them
+             */
+            withdrawn?: number;
         };
         ImportUndoKept: {
             /** @description the field's label */

@@ -13,7 +13,8 @@ import { Table } from '@/ui/Table';
 import classes from './exchange.module.css';
 
 const archivedCount = (undo: ImportUndo) => Object.values(undo.archived).reduce((sum, count) => sum + count, 0);
-const isEmpty = (undo: ImportUndo) => archivedCount(undo) + undo.reverted + (undo.runbooks ?? 0) === 0;
+const isEmpty = (undo: ImportUndo) =>
+  archivedCount(undo) + undo.reverted + (undo.runbooks ?? 0) + (undo.withdrawn ?? 0) === 0;
 
 /** Shows what undoing an import does, and undoes it once the person confirms. */
 export function UndoImportDialog({
@@ -91,6 +92,7 @@ function Counts({ undo }: { undo: ImportUndo }) {
     count,
   }));
   if (undo.runbooks !== undefined) rows.push({ label: t.importExport.documents.toUndo, count: undo.runbooks });
+  if (undo.withdrawn !== undefined) rows.push({ label: t.importExport.past.toWithdraw, count: undo.withdrawn });
   if (undo.reverted > 0) rows.push({ label: t.importExport.past.toRevert, count: undo.reverted });
   return (
     <Table

@@ -2762,6 +2762,7 @@ export interface Messages {
       nothing: string;
       preview: string;
       toArchive: (values: { records: string }) => string;
+      toWithdraw: string;
       toRevert: string;
       kept: string;
       record: string;
