@@ -467,8 +467,10 @@ func TestUndoRemovesAnImportedPriceFromTheWholeTimeline(t *testing.T) {
 func TestAnUndoOfSharedRecordsIsNotEmpty(t *testing.T) {
 	ana, ben, _ := apptest.NewOffice(t)
 	const table = "Number,Short description\nINC001,Printer jams\n"
+	makeAdministrator(t, ana, ben)
+	id := ben.PlanImport(t, table).ID
 	ben.GoOffline(t)
-	id := ben.ImportTable(t, "incident", table, site.ImportCorrections{}).ID
+	runOffline(t, ben, id)
 	importSettled(t, ana, "incident", table)
 	ben.GoOnline(t)
 	ben.Settle(t)

@@ -48,7 +48,7 @@ func IsPlaceholder(field, value string) bool {
 }
 
 // compact is Normalise without spaces, so that "Not Specified", "NotSpecified" and "not_specified" are equal.
-func compact(text string) string { return strings.ReplaceAll(Normalise(text), " ", "") }
+func compact(text string) string { return joinWords(text, "") }
 
 // compactSet returns the set of the compacted entries of a comma-separated list.
 func compactSet(list string) map[string]bool {

@@ -9,29 +9,35 @@ import (
 	"strings"
 	"sync"
 	"unicode"
+	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
 )
 
 // Normalise removes letter case, accents, punctuation, extra spaces and full-width forms from a text: "Date d'ouverture" becomes "date
 // d ouverture".
-func Normalise(text string) string {
+func Normalise(text string) string { return joinWords(text, " ") }
+
+// joinWords returns the words of Normalise with a separator between them. It runs for most cells, so it makes only one pass.
+func joinWords(text, separator string) string {
 	var plain strings.Builder
 	plain.Grow(len(text))
+	gap := ""
 	for _, r := range norm.NFKD.String(strings.ToLower(text)) {
 		switch {
-		case 'a' <= r && r <= 'z', '0' <= r && r <= '9':
-			plain.WriteByte(byte(r))
+		case r >= utf8.RuneSelf && unicode.Is(unicode.Mn, r):
 		case r == 'ß':
-			plain.WriteString("ss")
-		case unicode.Is(unicode.Mn, r):
+			plain.WriteString(gap + "ss")
+			gap = ""
 		case unicode.IsLetter(r), unicode.IsDigit(r), r == '#':
+			plain.WriteString(gap)
 			plain.WriteRune(r)
-		default:
-			plain.WriteByte(' ')
+			gap = ""
+		case plain.Len() > 0:
+			gap = separator
 		}
 	}
-	return strings.Join(strings.Fields(plain.String()), " ")
+	return plain.String()
 }
 
 // indexSynonyms inverts maps from a key to its comma-separated synonyms, so that each normalised synonym leads to its key. If several maps
