@@ -40,7 +40,7 @@ var (
 	headingAttributes = regexp.MustCompile(` \{:? *([.#]\pL|data-[\w-]+=)[^}]*\}$`)
 )
 
-var fenceIndent = regexp.MustCompile("(?m)^[ \u00a0]+```")
+var blockIndent = regexp.MustCompile("(?m)^[ \u00a0]+(```|\r?$)")
 
 // readMarkdown reads the Markdown of other tools by way of HTML, because records have no HTML, footnotes or soft line breaks.
 func (d *draft) readMarkdown(text string, hardWraps bool) error {
@@ -48,8 +48,8 @@ func (d *draft) readMarkdown(text string, hardWraps bool) error {
 		return err
 	}
 	text = sizedPicture.ReplaceAllString(d.expandTemplates(d.readFrontMatter(text)), "$1)")
-	if strings.Contains(text, "\u00a0") { // Editors show such a space before a fence like any other.
-		text = fenceIndent.ReplaceAllStringFunc(text, strings.NewReplacer("\u00a0", " ").Replace)
+	if strings.Contains(text, "\u00a0") { // Editors show such a space like any other, before a fence or alone on a line.
+		text = blockIndent.ReplaceAllStringFunc(text, strings.NewReplacer("\u00a0", " ").Replace)
 	}
 	if strings.Contains(text, ":::") {
 		text = learnPicture.ReplaceAllString(diagram.ReplaceAllString(text, "```mermaid\n$1```"), "![$2](<$1>)")

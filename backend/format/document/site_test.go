@@ -188,4 +188,5 @@ func TestLinksToAnUnrelatedOriginAreReported(t *testing.T) {
 
 func TestANoBreakSpaceBeforeAFenceIsIndentation(t *testing.T) {
 	expect(t, read(t, "a.md", "a\n\n\u00a0```\nls\n```\n\nb"), "a\n```\nls\n```\nb")
+	expect(t, read(t, "a.md", "a\n\u00a0\nb"), "a\nb")
 }
