@@ -101,10 +101,11 @@ func (b *rowBuilder) isDisplaced(column int) bool {
 		if (target == asset.FieldClass || target == change.FieldType) && t.Mapping.Words[target][word] != "" && t.keepsRest() {
 			return true // The word says more than the nearest choice.
 		}
+		isTicketEnd := (target == trait.FieldResolvedAt || target == trait.FieldClosedAt) && t.hasField(trait.FieldCaller)
 		return slices.ContainsFunc(t.warnings, func(w Warning) bool {
 			return w.Column == t.Headings[column] && !t.secret[column] && (w.Cause == WarnUnresolved || w.Cause == WarnUnknownClass ||
 				w.Cause == WarnPlaceholder && t.keepsRest() && strings.ContainsAny(word, "123456789") || // It may be real after all.
-				w.Cause == WarnPartial && (target == trait.FieldResolvedAt || target == trait.FieldClosedAt) && t.hasField(trait.FieldCaller) ||
+				w.Cause == WarnPartial && isTicketEnd ||
 				w.Cause == WarnUnreadable && t.keepsUnreadable() || (w.Cause == WarnUnreadable || w.Cause == WarnPartial) && t.keepsRest())
 		})
 	}
