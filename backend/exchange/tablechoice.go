@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/change"
+	"holdfast/backend/itsm/governance"
 	"holdfast/backend/itsm/problem"
 	"holdfast/backend/itsm/ticket"
 )
@@ -55,7 +56,7 @@ func (t *Table) isApproximated(field, word, key string) bool {
 	_, isMapped := t.Mapping.Words[field][word]
 	isBroad := field == asset.FieldClass && (key == "network_device" || key == "other")
 	isNear := t.snipe == nil && vocabulary.IsNearMatch(field, word) || field == trait.FieldStatus && t.categories[word] != ""
-	isWork := ticket.IsTicket(t.kind.Name) || t.kind.Name == problem.Problem || t.kind.Name == change.Change
+	isWork := ticket.IsTicket(t.kind.Name) || slices.Contains([]string{problem.Problem, change.Change, governance.KindRisk}, t.kind.Name)
 	return key != "" && (isNear || isMapped && isWork || (isMapped || isBroad) && t.keepsRest()) &&
 		t.options.Choice(t.kind.Name, field, word) == ""
 }

@@ -116,3 +116,9 @@ func TestStrayNumbersAndSharedPrefixesDoNotDecideAColumn(t *testing.T) {
 			"secret Licence key - Key|!secret Licence key - Count"},
 	})
 }
+
+func TestARiskKeepsAStatusThatWasMapped(t *testing.T) {
+	mapping := mappingOf("risk", "Risk", "title", "Status", "status")
+	mapping.Values = "suggested"
+	wantParts(t, newTableFixture(t, nil).describe(t, "Risk,Status\nFire,High\n", mapping), "Status: High")
+}
