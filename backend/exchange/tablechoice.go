@@ -56,8 +56,9 @@ func (t *Table) isApproximated(field, word, key string) bool {
 	_, isMapped := t.Mapping.Words[field][word]
 	isBroad := field == asset.FieldClass && (key == "network_device" || key == "other")
 	isNear := t.snipe == nil && vocabulary.IsNearMatch(field, word) || field == trait.FieldStatus && t.categories[word] != ""
-	isWork := ticket.IsTicket(t.kind.Name) || slices.Contains([]string{problem.Problem, change.Change, governance.KindRisk}, t.kind.Name)
-	return key != "" && (isNear || isMapped && isWork || (isMapped || isBroad) && t.keepsRest()) &&
+	keepsMappedWords := ticket.IsTicket(t.kind.Name) ||
+		slices.Contains([]string{problem.Problem, change.Change, governance.KindRisk}, t.kind.Name)
+	return key != "" && (isNear || isMapped && keepsMappedWords || (isMapped || isBroad) && t.keepsRest()) &&
 		t.options.Choice(t.kind.Name, field, word) == ""
 }
 

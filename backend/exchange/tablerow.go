@@ -346,7 +346,7 @@ func textOrNil(text string) record.Value {
 	return record.Text(text)
 }
 
-// toMarkdown converts HTML, Jira markup or another tool's plain text to Markdown, and returns other text unchanged.
+// toMarkdown converts HTML, Jira markup or another tool's plain text to Markdown, and takes any other text for Markdown.
 func (t *Table) toMarkdown(text string) string {
 	switch text = strings.ReplaceAll(text, "_x000D_", ""); { // Converters of workbooks write a carriage return like that.
 	case strings.Contains(text, "[/code]") && markup.IsHTML(text): // ServiceNow puts these markers around HTML.

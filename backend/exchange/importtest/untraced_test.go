@@ -112,6 +112,7 @@ func TestStrayNumbersAndSharedPrefixesDoNotDecideAColumn(t *testing.T) {
 		{"risks.csv", risks + "Storm,17,20", `likelihood: "4"|risk_impact: "5"`},
 		{"risks.xlsx", workbookOf(t, "Risk,Likelihood,Impact", "Fire,4,5", "Flood,3,4", "Theft,2,5", "Storm,1,1", "",
 			"Row Labels,Count of Risk", "High,17"), "risk Storm|!risk High|begin a pivot table"},
+		{"a.csv", "Hostname,Serial,Password - Service account\np1,X1,hunter2", "warns secret Password - Service account|!hunter2"},
 		{"licences.csv", "Name,Licence key - Key,Licence key - Count\nEditor,AB-12,5",
 			"secret Licence key - Key|!secret Licence key - Count"},
 	})

@@ -11,7 +11,7 @@ var secretHeading = regexp.MustCompile(
 )
 
 // harmlessPart matches the end of a heading whose beginning only names a group of columns, as in "Licence key - Start date".
-var harmlessPart = regexp.MustCompile(`(?i) - [\pL ]*(date|datum|type?|count|quantity|anzahl|price|preis)$`)
+var harmlessPart = regexp.MustCompile(`(?i) - [\pL ]*(\b(date|type?|count|quantity|price)|datum|anzahl|preis)$`)
 
 // IsSecret reports whether a heading announces passwords, licence keys or similar values that not every agent may read.
 func IsSecret(heading string) bool {

@@ -58,10 +58,12 @@ func (d *draft) warn(warning i18n.Text) {
 // warnOfMissingFile names only the first missing files, which would otherwise bury the page's other warnings.
 func (d *draft) warnOfMissingFile(name string) {
 	const namedMax = 3
-	if warning := missingFile(name); d.missingFiles < namedMax && !d.warned[warning.String()] {
+	switch warning := missingFile(name); {
+	case d.warned[warning.String()]:
+	case d.missingFiles < namedMax:
 		d.missingFiles++
 		d.warn(warning)
-	} else if !d.warned[warning.String()] {
+	default:
 		d.warn(moreFilesMissing)
 	}
 }

@@ -86,11 +86,11 @@ func (s wordStyles) inherited(style string, names ...string) *html.Node {
 // headingLevel returns 1 to 9 for a heading, and otherwise 0.
 func (s wordStyles) headingLevel(properties *html.Node, style string) int {
 	const bodyText = 9
-	outline := value(properties, "outlineLvl")
-	numbered := min(number(attribute(s.inherited(style, "pPr", "numPr", "ilvl"), "val"), 0)+1, listLevels)
+	outline, own := value(properties, "outlineLvl"), style
 	for depth := 0; depth < inheritanceMax && outline == "" && style != ""; depth++ {
 		if found := headingStyle.FindStringSubmatch(s.nameOf(style)); found != nil {
 			if depth > 0 { // A style for "1.1" is often based on that for "1".
+				numbered := min(number(attribute(s.inherited(own, "pPr", "numPr", "ilvl"), "val"), 0)+1, listLevels)
 				return max(number(found[1], 0), numbered)
 			}
 			return number(found[1], 0)
