@@ -20,7 +20,16 @@ func (e *editMerger) addElement(f *Field, at fieldKey, value Value) {
 		e.superseded = append(e.superseded, at)
 		return
 	}
-	f.Elements = withAdd(f.Elements, value, id)
+	i, found := findElement(f.Elements, value)
+	if found {
+		f.Elements = withAdd(f.Elements, value, id)
+		return
+	}
+	if len(f.Elements) == 0 || &f.Elements[0] != e.ownSet {
+		f.Elements = slices.Clip(f.Elements) // makes Insert copy it
+	}
+	f.Elements = slices.Insert(f.Elements, i, Element{Value: value, Adds: []EditID{id}})
+	e.ownSet = &f.Elements[0]
 }
 
 // removeElement removes a value from a set by undoing the adds that the author saw, so a concurrent add keeps it in the set. Seen adds

@@ -16,6 +16,8 @@ type editMerger struct {
 	tentative bool
 	// heldPool is preallocated storage for the first value of each field.
 	heldPool []Held
+	// ownSet is the start of the set that the latest addition allocated. No other state shares it yet, so it may grow in place.
+	ownSet *Element
 	// superseded lists the fields in which the edit was replaced before it arrived.
 	superseded []fieldKey
 	// merged lists the fields in which the edit's text was merged with another.
