@@ -8,7 +8,10 @@ import (
 	"holdfast/backend/site"
 )
 
-const tableRunbook = "runbooks/site-cut-off.md"
+const (
+	tableRunbook    = "runbooks/site-cut-off.md"
+	overlappingRows = "<<<<<<< overlap\n| Switch | Wait 60 s |\n| Switch | Wait 90 s |\n>>>>>>> overlap\n"
+)
 
 // replaceInRunbook replaces a passage of the runbook in p's draft.
 func replaceInRunbook(t *testing.T, p *Program, old, new string) {
@@ -64,7 +67,7 @@ func TestAnOfflineEditOfTheNextRowIsMergedAndPublished(t *testing.T) {
 func TestTheAuthorIsToldOfAnOfflinePublicationThatIsNotApplied(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct{ old, published, unpublished, state, rows string }{
-		"the same row": {"Wait 30 s", "Wait 60 s", "", "conflict", "| Switch | Wait 60 s |\n| Switch | Wait 90 s |\n"},
+		"the same row": {"Wait 30 s", "Wait 60 s", "", "conflict", overlappingRows},
 		"a later edit": {"Save the log", "Print the log", "Burn the log", "published", "Burn the log |\n| Switch | Wait 90 s |\n"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -101,5 +104,24 @@ func TestTheAuthorIsToldOfAnOfflinePublicationThatIsNotApplied(t *testing.T) {
 				t.Errorf("%d sync conflicts remain: %v", len(actions), err)
 			}
 		})
+	}
+}
+
+func TestTwoVersionsOfARowAreNotPublishedUncorrected(t *testing.T) {
+	t.Parallel()
+	tess, ben := overtakeBen(t, func(ben *Program) { replaceInRunbook(t, ben, "Wait 30 s", "Wait 60 s") })
+	waitForConfiguration(t, ben, tess.site.config.Commit())
+	if got := publish(t, ben).State; got != "conflict" {
+		t.Fatalf("publishing gives %s", got)
+	}
+	for _, removed := range []string{"<<<<<<< overlap\n| Switch | Wait 60 s |\n", ">>>>>>> overlap\n"} {
+		if got := publish(t, ben); got.State != "refused" || len(got.Problems) != 1 || got.Problems[0].File != tableRunbook {
+			t.Fatalf("publishing with %q gives %+v", removed, got)
+		}
+		replaceInRunbook(t, ben, removed, "")
+	}
+	replaceInRunbook(t, ben, "Wait 90 s", "Wait 75 s")
+	if got := publish(t, ben).State; got != "published" {
+		t.Errorf("publishing the corrected row gives %s", got)
 	}
 }

@@ -21,7 +21,7 @@ type FileConflict struct {
 	// Base, Ours and Theirs are the three contents; Missing lists which of them ("base", "ours", "theirs") do not exist.
 	Base, Ours, Theirs string
 	Missing            []string
-	// Merged holds the changes of both sides. Where they overlap, one version follows the other.
+	// Merged holds the changes of both sides. Where they overlap, one version follows the other. Contested Markdown is marked.
 	Merged string
 }
 
@@ -242,10 +242,14 @@ func mergeFile(path string, base, ours, theirs Tree) (content string, keep bool,
 	}
 	result := textmerge.Merge(b, o, t)
 	// In YAML, a line's meaning depends on its neighbours: a key that is added beside a removed entry would join another entry.
-	if result.Clean || !result.Overlaps && strings.HasSuffix(path, ".md") {
+	isProse := strings.HasSuffix(path, ".md")
+	if result.Clean || !result.Overlaps && isProse {
 		return result.Text, true, nil
 	}
 	conflict.What, conflict.Merged = "Both versions edit the same lines or adjacent ones.", result.Text
+	if isProse { // No validation would notice two versions of a line.
+		conflict.Merged = withOverlapsMarked(result)
+	}
 	return "", false, conflict
 }
 

@@ -36,7 +36,7 @@ const pageBytesMax = 350 << 10
 // The reasons for skipping a page.
 var (
 	pageExists     = i18n.T("imports.pageExists", "The page has already been imported.")
-	pageEdited     = i18n.T("imports.pageEdited", "The page was edited or archived in Holdfast and is not overwritten.")
+	pageEdited     = i18n.T("imports.pageEdited", "The page was edited or archived in Holdfast and is not overwritten. Correct it there.")
 	pageRestricted = i18n.T("imports.pageRestricted", "The page is restricted at its source. Once imported, every agent can read it.")
 	pageExposed    = i18n.T(
 		"imports.pageExposed",

@@ -123,7 +123,7 @@ func (se *Service) submit(ctx context.Context, message string) (site.Publication
 	if err != nil {
 		return site.Publication{}, none, err
 	}
-	if problems := se.refusals(published, tree); len(problems) > 0 {
+	if problems := append(config.UncorrectedOverlaps(tree), se.refusals(published, tree)...); len(problems) > 0 {
 		return site.Publication{State: "refused", Commit: string(draft), Problems: problemViews(problems)}, none, nil
 	}
 	loaded, _ := se.env.Schema.Load(tree)

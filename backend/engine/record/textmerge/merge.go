@@ -18,7 +18,12 @@ type Result struct {
 	Clean bool
 	// Overlaps says that the sides changed the same lines, or inserted at the same place, differently. A person must then correct Text.
 	Overlaps bool
+	// Contested lists the overlaps in Text that replace lines of the base. Unlike two insertions, such versions are rarely both right.
+	Contested []Lines
 }
+
+// Lines is the range [From, To) of a text's lines, counted from 0.
+type Lines struct{ From, To int }
 
 // Normalise returns text with LF line ends and in Unicode normal form NFC, which is what is hashed, stored and merged.
 func Normalise(text string) string {
@@ -49,7 +54,7 @@ func Merge(base, ours, theirs string) Result {
 		m.writeBlock(r)
 	}
 	m.copyUnchanged(len(m.base))
-	return Result{Text: strings.Join(m.out, "\n"), Clean: !m.touches, Overlaps: m.overlaps}
+	return Result{Text: strings.Join(m.out, "\n"), Clean: !m.touches, Overlaps: m.overlaps, Contested: m.contested}
 }
 
 // splitLines splits a text at newlines. A trailing newline yields an empty last element, so that joining restores the text.
@@ -70,6 +75,7 @@ type merger struct {
 	out          []string
 	touches      bool // both sides changed a block, and differently
 	overlaps     bool
+	contested    []Lines
 }
 
 // newMerger aligns both modified texts with base and returns a merger positioned at the first line.
@@ -177,28 +183,33 @@ func (m *merger) writeBlock(r changedBlock) {
 		m.out = append(m.out, r.ours...)
 	default:
 		m.touches = true
-		m.writeBothSides(slices.Concat(r.byOurs, r.byTheirs))
+		from := len(m.out)
+		overlaps := m.writeBothSides(slices.Concat(r.byOurs, r.byTheirs))
+		if m.overlaps = m.overlaps || overlaps; overlaps && r.to > r.from {
+			m.contested = append(m.contested, Lines{from, len(m.out)})
+		}
 	}
 	m.at = r.to
 }
 
-// writeBothSides writes a block's replacements in the order of base, and notes any overlap. What both sides wrote appears once.
-func (m *merger) writeBothSides(all []replacement) {
+// writeBothSides writes a block's replacements in the order of base, and reports any overlap. What both sides wrote appears once.
+func (m *merger) writeBothSides(all []replacement) (overlaps bool) {
 	slices.SortStableFunc(all, func(a, b replacement) int { return cmp.Or(cmp.Compare(a.from, b.from), cmp.Compare(a.to, b.to)) })
 	last := all[0]
 	for _, next := range all[1:] {
 		switch {
 		case last.from == next.from && last.to == next.to && slices.Equal(last.lines, next.lines):
 		case last.includes(next):
-			m.overlaps = true
+			overlaps = true
 		case next.includes(last):
-			m.overlaps, last = true, next
+			overlaps, last = true, next
 		default:
 			m.out = append(m.out, last.lines...)
-			m.overlaps, last = m.overlaps || last.overlaps(next), next
+			overlaps, last = overlaps || last.overlaps(next), next
 		}
 	}
 	m.out = append(m.out, last.lines...)
+	return overlaps
 }
 
 // copyUnchanged writes the unchanged lines of base up to line to.
