@@ -53,6 +53,9 @@ type page struct {
 	files   []pageFile
 	fileIDs map[string]record.ID // by path
 
+	outline   []site.ImportOutlineLine
+	isLeftOut bool
+
 	id      record.ID
 	exists  bool
 	holder  record.ID // the article to which the files are attached
@@ -67,14 +70,11 @@ type pageFile struct {
 
 // newPage returns a page without an id. It has an outcome only if it cannot be imported.
 func newPage(source *document.Page, number int, options *site.ImportDocuments) *page {
-	if title := options.Titles[source.Path]; title != "" {
-		renamed := *source // A later dry run may have another title.
-		renamed.Rename(title)
-		source = &renamed
-	}
+	source, outline := withAnswers(*source, options.PageAnswers)
 	p := &page{source: source, number: number, fileIDs: map[string]record.ID{}, ImportPage: site.ImportPage{
 		Path: source.Path, Title: source.Title, Restricted: source.Restricted, Warnings: source.Warnings,
 	}}
+	p.outline, p.isLeftOut = outline, options.PageAnswers["page:"+p.Path] == "skip"
 	for _, each := range source.Files {
 		file := describeFile(each)
 		p.fileIDs[each.Path] = file.ID
@@ -88,6 +88,9 @@ func newPage(source *document.Page, number int, options *site.ImportDocuments) *
 	}
 	p.version = pagematch.New(options.Kind, p.Path, p.Title, withoutAddresses(text))
 	switch {
+	case p.isLeftOut:
+		p.Warnings = nil
+		p.settle(outcomeSkip, i18n.T("imports.pageLeftOut", "You left the page out."))
 	case p.Restricted && !options.ImportsRestricted:
 		p.settle(outcomeSkip, pageRestricted)
 	case len(text) > pageBytesMax || len(p.files) > limit.AttachmentsMax:
@@ -182,6 +185,6 @@ func renderPreviews(pages []*page) {
 			}
 			sources = append(sources, stored, inline)
 		}
-		p.HTML = strings.NewReplacer(sources...).Replace(html)
+		p.HTML, p.Outline = strings.NewReplacer(sources...).Replace(html), p.outline
 	}
 }

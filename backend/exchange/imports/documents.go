@@ -46,11 +46,11 @@ func (im *Imports) openDocuments(ctx context.Context, j *job, s *source, correct
 	d := &documentSource{Imports: im, byPath: map[string]*page{}, queued: map[record.Hash]bool{}}
 	d.view = site.ImportDocuments{
 		Kind: cmp.Or(j.request.Kind, knowledge.Article), Pages: []site.ImportPage{}, Skipped: []site.ImportSkippedFile{},
-		Titles: map[string]string{},
+		PageAnswers: map[string]string{},
 	}
 	if earlier := j.view.Documents; earlier != nil {
 		d.view.ImportsRestricted, d.view.ReplacesNamesakes = earlier.ImportsRestricted, earlier.ReplacesNamesakes
-		maps.Copy(d.view.Titles, earlier.Titles)
+		maps.Copy(d.view.PageAnswers, earlier.PageAnswers)
 	}
 	if err := d.applyAnswers(corrections.Answers); err != nil {
 		return err
@@ -70,19 +70,18 @@ func (im *Imports) openDocuments(ctx context.Context, j *job, s *source, correct
 	titled := map[string]string{}
 	for i := range collection.Pages {
 		p := newPage(&collection.Pages[i], i+1, &d.view)
-		if other := titled[p.Title]; other != "" {
+		if other := titled[p.Title]; other != "" && !p.isLeftOut {
 			p.Warnings = append(slices.Clip(p.Warnings), i18n.T(
 				"imports.titleRepeated", "The document “{{.name}}” has the same title. Rename one of the two.", "name", other,
 			))
 		}
-		titled[p.Title] = p.Path
+		if !p.isLeftOut {
+			titled[p.Title] = p.Path
+		}
 		d.pages, d.byPath[p.Path] = append(d.pages, p), p
 	}
-	for path := range d.view.Titles {
-		if d.byPath[path] == nil {
-			delete(d.view.Titles, path)
-			return invalidDocuments(i18n.T("imports.noSuchPage", "There is no page {{.path}}. Use a path from the preview.", "path", path))
-		}
+	if err := d.dropStrayAnswers(); err != nil {
+		return err
 	}
 	if err := d.identify(ctx, target); err != nil {
 		return err
@@ -99,9 +98,9 @@ func (im *Imports) openDocuments(ctx context.Context, j *job, s *source, correct
 
 func (d *documentSource) applyAnswers(answers map[string]string) error {
 	for about, answer := range answers {
-		switch path, isTitle := strings.CutPrefix(about, "title:"); {
-		case isTitle:
-			d.view.Titles[path] = strings.Join(strings.Fields(answer), " ")
+		switch {
+		case pageAnswer.MatchString(about + "\x00" + answer):
+			d.view.PageAnswers[about] = strings.Join(strings.Fields(answer), " ")
 		case about == "restricted" && (answer == "import" || answer == "skip"):
 			d.view.ImportsRestricted = answer == "import"
 		case about == "namesakes" && (answer == "replace" || answer == "keep"):
@@ -109,7 +108,8 @@ func (d *documentSource) applyAnswers(answers map[string]string) error {
 		case about != exchange.QuestionKind:
 			return invalidDocuments(i18n.T(
 				"imports.documentAnswers",
-				"For documents, the answers are restricted=import or skip, namesakes=replace or keep, and title:PATH=TITLE.",
+				"For documents, the answers are restricted=import or skip, namesakes=replace or keep, title:PATH=TITLE, "+
+					"page:PATH=import or skip, and heading:NUMBER:PATH=LEVEL with a level from 0 to 6.",
 			))
 		}
 	}

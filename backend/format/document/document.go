@@ -7,6 +7,8 @@
 package document
 
 import (
+	"cmp"
+	"regexp"
 	"strconv"
 	"strings"
 
@@ -66,7 +68,7 @@ type Page struct {
 }
 
 // Markdown returns the page's text without its title. pageAddress is called with the Path of each linked page, and fileAddress with the
-// Path of each of the page's Files that the text shows or links to.
+// Path of each of the page's Files that the text shows or links to. A link to a page without an address becomes its label.
 func (p *Page) Markdown(pageAddress, fileAddress func(path string) string) string {
 	parts := strings.Split(p.text, delimiter)
 	for at := 1; at < len(parts); at += 2 {
@@ -76,15 +78,18 @@ func (p *Page) Markdown(pageAddress, fileAddress func(path string) string) strin
 		}
 		target := p.references[index]
 		if target.page != "" {
-			target.address = pageAddress(target.page)
+			target.address = cmp.Or(pageAddress(target.page), delimiter)
 		} else if target.file != "" {
 			target.address = fileAddress(target.file)
 		}
 		link := markdown.Link("", strings.ReplaceAll(target.address, "|", "%7C"))
 		parts[at] = link[len("[](") : len(link)-1]
 	}
-	return strings.Join(parts, "")
+	return strings.ReplaceAll(linkWithoutTarget.ReplaceAllString(strings.Join(parts, ""), "$1"), delimiter, "")
 }
+
+// linkWithoutTarget matches a link whose label is text, code or a picture.
+var linkWithoutTarget = regexp.MustCompile("\\[((?:`[^`\n]*`|" + `\\.|!\[(?:\\.|[^\[\]\n])*\]|[^\[\]\n])*)\]\(` + delimiter + `\)`)
 
 // Rename gives the page another title, and removes a heading or bold line at its start that would repeat it.
 func (p *Page) Rename(title string) {

@@ -71,7 +71,8 @@ func (se *Service) Status(ctx context.Context) (site.ConfigStatus, error) {
 	status := site.ConfigStatus{
 		Branch: branchMain, Commit: string(current.Commit), PublishedAt: &published, By: version.Author,
 		Problems: problemViews(append(config.UncorrectedOverlaps(tree), problems...)), Notices: problemViews(notices),
-		Files: fileInfos(tree, baseTree), Unused: []site.ConfigLocation{}, Incomparable: len(se.env.Schema.PreventingComparison(problems)) > 0,
+		Files: fileInfos(tree, baseTree), Unused: []site.ConfigLocation{},
+		Incomparable: len(se.env.Schema.PreventingComparison(problems)) > 0,
 	}
 	for _, place := range se.env.Schema.UnusedFiles(tree) {
 		status.Unused = append(status.Unused, site.ConfigLocation{Pattern: place.Pattern, Purpose: place.Means})

@@ -11442,14 +11442,14 @@ export interface components {
             importsRestricted: boolean;
             /** @enum {string} */
             kind: "article" | "runbook";
+            /** @description the answers to title:PATH, page:PATH and heading:NUMBER:PATH */
+            pageAnswers?: {
+                [key: string]: string;
+            };
             pages: components["schemas"]["ImportPage"][];
             /** @description the answer to namesakes is replace, and not keep */
             replacesNamesakes: boolean;
             skipped: components["schemas"]["ImportSkippedFile"][];
-            /** @description the answers to title:PATH, which replace the detected titles, by path */
-            titles?: {
-                [key: string]: string;
-            };
         };
         ImportError: {
             /** @description identifies the reason in every language, such as unknownState */
@@ -11472,6 +11472,19 @@ export interface components {
             name: string;
             title: string;
         };
+        ImportOutlineLine: {
+            /**
+             * Format: int64
+             * @description from 1 to 6, or 0 if the line is no heading
+             */
+            level: number;
+            /**
+             * Format: int64
+             * @description in the answer heading:NUMBER:PATH=LEVEL
+             */
+            number: number;
+            text: string;
+        };
         ImportPage: {
             /** @description in a dry run, for the first pages */
             html?: string;
@@ -11479,6 +11492,8 @@ export interface components {
             namesake?: boolean;
             /** @enum {string} */
             outcome: "create" | "update" | "skip" | "fail";
+            /** @description in a dry run, for the first pages, if their headings are doubtful */
+            outline?: components["schemas"]["ImportOutlineLine"][];
             path: string;
             /** @description why it is skipped or fails */
             reason?: string;
@@ -18132,6 +18147,7 @@ export type ImportDocuments = components['schemas']['ImportDocuments'];
 export type ImportError = components['schemas']['ImportError'];
 export type ImportFile = components['schemas']['ImportFile'];
 export type ImportMatch = components['schemas']['ImportMatch'];
+export type ImportOutlineLine = components['schemas']['ImportOutlineLine'];
 export type ImportPage = components['schemas']['ImportPage'];
 export type ImportPlan = components['schemas']['ImportPlan'];
 export type ImportProgress = components['schemas']['ImportProgress'];

@@ -1,4 +1,4 @@
-import { Button, TextInput } from '@mantine/core';
+import { Button, Checkbox, TextInput } from '@mantine/core';
 import { IconAlertTriangle, IconMinus, IconPencil, IconPlus } from '@tabler/icons-react';
 import { useState } from 'react';
 import type { ImportDocuments, ImportPage } from '@/bridge/api.gen';
@@ -6,6 +6,7 @@ import { Html } from '@/records/Html';
 import { useText } from '@/state/language';
 import { ToneBadge } from '@/ui/badges';
 import classes from './exchange.module.css';
+import { HeadingQuestion } from './HeadingQuestion';
 
 const badges = {
   create: { tone: 'good', icon: IconPlus },
@@ -16,14 +17,26 @@ const badges = {
 
 const urgency = (page: ImportPage) => (page.outcome === 'fail' ? 2 : Number(page.warnings !== undefined));
 
-interface Renaming {
-  /** Checks the documents again with another title for a page. It is absent once they are imported. */
-  rename?: ((path: string, title: string) => void) | undefined;
+export type Answers = Record<string, string>;
+
+interface Answering {
+  /** Checks the documents again with these answers and the pending ones. */
+  answer: (answers: Answers) => void;
+  /** The answers that wait for the next check, so that the user can give several in a row. */
+  pending: Answers;
+  setPending: (pending: Answers) => void;
+}
+
+interface Correctable {
+  /** It is absent once the documents are imported. */
+  answering?: Answering | undefined;
 }
 
 /** Lists an import's skipped files and its pages, beginning with those that fail or have warnings. */
-export function DocumentPages({ documents: { pages, skipped }, rename }: { documents: ImportDocuments } & Renaming) {
-  const t = useText().importExport.documents;
+export function DocumentPages({ documents, answering }: { documents: ImportDocuments } & Correctable) {
+  const { checkAgain, documents: t } = useText().importExport;
+  const { pages, skipped, pageAnswers } = documents;
+  const given = { ...pageAnswers, ...answering?.pending };
   const sorted = [...pages].sort((a, b) => urgency(b) - urgency(a));
   const opened = sorted.find((page) => page.html !== undefined);
   return (
@@ -42,17 +55,34 @@ export function DocumentPages({ documents: { pages, skipped }, rename }: { docum
       )}
       <h3>{t.pages}</h3>
       {sorted.map((page) => (
-        <PageEntry key={page.path} page={page} startsOpen={page === opened} rename={rename} />
+        <PageEntry
+          key={page.path}
+          page={page}
+          startsOpen={page === opened}
+          isLeftOut={pages.length > 1 ? given[`page:${page.path}`] === 'skip' : undefined}
+          answering={answering}
+        />
       ))}
+      {answering !== undefined && Object.keys(answering.pending).length > 0 && (
+        <div className={classes.pendingAnswers}>
+          <Button
+            onClick={() => {
+              answering.answer({});
+            }}
+          >
+            {checkAgain}
+          </Button>
+        </div>
+      )}
     </section>
   );
 }
 
 /** Shows a page's title, and edits it on request. An empty title restores the detected one. */
-function PageTitle({ page, rename }: { page: ImportPage } & Renaming) {
+function PageTitle({ page, answering }: { page: ImportPage } & Correctable) {
   const t = useText().importExport.documents;
   const [typed, setTyped] = useState<string>();
-  if (rename === undefined) return <strong>{page.title}</strong>;
+  if (answering === undefined) return <strong>{page.title}</strong>;
   if (typed === undefined)
     return (
       <>
@@ -71,7 +101,7 @@ function PageTitle({ page, rename }: { page: ImportPage } & Renaming) {
     );
   const save = () => {
     setTyped(undefined);
-    if (typed !== page.title) rename(page.path, typed);
+    if (typed !== page.title) answering.answer({ [`title:${page.path}`]: typed });
   };
   return (
     <TextInput
@@ -91,21 +121,49 @@ function PageTitle({ page, rename }: { page: ImportPage } & Renaming) {
   );
 }
 
-function PageEntry({ page, startsOpen, rename }: { page: ImportPage; startsOpen: boolean } & Renaming) {
+interface PageEntryProps extends Correctable {
+  page: ImportPage;
+  startsOpen: boolean;
+  /** It is undefined for the only page, which cannot be left out. */
+  isLeftOut: boolean | undefined;
+}
+
+function PageEntry({ page, startsOpen, isLeftOut, answering }: PageEntryProps) {
   const t = useText().importExport.documents;
   const [isOpen, setOpen] = useState(startsOpen);
+  const choose = (about: string, choice: string) => {
+    answering?.setPending({ ...answering.pending, [`${about}:${page.path}`]: choice });
+  };
+  const outline = page.outline?.map((line) => ({
+    ...line,
+    level: Number(answering?.pending[`heading:${String(line.number)}:${page.path}`] ?? line.level),
+  }));
   return (
     <div className={classes.page}>
       <div className={classes.line}>
-        <PageTitle page={page} rename={rename} />
+        <PageTitle page={page} answering={answering} />
         <ToneBadge {...badges[page.outcome]} label={t[page.outcome]} />
         {page.steps !== undefined && <span>{t.steps({ count: page.steps })}</span>}
         <span className="muted">{page.path}</span>
+        {answering !== undefined && isLeftOut !== undefined && (
+          <Checkbox
+            size="xs"
+            label={t.leaveOut}
+            aria-label={`${t.leaveOut}: ${page.title}`}
+            checked={isLeftOut}
+            onChange={(event) => {
+              choose('page', event.currentTarget.checked ? 'skip' : 'import');
+            }}
+          />
+        )}
       </div>
       {page.reason !== undefined && <p>{page.reason}</p>}
       {page.warnings?.map((warning, i) => (
         <ToneBadge key={i} tone="risk" icon={IconAlertTriangle} label={warning} wrap />
       ))}
+      {answering !== undefined && outline !== undefined && (
+        <HeadingQuestion outline={outline} startsOpen={startsOpen} choose={choose} />
+      )}
       {page.html !== undefined && (
         <details
           open={isOpen}

@@ -18,7 +18,7 @@ import { ToneBadge } from '@/ui/badges';
 import { Loaded } from '@/ui/states';
 import { Table } from '@/ui/Table';
 import { DocumentOptions } from './DocumentOptions';
-import { DocumentPages } from './DocumentPages';
+import { type Answers, DocumentPages } from './DocumentPages';
 import classes from './exchange.module.css';
 import { PlanView } from './PlanView';
 import { ProgressLine } from './ProgressLine';
@@ -217,7 +217,11 @@ function ImportPreview({ job, startOver, run }: ImportStageProps) {
   const errors = plan.errors.filter((error) => rowsInQuestion === 0 || error.code !== 'unknownState');
   const [corrected, setCorrected] = useState(false);
   const [remapped, setRemapped] = useState(false);
-  const unchecked = !hasOpenQuestions && (corrected || remapped);
+  const [pending, setPending] = useState<Answers>({});
+  const unchecked = !hasOpenQuestions && (corrected || remapped || Object.keys(pending).length > 0);
+  const answer = (answers: Answers) => {
+    run(() => api.planImport(job.id, undefined, { answers: { ...pending, ...answers } }));
+  };
   const leave = () => {
     run(() => api.cancelImport(job.id));
     startOver();
@@ -243,14 +247,7 @@ function ImportPreview({ job, startOver, run }: ImportStageProps) {
       {!hasOpenQuestions && nothingToImport && plan.errors.length === 0 && job.documents === undefined && (
         <p role="status">{t.importExport.nothingNew}</p>
       )}
-      {job.documents !== undefined && (
-        <DocumentOptions
-          documents={job.documents}
-          answer={(answers) => {
-            run(() => api.planImport(job.id, undefined, { answers }));
-          }}
-        />
-      )}
+      {job.documents !== undefined && <DocumentOptions documents={job.documents} answer={answer} />}
       <TableLayoutSection job={job} run={run} onTouched={setCorrected} />
       <MappingEditor
         key={job.mapping ?? ''}
@@ -279,12 +276,7 @@ function ImportPreview({ job, startOver, run }: ImportStageProps) {
         )}
       </div>
       {job.documents !== undefined && (
-        <DocumentPages
-          documents={job.documents}
-          rename={(path, title) => {
-            run(() => api.planImport(job.id, undefined, { answers: { [`title:${path}`]: title } }));
-          }}
-        />
+        <DocumentPages documents={job.documents} answering={{ answer, pending, setPending }} />
       )}
     </div>
   );

@@ -2804,6 +2804,10 @@ export interface Messages {
       namesakes: string;
       rename: string;
       titleOf: (values: { path: string }) => string;
+      leaveOut: string;
+      whichHeadings: string;
+      noHeading: string;
+      headingLevel: (values: { level: number }) => string;
       pages: string;
       create: string;
       update: string;

@@ -1,0 +1,44 @@
+package importtests_test
+
+import (
+	"testing"
+
+	"holdfast/app/apptest"
+	"holdfast/backend/site"
+)
+
+func TestThePreviewAsksWhichLinesAreHeadings(t *testing.T) {
+	p := apptest.New(t)
+	const guide = "# Guide\n\nRead this.\n\n## Take care\n\nSave.\n\n**Use C#**\n\n```\n**Code**\n```\n\n- **Item**\n\n**Ports**:\n\nOpen 443.\n"
+	id := p.PlanDocuments(t, "article", map[string]string{"a:b.md": guide}).ID
+	apptest.AssertContains(t, p.Body(t, "/imports/"+id), `"outline":[{"number":1,"text":"Take care","level":2},`+
+		`{"number":2,"text":"Use C#","level":0},{"number":3,"text":"Ports:","level":0}]`)
+	p.ReplanImport(t, id, site.ImportCorrections{Answers: map[string]string{"heading:1:a:b.md": "0"}})
+	p.ReplanImport(t, id, site.ImportCorrections{Answers: map[string]string{"heading:2:a:b.md": "3"}})
+	p.RunImport(t, id)
+	const want = "Read this.\n\n**Take care**\n\nSave.\n\n### Use C# #\n\n```\n**Code**\n```\n\n- **Item**\n\n**Ports**:\n\nOpen 443."
+	if got := activeTitled(t, p, "Guide").Text("body"); got != want {
+		t.Errorf("the article is %q", got)
+	}
+}
+
+func TestADocumentWithOnlyMarkedHeadingsRaisesNoQuestion(t *testing.T) {
+	p := apptest.New(t)
+	id := p.PlanDocuments(t, "article", map[string]string{"a.md": "# Guide\n\n## Steps\n\n**Never** skip **this**\n"}).ID
+	apptest.AssertOmits(t, p.Body(t, "/imports/"+id), `"outline"`)
+}
+
+func TestAPageCanBeLeftOut(t *testing.T) {
+	p := apptest.New(t)
+	id := p.PlanDocuments(t, "article", map[string]string{
+		"index.md": "# Wiki\n\nSee [the VPN](vpn.md).\n", "vpn.md": "# VPN\n\nRead [the start](index.md).\n", "mail.md": "# Mail\n\nSend.\n",
+	}).ID
+	p.ReplanImport(t, id, site.ImportCorrections{Answers: map[string]string{"page:index.md": "skip", "page:mail.md": "skip"}})
+	p.ReplanImport(t, id, site.ImportCorrections{Answers: map[string]string{"page:mail.md": "import"}})
+	apptest.AssertContains(t, p.Body(t, "/imports/"+id), "You left the page out.", "The linked page index.md is not imported.")
+	p.RunImport(t, id)
+	list := p.Body(t, "/records?kind=article")
+	apptest.AssertContains(t, list, `"title":"VPN"`, `"title":"Mail"`)
+	apptest.AssertOmits(t, list, `"title":"Wiki"`)
+	apptest.AssertContains(t, activeTitled(t, p, "VPN").Text("body"), "Read the start.")
+}

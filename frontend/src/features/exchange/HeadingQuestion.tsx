@@ -1,0 +1,51 @@
+import { NativeSelect } from '@mantine/core';
+import { useState } from 'react';
+import type { ImportOutlineLine } from '@/bridge/api.gen';
+import { useText } from '@/state/language';
+import classes from './exchange.module.css';
+
+const levels = [0, 1, 2, 3, 4, 5, 6];
+
+interface Props {
+  outline: ImportOutlineLine[];
+  startsOpen: boolean;
+  choose: (about: string, level: string) => void;
+}
+
+/** Lists a page's headings and bold lines, and lets the user choose the level of each. */
+export function HeadingQuestion({ outline, startsOpen, choose }: Props) {
+  const t = useText().importExport.documents;
+  const [isOpen, setOpen] = useState(startsOpen);
+  const choices = levels.map((level) => ({
+    value: String(level),
+    label: level === 0 ? t.noHeading : t.headingLevel({ level }),
+  }));
+  return (
+    <details
+      open={isOpen}
+      onToggle={(event) => {
+        setOpen(event.currentTarget.open);
+      }}
+    >
+      <summary>{t.whichHeadings}</summary>
+      {isOpen && (
+        <div className={classes.outline}>
+          {outline.map(({ number, text, level }) => (
+            <label key={number}>
+              <NativeSelect
+                size="xs"
+                data={choices}
+                value={String(level)}
+                aria-label={text}
+                onChange={(event) => {
+                  choose(`heading:${String(number)}`, event.currentTarget.value);
+                }}
+              />
+              {level === 0 ? text : <strong style={{ paddingInlineStart: `${String(level - 1)}em` }}>{text}</strong>}
+            </label>
+          ))}
+        </div>
+      )}
+    </details>
+  );
+}
