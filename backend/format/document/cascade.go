@@ -66,85 +66,40 @@ var utilities = parseStyleSheet(`.block,.d-block{display:block}.inline-block,.d-
 
 var backgroundClass = regexp.MustCompile(`(^| )bg-`)
 
-// compound is a part of a selector that describes one element.
-type compound struct {
-	names            []string // each in the form that matches takes
-	isFirst, isChild bool     // it is the first element in its parent; that parent fits the compound before it
-}
-
-// cascadeRule is a rule with one selector. Rules for states, attributes and certain screens are ignored.
+// cascadeRule is a rule with one selector. Rules for certain screens are ignored.
 type cascadeRule struct {
-	selector           []compound
+	selector           selector
 	specificity, order int
 	appearance
 }
 
-var (
-	compoundSyntax = regexp.MustCompile(`^([a-zA-Z][\w-]*)?((?:[.#][\w-]+){0,4})(:first-child|:first-of-type)?$`)
-	specificities  = map[byte]int{'#': 10000, '.': 100}
-)
-
-// addRule files a rule under one name of the element that it styles.
-func (s styleSheet) addRule(selector string, order int, declared appearance) {
-	const partsMax = 8
-	parts := strings.Fields(strings.ReplaceAll(selector, ">", " > "))
-	if declared == nil || len(parts) == 0 || len(parts) > partsMax {
+// addRule files a rule under the last type, class or id of the element that it styles.
+func (s styleSheet) addRule(text string, order int, declared appearance) {
+	if declared == nil {
 		return
 	}
-	rule, key := cascadeRule{order: order, appearance: declared}, ""
-	for at, part := range parts {
-		if part == ">" {
-			continue
-		}
-		found := compoundSyntax.FindStringSubmatch(part)
-		if found == nil {
-			return
-		}
-		names := append(strings.Fields(strings.ToLower(found[1])), selectorName.FindAllString(found[2], -1)...)
-		for _, key = range names {
-			rule.specificity += cmp.Or(specificities[key[0]], 1)
-		}
-		if found[3] != "" {
-			rule.specificity += specificities['.']
-		}
-		if len(names) == 0 {
-			return
-		}
-		rule.selector = append(rule.selector, compound{names, found[3] != "", at > 0 && parts[at-1] == ">"})
+	parsed := parseSelector(text)
+	if parsed == nil {
+		return
 	}
-	if style := s[key]; key != "" {
-		style.rules = append(style.rules, rule)
-		s[key] = style
+	for _, key := range slices.Backward(parsed.subject().names) {
+		if !strings.ContainsAny(key[:1], "*:[") {
+			if !strings.ContainsAny(key[:1], ".#") {
+				key = strings.ToLower(key)
+			}
+			style := s[key]
+			style.rules = append(style.rules, cascadeRule{parsed, parsed.specificity(), order, declared})
+			s[key] = style
+			return
+		}
 	}
 }
 
 // cascade finds the appearance of elements. Its budget keeps the work proportional to their number, whatever the size of the style sheets.
 type cascade struct {
+	matcher
 	sheets []styleSheet
-	budget int
-}
-
-func (c *cascade) fits(node *html.Node, part compound) bool {
-	c.budget -= 1 + len(attribute(node, "class"))/64
-	return !slices.ContainsFunc(part.names, func(name string) bool { return !matches(node, name) }) &&
-		(!part.isFirst || node.PrevSibling == nil || isText(node.PrevSibling) && node.PrevSibling.PrevSibling == nil)
-}
-
-// selects takes the nearest ancestor that fits each compound, and does not try others.
-func (c *cascade) selects(selector []compound, node *html.Node) bool {
-	isFixed := true
-	for _, part := range slices.Backward(selector) {
-		for ; node != nil && !c.fits(node, part); node = node.Parent {
-			if isFixed {
-				return false
-			}
-		}
-		if node == nil {
-			return false
-		}
-		node, isFixed = node.Parent, part.isChild
-	}
-	return true
+	budget int // of comparisons
 }
 
 func (c *cascade) appearanceOf(node *html.Node) (a appearance) {
@@ -156,7 +111,7 @@ func (c *cascade) appearanceOf(node *html.Node) (a appearance) {
 		earlier := len(rules)
 		for _, name := range names {
 			for _, rule := range sheet[name].rules {
-				if c.budget <= 0 {
+				if c.comparisons >= c.budget {
 					break
 				} else if c.selects(rule.selector, node) {
 					rules = append(rules, rule)
@@ -180,7 +135,7 @@ type appearances map[*html.Node]appearance
 
 func appearancesIn(body *html.Node, sheets []styleSheet) appearances {
 	const initialSteps = 100_000
-	c, all := cascade{append([]styleSheet{utilities}, sheets...), initialSteps}, appearances{}
+	c, all := cascade{sheets: append([]styleSheet{utilities}, sheets...), budget: initialSteps}, appearances{}
 	for _, node := range append(findAll(body, "code label ul ol li "+labelElements+" "+blocks+" "+headings), body) {
 		if a := c.appearanceOf(node); a != nil {
 			all[node] = a

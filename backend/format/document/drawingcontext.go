@@ -12,10 +12,10 @@ import (
 
 // drawingContext is what the svg elements of a page take from it, and what their files therefore need a copy of.
 type drawingContext struct {
+	matcher
 	sheets      [][]byte              // the page's style sheets, in their order
 	rules       []paintRule           // nil until a drawing needs them
 	definitions map[string]*html.Node // the elements of all drawings by id; nil until a drawing needs them
-	comparisons int                   // of selectors with elements so far
 	copiedBytes int
 }
 
@@ -27,12 +27,9 @@ func (c *drawingContext) isExhausted() bool {
 
 // paintRule is one selector of a style sheet with the declarations that affect how a drawing looks.
 type paintRule struct {
-	selector     []selectorStep
+	selector     selector
 	declarations []declaration
 }
-
-// selectorStep is a combinator such as ">", or the simple selectors that one element must fit, such as "rect" and ".box".
-type selectorStep []string
 
 type declaration struct{ name, value string }
 
@@ -40,8 +37,6 @@ var (
 	paintProperty = regexp.MustCompile(`^(--|(fill|stroke|stop|marker|font|text|background)\b|` +
 		`(color|opacity|(dominant|alignment)-baseline|letter-spacing|paint-order|r[xy]?)$)`)
 	inheritedProperty = regexp.MustCompile(`^(--|font\b|color$)`)
-	selectorPart      = regexp.MustCompile(`[>+~]|[^\s>+~]+`)
-	simpleSelector    = regexp.MustCompile(`\[[^\]]*\]|[.#:]*[\w-]+|.`)
 	variable          = regexp.MustCompile(`var\(\s*(--[\w-]+)\s*(?:,((?:[^()]|\([^()]*\))*))?\)`)
 	colourValue       = regexp.MustCompile(`#[[:xdigit:]]{3,8}\b|\b(rgb|hsl|hwb|(ok)?l(ab|ch))a?\([^()]*\)|^[a-zA-Z]+$`)
 	idReference       = regexp.MustCompile(`(?:^|url\(["']?)#([\w.:-]+)`)
@@ -71,96 +66,38 @@ func (c *drawingContext) paintRules() []paintRule {
 	source = source[max(len(source)-bytesMax, 0):] // The page's own rules come last.
 	for _, rule := range styleRule.FindAllStringSubmatch(styleComment.ReplaceAllString(string(source), ""), ElementsMax) {
 		if declarations := paintDeclarations(rule[2]); declarations != nil && !strings.ContainsAny(rule[0][len(rule[1])+1:], "{") {
-			for selector := range strings.SplitSeq(rule[1], ",") {
-				var parts []selectorStep
-				for _, part := range selectorPart.FindAllString(selector, -1) {
-					parts = append(parts, simpleSelector.FindAllString(selectorQuotes.Replace(part), -1))
-				}
-				if parts != nil && !slices.ContainsFunc(parts, func(part selectorStep) bool { return part == nil }) {
-					c.rules = append(c.rules, paintRule{parts, declarations})
+			for text := range strings.SplitSeq(rule[1], ",") {
+				if parsed := parseSelector(text); parsed != nil {
+					c.rules = append(c.rules, paintRule{parsed, declarations})
 				}
 			}
 		}
 	}
-	slices.SortStableFunc(c.rules, func(a, b paintRule) int { return cmp.Compare(a.specificity(), b.specificity()) })
+	slices.SortStableFunc(c.rules, func(a, b paintRule) int { return a.selector.specificity() - b.selector.specificity() })
 	return c.rules
-}
-
-func (r paintRule) specificity() (weight int) {
-	for _, part := range r.selector {
-		for _, name := range part {
-			if name[0] == '#' {
-				weight += 100
-			} else if strings.IndexByte(".:[", name[0]) >= 0 {
-				weight++
-			}
-		}
-	}
-	return weight
 }
 
 func (r paintRule) String() string {
 	var text strings.Builder
-	for _, part := range r.selector {
-		text.WriteString(strings.Join(part, "") + " ")
-	}
-	text.WriteString("{")
+	text.WriteString(r.selector.String() + " {")
 	for _, each := range r.declarations {
 		text.WriteString(each.String())
 	}
 	return text.String() + "}\n"
 }
 
-// selectorNames is the set of simple selectors that some elements fit, such as "rect", ".box" or "[data-theme=dark]".
-type selectorNames map[string]bool
-
-var selectorQuotes = strings.NewReplacer(`"`, "", "'", "")
-
-func selectorNamesIn(nodes ...*html.Node) selectorNames {
-	names := selectorNames{"*": true}
-	for _, node := range nodes {
-		if node.Type != html.ElementNode {
-			continue
-		}
-		names[node.Data], names["#"+attribute(node, "id")], names[":root"] = true, true, is(node, "html")
-		for class := range strings.FieldsSeq(attribute(node, "class")) {
-			names["."+class] = true
-		}
-		for _, a := range node.Attr {
-			names["["+a.Key+"]"], names["["+a.Key+"="+a.Val+"]"] = true, true
-		}
-	}
-	return names
-}
-
-func (n selectorNames) fit(part selectorStep) bool {
-	return !slices.ContainsFunc(part, func(name string) bool { return !n[name] })
-}
-
-// below returns what is left of a selector when its leading parts have been matched with the ancestors, the outermost first.
-func below(selector []selectorStep, ancestors []selectorNames) []selectorStep {
-	for _, ancestor := range ancestors {
-		if len(selector) > 1 && ancestor.fit(selector[0]) {
-			if selector = selector[1:]; len(selector) > 1 && selector[0][0] == ">" {
-				selector = selector[1:]
-			}
-		}
-	}
-	return selector
-}
-
 // addStyles copies the page's rules for a drawing into its file, together with the colour, font and variables that it inherits, and the
 // background that it stands on. It then looks as it did on its page, in any theme.
 func (c *drawingContext) addStyles(file, drawing *html.Node) {
 	chain := append([]*html.Node{drawing}, slices.Collect(drawing.Ancestors())...)
-	var ancestors []selectorNames
-	inherited, variables, background := paintRule{selector: []selectorStep{{":where(:root)"}}}, map[string]string{}, "#fff"
+	var ancestors []*html.Node
+	inherited, variables, background := paintRule{selector: parseSelector(":where(:root)")}, map[string]string{}, "#fff"
 	for _, node := range slices.Backward(chain) {
 		if node.Type != html.ElementNode {
 			continue
 		}
-		names, fill := selectorNamesIn(node), ""
-		for _, each := range append(c.declarationsFor(names, ancestors), paintDeclarations(attribute(node, "style"))...) {
+		fill := ""
+		for _, each := range append(c.declarationsFor(node), paintDeclarations(attribute(node, "style"))...) {
 			if among(each.name, "background background-color") {
 				fill = each.value
 			} else if inheritedProperty.MatchString(each.name) && !hasAttribute(drawing, each.name) {
@@ -171,7 +108,7 @@ func (c *drawingContext) addStyles(file, drawing *html.Node) {
 			background = "linear-gradient(" + colour + "," + colour + ")," + background
 		}
 		if node != drawing {
-			ancestors = append(ancestors, names)
+			ancestors = append(ancestors, node)
 		}
 	}
 	style := &html.Node{Type: html.ElementNode, Data: "style", Namespace: "svg"}
@@ -182,7 +119,7 @@ func (c *drawingContext) addStyles(file, drawing *html.Node) {
 	copyRule(inherited)
 	inner := selectorNamesIn(append(slices.Collect(file.Descendants()), file)...)
 	for rule := range c.rulesEndingIn(inner) {
-		copyRule(paintRule{below(rule.selector, ancestors), rule.declarations})
+		copyRule(paintRule{c.below(rule.selector, ancestors), rule.declarations})
 	}
 	file.InsertBefore(style, file.FirstChild)
 	setAttribute(file, "style", attribute(file, "style")+";background:"+background)
@@ -192,7 +129,7 @@ func (c *drawingContext) addStyles(file, drawing *html.Node) {
 func (c *drawingContext) rulesEndingIn(names selectorNames) iter.Seq[paintRule] {
 	return func(yield func(paintRule) bool) {
 		for _, rule := range c.paintRules() {
-			if c.comparisons++; c.isExhausted() || names.fit(rule.selector[len(rule.selector)-1]) && !yield(rule) {
+			if c.comparisons++; c.isExhausted() || names.fit(rule.selector.subject()) && !yield(rule) {
 				return
 			}
 		}
@@ -200,9 +137,9 @@ func (c *drawingContext) rulesEndingIn(names selectorNames) iter.Seq[paintRule] 
 }
 
 // declarationsFor returns what the rules say about one element. Later declarations override earlier ones.
-func (c *drawingContext) declarationsFor(names selectorNames, ancestors []selectorNames) (all []declaration) {
-	for rule := range c.rulesEndingIn(names) {
-		if c.comparisons += len(ancestors); len(below(rule.selector, ancestors)) == 1 {
+func (c *drawingContext) declarationsFor(node *html.Node) (all []declaration) {
+	for rule := range c.rulesEndingIn(selectorNamesIn(node)) {
+		if c.selects(rule.selector, node) {
 			all = append(all, rule.declarations...)
 			c.copiedBytes += len(rule.String())
 		}

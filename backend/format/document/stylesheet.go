@@ -101,14 +101,6 @@ func (f *folder) styleSheetsOf(d *draft, root *html.Node) []styleSheet {
 	return append(sheets, parseStyleSheet(own.String()[:min(own.Len(), bytesMax)]))
 }
 
-func selectorNamesOf(node *html.Node) []string {
-	names := []string{"#" + attribute(node, "id")}
-	for class := range strings.FieldsSeq(attribute(node, "class")) {
-		names = append(names, "."+class)
-	}
-	return names
-}
-
 // applyStyles carries over what changes the meaning. Hidden text stays, with a warning, if a script or another rule may show it.
 func (d *draft) applyStyles(sheets []styleSheet, hasScript bool) {
 	for node := range d.body.Descendants() {
