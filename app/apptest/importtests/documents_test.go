@@ -99,8 +99,8 @@ func TestCorrectedDocumentsKeepEditsAndPublishedTexts(t *testing.T) {
 
 func TestANamesakeIsReplacedOnlyOnRequest(t *testing.T) {
 	p := apptest.New(t)
-	expectPages(t, p, p.PlanDocuments(t, "", map[string]string{"README.md": tokenPage}), "Token create")
-	other := map[string]string{"README.md": "# Plotter\n\nChange the roll."}
+	expectPages(t, p, p.PlanDocuments(t, "", map[string]string{"notes.md": tokenPage}), "Token create")
+	other := map[string]string{"notes.md": "# Plotter\n\nChange the roll."}
 	expectUndo(t, p, expectPages(t, p, p.PlanDocuments(t, "", other), "Plotter create"), "map[article:1] 0 []")
 	token, replace := activeTitled(t, p, "Token"), site.ImportCorrections{Answers: map[string]string{"namesakes": "replace"}}
 	expectPages(t, p, p.ReplanImport(t, p.PlanDocuments(t, "", other).ID, replace), "Plotter update")

@@ -4,6 +4,7 @@ package pagematch
 
 import (
 	"crypto/sha256"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -17,6 +18,8 @@ import (
 type Page struct {
 	ID          record.ID
 	Title, Text string
+
+	hasCommonName bool // its file is called like many others
 }
 
 // PathKey is the half of an id that is derived from a document's path. It lets any device recognise a record's file without a field that
@@ -29,8 +32,11 @@ func PathOf(id record.ID) PathKey { return PathKey(id[:]) }
 // New returns a page whose id is the same on every device.
 func New(kind, path, title, text string) Page {
 	id := uuid.NewSHA1(uuid.NameSpaceURL, []byte(kind+":"+norm.NFC.String(path)))
-	return Page{Vary(id, title+"\n"+text), title, text}
+	return Page{Vary(id, title+"\n"+text), title, text, commonName.MatchString(path)}
 }
+
+// commonName matches the paths and titles that stand for any folder or wiki.
+var commonName = regexp.MustCompile(`(?i)(^|/)(readme|_?index|home)(\.\w+)?$`)
 
 // Vary returns another id for the same path.
 func Vary(id record.ID, seed string) record.ID {
@@ -56,9 +62,13 @@ var rules = []struct {
 	{false, func(a, b Page) bool {
 		return a.Text == b.Text && (a.Title == b.Title && a.Text != "" || len(a.Text) >= distinctiveBytes)
 	}},
-	{true, hasSameNames},
-	{true, func(a, b Page) bool { return a.Title == b.Title }},
-	{true, func(a, b Page) bool { return PathOf(a.ID) == PathOf(b.ID) }},
+	{true, func(a, b Page) bool { return hasSameNames(a, b) && !commonName.MatchString(a.Title) }},
+	{true, func(a, b Page) bool {
+		return a.Title == b.Title && (!commonName.MatchString(a.Title) || isSimilar(a.Text, b.Text))
+	}},
+	{true, func(a, b Page) bool {
+		return PathOf(a.ID) == PathOf(b.ID) && (!a.hasCommonName || isSimilar(a.Text, b.Text))
+	}},
 }
 
 // distinctiveBytes is the length from which an equal text identifies a page whose title has changed.

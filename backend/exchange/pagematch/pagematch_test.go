@@ -18,6 +18,7 @@ func TestOnlyEvidenceMakesAPageTheSameDocument(t *testing.T) {
 		{"README.md", "VPN", "This repository builds the gateway.", namesake},
 		{"README.md", "VPN in Lyon", vpnText + " Lyon", namesake},
 		{"lyon/README.md", "VPN", vpnText + " Lyon", namesake},
+		{"README.md", "Printers", "This repository builds the gateway.", Match{}},
 		{"printers.md", "Printers", vpnText, Match{}},
 	} {
 		if got := Find([]Page{New("article", c.path, c.title, c.text)}, []Page{stored})[0]; got != c.want {
