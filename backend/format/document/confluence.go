@@ -212,22 +212,10 @@ func (s *space) readPage(d *draft, page *entity) error {
 func (f *folder) completeConfluencePages() {
 	for _, d := range f.drafts {
 		if d.fromConfluence {
-			d.omitBoldTitle()
 			f.readServerLinks(d)
 		}
 	}
 	f.listPages()
-}
-
-// omitBoldTitle removes a first paragraph that only states the title in bold.
-func (d *draft) omitBoldTitle() {
-	first := d.body.FirstChild
-	for is(first, "div") && is(first.FirstChild, "div") {
-		first = first.FirstChild
-	}
-	if is(first, "div") && standsOut(first) && find(first, "a img") == nil && strings.EqualFold(oneLine(textOf(first)), d.Title) {
-		d.omit(first)
-	}
 }
 
 const storageFormat = "2" // of the property bodyType

@@ -31,6 +31,8 @@ type draft struct {
 	isSitePage     bool            // it has front matter, so a site generator would replace its variables
 	aliases        []string        // other names by which wiki links find the page
 	parentAddress  string          // a link to the parent
+	redirect       string          // the result of redirectOf
+	menuParent     *draft          // the page above it in the menu of its wiki
 	breadcrumbs    []string        // links to the pages above it, the nearest last
 	fromConfluence bool            // its folder says nothing about its parent
 	isSpaceIndex   bool            // it is the list of pages that Confluence adds to an export
@@ -104,9 +106,7 @@ func (d *draft) chooseTitle() {
 		d.Title = words
 	}
 	name, declared := titleOfFile(d.Path), oneLine(d.Title)
-	hasPeers := heading != nil && slices.ContainsFunc(findAll(d.body, headings), func(other *html.Node) bool {
-		return other != heading && other.Data <= heading.Data
-	})
+	hasPeers := heading != nil && hasPeersIn(d.body, heading)
 	shared, all := sharedWords(name, words)
 	if hasPeers && shared > 0 && opensNoSection(heading) {
 		hasPeers = false
@@ -119,6 +119,10 @@ func (d *draft) chooseTitle() {
 	}
 	if d.Title == "" && (is(heading, "h1") && (!hasPeers || strings.Contains(d.windowTitle, words)) ||
 		d.windowTitle == "" && shared > 0 && (!hasPeers || 2*shared > all && is(heading, "h1"))) {
+		d.Title = words
+	}
+	if d.Title == "" && among(extension(d.Path), markdownExtensions) && is(heading, "h2") && heading == find(d.body, "div "+headings) &&
+		!hasPeers && mayBeTitle(words) && oneLine(textOf(d.body)) != words {
 		d.Title = words
 	}
 	if only := findAll(d.body, "h1"); d.Title == "" && d.windowTitle == "" && heading == nil && len(only) == 1 {
@@ -152,15 +156,29 @@ func (d *draft) chooseTitle() {
 		}
 		d.omit(heading)
 	}
-	if d.windowTitle != "" && !d.fromConfluence {
+	if d.windowTitle != "" || d.fromConfluence {
 		d.omitRepeatedTitle()
 	}
+}
+
+// hasPeersIn reports whether a page has another heading of the same or a higher level.
+func hasPeersIn(body, heading *html.Node) bool {
+	return slices.ContainsFunc(findAll(body, headings), func(other *html.Node) bool {
+		return other != heading && other.Data <= heading.Data
+	})
+}
+
+// mayBeTitle is false for the words of a heading that only open a section or a notice.
+func mayBeTitle(words string) bool {
+	label, _, _ := strings.Cut(fold(words), ":")
+	return words != "" && !among(label, noteTags) &&
+		!sectionName.MatchString(words) && !sectionNumber.MatchString(words) && !strings.HasSuffix(words, ":")
 }
 
 // sectionName matches the headings that only name the first section.
 var sectionName = regexp.MustCompile(`(?i)^(\d[\d.]* )?(overview|introduction|purpose|scope|(executive )?summary|definitions|background|` +
 	`description|objectives?|prerequisites|symptoms|(table of )?contents|überblick|übersicht|einleitung|ziel|zweck|` +
-	`beschreibung|geltungsbereich)[.:]?$`)
+	`beschreibung|geltungsbereich|objetivos?|objectifs?|introducción|introdução|descripción|descrição|resumen|resumo)[.:]?$`)
 
 // headingAfterPath makes a first heading that only states the path of its file a paragraph. It returns the heading that may be the title
 // instead, which is the main one right after it, or nil. Any other heading is returned unchanged.

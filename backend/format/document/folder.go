@@ -17,7 +17,7 @@ import (
 const indexNames = "index readme _index"
 
 var (
-	systemFile = regexp.MustCompile(`(?i)(^|/)((__MACOSX|\.git|\.svn|\.trash|node_modules)/|` +
+	systemFile = regexp.MustCompile(`(?i)(^|/)((__MACOSX|\.git|\.svn|\.trash(-\d+)?|node_modules)/|` +
 		`((~\$|\._|\.~lock\.|\.git)[^/]*|\.DS_Store|Thumbs\.db|desktop\.ini|\.order|_category_\.json)$)`)
 	attachmentFolder = regexp.MustCompile(`(^|/)(\.attachments|attachments/\d+)/`)
 	// companionFolder matches the folder that Word or a browser saves beside a page, such as Guide_files or Guide-Dateien.
@@ -35,6 +35,7 @@ type folder struct {
 	indexes     map[string][]target    // the pages that stand for folders, by the folder's wikiName
 	folders     map[string]bool        // by folded path
 	used        map[string]bool        // the paths of the files that became a page or belong to one
+	included    map[string]bool        // the paths of the files that a page includes
 	styleSheets map[string]styleSheet  // by path
 	scripts     map[string]scriptNames // by path
 	permalinks  map[string]target      // by siteName
@@ -82,7 +83,7 @@ func within(prefix, name string) string {
 func newFolder(files []File, prefix string) *folder {
 	f := &folder{targets: map[string]target{}, named: map[string][]target{}, folders: map[string]bool{}, used: map[string]bool{}}
 	f.styleSheets, f.permalinks, f.origins = map[string]styleSheet{}, map[string]target{}, map[string][]target{}
-	f.scripts, f.indexes = map[string]scriptNames{}, map[string][]target{}
+	f.scripts, f.indexes, f.included = map[string]scriptNames{}, map[string][]target{}, map[string]bool{}
 	f.positions, f.spaceKeys = map[string]int{}, map[string]string{}
 	copies := map[string]int{}
 	for _, file := range files {
@@ -288,6 +289,9 @@ func (f *folder) byName(from *draft, name string) (found target) {
 func (f *folder) parentOf(d *draft) string {
 	if d.fromConfluence {
 		return f.locate(d, d.parentAddress).Path
+	}
+	if d.menuParent != nil && d.menuParent != d {
+		return d.menuParent.Path
 	}
 	for _, address := range slices.Backward(d.breadcrumbs) {
 		if found := cmp.Or(f.savedAs(d.onWeb(address)).page, f.locate(d, address).page); found != nil && found != d {

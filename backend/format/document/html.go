@@ -46,6 +46,7 @@ func (d *draft) readHTML(f *folder, text string) error {
 	}
 	d.expect(d.body, unseenInHTML, "")
 	d.readOrigin(root, text)
+	d.redirect = redirectOf(root)
 	d.removeControls(root)
 	d.Title = cmp.Or(d.Title, textOf(find(root, "#firstHeading #title-text .gh-header-title")))
 	if d.isFromNotion() {
@@ -226,7 +227,7 @@ func (d *draft) keepOpeningRemarks(whole *html.Node) {
 	}
 	size := prose(title.Parent) - prose(title)
 	shared, all := sharedWords(textOf(title), titleSeparator.Split(d.windowTitle, 2)[0])
-	isLong := is(title.Parent, "header") && hasOwnProse(title.Parent) && size > passageBytesMin
+	isLong := isWithin(title, "header") && hasOwnProse(title.Parent) && size > passageBytesMin
 	if !isLong && (size == 0 || 2*shared <= all || len(findAll(title.Parent, "a")) > 1) {
 		return
 	}
@@ -241,7 +242,7 @@ func (d *draft) keepOpeningRemarks(whole *html.Node) {
 func (d *draft) removeNavigation(f *folder) {
 	whole, size := d.body, len(oneLine(textOf(d.body)))
 	for selector := range strings.FieldsSeq(contentAreas) {
-		if area := find(whole, selector); area != nil && (d.fromConfluence || holdsMostText(area, whole)) {
+		if area := find(whole, selector); area != nil && (d.fromConfluence || holdsOwnText(area, whole)) {
 			d.body = area
 			break
 		}
@@ -306,10 +307,12 @@ func (d *draft) removeNavigation(f *folder) {
 	d.reportGuesses()
 }
 
-// holdsMostText is false for an area that is empty, or that a page closes before most of its text.
-func holdsMostText(area, whole *html.Node) bool {
-	_, around := passagesAround(whole, area)
-	return !isBlank(area) && around <= len(oneLine(textOf(area)))
+// holdsOwnText is false for an area that is empty, or that a page closes before most of its text or before code,
+// which no site's frame has.
+func holdsOwnText(area, whole *html.Node) bool {
+	passages, around := passagesAround(whole, area)
+	return !isBlank(area) && around <= len(oneLine(textOf(area))) &&
+		!slices.ContainsFunc(passages, func(passage *html.Node) bool { return is(passage, "pre") && !isBlank(passage) })
 }
 
 // omitContents removes a generated table of contents together with the heading above it.

@@ -1,6 +1,7 @@
 package document
 
 import (
+	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -60,15 +61,51 @@ func (d *draft) titleInHeading() string {
 	return words
 }
 
-// omitRepeatedTitle removes the headings at the top of a web page that only say its title again. One in a table stays,
-// because it shows that the table is a layout.
+// omitRepeatedTitle removes the headings and the bold line at the top of a web page that only say its title again. A heading in a table
+// stays, because it shows that the table is a layout.
 func (d *draft) omitRepeatedTitle() {
-	hasOneMain := len(findAll(d.body, "h1")) == 1
-	for _, heading := range openingHeadings(d.body) {
-		words := oneLine(textOf(heading))
+	lines, first := openingHeadings(d.body), d.body.FirstChild
+	for is(first, "div") && is(first.FirstChild, "div") {
+		first = first.FirstChild
+	}
+	if is(first, "div") && standsOut(first) && find(first, headings) == nil {
+		lines = append(lines, first)
+	}
+	mayAbridge := len(findAll(d.body, "h1")) == 1 && !d.fromConfluence // There, a main heading is a section.
+	for _, line := range lines {
+		words := oneLine(textOf(line))
 		isRepeated := spelling(fold(words)) == spelling(fold(d.Title)) ||
-			hasOneMain && is(heading, "h1") && strings.Contains(fold(d.Title), fold(words))
-		if isRepeated && find(heading, "img a") == nil && !sectionNumber.MatchString(words) && !isWithin(heading, "table") {
+			mayAbridge && is(line, "h1") && strings.Contains(fold(d.Title), fold(words))
+		isSection := is(line, headings) && sectionNumber.MatchString(words)
+		if isRepeated && find(line, "img a") == nil && !isSection && !isWithin(line, "table") {
+			d.omit(line)
+		}
+	}
+}
+
+// distinguishTitles names the pages of a site after their first headings, if their windows have the same title and the pages do not
+// show it. The heading must be the page's own, and cover all of it or agree with the file's name.
+func (f *folder) distinguishTitles() {
+	titles, openings, firsts := map[string]int{}, map[[2]string]int{}, map[*draft]*html.Node{}
+	for _, d := range f.drafts {
+		if titles[d.Title]++; d.Title != d.windowTitle || d.fromConfluence || among(fold(stem(path.Base(d.Path))), indexNames) {
+			continue
+		}
+		if opening := openingHeadings(d.body); opening != nil {
+			firsts[d] = opening[0]
+			openings[[2]string{d.Title, oneLine(textOf(opening[0]))}]++
+		}
+	}
+	for d, heading := range firsts {
+		words := oneLine(textOf(heading))
+		if titles[d.Title] < 2 || openings[[2]string{d.Title, words}] > 1 ||
+			slices.ContainsFunc(d.omitted, func(text string) bool { return spelling(fold(text)) == spelling(fold(d.Title)) }) {
+			continue
+		}
+		shared, _ := sharedWords(titleOfFile(d.Path), words)
+		if (shared > 0 || !hasPeersIn(d.body, heading)) && mayBeTitle(words) &&
+			find(heading, "img a") == nil && !isWithin(heading, "table") {
+			d.Title = words
 			d.omit(heading)
 		}
 	}

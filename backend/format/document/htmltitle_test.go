@@ -31,3 +31,13 @@ func TestTitlesOfWebPages(t *testing.T) {
 		}
 	}
 }
+
+func TestPagesWithTheTitleOfTheirSiteAreNamedAfterTheirHeadings(t *testing.T) {
+	const site = "<title>Contoso</title>"
+	c := read(t, "a.html", site+"<h2>Printing</h2><p>A", "b.html", site+"<h2>Before you begin</h2><p>B<h2>Steps</h2><p>C",
+		"vpn.html", site+"<h2>Using the VPN</h2><p>D<h2>Steps</h2><p>E")
+	expect(t, c, "A")
+	if a, b, vpn := c.Pages[0].Title, c.Pages[1].Title, c.Pages[2].Title; a != "Printing" || b != "Contoso" || vpn != "Using the VPN" {
+		t.Errorf("got %q, %q and %q", a, b, vpn)
+	}
+}

@@ -178,7 +178,7 @@ func (in *includer) include(arguments map[string]string, indent string, inCode b
 	if strings.HasPrefix(name, "../") && fold(file.Path) != fold(path.Join(path.Dir(in.chain[len(in.chain)-1]), unescape(name))) {
 		in.warn(targetGuessed(name, file.Path))
 	}
-	in.folder.used[file.Path], in.Restricted = true, in.Restricted || source.Restricted
+	in.folder.used[file.Path], in.folder.included[file.Path], in.Restricted = true, true, in.Restricted || source.Restricted
 	return strings.ReplaceAll(strings.Trim(text, "\n"), "\n", "\n"+indent), true
 }
 

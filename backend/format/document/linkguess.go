@@ -13,10 +13,12 @@ var (
 	// repositoryFile matches the address of a file in a repository or its wiki, and captures its path there.
 	repositoryFile = regexp.MustCompile(`^https?://(?:raw\.github(?:usercontent)?\.com/[^/]+/[^/]+/(?:refs/heads/)?[^/]+|` +
 		`.+?/(?:blob|raw)/(?:refs/heads/)?[^/]+|github\.com/[^/]+/[^/]+/wiki)(/.+)`)
-	titledLink = regexp.MustCompile(`^(?:/\w+)?/display/\w+/([^/]+)$`)
+	// commonPictureName matches the names that unrelated pictures share.
+	commonPictureName = regexp.MustCompile(`(?i)^(image|img|picture|screenshot|untitled|logo|icon|badge|default|)[-_ ]?\d{0,3}$`)
+	titledLink        = regexp.MustCompile(`^(?:/\w+)?/display/\w+/([^/]+)$`)
 )
 
-// guess returns the only file or page that an address which leads nowhere can mean: a picture in the author's repository or on their
+// guess returns the only file or page that an address which leads nowhere can mean: a picture on a web server or the author's
 // disk, or something that has moved together with its folder.
 func (f *folder) guess(from *draft, address string, isPicture bool) target {
 	address = strings.ReplaceAll(unescape(address[:strings.IndexAny(address+"#", "?#")]), `\`, "/")
@@ -32,6 +34,8 @@ func (f *folder) guess(from *draft, address string, isPicture bool) target {
 		switch whole := "/" + candidate.Path; {
 		case isPicture && candidate.page != nil || candidate.page == from:
 			return false
+		case isPicture && webAddress.MatchString(address) && path.Ext(name) != "" && !commonPictureName.MatchString(stem(name)):
+			return true
 		case inRepository != nil:
 			return strings.HasSuffix(whole, inRepository[1]) || strings.HasSuffix(inRepository[1], whole)
 		case webAddress.MatchString(address):

@@ -132,7 +132,9 @@ var leftoverWikiLink = regexp.MustCompile(`\[\[(.*?\]\]|.*)`)
 func (d *draft) reportSyntax(parent *html.Node) {
 	for node := range parent.ChildNodes() {
 		if isText(node) {
-			links := leftoverWikiLink.FindAllString(node.Data, warningsMax)
+			links := slices.DeleteFunc(leftoverWikiLink.FindAllString(node.Data, warningsMax), func(link string) bool {
+				return strings.HasPrefix(link, "[[[")
+			})
 			for _, kept := range append(leftoverSyntax.FindAllString(node.Data, 1), links...) {
 				d.warn(syntaxKept(fmt.Sprintf("%.80s", oneLine(kept))))
 			}

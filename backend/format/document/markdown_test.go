@@ -128,3 +128,26 @@ func TestANewTitleIsNotRepeatedInTheText(t *testing.T) {
 	c.Pages[0].Rename("Overview")
 	expect(t, c, "a\n# Disks\nb")
 }
+
+func TestASubheadingAboveAllOthersIsTheTitle(t *testing.T) {
+	for text, want := range map[string]string{
+		"## Server security\n\n### Ports\n\nText": "Server security",
+		"## Ports\n\nText\n\n## Keys\n\nText":     "Notes",
+		"## Overview\n\nText":                     "Notes",
+		"Text\n\n## Ports\n\nText":                "Notes",
+	} {
+		if got := read(t, "notes.md", text).Pages[0].Title; got != want {
+			t.Errorf("%q has the title %q", text, got)
+		}
+	}
+}
+
+func TestMoreThanTwoBracketsAreText(t *testing.T) {
+	expect(t, read(t, "a.md", "See [[[[CARS]]]]."), "See [[[[CARS]]]].")
+}
+
+func TestARemotePictureUsesTheImportedFileWithItsName(t *testing.T) {
+	const remote, other = "https://example.org/2020/rack.png", "https://example.org/2020/image.png"
+	expect(t, read(t, "a.md", "![]("+remote+")", "img/rack.png", png), "![](/f/img/rack.png)", targetGuessed(remote, "img/rack.png"))
+	expect(t, read(t, "a.md", "![a]("+other+") ![](image.png)", "image.png", png), "[a]("+other+") ![](/f/image.png)", remotePicture(other))
+}

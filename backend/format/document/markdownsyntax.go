@@ -42,6 +42,9 @@ func (p wikiLinkParser) Parse(_ ast.Node, block text.Reader, _ parser.Context) a
 	if found == nil || bytes.HasPrefix(line[len(found[0]):], []byte("(")) || shellTest.Match(found[2]) {
 		return nil
 	}
+	if len(found[1]) == 0 && block.PrecendingCharacter() == '[' && bytes.HasPrefix(line[len(found[0]):], []byte("]")) {
+		return nil // More than two brackets are an ornament.
+	}
 	block.Advance(len(found[0]))
 	content := html.EscapeString(strings.ReplaceAll(strings.TrimSpace(string(found[2])), `\|`, "|"))
 	name, label, hasLabel := strings.Cut(content, "|")

@@ -42,6 +42,8 @@ var (
 	spaceIndex = i18n.T("document.spaceIndex",
 		"The file is the list of pages that Confluence adds to an export. It has no content of its own, and is not needed.")
 	siteMenu     = i18n.T("document.siteMenu", "The file is the menu of a wiki. It has no content of its own, and is not needed.")
+	siteTemplate = i18n.T("document.siteTemplate",
+		"The file is a template, a redirect or the error page of a website. If you need it as an article, import it alone.")
 	archivedPage = i18n.T("document.archivedPage",
 		"The page is archived in Confluence. To import it, restore it and export the space again.")
 )

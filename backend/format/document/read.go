@@ -71,15 +71,8 @@ func (r *reader) readFolder(files []File, prefix string, depth int) {
 	}
 	f.readHierarchy()
 	f.labelOrder, f.bitmaps = f.labelsFirst(), &r.bitmaps
-	for _, index := range slices.Clone(f.drafts) {
-		if index.isSpaceIndex && !hasOwnContent(index.body) {
-			f.removePage(index)
-			r.skip(index.Path, invalid(spaceIndex))
-		} else if among(strings.ToLower(path.Base(index.Path)), "_sidebar.md _navbar.md") && !hasOwnContent(index.body) {
-			f.removePage(index)
-			r.skip(index.Path, invalid(siteMenu))
-		}
-	}
+	r.removeSitePages(f)
+	f.distinguishTitles()
 	f.completeConfluencePages()
 	for _, d := range f.drafts {
 		if r.stopped() != nil {
@@ -136,6 +129,8 @@ func (r *reader) readFile(f *folder, file File) error {
 		return r.readSpace(f, file)
 	case isPointer(file.Content):
 		return invalid(onlyPointer(path.Base(file.Path)))
+	case isTemplate(file):
+		return invalid(siteTemplate)
 	case isStoragePage(file):
 		err = d.readStoragePage(d.decode(file.Content, declaredCharset(file.Content)))
 	case !among(kind, ".docx .docm .dotx .doc .mht .mhtml .html .htm .xhtml .txt .text "+markdownExtensions):

@@ -156,6 +156,7 @@ func (d *draft) copyElement(into, node *html.Node, f format) {
 	case is(node, "li"): // A browser gives it a bullet even outside a list.
 		d.copyItem(into, node, f, "")
 	case is(node, "table tr td th caption"):
+		d.reportColours(node)
 		d.copyChildren(add(into, node.Data, "colspan", attribute(node, "colspan"), "rowspan", attribute(node, "rowspan"),
 			"role", tableRole(node)), node, f)
 	case is(node, headings+" blockquote option "+blocks):

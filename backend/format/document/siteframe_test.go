@@ -96,3 +96,10 @@ func TestLinksAmongImportedPagesKeepTheirOrderAndParents(t *testing.T) {
 	expect(t, c, instruction+"\nNext: [Mail on the road](/p/b.html)")
 	expectOutline(t, c, "a.html: VPN <> [] files=0 restricted=false", "b.html: Mail <a.html> [] files=0 restricted=false")
 }
+
+func TestTextStaysAroundAMainAreaThatCoversOnlyPartOfIt(t *testing.T) {
+	const long = "The servers are restarted every night, one after another, and nobody has to be told unless one of them fails to return."
+	expect(t, read(t, "a.html", "<main><p>"+long+"</main><h2>Logs</h2><pre>tail log</pre>"), long+"\n## Logs\n```\ntail log\n```")
+	const banner = "<title>Contoso</title><header><div><h1>Restarts</h1><p>" + long + "</div></header>"
+	expect(t, read(t, "a.html", banner+"<main><p>"+long+" Wait.</main>"), long+"\n"+long+" Wait.")
+}

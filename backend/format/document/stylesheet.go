@@ -27,7 +27,7 @@ const boxed = "data-boxed"
 
 // classStyle is what a style sheet says about a class or id. It is no cascade: only a rule for that name alone is certain to apply.
 type classStyle struct {
-	text, list, lines, gap                      string // declarations
+	text, list, lines, gap, fill                string // declarations
 	label                                       string // the words that it puts before an element's own
 	hidden, mayHide, mayShow, isBox, holdsBoxes bool
 	rules                                       []cascadeRule
@@ -69,6 +69,7 @@ func parseStyleSheet(source string) styleSheet {
 			if gap := gapStyle.FindString(declared); gap != "" {
 				style.gap = gap
 			}
+			style.fill = cmp.Or(own["background"], style.fill)
 			if isAlone && text+list != "" {
 				style.text, style.list = text, list
 			}
@@ -119,6 +120,9 @@ func (d *draft) applyStyles(sheets []styleSheet, hasScript bool) {
 				}
 				if style.markBoxes(node); style.lines+style.gap != "" {
 					declared = append(declared, style.lines, style.gap)
+				}
+				if style.fill != "" && name != "#" && (is(node, "td th") || is(node.Parent, "td") && node.FirstChild == nil) {
+					setAttribute(node, "bgcolor", style.fill)
 				}
 				if style.label != "" && is(node, "p div blockquote") && !isBlank(node) {
 					node.InsertBefore(textNode(style.label+" "), node.FirstChild)

@@ -225,11 +225,20 @@ func parseHTML(text string) (*html.Node, error) {
 	if len(text) > MarkupBytesMax || strings.Count(text, "<") > ElementsMax {
 		return nil, invalid(documentTooLarge)
 	}
-	root, err := html.ParseWithOptions(strings.NewReader(closeEmptyElements(text)), html.ParseOptionEnableScripting(false))
-	if err != nil || isDeeperThan(root, NestingMax) { // The parser fails only at its own limit of nesting.
+	text = closeEmptyElements(text)
+	root, fits := parseWithinNesting(text)
+	if !fits {
+		root, fits = parseWithinNesting(withoutDeepWrappers(text))
+	}
+	if !fits {
 		return nil, invalid(tooDeep)
 	}
 	return root, nil
+}
+
+func parseWithinNesting(text string) (root *html.Node, fits bool) {
+	root, err := html.ParseWithOptions(strings.NewReader(text), html.ParseOptionEnableScripting(false))
+	return root, err == nil && !isDeeperThan(root, NestingMax) // The parser fails only at its own limit of nesting.
 }
 
 // parseXML returns the root element of decoded XML in the same kind of tree as HTML, with names that have no prefix.
@@ -240,7 +249,7 @@ func parseXML(text string) (*html.Node, error) {
 	decoder := xml.NewDecoder(strings.NewReader(text))
 	decoder.Strict, decoder.Entity, decoder.AutoClose = false, xml.HTMLEntity, []string{"br", "hr", "img", "col"}
 	decoder.CharsetReader = func(_ string, from io.Reader) (io.Reader, error) { return from, nil }
-	top := element("")
+	top, skipped := element(""), 0
 	for current, depth := top, 0; depth <= NestingMax; {
 		token, err := decoder.Token()
 		if errors.Is(err, io.EOF) && top.FirstChild != nil {
@@ -250,11 +259,19 @@ func parseXML(text string) (*html.Node, error) {
 		}
 		switch token := token.(type) {
 		case xml.StartElement:
+			if depth > 2*wrappersNestingMax && among(token.Name.Local, wrappers) {
+				skipped++
+				continue
+			}
 			current, depth = add(current, token.Name.Local), depth+1
 			for _, a := range token.Attr {
 				current.Attr = append(current.Attr, html.Attribute{Key: a.Name.Local, Val: a.Value})
 			}
 		case xml.EndElement:
+			if skipped > 0 && among(token.Name.Local, wrappers) {
+				skipped--
+				continue
+			}
 			current, depth = current.Parent, depth-1
 		case xml.CharData:
 			if depth > 0 {
