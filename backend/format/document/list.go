@@ -109,15 +109,29 @@ func (d *draft) copyListParagraph(into, node *html.Node, f format) {
 func continueItems(body *html.Node) {
 	var items, pending []*html.Node // the last item and those that it is nested in; what may continue it
 	level := func(node *html.Node) int { return number(attribute(node, itemLevel), 0) }
+	holdsCode := false // an earlier item of the list does, so that the code after the last one belongs to it too
+	adopt := func() {
+		for _, between := range pending {
+			if last := items[len(items)-1]; between.Parent == last.Parent {
+				setAttribute(between, itemLevel, strconv.Itoa(level(last)+1))
+				holdsCode = holdsCode || is(between, "pre")
+			}
+		}
+	}
+	end := func() {
+		if pending != nil && is(pending[0], "pre") && (holdsCode || strings.HasSuffix(oneLine(textOf(items[len(items)-1])), ":")) {
+			adopt()
+		}
+		items, pending, holdsCode = nil, nil, false
+	}
+	defer end()
 	for _, node := range findAll(body, "p pre table blockquote "+headings) {
 		indent := number(attribute(node, indentation), 0)
 		switch {
 		case items != nil && node.Parent != items[0].Parent && !hasAttribute(node, itemLabel), isBlank(node):
 		case hasAttribute(node, itemLabel):
-			for _, between := range pending {
-				if last := items[len(items)-1]; node.Parent == last.Parent {
-					setAttribute(between, itemLevel, strconv.Itoa(level(last)+1))
-				}
+			if items != nil && node.Parent == items[len(items)-1].Parent {
+				adopt()
 			}
 			items = slices.DeleteFunc(items, func(item *html.Node) bool { return level(item) >= level(node) || item.Parent != node.Parent })
 			items, pending = append(items, node), nil
@@ -131,7 +145,7 @@ func continueItems(body *html.Node) {
 		case is(node, "pre") || is(node, "p") && oneLine(textOf(node)) == "":
 			pending = append(pending, node)
 		default:
-			items, pending = nil, nil
+			end()
 		}
 	}
 }

@@ -89,6 +89,18 @@ func conversionFailed(cause string) i18n.Text {
 		"The conversion failed ({{.cause}}). Save the document in another format, and import that file.", "cause", cause)
 }
 
+var chartAsTable = i18n.T("document.chartAsTable", "Charts became tables of their values. Add them as pictures if you need them.")
+
+func shapeRemoved(words string) i18n.Text {
+	return i18n.T("document.shapeRemoved",
+		"A shape or diagram at or below “{{.text}}” is not shown. Add it as a picture if you need it.", "text", words)
+}
+
+func highlightsRemoved(passages string) i18n.Text {
+	return i18n.T("document.highlightsRemoved",
+		"The text refers to colours, which are not kept. Coloured passages include: {{.text}}.", "text", passages)
+}
+
 func cropIgnored(name string) i18n.Text {
 	return i18n.T("document.cropIgnored",
 		"The picture “{{.name}}” could not be cropped as in Word. Check that it reveals nothing confidential.", "name", name)

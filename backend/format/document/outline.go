@@ -11,220 +11,23 @@ import (
 	"golang.org/x/net/html"
 )
 
-var fontSize = regexp.MustCompile(`;font-size:([\d.]+)(pt|px)`)
+// An author who formats headings by hand repeats their look, so lines are judged as a series. A heading that is missed among others is
+// worse than none, because its text then seems to belong to the section above.
 
-// look is what all the words of a paragraph have in common.
-type look struct {
-	size       float64 // the smallest, in points
-	bold, code bool
-	italic     bool
-}
-
-func (l look) rank() float64 {
-	if l.bold && l.italic {
-		return l.size + 0.0625
-	}
-	if l.bold {
-		return l.size + 0.25
-	}
-	return l.size
-}
-
-// lookOf returns the look of a node's words, given the size and format around it.
-func lookOf(node *html.Node, size float64, f format) look {
-	if isText(node) && !isBlank(node) {
-		isCode := f.code && f.link == nil && !f.struck
-		if strings.TrimSpace(node.Data) == ":" { // Authors often leave it out when they format a line.
-			return look{math.Inf(1), true, isCode, true}
-		}
-		return look{size, f.bold, isCode, f.italic}
-	}
-	if found := fontSize.FindStringSubmatch(";" + styleOf(node)); found != nil {
-		if size, _ = strconv.ParseFloat(found[1], 64); found[2] == "px" { // It is zero if malformed.
-			size *= 0.75
-		}
-	}
-	common, f := look{math.Inf(1), true, true, true}, f.within(node)
-	for inner := range node.ChildNodes() {
-		l := lookOf(inner, size, f)
-		common = look{min(common.size, l.size), common.bold && l.bold, common.code && l.code, common.italic && l.italic}
-	}
-	return common
-}
-
-// line is a paragraph or another block of text. It stands out if it is short, and larger or bolder than the document's prose.
-type line struct {
+// series is what the headings of one level have in common.
+type series struct {
 	look
-	node               *html.Node
-	text               string
-	standsOut, isLarge bool
-	isSection          bool // it is a numbered list item that would otherwise stand out
-	opensSection       bool // the result of markColonHeadings
-	isUnlabelled       bool // it stands out, or would without the style of a list
-	isPhase            bool // the result of markPhases
-	depth              int  // the result of markDepths
+	numbering string
 }
 
-var sectionNumber = regexp.MustCompile(`^(\d\d?(\.\d\d?)*(\.?\s|\.\p{Lu})|(?i:step|schritt|phase|part|teil|section|abschnitt|chapter|kapitel|` +
-	`stage|parte|partie|paso|passo|[eé]tape|etapa|fase|chapitre|cap[ií]tulo|stap|deel|hoofdstuk) (\d|[IVX]+\b))`)
-
-// isHeading asks for a number if a line is only bold, because authors also set labels, names and commands in bold.
-func (l line) isHeading() bool {
-	return l.standsOut && (l.isLarge || sectionNumber.MatchString(l.text))
-}
-
-// labelOrCommand matches a colon, a path, a line to fill in, or a beginning in lower case.
-var labelOrCommand = regexp.MustCompile(`[:：_]|(^|\s)/|^\p{Ll}`)
-
-// isBoldHeading is the weaker test for a document in which no line is large or numbered.
-func (l line) isBoldHeading() bool {
-	return l.isHeading() || l.opensSection || l.standsOut && !labelOrCommand.MatchString(l.text)
-}
-
-// leadIn matches the words of a line that only introduces a remark, an example or the next sentence.
-var leadIn = regexp.MustCompile(`(?i)\b(following|follows|below|this|these|folgende?[nrs]?|note|hinweis|example|beispiel|warning|achtung|` +
-	`important|wichtig|tipp?|output)\b`)
-
-// markColonHeadings finds the bold lines that end with a colon but are not labels: no other line begins with the same words, and more
-// than a value follows. Longer lines need several short ones of their look, because they more often only introduce a list.
-func markColonHeadings(lines []line) {
-	const wordsMax, siblingWordsMax, siblingsMin, valueWordsMax = 4, 8, 2, 7
-	short := map[look]int{}
-	labels := map[string]int{}
-	for _, l := range lines {
-		label, _, _ := strings.Cut(l.text, ":")
-		labels[label]++
-	}
-	for at, l := range lines[:max(len(lines)-1, 0)] {
-		words, hasColon := strings.CutSuffix(l.text, ":")
-		next := lines[at+1]
-		lines[at].opensSection = l.standsOut && hasColon && labels[words] == 1 && len(strings.Fields(words)) <= siblingWordsMax &&
-			!labelOrCommand.MatchString(words) && !leadIn.MatchString(words) && !next.standsOut && (at == 0 || !lines[at-1].standsOut) &&
-			(is(next.node, "ul ol table") || hasAttribute(next.node, itemLabel) || strings.HasPrefix(next.text, "•") ||
-				!next.code && len(strings.Fields(next.text)) > valueWordsMax)
-		if lines[at].opensSection && len(strings.Fields(words)) <= wordsMax {
-			short[l.look]++
-		}
-	}
-	for at, l := range lines {
-		lines[at].opensSection = l.opensSection && (len(strings.Fields(l.text)) <= wordsMax || short[l.look] >= siblingsMin)
-	}
-}
-
-// markPhases finds longer bold lines with a colon that each stand above a list. They need to be many, and to begin before the other
-// headings, which then rank below them. Otherwise they only introduce their lists.
-func markPhases(lines []line) {
-	const phasesMin, wordsMin = 4, 3
-	var phases []int
-	seen := map[string]bool{}
-	for at, l := range lines[:max(len(lines)-1, 0)] {
-		words, hasColon := strings.CutSuffix(l.text, ":")
-		if next := lines[at+1].node; l.isUnlabelled && hasColon && len(strings.Fields(words)) >= wordsMin && !seen[words] &&
-			!labelOrCommand.MatchString(words) && !leadIn.MatchString(words) && (is(next, "ul ol") || hasAttribute(next, itemLabel)) {
-			phases, seen[words] = append(phases, at), true
-		}
-	}
-	if len(phases) >= phasesMin && !slices.ContainsFunc(lines[:phases[0]], line.isBoldHeading) {
-		for _, at := range phases {
-			lines[at].opensSection, lines[at].isPhase = true, true
-		}
-	}
-}
-
-var stepNumber = regexp.MustCompile(`^(?i:step|schritt|paso|passo|[eé]tape|stap) \d`)
-
-var leadingNumber = regexp.MustCompile(`^\d+(\.\d+)*`)
-
-// markDepths puts "2.1" and "Step 1" below an earlier "2." of the same look.
-func markDepths(lines []line) {
-	hasSections := map[look]bool{}
-	for at, l := range lines {
-		label, _, _ := strings.Cut(l.text, " ")
-		switch label = cmp.Or(leadingNumber.FindString(label), label); {
-		case !l.isHeading() || !sectionNumber.MatchString(l.text):
-		case strings.Trim(label, "0123456789") == "":
-			hasSections[l.look] = true
-		case hasSections[l.look] && stepNumber.MatchString(l.text):
-			lines[at].depth = 1
-		case hasSections[l.look]:
-			lines[at].depth = min(strings.Count(label, "."), 4)
-		}
-	}
-}
-
-// rank puts a phase above the other lines of its look, and a subsection below them.
-func (l line) rank() float64 {
-	if l.isPhase {
-		return l.look.rank() + 0.125
-	}
-	return l.look.rank() - float64(l.depth)/128
-}
-
-// linesOf returns the blocks with words or pictures.
-func linesOf(body *html.Node) (lines []line) {
-	const browserPoints = 12
-	amounts, usual := map[float64]int{}, 0.0 // the bytes of text by size, and the size with the most
-	var collect func(parent *html.Node)
-	collect = func(parent *html.Node) {
-		for node := range children(parent, "div section p pre table ul ol blockquote "+headings) {
-			if is(node, "div section") {
-				collect(node)
-			} else if !isBlank(node) && !isHidden(node) {
-				l := line{look: lookOf(node, browserPoints, format{}), node: node, text: oneLine(textOf(node))}
-				if lines = append(lines, l); is(node, "pre") { // Code is often smaller than prose.
-					continue
-				}
-				if amounts[l.size] += len(l.text); amounts[l.size] > amounts[usual] {
-					usual = l.size
-				}
-			}
-		}
-	}
-	collect(body)
-	for at, l := range lines {
-		isLarge := l.size >= usual+2
-		lines[at].isLarge = isLarge
-		if is(l.node, "p") && !l.code && (isLarge || l.bold && l.size >= usual) && hasHeadingWords(l.text) {
-			lines[at].standsOut = !hasAttribute(l.node, itemLevel)
-			lines[at].isUnlabelled = !hasAttribute(l.node, itemLabel)
-			lines[at].isSection = decimalLabel.MatchString(attribute(l.node, itemLabel))
-		}
-	}
-	markDepths(lines)
-	return lines
-}
-
-func hasHeadingWords(text string) bool {
-	const wordsMax, bytesMax = 12, 120
-	return longWord.MatchString(text) && len(text) <= bytesMax && len(strings.Fields(text)) <= wordsMax && !notHeading.MatchString(text)
-}
-
-// notHeading matches a sentence, a caption, a remark in brackets, an address or a command.
-var notHeading = regexp.MustCompile(`(?i)[.,;!]$|^\(.*\)$|://|^[\]#>]|[=$\\{}<>|]| --?\pL|` +
-	`^(fig(ur[ea]|\.)|tab(le|la|ela|elle|leau)|abb(ildung|\.)|ilustración|image[nm]?|рис(унок|\.)|таблица|hình|[图表図]) ?\d`)
-
-// unfinished matches the end of a title that continues on the next line.
-var unfinished = regexp.MustCompile(`(?i) (and|&|of|for|the|to|und|für|der|de|del|para|et|pour)$`)
+func (l line) series() series { return series{l.look, l.numbering} }
 
 // boldMin is how many lines that are only bold it takes to show that they are meant as headings.
 const boldMin = 3
 
 // readOutline finds the title and headings of an author who formats them by hand.
 func (d *draft) readOutline() {
-	lines := linesOf(d.body)
-	if title := d.titleAmong(lines); title >= 0 {
-		heading := lines[title].node
-		d.Title = lines[title].text
-		promote(heading, 1)
-		if lines = lines[title+1:]; len(lines) > 0 && unfinished.MatchString(d.Title) && find(lines[0].node, "img a") == nil {
-			d.Title += " " + lines[0].text
-			addText(heading, " "+lines[0].text)
-			remove(lines[0].node)
-			lines = lines[1:]
-		}
-	} else if d.Title == "" && d.windowTitle == "" {
-		d.Title = d.plainTitle(lines)
-	}
+	lines := d.readTitle(linesOf(d.body))
 	d.guessHeadings(lines)
 	continueNumberedHeadings(lines)
 }
@@ -240,22 +43,19 @@ func (d *draft) guessHeadings(lines []line) {
 	if marked == 1 && d.Title == "" && len(lines) > 0 && is(lines[0].node, "h1") {
 		marked = 0 // It is the title.
 	}
-	found := withoutCoverFields(withNumberedItems(lines, headingsAmong(lines, line.isHeading)))
-	isBeside := marked > 0 && len(found) < 2 // Only bold lines can outnumber the marked headings.
-	if isBeside {
-		found = withoutCoverFields(headingsAmong(lines, line.isBoldHeading))
+	found := headingsAmong(lines)
+	clear := slices.DeleteFunc(slices.Clone(found), line.isOnlyBold)
+	isBeside := marked > 0 && len(clear) < 2 // Only bold lines can outnumber the marked headings.
+	if !isBeside {
+		clear = slices.DeleteFunc(clear, func(l line) bool { return !l.isLarge && !sectionNumber.MatchString(l.text) })
+	} else if clear = slices.DeleteFunc(slices.Clone(found), line.hasColon); len(clear) <= 2*boldMin {
+		clear = nil
 	}
-	if marked > 0 && len(found) <= boldMin*marked || isBeside && len(found) <= 2*boldMin {
+	if len(found) < 2 || marked > 0 && len(clear) <= boldMin*marked {
+		promoteLookalikes(lines)
 		return // The author knows how to mark a heading. A few among many formatted by hand came with pasted text.
 	}
-	if markColonHeadings(lines); len(found) < 2 {
-		markPhases(lines)
-		if found = withoutCoverFields(headingsAmong(lines, line.isBoldHeading)); len(found) < boldMin {
-			return
-		}
-		found = withParallelHeadings(lines, found)
-	}
-	found = withLookalikes(lines, withSubheadings(lines, withOuterHeadings(lines, found)))
+	markDepths(found)
 	if prefaceHeading.MatchString(found[0].text) && found[0].rank() > found[1].rank() {
 		found[0].look = found[1].look // The sections that follow are not part of it.
 	}
@@ -278,208 +78,256 @@ func (d *draft) guessHeadings(lines []line) {
 var prefaceHeading = regexp.MustCompile(`(?i)^(document (control|information|history)|(revision|version|change) history|` +
 	`(table of )?contents|inhalt(sverzeichnis)?|änderungshistorie):?$`)
 
-// headingsAmong returns the lines that look like headings and lead to content, directly or through a smaller heading.
-func headingsAmong(lines []line, isHeading func(line) bool) (found []line) {
-	for at := len(lines) - 2; at >= 0; at-- {
-		l, next := lines[at], lines[at+1]
-		if at > 0 && (isHeading(lines[at-1]) && lines[at-1].rank() == l.rank() || !lines[at-1].standsOut && isLabel(lines[at-1].text)) {
-			continue // It belongs to a list of names or follows a label, as on a cover.
+// isOnlyBold reports whether neither size nor number sets a line apart. Authors also set labels, names and commands in bold.
+func (l line) isOnlyBold() bool { return !l.isLarge && l.numbering == "" }
+
+func (l line) hasSectionNumber() bool { return l.numbering == "0" || sectionNumber.MatchString(l.text) }
+
+// isText reports whether a line is prose, a list or code, which a cover does not have.
+func (l line) isText() bool { return is(l.node, "p") && l.isProse() || l.isItem() || is(l.node, "ul ol pre") }
+
+func (l line) hasColon() bool { return strings.HasSuffix(l.text, ":") || strings.HasSuffix(l.text, "：") }
+
+// hasLongHeadingWords is the test for a line whose look is known to be that of a heading.
+func (l line) hasLongHeadingWords() bool {
+	const wordsMax = 18
+	return headingWord.MatchString(l.text) && l.words() <= wordsMax && len(l.text) <= headingBytesMax*3/2 && !notHeading.MatchString(l.text)
+}
+
+var (
+	// labelOrCommand matches a colon, a line to fill in, or the beginning of a command, path or bullet.
+	labelOrCommand = regexp.MustCompile(`[:：_]|^[\p{Ll}/\[<-]`)
+	labelledValue  = regexp.MustCompile(`^[^:\d]+: +\S`)
+	// leadIn matches the words of a line that only introduces a remark, an example or the next sentence.
+	leadIn = regexp.MustCompile(`(?i)\b(following|follows|below|this|these|folgende?[nrs]?|suivante?s?|siguientes?)\b|` +
+		`^\PL*(\pL+ )?(not[ae]|hinweis|example|beispiel|ejemplo|exemple|warning|caution|attention|achtung|importante?|wichtig|tipp?|output)\PL*$`)
+)
+
+// headingsAmong returns the lines that belong to a series of headings. One is proven by its members that look and stand like headings.
+// It then also has those that are longer, end with a full stop, or stand directly above another.
+func headingsAmong(lines []line) (found []line) {
+	lines = withNumberedItems(withoutRemarks(lines))
+	cover := map[*html.Node]bool{}
+	for _, l := range coverOf(lines) {
+		cover[l.node] = true
+	}
+	for at, l := range lines[:max(len(lines)-1, 0)] { // The line above the first text may head it.
+		cover[l.node] = cover[l.node] && !lines[at+1].isText()
+	}
+	proofs, members, inText := map[series]int{}, map[series]int{}, map[look]int{}
+	for at, l := range lines {
+		if l.isStressed && !l.isItem() || l.standsOut {
+			members[l.series()]++
 		}
-		if isHeading(l) && (!isHeading(next) || next.rank() < l.rank() && len(found) > 0 && found[len(found)-1].node == next.node) {
-			found = append(found, l)
+		if l.standsOut && opensSection(lines, at) {
+			if proofs[l.series()]++; !cover[l.node] {
+				inText[l.look]++
+			}
 		}
 	}
-	slices.Reverse(found)
+	isProven := func(l line) bool {
+		count := proofs[l.series()]
+		if l.isOnlyBold() {
+			return count >= boldMin
+		}
+		return count >= 2 && 3*count >= members[l.series()]
+	}
+	smallest, first, last := math.Inf(1), map[look]int{}, map[look]int{} // of the proven ones; the places of the numbered ones, from 1
+	for at, l := range lines {
+		if l.standsOut && isProven(l) {
+			if smallest = min(smallest, l.size); l.numbering != "" {
+				first[l.look], last[l.look] = cmp.Or(first[l.look], at+1), at+1
+			}
+		}
+	}
+	for at, l := range lines {
+		opens := opensSection(lines, at)
+		switch {
+		case !l.isStressed || l.isItem() && !l.standsOut || at+1 == len(lines):
+		case dateOrVersion.MatchString(l.text) && !isProven(l):
+		case cover[l.node] && (!opens || inText[l.look] == 0 && proofs[l.series()] < boldMin && !l.hasSectionNumber()):
+		case isProven(l) && l.isOnlyBold():
+			if l.standsOut && (opens || !l.hasColon() && isInPair(lines, at)) {
+				found = append(found, l)
+			}
+		case isProven(l):
+			isSentence := l.numbering == "" && l.words() > headingWordsMax/2 && sentenceEnd.MatchString(l.text)
+			if l.hasLongHeadingWords() && !isSentence && (opens || isInPair(lines, at)) {
+				found = append(found, l)
+			}
+		case !l.standsOut || !opens || labelledValue.MatchString(l.text) && !l.hasSectionNumber():
+		case l.hasSectionNumber(), l.isLarge && 3*proofs[l.series()] >= members[l.series()], l.bold && l.size > smallest:
+			found = append(found, l)
+		case first[l.look] > 0 && (at < first[l.look] || at >= last[l.look]) && lines[at+1].isText():
+			found = append(found, l) // It is like "Introduction" or "Appendix". Between the numbers, it is more likely a label.
+		}
+	}
 	return found
 }
 
-// withNumberedItems adds the list items that form one sequence of numbers with headings of their rank, or by themselves if they are large.
-func withNumberedItems(lines, found []line) (all []line) {
+// withoutRemarks takes the stress from a red caution, a lead-in, and what is only bold and reads as a label or command.
+func withoutRemarks(lines []line) []line {
+	const labelWordsMax = 8
+	labelOf := func(l line) string { label, _, _ := strings.Cut(l.text, ":"); return label }
+	labels, inks, numberings := map[string]int{}, map[string]int{}, map[string]map[int]bool{}
+	for _, l := range lines {
+		if labels[labelOf(l)]++; l.isStressed {
+			inks[attribute(l.node, ink)]++
+		}
+		if numberings[l.numbering] == nil {
+			numberings[l.numbering] = map[int]bool{}
+		}
+		numberings[l.numbering][l.count] = true
+	}
+	lines = slices.Clone(lines)
+	for at := range lines {
+		l := &lines[at]
+		if namedNumber.MatchString(l.text) && !sectionNumber.MatchString(l.text) && !l.isItem() && l.count > 0 &&
+			!numberings[l.numbering][l.count-1] && !numberings[l.numbering][l.count+1] {
+			l.numbering = "" // It is a name such as "Windows 11".
+		}
+		colour, words := attribute(l.node, ink), strings.TrimRight(l.text, ":： ")
+		isCaution := isRed(colour) && (inks[colour] == 1 || inks[colour] < boldMin && l.words() > headingWordsMax/2)
+		isLabel := l.isOnlyBold() && (labelOrCommand.MatchString(words) || l.hasColon() && (labels[labelOf(*l)] > 1 || l.words() > labelWordsMax))
+		if isCaution || isLabel || l.numbering == "" && (l.hasColon() || !l.isLarge) && leadIn.MatchString(words) {
+			l.isStressed, l.standsOut = false, false
+		}
+	}
+	return lines
+}
+
+// isPeer reports whether there is a line at a position that could be the same kind of heading as another.
+func isPeer(lines []line, at int, l line) bool {
+	return at >= 0 && at < len(lines) && lines[at].isStressed && lines[at].series() == l.series() && lines[at].isItem() == l.isItem()
+}
+
+// isInPair is false within a list of names or contents, which has three or more lines of one look in a row.
+func isInPair(lines []line, at int) bool {
+	l := lines[at]
+	if isPeer(lines, at-1, l) {
+		at--
+	}
+	return isPeer(lines, at+1, l) && !isPeer(lines, at-1, l) && at+2 < len(lines) && !isPeer(lines, at+2, l) &&
+		!(lines[at+2].standsOut && lines[at+2].rank() > l.rank())
+}
+
+// opensSection reports whether content follows a line, directly or through a lesser heading. A line is rather a value if it follows
+// a label, and a label if only a value follows it.
+func opensSection(lines []line, at int) bool {
+	const valueWordsMax = 7
+	if at+1 == len(lines) {
+		return false
+	}
+	l, next := lines[at], lines[at+1]
+	switch {
+	case isPeer(lines, at-1, l) || isPeer(lines, at+1, l) || next.standsOut && next.rank() > l.rank() || is(next.node, "h1 h2"):
+		return false
+	case at > 0 && !lines[at-1].standsOut && isLabel(lines[at-1].text) && l.numbering == "" && find(lines[at-1].node, "img") == nil:
+		return false
+	case l.isOnlyBold() && isLabel(l.text):
+		return !is(next.node, "p") || next.isItem() || next.text == "" || next.words() > valueWordsMax ||
+			at+2 < len(lines) && !lines[at+2].bold
+	}
+	return true
+}
+
+// withNumberedItems lets list items stand out if they are large or have several levels, or form one sequence with typed headings.
+func withNumberedItems(lines []line) []line {
 	type sequence struct {
 		last               int // the latest number
 		isBroken, isProven bool
 	}
-	isFound, sequences := map[*html.Node]bool{}, map[float64]sequence{}
-	for _, l := range found {
-		isFound[l.node] = true
-	}
+	sequences := map[series]sequence{}
+	isNumbered := func(l line) bool { return l.isStressed && attribute(l.node, itemLabel) != "" && l.numbering != "" && l.hasLongHeadingWords() }
 	for at, l := range lines {
-		label, _, _ := strings.Cut(strings.TrimSpace(attribute(l.node, itemLabel)+" "+l.text), " ")
-		if digits := decimalLabel.FindStringSubmatch(label); digits != nil && (l.isSection || isFound[l.node]) {
-			s, n := sequences[l.rank()], number(digits[1], 0)
-			isEmpty := at+1 == len(lines) || lines[at+1].isSection && lines[at+1].look == l.look
-			sequences[l.rank()] = sequence{n, s.isBroken || isEmpty || n != s.last+1, s.isProven || l.isLarge || isFound[l.node]}
+		if l.numbering == "0" && (l.standsOut || isNumbered(l)) {
+			s, hasParts := sequences[l.series()], at+1 < len(lines) && lines[at+1].numbering == "0.0" && lines[at+1].isStressed
+			sequences[l.series()] = sequence{l.count, s.isBroken || isPeer(lines, at+1, l) || l.count != s.last+1, s.isProven || l.standsOut || hasParts}
 		}
 	}
-	for _, l := range lines {
-		if s := sequences[l.rank()]; isFound[l.node] || l.isSection && s.isProven && !s.isBroken && s.last > 1 {
-			all = append(all, l)
+	chapters := false
+	for at, l := range lines {
+		s := sequences[l.series()]
+		if isNumbered(l) && !sentenceEnd.MatchString(l.text) && (l.isLarge && (l.numbering != "0" || s.last > 1) ||
+			s.isProven && !s.isBroken && s.last > 1 || chapters && strings.HasPrefix(l.numbering, "0.")) {
+			lines[at].standsOut = true
 		}
+		chapters = chapters || lines[at].standsOut && l.numbering == "0"
 	}
-	return all
+	return lines
 }
 
-// withOuterHeadings adds the lines before and after numbered headings that look like them, such as "Introduction" and "Appendix".
-// Between the numbers, such a line is more likely a label.
-func withOuterHeadings(lines, found []line) []line {
-	first, last := found[0], found[len(found)-1]
-	isWithin := false
-	for at, l := range lines[:len(lines)-1] {
-		isWithin = isWithin || l.node == first.node
-		next := lines[at+1]
-		if !isWithin && l.look == first.look && l.isBoldHeading() && !leadIn.MatchString(l.text) && !next.standsOut &&
-			(sentence.MatchString(next.text) || is(next.node, "ul ol") || hasAttribute(next.node, itemLabel)) {
-			found = append(found, l)
+// markDepths ranks the headings of one look. A numbering lies below the one within which it begins, and a line without a number below
+// the numbering that it interrupts.
+func markDepths(found []line) {
+	const phasesMin, reach = 4, 200
+	depths, above := map[series]int{}, map[look]series{}
+	phases := slices.IndexFunc(found, func(l line) bool { return !l.hasColon() || !l.isOnlyBold() })
+	hasPhases := phases >= phasesMin && !slices.ContainsFunc(found[:phases], func(l line) bool { return l.words() < boldMin })
+	for at, l := range found {
+		outer, hasOuter := above[l.look]
+		next := slices.IndexFunc(found[at+1:min(at+reach, len(found))], func(other line) bool { return other.series() == outer })
+		interrupts := hasOuter && next >= 0 && found[at+1+next].count != 1
+		depth, isKnown := depths[l.series()]
+		switch {
+		case l.numbering == "" && interrupts:
+			depth = depths[outer] + 1
+		case l.numbering == "" && hasPhases && !l.hasColon():
+			depth = 1 // Many lines such as "Plan the new server:" come first, and name the main phases.
+		case l.numbering == "" || isKnown:
+		case strings.HasPrefix(l.numbering, "0."):
+			depth = depths[series{l.look, "0"}] + strings.Count(l.numbering, ".")
+		case interrupts || hasOuter && outer.numbering == "0" && stepNumber.MatchString(l.text):
+			depth = depths[outer] + 1
 		}
-		isWithin = isWithin && l.node != last.node
+		if found[at].depth = min(depth, 4); l.numbering != "" {
+			depths[l.series()], above[l.look] = depth, l.series()
+		}
 	}
-	return found
 }
 
-// withParallelHeadings adds the lines that look like two of the headings, and lead to the same label as those do, such as "Cause:".
-func withParallelHeadings(lines, found []line) (all []line) {
-	type opening struct {
+var stepNumber = regexp.MustCompile(`^(?i:step|schritt|paso|passo|[eé]tape|stap) \d`)
+
+// promoteLookalikes makes headings of the lines that have the size and colour of marked headings in Word, where readers see no difference.
+func promoteLookalikes(lines []line) {
+	type appearance struct {
 		look
-		label string
+		ink string
 	}
-	openingAt := func(at int) opening {
-		label, _, _ := strings.Cut(labelledValue.FindString(lines[min(at+1, len(lines)-1)].text), ":")
-		return opening{lines[at].look, label}
+	levels := map[appearance]int{}
+	for _, l := range lines {
+		if is(l.node, headings) && l.isLarge && hasAttribute(l.node, ink) {
+			levels[appearance{l.look, attribute(l.node, ink)}] = number(l.node.Data[1:], 0)
+		}
 	}
-	isFound, counts := map[*html.Node]bool{}, map[opening]int{}
-	for _, l := range found {
-		isFound[l.node] = true
-	}
+	cover := len(coverOf(lines))
 	for at, l := range lines {
-		if isFound[l.node] && openingAt(at).label != "" {
-			counts[openingAt(at)]++
+		if level := levels[appearance{l.look, attribute(l.node, ink)}]; level > 0 && at >= cover-1 && l.standsOut && opensSection(lines, at) &&
+			!contentsTitle.MatchString(l.text) {
+			promote(l.node, level)
 		}
 	}
-	for at, l := range lines {
-		if isFound[l.node] || l.standsOut && counts[openingAt(at)] > 1 {
-			all = append(all, l)
-		}
-	}
-	return all
 }
 
-// withSubheadings adds the bold lines that stand below larger headings and above prose.
-func withSubheadings(lines, found []line) []line {
-	const proseWordsMin = 6
-	var below []line
-	lowest := slices.MinFunc(found, func(a, b line) int { return cmp.Compare(a.size, b.size) })
-	first := slices.IndexFunc(lines, func(l line) bool { return l.node == found[0].node })
-	for at := first + 1; at < len(lines)-1; at++ {
-		if l, next := lines[at], lines[at+1]; l.size < lowest.size && l.isBoldHeading() && !l.isHeading() && !l.opensSection &&
-			!leadIn.MatchString(l.text) && !next.standsOut && !next.code && len(strings.Fields(next.text)) >= proseWordsMin {
-			below = append(below, l)
-		}
-	}
-	if len(below) < boldMin {
-		return found
-	}
-	return append(found, below...)
-}
+var leadingNumber = regexp.MustCompile(`^\d+(\.\d+)*`)
 
-var labelledValue = regexp.MustCompile(`^[^:\d]+: +\S`)
-
-// withoutCoverFields drops the lines such as "Company: Contoso" before the first heading, unless another heading has their rank.
-func withoutCoverFields(found []line) []line {
-	for len(found) > 0 && labelledValue.MatchString(found[0].text) &&
-		!slices.ContainsFunc(found[1:], func(l line) bool { return l.rank() == found[0].rank() }) {
-		found = found[1:]
-	}
-	return found
-}
-
-// readStyledTitle makes the first words of a page its title if they are large, and neither a heading nor the window names the page.
-func (d *draft) readStyledTitle() {
-	const pointsMin, bytesMax = 18, 120
-	if d.Title != "" || !placeholderTitle.MatchString(d.windowTitle) || find(d.body, "h1") != nil {
-		return
-	}
-	for first := range d.body.Descendants() {
-		if !isText(first) || isBlank(first) || is(first.Parent, unseenInHTML) {
+// continueNumberedHeadings promotes a line that stands out and has the next number after the headings above it, such as "4.2" after "4.1".
+func continueNumberedHeadings(lines []line) {
+	next := map[string]int{} // the levels that the numbers which may follow would have
+	for _, l := range lines {
+		if !is(l.node, headings) && !l.standsOut {
 			continue
 		}
-		for node := first.Parent; is(node, "p div span font b strong") && len(oneLine(textOf(node))) <= bytesMax; node = node.Parent {
-			if lookOf(node, 0, format{}).size >= pointsMin || matches(node, ".title .page-title #title") {
-				promote(node, 1)
-				break
-			}
+		label := leadingNumber.FindString(l.text)
+		if label == "" || !sectionNumber.MatchString(l.text) || !is(l.node, headings) && next[label] == 0 {
+			continue
 		}
-		return
-	}
-}
-
-var capitalWord = regexp.MustCompile(`\p{Lu}{3,}`)
-
-var titleField = regexp.MustCompile(`(?i)^(?:(?:document|project) title|(?:dokument|projekt)?titel|` +
-	`(?:title|títol|t[ií]tulo|titre|titolo)(?: (?:of|de|del|do|du) [\pL ]{1,20})?) ?: +(\S+ .*[^:]):?$`)
-
-// plainTitle returns a title that no format marks, or "": a first line such as "Title: Backup plan", or a line on the cover that is
-// mostly in capitals and extends the file's name.
-func (d *draft) plainTitle(lines []line) string {
-	const coverLines, bytesMax = 4, 120
-	for at, l := range lines[:min(len(lines), coverLines)] {
-		if !is(l.node, "p") || hasAttribute(l.node, itemLevel) || len(l.text) > bytesMax || sentence.MatchString(l.text) && at > 0 {
-			break
+		if !is(l.node, headings) {
+			promote(l.node, next[label])
 		}
-		if found := titleField.FindStringSubmatch(l.text); found != nil && at == 0 {
-			return found[1]
-		}
-		shared, all := sharedWords(titleOfFile(d.Path), l.text)
-		words := longWord.FindAllString(l.text, -1)
-		capitals := capitalWord.FindAllString(l.text, -1)
-		if all > 0 && shared == all && len(capitals) > all && 2*len(capitals) > len(words) && hasHeadingWords(l.text) &&
-			!strings.Contains(l.text, ":") {
-			return l.text
-		}
+		parts := strings.Split(label, ".")
+		last, level := len(parts)-1, number(l.node.Data[1:], 0)
+		next[strings.Join(append(slices.Clone(parts[:last]), strconv.Itoa(number(parts[last], 0)+1)), ".")] = level
+		next[label+".1"], next[label] = level+1, 0
 	}
-	return ""
-}
-
-func isLabel(text string) bool { return strings.HasSuffix(text, ":") && strings.Count(text, " ") < 2 }
-
-// promote makes a paragraph or list item a heading, and moves its pictures below it.
-func promote(p *html.Node, level int) {
-	p.Data = "h" + strconv.Itoa(min(level, 6))
-	if label := attribute(p, itemLabel); label != "" {
-		p.InsertBefore(textNode(label+" "), p.FirstChild)
-	}
-	p.Attr = slices.DeleteFunc(p.Attr, func(a html.Attribute) bool { return a.Key == itemLevel || a.Key == itemLabel })
-	below := element("p")
-	for _, picture := range findAll(p, "img") {
-		remove(picture)
-		below.AppendChild(picture)
-	}
-	p.Parent.InsertBefore(below, p.NextSibling)
-}
-
-// titleAmong returns the index of the most prominent line on the cover, or -1. That can also be the name of a company, so the file's name
-// must agree with it or say next to nothing.
-func (d *draft) titleAmong(lines []line) int {
-	const coverLines = 8
-	title := -1
-	for at, l := range lines[:min(len(lines), coverLines)] {
-		if is(l.node, headings) {
-			break
-		}
-		if l.standsOut && !contentsTitle.MatchString(l.text) && (title < 0 || l.rank() > lines[title].rank()) {
-			title = at
-		}
-	}
-	if title < 0 || d.Title != "" || d.windowTitle != "" {
-		return -1
-	}
-	isFirst := !slices.ContainsFunc(lines[:title], func(l line) bool { return l.text != "" })
-	isUnique := !slices.ContainsFunc(lines[title+1:], func(l line) bool { return l.standsOut && l.rank() >= lines[title].rank() })
-	if strings.HasSuffix(lines[title].text, ":") { // It introduces what follows.
-		return -1
-	}
-	shared, all := sharedWords(titleOfFile(d.Path), lines[title].text)
-	if isFirst && isUnique && (all <= 1 || shared > 0) || (isFirst || isUnique) && all > 0 && shared == all {
-		return title
-	}
-	return -1
 }

@@ -25,6 +25,7 @@ type word struct {
 	notes         []string             // in the order of their first reference, such as "footnote2"
 	noteNumbers   map[string]int
 	boxes         []*html.Node // the text boxes of the current paragraph
+	charts        []*html.Node // the tables that stand for its charts
 	floats        []float      // its floating pictures
 	clauses       []clause     // the numbered paragraphs
 	isTypewritten bool         // a monospaced font does not mean code
@@ -66,12 +67,15 @@ func (r *reader) readWord(d *draft, content []byte) error {
 	w.expect(body, unseenInWord, "t")
 	w.drawMarks(body)
 	dropPastedLevels(body)
+	w.splitAtBoldLines(body)
 	w.survey(body)
+	w.reportHighlights(body)
 	w.blocks(d.body, body)
 	alignClauses(w.clauses)
 	d.removeCallouts()
 	d.readTypedFences()
 	readIndentedCode(d.body)
+	readTypedCommands(d.body)
 	readTypedItems(d.body)
 	continueItems(d.body)
 	d.readOutline()
@@ -281,8 +285,11 @@ func (w *word) paragraph(into, node *html.Node) {
 		w.classify(p, node, style)
 	}
 	placeFloats(into, p, floats)
+	for _, table := range w.charts {
+		into.AppendChild(table)
+	}
 	boxes := w.boxes
-	w.boxes = nil
+	w.boxes, w.charts = nil, nil
 	for _, box := range boxes {
 		w.blocks(add(into, "blockquote", "class", "text-box"), box)
 	}
@@ -299,6 +306,7 @@ func (w *word) classify(p, source *html.Node, style string) {
 	properties := child(source, "pPr")
 	label, level, isItem := w.nextLabel(properties, style)
 	setAttribute(p, "style", "font-size:"+strconv.Itoa(w.halfPoints(source, style)/2)+"pt")
+	setAttribute(p, ink, w.inkOf(source, style))
 	setAttribute(p, indentation, strconv.Itoa(indentOfParagraph(cmp.Or(child(properties, "ind"), w.inherited(style, "pPr", "ind")))))
 	name, heading := w.nameOf(style), w.headingLevel(properties, style)
 	if among(name, titleStyles) {

@@ -222,13 +222,13 @@ func (w *word) runContent(into, node *html.Node, font string) {
 	case "commentReference":
 		w.warn(commentsRemoved)
 	case "contentPart": // It is handwriting.
-		w.warn(embeddedObjects)
+		w.reportShape(node)
 	case "ruby":
 		w.inlines(into, child(node, "rubyBase"), "")
 		addText(into, "("+oneLine(textOf(child(node, "rt")))+")")
 	case "drawing", "pict", "object":
-		if find(node, "blip imagedata txbxContent") == nil && attribute(child(node, "rect"), "hr") == "" {
-			w.warn(embeddedObjects)
+		if find(node, "blip imagedata txbxContent wsp chart relIds line") == nil && attribute(child(node, "rect"), "hr") == "" {
+			w.reportShape(node)
 		}
 		properties := find(node, "docPr shape")
 		link := add(into, "a", "href", w.address(attribute(child(properties, "hlinkClick"), "id")))
@@ -252,12 +252,21 @@ func (w *word) drawing(into, parent *html.Node, description string) {
 		case "blip", "imagedata":
 			if address := attribute(node, sketched); address != "" {
 				add(into, "img", "src", address, "alt", description)
-			} else if id := pictureID(node); id != "" {
+			} else if id := pictureID(node); id != "" && !isSpacer(w.embedded[w.address(id)].Content) {
 				add(into, "img", "src", w.withCrop(w.address(id), cropOf(node)), "alt", description, "width", widthInWord(node))
 			}
-		case "wsp", "chart", "line": // They can be grouped with a picture, such as an arrow on a screenshot.
+		case "chart":
+			name := w.relations[attribute(node, "id")].target
+			if table := chartTable(w.part(name)); table == nil {
+				w.reportShape(node)
+			} else {
+				w.charts = append(w.charts, table)
+				w.warn(chartAsTable)
+			}
+			delete(w.entries, fold(name)) // Its size was counted once.
+		case "wsp", "line": // They can be grouped with a picture, such as an arrow on a screenshot.
 			if find(node, "blip txbxContent") == nil {
-				w.warn(embeddedObjects)
+				w.reportShape(node)
 			}
 			w.drawing(into, child(node, "spPr"), description) // A picture can fill the shape.
 			w.drawing(into, node, description)
@@ -272,6 +281,7 @@ func (w *word) drawing(into, parent *html.Node, description string) {
 			for _, line := range findAll(w.part(name), "p") {
 				addText(add(into, "p"), textOf(line))
 			}
+			w.reportShape(node)
 			delete(w.entries, fold(name)) // Its size was counted once.
 		default:
 			w.drawing(into, node, description)
@@ -282,7 +292,7 @@ func (w *word) drawing(into, parent *html.Node, description string) {
 // attachObject links to an embedded file, such as a workbook.
 func (w *word) attachObject(into, node *html.Node) {
 	if address := w.address(attribute(node, "id")); address == "" {
-		w.warn(embeddedObjects)
+		w.reportShape(node)
 	} else {
 		addText(into, " ")
 		add(into, "img", "src", address, "alt", path.Base(address)) // What is no picture becomes a link with a warning.

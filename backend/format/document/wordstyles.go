@@ -125,6 +125,23 @@ func (s wordStyles) halfPoints(paragraph *html.Node, style string) (smallest int
 	return smallest
 }
 
+// inkOf returns the colour that all the words of a paragraph have, or "" if they differ or are black.
+func (s wordStyles) inkOf(paragraph *html.Node, style string) (common string) {
+	const blackMax = 48
+	for _, run := range findAll(paragraph, "r") {
+		if text := strings.TrimSpace(textOf(child(run, "t"))); text != "" && text != ":" {
+			properties := child(run, "rPr")
+			own := attribute(cmp.Or(child(properties, "color"), s.inherited(value(properties, "rStyle"), "rPr", "color"),
+				s.inherited(style, "rPr", "color")), "val")
+			if c := hexColour(own); max(c.R, c.G, c.B) <= blackMax || common != "" && own != common {
+				return ""
+			}
+			common = own
+		}
+	}
+	return common
+}
+
 func atLevel(parent *html.Node, name string, level int) *html.Node {
 	for node := range children(parent, name) {
 		if number(attribute(node, "ilvl"), 0) == level {
