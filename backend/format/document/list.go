@@ -109,20 +109,22 @@ func (d *draft) copyListParagraph(into, node *html.Node, f format) {
 func continueItems(body *html.Node) {
 	var items, pending []*html.Node // the last item and those that it is nested in; what may continue it
 	level := func(node *html.Node) int { return number(attribute(node, itemLevel), 0) }
-	holdsCode := false // an earlier item of the list does, so that the code after the last one belongs to it too
+	held := map[string]bool{} // If earlier items hold code or pictures, those after the last one belong to it too.
 	adopt := func() {
 		for _, between := range pending {
 			if last := items[len(items)-1]; between.Parent == last.Parent {
 				setAttribute(between, itemLevel, strconv.Itoa(level(last)+1))
-				holdsCode = holdsCode || is(between, "pre")
+				held[between.Data] = true
 			}
 		}
 	}
 	end := func() {
-		if pending != nil && is(pending[0], "pre") && (holdsCode || strings.HasSuffix(oneLine(textOf(items[len(items)-1])), ":")) {
+		if pending != nil && (held[pending[0].Data] ||
+			is(pending[0], "pre") && strings.HasSuffix(oneLine(textOf(items[len(items)-1])), ":")) {
 			adopt()
 		}
-		items, pending, holdsCode = nil, nil, false
+		items, pending = nil, nil
+		clear(held)
 	}
 	defer end()
 	for _, node := range findAll(body, "p pre table blockquote "+headings) {

@@ -44,14 +44,14 @@ func (d *draft) guessHeadings(lines []line) {
 		marked = 0 // It is the title.
 	}
 	found := headingsAmong(lines)
-	clear := slices.DeleteFunc(slices.Clone(found), line.isOnlyBold)
-	isBeside := marked > 0 && len(clear) < 2 // Only bold lines can outnumber the marked headings.
+	evident := slices.DeleteFunc(slices.Clone(found), line.isOnlyBold)
+	isBeside := marked > 0 && len(evident) < 2 // Only bold lines can outnumber the marked headings.
 	if !isBeside {
-		clear = slices.DeleteFunc(clear, func(l line) bool { return !l.isLarge && !sectionNumber.MatchString(l.text) })
-	} else if clear = slices.DeleteFunc(slices.Clone(found), line.hasColon); len(clear) <= 2*boldMin {
-		clear = nil
+		evident = slices.DeleteFunc(evident, func(l line) bool { return !l.isLarge && !sectionNumber.MatchString(l.text) })
+	} else if evident = slices.DeleteFunc(slices.Clone(found), line.hasColon); len(evident) <= 2*boldMin {
+		evident = nil
 	}
-	if len(found) < 2 || marked > 0 && len(clear) <= boldMin*marked {
+	if len(found) < 2 || marked > 0 && len(evident) <= boldMin*marked {
 		promoteLookalikes(lines)
 		return // The author knows how to mark a heading. A few among many formatted by hand came with pasted text.
 	}
@@ -84,9 +84,13 @@ func (l line) isOnlyBold() bool { return !l.isLarge && l.numbering == "" }
 func (l line) hasSectionNumber() bool { return l.numbering == "0" || sectionNumber.MatchString(l.text) }
 
 // isText reports whether a line is prose, a list or code, which a cover does not have.
-func (l line) isText() bool { return is(l.node, "p") && l.isProse() || l.isItem() || is(l.node, "ul ol pre") }
+func (l line) isText() bool {
+	return is(l.node, "p") && l.isProse() || l.isItem() || is(l.node, "ul ol pre")
+}
 
-func (l line) hasColon() bool { return strings.HasSuffix(l.text, ":") || strings.HasSuffix(l.text, "：") }
+func (l line) hasColon() bool {
+	return strings.HasSuffix(l.text, ":") || strings.HasSuffix(l.text, "：")
+}
 
 // hasLongHeadingWords is the test for a line whose look is known to be that of a heading.
 func (l line) hasLongHeadingWords() bool {
@@ -147,7 +151,7 @@ func headingsAmong(lines []line) (found []line) {
 		case dateOrVersion.MatchString(l.text) && !isProven(l):
 		case cover[l.node] && (!opens || inText[l.look] == 0 && proofs[l.series()] < boldMin && !l.hasSectionNumber()):
 		case isProven(l) && l.isOnlyBold():
-			if l.standsOut && (opens || !l.hasColon() && isInPair(lines, at)) {
+			if l.standsOut && (opens || (!l.hasColon() || l.words() <= boldMin) && isInPair(lines, at)) {
 				found = append(found, l)
 			}
 		case isProven(l):
@@ -188,8 +192,8 @@ func withoutRemarks(lines []line) []line {
 		}
 		colour, words := attribute(l.node, ink), strings.TrimRight(l.text, ":： ")
 		isCaution := isRed(colour) && (inks[colour] == 1 || inks[colour] < boldMin && l.words() > headingWordsMax/2)
-		isLabel := l.isOnlyBold() && (labelOrCommand.MatchString(words) || l.hasColon() && (labels[labelOf(*l)] > 1 || l.words() > labelWordsMax))
-		if isCaution || isLabel || l.numbering == "" && (l.hasColon() || !l.isLarge) && leadIn.MatchString(words) {
+		isLabel := labelOrCommand.MatchString(words) || l.hasColon() && (labels[labelOf(*l)] > 1 || l.words() > labelWordsMax)
+		if isCaution || isLabel && l.isOnlyBold() || l.numbering == "" && (l.hasColon() || !l.isLarge) && leadIn.MatchString(words) {
 			l.isStressed, l.standsOut = false, false
 		}
 	}
@@ -234,21 +238,27 @@ func opensSection(lines []line, at int) bool {
 // withNumberedItems lets list items stand out if they are large or have several levels, or form one sequence with typed headings.
 func withNumberedItems(lines []line) []line {
 	type sequence struct {
-		last               int // the latest number
+		last, gaps         int // the latest number, and how often it has skipped items of another look
 		isBroken, isProven bool
 	}
 	sequences := map[series]sequence{}
-	isNumbered := func(l line) bool { return l.isStressed && attribute(l.node, itemLabel) != "" && l.numbering != "" && l.hasLongHeadingWords() }
+	isNumbered := func(l line) bool {
+		return l.isStressed && attribute(l.node, itemLabel) != "" && l.numbering != "" && l.hasLongHeadingWords()
+	}
 	for at, l := range lines {
 		if l.numbering == "0" && (l.standsOut || isNumbered(l)) {
 			s, hasParts := sequences[l.series()], at+1 < len(lines) && lines[at+1].numbering == "0.0" && lines[at+1].isStressed
-			sequences[l.series()] = sequence{l.count, s.isBroken || isPeer(lines, at+1, l) || l.count != s.last+1, s.isProven || l.standsOut || hasParts}
+			if l.count > s.last+1 {
+				s.gaps++
+			}
+			isBroken := s.isBroken || isPeer(lines, at+1, l) || l.count != s.last+1
+			sequences[l.series()] = sequence{l.count, s.gaps, isBroken, s.isProven || l.standsOut || hasParts}
 		}
 	}
 	chapters := false
 	for at, l := range lines {
 		s := sequences[l.series()]
-		if isNumbered(l) && !sentenceEnd.MatchString(l.text) && (l.isLarge && (l.numbering != "0" || s.last > 1) ||
+		if isNumbered(l) && !sentenceEnd.MatchString(l.text) && (l.isLarge && (l.numbering != "0" || s.last > 1 && s.gaps < 2) ||
 			s.isProven && !s.isBroken && s.last > 1 || chapters && strings.HasPrefix(l.numbering, "0.")) {
 			lines[at].standsOut = true
 		}
@@ -262,6 +272,7 @@ func withNumberedItems(lines []line) []line {
 func markDepths(found []line) {
 	const phasesMin, reach = 4, 200
 	depths, above := map[series]int{}, map[look]series{}
+	inner := map[string]bool{} // Headings such as "Syntax" recur in the last section, where nothing shows that they interrupt.
 	phases := slices.IndexFunc(found, func(l line) bool { return !l.hasColon() || !l.isOnlyBold() })
 	hasPhases := phases >= phasesMin && !slices.ContainsFunc(found[:phases], func(l line) bool { return l.words() < boldMin })
 	for at, l := range found {
@@ -270,8 +281,8 @@ func markDepths(found []line) {
 		interrupts := hasOuter && next >= 0 && found[at+1+next].count != 1
 		depth, isKnown := depths[l.series()]
 		switch {
-		case l.numbering == "" && interrupts:
-			depth = depths[outer] + 1
+		case l.numbering == "" && (interrupts || inner[l.text]):
+			depth, inner[l.text] = depths[outer]+1, true
 		case l.numbering == "" && hasPhases && !l.hasColon():
 			depth = 1 // Many lines such as "Plan the new server:" come first, and name the main phases.
 		case l.numbering == "" || isKnown:
@@ -302,8 +313,8 @@ func promoteLookalikes(lines []line) {
 	}
 	cover := len(coverOf(lines))
 	for at, l := range lines {
-		if level := levels[appearance{l.look, attribute(l.node, ink)}]; level > 0 && at >= cover-1 && l.standsOut && opensSection(lines, at) &&
-			!contentsTitle.MatchString(l.text) {
+		level := levels[appearance{l.look, attribute(l.node, ink)}]
+		if level > 0 && at >= cover-1 && l.standsOut && opensSection(lines, at) && !contentsTitle.MatchString(l.text) {
 			promote(l.node, level)
 		}
 	}

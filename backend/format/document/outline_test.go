@@ -53,7 +53,8 @@ func TestBoldLinesAreHeadingsIfNothingElseIs(t *testing.T) {
 		body += sized(10, line) + paragraph("", "Ask us.")
 	}
 	expect(t, read(t, "a.docx", docx(paragraph("", "Read this.")+body)),
-		"Read this.\n## Purpose\nAsk us.\n## Scope\nAsk us.\n**sudo reboot**\nAsk us.\n**Owner:**\nAsk us.\n## Updates\nAsk us.", headingsGuessed)
+		"Read this.\n## Purpose\nAsk us.\n## Scope\nAsk us.\n```\nsudo reboot\n```\nAsk us.\n**Owner:**\nAsk us.\n## Updates\nAsk us.",
+		headingsGuessed)
 }
 
 func TestNumbersNestHeadingsOfOneLook(t *testing.T) {

@@ -75,7 +75,7 @@ func (l line) words() int { return len(strings.Fields(l.text)) }
 
 // linesOf returns the blocks with words or pictures.
 func linesOf(body *html.Node) (lines []line) {
-	const browserPoints = 12
+	const browserPoints, ordinaryPoints = 12, 11
 	amounts, usual := map[float64]int{}, 0.0 // the bytes of text by size, and the size with the most
 	inks, usualInk := map[string]int{}, ""
 	var collect func(parent *html.Node)
@@ -105,7 +105,7 @@ func linesOf(body *html.Node) (lines []line) {
 		l := &lines[at]
 		colour := attribute(l.node, ink)
 		l.isLarge = l.size >= usual+2 || l.size > usual && colour != "" && colour != usualInk
-		l.isStressed = is(l.node, "p") && l.text != "" && !l.code && (l.isLarge || l.bold && l.size >= usual-1)
+		l.isStressed = is(l.node, "p") && l.text != "" && !l.code && (l.isLarge || l.bold && l.size >= min(usual-1, ordinaryPoints))
 		l.standsOut = l.isStressed && hasHeadingWords(l.text) && !l.isItem()
 	}
 	return lines

@@ -11,7 +11,7 @@ import (
 
 var (
 	// codeSigns matches a line of a script or a configuration file.
-	codeSigns    = regexp.MustCompile(`[{}=$]|[;(]\s*$|^\s*(#|//|</?\w|[\])|]|\+-|(- )?"?[a-z][\w./-]*"?:(\s|$))`)
+	codeSigns    = regexp.MustCompile(`[{}=$]|[;(]\s*$|^\s*(#|//|</?\w|[\])|]|"[^"]*",?\s*$|\[[\w.-]+\]\s*$|\+-|(- )?"?[a-z][\w./-]*"?:(\s|$))`)
 	indentedLine = regexp.MustCompile(`(?m)^( {2,}|\t)\S`)
 	// alignedLine also matches the columns of a program's output.
 	alignedLine = regexp.MustCompile(`^( {2,}|\t)\S|^\+-{3,}`)
@@ -54,15 +54,14 @@ func joinAsCode(paragraphs []*html.Node) {
 func readIndentedCode(body *html.Node) {
 	hasSigns := func(p *html.Node) bool { return codeSigns.MatchString(textOf(p)) }
 	for _, run := range paragraphRuns(body, func(p *html.Node) bool {
-		isInBox := is(p.Parent, "td") && p.Parent.PrevSibling == nil && p.Parent.NextSibling == nil
-		return (is(p.Parent, "body") || isInBox) && !sentence.MatchString(codeRemark.ReplaceAllString(textOf(p), "")) &&
+		return (is(p.Parent, "body") || isOnlyCell(p.Parent)) && !sentence.MatchString(codeRemark.ReplaceAllString(textOf(p), "")) &&
 			!lookOf(p, 0, format{}).bold
 	}) {
 		run = run[max(slices.IndexFunc(run, hasSigns), 0):]
 		for len(run) > 0 && !hasSigns(run[len(run)-1]) && !indentedLine.MatchString(printable(textOf(run[len(run)-1]))) {
 			run = run[:len(run)-1]
 		}
-		lines, signed, indented := 0, 0, 0
+		lines, signed, indented, isPlain := 0, 0, 0, true
 		for _, p := range run {
 			for text := range strings.Lines(printable(textOf(p))) {
 				if strings.TrimSpace(text) != "" {
@@ -71,15 +70,20 @@ func readIndentedCode(body *html.Node) {
 				if codeSigns.MatchString(text) {
 					signed++
 				}
+				isPlain = isPlain && !hasForeignLetter(codeRemark.ReplaceAllString(text, ""))
 				if alignedLine.MatchString(text) {
 					indented++
 				}
 			}
 		}
-		if lines > 2 && (indented > 0 && 2*signed > lines || signed == lines && is(run[0].Parent, "td")) {
+		if lines > 2 && (indented > 0 && 2*signed > lines || signed == lines && (isPlain || is(run[0].Parent, "td"))) {
 			joinAsCode(run)
 		}
 	}
+}
+
+func isOnlyCell(node *html.Node) bool {
+	return is(node, "td") && node.PrevSibling == nil && node.NextSibling == nil
 }
 
 // isEastAsianProse reports whether a line is mostly Chinese, Japanese or Korean apart from its remarks. The font for Latin letters, which

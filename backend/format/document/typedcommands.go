@@ -20,7 +20,8 @@ var (
 		`mysql|mysqldump|psql|crontab|chkconfig|bash|sh) +[^\s:=]|service \S+ (re)?(start|stop|status|load)$|make( install|$| &&)|\./\w|` +
 		`(Get|Set|New|Add|Remove|Install|Import|Enable|Disable|Start|Stop|Restart|Invoke|Connect|Test)-[A-Z]\w+( +[-$"'|]|$))`)
 	// explanation matches the words that tell a sentence about a command from the command.
-	explanation = regexp.MustCompile(`(?i) (the|is|are|will|this|und|ist|der|para|que|pour|est|les)( |$)|[:,?]$|\pL\.$| : ?\pL|: \pL+ \pL+ `)
+	explanation = regexp.MustCompile(`(?i) (the|is|are|will|this|or|oder|und|ist|der|para|que|pour|est|les)( |$)|[:,?]$|\pL\.$| : ?\pL|: \pL+ \pL+ `)
+	leadingTabs = regexp.MustCompile(`^\t*`)
 	quotedText  = regexp.MustCompile(`"[^"]*"|'[^']*'|“[^”]*”|<[^<>]*>|\[[^\]]*\]|\s#.*`)
 )
 
@@ -33,14 +34,17 @@ func isCommand(text string) bool {
 		return false
 	}
 	bare := quotedText.ReplaceAllString(text, "''")
-	return !explanation.MatchString(bare) && !strings.ContainsFunc(bare, func(char rune) bool {
-		return char > unicode.MaxASCII && unicode.IsLetter(char)
-	})
+	return !explanation.MatchString(bare) && !hasForeignLetter(bare)
+}
+
+// hasForeignLetter reports whether a text has a letter outside ASCII, as prose in most languages does and code rarely does.
+func hasForeignLetter(text string) bool {
+	return strings.ContainsFunc(text, func(char rune) bool { return char > unicode.MaxASCII && unicode.IsLetter(char) })
 }
 
 // readTypedCommands makes code blocks of the commands that were typed in the font of the prose, with the remarks among them.
 // As paragraphs they would be hard to tell from the instructions, and their addresses would become links.
-func readTypedCommands(body *html.Node) {
+func readTypedCommands(parent *html.Node) {
 	var run []*html.Node
 	hasCommand, continues := false, false
 	end := func() {
@@ -48,11 +52,19 @@ func readTypedCommands(body *html.Node) {
 			run = run[:len(run)-1]
 		}
 		if hasCommand {
+			for _, p := range run { // A tab before a command only places it on the page.
+				trimText(p, leadingTabs.FindString(textOf(p)))
+			}
 			joinAsCode(run)
 		}
 		run, hasCommand, continues = nil, false, false
 	}
-	for _, p := range slices.Collect(body.ChildNodes()) {
+	for _, p := range slices.Collect(parent.ChildNodes()) {
+		if cell := child(child(p, "tr"), "td"); isOnlyCell(cell) && cell.Parent.NextSibling == nil {
+			readTypedCommands(cell)
+		} else if matches(p, ".text-box") {
+			readTypedCommands(p)
+		}
 		fits, isNamed := is(p, "p blockquote") && !hasAttribute(p, itemLabel) && find(p, "img s p") == nil, false
 		for text := range strings.Lines(textOf(p)) {
 			if text = oneLine(text); fits && text != "" {

@@ -35,6 +35,7 @@ type word struct {
 	title         *html.Node   // the first of them
 	bitmaps       *bitmaps
 	theme         *html.Node // the colours of shapes
+	shapes        int        // those that could not be shown
 	sketches      int        // the pictures that have been drawn
 	err           error      // why the first unreadable part failed
 }

@@ -51,9 +51,15 @@ func alignSiblings(siblings []clause) {
 			usual = c.node.Data
 		}
 	}
+	plain := slices.IndexFunc(siblings, func(c clause) bool { return c.heading == 0 && !lookOf(c.node, 0, format{}).bold })
+	style := func(c clause) string { return attribute(c.node, "style") + attribute(c.node, ink) }
+	isStep := func(c clause) bool { // Its author has undone the look of its style.
+		return plain >= 0 && !hasHeadingWords(oneLine(textOf(c.node))) && !lookOf(c.node, 0, format{}).bold &&
+			style(c) == style(siblings[plain])
+	}
 	for _, c := range siblings {
 		switch isHeading := is(c.node, headings); {
-		case isProse && isHeading && c.isSentence():
+		case isHeading && (isProse && c.isSentence() || isStep(c)):
 			c.node.Data = "p"
 			remove(c.node.FirstChild) // It is the label.
 			setAttribute(c.node, itemLevel, strconv.Itoa(c.level))

@@ -136,7 +136,8 @@ func dropPastedLevels(body *html.Node) {
 	for paragraph := range children(body, "p") {
 		switch level := child(child(paragraph, "pPr"), "outlineLvl"); {
 		case find(paragraph, "t") == nil:
-		case level != nil && child(level.Parent, "pStyle") == nil && find(child(paragraph, "r"), "b") == nil:
+		case level != nil && among(cmp.Or(value(level.Parent, "pStyle"), "Normal"), "Normal NormalWeb ListParagraph") &&
+			find(child(paragraph, "r"), "b") == nil:
 			levels = append(levels, level)
 		default:
 			others++

@@ -14,6 +14,14 @@ import (
 
 // reportShape says where a shape is missing, unless it only decorates the page.
 func (w *word) reportShape(shape *html.Node) {
+	const placesMax = 200 // Each takes a search through the paragraphs around it.
+	if isWithin(shape, "hdr ftr") {
+		return
+	}
+	if w.shapes++; w.shapes > placesMax {
+		w.warn(embeddedObjects)
+		return
+	}
 	drawing, paragraph := shape, shape
 	for drawing.Parent != nil && !is(drawing, "drawing pict object") {
 		drawing = drawing.Parent
@@ -21,7 +29,7 @@ func (w *word) reportShape(shape *html.Node) {
 	for paragraph.Parent != nil && !is(paragraph.Parent, "body sdtContent") {
 		paragraph = paragraph.Parent
 	}
-	if paragraph.Parent == nil && is(paragraph, "hdr ftr") || is(shape, "wsp pict line") && isDecoration(shape, anchorOf(drawing), paragraph) {
+	if is(shape, "wsp pict line") && isDecoration(shape, anchorOf(drawing), paragraph) {
 		return
 	}
 	if words := wordsNear(paragraph); words != "" {
@@ -35,19 +43,19 @@ var pointingShape = regexp.MustCompile(`Arrow|Callout|Brace|Bracket|^flowChart`)
 
 // isDecoration is true for a rule, an empty frame or cover art: a shape that neither points nor lies in front of a picture nearby.
 func isDecoration(shape *html.Node, at anchor, paragraph *html.Node) bool {
-	const ruleMax, reach = 3, 3 // in points, and in paragraphs
+	const ruleMax, bannerMin, reach = 3, 450, 3 // in points, and in paragraphs
 	if slices.ContainsFunc(findAll(shape, "headEnd tailEnd stroke"), func(end *html.Node) bool {
 		return cmp.Or(attribute(end, "type"), attribute(end, "endarrow"), attribute(end, "startarrow"), "none") != "none"
 	}) {
 		return false
 	}
-	preset := legacyPresets[strings.TrimPrefix(attribute(find(shape, "shape"), "type"), "#_x0000_t")]
 	if !at.isFloating && find(shape, "custGeom") != nil {
 		return false // It is part of a drawing in the text.
 	}
-	if at.layer < 0 || at.frameY == "page" || min(at.size.X, at.size.Y) <= ruleMax {
+	if at.layer < 0 || at.frameY == "page" || min(at.size.X, at.size.Y) <= ruleMax || at.isFloating && at.size.X >= bannerMin {
 		return true
 	}
+	preset := legacyPresets[strings.TrimPrefix(attribute(find(shape, "shape"), "type"), "#_x0000_t")]
 	if pointingShape.MatchString(cmp.Or(attribute(find(shape, "prstGeom"), "prst"), preset)) {
 		return false
 	}
@@ -66,7 +74,11 @@ func wordsNear(paragraph *html.Node) string {
 	for steps := 0; paragraph != nil && steps < reach; paragraph, steps = paragraph.PrevSibling, steps+1 {
 		var text strings.Builder
 		for _, part := range findAll(paragraph, "t p br") {
-			text.WriteString(map[bool]string{true: textOf(part.FirstChild), false: " "}[is(part, "t")])
+			if !is(part, "t") {
+				text.WriteByte(' ')
+			} else if !isWithin(part, "Fallback") {
+				text.WriteString(textOf(part))
+			}
 		}
 		if words := strings.Fields(printable(text.String())); headingWord.MatchString(text.String()) {
 			return fmt.Sprintf("%.80s", strings.Join(words[:min(len(words), wordsMax)], " "))
