@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"holdfast/backend/exchange/shape"
+	"holdfast/backend/exchange/vocabulary"
 )
 
 // cue is a hint that a column with an unknown heading holds a field. It counts only if the values suit the field.
@@ -29,6 +30,12 @@ func (c *cue) fits(heading string, values shape.Column) bool {
 // cuesOf returns those of the cues that apply to a kind.
 func cuesOf(all []cue, kind string) []cue {
 	return slices.DeleteFunc(slices.Clone(all), func(c cue) bool { return !slices.Contains(strings.Fields(c.kinds), kind) })
+}
+
+// isUnlikeCues reports whether no cue describes the whole of a heading.
+func isUnlikeCues(heading string) bool {
+	joined := vocabulary.Joined(heading)
+	return joined == "" || !slices.ContainsFunc(cues(), func(c cue) bool { return c.heading.FindString(joined) == joined })
 }
 
 // cues are in order of preference. Those without a pattern go by the values alone.
@@ -98,8 +105,8 @@ var cues = sync.OnceValue(func() []cue {
 		of("asset", "location", `^(office|physical|branch|site|datacent(er|re))(location|name)?$`, shape.IsWords),
 		of("asset", "class", ``, func(value string) bool { return shape.IsWords(value) && !shape.HasDigit(value) }),
 
-		of("article", "title", `^(question|frage)$`, nil),
-		of("article", "body", `^(answer|antwort)$`, nil),
+		of("article", "title", `^(questions?|fragen?|preguntas?|perguntas?|domanda|vraag)$`, nil),
+		of("article", "body", `^(answers?|antwort(en)?|reponses?|respuestas?|respostas?|risposta|antwoord)$`, nil),
 		of("article", "tags", `^(meta|keywords?|searchterms)$`, nil),
 		of("article", "status", `^workflow(state|status)?$`, nil),
 		of("article", "owner", `^(author|autor|auteur)(name)?$`, nil),

@@ -49,6 +49,10 @@ func (t *Table) suits(kind *record.Kind, name string, column int) bool {
 		return values.Most(t.isChoiceOf(kind, name))
 	case name == identity.FieldEmail || name == vocabulary.CallerAddress:
 		return values.Most(shape.IsEmail)
+	case field.Type == record.TypeRef && field.Target == kind.Name && t.citesRows(kind, column):
+		return true
+	case strings.HasPrefix(name, record.CustomFieldPrefix) && field.Type == record.TypeText && values.Many(isNameOfPerson):
+		return false // An "Order Processor" is no part of a computer.
 	case field.Type == record.TypeRef || name == kind.Title:
 		return values.Most(shape.IsWords) && !values.Most(isYesOrNo)
 	}
@@ -125,7 +129,7 @@ func (t *Table) misfit(kind *record.Kind, name string, column int) string {
 		contradicts = values.Most(shape.MentionsSalutation)
 	case name == identity.FieldRoles && kind.Name == identity.Person:
 		isRole := t.isChoiceOf(kind, name)
-		contradicts = values.Most(func(value string) bool { return !slices.ContainsFunc(splitTags(value, true), isRole) }) &&
+		contradicts = values.Most(func(value string) bool { return !slices.ContainsFunc(t.splitList(column, value), isRole) }) &&
 			vocabulary.Normalise(t.Headings[column]) != identity.FieldRoles
 	case name == vocabulary.TicketKind:
 		contradicts = vocabulary.Tool(t.Headings) == "" && none(t.isChoiceOf(kind, name))
@@ -166,6 +170,10 @@ func (t *Table) isChoiceOf(kind *record.Kind, field string) func(string) bool {
 		key, _ := t.choiceKeyForKind(kind, field, word)
 		return key != ""
 	}
+}
+
+func isNameOfPerson(value string) bool {
+	return shape.MentionsGivenName(value) && !shape.HasDigit(value) && !shape.IsSentence(value) && !shape.MentionsSystem(value)
 }
 
 func isYesOrNo(value string) bool {

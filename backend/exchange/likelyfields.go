@@ -106,6 +106,10 @@ func (t *Table) likelyFields(columns []int) map[int]string {
 			isVague := vocabulary.IsGeneric(phrase) || strings.HasPrefix(name, record.CustomFieldPrefix) || name == vocabulary.TicketKind ||
 				slices.Contains(commentFields, name)
 			values := t.sample.columns[i]
+			if t.kind.Name == governance.KindRisk && name == trait.FieldOwner && likely[i] == "" && isFree(name) &&
+				t.isNamedAfter(i, name) && values.Most(namesJob) {
+				likely[i] = name // Registers name the owners of risks by their posts.
+			}
 			namesEachRow := name == t.kind.Title && len(values) > fewRows && values.IsUnique()
 			if namesEachRow || (!isVague || slices.Contains(missing, name)) && (name != t.kind.Title || t.isVaried(values)) {
 				offer(i, name)
@@ -307,7 +311,8 @@ func (t *Table) valueEvidence(likely map[int]string) []fieldEvidence {
 		{fieldMemory, most(memorySize.MatchString)},
 		{identity.FieldJobTitle, func(values shape.Column) bool { return t.kind.Name == identity.Person && values.Most(namesJob) }},
 	}
-	if slices.Contains(t.missingCoreFields(), t.kind.Title) {
+	isNamedRisk := t.kind.Name == governance.KindRisk && slices.Contains(slices.Collect(maps.Values(likely)), t.kind.Title)
+	if slices.Contains(t.missingCoreFields(), t.kind.Title) && !isNamedRisk { // The other texts of a risk are about its treatment.
 		evidence = append(evidence, fieldEvidence{trait.FieldDescription, most(isLongText)}, fieldEvidence{t.kind.Title, holdsTitles})
 	}
 	if ticket.IsTicket(t.kind.Name) {

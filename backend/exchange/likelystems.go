@@ -90,6 +90,7 @@ var likelyStems = sync.OnceValue(func() []cue {
 		newCue("licence", "users", `mail|user|principal|assign`, shape.IsEmail),
 		newCue("licence", "seats", `seat|licen.*(count|total|qty)|(total|purchas).*licen|quant|qty`, nil),
 
+		newCue("risk", "title", `(threat|risk)(event|scenario|statement)?$`, shape.IsSentence),
 		newCue("risk", "title", `threat|scenario|statement`, isNamed),
 		newCue("risk", "description", `observ|finding|descri`, shape.IsSentence),
 		newCue("risk", "created_at", `identif|raised|creat|logged`, nil),

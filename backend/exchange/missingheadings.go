@@ -59,7 +59,7 @@ func (t *Table) guessHeadings(first []string, columns []shape.Column) string {
 	switch {
 	case shape.IsDataRow(first, columns):
 		return HeadingsAbsent
-	case !shape.MayBeDataRow(first, columns):
+	case !shape.MayBeDataRow(first, columns), len(first) > 1 && !slices.ContainsFunc(first, isUnlikeCues):
 		return ""
 	case len(columns) == 1 && len(vocabulary.KindsOfFile(first[0])) == 0 &&
 		!strings.Contains(vocabulary.Joined(t.options.FileName), vocabulary.Joined(first[0])):

@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/shape"
 	"holdfast/backend/exchange/vocabulary"
+	"holdfast/backend/itsm/ticket"
 )
 
 // affectedItemHeading matches the joined headings under which ServiceNow names the asset that a record is about.
@@ -45,6 +46,9 @@ func (t *Table) proposedField(column int) string {
 	case field == "" && affectedItemHeading.MatchString(vocabulary.Joined(heading)) && !values.Most(shape.IsGUID) &&
 		canImportField(t.kind, trait.FieldOtherDetails): // A search for the asset then finds the record.
 		return trait.FieldOtherDetails
+	case slices.Contains(looseTargets, field) && ticket.IsTicket(t.kind.Name) && t.isFreeForm(t.kind) && isFree(vocabulary.TicketKind) &&
+		listsTicketTypes(values, field != ticket.FieldCategory):
+		return vocabulary.TicketKind
 	case field == trait.FieldPriority && vocabulary.Joined(heading) == "severity" && slices.ContainsFunc(t.Headings, t.givesEveryPriority):
 		return trait.FieldOtherDetails
 	case isPerson && field == identity.FieldSite && t.isFreeForm(t.kind) && !slices.ContainsFunc(values, isSite),
@@ -53,6 +57,22 @@ func (t *Table) proposedField(column int) string {
 		return fieldWorkLocation
 	}
 	return ""
+}
+
+// looseTargets are those that a column of ticket types gets by a heading such as "Label" or "Class".
+var looseTargets = []string{"", trait.FieldOtherDetails, trait.FieldTags, ticket.FieldCategory}
+
+// listsTicketTypes reports whether the values of a column name several types of ticket. allowsOthers tolerates a minority of other words.
+func listsTicketTypes(values shape.Column, allowsOthers bool) bool {
+	kinds := map[string]bool{}
+	named := values.Count(func(word string) bool {
+		kind := vocabulary.KindNamedBy(word)
+		if kind != "" {
+			kinds[kind] = true
+		}
+		return kind != ""
+	})
+	return len(kinds) > 1 && (named == len(values) || allowsOthers && 2*named > len(values))
 }
 
 // givesEveryPriority reports whether a column is called "Priority", and has a value in each of the first rows.

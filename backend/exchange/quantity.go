@@ -51,6 +51,8 @@ func (s unitScale) index(unit string) int {
 // quantityPattern splits "2 x 1.5 TB SSD" into a count, a whole number, its decimals, a unit and the rest.
 var quantityPattern = regexp.MustCompile(`(?s)^(?:(\d{1,3}) ?[x×] ?)?` + groupedDigits + `(?:[.,](\d+))?[\p{Zs}-]*([\pL/"”]*)(.*)$`)
 
+var longFraction = regexp.MustCompile(`^\d{1,3}[.,]\d{4}`)
+
 // unitOf returns the unit of a field's numbers, in lower case.
 func unitOf(field record.Definition) string {
 	switch field.Name {
@@ -113,6 +115,9 @@ func parseQuantity(text, implied string, field record.Definition) (n int64, ok b
 	}
 	if text = strings.ToLower(text); unitOf(field) == "gb" {
 		text = withSizeFirst(text, field)
+	}
+	if longFraction.MatchString(text) {
+		text = "000" + text // Its first digits would otherwise pass for groups of thousands.
 	}
 	m := quantityPattern.FindStringSubmatch(text)
 	if m == nil || m[4] == "" && (m[5] != "" || field.Unit == "" && implied == "") {
@@ -177,19 +182,24 @@ type columnUnit struct {
 
 // readQuantity parses a cell's number in the unit of a field, and warns if some of the cell is lost or it alone needs another unit.
 func (t *Table) readQuantity(field record.Definition, column int, cell string) (int64, bool) {
+	text := t.withEvidentFraction(column, cell)
 	unit, known := t.units[column]
 	if !known {
+		var values shape.Column
+		for _, value := range t.sample.columns[column] {
+			values = append(values, t.withEvidentFraction(column, value))
+		}
 		stated := unitInHeading(field, t.Headings[column])
-		if unit = (columnUnit{cmp.Or(stated, unitBySize(field, t.sample.columns[column])), stated != ""}); unitFactor(stated, field) == 1 {
+		if unit = (columnUnit{cmp.Or(stated, unitBySize(field, values)), stated != ""}); unitFactor(stated, field) == 1 {
 			unit.name = ""
 		}
 		t.units[column] = unit
 	}
-	if own := unitBySize(field, shape.Column{cell}); !unit.isStated && own != "" && own != unit.name {
+	if own := unitBySize(field, shape.Column{text}); !unit.isStated && own != "" && own != unit.name {
 		unit.name = own
 		t.warnOfPart(partOtherUnit, column, cell)
 	}
-	n, ok, detail := parseQuantity(cell, unit.name, field)
+	n, ok, detail := parseQuantity(text, unit.name, field)
 	if !detail.IsZero() && n != 0 {
 		t.warnOfPart(detail, column, cell)
 	}

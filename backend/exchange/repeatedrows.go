@@ -85,6 +85,19 @@ func (t *Table) warnOfRepeatedName(cells []string) {
 	}
 }
 
+// warnOfRepeatedNumber warns if a ticket has the plain number of an earlier one, from which only its date or title sets it apart.
+func (t *Table) warnOfRepeatedNumber(cells []string) {
+	number := t.sourceNumber(cells)
+	if !t.kind.Has(trait.HasWorkflow) || !t.kind.Has(trait.Imported) || !isDigits(number) {
+		return
+	}
+	if key := (nameKey{trait.FieldSourceNumber, number}); t.taken[key] {
+		t.warn(WarnSharedKey, t.keyColumn, cells[t.keyColumn])
+	} else {
+		t.taken[key] = true
+	}
+}
+
 // distinguishingCells joins the values by which describeOthers compares rows.
 func (t *Table) distinguishingCells(cells []string) string {
 	if t.kind.Name == identity.Person {

@@ -169,6 +169,8 @@ type Survey struct {
 	termlessRenewals int    // see lacksRenewalTerm
 	generatedTitle   string // the first one, if no column has titles
 
+	decimalMarks map[int]int // by column; see countDecimalMark
+
 	commaNames commaNames
 	seatGroups map[string]seatGroup
 	outdated   map[int]bool // by position; see findOutdatedRows
@@ -519,6 +521,9 @@ func (t *Table) queueRow(row tabular.Row) error {
 		skip = t.skipReason(existing)
 	} else if t.mayBeHidden[item.Record] {
 		skip = mayCorrectHidden()
+	}
+	if skip.IsZero() {
+		t.warnOfRepeatedNumber(row.Cells)
 	}
 	if isKnownByName(t.kind) && existing != nil || t.isListedByName() && !skip.IsZero() {
 		problem = i18n.Text{} // an ambiguous name does not matter, because this row has been imported before

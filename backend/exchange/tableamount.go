@@ -52,7 +52,7 @@ func (t *Table) askAboutComma(cells []string) {
 
 // readAmount parses a cell's amount into cents, and warns of a guess, of rounding and of words such as "per month".
 func (t *Table) readAmount(column int, cell, currency string) (int64, bool) {
-	hasDecimals := t.displayed[column] != ""
+	hasDecimals := t.displayed[column] != "" || t.hasThreeDecimals(column, cell)
 	if !hasDecimals && hasAmbiguousComma(cell, currency) {
 		if hasDecimals = t.Mapping.Amounts == commaDecimals; !hasDecimals && t.Mapping.Amounts != commaThousands {
 			t.warn(WarnGuessedComma, column, cell)

@@ -119,6 +119,13 @@ func (t *Table) listAssumptions() (texts []i18n.Text) {
 			"kind", i18n.Term(t.kind.Label), "types", strings.Join(types, ", "),
 		))
 	}
+	if heading, empty := t.headingOf(vocabulary.TicketKind), t.rowsWithout(vocabulary.TicketKind); heading != "" && empty > 0 {
+		texts = append(texts, i18n.T(
+			"exchange.assumedEmptyType",
+			"The column “{{.column}}” is empty in some rows ({{.count}}). These rows become records of the type “{{.kind}}”.",
+			"column", heading, "count", empty, "kind", i18n.Term(t.kind.Label),
+		))
+	}
 	texts = append(texts, t.describeAssumedRatings()...)
 	if t.hasPlainAmounts() {
 		texts = append(texts, i18n.T(

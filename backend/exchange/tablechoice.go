@@ -186,22 +186,3 @@ func isDash(cell string) bool { return cell == "" || cell == "-" || cell == "–
 func AcceptsUnknownWords(field string) bool {
 	return field == ticket.FieldCategory || field == identity.FieldSite
 }
-
-// splitTags splits a cell into tags at semicolons and line breaks, and also at commas if commas is true. It also reads Freshdesk's form,
-// in which each tag is quoted.
-func splitTags(cell string, commas bool) []string {
-	var tags []string
-	separates := func(r rune) bool { return r == ';' || r == '\n' || r == ',' && commas }
-	if strings.HasPrefix(cell, `"`) {
-		for part := range strings.SplitSeq(strings.Trim(cell, `"`), `","`) {
-			tags = append(tags, strings.TrimSpace(part))
-		}
-		return tags
-	}
-	for _, part := range strings.FieldsFunc(cell, separates) {
-		if part = strings.TrimSpace(part); part != "" {
-			tags = append(tags, part)
-		}
-	}
-	return tags
-}

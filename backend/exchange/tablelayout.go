@@ -131,7 +131,7 @@ func (t *Table) ensureSurvey(known *Survey) error {
 func (t *Table) scanRows() error {
 	t.people, t.standIns, t.seatGroups = newPeopleIndex(), map[nameKey]int{}, map[string]seatGroup{}
 	t.Samples, t.hasUnusedText = make([][]string, len(t.Headings)), make([]bool, len(t.Headings))
-	t.filledRows, t.gaps.end = make([]int, len(t.Headings)), map[choiceWord]int{}
+	t.filledRows, t.gaps.end, t.decimalMarks = make([]int, len(t.Headings)), map[choiceWord]int{}, map[int]int{}
 	s := &surveyor{table: t, evidence: make([]dates.Evidence, len(t.Headings)), words: map[FoundWord]int{}, rowCounts: rowCounts{}}
 	s.hints, s.names, s.partners = map[string]map[string]int{}, map[string]bool{}, map[string]string{}
 	s.categoryColumn, s.categories = slices.IndexFunc(t.Headings, vocabulary.IsStatusCategory), map[string]string{}
@@ -172,7 +172,7 @@ func (t *Table) scanRows() error {
 		t.addQuestion(
 			"commas",
 			cmp.Or(t.Mapping.Commas, "separate"),
-			QuestionChoice{"separate", i18n.Verbatim(strings.Join(splitTags(s.comma, true), " | "))},
+			QuestionChoice{"separate", i18n.Verbatim(strings.Join(splitAt(s.comma, ","), " | "))},
 			QuestionChoice{"belong", i18n.Verbatim(s.comma)},
 		)
 	}
@@ -268,7 +268,7 @@ func truncateSample(cell string) string {
 	return string(runes)
 }
 
-// inspectCell collects what a cell reveals about date formats, choice words and tag separators.
+// inspectCell collects what a cell reveals about date formats, decimal marks, choice words and tag separators.
 func (s *surveyor) inspectCell(column int, cell string, isRepeated bool) {
 	t := s.table
 	target := t.targets[column]
@@ -286,6 +286,8 @@ func (s *surveyor) inspectCell(column int, cell string, isRepeated bool) {
 				s.evidence[column].Add(parsed.when)
 			}
 		}
+	case field.Type == record.TypeMoney, field.Type == record.TypeInteger:
+		t.countDecimalMark(column, cell)
 	case isRepeated:
 	case field.Type == record.TypeChoice, target == vocabulary.TicketKind:
 		s.countWord(target, cell)

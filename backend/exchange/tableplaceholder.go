@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"holdfast/backend/engine/record"
+	"holdfast/backend/exchange/shape"
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/asset/supply"
@@ -15,7 +16,21 @@ import (
 func (t *Table) isPlaceholder(field record.Definition, value string) bool {
 	isThing := t.kind.Name == asset.Asset || t.kind.Name == supply.Supply && field.Name == "item_number"
 	return isThing && field.Type == record.TypeText && field.Name != t.kind.Title && field.Name != asset.FieldLocation &&
-		vocabulary.IsPlaceholder(field.Name, value)
+		vocabulary.IsPlaceholder(field.Name, value) && !t.isNumberedLikeOthers(field, value)
+}
+
+// isNumberedLikeOthers reports whether a value such as "SN12345" occurs once in a list that people wrote, and has the form of most other
+// values in its column. What firmware leaves there recurs, or looks different.
+func (t *Table) isNumberedLikeOthers(field record.Definition, value string) bool {
+	column := slices.Index(t.targets, field.Name)
+	if column < 0 || !strings.Contains(value, "1234") || !t.isFreeForm(t.kind) {
+		return false
+	}
+	values := t.sample.columns[column]
+	return values.Count(func(other string) bool { return other == value }) == 1 &&
+		values.Most(func(other string) bool {
+			return other != value && len(other) == len(value) && shape.IsNumberedAlike(value, other)
+		})
 }
 
 // isEmptyName reports whether a cell for a location, department or similar text says that there is none, as "NA" does. A record of that

@@ -92,8 +92,9 @@ func (t *Table) surveyRatings(field string) *ratingColumn {
 	return column
 }
 
-// askAboutRatings chooses the scale of the columns that state none, and asks about it unless their numbers span Holdfast's scale. beside is
-// the scale that the other column states, if any. A guess stays in the mapping, so that a later file with fewer rows is read alike.
+// askAboutRatings chooses the scale of the columns that state none, and asks about it. If their numbers span Holdfast's scale, only
+// a proposal asks, so that the scale can be reversed. beside is the scale that the other column states, if any.
+// A guess stays in the mapping, so that a later file with fewer rows is read alike.
 func (t *Table) askAboutRatings(open []*ratingColumn, beside ratingScale) {
 	all := ratingColumn{lowest: math.Inf(1)}
 	for _, column := range open {
@@ -122,14 +123,14 @@ func (t *Table) askAboutRatings(open []*ratingColumn, beside ratingScale) {
 	switch {
 	case slices.ContainsFunc(open, fitsAnswer):
 		chosen = answer
-	case isPlain:
+	case isPlain && (!canAsk || !t.options.Proposes || beside == ownRatingScale):
 		return
-	default:
+	case !isPlain:
 		if t.Mapping.AssumedRatings = guess.key(); t.options.Proposes && t.isDetected && !t.Mapping.Unconfirmed {
 			t.askToConfirm()
 		}
 	}
-	t.asksAboutRatings = true
+	t.asksAboutRatings = !isPlain
 	t.addQuestion(questionRatings, chosen.key(), t.ratingChoices(open, all.lowest, chosen)...)
 }
 

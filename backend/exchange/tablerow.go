@@ -207,7 +207,7 @@ func (b *rowBuilder) addField(field record.Definition, column int, cell string) 
 	case field.Type == record.TypeRef && field.Target == identity.Person:
 		words = b.table.peopleIn(field, cell)
 	case field.Rule == record.RuleSet:
-		words = splitTags(cell, b.table.Mapping.Commas != "belong")
+		words = b.table.splitList(column, cell)
 	}
 	for n, word := range words {
 		value, problem, err := b.parseValue(field, column, strings.TrimSpace(word))

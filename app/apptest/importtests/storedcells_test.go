@@ -138,6 +138,15 @@ func checkStoredCells(
 	}
 }
 
+func TestThePreviewShowsTextsWithoutMarkdownEscapes(t *testing.T) {
+	const text = "[Bo Holt]: Cancelling"
+	table := "number,short_description,description,work_notes,sys_created_on\nINC0000001,Jam," + text + "," + text + ",2026-01-05\n"
+	preview := apptest.New(t).ImportDetected(t, table).Plan.Preview
+	if shown := slices.DeleteFunc(slices.Clone(preview), func(v site.ImportDifference) bool { return v.There != text }); len(shown) != 2 {
+		t.Errorf("the preview is %+v", preview)
+	}
+}
+
 func TestValuesThatTheLeaderReplacesAreAnnounced(t *testing.T) {
 	p := apptest.New(t)
 	for _, c := range []struct{ kind, table, want string }{

@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange"
 	"holdfast/backend/exchange/vocabulary"
+	"holdfast/backend/format/markdown"
 	"holdfast/backend/site"
 )
 
@@ -51,7 +52,9 @@ func previewValue(field record.Definition, m record.Mutation) record.Value {
 	case m.Op == record.OpCount:
 		return record.Integer(m.Delta)
 	case m.Op == record.OpAppend:
-		return m.Value.AsNamed()[trait.ItemText]
+		return record.Text(markdown.Unescape(m.Value.AsNamed()[trait.ItemText].AsText()))
+	case field.Type == record.TypeMarkdown:
+		return record.Text(markdown.Unescape(m.Value.AsText()))
 	}
 	return m.Value
 }

@@ -16,7 +16,7 @@ func TestTheScaleOfRatingsIsAskedForIfTheValuesLeaveItOpen(t *testing.T) {
 		{"risks.csv", risks + "4", `asks ratings (5-highest)|likelihood: "2"`},
 		{"risks.csv", risks + "4" + strings.Repeat("\nFrost,1,1", 8), `asks ratings (4-highest)|likelihood: "4"|risk_impact: "5"`},
 		{"risks.csv", risks + "9", `asks ratings (10-highest)|!likelihood: "3"|risk_impact: "5"`},
-		{"risks.csv", risks + "5", "!asks ratings"},
+		{"risks.csv", risks + "5", `asks ratings (5-highest)|likelihood: "2"|!asks columns`},
 		{"risks.csv", "Risk,Likelihood (1-5),Impact\nFire,1,3", "!asks ratings"},
 		{"risks.csv", "Risk,Likelihood (1-3),Impact\nFire,1,2", `asks ratings (3-highest)|risk_impact: "3"`},
 		{"risks.csv", "Risk,Likelihood,Impact\nFire,Low,High", "!asks ratings"},

@@ -27,7 +27,7 @@ func IsDataRow(first []string, columns []Column) bool {
 		case slices.ContainsFunc([]func(string) bool{IsEmail, IsIP, IsMAC}, isShared):
 			values += 2
 		case slices.ContainsFunc([]func(string) bool{IsDate, IsNumber, IsCode, IsPhone, isPerson}, isShared), slices.Contains(below, cell),
-			HasDigit(cell) && below.Most(func(value string) bool { return isNumberedAlike(cell, value) }):
+			HasDigit(cell) && below.Most(func(value string) bool { return IsNumberedAlike(cell, value) }):
 			values++
 		}
 	}
@@ -56,8 +56,8 @@ func MayBeDataRow(first []string, columns []Column) bool {
 	return different < min(compared, 2)
 }
 
-// isNumberedAlike reports whether two values differ only in their digits, as the names of a room's computers do.
-func isNumberedAlike(a, b string) bool {
+// IsNumberedAlike reports whether two values differ only in their digits, as the names of a room's computers do.
+func IsNumberedAlike(a, b string) bool {
 	return HasDigit(b) && slices.Equal(strings.FieldsFunc(a, unicode.IsDigit), strings.FieldsFunc(b, unicode.IsDigit))
 }
 

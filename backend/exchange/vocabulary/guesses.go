@@ -145,7 +145,8 @@ func leadingTranslations(text string) (english []string) {
 
 var wirelessController = regexp.MustCompile(`(wlan|wireless|wifi)(lan)?controller`)
 
-var notStarted = regexp.MustCompile(`^(not (yet )?(started|begun)|nicht (begonnen|gestartet))$`)
+var notStarted = regexp.MustCompile(`^(un|(not|nicht|no|non|nao|sin|sem|niet) (yet )?)` +
+	`(start|begun|begonn|gestart|pro[cz]es|bearbeit|inici|atend|trait|commenc)\w*$`)
 
 var negation = regexp.MustCompile(`\b(not|no|won ?t|can ?t|cannot|nicht|unable)\b`)
 

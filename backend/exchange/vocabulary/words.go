@@ -3,6 +3,7 @@ package vocabulary
 import (
 	"regexp"
 	"slices"
+	"strings"
 )
 
 // states maps words to the ticket states of the built-in workflows.
@@ -116,6 +117,15 @@ func KindOfTicket(tool, word string) string {
 		return "incident"
 	}
 	return kind
+}
+
+// KindNamedBy is KindOfTicket for the kinds' own names. It returns "" for a word such as "Bug", which may as well be a tag.
+func KindNamedBy(word string) string {
+	plain := englishValues(Normalise(word))
+	if kind := kindsOfTicket[plain]; strings.Contains(plain, kind) {
+		return kind
+	}
+	return ""
 }
 
 // SimilarStates returns the equivalents of a state in other workflows, the likeliest first.

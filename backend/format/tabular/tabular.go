@@ -60,6 +60,7 @@ type Row struct {
 	Joined  bool      // it was put together from several lines; see joinLines
 	// Displayed holds, by column, how a workbook shows the numbers that Cells has unformatted. It may name their currency.
 	Displayed map[int]string
+	SideNote  string // what a workbook has to the right of the last heading
 }
 
 // Table is an open file. Next returns its rows in order, starting below the headings.
@@ -159,7 +160,7 @@ func (t *Table) Next() (Row, error) {
 		if last := len(t.Headings) - 1; t.gathersRest && len(row.Cells) > last {
 			row.Cells = append(row.Cells[:last:last], strings.TrimSpace(strings.Join(row.Cells[last:], "\n\n")))
 		}
-		return t.fillMergedColumns(fitToWidth(row, len(t.Headings))), nil
+		return t.fillMergedColumns(fitToWidth(t.separateSideNote(row), len(t.Headings))), nil
 	}
 }
 

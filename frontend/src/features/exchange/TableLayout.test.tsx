@@ -179,6 +179,17 @@ it('preselects the suggested values, and has nothing to check once they are decl
   expect(screen.getByRole('button', { name: 'Check again' })).toBeDisabled();
 });
 
+it('names the value that the user has mapped instead of the suggested one', async () => {
+  const choices = ['suggested', 'unmapped'].map((key) => ({ key, sample: '' }));
+  const { user } = renderLayout({
+    words: [{ field: 'status', word: 'geparkt', known: false, count: 3, suggested: 'new' }],
+    questions: [{ about: 'values', answer: 'unmapped', choices }],
+  });
+  expect(screen.getByText('geparkt → New')).toBeVisible();
+  await choose(user, /^geparkt:/, 'On hold');
+  expect(screen.getByText('geparkt → On hold')).toBeVisible();
+});
+
 it('asks what a corrected column leaves open before the columns are confirmed', async () => {
   const { correct, user } = renderLayout(
     { questions: [{ about: 'columns', answer: 'unconfirmed', choices: [] }] },

@@ -74,7 +74,7 @@ export function TableLayout({ importId, table: planned, correct, reread, onTouch
     else setGiven({ ...given, [about]: key });
   };
   const questions = (isShown: (about: string) => boolean) => (
-    <Questions table={table} isShown={isShown} answers={answers} answer={answer} />
+    <Questions table={table} isShown={isShown} answers={answers} words={words} answer={answer} />
   );
   const mappings = (caption: string, shown: readonly ImportColumn[]) => (
     <ColumnMappings
@@ -161,18 +161,23 @@ function Questions({
   table,
   isShown,
   answers,
+  words,
   answer,
 }: {
   table: ImportTable;
   isShown: (about: string) => boolean;
   answers: Record<string, string>;
+  /** The values that the user has mapped, by field. They take the place of the suggestions. */
+  words: Record<string, Record<string, string>>;
   answer: (about: string, key: string) => void;
 }) {
   const t = useText();
   const choicesOf = useChoices(table);
   const suggestions = table.words.flatMap(({ field, word, suggested }) => {
-    const choice = choicesOf(field).find(({ value }) => value === suggested);
-    return choice === undefined ? [] : [`${word} → ${choice.label}`];
+    if (suggested === undefined) return [];
+    const key = words[field]?.[word] ?? suggested;
+    const label = key === '' ? t.importExport.doNotImport : choicesOf(field).find(({ value }) => value === key)?.label;
+    return label === undefined ? [] : [`${word} → ${label}`];
   });
   return table.questions.map((question) => {
     if (!isShown(question.about)) return null;

@@ -1,0 +1,72 @@
+package importtest
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestAListIsSplitAtOneSeparator(t *testing.T) {
+	const table = "Subject,Priority,Tags\nJam,Low,"
+	wantProposals(t, [][3]string{
+		{"tickets.csv", table + `"web, null;script, duo"`, `tags: "null;script"|tags: "duo"`},
+		{"tickets.csv", table + "a;b\nHum,Low,\"Paris, 2nd, left;vpn\"", `tags: "Paris, 2nd, left"|tags: "vpn"`},
+		{"tickets.csv", table + "a|b\nHum,Low,vpn|wifi", `tags: "vpn"|tags: "wifi"`},
+		{"tickets.csv", table + "a;b\nHum,Low,vpn|wifi", `tags: "a"|!tags: "vpn"`},
+	})
+}
+
+func TestARepeatedTicketNumberIsReported(t *testing.T) {
+	const table = "Ticket number,Subject,Created\n17,Jam,2026-01-05 10:00\n"
+	wantProposals(t, [][3]string{
+		{"tickets.csv", table + "17,Jam,2026-01-05 10:01", "warns shared_key Ticket number"},
+		{"tickets.csv", table + "18,Jam,2026-01-05 10:01", "!shared_key"},
+	})
+}
+
+func TestAColumnOfTicketTypesIsTheType(t *testing.T) {
+	rows := func(a, b, c string) string { return "\nJam,Low," + a + "\nMouse,Low," + b + "\nLogo,Low," + c }
+	wantProposals(t, [][3]string{
+		{"tickets.csv", "Subject,Priority,Label" + rows("incident", "request", "customization"), "incident Jam|request Mouse"},
+		{"tickets.csv", "Subject,Priority,Category" + rows("Incident", "Service Request", "Incident"), "request Mouse|!category:"},
+		{"tickets.csv", "Subject,Priority,Label" + rows("bug", "task", "bug"), `incident Mouse|tags: "task"`},
+		{"tickets.csv", "Subject,Priority,Ticket type" + rows("Incident", "Request", ""), "(1). These rows become records of the type"},
+	})
+}
+
+func TestValuesDecideWhatACompoundHeadingMeans(t *testing.T) {
+	const risks = "Risk ID,Threat Source,Threat Event,Likelihood,Impact,Risk Owner\n" +
+		"R-1,Insider,A clerk copies the payroll,5,2,IT Security Manager\nR-2,Weather,A flood reaches the servers,1,5,Facilities Manager"
+	wantProposals(t, [][3]string{
+		{"assets.csv", "Name,Serial,Order Processor\na,X71,John Doe\nb,X72,charlie", "!own_processor"},
+		{"assets.csv", "Name,Serial,Main Processor\na,X71,Intel Xeon\nb,X72,Ryzen 5", `own_processor: "Intel Xeon"`},
+		{"risks.csv", risks, "risk A clerk copies the payroll|owner: IT Security Manager|asks ratings (5-highest)"},
+		{"staff.csv", "employee_id,name,email,manager_id\n7,Bo Holt,bo@example.org,\n9,Al Roy,al@example.org,7", "superior: Bo Holt"},
+		{"faq.csv", "Question,Answer\nWhy?,Because.\nWhen?,Now.", "article Why?|!asks headings"},
+		{"faq.csv", "Pregunta,Respuesta\n¿Por qué?,Porque sí.\n¿Cuándo?,Ahora.", "article ¿Cuándo?|!asks headings"},
+	})
+}
+
+func TestTheColumnShowsWhatAValueMeans(t *testing.T) {
+	wantProposals(t, [][3]string{
+		{"assets.csv", "Name,Serial\na,SN12345\nb,SN23456\nc,SN34567", `serial: "SN12345"`},
+		{"assets.csv", "Name,Serial\na,SN12345\nb,5CD5401LWD\nc,5CD5401LWS", "warns placeholder"},
+		{"assets.csv", "Name,Serial\na,123456\nb,123456\nc,730912\nd,730913\ne,730914", `!serial: "123456"`},
+		{"assets.csv", "Name,Serial,Price\na,X71,33.9\nb,X72,24.273", "price: 2427\n|warns third_decimal"},
+		{"assets.csv", "Name;Serial;Price\na;X71;33,90\nb;X72;24.273", "price: 2427300\n"},
+		{"assets.csv", "Name,Serial,Price\na,X71,99.5\nb,X72,1.200", "price: 120000\n"},
+		{"assets.csv", "Name,Price\na,24.273\n" + strings.Repeat("b,7\n", 60) + "c,33.9", "price: 2427\n"},
+		{"assets.csv", "Name,Serial,RAM\na,X71,7.9\nb,X72,15.873", "own_memory: 16\n"},
+		{"assets.csv", "Name,Serial,RAM\na,X71,15.8732681274414\nb,X72,7.8125 GB", "a own_memory: 16\n|b own_memory: 8\n"},
+	})
+}
+
+func TestANoteBesideAWorkbooksTableDoesNotRejectItsRow(t *testing.T) {
+	book := func(row string) string {
+		return workbookOf(t, strings.Split("Name,Phone;Bo Holt,5550101;Al Roy,5550102;"+row, ";")...)
+	}
+	wantProposals(t, [][3]string{
+		{"staff.xlsx", book("Uma Fenn,5550103,,ask HR"), "person Uma Fenn|warns partial #3"},
+		{"staff.xlsx", book("Uma Fenn,5550103,ask HR"), "person Uma Fenn|warns partial #3"},
+		{"staff.xlsx", book("Uma,Fenn,5550103"), "!person Uma|has 3 columns"},
+	})
+}
