@@ -92,7 +92,7 @@ var likelyStems = sync.OnceValue(func() []cue {
 
 		newCue("risk", "title", `(threat|risk)(event|scenario|statement)?$`, shape.IsSentence),
 		newCue("risk", "title", `threat|scenario|statement`, isNamed),
-		newCue("risk", "description", `observ|finding|descri`, shape.IsSentence),
+		newCue("risk", "description", `observ|finding|descri|event$`, shape.IsSentence),
 		newCue("risk", "created_at", `identif|raised|creat|logged`, nil),
 		newCue("risk", "likelihood", `likel|probab|wahrschein`, nil),
 		newCue("risk", "risk_impact", `impact|sever|conseq|auswirk`, nil),

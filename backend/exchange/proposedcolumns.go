@@ -64,6 +64,9 @@ var looseTargets = []string{"", trait.FieldOtherDetails, trait.FieldTags, ticket
 
 // listsTicketTypes reports whether the values of a column name several types of ticket. allowsOthers tolerates a minority of other words.
 func listsTicketTypes(values shape.Column, allowsOthers bool) bool {
+	if !slices.ContainsFunc(values[:min(len(values), fewRows)], func(word string) bool { return vocabulary.KindNamedBy(word) != "" }) {
+		return false // This spares a wide table from looking up all its values.
+	}
 	kinds := map[string]bool{}
 	named := values.Count(func(word string) bool {
 		kind := vocabulary.KindNamedBy(word)

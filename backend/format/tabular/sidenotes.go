@@ -20,7 +20,8 @@ func (t *Table) separateSideNote(row Row) Row {
 		}
 	}
 	hasGap := strings.TrimSpace(row.Cells[width]) == ""
-	if isBlankRow(row.Cells[:width]) || !isAligned(row.Cells[:width], others) || !hasGap && isAligned(row.Cells[filled-1:filled], lastColumn) {
+	if isBlankRow(row.Cells[:width]) || !isAligned(row.Cells[:width], others) ||
+		!hasGap && isAligned(row.Cells[filled-1:filled], lastColumn) {
 		return row
 	}
 	row.SideNote, row.Cells = strings.Join(strings.Fields(strings.Join(row.Cells[width:], " ")), " "), row.Cells[:width]
