@@ -109,7 +109,9 @@ func (g *columnGuess) mayHold(column int, field string) bool {
 	if isOther || !values.Most(isWord) {
 		return false
 	}
-	return isNamed || len(g.headingsOf(field)) == 0 && values.Distinct().Count(isWord) > 1 && values.Distinct().Most(isWord)
+	const choicesMax = 25 // More are names that only begin like a choice, as "MediaServer01" does like a medium priority.
+	distinct := values.Distinct()
+	return isNamed || len(g.headingsOf(field)) == 0 && distinct.Count(isWord) > 1 && distinct.Most(isWord) && len(distinct) <= choicesMax
 }
 
 // announces reports whether a heading mentions a choice field, and whether it mentions another subject.

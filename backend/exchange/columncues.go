@@ -179,6 +179,7 @@ var cues = sync.OnceValue(func() []cue {
 		of("supply", "quantity", `^(quantity|qty|units|current)?(onhand|(in)?stock)(level|quantity|qty)?$`, nil),
 		of("supply", "minimum", `^(reorder|min(imum)?)(point|level|threshold|stock)+$`, nil),
 		of("supplier", "website", `^(url|web|homepage)`, nil),
+		of("supplier", "website", `^(site|pagina|internet|link)`, shape.IsWebAddress),
 	}
 })
 

@@ -136,6 +136,8 @@ func (t *Table) misfit(kind *record.Kind, name string, column int) string {
 	case name == trait.FieldResolutionCode:
 		contradicts = values.Most(shape.IsSentence) && !values.Many(t.isChoiceOf(kind, name))
 	case field.Type == record.TypeRef && field.Target == kind.Name && t.citesRows(kind, column):
+	case field.Type == record.TypeRef && slices.Contains(likelyTargets, field.Target) && values.Most(shape.IsWebAddress):
+		contradicts = true
 	case field.Type == record.TypeRef && field.Target == identity.Person && t.namesNoPeople(kind, column):
 		contradicts = true
 	case field.Type == record.TypeRef && (field.Target == identity.Person || field.Target == identity.Team):

@@ -33,6 +33,12 @@ func (t *Table) assignID(item *Item, cells []string) (existing *record.State, er
 			return t.adoptUndoneID(item, cells)
 		}
 	}
+	if earlier := t.countOtherShares(item, cells); earlier > 0 && err == nil {
+		t.warn(WarnSharedKey, t.keyColumn, cells[t.keyColumn])
+		if existing, err = t.lookUp(item, item.Record.String()+"\x1e"+strconv.Itoa(earlier)); existing == nil && err == nil {
+			return t.adoptUndoneID(item, cells)
+		}
+	}
 	if existing != nil || err != nil {
 		return existing, err
 	}
@@ -150,19 +156,24 @@ func (t *Table) repeatsName(title string, cells []string) (duplicate bool) {
 	if column < 0 || title == "" {
 		return false
 	}
-	imported := slices.Clone(cells)
-	for i, target := range t.targets {
-		if target == "" {
-			imported[i] = ""
-		}
-	}
-	name, row := nameKey{"name", normaliseName(title)}, nameKey{"imported cells", normaliseRow(imported)}
+	name, row := nameKey{"name", normaliseName(title)}, nameKey{"imported cells", normaliseRow(t.mappedCells(cells))}
 	if t.taken[name] {
 		t.warn(WarnDuplicateName, column, title)
 	}
 	duplicate = t.taken[row]
 	t.taken[name], t.taken[row] = true, true
 	return duplicate
+}
+
+// mappedCells returns a copy of a row in which the cells without a field are empty.
+func (t *Table) mappedCells(cells []string) []string {
+	mapped := slices.Clone(cells)
+	for i, target := range t.targets {
+		if target == "" {
+			mapped[i] = ""
+		}
+	}
+	return mapped
 }
 
 // normaliseRow joins the normalised cells into a key that is equal for rows that differ only in letter case and spacing.

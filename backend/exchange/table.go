@@ -84,12 +84,13 @@ type Table struct {
 	models map[string]modelValues // cache of asset models by normalised name
 	snipe  *snipeImport           // nil unless the table is one of Snipe-IT's files
 
-	corrections  map[record.ID]record.ID // see findCorrections
-	mayBeHidden  map[record.ID]bool      // see findHiddenRows
-	isRevision   bool                    // see revisesList
-	traitsByKey  map[nameKey]string      // see withdrawSharedKeys
-	labelColumns []int                   // see findLabelColumns
-	titlesByID   map[record.ID]string    // see sharesNumber
+	corrections  map[record.ID]record.ID      // see findCorrections
+	mayBeHidden  map[record.ID]bool           // see findHiddenRows
+	isRevision   bool                         // see revisesList
+	traitsByKey  map[nameKey]string           // see withdrawSharedKeys
+	labelColumns []int                        // see findLabelColumns
+	titlesByID   map[record.ID]string         // see sharesNumber
+	sharesByID   map[record.ID]map[string]int // see countOtherShares
 
 	referenced   map[int]int // for each column that cites other rows, the column of their keys
 	rowsByKey    map[rowKey]record.ID
@@ -202,6 +203,7 @@ func ReadTable(from io.ReadSeeker, mapping TableMapping, kinds record.Catalogue,
 		identifierLines: map[nameKey]int{},
 		traitsByKey:     map[nameKey]string{},
 		titlesByID:      map[record.ID]string{},
+		sharesByID:      map[record.ID]map[string]int{},
 		models:          map[string]modelValues{},
 		units:           map[int]columnUnit{},
 		amountHeadings:  map[int]string{},

@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/shape"
 	"holdfast/backend/exchange/vocabulary"
+	"holdfast/backend/format/tabular"
 	"holdfast/backend/itsm/change"
 	"holdfast/backend/itsm/contract"
 )
@@ -250,7 +251,8 @@ func (t *Table) hasPlainAmounts() bool {
 	for i, heading := range t.Headings {
 		field, _ := t.kind.Field(t.targets[i])
 		if field.Type == record.TypeMoney && withoutCurrency(heading) == heading && t.sample.columns[i].Most(shape.IsNumber) {
-			return t.options.Currencies.Base != "" && !slices.Contains(t.targets, record.FieldCurrency)
+			return t.options.Currencies.Base != "" && !slices.Contains(t.targets, record.FieldCurrency) &&
+				!slices.ContainsFunc(t.sample.ahead, func(row tabular.Row) bool { return len(currencyMarks(row.Displayed[i])) > 0 })
 		}
 	}
 	return false

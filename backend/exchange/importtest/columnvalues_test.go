@@ -1,6 +1,7 @@
 package importtest
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 )
@@ -67,6 +68,34 @@ func TestANoteBesideAWorkbooksTableDoesNotRejectItsRow(t *testing.T) {
 	wantProposals(t, [][3]string{
 		{"staff.xlsx", book("Uma Fenn,5550103,,ask HR"), "person Uma Fenn|warns partial #3"},
 		{"staff.xlsx", book("Uma Fenn,5550103,ask HR"), "person Uma Fenn|warns partial #3"},
+		{"staff.xlsx", workbookOf(t, "Name,Email,Phone", "Bo Holt,bo@example.org,5550101", "Al Roy,al@example.org,5550102",
+			"Uma Fenn,uma@example.org,5550103,7,12"), "person Uma Fenn|warns partial #4"},
 		{"staff.xlsx", book("Uma,Fenn,5550103"), "!person Uma|has 3 columns"},
 	})
+}
+
+func TestValuesOutweighAHeadingThatOnlySoundsRight(t *testing.T) {
+	servers := "Media Asset,Subject\n"
+	for n := range 40 {
+		servers += fmt.Sprintf("MediaServer%02d,Disk %d is full\n", n, n)
+	}
+	wantProposals(t, [][3]string{
+		{"incidents.csv", servers, "Disk 7 is full|!priority"},
+		{
+			"staff.csv", "Name,Email,Teams\nBo Holt,bo@example.org,https://chat.example.org/a\nAl Roy,al@example.org,https://chat.example.org/b",
+			"person Bo Holt|!team https",
+		},
+		{"suppliers.csv", "Supplier,Sites\nAcme,www.acme.example\nOrbit,https://orbit.example", `website: "www.acme.example"`},
+	})
+}
+
+func TestEachShareOfAContractBecomesARecord(t *testing.T) {
+	const table = "No,Name,Site,Price\nC-7,Cleaning,North,100\nC-7,Cleaning,South,250\nC-7,Cleaning,South,250"
+	mapping := mappingOf("contract", "Name", "title", "Site", "other_details", "Price", "price")
+	mapping.Key = "No"
+	got := newTableFixture(t, nil).describe(t, table, mapping)
+	wantParts(t, got, "price: 10000", "price: 25000", "shared_key")
+	if strings.Count(got, "price: 25000") != 1 {
+		t.Errorf("the repeated row became a record too:\n%s", got)
+	}
 }

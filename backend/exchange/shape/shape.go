@@ -121,3 +121,8 @@ func IsGUID(value string) bool { return guid.MatchString(value) }
 
 // IsLocator reports whether a value is a web address, a path or a place in a directory, which programs write beside names and texts.
 func IsLocator(value string) bool { return locator.MatchString(value) }
+
+var webAddress = regexp.MustCompile(`(?i)^(https?://|www\.)\S+$`)
+
+// IsWebAddress reports whether a value is the address of a web page.
+func IsWebAddress(value string) bool { return webAddress.MatchString(value) }
