@@ -125,3 +125,15 @@ func TestTwoVersionsOfARowAreNotPublishedUncorrected(t *testing.T) {
 		t.Errorf("publishing the corrected row gives %s", got)
 	}
 }
+
+func TestADraftWhoseChangesWereTakenBackFollowsThePublishedVersion(t *testing.T) {
+	t.Parallel()
+	_, ben := overtakeBen(t, func(ben *Program) {
+		replaceInRunbook(t, ben, "Save the log", "Print the log")
+		replaceInRunbook(t, ben, "Print the log", "Save the log")
+	})
+	waittest.True(t, "the draft to follow", func() bool {
+		file, err := ben.Services().Config.File(t.Context(), tableRunbook, "")
+		return err == nil && strings.Contains(file.Text, "Wait 90 s")
+	})
+}

@@ -393,7 +393,7 @@ func (se *Service) unpack(ctx context.Context, item record.Value) error {
 }
 
 // fastForwardDraft moves the draft to the published commit if it has no changes of its own: it is at before, the previously published
-// commit, or at any ancestor of published, as after a crash between the two branch moves.
+// commit, or at any ancestor of published, as after a crash between the two branch moves, or its changes have all been taken back.
 func (se *Service) fastForwardDraft(ctx context.Context, before, published config.Hash) error {
 	draft, err := se.repository.Head(branchDraft)
 	if err != nil || draft == published {
@@ -401,12 +401,26 @@ func (se *Service) fastForwardDraft(ctx context.Context, before, published confi
 	}
 	follows := draft == before
 	if !follows {
-		follows, err = se.repository.IsAncestor(draft, published)
+		follows, err = se.hasNoChanges(ctx, draft, published)
 	}
 	if err != nil || !follows {
 		return err
 	}
 	return se.moveBranch(ctx, branchDraft, published)
+}
+
+// hasNoChanges reports whether a draft that is behind the published version has the files of the version from which it forked.
+func (se *Service) hasNoChanges(ctx context.Context, draft, published config.Hash) (bool, error) {
+	base, err := se.repository.ForkPoint(published, draft)
+	if err != nil || base == draft || base == published || se.hasPendingPublication() {
+		return base == draft, err
+	}
+	before, err := se.repository.ReadTree(ctx, base)
+	if err != nil {
+		return false, err
+	}
+	after, err := se.repository.ReadTree(ctx, draft)
+	return err == nil && maps.Equal(before, after), err
 }
 
 // InForce returns the version that the desk works by. The caller must not modify it.

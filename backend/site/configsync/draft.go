@@ -240,7 +240,11 @@ func (se *Service) EditFiles(ctx context.Context, editor record.ID, edit func(co
 	if err != nil {
 		return err
 	}
-	return se.moveBranch(ctx, branchDraft, commit)
+	if err := se.moveBranch(ctx, branchDraft, commit); err != nil {
+		return err
+	}
+	published := se.current.Load().Commit
+	return se.fastForwardDraft(ctx, published, published)
 }
 
 // setDraft moves the draft to a commit and returns that commit's problems.

@@ -18,7 +18,8 @@ type Result struct {
 	Clean bool
 	// Overlaps says that the sides changed the same lines, or inserted at the same place, differently. A person must then correct Text.
 	Overlaps bool
-	// Contested lists the overlaps in Text that replace lines of the base. Unlike two insertions, such versions are rarely both right.
+	// Contested lists the overlaps in Text that replace lines of the base, or fill an empty one. Unlike two insertions, such versions
+	// are rarely both right.
 	Contested []Lines
 }
 
@@ -185,7 +186,7 @@ func (m *merger) writeBlock(r changedBlock) {
 		m.touches = true
 		from := len(m.out)
 		overlaps := m.writeBothSides(slices.Concat(r.byOurs, r.byTheirs))
-		if m.overlaps = m.overlaps || overlaps; overlaps && r.to > r.from {
+		if m.overlaps = m.overlaps || overlaps; overlaps && (r.to > r.from || slices.Equal(m.base, []string{""})) {
 			m.contested = append(m.contested, Lines{from, len(m.out)})
 		}
 	}
