@@ -42,3 +42,34 @@ func TestAPageCanBeLeftOut(t *testing.T) {
 	apptest.AssertOmits(t, list, `"title":"Wiki"`)
 	apptest.AssertContains(t, activeTitled(t, p, "VPN").Text("body"), "Read the start.")
 }
+
+func TestTheAnswersAboutADocumentApplyToItsCorrection(t *testing.T) {
+	const steps = "**Tapes**\n\nChange the tape in the library every Monday, and take the old one to the safe in the second building.\n"
+	for _, kind := range []string{"article", "runbook"} {
+		p := apptest.New(t)
+		files := map[string]string{"backup.md": "# Backup\n\nRead this.\n\n" + steps, "old.md": "# Old\n\nIt is obsolete.\n"}
+		id := p.PlanDocuments(t, kind, files).ID
+		p.ReplanImport(t, id, site.ImportCorrections{
+			Answers: map[string]string{"title:backup.md": "Tape backup", "heading:1:backup.md": "2", "page:old.md": "skip"},
+		})
+		p.RunImport(t, id)
+		apptest.AssertOmits(t, p.Body(t, "/imports/"+p.PlanDocuments(t, kind, files).ID), `"outcome":"create"`, `"outcome":"update"`)
+
+		files["backup.md"] = "# Backup\n\n**Owner**\n\nRead this.\n\n" + steps
+		preview := p.Body(t, "/imports/"+p.PlanDocuments(t, kind, files).ID)
+		apptest.AssertContains(t, preview, `"title":"Tape backup","outcome":"update"`, "You left the page out.",
+			`{"number":1,"text":"Owner","level":0},{"number":2,"text":"Tapes","level":2}`)
+	}
+}
+
+func TestAnotherDeviceRecognisesADocumentThatWasRenamedInThePreview(t *testing.T) {
+	ana, ben, _ := apptest.NewOffice(t)
+	ana.CommitEdit(t, ben.Actor().Person.String(), apptest.Fields{"op": "add", "field": "roles", "value": "administrator"})
+	files := map[string]string{"backup.md": "# Backup\n\n**Tapes**\n\nChange them.\n"}
+	id := ana.PlanDocuments(t, "article", files).ID
+	ana.ReplanImport(t, id, site.ImportCorrections{Answers: map[string]string{"title:backup.md": "Tapes", "heading:1:backup.md": "2"}})
+	ana.RunImport(t, id)
+	ana.Settle(t)
+	ben.CatchUpWith(t, ana)
+	apptest.AssertContains(t, ben.Body(t, "/imports/"+ben.PlanDocuments(t, "article", files).ID), `"outcome":"update"`)
+}

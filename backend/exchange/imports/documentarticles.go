@@ -1,6 +1,7 @@
 package imports
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -11,6 +12,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
 	"holdfast/backend/exchange/pagematch"
+	"holdfast/backend/format/document"
 	"holdfast/backend/itsm/knowledge"
 )
 
@@ -51,10 +53,11 @@ func (a *storedArticle) version(valueOf func(field string) string) pagematch.Pag
 	return pagematch.Page{ID: a.ID, Title: valueOf(knowledge.FieldTitle), Text: withoutAddresses(valueOf(knowledge.FieldBody))}
 }
 
-func (t *articleTarget) existing(ctx context.Context) (versions []pagematch.Page, err error) {
+func (t *articleTarget) existing(ctx context.Context, sources []document.Page) (versions []pagematch.Page, err error) {
 	paths, titles := map[pagematch.PathKey]bool{}, map[string]bool{}
-	for _, p := range t.pages {
-		paths[pagematch.PathOf(p.version.ID)], titles[p.Title] = true, true
+	for _, source := range sources {
+		paths[pagematch.PathOf(pagematch.New(knowledge.Article, source.Path, "", "").ID)] = true
+		titles[cmp.Or(t.view.PageAnswers["title:"+source.Path], source.Title)] = true
 	}
 	t.config.CatchUp(ctx)
 	err = kindsWalker{t.Imports, []string{knowledge.Article}}.EachView(ctx, func(state *record.State) error {

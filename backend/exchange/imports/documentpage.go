@@ -69,8 +69,8 @@ type pageFile struct {
 }
 
 // newPage returns a page without an id. It has an outcome only if it cannot be imported.
-func newPage(source *document.Page, number int, options *site.ImportDocuments) *page {
-	source, outline := withAnswers(*source, options.PageAnswers)
+func newPage(converted *document.Page, number int, options *site.ImportDocuments) *page {
+	source, outline := withAnswers(*converted, options.PageAnswers)
 	p := &page{source: source, number: number, fileIDs: map[string]record.ID{}, ImportPage: site.ImportPage{
 		Path: source.Path, Title: source.Title, Restricted: source.Restricted, Warnings: source.Warnings,
 	}}
@@ -82,11 +82,10 @@ func newPage(source *document.Page, number int, options *site.ImportDocuments) *
 			p.files = append(p.files, pageFile{file, each.Content})
 		}
 	}
-	text := source.Markdown(func(string) string { return knowledge.AddressPrefix + record.ID{}.String() }, p.fileAddress)
-	if options.Kind == site.ImportRunbook {
-		text = markdown.ForFile(text)
-	}
-	p.version = pagematch.New(options.Kind, p.Path, p.Title, withoutAddresses(text))
+	// The id is independent of the answers, so that every device recognises the same file.
+	text := p.provisionalText(source, options.Kind)
+	p.version = pagematch.New(options.Kind, p.Path, converted.Title, withoutAddresses(p.provisionalText(converted, options.Kind)))
+	p.version.Title, p.version.Text = p.Title, withoutAddresses(text)
 	switch {
 	case p.isLeftOut:
 		p.Warnings = nil
@@ -99,6 +98,15 @@ func newPage(source *document.Page, number int, options *site.ImportDocuments) *
 		p.warn(pageRestricted)
 	}
 	return p
+}
+
+// provisionalText returns the Markdown of a document before the pages have their addresses.
+func (p *page) provisionalText(source *document.Page, kind string) string {
+	text := source.Markdown(func(string) string { return knowledge.AddressPrefix + record.ID{}.String() }, p.fileAddress)
+	if kind == site.ImportRunbook {
+		return markdown.ForFile(text)
+	}
+	return text
 }
 
 var pageTooLarge = i18n.T(

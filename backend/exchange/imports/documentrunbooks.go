@@ -18,6 +18,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
 	"holdfast/backend/exchange/pagematch"
+	"holdfast/backend/format/document"
 	"holdfast/backend/format/markdown"
 	"holdfast/backend/itsm/continuity/plan"
 	"holdfast/backend/itsm/knowledge"
@@ -53,7 +54,7 @@ func (im *Imports) requireRunbookRights() error {
 	))
 }
 
-func (t *runbookTarget) existing(ctx context.Context) (versions []pagematch.Page, err error) {
+func (t *runbookTarget) existing(ctx context.Context, _ []document.Page) (versions []pagematch.Page, err error) {
 	tree, err := t.config.Draft.Files(ctx, "")
 	t.stored, t.written, t.takenPaths = runbookFiles(tree), map[record.ID]string{}, map[string]bool{}
 	for id, file := range t.stored {

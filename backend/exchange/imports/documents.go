@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
 	"holdfast/backend/exchange/pagematch"
+	"holdfast/backend/format/document"
 	"holdfast/backend/itsm/knowledge"
 	"holdfast/backend/site"
 )
@@ -27,12 +28,14 @@ type documentSource struct {
 	items    []exchange.Item // those that Next has not returned yet
 	queued   map[record.Hash]bool
 	runbooks *runbookTarget // nil for articles
+
+	toRemember map[string]rememberedAnswers
 }
 
 // pageTarget is where pages are stored.
 type pageTarget interface {
-	// existing returns the versions of what is stored already.
-	existing(ctx context.Context) ([]pagematch.Page, error)
+	// existing returns the versions of what is stored already, at least those with the path or title of a document.
+	existing(ctx context.Context, sources []document.Page) ([]pagematch.Page, error)
 	// undone returns for each version the article of an undone import that it replaces, if any.
 	undone(versions []pagematch.Page) []pagematch.Match
 	// addressOf returns the link to a page that has its id.
@@ -67,6 +70,11 @@ func (im *Imports) openDocuments(ctx context.Context, j *job, s *source, correct
 	for _, skipped := range collection.Skipped {
 		d.view.Skipped = append(d.view.Skipped, site.ImportSkippedFile{Path: skipped.Path, Reason: skipped.Reason})
 	}
+	existing, err := target.existing(ctx, collection.Pages)
+	if err != nil {
+		return err
+	}
+	d.recallAnswers(collection.Pages, existing)
 	titled := map[string]string{}
 	for i := range collection.Pages {
 		p := newPage(&collection.Pages[i], i+1, &d.view)
@@ -83,9 +91,8 @@ func (im *Imports) openDocuments(ctx context.Context, j *job, s *source, correct
 	if err := d.dropStrayAnswers(); err != nil {
 		return err
 	}
-	if err := d.identify(ctx, target); err != nil {
-		return err
-	}
+	d.toRemember = d.answersToRemember(collection.Pages)
+	d.identify(target, existing)
 	for _, p := range d.pages {
 		if err := ctx.Err(); err != nil {
 			return err
@@ -128,11 +135,7 @@ func (d *documentSource) chooseTarget() (pageTarget, error) {
 }
 
 // identify gives each page its id and address before any text is written, because pages link to later ones.
-func (d *documentSource) identify(ctx context.Context, target pageTarget) error {
-	existing, err := target.existing(ctx)
-	if err != nil {
-		return err
-	}
+func (d *documentSource) identify(target pageTarget, existing []pagematch.Page) {
 	taken := map[record.ID]bool{}
 	for _, version := range existing {
 		taken[version.ID] = true
@@ -159,7 +162,6 @@ func (d *documentSource) identify(ctx context.Context, target pageTarget) error 
 		}
 		taken[p.id], p.holder, p.address = true, d.unusedID(p.id, nil), target.addressOf(p)
 	}
-	return nil
 }
 
 // unusedID returns the id or the first variant of it that is neither taken nor that of an undone record.
@@ -213,6 +215,9 @@ func (d *documentSource) finish(ctx context.Context, j *job, summary *exchange.S
 	}
 	summary.Problems = nil
 	delete(summary.Create, exchange.KindFile) // Pictures and attachments are parts of their pages.
+	if store != nil {
+		store.run.PageAnswers = d.toRemember
+	}
 	if d.runbooks != nil {
 		if err := d.runbooks.save(ctx, summary, store); err != nil {
 			return err

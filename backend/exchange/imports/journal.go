@@ -76,6 +76,8 @@ type run struct {
 	Runbooks    []importedRunbook `json:"runbooks,omitempty"`
 	DraftBefore string            `json:"draftBefore,omitempty"` // the configuration's commit before the runbooks were written
 
+	PageAnswers map[string]rememberedAnswers `json:"pageAnswers,omitempty"` // by sourceKey
+
 	settings *migration.Settings // of an API import
 }
 

@@ -14,11 +14,15 @@ import (
 // pageAnswer matches the subject of an answer about one page and the answer, joined by a zero byte.
 var pageAnswer = regexp.MustCompile(`^(?s:title:.+\x00.*|page:.+\x00(import|skip)|heading:[1-9]\d{0,5}:.+\x00[0-6])$`)
 
+func headingSubject(number int, path string) string {
+	return fmt.Sprintf("heading:%d:%s", number, path)
+}
+
 // withAnswers returns a copy of a converted page with the chosen headings and title, and its outline if that is doubtful.
 func withAnswers(source document.Page, answers map[string]string) (_ *document.Page, outline []site.ImportOutlineLine) {
 	lines := source.DoubtfulOutline()
 	for i := range lines {
-		if level, err := strconv.Atoi(answers[fmt.Sprintf("heading:%d:%s", i+1, source.Path)]); err == nil {
+		if level, err := strconv.Atoi(answers[headingSubject(i+1, source.Path)]); err == nil {
 			lines[i].Level = level
 		}
 		outline = append(outline, site.ImportOutlineLine{Number: i + 1, Text: lines[i].Text, Level: lines[i].Level})
