@@ -55,6 +55,7 @@ func (d *draft) guessHeadings(lines []line) {
 		promoteLookalikes(lines)
 		return // The author knows how to mark a heading. A few among many formatted by hand came with pasted text.
 	}
+	alignSeries(found)
 	markDepths(found)
 	if prefaceHeading.MatchString(found[0].text) && found[0].rank() > found[1].rank() {
 		found[0].look = found[1].look // The sections that follow are not part of it.
@@ -265,6 +266,36 @@ func withNumberedItems(lines []line) []line {
 		chapters = chapters || lines[at].standsOut && l.numbering == "0"
 	}
 	return lines
+}
+
+// alignSeries gives the usual look to headings that count on from each other, such as "Step 1" to "Step 6". Bare numbers must do so
+// throughout, because a section and its parts can both have them.
+func alignSeries(found []line) {
+	chains := map[string][][]*line{}
+	for at, l := range found {
+		own := chains[l.numbering]
+		if last := len(own) - 1; last >= 0 && own[last][len(own[last])-1].count < l.count {
+			own[last] = append(own[last], &found[at])
+		} else if l.count > 0 && l.numbering != "" {
+			chains[l.numbering] = append(own, []*line{&found[at]})
+		}
+	}
+	for numbering, own := range chains {
+		if numbering[0] == '0' && len(own) > 1 {
+			continue
+		}
+		for _, chain := range own {
+			counts, usual := map[look]int{}, chain[0].look
+			for _, l := range chain {
+				if counts[l.look]++; counts[l.look] > counts[usual] {
+					usual = l.look
+				}
+			}
+			for _, l := range chain {
+				l.look = usual
+			}
+		}
+	}
 }
 
 // markDepths ranks the headings of one look. A numbering lies below the one within which it begins, and a line without a number below

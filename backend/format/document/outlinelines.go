@@ -13,6 +13,9 @@ import (
 // ink is the attribute of a Word paragraph that holds the colour of all its words, unless that is black.
 const ink = "data-ink"
 
+// decorated is the attribute of a Word paragraph that is shaded, or whose words are all underlined, highlighted or shown in capitals.
+const decorated = "data-decorated"
+
 var fontSize = regexp.MustCompile(`;font-size:([\d.]+)(pt|px)`)
 
 // look is what all the words of a paragraph have in common.
@@ -64,6 +67,7 @@ type line struct {
 	isLarge    bool   // it is larger than the prose, by enough or with a colour of its own
 	isStressed bool   // it is a paragraph or list item that is large or bold, however long
 	standsOut  bool   // it is stressed and short, and no list item
+	isDistinct bool   // anything in its look differs from the prose
 	depth      int    // below the other headings of its look
 }
 
@@ -106,6 +110,9 @@ func linesOf(body *html.Node) (lines []line) {
 		colour := attribute(l.node, ink)
 		l.isLarge = l.size >= usual+2 || l.size > usual && colour != "" && colour != usualInk
 		l.isStressed = is(l.node, "p") && l.text != "" && !l.code && (l.isLarge || l.bold && l.size >= min(usual-1, ordinaryPoints))
+		isColoured := colour != "" && colour != usualInk && attribute(find(l.node, "a"), "href") == ""
+		l.isDistinct = !l.code && (l.bold || l.italic || l.size > usual || isColoured || hasAttribute(l.node, decorated) ||
+			capitalWord.MatchString(l.text) && strings.ToUpper(l.text) == l.text)
 		l.standsOut = l.isStressed && hasHeadingWords(l.text) && !l.isItem()
 	}
 	return lines

@@ -85,3 +85,21 @@ func TestStepsThatOnlyHaveTheStyleOfAHeadingStayInTheirList(t *testing.T) {
 	pasted := paragraph(`<w:pStyle w:val="ListParagraph"/><w:outlineLvl w:val="0"/>`, "Click Next")
 	expect(t, read(t, "a.docx", docx(strings.Repeat(pasted, 10))), strings.TrimSpace(strings.Repeat("Click Next\n", 10)))
 }
+
+func TestStepsOfDifferentSizesHaveOneLevel(t *testing.T) {
+	const prose = "Restart the service on both nodes and wait."
+	text := paragraph("", prose)
+	expect(t, read(t, "a.docx", docx(text+sized(14, "Step 1: Clone")+text+sized(10, "Step 2: Build")+text+sized(10, "Step 3: Run")+text)),
+		strings.Join([]string{prose, "## Step 1: Clone", prose, "## Step 2: Build", prose, "## Step 3: Run", prose}, "\n"), headingsGuessed)
+}
+
+func TestATitleDoesNotTakeInTheNextHeading(t *testing.T) {
+	for body, want := range map[string]string{
+		paragraphs("Title: Network monitoring Main goal:"):             "Zabbix",
+		sized(20, "What Zabbix is for") + sized(12, "1. Introduction"): "What Zabbix is for",
+	} {
+		if title := read(t, "Zabbix.docx", docx(body+paragraphs("Restart the service on both nodes and wait."))).Pages[0].Title; title != want {
+			t.Errorf("got %q, want %q", title, want)
+		}
+	}
+}

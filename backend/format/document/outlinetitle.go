@@ -21,7 +21,8 @@ func (d *draft) readTitle(lines []line) []line {
 	}
 	d.Title = title.text
 	lines = lines[slices.IndexFunc(lines, func(l line) bool { return l.node == title.node || l.node == title.node.Parent })+1:]
-	if len(lines) > 0 && unfinished.MatchString(d.Title) && is(lines[0].node, "p") && find(lines[0].node, "img a") == nil {
+	if len(lines) > 0 && unfinished.MatchString(d.Title) && is(lines[0].node, "p") && find(lines[0].node, "img a") == nil &&
+		!lines[0].isItem() && mayBeTitle(lines[0].text) {
 		d.Title += " " + lines[0].text
 		addText(title.node, " "+lines[0].text)
 		remove(lines[0].node)
@@ -133,8 +134,9 @@ func (d *draft) readStyledTitle() {
 
 var capitalWord = regexp.MustCompile(`\p{Lu}{3,}`)
 
+// titleField does not match a line that ends in a colon, because the next label has then run into the title.
 var titleField = regexp.MustCompile(`(?i)^(?:(?:document|project) title|(?:dokument|projekt)?titel|` +
-	`(?:title|títol|t[ií]tulo|titre|titolo)(?: (?:of|de|del|do|du) [\pL ]{1,20})?) ?: +(\S+ .*[^:]):?$`)
+	`(?:title|títol|t[ií]tulo|titre|titolo)(?: (?:of|de|del|do|du) [\pL ]{1,20})?) ?: +(\S+ .*[^:])$`)
 
 // plainTitle returns a title that no format marks, or "": a first line such as "Title: Backup plan", or a line on the cover that is
 // mostly in capitals and extends the file's name.

@@ -18,21 +18,23 @@ var (
 		`gcloud|curl|wget|ssh|ssh-keygen|scp|rsync|tar|unzip|cd|ls|cp|mv|rm|ln|mkdir|touch|cat|grep|sed|echo|export|chmod|chown|vim?|nano|` +
 		`useradd|usermod|adduser|passwd|mount|umount|ufw|iptables|firewall-cmd|netstat|netsh|ipconfig|ifconfig|nslookup|ping|ps|openssl|` +
 		`mysql|mysqldump|psql|crontab|chkconfig|bash|sh) +[^\s:=]|service \S+ (re)?(start|stop|status|load)$|make( install|$| &&)|\./\w|` +
+		`[a-z][\w.+-]+ --?[a-zA-Z]|` +
 		`(Get|Set|New|Add|Remove|Install|Import|Enable|Disable|Start|Stop|Restart|Invoke|Connect|Test)-[A-Z]\w+( +[-$"'|]|$))`)
+	// otherCommand matches any program with an option, a path or a pipe.
+	otherCommand = regexp.MustCompile(`^[a-z][\w.+-]+( \S+){0,4} (--?[a-zA-Z]|[~.]*/[\w.]|[|>] )`)
 	// explanation matches the words that tell a sentence about a command from the command.
-	explanation = regexp.MustCompile(`(?i) (the|is|are|will|this|or|oder|und|ist|der|para|que|pour|est|les)( |$)|[:,?]$|\pL\.$| : ?\pL|: \pL+ \pL+ `)
+	explanation = regexp.MustCompile(`(?i) (the|is|are|will|this|or|oder|und|ist|der|para|que|pour|est|les)( |$)|` +
+		`^(the|use|where|with|and|add|option|then|see) |[:,?]$|\pL\.$| : ?\pL|: \pL+ \pL+ `)
 	leadingTabs = regexp.MustCompile(`^\t*`)
 	quotedText  = regexp.MustCompile(`"[^"]*"|'[^']*'|“[^”]*”|<[^<>]*>|\[[^\]]*\]|\s#.*`)
 )
 
 // isCommand reports whether a line is a command and nothing else.
 func isCommand(text string) bool {
-	if shellPrompt.MatchString(text) {
-		return true
-	}
-	if !commandStart.MatchString(text) {
-		return false
-	}
+	return shellPrompt.MatchString(text) || commandStart.MatchString(text) && explainsNothing(text)
+}
+
+func explainsNothing(text string) bool {
 	bare := quotedText.ReplaceAllString(text, "''")
 	return !explanation.MatchString(bare) && !hasForeignLetter(bare)
 }
@@ -42,42 +44,70 @@ func hasForeignLetter(text string) bool {
 	return strings.ContainsFunc(text, func(char rune) bool { return char > unicode.MaxASCII && unicode.IsLetter(char) })
 }
 
-// readTypedCommands makes code blocks of the commands that were typed in the font of the prose, with the remarks among them.
-// As paragraphs they would be hard to tell from the instructions, and their addresses would become links.
+// readTypedCommands makes code blocks of the commands, JSON, XML and SQL that were typed in the font of the prose, with the remarks among
+// them. As paragraphs they would be hard to tell from the instructions, and their addresses would become links.
 func readTypedCommands(parent *html.Node) {
+	nodes := slices.Collect(parent.ChildNodes())
 	var run []*html.Node
-	hasCommand, continues := false, false
-	end := func() {
+	isCertain, isLikely, continues := false, false, false
+	end := func(next *html.Node) {
+		if !isCertain && isLikely { // A code block beside it settles the doubt.
+			above := run[0].PrevSibling
+			for is(above, "p") && isBlank(above) {
+				above = above.PrevSibling
+			}
+			if isCertain = is(above, "pre") || is(next, "pre"); is(above, "pre") {
+				run = slices.Insert(run, 0, above)
+			} else if isCertain {
+				run = append(run, next)
+			}
+		}
 		for len(run) > 0 && isBlank(run[len(run)-1]) {
 			run = run[:len(run)-1]
 		}
-		if hasCommand {
-			for _, p := range run { // A tab before a command only places it on the page.
-				trimText(p, leadingTabs.FindString(textOf(p)))
-			}
-			joinAsCode(run)
+		if isCertain {
+			joinAsCode(withoutMargin(run))
 		}
-		run, hasCommand, continues = nil, false, false
+		run, isCertain, isLikely, continues = nil, false, false, false
 	}
-	for _, p := range slices.Collect(parent.ChildNodes()) {
+	for at := 0; at < len(nodes); at++ {
+		p := nodes[at]
 		if cell := child(child(p, "tr"), "td"); isOnlyCell(cell) && cell.Parent.NextSibling == nil {
 			readTypedCommands(cell)
 		} else if matches(p, ".text-box") {
 			readTypedCommands(p)
 		}
-		fits, isNamed := is(p, "p blockquote") && !hasAttribute(p, itemLabel) && find(p, "img s p") == nil, false
+		if length := typedBlockLength(nodes[at:]); length > 1 || length == 1 && is(p, "p") {
+			if !statementStart.MatchString(oneLine(textOf(p))) && len(run) > 0 && isCommand(oneLine(textOf(run[0]))) {
+				end(nil) // It is the content of a file, and no part of the commands.
+			}
+			run, isCertain, at = append(run, nodes[at:at+length]...), true, at+length-1
+			continue
+		}
+		fits, isNamed, isOther := is(p, "p blockquote") && !hasAttribute(p, itemLabel) && find(p, "img s p") == nil, false, false
 		for text := range strings.Lines(textOf(p)) {
 			if text = oneLine(text); fits && text != "" {
-				isNamed = isNamed || isCommand(text)
-				fits = continues || isCommand(text) || strings.HasPrefix(text, "#") && !lookOf(p, 0, format{}).bold
+				mayBeCommand := otherCommand.MatchString(text) && explainsNothing(text)
+				isNamed, isOther = isNamed || isCommand(text), isOther || mayBeCommand
+				fits = continues || mayBeCommand || isCommand(text) || strings.HasPrefix(text, "#") && !lookOf(p, 0, format{}).bold
 				continues = strings.HasSuffix(text, ` \`)
 			}
 		}
 		if !fits {
-			end()
+			end(p)
 		} else if run != nil || !isBlank(p) {
-			run, hasCommand = append(run, p), hasCommand || isNamed
+			run, isCertain, isLikely = append(run, p), isCertain || isNamed, isLikely || isOther
 		}
 	}
-	end()
+	end(nil)
+}
+
+// withoutMargin removes the tabs before a command, which only place it on the page. Those of other lines show their nesting.
+func withoutMargin(run []*html.Node) []*html.Node {
+	for _, p := range run {
+		if text := oneLine(textOf(p)); !is(p, "pre") && (isCommand(text) || isCommand(oneLine(textOf(run[0]))) || strings.HasPrefix(text, "#")) {
+			trimText(p, leadingTabs.FindString(textOf(p)))
+		}
+	}
+	return run
 }

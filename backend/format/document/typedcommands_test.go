@@ -1,6 +1,7 @@
 package document
 
 import (
+	"html"
 	"strings"
 	"testing"
 )
@@ -11,6 +12,7 @@ func TestCommandsAreToldFromProse(t *testing.T) {
 		`echo "this is the end."`: true, "Get-Service -Name spooler": true, "./install.sh": true, "service sshd restart": true,
 		"git is a tool for versions": false, "sudo cp a b : copies files": false, "export settings first.": false, "docker": false,
 		"ping 服务器": false, "$ 20 a month": false, "service desk": false, "ann@example.org: #1": false,
+		"df -h": true, "use -f to force it": false, "the -f option": false,
 	} {
 		if isCommand(text) != want {
 			t.Errorf("%q: want %v", text, want)
@@ -31,4 +33,31 @@ func TestTypedCommandsAndSettingsBecomeCode(t *testing.T) {
 	expect(t, read(t, "a.docx", docx(lines("Add")+lines(settings...))), "Add\n```\n"+strings.Join(settings, "\n")+"\n```")
 	expect(t, read(t, "a.docx", docx(item(1, 0, "Fetch")+lines("git pull")+item(1, 0, "Build")+lines("make install", "Done"))),
 		"1. Fetch\n   ```\n   git pull\n   ```\n2. Build\n   ```\n   make install\n   ```\nDone")
+}
+
+func paragraphs(text string) (body string) {
+	for line := range strings.SplitSeq(text, "\n") {
+		body += paragraph("", html.EscapeString(line))
+	}
+	return body
+}
+
+func TestTypedBlocksBecomeCode(t *testing.T) {
+	for _, code := range []string{
+		"\"Storage\": {\n\"Name\": \"a\"\n}", `{"a": [1]}`, "<VirtualHost *:80>\nServerName a\nRequire all granted\n</VirtualHost>",
+		"<?xml version=\"1.0\"?>\n<a>\n\t<a>Ask the desk for a new one.</a>\n</a>", "SELECT name\nFROM users;\nflush privileges;",
+		"zcat /tmp/a.gz | less\nsudo reboot",
+	} {
+		expect(t, read(t, "a.docx", docx(paragraphs("Enter\n"+code+"\nDone"))), "Enter\n```\n"+code+"\n```\nDone")
+	}
+	for _, prose := range []string{"CREATE A USER\nOpen Settings;", "Type {\nThen ask the desk for a new one.\n}", "see /etc/hosts"} {
+		expect(t, read(t, "a.docx", docx(paragraphs(prose))), prose)
+	}
+}
+
+func TestALikelyCommandJoinsTheCodeBesideIt(t *testing.T) {
+	const code = `<w:p><w:r><w:rPr><w:rFonts w:ascii="Consolas"/></w:rPr><w:t>quit</w:t></w:r></w:p>`
+	command := paragraphs("zcat /tmp/a.gz")
+	expect(t, read(t, "a.docx", docx(code+command+paragraphs("Or")+command+code+paragraphs("Not")+command)),
+		"```\nquit\nzcat /tmp/a.gz\n```\nOr\n```\nzcat /tmp/a.gz\nquit\n```\nNot\nzcat /tmp/a.gz")
 }

@@ -80,6 +80,7 @@ func (r *reader) readWord(d *draft, content []byte) error {
 	readTypedItems(d.body)
 	continueItems(d.body)
 	d.readOutline()
+	d.noteMissedHeadings()
 	w.reportMargins(body)
 	w.appendNotes()
 	return w.err
@@ -308,6 +309,9 @@ func (w *word) classify(p, source *html.Node, style string) {
 	label, level, isItem := w.nextLabel(properties, style)
 	setAttribute(p, "style", "font-size:"+strconv.Itoa(w.halfPoints(source, style)/2)+"pt")
 	setAttribute(p, ink, w.inkOf(source, style))
+	if w.isDecorated(source, style) {
+		setAttribute(p, decorated, "")
+	}
 	setAttribute(p, indentation, strconv.Itoa(indentOfParagraph(cmp.Or(child(properties, "ind"), w.inherited(style, "pPr", "ind")))))
 	name, heading := w.nameOf(style), w.headingLevel(properties, style)
 	if among(name, titleStyles) {

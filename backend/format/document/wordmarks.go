@@ -38,6 +38,22 @@ func (w *word) drawMarks(body *html.Node) {
 	for _, scene := range scenesOf(w.withoutCoveredText(figures)) {
 		w.drawScene(scene)
 	}
+	for at, f := range figures {
+		isLeft := f.picture != nil && f.node.Parent != nil && attribute(f.picture, sketched) == ""
+		if isLeft && f.isMarker() && slices.ContainsFunc(figures[:at], f.mayLieOn) {
+			w.warn(markersMoved)
+		}
+	}
+}
+
+// mayLieOn reports whether a figure can be on a larger picture. The height of one that is placed on the page cannot be compared with that
+// of the text, so a picture in a paragraph nearby counts.
+func (f *figure) mayLieOn(other *figure) bool {
+	own, doubt := f.Box, f.doubtBeside(other)
+	if f.isOnPage() != other.isOnPage() && doubt <= linePoints {
+		own.Min.Y, own.Max.Y = other.Box.Min.Y, other.Box.Max.Y
+	}
+	return other.picture != nil && other.Box.Area() > 2*f.Box.Area() && doubt <= markerMax && own.Grown(doubt).Overlap(other.Box) > 0
 }
 
 // withoutCoveredText removes the text boxes that an opaque picture hides, such as those of an earlier cover.

@@ -5,8 +5,11 @@ import (
 	"fmt"
 	"image"
 	"image/color"
+	"slices"
 	"strings"
 	"testing"
+
+	"holdfast/backend/core/i18n"
 )
 
 // illustrated returns a Word file in which the relation p leads to a grey picture of 400 by 200 pixels.
@@ -123,4 +126,19 @@ func FuzzWordShapes(f *testing.F) {
 			t.Error(c.Skipped[0].Reason)
 		}
 	})
+}
+
+func TestOnlyAMarkerOnAPictureIsReported(t *testing.T) {
+	picture := func(holder, placement, size string) string {
+		return `<w:r><w:drawing><` + holder + `>` + placement + `<extent cx="` + size + `" cy="` + size + `"/><wrapNone/>` +
+			`<pic><blipFill><blip r:embed="p"/></blipFill></pic></` + holder + `></w:drawing></w:r>`
+	}
+	for left, want := range map[string]bool{"500000": true, "4000000": false} {
+		marker := picture("anchor", `<positionH><posOffset>`+left+`</posOffset></positionH>`+
+			`<positionV relativeFrom="page"><posOffset>900000</posOffset></positionV>`, "180000")
+		page := read(t, "a.docx", docx("<w:p>"+picture("inline", "", "2000000")+marker+"</w:p>")).Pages[0]
+		if slices.ContainsFunc(page.Warnings, func(w i18n.Text) bool { return w.ID() == markersMoved.ID() }) != want {
+			t.Errorf("a marker at %s: %v", left, page.Warnings)
+		}
+	}
 }

@@ -253,7 +253,7 @@ func (p *pageLayout) float(drawing *html.Node, in column) {
 		within = p.paper()
 	}
 	corner := sketch.Point{X: within.left + at.offset.X + at.align*(within.width-at.size.X), Y: p.y + at.offset.Y}
-	if !among(cmp.Or(at.frameY, "text"), "paragraph line text") { // It can only be compared with others that refer to the same page.
+	if at.isOnPage() { // It can only be compared with others that refer to the same page.
 		corner.Y = -10_000*float64(p.paragraphs) + at.offset.Y
 		if at.frameY == "margin" {
 			corner.Y += twips(child(p.sections[0], "pgMar"), "top", 1440)
@@ -285,6 +285,9 @@ type anchor struct {
 	isFloating            bool
 	displaces, takesLines bool // text avoids it, or even the whole width beside it
 }
+
+// isOnPage reports whether a drawing's height refers to the page instead of its paragraph.
+func (at anchor) isOnPage() bool { return !among(cmp.Or(at.frameY, "text"), "paragraph line text") }
 
 func anchorOf(drawing *html.Node) anchor {
 	holder := child(drawing, "inline anchor")

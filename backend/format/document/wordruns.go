@@ -238,9 +238,7 @@ func (w *word) runContent(into, node *html.Node, font string) {
 		}
 		w.drawing(link, node, description)
 		if f, floats := floatOf(anchorOf(node), link); floats {
-			if w.floats = append(w.floats, f); anchorOf(node).isMarker() && attribute(find(node, "blip"), sketched) == "" {
-				w.warn(markersMoved)
-			}
+			w.floats = append(w.floats, f)
 		}
 	}
 }

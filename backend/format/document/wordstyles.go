@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -110,17 +111,24 @@ func indentOfParagraph(indent *html.Node) int {
 	return (number(cmp.Or(attribute(indent, "left"), attribute(indent, "start")), 0) + indentStep/2) / indentStep
 }
 
-// halfPoints returns the smallest font size among a paragraph's words.
-func (s wordStyles) halfPoints(paragraph *html.Node, style string) (smallest int) {
-	const wordDefault = 20
+// ofWords returns a property, or nil, for each run of a paragraph that has words.
+func (s wordStyles) ofWords(paragraph *html.Node, style, name string) (found []*html.Node) {
 	for _, run := range findAll(paragraph, "r") {
 		if text := strings.TrimSpace(textOf(child(run, "t"))); text != "" && text != ":" {
 			properties := child(run, "rPr")
-			set := cmp.Or(child(properties, "sz"), s.inherited(value(properties, "rStyle"), "rPr", "sz"),
-				s.inherited(cmp.Or(style, s.defaultStyle), "rPr", "sz"))
-			size := number(cmp.Or(attribute(set, "val"), s.defaultSize), wordDefault)
-			smallest = min(cmp.Or(smallest, size), size)
+			found = append(found, cmp.Or(child(properties, name), s.inherited(value(properties, "rStyle"), "rPr", name),
+				s.inherited(style, "rPr", name)))
 		}
+	}
+	return found
+}
+
+// halfPoints returns the smallest font size among a paragraph's words.
+func (s wordStyles) halfPoints(paragraph *html.Node, style string) (smallest int) {
+	const wordDefault = 20
+	for _, set := range s.ofWords(paragraph, cmp.Or(style, s.defaultStyle), "sz") {
+		size := number(cmp.Or(attribute(set, "val"), s.defaultSize), wordDefault)
+		smallest = min(cmp.Or(smallest, size), size)
 	}
 	return smallest
 }
@@ -128,18 +136,23 @@ func (s wordStyles) halfPoints(paragraph *html.Node, style string) (smallest int
 // inkOf returns the colour that all the words of a paragraph have, or "" if they differ or are black.
 func (s wordStyles) inkOf(paragraph *html.Node, style string) (common string) {
 	const blackMax = 48
-	for _, run := range findAll(paragraph, "r") {
-		if text := strings.TrimSpace(textOf(child(run, "t"))); text != "" && text != ":" {
-			properties := child(run, "rPr")
-			own := attribute(cmp.Or(child(properties, "color"), s.inherited(value(properties, "rStyle"), "rPr", "color"),
-				s.inherited(style, "rPr", "color")), "val")
-			if c := hexColour(own); max(c.R, c.G, c.B) <= blackMax || common != "" && own != common {
-				return ""
-			}
-			common = own
+	for _, set := range s.ofWords(paragraph, style, "color") {
+		own := attribute(set, "val")
+		if c := hexColour(own); max(c.R, c.G, c.B) <= blackMax || common != "" && own != common {
+			return ""
 		}
+		common = own
 	}
 	return common
+}
+
+func (s wordStyles) isDecorated(paragraph *html.Node, style string) bool {
+	fill := attribute(cmp.Or(child(child(paragraph, "pPr"), "shd"), s.inherited(style, "pPr", "shd")), "fill")
+	isOff := func(set *html.Node) bool { return !isOn(set) || attribute(set, "val") == "none" }
+	return !among(strings.ToLower(cmp.Or(fill, "auto")), "auto ffffff") || child(paragraph, "hyperlink") == nil &&
+		slices.ContainsFunc([]string{"u", "highlight", "caps", "smallCaps"}, func(name string) bool {
+			return !slices.ContainsFunc(s.ofWords(paragraph, style, name), isOff)
+		})
 }
 
 func atLevel(parent *html.Node, name string, level int) *html.Node {

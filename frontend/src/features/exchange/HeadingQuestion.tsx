@@ -12,7 +12,7 @@ interface Props {
   choose: (about: string, level: string) => void;
 }
 
-/** Lists a page's headings and bold lines, and lets the user choose the level of each. */
+/** Lists a page's headings and the lines that stand out, and lets the user choose the level of each. */
 export function HeadingQuestion({ outline, startsOpen, choose }: Props) {
   const t = useText().importExport.documents;
   const [isOpen, setOpen] = useState(startsOpen);

@@ -1,0 +1,47 @@
+package document
+
+import (
+	"slices"
+	"strings"
+	"testing"
+)
+
+func formattedLine(properties, format, text string) string {
+	return "<w:p><w:pPr>" + properties + "</w:pPr><w:r><w:rPr>" + format + "</w:rPr><w:t>" + text + "</w:t></w:r></w:p>"
+}
+
+func TestLinesThatStandOutCanBecomeHeadings(t *testing.T) {
+	const prose = "Restart the service on both nodes and wait."
+	const numbered = `<w:numPr><w:numId w:val="1"/></w:numPr>`
+	text := paragraph("", prose)
+	body := text + styled("Own", "Real") + text + paragraph("", "Plain") + paragraph("", "CAPITALS") + text
+	for _, line := range [][2]string{{"<w:b/><w:i/>", "Slanted"}, {`<w:sz w:val="22"/>`, "Larger"}, {`<w:color w:val="2255AA"/>`, "Blue"},
+		{"<w:caps/>", "Shown"}} {
+		body += formattedLine("", line[0], line[1]) + text
+	}
+	body += item(1, 0, "First") + formattedLine(numbered, "<w:b/>", "Second") + item(1, 1, "Inner") + item(1, 0, "Third")
+	page := read(t, "a.docx", docx(body)).Pages[0]
+	lines := page.DoubtfulOutline()
+	var texts []string
+	for at := range lines {
+		texts, lines[at].Level = append(texts, lines[at].Text), 3
+	}
+	if want := []string{"Real", "CAPITALS", "Slanted", "Larger", "Blue", "Shown", "2. Second"}; !slices.Equal(texts, want) {
+		t.Fatalf("got %q, want %q", texts, want)
+	}
+	page.SetLevels(lines)
+	want := strings.Join([]string{prose, "### Real", prose, "Plain", "### CAPITALS", prose, "### Slanted", prose, "### Larger", prose,
+		"### Blue", prose, "### Shown", prose, "1. First", `### 2\. Second`, "- a) Inner", "3. Third"}, "\n")
+	if got := strings.ReplaceAll(page.text, "\n\n", "\n"); got != want {
+		t.Errorf("got\n%s\nwant\n%s", got, want)
+	}
+}
+
+func TestAnIndentedLineLeavesTheListIfOthersLookLikeIt(t *testing.T) {
+	const indented = `<w:ind w:left="720"/>`
+	list := item(1, 0, "Configure it") + formattedLine(indented, "<w:b/>", "Note:") + formattedLine(indented, "<w:b/><w:i/>", "Users")
+	start := paragraph("", "Read this first.")
+	expect(t, read(t, "a.docx", docx(start+sized(10, "Gateway")+list)),
+		"Read this first.\n**Gateway**\n1. Configure it\n   **Note:**\n***Users***")
+	expect(t, read(t, "a.docx", docx(start+list)), "Read this first.\n1. Configure it\n   **Note:**\n   ***Users***")
+}
