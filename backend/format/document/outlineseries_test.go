@@ -98,7 +98,8 @@ func TestATitleDoesNotTakeInTheNextHeading(t *testing.T) {
 		paragraphs("Title: Network monitoring Main goal:"):             "Zabbix",
 		sized(20, "What Zabbix is for") + sized(12, "1. Introduction"): "What Zabbix is for",
 	} {
-		if title := read(t, "Zabbix.docx", docx(body+paragraphs("Restart the service on both nodes and wait."))).Pages[0].Title; title != want {
+		body += paragraphs("Restart the service on both nodes and wait.")
+		if title := read(t, "Zabbix.docx", docx(body)).Pages[0].Title; title != want {
 			t.Errorf("got %q, want %q", title, want)
 		}
 	}

@@ -104,8 +104,9 @@ func readTypedCommands(parent *html.Node) {
 
 // withoutMargin removes the tabs before a command, which only place it on the page. Those of other lines show their nesting.
 func withoutMargin(run []*html.Node) []*html.Node {
+	isCommands := isCommand(oneLine(textOf(run[0])))
 	for _, p := range run {
-		if text := oneLine(textOf(p)); !is(p, "pre") && (isCommand(text) || isCommand(oneLine(textOf(run[0]))) || strings.HasPrefix(text, "#")) {
+		if text := oneLine(textOf(p)); !is(p, "pre") && (isCommands || isCommand(text) || strings.HasPrefix(text, "#")) {
 			trimText(p, leadingTabs.FindString(textOf(p)))
 		}
 	}
