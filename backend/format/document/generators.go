@@ -2,6 +2,7 @@ package document
 
 import (
 	"cmp"
+	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -24,14 +25,13 @@ func (d *draft) restoreElements() {
 			continue
 		}
 		level := googleListLevel.FindStringSubmatch(attribute(node, "class"))
-		picture := backgroundPicture.FindStringSubmatch(attribute(node, "style"))
+		restoreBackground(node)
+		restoreCounter(node)
 		switch name := tableRoles[attribute(node, "role")]; {
 		case name != "" && is(node, "div span") && (name == "table" || is(node.Parent, "table tbody tr")):
 			node.Data = name
 		case level != nil && is(node, "ul ol"):
 			nestList(node, number(level[1], 0))
-		case picture != nil && is(node, "div span a figure") && showsNothing(node):
-			add(node, "img", "src", picture[1], "alt", attribute(node, "aria-label"))
 		case is(node, "td") && matches(node, ".gutter") && strings.Trim(oneLine(textOf(node)), "0123456789 ") == "":
 			d.omit(node)
 		case matches(node, ".line .code-line"):
@@ -59,6 +59,54 @@ var (
 	drawnBox = regexp.MustCompile(`^(checkbox|(ai|action|item|task|todo)[-_]+check(box)?)( |$)`)
 	doneName = regexp.MustCompile(`(^| )(is-)?(done|checked|completed?)( |$)`)
 )
+
+// ornamentName matches the names of the elements and files that only decorate what is written on them.
+var ornamentName = regexp.MustCompile(`(?i)hero|banner|masthead|jumbotron|parallax|overlay|pattern|texture|gradient|wallpaper|` +
+	`cover|header|footer|background|(\b|_)(bg|cta)(\b|_|\d)`)
+
+// restoreBackground adds the picture that an element shows as its background. Behind text, it may be the screenshot that a slide explains.
+func restoreBackground(node *html.Node) {
+	address := cmp.Or(attribute(node, "data-background-image"), attribute(node, "data-background"), attribute(node, "data-bg"))
+	if !among(extension(address), ".png .jpg .jpeg .gif .webp .svg") { // It can also be a colour.
+		address = ""
+	}
+	if found := backgroundPicture.FindStringSubmatch(attribute(node, "style")); found != nil {
+		address = found[1]
+	}
+	if !is(node, media) {
+		address = cmp.Or(address, attribute(node, "poster"), attribute(node, "data-poster"))
+	}
+	if address == "" || !is(node, "div span a figure section") && !strings.Contains(node.Data, "-") {
+		return
+	}
+	isOrnament := is(node, "span a") || find(node, "h1 img") != nil || strings.HasPrefix(address, "data:") ||
+		strings.Contains(strings.ReplaceAll(styleOf(node), "no-repeat", ""), "repeat") ||
+		ornamentName.MatchString(attribute(node, "class")+" "+attribute(node, "id")+" "+path.Base(address))
+	if showsNothing(node) {
+		add(node, "img", "src", address, "alt", attribute(node, "aria-label"))
+	} else if !isOrnament {
+		add(add(node, "p"), "img", "src", address)
+	}
+}
+
+var (
+	counterStart = regexp.MustCompile(`^(\D{0,3}?)0(?:[.,]0+)?(\D{0,12})$`)
+	counterValue = regexp.MustCompile(`^-?\d[\d.,]*$`)
+)
+
+// restoreCounter writes the value to which a script counts up from zero.
+func restoreCounter(node *html.Node) {
+	const keys = "data-count data-counter data-target data-to data-count-to data-countup data-end data-stop data-number data-num " +
+		"data-value data-val data-to-value data-purecounter-end"
+	for _, a := range node.Attr {
+		if among(a.Key, keys) && counterValue.MatchString(a.Val) && isText(node.FirstChild) && !is(node, "option button li a") {
+			if found := counterStart.FindStringSubmatch(strings.TrimSpace(node.FirstChild.Data)); found != nil {
+				node.FirstChild.Data = attribute(node, "data-prefix") + found[1] + a.Val + cmp.Or(found[2], attribute(node, "data-suffix"))
+				return
+			}
+		}
+	}
+}
 
 // nestList moves a list into the one before it. Google Docs writes all levels side by side.
 func nestList(list *html.Node, level int) {

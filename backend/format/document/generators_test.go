@@ -17,3 +17,23 @@ func TestStructureThatOnlyClassesAndRolesExpress(t *testing.T) {
 	}
 	expect(t, read(t, "a.html", "<math alttext=1/2><mfrac><mn>1</mn><mn>2</mn></mfrac></math>"), "1/2", formulas)
 }
+
+func TestWhatScriptsAndStylesShowIsKept(t *testing.T) {
+	const picture = `<svg xmlns="http://www.w3.org/2000/svg" width="90" height="90"/>`
+	expect(t, read(t, "a.html", `<section data-background="a.svg"><p>Click</section>`, "a.svg", picture),
+		"Click\n[![a.svg](/f/a.svg)](/f/a.svg)")
+	for source, want := range map[string]string{
+		`<div class=hero style="background-image:url(a.png)"><p>Welcome</div>`:     "Welcome",
+		`<p><span data-count="99.95">0</span>% up`:                                 "99.95% up",
+		`<p>With <span><i class="fas fa-heart"></i></span> by us`:                  "With [heart] by us",
+		`<div><button aria-expanded=false>Outage</button><div>Restart</div></div>`: "**Outage**\nRestart",
+	} {
+		expect(t, read(t, "a.html", source), want)
+	}
+}
+
+func TestTheIntroductionBesideTheMainHeadingStays(t *testing.T) {
+	const text = "The first layer serves the pages, and the second one stores them."
+	page := `<main><div><h1>Layers</h1><p>See <a>a</a>, <a>b</a> or <a>c</a> first.</div><article><p>` + text
+	expect(t, read(t, "a.html", page), "See a, b or c first.\n"+text)
+}

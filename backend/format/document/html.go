@@ -242,7 +242,7 @@ func (d *draft) keepOpeningRemarks(whole *html.Node) {
 func (d *draft) removeNavigation(f *folder) {
 	whole, size := d.body, len(oneLine(textOf(d.body)))
 	for selector := range strings.FieldsSeq(contentAreas) {
-		if area := find(whole, selector); area != nil && (d.fromConfluence || holdsOwnText(area, whole)) {
+		if area := find(whole, selector); area != nil && (d.fromConfluence || holdsOwnText(area, whole) && !cutsOffTitle(area, whole)) {
 			d.body = area
 			break
 		}
@@ -281,10 +281,10 @@ func (d *draft) removeNavigation(f *folder) {
 	if len(surroundings) > 0 { // The page is part of a site, to which these belong.
 		surroundings = slices.AppendSeq(surroundings, children(whole, "header footer aside"))
 	}
-	titleCount := len(findAll(d.body, "h1"))
+	titleCount, own := len(findAll(d.body, "h1")), titledArea(d.body)
 	for _, node := range surroundings {
 		holdsText := find(node, "p") != nil && 2*len(oneLine(textOf(node))) > size && !isMostlyLinks(node) // Its end tag is missing.
-		isRemark := !d.fromConfluence && matches(node, "aside "+footers) && hasOwnProse(node)
+		isRemark := !d.fromConfluence && (matches(node, "aside "+footers) || own != nil && contains(own, node)) && hasOwnProse(node)
 		namesSite := is(node, "nav") && len(findAll(node, "a")) > 2 && len(findAll(node, "h1")) < titleCount
 		holdsTitle := find(node, "h1") != nil && !namesSite
 		if holdsTitle || find(node, "@tab") != nil || isRemark || holdsText || isSection(node) || node.Parent == nil {
@@ -313,6 +313,15 @@ func holdsOwnText(area, whole *html.Node) bool {
 	passages, around := passagesAround(whole, area)
 	return !isBlank(area) && around <= len(oneLine(textOf(area))) &&
 		!slices.ContainsFunc(passages, func(passage *html.Node) bool { return is(passage, "pre") && !isBlank(passage) })
+}
+
+// cutsOffTitle reports whether an area leaves out prose that stands with the main heading in the main or article element around it.
+func cutsOffTitle(area, whole *html.Node) bool {
+	own := titledArea(whole)
+	return own != nil && contains(own, area) && find(area, "h1") == nil && !matches(area, "#mw-content-text #wiki-body #xwikicontent") &&
+		slices.ContainsFunc(findAll(own, "p"), func(paragraph *html.Node) bool {
+			return !contains(area, paragraph) && hasOwnProse(paragraph)
+		})
 }
 
 // omitContents removes a generated table of contents together with the heading above it.

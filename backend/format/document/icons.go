@@ -21,12 +21,12 @@ const iconSideMax = 48
 // shownSize returns the width or height that a page gives a picture, in whole pixels, or "".
 func shownSize(picture *html.Node, side string) string {
 	text := cmp.Or(styleValue(picture, side), attribute(picture, side))
-	digits := strings.TrimRight(text, "pxtrem")
+	digits := strings.TrimRight(text, "pxtremin")
 	size, err := strconv.ParseFloat(digits, 64)
 	if err != nil {
 		return ""
 	}
-	return fmt.Sprintf("%.0f", size*map[string]float64{"": 1, "px": 1, "pt": 4.0 / 3, "em": 16, "rem": 16}[text[len(digits):]])
+	return fmt.Sprintf("%.0f", size*map[string]float64{"": 1, "px": 1, "pt": 4.0 / 3, "in": 96, "em": 16, "rem": 16}[text[len(digits):]])
 }
 
 var iconClass = regexp.MustCompile(`(?i)icon|\b(fa|bi|lucide|feather|twemoji)\b`)

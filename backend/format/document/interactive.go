@@ -12,7 +12,10 @@ const tabPanes = "@tabpanel .tabbed-block .tab-pane .tabs-pane"
 
 var (
 	quotedName    = regexp.MustCompile(`['"]#?([\w-]+)['"]`)
-	accordionName = regexp.MustCompile(`(?i)accordion|collapsible|faq|question`)
+	accordionName = regexp.MustCompile(`(?i)accordion|collaps|faq|question|\bacc[-_]`)
+	panelHead     = regexp.MustCompile(`(?i)(^| )[\w-]*(accordion|acc|collaps[a-z]+|faq|card|panel)[-_]*(item[-_]+)?` +
+		`(title|head(er|ing)?|summary|question|trigger|toggle)( |$)`)
+	plainHead = regexp.MustCompile(`(^| )(title|head(er|ing)?|summary)( |$)`)
 )
 
 // unfold shows what a page reveals on a click. Each tab or variant gets the text of the control that selects it as its title.
@@ -66,10 +69,12 @@ func (d *draft) unfold() {
 			d.warn(interactive)
 		}
 	}
-	for _, answer := range findAll(d.body, "div section") {
-		if question := previousElement(answer); is(question, "button") && !isBlank(answer) &&
-			accordionName.MatchString(attribute(question, "class")+attribute(question, "onclick")) {
-			question.Data = "summary"
+	for _, panel := range findAll(d.body, "div section p ul ol") {
+		if title := previousElement(panel); title != nil && !isBlank(panel) && isPanelTitle(title, panel) {
+			title.Data = "summary"
+			for _, part := range findAll(title, "div") { // An icon, a label and the title share the line.
+				part.Data = "label"
+			}
 		}
 	}
 	for _, choice := range findAll(d.body, "select") {
@@ -85,6 +90,27 @@ func (d *draft) unfold() {
 	for _, set := range findAll(d.body, ".tabbed-set .sd-tab-set .book-tabs") {
 		remove(slices.Collect(children(set, "input"))...)
 	}
+}
+
+// isPanelTitle recognises the line above the content of an accordion or card: by its class, or because it is a button that opens it.
+func isPanelTitle(title, panel *html.Node) bool {
+	const bytesMax = 160
+	if !is(title, "button div span p label header") || !isAlone(title) {
+		return false
+	}
+	class, around := attribute(title, "class"), attribute(title.Parent, "class")
+	opens := hasAttribute(title, "aria-expanded") || hasAttribute(title.Parent, "aria-expanded") ||
+		controlledName(title) != "" && controlledName(title) == attribute(panel, "id")
+	if is(title, "button") && (opens || accordionName.MatchString(class+" "+attribute(title, "onclick")+" "+attribute(panel, "class"))) {
+		return find(title, headings) == nil
+	}
+	isNamed := panelHead.MatchString(class) ||
+		plainHead.MatchString(class) && (accordionName.MatchString(around) || strings.Contains(around, "card"))
+	if !isNamed || find(title, "p ul ol table pre img input button "+headings) != nil || len(oneLine(textOf(title))) > bytesMax {
+		return false
+	}
+	lines := slices.DeleteFunc(strings.Split(textOf(title), "\n"), func(line string) bool { return !longWord.MatchString(line) })
+	return len(lines) == 1 || find(title, "div") == nil // A header with a subtitle keeps its lines.
 }
 
 // completedName returns the name of a pane to which a script adds a usual word, or else the name itself.

@@ -47,7 +47,7 @@ func (d *draft) readMarkdown(f *folder, text string) error {
 	if err := checkMarkdown(text); err != nil {
 		return err
 	}
-	text = sizedPicture.ReplaceAllString(d.expandTemplates(d.readFrontMatter(text)), "$1)")
+	text = sizedPicture.ReplaceAllString(d.expandTemplates(rewritePandoc(d.readFrontMatter(text))), "$1)")
 	if strings.Contains(text, "\u00a0") { // Editors show such a space like any other, before a fence or alone on a line.
 		text = blockIndent.ReplaceAllStringFunc(text, strings.NewReplacer("\u00a0", " ").Replace)
 	}
@@ -87,6 +87,7 @@ func (d *draft) readMarkdown(f *folder, text string) error {
 		d.warn(scriptsRemoved)
 	}
 	d.readMarkdownExtensions()
+	readLetteredLists(d.body)
 	for _, title := range findAll(d.body, "summary") {
 		readTitle(title, reader)
 	}

@@ -115,7 +115,8 @@ func (d *draft) narrowToArticle() {
 		if len(areas) != 1 || 3*prose(areas[0]) < 2*prose(d.body) || len(findAll(d.body, "a"))-len(findAll(areas[0], "a")) < linksMin {
 			continue
 		}
-		losesText := false
+		own := titledArea(d.body)
+		losesText := own != nil && contains(own, areas[0]) && find(areas[0], "h1") == nil
 		for _, block := range findAll(d.body, "p pre td") {
 			losesText = losesText ||
 				!contains(areas[0], block) && !contains(block, areas[0]) && (is(block, "pre") || prose(block) > passageBytes)
@@ -124,6 +125,18 @@ func (d *draft) narrowToArticle() {
 			d.body = areas[0]
 		}
 	}
+}
+
+// titledArea returns the main or article element around the only main heading in a node, or nil. What it says is the page's own text.
+func titledArea(node *html.Node) *html.Node {
+	if titles := findAll(node, "h1"); len(titles) == 1 {
+		for holder := range titles[0].Ancestors() {
+			if matches(holder, "main article @main") {
+				return holder
+			}
+		}
+	}
+	return nil
 }
 
 // prose returns the size of a node's text apart from links and controls.
