@@ -15,8 +15,10 @@ var (
 	guestAccount = regexp.MustCompile(`^(.+)_([^_]+\.[^_]+)#EXT#@.+$`)
 	// privateDomain matches the principal names of directories whose domains receive no mail.
 	privateDomain = regexp.MustCompile(`(?i)(@[^.]*|\.(local|lan|home|corp|internal|intranet|lab|ad|loc))$`)
+	loginMark     = regexp.MustCompile(`[\d_]|\.\w|.[A-Z][a-z]`)
+	// personRemark matches the usual remarks after a name.
+	personRemark = regexp.MustCompile(`^(extern|intern|contract|consult|ina[ck]t|disabled|deleted|temp|guest|gast|retired|former|left$|old$)`)
 	// namedLogin matches a name with a word in brackets after it that is not capitalised like another name.
-	loginMark  = regexp.MustCompile(`[\d_]|\.\w|.[A-Z][a-z]`)
 	namedLogin = regexp.MustCompile(`^(\S+ .+) \(((?:[a-z]|[A-Z][A-Z_.]|[A-Z][a-z]+[A-Z\d])[\w.-]+)\)$`)
 )
 
@@ -41,9 +43,9 @@ func (t *Table) lacksAddresses() bool {
 	return t.kind.Name == identity.Person && t.snipe == nil
 }
 
-// cutLogin separates "Bo Holt (bholt)". The word in brackets must contain the start of a name, unlike a remark such as "external". In
-// a file where such logins are usual, a digit, a dot, an underscore or an inner capital suffices.
-func cutLogin(written string, isUsual bool) (name, login string) {
+// cutLogin separates "Bo Holt (bholt)". The word in brackets must contain the start of a name, unlike a remark such as "external",
+// unless isLogin, which may be nil, accepts it.
+func cutLogin(written string, isLogin func(word string) bool) (name, login string) {
 	const startBytes = 4
 	if !strings.HasSuffix(written, ")") {
 		return written, ""
@@ -52,8 +54,33 @@ func cutLogin(written string, isUsual bool) (name, login string) {
 	isInLogin := func(word string) bool {
 		return len(word) > 2 && strings.Contains(strings.ToLower(m[2]), word[:min(len(word), startBytes)])
 	}
-	if m != nil && (isUsual && loginMark.MatchString(m[2]) || slices.ContainsFunc(strings.Fields(vocabulary.Normalise(m[1])), isInLogin)) {
+	if m != nil && (isLogin != nil && isLogin(m[2]) || slices.ContainsFunc(strings.Fields(vocabulary.Normalise(m[1])), isInLogin)) {
 		return m[1], m[2]
 	}
 	return written, ""
+}
+
+// noteBracketedWord remembers the word in brackets after a name, if there is one.
+func (i *peopleIndex) noteBracketedWord(written string) {
+	name, word := cutLogin(written, func(string) bool { return true })
+	if word == "" {
+		return
+	}
+	if _, login := cutLogin(written, nil); login != "" {
+		i.bracketedLogins++
+	}
+	if earlier, isKnown := i.namesByBracketedWord[word]; isKnown && !IsSameName(earlier, name) {
+		name = ""
+	}
+	if i.namesByBracketedWord == nil {
+		i.namesByBracketedWord = map[string]string{}
+	}
+	i.namesByBracketedWord[word] = name
+}
+
+// isBracketedLogin reports whether a word in brackets is a login although it is unlike its name. That needs a file in which such logins
+// are usual, and a word that looks technical, or is in lower case and belongs to one person alone.
+func (i *peopleIndex) isBracketedLogin(word string) bool {
+	return i.bracketedLogins > fewRows &&
+		(loginMark.MatchString(word) || i.namesByBracketedWord[word] != "" && word == strings.ToLower(word) && !personRemark.MatchString(word))
 }

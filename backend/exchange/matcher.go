@@ -102,7 +102,7 @@ func (who mention) account() string {
 	if at := strings.LastIndexByte(text, '\\'); at >= 0 {
 		return text[at+1:]
 	}
-	_, login := cutLogin(text, false)
+	_, login := cutLogin(text, nil)
 	return login
 }
 

@@ -115,7 +115,8 @@ type peopleIndex struct {
 	accounts  map[string]string   // names by account in the source tool
 	logins    map[personRef]string
 
-	bracketedLogins int // the cells in which cutLogin finds one
+	bracketedLogins      int               // the cells in which cutLogin finds one
+	namesByBracketedWord map[string]string // "" if several people have the word
 }
 
 // newPeopleIndex returns an empty index of the names, email addresses and accounts that belong together in an imported table.
@@ -141,9 +142,7 @@ func (i *peopleIndex) add(person personRef) {
 
 // addSpelling remembers a spelling if it is a different name, or has more accents than those seen so far.
 func (i *peopleIndex) addSpelling(name string) {
-	if _, login := cutLogin(name, false); login != "" {
-		i.bracketedLogins++
-	}
+	i.noteBracketedWord(name)
 	plain := unaccentedName(name)
 	known := i.spellings[plain]
 	if at := slices.IndexFunc(known, func(other string) bool { return !differInTones(name, other) }); at < 0 {
@@ -205,7 +204,7 @@ func (i *peopleIndex) reference(person personRef, cell string) personReference {
 		mention: mention{name: person.name, address: person.address, login: login, written: cell}, label: cell, key: full.name,
 		full: mention{name: full.name, address: full.address, login: login}, adds: mention{name: full.name, address: full.address},
 	}
-	if name, login := cutLogin(full.name, i.bracketedLogins > fewRows); login != "" && ref.login == "" {
+	if name, login := cutLogin(full.name, i.isBracketedLogin); login != "" && ref.login == "" {
 		ref.name, ref.login, ref.full.name, ref.full.login, ref.adds.name = name, login, name, login, name
 	}
 	if full.address != "" && len(i.addresses[normaliseName(full.name)]) > 1 {

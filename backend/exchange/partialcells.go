@@ -15,6 +15,7 @@ var (
 	partRounded    = i18n.T("exchange.partRounded", "The field holds whole numbers, so the value is rounded.")
 	partOtherUnit  = i18n.T("exchange.partOtherUnit", "A number that is too large for GB is read as MB, kB or bytes.")
 	partNoPictures = i18n.T("exchange.partNoPictures", "The text is used without its pictures.")
+	partNoLinks    = i18n.T("exchange.partNoLinks", "The text is used without the addresses of its links.")
 	partNoClock    = i18n.T("exchange.partNoClock", "The time of day cannot be joined to the date in its row, and is not used.")
 	partStillOpen  = i18n.T("exchange.partStillOpen", "The status says that the work has not ended, so this time is not used.")
 	partAfterClose = i18n.T("exchange.partAfterClose", "The resolution is later than the closing time, which replaces it.")

@@ -87,6 +87,9 @@ var nameSuffix = regexp.MustCompile(
 // otherSuffix matches any abbreviation that is more than initials, such as "LL.M.", "D.Phil.", "PA-C" or "CISSP".
 var otherSuffix = regexp.MustCompile(`^([A-Z]{2,}[.-][A-Za-z.-]*|[A-Z][a-z]*\.[A-Z][a-z]+\.?|[A-Z]{3,}|D\.O\.)( \(.*\))?$`)
 
+// clinicalDegree matches the degrees that could be initials or a short name, in any spelling.
+var clinicalDegree = regexp.MustCompile(`(?i)^(d\.?v\.?m|d\.?d\.?s|d\.?n\.?p|[fa]?n\.?p|[bm]sn|mpa|mhs|ms\.?ed|lcsw)\.?( \(.*\))?$`)
+
 // abbreviation matches initials too.
 var abbreviation = regexp.MustCompile(`^([A-Z][a-z]{0,3}[.-]{0,2})*[A-Z]\.?( \(.*\))?$`)
 
@@ -94,7 +97,7 @@ var abbreviation = regexp.MustCompile(`^([A-Z][a-z]{0,3}[.-]{0,2})*[A-Z]\.?( \(.
 // initials counts only if the name has a first name or a suffix already.
 func isNameSuffix(before, after string) bool {
 	mayBeWhole := strings.Contains(before, " ") && before != strings.ToUpper(before)
-	return nameSuffix.MatchString(after) || mayBeWhole && (otherSuffix.MatchString(after) ||
+	return nameSuffix.MatchString(after) || mayBeWhole && (otherSuffix.MatchString(after) || clinicalDegree.MatchString(after) ||
 		abbreviation.MatchString(after) && (strings.Contains(before, ",") || beginsWithFirstName(before)))
 }
 
@@ -123,7 +126,7 @@ func endsInLegalForm(text string) bool { return legalForm.MatchString(text) }
 
 // givenNameFirst returns "Ana Ribeiro (IT)" for "Ribeiro, Ana (IT)", and leaves "Ana Ribeiro, Ph.D." as it is.
 func givenNameFirst(name string) string {
-	if !strings.Contains(name, ",") {
+	if !strings.Contains(name, ",") || strings.Contains(withoutRemark(name), "@") {
 		return name
 	}
 	parts := splitAtCommas(name)

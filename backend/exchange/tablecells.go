@@ -72,7 +72,11 @@ func (t *Table) nextRow() (tabular.Row, error) {
 		if isLong && !t.snipe.listsCheckouts() {
 			continue
 		}
-		row.Cells[i] = t.plainPersonCell(field, t.unpack(field, i, markup.PlainLine(cell)))
+		plain := markup.PlainLine(cell)
+		if plain != cell && t.targets[i] != "" && strings.Contains(cell, "href") {
+			t.warnOfPart(partNoLinks, i, cell)
+		}
+		row.Cells[i] = t.plainPersonCell(field, t.unpack(field, i, plain))
 		if address := row.Cells[i]; t.kind.Name == identity.Person && field.Name == identity.FieldEmail && t.snipe == nil &&
 			!isBlank(address) && !strings.Contains(address, "@") {
 			t.warn(WarnUnreadable, i, cell)

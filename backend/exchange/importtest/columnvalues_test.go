@@ -99,3 +99,25 @@ func TestEachShareOfAContractBecomesARecord(t *testing.T) {
 		t.Errorf("the repeated row became a record too:\n%s", got)
 	}
 }
+
+func TestNamesKeepTheirDegreesAndLoseTheirLogins(t *testing.T) {
+	usual := "Subject,Caller\n"
+	for _, name := range strings.Fields("Holt Roy Fenn Lima Moss Dorn Park Penn") {
+		usual += "Jam,Bo " + name + " (b" + strings.ToLower(name) + ")\n"
+	}
+	wantProposals(t, [][3]string{
+		{"tickets.csv", usual + "Hum,Mia Huang (mxh)", `person Mia Huang|login: "mxh"|!Huang (`},
+		{"tickets.csv", usual + "Hum,Mia Huang (night)\nFan,Al Orr (night)", "Mia Huang (night)|Al Orr (night)"},
+		{"tickets.csv", usual + `Hum,"Avril Kolb, D.V.M. (ak15)"`, "person Avril Kolb, D.V.M."},
+		{"tickets.csv", usual + `Hum,"Nik Huda, Mpa, Msed, PA-C (nh6)"`, "person Nik Huda, Mpa, Msed, PA-C|!watchers"},
+	})
+}
+
+func TestOddCellsAreReadOrReported(t *testing.T) {
+	wantProposals(t, [][3]string{
+		{"tickets.csv", "Subject,Caller\n<a href=http://example.org/7>Jam</a>,Bo Holt", "incident Jam|warns partial Subject"},
+		{"users.csv", "Name,Username,OU\nBo Holt,bholt," + `\"OU=HR,DC=corp,DC=local\"`, "person Bo Holt|!columns, but"},
+	})
+	mapping := mappingOf("asset", "Name", "name", "Cinema", "location", "Room", "location")
+	wantParts(t, newTableFixture(t, nil).describe(t, "Name,Cinema,Room\nProjector,Odeon,1", mapping), "Odeon > Room 1")
+}

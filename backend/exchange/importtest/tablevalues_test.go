@@ -87,6 +87,7 @@ func TestTablesAreJudgedByTheirValues(t *testing.T) {
 			"Issue key,Issue id,Summary,Reporter,Reporter Id,Description\nIT-1,7,Jam,Bo Holt,712020:4e,[~accountid:712020:4e] [http://a.b|http://a.b]",
 			`description: "@Bo Holt <http://a.b>"`,
 		},
+		{"Issue key,Issue id,Summary,Description\nIT-1,7,Jam,[~bholt]Please look", `description: "@bholt Please look"`},
 		{"Name,Serial,Managed by\nPC1,X71,Intune", `asset PC1|!person`},
 		{"DisplayName,Mail,Phone\nBo Holt,bo@example.org,System.String[]", `person Bo Holt|!System|warns unreadable Phone`},
 		{"Name,Serial,Tenant,Role,Type\nR1,X71,,Router,Edge VM", `model: "Edge VM"|"network_device"`},

@@ -15,6 +15,7 @@ var wikiRules = []wikiRule{
 	{regexp.MustCompile(`!(https?://[^!\s|]+|[^!\s|][^!|\n]*\.\w{2,5})(\|[^!\n]*)?!`), "($1)"},
 	{regexp.MustCompile(`\[([^\]|\n]+)\|(https?://[^\]|\s]+|mailto:[^\]|\s]+)[^\]]*\]`), "[$1]($2)"},
 	{regexp.MustCompile(`\[(https?://[^\]\s|]+)\]`), "<$1>"},
+	{regexp.MustCompile(`\[~(?:accountid:)?([^\]]+)\](\pL)`), "@$1 $2"},
 	{regexp.MustCompile(`\[~(?:accountid:)?([^\]]+)\]`), "@$1"},
 	{regexp.MustCompile(`\{\{([^}\n]+)\}\}`), "`$1`"},
 	{regexp.MustCompile(`\{panel:(?:[^}]*\|)?title=([^|}]+)[^}]*\}`), "$1: "},

@@ -45,3 +45,32 @@ func TestAnIndentedLineLeavesTheListIfOthersLookLikeIt(t *testing.T) {
 		"Read this first.\n**Gateway**\n1. Configure it\n   **Note:**\n***Users***")
 	expect(t, read(t, "a.docx", docx(start+list)), "Read this first.\n1. Configure it\n   **Note:**\n   ***Users***")
 }
+
+func FuzzMarkdownLayouts(f *testing.F) {
+	for _, seed := range []string{
+		"+---+---+\n| a | b |\n+===+===+\n| - c   |\n+---+---+\n\n: Caption\n",
+		"  ----- -----\n  a     b\n  ----- -----\n  c     d\n\n  e     f\n  -----------\n",
+		"a    b\n---- ----\n字   d\n",
+		"[a]{.underline} 1^st^ b--c\n\na.  d\n    > e\n\n::: {.note}\n**f**\n:::\n\n1. **g**\n\n   h\n\n## i #\n",
+	} {
+		f.Add(seed)
+	}
+	f.Fuzz(func(t *testing.T, text string) {
+		c, err := Read(t.Context(), []File{{"a.md", []byte(text)}})
+		if err != nil {
+			return
+		}
+		if len(c.Skipped) > 0 && c.Skipped[0].Reason.ID() == conversionFailed("").ID() {
+			t.Error(c.Skipped[0].Reason)
+		}
+		for _, page := range c.Pages {
+			before, lines := spelling(page.text), page.DoubtfulOutline()
+			for i := range lines {
+				lines[i].Level = (lines[i].Level + 5) % 7
+			}
+			if page.SetLevels(lines); strings.ReplaceAll(spelling(page.text), "0", "") != strings.ReplaceAll(before, "0", "") {
+				t.Errorf("other levels change the words to %q", page.text)
+			}
+		}
+	})
+}

@@ -7,8 +7,10 @@ import (
 )
 
 var (
-	directoryPart = regexp.MustCompile(`(?i)^ *(cn|uid|ou|o|dc)=`)
+	directoryPart = regexp.MustCompile(`(?i)^ *(\\")?(cn|uid|ou|o|dc)=`)
 	domainPart    = regexp.MustCompile(`(?i)^ *dc=`)
+	// escapedQuotes matches a value whose quotation marks a script has escaped, so that they enclose nothing.
+	escapedQuotes = regexp.MustCompile(`^\\"(.*)\\"$`)
 	splitAmount   = regexp.MustCompile(`^(\p{Sc} ?\d{1,3},\d{3}(\.\d\d)?|\d{1,3},\d{3}\.\d\d)$`)
 )
 
@@ -28,7 +30,7 @@ func rejoinCells(cells []string, width int) []string {
 		var joined []string
 		for start, end := 0, 1; end <= len(cells); end++ {
 			if end == len(cells) || !continues(cells[end-1], cells[end]) {
-				joined, start = append(joined, strings.Join(cells[start:end], ",")), end
+				joined, start = append(joined, escapedQuotes.ReplaceAllString(strings.Join(cells[start:end], ","), "$1")), end
 			}
 		}
 		if len(joined) == width {
