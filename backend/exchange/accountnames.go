@@ -81,6 +81,6 @@ func (i *peopleIndex) noteBracketedWord(written string) {
 // isBracketedLogin reports whether a word in brackets is a login although it is unlike its name. That needs a file in which such logins
 // are usual, and a word that looks technical, or is in lower case and belongs to one person alone.
 func (i *peopleIndex) isBracketedLogin(word string) bool {
-	return i.bracketedLogins > fewRows &&
-		(loginMark.MatchString(word) || i.namesByBracketedWord[word] != "" && word == strings.ToLower(word) && !personRemark.MatchString(word))
+	isPersonal := i.namesByBracketedWord[word] != "" && word == strings.ToLower(word) && !personRemark.MatchString(word)
+	return i.bracketedLogins > fewRows && (isPersonal || loginMark.MatchString(word))
 }
