@@ -31,7 +31,8 @@ var boldMarks = regexp.MustCompile(`(\\.)|\*+`)
 // lineKey leaves out a leading number, which Markdown may write in another way.
 func lineKey(text string) string { return strings.TrimLeft(spelling(text), "0123456789") }
 
-// noteMissedHeadings remembers the short lines that stand out but have not become headings, because Markdown loses most of their look.
+// noteMissedHeadings remembers the short lines that stand out or are numbered alike but have not become headings, because Markdown
+// loses most of their look.
 // One that is indented leaves the list item above it if a line outside the lists looks the same.
 func (d *draft) noteMissedHeadings() {
 	type appearance struct {
@@ -42,7 +43,11 @@ func (d *draft) noteMissedHeadings() {
 	appearanceOf := func(l line) appearance { return appearance{l.size, l.bold, attribute(l.node, ink)} }
 	lines, outside := withoutRemarks(linesOf(d.body)), map[appearance]bool{}
 	d.distinct = map[string]bool{}
+	series := map[string]int{} // the short lines outside lists, by their numbering
 	for _, l := range lines {
+		if l.numbering != "" && !l.isItem() && hasHeadingWords(l.text) {
+			series[l.numbering]++
+		}
 		if is(l.node, headings) || l.standsOut && !hasAttribute(l.node, itemLevel) {
 			outside[appearanceOf(l)] = true
 		}
@@ -53,7 +58,8 @@ func (d *draft) noteMissedHeadings() {
 			l.node.Attr = slices.DeleteFunc(l.node.Attr, func(a html.Attribute) bool { return a.Key == itemLevel })
 		}
 		isShort := hasHeadingWords(l.text) || l.isStressed && !l.isItem() && l.hasLongHeadingWords()
-		if is(l.node, "p") && l.isDistinct && isShort && !typedContentsEntry.MatchString(l.text) &&
+		isInSeries := series[l.numbering] > 1 && !l.isItem()
+		if is(l.node, "p") && (l.isDistinct || isInSeries) && isShort && !typedContentsEntry.MatchString(l.text) &&
 			(!l.isItem() || label != "" || l.isLarge) {
 			d.distinct[lineKey(label+l.text)] = true
 		}

@@ -74,3 +74,22 @@ func FuzzMarkdownLayouts(f *testing.F) {
 		}
 	})
 }
+
+func TestPlainLinesThatAreNumberedAlikeAreOfferedAsHeadings(t *testing.T) {
+	for _, titles := range [][]string{{"Step 1 Prepare", "Step 2 Install"}, {"步骤一:部署服务", "步骤二:设置客户端"}} {
+		const prose = "Restart the service on both nodes and wait."
+		page := read(t, "a.docx", docx(paragraphs(strings.Join([]string{prose, titles[0], prose, titles[1], prose}, "\n")))).Pages[0]
+		if lines := page.DoubtfulOutline(); len(lines) != 2 || lines[0].Text != titles[0] || lines[1].Text != titles[1] {
+			t.Errorf("got %+v, want %q", lines, titles)
+		}
+	}
+}
+
+func TestChaptersInALayoutTableKeepTheirHeadings(t *testing.T) {
+	prose := strings.TrimSpace(strings.Repeat("Restart the service on both nodes. ", 10))
+	table, want := "<table>", ""
+	for _, title := range strings.Fields("Prepare Install Check Finish") {
+		table, want = table+"<tr><td></td><td><h2>"+title+"</h2><p>"+prose, want+"## "+title+"\n"+prose+"\n"
+	}
+	expect(t, read(t, "a.html", table), strings.TrimSpace(want))
+}

@@ -111,7 +111,7 @@ var (
 )
 
 // typedLine matches the start of a line that has a bullet or letter of its own, or a short label such as "Owner:".
-var typedLine = regexp.MustCompile(`^\s*([•●▪◦→✓✔✅❌☐]|[a-z][.)] |\p{Lu}[\pL\d/-]*( [\pL\d/-]+){0,2} ?: )`)
+var typedLine = regexp.MustCompile(`^\s*([•●▪◦→✓✔✅❌☐]|[a-z][.)] |\p{Lu}[\pL\d/-]*( [\pL\d/-]+){0,4} ?: )`)
 
 // keepTypedLines keeps the line breaks in a paragraph that is a list of such lines. Markdown would join them.
 func keepTypedLines(body *html.Node) {

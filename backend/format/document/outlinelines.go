@@ -124,6 +124,7 @@ var sectionNumber = regexp.MustCompile(`^(\d\d?(\.\d\d?)*(\.?\s|\.\p{Lu})|(?i:st
 var (
 	decimalNumber = regexp.MustCompile(`^((?:\d\d?\.)*)(\d\d?)(?:[.)]?-?\s|[.)、．-]\pL|、|\x{fe0f}?\x{20e3}|\p{Han})`)
 	namedNumber   = regexp.MustCompile(`^(\p{Lu}\pL+)[ :-]{1,2}(?:(\d\d?)|[IVX]+|[A-H])(?:$|[ :.)])`)
+	hanNumber     = regexp.MustCompile(`^(\p{Han}{2})(?:(\d\d?)|[一二三四五六七八九十]+[:：、 ])`)
 	otherNumber   = regexp.MustCompile(`^(?:([IVX]+[.)] )|([A-H][.)] )|([a-h][.)] )|(第?[一二三四五六七八九十]+[、章]))`)
 )
 
@@ -133,8 +134,10 @@ func numberingOf(text string) (numbering string, count int) {
 	if found := decimalNumber.FindStringSubmatch(text); found != nil {
 		return strings.Repeat("0.", strings.Count(found[1], ".")) + "0", number(found[2], 0)
 	}
-	if found := namedNumber.FindStringSubmatch(text); found != nil {
-		return fold(found[1]), number(found[2], 0)
+	for _, named := range []*regexp.Regexp{namedNumber, hanNumber} {
+		if found := named.FindStringSubmatch(text); found != nil {
+			return fold(found[1]), number(found[2], 0)
+		}
 	}
 	if found := otherNumber.FindStringSubmatch(text); found != nil {
 		return []string{"I.", "A.", "a.", "一"}[slices.Index(found[1:], found[0])], 0

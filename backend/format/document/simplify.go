@@ -187,8 +187,8 @@ func (d *draft) copyCode(into, node *html.Node) {
 		d.copy(into, picture, format{})
 	}
 	for _, link := range findAll(node, "a") { // Code cannot hold links, so they follow it unless it spells them out.
-		if address := strings.TrimSuffix(attribute(link, "href"), "/"); !strings.Contains(textOf(link), address) && !isBlank(link) &&
-			!strings.HasPrefix(address, "#") {
+		address := strings.TrimPrefix(strings.TrimSuffix(attribute(link, "href"), "/"), "mailto:")
+		if !strings.Contains(textOf(link), address) && !isBlank(link) && !strings.HasPrefix(address, "#") {
 			format{link: link}.addText(add(into, "p"), textOf(link))
 		}
 	}

@@ -65,7 +65,7 @@ func (d *draft) fitTable(table *html.Node) {
 		unroll(table, false)
 		table.Data = "blockquote"
 	case width == 0 || isBlank(table) || matches(table, "@presentation"),
-		width == 1 && (len(rows) == 1 || find(table, "table pre "+headings) != nil), framesPage(table),
+		width == 1 && (len(rows) == 1 || find(table, "table pre "+headings) != nil), framesPage(table), holdsChapters(table),
 		len(rows) <= layoutRowsMax && find(table, "th") == nil && slices.ContainsFunc(findAll(table, "td"), holdsSection):
 		unroll(table, false)
 	case hasScript || width > columnsMax:
@@ -114,6 +114,23 @@ func framesPage(table *html.Node) bool {
 		}
 	}
 	return isFrame
+}
+
+// holdsChapters reports whether a table without a header has a row for each part of a document: its heading, and a long text or pictures.
+func holdsChapters(table *html.Node) bool {
+	const bytesMin = 300
+	rows, chapters := slices.Collect(children(table, "tr")), 0
+	for _, row := range rows {
+		long := slices.DeleteFunc(slices.Collect(children(row, "td")), func(cell *html.Node) bool {
+			return len(oneLine(textOf(cell))) < bytesMin && find(cell, "img") == nil
+		})
+		if child(row, "th") != nil {
+			return false
+		} else if len(long) == 1 && find(long[0], headings) != nil {
+			chapters++
+		}
+	}
+	return chapters > 1 && 3*chapters > len(rows)
 }
 
 // labelCells repeats the headings of the columns in the cells of a table that is about to lose its columns.

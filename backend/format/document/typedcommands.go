@@ -11,7 +11,7 @@ import (
 
 var (
 	// shellPrompt matches the prompts that no prose begins with.
-	shellPrompt = regexp.MustCompile(`^(\$ +[a-z./]|\[?[\w.-]+@[\w.-]+[: ]\S*?\]?[$#] ?\S|(PS )?[A-Z]:\\[^>]*> ?\S|mysql> )`)
+	shellPrompt = regexp.MustCompile(`^(\$ +[a-z./]|\[?[\w.-]+@[\w.-]+[: ]\S*?\]?[$#] ?\S|~?\][$#] ?[a-z]|(PS )?[A-Z]:[\\/][^>]*> ?\S|mysql> )`)
 	// commandStart matches a common program with an argument, a script, or a command of PowerShell.
 	commandStart = regexp.MustCompile(`^(?:[#$>] ?)?((sudo|su|apt|apt-get|dpkg|yum|dnf|rpm|zypper|snap|brew|choco|winget|pip[23]?|npm|npx|yarn|` +
 		`composer|php|mvn|gradle|dotnet|java|node|python[23]?|git|docker|docker-compose|[a-z]+ctl|kubeadm|helm|terraform|ansible[a-z-]*|aws|az|` +
@@ -25,6 +25,8 @@ var (
 	// explanation matches the words that tell a sentence about a command from the command.
 	explanation = regexp.MustCompile(`(?i) (the|is|are|will|this|or|oder|und|ist|der|para|que|pour|est|les)( |$)|` +
 		`^(the|use|where|with|and|add|option|then|see) |[:,?]$|\pL\.$| : ?\pL|: \pL+ \pL+ `)
+	// outputStart matches the start of a line that a program has printed or a file holds, unlike that of a sentence, an item or a step.
+	outputStart = regexp.MustCompile(`^([a-z]\w|[/.;]|\[[a-z]|[A-Z_]{2,}=|\d+\.\d+\.\d+\.\d)`)
 	leadingTabs = regexp.MustCompile(`^\t*`)
 	quotedText  = regexp.MustCompile(`"[^"]*"|'[^']*'|“[^”]*”|<[^<>]*>|\[[^\]]*\]|\s#.*`)
 )
@@ -39,6 +41,12 @@ func explainsNothing(text string) bool {
 	return !explanation.MatchString(bare) && !hasForeignLetter(bare)
 }
 
+// isOutput reports whether a line below a prompt still belongs to the session.
+func isOutput(text string) bool {
+	bare := codeRemark.ReplaceAllString(text, "")
+	return outputStart.MatchString(text) && !webAddress.MatchString(text) && !sentence.MatchString(bare) && explainsNothing(bare)
+}
+
 // hasForeignLetter reports whether a text has a letter outside ASCII, as prose in most languages does and code rarely does.
 func hasForeignLetter(text string) bool {
 	return strings.ContainsFunc(text, func(char rune) bool { return char > unicode.MaxASCII && unicode.IsLetter(char) })
@@ -49,7 +57,7 @@ func hasForeignLetter(text string) bool {
 func readTypedCommands(parent *html.Node) {
 	nodes := slices.Collect(parent.ChildNodes())
 	var run []*html.Node
-	isCertain, isLikely, continues := false, false, false
+	isCertain, isLikely, continues, isSession := false, false, false, false
 	end := func(next *html.Node) {
 		if !isCertain && isLikely { // A code block beside it settles the doubt.
 			above := run[0].PrevSibling
@@ -68,7 +76,7 @@ func readTypedCommands(parent *html.Node) {
 		if isCertain {
 			joinAsCode(withoutMargin(run))
 		}
-		run, isCertain, isLikely, continues = nil, false, false, false
+		run, isCertain, isLikely, continues, isSession = nil, false, false, false, false
 	}
 	for at := 0; at < len(nodes); at++ {
 		p := nodes[at]
@@ -89,8 +97,9 @@ func readTypedCommands(parent *html.Node) {
 			if text = oneLine(text); fits && text != "" {
 				mayBeCommand := otherCommand.MatchString(text) && explainsNothing(text)
 				isNamed, isOther = isNamed || isCommand(text), isOther || mayBeCommand
-				fits = continues || mayBeCommand || isCommand(text) || strings.HasPrefix(text, "#") && !lookOf(p, 0, format{}).bold
-				continues = strings.HasSuffix(text, ` \`)
+				fits = continues || mayBeCommand || isCommand(text) ||
+					(strings.HasPrefix(text, "#") || isSession && isOutput(text)) && !lookOf(p, 0, format{}).bold
+				continues, isSession = strings.HasSuffix(text, ` \`), isSession || shellPrompt.MatchString(text)
 			}
 		}
 		if !fits {

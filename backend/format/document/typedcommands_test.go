@@ -61,3 +61,10 @@ func TestALikelyCommandJoinsTheCodeBesideIt(t *testing.T) {
 	expect(t, read(t, "a.docx", docx(code+command+paragraphs("Or")+command+code+paragraphs("Not")+command)),
 		"```\nquit\nzcat /tmp/a.gz\n```\nOr\n```\nzcat /tmp/a.gz\nquit\n```\nNot\nzcat /tmp/a.gz")
 }
+
+func TestTheOutputBelowAPromptStaysInItsBlock(t *testing.T) {
+	const session = "[root@web ~]# cat /etc/a.conf\nconn site\nauthby=secret //note\n]#modprobe gre"
+	expect(t, read(t, "a.docx", docx(paragraphs("Look\n"+session+"\nThen restart it\nand wait"))),
+		"Look\n```\n"+session+"\n```\nThen restart it\nand wait")
+	expect(t, read(t, "a.html", `<pre><a href="mailto:root@web">root@web</a>:~# ls</pre>`), "```\nroot@web:~# ls\n```")
+}
