@@ -1,6 +1,7 @@
 package document
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -97,6 +98,10 @@ func TestTheIndexOfASpaceIsKeptOnlyForItsOwnContent(t *testing.T) {
 		t.Fatalf("got %d pages and skipped %v", len(c.Pages), c.Skipped)
 	}
 	expect(t, &Collection{Pages: c.Pages}, "all", missingTarget("index.html"))
+	if c = export(`<p>The network is built like this.<img src=plan.png>`); len(c.Pages) != 2 ||
+		!slices.ContainsFunc(c.Pages, func(p Page) bool { return strings.Contains(fmt.Sprint(p.Warnings), "plan.png") }) {
+		t.Errorf("the picture of the home page is neither shown nor missed: %v", c)
+	}
 	if c = read(t, "index.html", "<h2 class=pageSectionTitle>Available Pages:</h2><ul><li>A"); len(c.Pages) != 0 {
 		t.Error("an index without its header was imported")
 	}

@@ -56,7 +56,9 @@ func (d *draft) readConfluencePage(root *html.Node) {
 		if details := find(root, "#main-content"); details != nil && matches(details.Parent, "#content") { // The list of pages follows.
 			setAttribute(details.Parent, "id", "main-content")
 		}
-		remove(findAll(root, "img")...)
+		remove(slices.DeleteFunc(findAll(root, "img"), func(picture *html.Node) bool { // Each entry of the list has an icon.
+			return !isWithin(picture, "li") || !strings.Contains(attribute(picture, "src"), "icons/")
+		})...)
 	}
 	if found := exportedPageID.FindStringSubmatch(path.Base(d.Path)); found != nil {
 		d.aliases = append(d.aliases, found[1])

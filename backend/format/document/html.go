@@ -45,6 +45,7 @@ func (d *draft) readHTML(f *folder, text string) error {
 		}
 	}
 	d.expect(d.body, unseenInHTML, "")
+	d.reportColouredText()
 	d.readOrigin(root, text)
 	d.redirect = redirectOf(root)
 	d.removeControls(root)

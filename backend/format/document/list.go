@@ -58,9 +58,15 @@ func (d *draft) copyList(into, list *html.Node, f format) {
 	next = number(attribute(list, "start"), next)
 	style := listFormats[cmp.Or(listStyle.FindString(styleOf(list)), attribute(list, "type"))]
 	item := into
+	var loose *html.Node // holds the text that stands in the list without an item, which a browser shows on a line of its own
 	for node := range list.ChildNodes() {
+		if loose == nil && !isBlank(node) && !is(node, "li ul ol table pre blockquote "+headings+" "+blocks) {
+			loose = add(item, "div")
+		} else if is(node, "li ul ol") {
+			loose = nil
+		}
 		if !is(node, "li") || isHidden(node) {
-			d.copy(item, node, f)
+			d.copy(cmp.Or(loose, item), node, f)
 			continue
 		}
 		label := ""
@@ -102,6 +108,20 @@ func (d *draft) copyListParagraph(into, node *html.Node, f format) {
 		d.copyElement(into, node, f)
 	} else if item := d.copyItem(into, node, f, attribute(node, itemLabel)); item != nil {
 		setAttribute(item, itemLevel, strconv.Itoa(level))
+	}
+}
+
+var sectionLabel = regexp.MustCompile(`^((?:\d+\.)+)(\d+)\.?$`)
+
+// alignSectionNumbers gives an item such as "4.8.2" the level of "4.8.1", however far Word indents it.
+func alignSectionNumbers(body *html.Node) {
+	levels := map[string]string{} // by the label that would come next
+	for _, item := range findAll(body, "p") {
+		if found := sectionLabel.FindStringSubmatch(attribute(item, itemLabel)); found != nil && hasAttribute(item, itemLevel) {
+			level := cmp.Or(levels[found[1]+found[2]], attribute(item, itemLevel))
+			setAttribute(item, itemLevel, level)
+			levels[found[1]+strconv.Itoa(number(found[2], 0)+1)] = level
+		}
 	}
 }
 

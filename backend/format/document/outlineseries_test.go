@@ -104,3 +104,18 @@ func TestATitleDoesNotTakeInTheNextHeading(t *testing.T) {
 		}
 	}
 }
+
+func TestTheNextSectionNumberKeepsItsLevel(t *testing.T) {
+	body := element("body")
+	for _, item := range [][2]string{{"4.8.1", "1"}, {"17.", "2"}, {"4.8.2", "3"}, {"4.9.5", "3"}} {
+		add(body, "p", itemLabel, item[0], itemLevel, item[1])
+	}
+	alignSectionNumbers(body)
+	got := ""
+	for item := range body.ChildNodes() {
+		got += attribute(item, itemLevel)
+	}
+	if got != "1213" {
+		t.Errorf("the levels are %s", got)
+	}
+}

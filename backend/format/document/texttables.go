@@ -325,7 +325,8 @@ var (
 	otherLayout = regexp.MustCompile(`^[ :-]*\|[ |:-]*-[ |:-]*$|^[ :]*-[ :-]*\|[ |:-]*$|^ *(<[/a-zA-Z!]|\[[^\]]+\]:|: |\{[{%]|\$\$|:::)`)
 )
 
-// keepLayout keeps the lines of a paragraph that is aligned in columns or drawn with box characters, which Markdown would run together.
+// keepLayout keeps the lines of a paragraph that is aligned in columns, drawn with box characters or mixed with commands.
+// Markdown would run them together.
 func keepLayout(lines []string) []string {
 	const gapMin = 3
 	drawn, aligned, starts := 0, 0, map[int]int{}
@@ -351,13 +352,22 @@ func keepLayout(lines []string) []string {
 			}
 		}
 	}
-	if most := max(drawn, aligned); most < 2 || 3*most < len(lines) {
+	most := max(drawn, aligned)
+	isLayout := most > 1 && 3*most >= len(lines)
+	if !isLayout && !slices.ContainsFunc(lines[1:], needsOwnLine) {
 		return lines
 	}
-	if slices.ContainsFunc(lines, cellMarkup.MatchString) && !gridRule.MatchString(lines[0]) {
+	if !isLayout || slices.ContainsFunc(lines, cellMarkup.MatchString) && !gridRule.MatchString(lines[0]) {
 		return strings.Split(strings.ReplaceAll(strings.Join(lines, "  \n"), "\\  \n", "\\\n"), "\n")
 	}
 	return fenced(lines)
+}
+
+// needsOwnLine is true for a command after a prompt, and for an indented command or item that lacks the empty line above it.
+func needsOwnLine(line string) bool {
+	text := strings.TrimSpace(line)
+	isIndented := strings.HasPrefix(line, "\t") || strings.HasPrefix(line, "    ")
+	return shellPrompt.MatchString(text) || isIndented && (isCommand(text) || itemStart.MatchString(text))
 }
 
 func fenced(lines []string) []string {

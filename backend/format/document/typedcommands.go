@@ -11,7 +11,8 @@ import (
 
 var (
 	// shellPrompt matches the prompts that no prose begins with.
-	shellPrompt = regexp.MustCompile(`^(\$ +[a-z./]|\[?[\w.-]+@[\w.-]+[: ]\S*?\]?[$#] ?\S|~?\][$#] ?[a-z]|(PS )?[A-Z]:[\\/][^>]*> ?\S|mysql> )`)
+	shellPrompt = regexp.MustCompile(`^(\$ +[a-z./]|\[?[\w.-]+@[\w.-]+[: ]\S*?\]?[$#] ?\S|~?\][$#] ?[a-z]|(PS )?[A-Z]:[\\/][^>]*> ?\S|` +
+		`(mysql|SQL|MariaDB \[.*\])> |\w+=# |[\w-]+\(config[\w-]*\)# ?\S|(Router|Switch|(R|S|SW)\d{1,2})[#>] ?[a-z])`)
 	// commandStart matches a common program with an argument, a script, or a command of PowerShell.
 	commandStart = regexp.MustCompile(`^(?:[#$>] ?)?((sudo|su|apt|apt-get|dpkg|yum|dnf|rpm|zypper|snap|brew|choco|winget|pip[23]?|npm|npx|yarn|` +
 		`composer|php|mvn|gradle|dotnet|java|node|python[23]?|git|docker|docker-compose|[a-z]+ctl|kubeadm|helm|terraform|ansible[a-z-]*|aws|az|` +
