@@ -98,7 +98,7 @@ func TestTheIndexOfASpaceIsKeptOnlyForItsOwnContent(t *testing.T) {
 		t.Fatalf("got %d pages and skipped %v", len(c.Pages), c.Skipped)
 	}
 	expect(t, &Collection{Pages: c.Pages}, "all", missingTarget("index.html"))
-	if c = export(`<p>The network is built like this.<img src=plan.png>`); len(c.Pages) != 2 ||
+	if c = export(`Ours</table><p>The network is built like this.<img src=plan.png>`); len(c.Pages) != 2 ||
 		!slices.ContainsFunc(c.Pages, func(p Page) bool { return strings.Contains(fmt.Sprint(p.Warnings), "plan.png") }) {
 		t.Errorf("the picture of the home page is neither shown nor missed: %v", c)
 	}

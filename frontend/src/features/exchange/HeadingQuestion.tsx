@@ -1,7 +1,7 @@
-import { NativeSelect } from '@mantine/core';
 import { useState } from 'react';
 import type { ImportOutlineLine } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
+import { Select } from '@/ui/inputs/Select';
 import classes from './exchange.module.css';
 
 const levels = [0, 1, 2, 3, 4, 5, 6];
@@ -31,18 +31,19 @@ export function HeadingQuestion({ outline, startsOpen, choose }: Props) {
       {isOpen && (
         <div className={classes.outline}>
           {outline.map(({ number, text, level }) => (
-            <label key={number}>
-              <NativeSelect
+            <div key={number}>
+              <Select
+                comboboxProps={{ keepMounted: false }}
                 size="xs"
                 data={choices}
                 value={String(level)}
                 aria-label={text}
-                onChange={(event) => {
-                  choose(`heading:${String(number)}`, event.currentTarget.value);
+                onChange={(chosen) => {
+                  choose(`heading:${String(number)}`, chosen);
                 }}
               />
               {level === 0 ? text : <strong style={{ paddingInlineStart: `${String(level - 1)}em` }}>{text}</strong>}
-            </label>
+            </div>
           ))}
         </div>
       )}
