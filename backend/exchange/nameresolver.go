@@ -100,6 +100,7 @@ func (t *Table) resolvePersonCell(item *Item, field record.Definition, ref perso
 	t.identify(&ref, field.Name)
 	id, ambiguous, err := t.ensurePerson(item, ref)
 	t.warnOfNewNamesake(ref, id)
+	t.warnOfSpeltName(ref, id, field.Name)
 	if ambiguous > 0 {
 		problem = t.ambiguityMessage(t.headingOf(field.Name), ref.written, identity.Person, ambiguous)
 	}

@@ -34,6 +34,10 @@ var (
 	partCreatedOnce   = i18n.T(
 		"exchange.partCreatedOnce", "An existing ticket keeps its creation time. To correct that, undo the earlier import first.",
 	)
+	partSpeltName = i18n.T(
+		"exchange.partSpeltName",
+		"The address becomes a new person, although it spells another person’s name. If they are the same, merge them after the import.",
+	)
 	partOnePerson = i18n.T(
 		"exchange.partOnePerson",
 		"Rows with this name have different employee numbers, but get one person. Add email addresses to tell the people apart.",

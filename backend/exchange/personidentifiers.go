@@ -214,3 +214,19 @@ func (t *Table) warnOfNewNamesake(ref personReference, id record.ID) {
 		t.warn(WarnNamesake, t.subject.name, ref.written)
 	}
 }
+
+var addressWords = strings.NewReplacer(".", " ", "_", " ")
+
+// warnOfSpeltName warns if a bare address has made a new person although it spells the name of another. Joining them would let whoever
+// owns the address pass for that person.
+func (t *Table) warnOfSpeltName(ref personReference, id record.ID, field string) {
+	if ref.address == "" || ref.full.name != ref.address ||
+		!slices.ContainsFunc(t.queue, func(item Item) bool { return item.Record == id && item.IsNew }) {
+		return
+	}
+	local, _, _ := strings.Cut(ref.address, "@")
+	name, column := addressWords.Replace(local), slices.Index(t.targets, field)
+	if column >= 0 && name != local && (len(t.people.spellings[unaccentedName(name)]) > 0 || t.isKnownPerson(name)) {
+		t.warnOfPart(partSpeltName, column, ref.written)
+	}
+}

@@ -42,7 +42,7 @@ func (b *rowBuilder) addDetails() (problem i18n.Text, err error) {
 			}
 			if t.snipe == nil {
 				cell = joinLines(strings.ReplaceAll(cell, "<br>", "\n"))
-				if strings.HasSuffix(cell, ".0") && isKeyHeading(t.Headings[i]) {
+				if strings.HasSuffix(cell, ".0") && isKeyHeading(t.Headings[i]) || strings.Contains(cell, "E") {
 					cell = plainIdentifier(cell)
 				}
 				t.markKept(i)

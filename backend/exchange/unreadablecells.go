@@ -2,6 +2,7 @@ package exchange
 
 import (
 	"cmp"
+	"strings"
 	"time"
 
 	"holdfast/backend/core/i18n"
@@ -10,6 +11,7 @@ import (
 	"holdfast/backend/exchange/dates"
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/contract"
 )
 
 // questionUnreadable is the question what becomes of a row with a date or number that cannot be read.
@@ -28,6 +30,7 @@ func (s *surveyor) findUnreadable(column int, cell string) {
 	isRead := true
 	switch field, _ := t.kind.Field(t.targets[column]); {
 	case field.Name == asset.FieldWarrantyUntil && isQuantity(cell, field): // These are months.
+	case field.Name == contract.FieldNotice && t.kind.Name == contract.Contract && t.statesNoticeUnit(cell):
 	case isLifecycleTime(t.targets[column]) && vocabulary.IsEmptyName(cell):
 	case t.isTimeField(t.targets[column]):
 		var at time.Time
@@ -41,6 +44,13 @@ func (s *surveyor) findUnreadable(column int, cell string) {
 	if !isRead && !isBlank(cell) && !vocabulary.IsNoValue(cell) {
 		s.unreadable = t.Headings[column] + ": " + t.sampleOf(column, cell)
 	}
+}
+
+// statesNoticeUnit reports whether a cell is a number and a unit, which splitNotice separates.
+func (t *Table) statesNoticeUnit(cell string) bool {
+	number, unit, _ := strings.Cut(strings.TrimSuffix(cell, " notice"), " ")
+	key, _ := t.choiceKey(contract.FieldNoticeUnit, unit)
+	return isDigits(number) && key != "" && t.headingOf(contract.FieldNoticeUnit) == ""
 }
 
 func isQuantity(cell string, field record.Definition) bool {

@@ -121,3 +121,17 @@ func TestOddCellsAreReadOrReported(t *testing.T) {
 	mapping := mappingOf("asset", "Name", "name", "Cinema", "location", "Room", "location")
 	wantParts(t, newTableFixture(t, nil).describe(t, "Name,Cinema,Room\nProjector,Odeon,1", mapping), "Odeon > Room 1")
 }
+
+func TestAnAddressThatSpellsAnotherNameGetsAWarning(t *testing.T) {
+	wantProposals(t, [][3]string{
+		{"tickets.csv", "Subject,Requester,Assignee\nJam,ana.torres@example.org,Ana Torres", "warns partial Requester"},
+		{"tickets.csv", "Subject,Requester,Assignee\nJam,bo.holt@example.org,Ana Torres", "!warns partial"},
+	})
+}
+
+func TestLongNumbersAndNoticePeriodsAreReadAsWritten(t *testing.T) {
+	wantProposals(t, [][3]string{
+		{"assets.csv", "Name,Serial,Xq\nPC1,X71,3.49128901382E11\nPC2,X72,3.5E11", "Xq: 349128901382|Xq: 3.5E11"},
+		{"contracts.csv", "Contract,Supplier,Notice Period\nCleaning,Acme,3 months", "notice: 3|!asks unreadable"},
+	})
+}
