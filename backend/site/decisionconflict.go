@@ -138,6 +138,9 @@ func (d *metDecision) describe(v *Services, view *ParkedEdit) {
 	view.Decision = &DecisionConflict{By: v.Ref(d.Author), CanApply: view.Options.Apply}
 	own := d.deed(v, d.own, view.By, view.At, func(field string) record.Value { return d.wanted[field] })
 	other := d.deed(v, d.fields, view.Decision.By, d.When().Time(), d.state.Shown)
+	if d.kind.Name == desk.Repository && own.String() == other.String() { // One person published on two devices within a minute.
+		other = i18n.T("api.publishedElsewhere", "A version from another device came first")
+	}
 	sentence := i18n.T("api.twoDecisions", "{{.parked}}. {{.current}}.", "parked", own, "current", other)
 	reasons, corrections := d.reasons(v)
 	if len(reasons) > 0 {

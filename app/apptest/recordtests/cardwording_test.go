@@ -52,23 +52,35 @@ func TestErasingANoteErasesTheOtherNotesThatKeptItsText(t *testing.T) {
 	awaitMarkerErased(t, ana, ben, id)
 }
 
-func TestACardForAPublicationShowsNoHashes(t *testing.T) {
-	ana := apptest.New(t)
+// overtakenCard returns the card for a publication by author that one of ana's has overtaken.
+func overtakenCard(t *testing.T, ana *apptest.App, author record.ID) site.ParkedEdit {
+	t.Helper()
 	ana.PublishFile(t, "runbooks/a.md", "---\ntitle: A\n---\nRestart it.\n")
 	service, isService := ana.Services().Config.(*configsync.Service)
 	if !isService {
 		t.Fatalf("the configuration is a %T", ana.Services().Config)
 	}
-	mia := uuid.MustParse(ana.Create(t, "person", apptest.Fields{"title": "Mia", "roles": []string{"service-manager"}}))
 	overtaken, _ := publicationOf(t, service.Repository(), service.InForce().Commit, "runbooks/a.md", "---\ntitle: B\n---\nRestart it.\n")
 	ana.PublishFile(t, "runbooks/a.md", "---\ntitle: C\n---\nRestart it.\n")
 	// With another action than "publish", the device does not merge and dismiss it by itself.
-	draft := record.Draft{Space: record.Organisation, Author: mia, Action: "edit", Mutations: overtaken}
+	draft := record.Draft{Space: record.Organisation, Author: author, Action: "edit", Mutations: overtaken}
 	if _, err := ana.Store().Append(t.Context(), draft); err != nil {
 		t.Fatal(err)
 	}
 	ana.WaitForText(t, "/conflicts", `"total":1`)
-	card := apptest.Get[site.ConflictReview](t, ana, "/conflicts").Parked[0]
+	return apptest.Get[site.ConflictReview](t, ana, "/conflicts").Parked[0]
+}
+
+func TestACardForOnesOwnTwoPublicationsDoesNotRepeatItself(t *testing.T) {
+	ana := apptest.New(t, apptest.Frozen())
+	card := overtakenCard(t, ana, ana.Actor().Person)
+	apptest.AssertContains(t, card.Reason.Sentence.String(), "You published a configuration", "A version from another device came first.")
+}
+
+func TestACardForAPublicationShowsNoHashes(t *testing.T) {
+	ana := apptest.New(t)
+	mia := uuid.MustParse(ana.Create(t, "person", apptest.Fields{"title": "Mia", "roles": []string{"service-manager"}}))
+	card := overtakenCard(t, ana, mia)
 	apptest.AssertContains(t, card.Reason.Sentence.String(), "Mia published a configuration", "You published a configuration")
 	if len(card.Texts)+len(card.Proposed)+len(card.Options.Form) > 0 {
 		t.Errorf("the card is %+v", card)
