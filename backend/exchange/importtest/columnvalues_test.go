@@ -70,6 +70,7 @@ func TestANoteBesideAWorkbooksTableDoesNotRejectItsRow(t *testing.T) {
 		{"staff.xlsx", book("Uma Fenn,5550103,ask HR"), "person Uma Fenn|warns partial #3"},
 		{"staff.xlsx", workbookOf(t, "Name,Email,Phone", "Bo Holt,bo@example.org,5550101", "Al Roy,al@example.org,5550102",
 			"Uma Fenn,uma@example.org,5550103,7,12"), "person Uma Fenn|warns partial #4"},
+		{"staff.xlsx", book("Uma Fenn,5550103,-"), "person Uma Fenn|warns partial #3"},
 		{"staff.xlsx", book("Uma,Fenn,5550103"), "!person Uma|has 3 columns"},
 	})
 }
@@ -85,6 +86,8 @@ func TestValuesOutweighAHeadingThatOnlySoundsRight(t *testing.T) {
 			"staff.csv", "Name,Email,Teams\nBo Holt,bo@example.org,https://chat.example.org/a\nAl Roy,al@example.org,https://chat.example.org/b",
 			"person Bo Holt|!team https",
 		},
+		{"contracts.csv", "Contract,Supplier,Status\nCleaning,Acme,已到期\nLease,Acme,中止", `"expired"|"terminated"`},
+		{"assets.csv", "Name,Asset tag\nPC1,S/ Nº\nPC2,S/ Nº", "asset PC2|warns placeholder|!shared_key"},
 		{"suppliers.csv", "Supplier,Sites\nAcme,www.acme.example\nOrbit,https://orbit.example", `website: "www.acme.example"`},
 	})
 }

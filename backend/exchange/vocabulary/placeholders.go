@@ -17,7 +17,7 @@ var firmwareDefaults = compactSet(`no asset information, no asset tag, no asset,
 	product name, system name, system model, system version, all series, type1productconfigid, oem manufacturer, chassis manufacture,
 	chassis manufacturer, manufacturer, default, empty, null, null string, unknow, undefined, unspecified, not set, not defined,
 	not provided, not present, to be filled, tbd, tbd by oem, fill by oem, unbekannt, keine, nicht vorhanden, n/d, n/r, s/n, sin serie,
-	sin número, no aplica, no tiene, sem número, sem patrimônio, não possui, inconnu, non renseigné`)
+	sin número, no aplica, no tiene, sem número, s/ nº, sem patrimônio, não possui, inconnu, non renseigné`)
 
 // defaultSerials are serial numbers that many devices share, among them the SMBIOS UUIDs that some agents report as the serial number.
 // 16843009 is 0x01010101, which monitors without a serial number report.

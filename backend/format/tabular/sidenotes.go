@@ -20,7 +20,7 @@ func (t *Table) separateSideNote(row Row) Row {
 			others, lastColumns = append(others, cells), append(lastColumns, cells[width-surplus:])
 		}
 	}
-	hasGap := strings.TrimSpace(row.Cells[width]) == ""
+	hasGap := strings.Trim(row.Cells[width], " -–") == ""
 	if isBlankRow(row.Cells[:width]) || !isAligned(row.Cells[:width], others) ||
 		!hasGap && isAligned(row.Cells[filled-surplus:filled], lastColumns) {
 		return row
