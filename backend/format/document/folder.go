@@ -149,8 +149,12 @@ var sphinxExtra = regexp.MustCompile(`^(|.*?/)(_sources/.*|(genindex|search|py-m
 
 // isDecoration reports whether a file only serves the look or the navigation of the source, so that nobody misses it.
 func (f *folder) isDecoration(name string) bool {
-	if site := sphinxExtra.FindStringSubmatch(fold(name)); site != nil && f.targets[site[1]+"searchindex.js"].Path != "" {
-		return true
+	if site := sphinxExtra.FindStringSubmatch(fold(name)); site != nil {
+		source, isSource := strings.CutPrefix(site[2], "_sources/")
+		page, _, _ := strings.Cut(source, ".")
+		if f.targets[site[1]+"searchindex.js"].Path != "" || isSource && f.targets[site[1]+page+".html"].Path != "" {
+			return true
+		}
 	}
 	found := companionFolder.FindStringSubmatch(fold(name))
 	return decoration.MatchString(name) || found != nil && f.targets[found[1]+".htm"].Path+f.targets[found[1]+".html"].Path != "" &&

@@ -31,10 +31,10 @@ var boldMarks = regexp.MustCompile(`(\\.)|\*+`)
 // lineKey leaves out a leading number, which Markdown may write in another way.
 func lineKey(text string) string { return strings.TrimLeft(spelling(text), "0123456789") }
 
-// noteMissedHeadings remembers the short lines that stand out or are numbered alike but have not become headings, because Markdown
-// loses most of their look.
-// One that is indented leaves the list item above it if a line outside the lists looks the same.
+// noteMissedHeadings remembers the short lines that stand out or are numbered alike but have not become headings, because Markdown loses
+// most of their look. One that is indented leaves the list item above it if a line outside the lists looks the same.
 func (d *draft) noteMissedHeadings() {
+	const itemWordsMax = 4
 	type appearance struct {
 		size float64
 		bold bool
@@ -43,8 +43,13 @@ func (d *draft) noteMissedHeadings() {
 	appearanceOf := func(l line) appearance { return appearance{l.size, l.bold, attribute(l.node, ink)} }
 	lines, outside := withoutRemarks(linesOf(d.body)), map[appearance]bool{}
 	d.distinct = map[string]bool{}
-	series := map[string]int{} // the short lines outside lists, by their numbering
-	for _, l := range lines {
+	series := map[string]int{}    // the short lines outside lists, by their numbering
+	aboveText := map[string]int{} // the short numbered items that no other follows, by their level and numbering
+	for at, l := range lines {
+		if attribute(l.node, itemLabel) != "" && l.words() <= itemWordsMax && at+1 < len(lines) && lines[at+1].text != "" &&
+			attribute(lines[at+1].node, itemLabel) == "" {
+			aboveText[attribute(l.node, itemLevel)+l.numbering]++
+		}
 		if l.numbering != "" && !l.isItem() && hasHeadingWords(l.text) {
 			series[l.numbering]++
 		}
@@ -57,9 +62,10 @@ func (d *draft) noteMissedHeadings() {
 		if l.standsOut && outside[appearanceOf(l)] {
 			l.node.Attr = slices.DeleteFunc(l.node.Attr, func(a html.Attribute) bool { return a.Key == itemLevel })
 		}
-		isShort := hasHeadingWords(l.text) || l.isStressed && !l.isItem() && l.hasLongHeadingWords()
 		isInSeries := series[l.numbering] > 1 && !l.isItem()
-		if is(l.node, "p") && (l.isDistinct || isInSeries) && isShort && !typedContentsEntry.MatchString(l.text) &&
+		isShort := hasHeadingWords(l.text) || (l.isStressed || isInSeries) && !l.isItem() && l.hasLongHeadingWords()
+		headsText := label != "" && l.words() <= itemWordsMax && aboveText[attribute(l.node, itemLevel)+l.numbering] > 1
+		if is(l.node, "p") && (l.isDistinct || isInSeries || headsText) && isShort && !typedContentsEntry.MatchString(l.text) &&
 			(!l.isItem() || label != "" || l.isLarge) {
 			d.distinct[lineKey(label+l.text)] = true
 		}

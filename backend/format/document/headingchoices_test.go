@@ -93,3 +93,15 @@ func TestChaptersInALayoutTableKeepTheirHeadings(t *testing.T) {
 	}
 	expect(t, read(t, "a.html", table), strings.TrimSpace(want))
 }
+
+func TestLongMembersOfASeriesAndItemsAboveTextAreOfferedAsHeadings(t *testing.T) {
+	const prose, long = "Restart the service on both nodes and wait.", "Task 3: how to plan the check of a service at a set time"
+	body := paragraphs(strings.Join([]string{prose, "Task 1: install", prose, "Task 2: monitor", prose, long, prose}, "\n"))
+	if lines := read(t, "a.docx", docx(body)).Pages[0].DoubtfulOutline(); len(lines) != 3 || lines[2].Text != long {
+		t.Errorf("got %+v", lines)
+	}
+	body = paragraphs(prose) + item(1, 0, "Overview") + paragraphs(prose) + item(1, 0, "Examples") + paragraphs(prose)
+	if lines := read(t, "a.docx", docx(body)).Pages[0].DoubtfulOutline(); len(lines) != 2 || lines[1].Text != "2. Examples" {
+		t.Errorf("got %+v", lines)
+	}
+}

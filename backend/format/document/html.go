@@ -15,10 +15,11 @@ const (
 	contentAreas = "#main-content #mw-content-text #wiki-body #xwikicontent #dokuwiki__content .md-content__inner " +
 		".theme-doc-markdown .td-content main @main"
 	navigation = "nav @navigation @search @banner @contentinfo #sidebar #navigation #breadcrumbs .breadcrumb .breadcrumbs .navbar #footer " +
-		".site-footer .sphinxsidebar"
+		".site-footer .sphinxsidebar .rst-versions"
 	footers = "footer #footer .footer"
 	// menus are navigation only if they consist of links.
-	menus    = ".sidebar .sidenav .topnav .menu #menu #nav #navbar .navigation .navheader .navfooter .trails .pagination .site-header #header"
+	menus = ".sidebar .sidenav .topnav .menu #menu #nav #navbar .navigation .navheader .navfooter .trails .pagination .site-header #header " +
+		".related"
 	controls = ".mw-editsection .mw-jump-link .headerlink .hash-link .md-content__button .octicon " +
 		".footnote-backref .aui-icon .expand-control-image .expand-control-icon .secedit .md-clipboard .copybtn " +
 		".copy-button .copy-btn .anchor-heading .header-anchor .anchorjs-link .skip-link #skip-link .lnt .download-all-link " +
@@ -70,6 +71,7 @@ func (d *draft) readHTML(f *folder, text string) error {
 	d.readBreadcrumbs()
 	d.omitSiteHeading(root)
 	d.readLogo()
+	keepOnlyMenu(d.body)
 	d.removeNavigation(f)
 	d.unfold()
 	d.restoreElements()
@@ -94,6 +96,13 @@ func (d *draft) readHTML(f *folder, text string) error {
 	readPreservedLines(d.body)
 	continueItems(d.body)
 	return nil
+}
+
+// keepOnlyMenu makes a menu ordinary content if the page has nothing else but its heading.
+func keepOnlyMenu(body *html.Node) {
+	if menu := find(body, "nav"); menu != nil && spelling(textOf(body)) == spelling(textOf(find(body, "h1"))+textOf(menu)) {
+		menu.Data = "div"
+	}
 }
 
 // copyLabel matches the buttons beside code. Other buttons stay, because instructions show them as examples.

@@ -99,7 +99,8 @@ func (d *draft) copyListParagraph(into, node *html.Node, f format) {
 	const levelsMax = 20
 	level := number(attribute(node, itemLevel), 0)
 	for range levelsMax {
-		if !is(into.LastChild, "ul ol") || number(attribute(into.LastChild.LastChild, itemLevel), level) >= level {
+		if !is(into.LastChild, "ul ol") || number(attribute(into.LastChild.LastChild, itemLevel), level) >= level ||
+			isOtherSection(attribute(node, itemLabel), attribute(into.LastChild.LastChild, itemLabel)) {
 			break
 		}
 		into = into.LastChild.LastChild
@@ -108,21 +109,14 @@ func (d *draft) copyListParagraph(into, node *html.Node, f format) {
 		d.copyElement(into, node, f)
 	} else if item := d.copyItem(into, node, f, attribute(node, itemLabel)); item != nil {
 		setAttribute(item, itemLevel, strconv.Itoa(level))
+		setAttribute(item, itemLabel, attribute(node, itemLabel))
 	}
 }
 
-var sectionLabel = regexp.MustCompile(`^((?:\d+\.)+)(\d+)\.?$`)
-
-// alignSectionNumbers gives an item such as "4.8.2" the level of "4.8.1", however far Word indents it.
-func alignSectionNumbers(body *html.Node) {
-	levels := map[string]string{} // by the label that would come next
-	for _, item := range findAll(body, "p") {
-		if found := sectionLabel.FindStringSubmatch(attribute(item, itemLabel)); found != nil && hasAttribute(item, itemLevel) {
-			level := cmp.Or(levels[found[1]+found[2]], attribute(item, itemLevel))
-			setAttribute(item, itemLevel, level)
-			levels[found[1]+strconv.Itoa(number(found[2], 0)+1)] = level
-		}
-	}
+// isOtherSection reports whether a label such as "4.8.2" cannot be part of an item such as "17.", however far Word indents it.
+func isOtherSection(label, outer string) bool {
+	label, outer = leadingNumber.FindString(label), leadingNumber.FindString(outer)
+	return strings.Contains(label, ".") && outer != "" && !strings.HasPrefix(label, outer+".")
 }
 
 // continueItems keeps a list together across what belongs to an item: indented paragraphs, and pictures or code before the next item.

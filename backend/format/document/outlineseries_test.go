@@ -105,17 +105,13 @@ func TestATitleDoesNotTakeInTheNextHeading(t *testing.T) {
 	}
 }
 
-func TestTheNextSectionNumberKeepsItsLevel(t *testing.T) {
-	body := element("body")
-	for _, item := range [][2]string{{"4.8.1", "1"}, {"17.", "2"}, {"4.8.2", "3"}, {"4.9.5", "3"}} {
-		add(body, "p", itemLabel, item[0], itemLevel, item[1])
+func TestASectionIsNoPartOfAnItemWithAnotherNumber(t *testing.T) {
+	d := newDraft("a.docx")
+	d.body = element("body")
+	for _, item := range [][3]string{{"4.", "1", "Use"}, {"4.1", "3", "Network"}, {"17.", "1", "Spam"}, {"4.2", "3", "Mail"}} {
+		addText(add(d.body, "p", itemLabel, item[0], itemLevel, item[1]), item[2])
 	}
-	alignSectionNumbers(body)
-	got := ""
-	for item := range body.ChildNodes() {
-		got += attribute(item, itemLevel)
-	}
-	if got != "1213" {
-		t.Errorf("the levels are %s", got)
+	if d.simplify(); d.write() != nil || !strings.Contains(d.text, "\n   - 4.1 Network") || !strings.Contains(d.text, "\n- 4.2 Mail") {
+		t.Errorf("got %q", d.text)
 	}
 }

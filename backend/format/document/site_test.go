@@ -1,6 +1,7 @@
 package document
 
 import (
+	"slices"
 	"strings"
 	"testing"
 )
@@ -215,5 +216,21 @@ func TestASphinxSiteBringsOnlyItsPages(t *testing.T) {
 		"docs/_sources/install.md.txt", "a", "other/search.html", "<p>d")
 	if len(c.Pages) != 2 || c.Pages[0].Path != "docs/install.html" || c.Pages[1].Path != "other/search.html" {
 		t.Errorf("got %d pages: %+v", len(c.Pages), c.Pages)
+	}
+}
+
+func TestPartOfASphinxSiteLosesItsSourcesAndMenus(t *testing.T) {
+	c := read(t, "a.html", `<h1>Nagios</h1><p>Restart it.</p><div class=rst-versions>v: 0.1</div>`, "_sources/a.txt", "Nagios")
+	if len(c.Pages) != 1 || written(c.Pages[0]) != "Restart it." {
+		t.Errorf("got %+v", c.Pages)
+	}
+}
+
+func TestAPageThatIsOnlyAMenuKeepsIt(t *testing.T) {
+	c := read(t, "index.html", `<header><h1>Topics</h1></header><nav><ul><li><a href=a.html>Mail</a><li><a href=b.html>Web</a></ul></nav>`,
+		"a.html", "<p>Send.", "b.html", "<p>Serve.")
+	at := slices.IndexFunc(c.Pages, func(p Page) bool { return p.Path == "index.html" })
+	if at < 0 || !strings.Contains(written(c.Pages[at]), "[Mail](") {
+		t.Errorf("got %+v", c.Pages)
 	}
 }

@@ -78,7 +78,6 @@ func (r *reader) readWord(d *draft, content []byte) error {
 	readIndentedCode(d.body)
 	readTypedCommands(d.body)
 	readTypedItems(d.body)
-	alignSectionNumbers(d.body)
 	continueItems(d.body)
 	d.readOutline()
 	d.noteMissedHeadings()
