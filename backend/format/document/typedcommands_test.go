@@ -71,7 +71,8 @@ func TestTheOutputBelowAPromptStaysInItsBlock(t *testing.T) {
 
 func TestCommandsOnLinesOfTheirOwnAreNotJoined(t *testing.T) {
 	expect(t, read(t, "a.html", "<p>Run</p><ul>apt <b>update</b></ul><ul>apt upgrade</ul>"), "Run\napt **update**\napt upgrade")
-	expect(t, read(t, "a.md", "Run\n\t$ cd /srv\n\t$ ls\n\tThen save.\n\nIt is\nwrapped."), "Run\n$ cd /srv\n$ ls\nThen save.\nIt is wrapped.")
+	expect(t, read(t, "a.md", "Run\n\t$ cd /srv\n\t$ ls\n\tThen save.\n\nIt is\nwrapped."),
+		"Run\n$ cd /srv\n$ ls\nThen save.\nIt is wrapped.")
 	for _, prompt := range []string{"R1(config-if)# no shutdown", "Switch>enable", "MariaDB [(none)]> show databases;"} {
 		if !isCommand(prompt) {
 			t.Errorf("%q is no command", prompt)
