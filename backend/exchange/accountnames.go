@@ -72,9 +72,6 @@ func (i *peopleIndex) noteBracketedWord(written string) {
 	if earlier, isKnown := i.namesByBracketedWord[word]; isKnown && !IsSameName(earlier, name) {
 		name = ""
 	}
-	if i.namesByBracketedWord == nil {
-		i.namesByBracketedWord = map[string]string{}
-	}
 	i.namesByBracketedWord[word] = name
 }
 

@@ -124,7 +124,7 @@ type peopleIndex struct {
 func newPeopleIndex() peopleIndex {
 	return peopleIndex{addresses: map[string][]string{}, names: map[string]string{}, spellings: map[string][]string{},
 		accounts: map[string]string{},
-		logins:   map[personRef]string{}}
+		logins:   map[personRef]string{}, namesByBracketedWord: map[string]string{}}
 }
 
 // add records that a name and an address belong together. It does nothing if either is missing.

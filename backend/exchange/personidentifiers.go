@@ -208,11 +208,13 @@ func areOfOneSeries(a, b string) bool {
 
 // warnOfNewNamesake warns if a row's identifier has made a new person of somebody whose name exists already.
 func (t *Table) warnOfNewNamesake(ref personReference, id record.ID) {
-	isNew := func(item Item) bool { return item.Record == id && item.IsNew }
-	if ref.identifier != "" && ref.address+ref.login == "" && slices.ContainsFunc(t.queue, isNew) &&
-		len(t.matchPeople(ref.mention, t.matching)) > 0 {
+	if ref.identifier != "" && ref.address+ref.login == "" && t.isQueuedAsNew(id) && len(t.matchPeople(ref.mention, t.matching)) > 0 {
 		t.warn(WarnNamesake, t.subject.name, ref.written)
 	}
+}
+
+func (t *Table) isQueuedAsNew(id record.ID) bool {
+	return slices.ContainsFunc(t.queue, func(item Item) bool { return item.Record == id && item.IsNew })
 }
 
 var addressWords = strings.NewReplacer(".", " ", "_", " ")
@@ -220,8 +222,7 @@ var addressWords = strings.NewReplacer(".", " ", "_", " ")
 // warnOfSpeltName warns if a bare address has made a new person although it spells the name of another. Joining them would let whoever
 // owns the address pass for that person.
 func (t *Table) warnOfSpeltName(ref personReference, id record.ID, field string) {
-	if ref.address == "" || ref.full.name != ref.address ||
-		!slices.ContainsFunc(t.queue, func(item Item) bool { return item.Record == id && item.IsNew }) {
+	if ref.address == "" || ref.full.name != ref.address || !t.isQueuedAsNew(id) {
 		return
 	}
 	local, _, _ := strings.Cut(ref.address, "@")

@@ -218,8 +218,7 @@ func countsDays(notice string) bool {
 // the number.
 func (b *rowBuilder) splitNotice(column int, cell string) string {
 	t := b.table
-	number, unit, _ := strings.Cut(strings.TrimSuffix(cell, " notice"), " ")
-	key, _ := t.choiceKey(contract.FieldNoticeUnit, unit)
+	number, unit, key := t.cutNotice(cell)
 	if unit == "" {
 		key = t.noticeUnitIn(t.Headings[column])
 	}
@@ -234,6 +233,13 @@ func (b *rowBuilder) splitNotice(column int, cell string) string {
 	}
 	b.setDefault(contract.FieldNoticeUnit, record.Text(key), nil)
 	return number
+}
+
+// cutNotice returns the number of a notice period, the words after it, and the key of the unit that these name, or "".
+func (t *Table) cutNotice(cell string) (number, unit, key string) {
+	number, unit, _ = strings.Cut(strings.TrimSuffix(cell, " notice"), " ")
+	key, _ = t.choiceKey(contract.FieldNoticeUnit, unit)
+	return number, unit, key
 }
 
 // describeBareNotice says how notice periods without a unit are read, if the first rows have any.

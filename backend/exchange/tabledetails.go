@@ -42,7 +42,7 @@ func (b *rowBuilder) addDetails() (problem i18n.Text, err error) {
 			}
 			if t.snipe == nil {
 				cell = joinLines(strings.ReplaceAll(cell, "<br>", "\n"))
-				if strings.HasSuffix(cell, ".0") && isKeyHeading(t.Headings[i]) || strings.Contains(cell, "E") {
+				if !strings.HasSuffix(cell, ".0") || isKeyHeading(t.Headings[i]) { // Elsewhere, 2.0 may be a version.
 					cell = plainIdentifier(cell)
 				}
 				t.markKept(i)

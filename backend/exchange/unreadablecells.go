@@ -2,7 +2,6 @@ package exchange
 
 import (
 	"cmp"
-	"strings"
 	"time"
 
 	"holdfast/backend/core/i18n"
@@ -48,8 +47,7 @@ func (s *surveyor) findUnreadable(column int, cell string) {
 
 // statesNoticeUnit reports whether a cell is a number and a unit, which splitNotice separates.
 func (t *Table) statesNoticeUnit(cell string) bool {
-	number, unit, _ := strings.Cut(strings.TrimSuffix(cell, " notice"), " ")
-	key, _ := t.choiceKey(contract.FieldNoticeUnit, unit)
+	number, _, key := t.cutNotice(cell)
 	return isDigits(number) && key != "" && t.headingOf(contract.FieldNoticeUnit) == ""
 }
 

@@ -39,7 +39,7 @@ type ImportPage struct {
 	Outline []ImportOutlineLine `json:"outline,omitempty" doc:"in a dry run, for the first pages, if their headings are doubtful"`
 }
 
-// ImportOutlineLine is a heading, or a line in bold that may be meant as one.
+// ImportOutlineLine is a heading, or a line that stands out and may be meant as one.
 type ImportOutlineLine struct {
 	Number int    `json:"number" doc:"in the answer heading:NUMBER:PATH=LEVEL"`
 	Text   string `json:"text"`

@@ -82,10 +82,11 @@ func newPage(converted *document.Page, number int, options *site.ImportDocuments
 			p.files = append(p.files, pageFile{file, each.Content})
 		}
 	}
-	// The id is independent of the answers, so that every device recognises the same file.
 	text := p.provisionalText(source, options.Kind)
-	p.version = pagematch.New(options.Kind, p.Path, converted.Title, withoutAddresses(p.provisionalText(converted, options.Kind)))
-	p.version.Title, p.version.Text = p.Title, withoutAddresses(text)
+	p.version = pagematch.New(options.Kind, p.Path, p.Title, withoutAddresses(text))
+	if len(options.PageAnswers) > 0 { // The id is independent of the answers, so that every device recognises the same file.
+		p.version.ID = pagematch.New(options.Kind, p.Path, converted.Title, withoutAddresses(p.provisionalText(converted, options.Kind))).ID
+	}
 	switch {
 	case p.isLeftOut:
 		p.Warnings = nil
