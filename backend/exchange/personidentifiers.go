@@ -214,7 +214,12 @@ func (t *Table) warnOfNewNamesake(ref personReference, id record.ID) {
 }
 
 func (t *Table) isQueuedAsNew(id record.ID) bool {
-	return slices.ContainsFunc(t.queue, func(item Item) bool { return item.Record == id && item.IsNew })
+	for at := len(t.queue) - 1; at >= 0; at-- { // A new record is usually the last, and one cell can queue thousands.
+		if item := &t.queue[at]; item.Record == id && item.IsNew {
+			return true
+		}
+	}
+	return false
 }
 
 var addressWords = strings.NewReplacer(".", " ", "_", " ")

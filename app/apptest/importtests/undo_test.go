@@ -15,6 +15,7 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/core/limit"
+	"holdfast/backend/core/testtier"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange/imports"
@@ -351,6 +352,7 @@ func TestACorrectedListOfSeatsUpdatesItsLicences(t *testing.T) {
 }
 
 func TestALicenceMayHaveMoreUsersThanOneEditHolds(t *testing.T) {
+	testtier.Slow(t)
 	p := apptest.New(t)
 	var file strings.Builder
 	file.WriteString("Software,User\n")

@@ -99,6 +99,7 @@ func (s *staffSender) runOnce(ctx context.Context) error {
 	}
 	unsaved := s.writeResults(ctx)
 	alerts := s.currentAlerts(r)
+	r.now = p.Services.Now() // After a stall, the earlier time would let this device continue with a newer alert beside the leader.
 	if err := cmp.Or(r.committed.Err(), r.records.Err()); err != nil {
 		return err // a log that could not be read would make everything look unsent
 	}

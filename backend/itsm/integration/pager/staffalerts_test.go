@@ -152,9 +152,10 @@ func TestEmergencySenderAlertsStaffAndTheReturningLeaderRepeatsNothing(t *testin
 		apptest.Post[any](t, ben, path+"/resend", apptest.Fields{"rounds": 1, "channels": body["channels"]})
 	}
 	sms.WaitFor(t, 6)
-	restart()
+	leader := apptest.Wrap(restart())
 	ben.WaitCommitted(t)
 	waittest.True(t, "the sender to see the leader", func() bool { return !ben.Cluster().Syncer().IsLeaderless() })
+	leader.RunJobs(t, "staff-alerts") // The leader's wait begins when it has read the sender's log.
 	node.Clock.Advance(outbound.ReturnHold + 5*time.Second)
 	waitForStatuses(t, ben, path, "can_work need_help other silent cannot_work unreached")
 	sendStaffAlert(t, ben, staffAlertBody(sms))
