@@ -36,14 +36,15 @@ type ImportPage struct {
 	Steps      int         `json:"steps,omitempty" doc:"for a runbook: the steps of a plan that is created from it"`
 	HTML       string      `json:"html,omitempty" doc:"in a dry run, for the first pages"`
 
-	Outline []ImportOutlineLine `json:"outline,omitempty" doc:"in a dry run, for the first pages, if their headings are doubtful"`
+	Outline []ImportOutlineLine `json:"outline,omitempty" doc:"in a dry run, for the first pages, if they come from Word or their headings are doubtful"`
 }
 
-// ImportOutlineLine is a heading, or a line that stands out and may be meant as one.
+// ImportOutlineLine is a heading, or a short line that may be meant as one.
 type ImportOutlineLine struct {
-	Number int    `json:"number" doc:"in the answer heading:NUMBER:PATH=LEVEL"`
-	Text   string `json:"text"`
-	Level  int    `json:"level" doc:"from 1 to 6, or 0 if the line is no heading"`
+	Number  int    `json:"number" doc:"in the answer heading:NUMBER:PATH=LEVEL"`
+	Text    string `json:"text"`
+	Level   int    `json:"level" doc:"from 1 to 6, or 0 if the line is no heading"`
+	IsPlain bool   `json:"isPlain,omitempty" doc:"nothing in the document suggests that the line is a heading"`
 }
 
 // ImportSkippedFile is a file that is neither a page nor attached to one.

@@ -11,10 +11,10 @@ func TestThePreviewAsksWhichLinesAreHeadings(t *testing.T) {
 	p := apptest.New(t)
 	const guide = "# Guide\n\nRead this.\n\n## Take care\n\nSave.\n\n**Use C#**\n\n```\n**Code**\n```\n\n- **Item**\n\n**Ports**:\n\nOpen 443.\n"
 	id := p.PlanDocuments(t, "article", map[string]string{"a:b.md": guide}).ID
-	apptest.AssertContains(t, p.Body(t, "/imports/"+id), `"outline":[{"number":1,"text":"Take care","level":2},`+
-		`{"number":2,"text":"Use C#","level":0},{"number":3,"text":"Ports:","level":0}]`)
-	p.ReplanImport(t, id, site.ImportCorrections{Answers: map[string]string{"heading:1:a:b.md": "0"}})
-	p.ReplanImport(t, id, site.ImportCorrections{Answers: map[string]string{"heading:2:a:b.md": "3"}})
+	apptest.AssertContains(t, p.Body(t, "/imports/"+id), `"outline":[{"number":1,"text":"Read this.","level":0,"isPlain":true},`+
+		`{"number":2,"text":"Take care","level":2},`, `{"number":4,"text":"Use C#","level":0},`, `{"number":6,"text":"Ports:","level":0},`)
+	p.ReplanImport(t, id, site.ImportCorrections{Answers: map[string]string{"heading:2:a:b.md": "0"}})
+	p.ReplanImport(t, id, site.ImportCorrections{Answers: map[string]string{"heading:4:a:b.md": "3"}})
 	p.RunImport(t, id)
 	const want = "Read this.\n\n**Take care**\n\nSave.\n\n### Use C# #\n\n```\n**Code**\n```\n\n- **Item**\n\n**Ports**:\n\nOpen 443."
 	if got := activeTitled(t, p, "Guide").Text("body"); got != want {
@@ -50,7 +50,7 @@ func TestTheAnswersAboutADocumentApplyToItsCorrection(t *testing.T) {
 		files := map[string]string{"backup.md": "# Backup\n\nRead this.\n\n" + steps, "old.md": "# Old\n\nIt is obsolete.\n"}
 		id := p.PlanDocuments(t, kind, files).ID
 		p.ReplanImport(t, id, site.ImportCorrections{
-			Answers: map[string]string{"title:backup.md": "Tape backup", "heading:1:backup.md": "2", "page:old.md": "skip"},
+			Answers: map[string]string{"title:backup.md": "Tape backup", "heading:2:backup.md": "2", "page:old.md": "skip"},
 		})
 		p.RunImport(t, id)
 		apptest.AssertOmits(t, p.Body(t, "/imports/"+p.PlanDocuments(t, kind, files).ID), `"outcome":"create"`, `"outcome":"update"`)
@@ -58,7 +58,7 @@ func TestTheAnswersAboutADocumentApplyToItsCorrection(t *testing.T) {
 		files["backup.md"] = "# Backup\n\n**Owner**\n\nRead this.\n\n" + steps
 		preview := p.Body(t, "/imports/"+p.PlanDocuments(t, kind, files).ID)
 		apptest.AssertContains(t, preview, `"title":"Tape backup","outcome":"update"`, "You left the page out.",
-			`{"number":1,"text":"Owner","level":0},{"number":2,"text":"Tapes","level":2}`)
+			`{"number":1,"text":"Owner","level":0}`, `{"number":3,"text":"Tapes","level":2}`)
 	}
 }
 

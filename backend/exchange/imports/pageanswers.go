@@ -25,7 +25,7 @@ func withAnswers(source document.Page, answers map[string]string) (_ *document.P
 		if level, err := strconv.Atoi(answers[headingSubject(i+1, source.Path)]); err == nil {
 			lines[i].Level = level
 		}
-		outline = append(outline, site.ImportOutlineLine{Number: i + 1, Text: lines[i].Text, Level: lines[i].Level})
+		outline = append(outline, site.ImportOutlineLine{Number: i + 1, Text: lines[i].Text, Level: lines[i].Level, IsPlain: lines[i].IsPlain})
 	}
 	source.SetLevels(lines)
 	if title := answers["title:"+source.Path]; title != "" {

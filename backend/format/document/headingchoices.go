@@ -14,14 +14,15 @@ import (
 	"holdfast/backend/format/markdown"
 )
 
-// OutlineLine is a heading, or a short line that stands out and may be meant as one.
+// OutlineLine is a heading, or a short line that may be meant as one.
 type OutlineLine struct {
-	Text  string
-	Level int // 0 for a line that is no heading
+	Text    string
+	Level   int  // 0 for a line that is no heading
+	IsPlain bool // nothing suggests that it is one
 
-	from, to int    // its bytes in the page's text
-	content  string // its Markdown without the marks of a heading or of bold
-	margin   string // the indentation of what continues it, if it is a list item
+	from    int    // where its line begins in the page's text, in bytes
+	content string // its Markdown without the marks of a heading or of bold
+	margin  int    // the indentation of what continues it within a list
 }
 
 var boldLine = regexp.MustCompile(`^(?:\*{2,3}(?:[^*\\]|\\.){1,120}\*{2,3} ?)+:?$`)
@@ -72,76 +73,112 @@ func (d *draft) noteMissedHeadings() {
 	}
 }
 
-// DoubtfulOutline returns the lines outside tables, quotes and inner lists that are or may be headings. It returns nil if the document's
-// own headings leave no doubt, which means that none was inferred and no other line stands out.
+// wholeLine matches a line of a paragraph that no format or link continues beyond.
+var wholeLine = regexp.MustCompile(`^(?:[^*~\[\]\\\x60]|\\.|\*{1,3}(?:[^*\\]|\\.)+\*{1,3}|\x60[^\x60]+\x60)+$`)
+
+// DoubtfulOutline returns the headings and all short lines outside tables, so that the user can settle what no rule can. It returns nil if
+// the page does not come from Word and its own headings leave no doubt, which means that none was inferred and no line is bold.
 func (p *Page) DoubtfulOutline() (lines []OutlineLine) {
-	isDoubtful := slices.ContainsFunc(p.Warnings, func(warning i18n.Text) bool { return warning.ID() == headingsGuessed.ID() })
-	offer := func(node ast.Node, isItem bool) {
-		if node == nil || node.Lines().Len() != 1 {
-			return
-		}
-		at := node.Lines().At(0)
-		line := OutlineLine{from: strings.LastIndexByte(p.text[:at.Start], '\n') + 1, content: p.text[at.Start:at.Stop]}
-		whole, _, _ := strings.Cut(p.text[line.from:], "\n")
-		heading, isHeading := node.(*ast.Heading)
-		isProse := node.Kind() == ast.KindParagraph || node.Kind() == ast.KindTextBlock
-		isBold := isProse && boldLine.MatchString(line.content)
-		if isBold {
-			line.content = boldMarks.ReplaceAllString(line.content, "$1")
-		}
-		if marker := p.text[line.from:at.Start]; isItem {
-			line.margin = strings.Repeat(" ", len(marker))
-			line.content = strings.Replace(strings.TrimLeft(marker, "-0 "), ".", `\.`, 1) + line.content
-		}
-		line.to, line.Text = line.from+len(whole), oneLine(markdown.PlainText("# "+line.content+" #"))
-		if isHeading && !isItem {
-			line.Level = heading.Level
-		} else if isBold && !isItem || isProse && p.distinct[lineKey(line.Text)] {
-			isDoubtful = true
-		} else {
-			return
-		}
-		lines = append(lines, line)
-	}
-	for node := goldmark.DefaultParser().Parse(text.NewReader([]byte(p.text))).FirstChild(); node != nil; node = node.NextSibling() {
-		offer(node, false)
-		for item := node.FirstChild(); item != nil && node.Kind() == ast.KindList; item = item.NextSibling() {
-			offer(item.FirstChild(), true)
+	isDoubtful := p.distinct != nil ||
+		slices.ContainsFunc(p.Warnings, func(warning i18n.Text) bool { return warning.ID() == headingsGuessed.ID() })
+	var visit func(parent ast.Node)
+	visit = func(parent ast.Node) {
+		for node := parent.FirstChild(); node != nil; node = node.NextSibling() {
+			heading, isHeading := node.(*ast.Heading)
+			switch kind := node.Kind(); {
+			case isHeading && parent.Kind() == ast.KindDocument && node.Lines().Len() == 1:
+				line := p.outlineLine(node, 0)
+				line.Level, line.IsPlain = heading.Level, false
+				lines = append(lines, line)
+			case kind == ast.KindParagraph || kind == ast.KindTextBlock:
+				for at := range node.Lines().Len() {
+					if line := p.outlineLine(node, at); line.mayBeHeading(node) {
+						lines, isDoubtful = append(lines, line), isDoubtful || !line.IsPlain
+					}
+				}
+			case parent.Kind() != ast.KindBlockquote:
+				visit(node)
+			}
 		}
 	}
+	visit(goldmark.DefaultParser().Parse(text.NewReader([]byte(p.text))))
 	if !isDoubtful {
 		return nil
 	}
 	return lines
 }
 
-// SetLevels rewrites the page's DoubtfulOutline with the levels that its lines now have.
+// outlineLine returns one line of a heading or paragraph.
+func (p *Page) outlineLine(node ast.Node, index int) OutlineLine {
+	at := node.Lines().At(index)
+	line := OutlineLine{from: strings.LastIndexByte(p.text[:at.Start], '\n') + 1, content: withoutBreak(p.text[at.Start:at.Stop])}
+	isBold := node.Kind() != ast.KindHeading && boldLine.MatchString(line.content)
+	if isBold {
+		line.content = boldMarks.ReplaceAllString(line.content, "$1")
+	}
+	if marker, _, _ := strings.Cut(p.text[line.from:at.Start], ">"); node.Kind() != ast.KindHeading {
+		line.margin = len(marker)
+		line.content = strings.Replace(strings.TrimLeft(marker, "-0 "), ".", `\.`, 1) + line.content
+	}
+	if len(line.content) <= 4*headingBytesMax || node.Kind() == ast.KindHeading {
+		line.Text = oneLine(markdown.PlainText("# " + line.content + " #"))
+	}
+	isAlone := node.Parent().Kind() == ast.KindDocument && node.Lines().Len() == 1
+	line.IsPlain = !(isBold && isAlone) && !p.distinct[lineKey(line.Text)]
+	return line
+}
+
+func (l OutlineLine) mayBeHeading(paragraph ast.Node) bool {
+	const wordsMax = 18
+	return l.Text != "" && (!l.IsPlain || len(strings.Fields(l.Text)) <= wordsMax && len(l.Text) <= 2*headingBytesMax) &&
+		!strings.HasPrefix(l.content, "|") && !strings.Contains(l.content, "![") &&
+		(paragraph.Lines().Len() == 1 || wholeLine.MatchString(l.content))
+}
+
+// withoutBreak removes the end of a line, with the backslash that breaks a paragraph there.
+func withoutBreak(line string) string {
+	line = strings.TrimSuffix(line, "\n")
+	return line[:len(line)-(len(line)-len(strings.TrimRight(line, `\`)))%2]
+}
+
+// SetLevels rewrites the page's DoubtfulOutline with the levels that its lines now have. A new heading leaves its list or quote, and what
+// was nested with it moves outwards.
 func (p *Page) SetLevels(lines []OutlineLine) {
-	var out strings.Builder
-	at := 0
-	for _, line := range lines {
-		marks := strings.Repeat("#", line.Level)
-		if old, _, _ := strings.Cut(p.text[line.from:line.to], " "); old == marks || marks == "" && old[0] != '#' {
+	var out []string
+	from, margin := 0, 0
+	for old := range strings.Lines(p.text) {
+		var line *OutlineLine
+		if len(lines) > 0 && lines[0].from == from {
+			line, lines = &lines[0], lines[1:]
+		}
+		from += len(old)
+		if marks, _, _ := strings.Cut(old, " "); line != nil && line.Level != len(marks)-len(strings.TrimLeft(marks, "#")) {
+			if last := len(out) - 1; last >= 0 && out[last] != "\n" {
+				out[last] = withoutBreak(out[last]) + "\n\n"
+			}
+			out, margin = append(out, line.markdown()+old[len(strings.TrimSuffix(old, "\n")):]), line.margin
 			continue
 		}
-		out.WriteString(p.text[at:line.from])
-		switch at = line.to; {
-		case marks != "" && strings.HasSuffix(line.content, "#"): // It would be taken for the heading's closing mark.
-			out.WriteString(marks + " " + line.content + " #")
-		case marks != "":
-			out.WriteString(marks + " " + line.content)
-		case strings.Contains(line.content, "*"):
-			out.WriteString(line.content)
-		default:
-			out.WriteString("**" + line.content + "**")
-		}
-		for rest := range strings.Lines(p.text[at:]) { // What a list item held now follows the heading.
-			if line.margin == "" || rest != "\n" && !strings.HasPrefix(rest, line.margin) {
-				break
+		if indent := len(old) - len(strings.TrimLeft(old, " ")); old != "\n" && indent < margin {
+			if margin = indent; out[len(out)-1] != "\n" {
+				out = append(out, "\n") // An item must not continue the paragraph above it.
 			}
-			out.WriteString(strings.TrimPrefix(rest, line.margin))
-			at += len(rest)
 		}
+		out = append(out, strings.TrimPrefix(old, strings.Repeat(" ", margin)))
 	}
-	p.text = out.String() + p.text[at:]
+	p.text = strings.Join(out, "")
+}
+
+// markdown writes the line as a heading of its level, or in bold if it has none.
+func (l OutlineLine) markdown() string {
+	marks := strings.Repeat("#", l.Level)
+	switch {
+	case marks != "" && strings.HasSuffix(l.content, "#"): // It would be taken for the heading's closing mark.
+		return marks + " " + l.content + " #"
+	case marks != "":
+		return marks + " " + l.content
+	case strings.Contains(l.content, "*"):
+		return l.content
+	}
+	return "**" + l.content + "**"
 }

@@ -4,10 +4,44 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/yuin/goldmark"
 )
 
 func formattedLine(properties, format, text string) string {
 	return "<w:p><w:pPr>" + properties + "</w:pPr><w:r><w:rPr>" + format + "</w:rPr><w:t>" + text + "</w:t></w:r></w:p>"
+}
+
+func suggested(page Page) []OutlineLine {
+	return slices.DeleteFunc(page.DoubtfulOutline(), func(l OutlineLine) bool { return l.IsPlain })
+}
+
+func TestAnyShortLineCanBecomeAHeading(t *testing.T) {
+	const source = "**Bold**\n\nFirst\\\nSecond\\\nThird\n\n1. Outer\n   - Inner\n\n     Held\n\n     ```\n       code\n     ```\n   - Next\n2. Last\n\n" +
+		"> Quoted\n>\n> More\n\n| a | b |\n| - | - |\n| c | d |\n"
+	for title, want := range map[string]string{
+		"Second": "<p>First</p><h2>Second</h2><p>Third</p>",
+		"Inner":  "Outer</li></ol><h2>Inner</h2><p>Held</p><pre><code>  code</code></pre><ul><li>Next</li></ul><ol start=\"2\">",
+		"Held":   "Inner</li></ul></li></ol><h2>Held</h2><pre><code>  code</code></pre><ul><li>Next</li></ul><ol start=\"2\">",
+		"Quoted": "</ol><h2>Quoted</h2><blockquote><p>More</p></blockquote>",
+	} {
+		page := read(t, "a.md", source).Pages[0]
+		lines, texts := page.DoubtfulOutline(), ""
+		for at, line := range lines {
+			if texts += line.Text + ","; line.Text == title {
+				lines[at].Level = 2
+			}
+		}
+		page.SetLevels(lines)
+		var shown strings.Builder
+		if err := goldmark.Convert([]byte(page.text), &shown); err != nil {
+			t.Fatal(err)
+		}
+		got := strings.NewReplacer("\n", "", "<p>Outer</p>", "Outer", "<p>Inner</p>", "Inner").Replace(shown.String())
+		if texts != "Bold,First,Second,Third,1. Outer,Inner,Held,Next,2. Last,Quoted,More," || !strings.Contains(got, want) {
+			t.Errorf("with %s of %s as a heading, the page is\n%s\nwant\n%s", title, texts, got, want)
+		}
+	}
 }
 
 func TestLinesThatStandOutCanBecomeHeadings(t *testing.T) {
@@ -21,7 +55,7 @@ func TestLinesThatStandOutCanBecomeHeadings(t *testing.T) {
 	}
 	body += item(1, 0, "First") + formattedLine(numbered, "<w:b/>", "Second") + item(1, 1, "Inner") + item(1, 0, "Third")
 	page := read(t, "a.docx", docx(body)).Pages[0]
-	lines := page.DoubtfulOutline()
+	lines := suggested(page)
 	var texts []string
 	for at := range lines {
 		texts, lines[at].Level = append(texts, lines[at].Text), 3
@@ -79,7 +113,7 @@ func TestPlainLinesThatAreNumberedAlikeAreOfferedAsHeadings(t *testing.T) {
 	for _, titles := range [][]string{{"Step 1 Prepare", "Step 2 Install"}, {"步骤一:部署服务", "步骤二:设置客户端"}} {
 		const prose = "Restart the service on both nodes and wait."
 		page := read(t, "a.docx", docx(paragraphs(strings.Join([]string{prose, titles[0], prose, titles[1], prose}, "\n")))).Pages[0]
-		if lines := page.DoubtfulOutline(); len(lines) != 2 || lines[0].Text != titles[0] || lines[1].Text != titles[1] {
+		if lines := suggested(page); len(lines) != 2 || lines[0].Text != titles[0] || lines[1].Text != titles[1] {
 			t.Errorf("got %+v, want %q", lines, titles)
 		}
 	}
@@ -97,11 +131,11 @@ func TestChaptersInALayoutTableKeepTheirHeadings(t *testing.T) {
 func TestLongMembersOfASeriesAndItemsAboveTextAreOfferedAsHeadings(t *testing.T) {
 	const prose, long = "Restart the service on both nodes and wait.", "Task 3: how to plan the check of a service at a set time"
 	body := paragraphs(strings.Join([]string{prose, "Task 1: install", prose, "Task 2: monitor", prose, long, prose}, "\n"))
-	if lines := read(t, "a.docx", docx(body)).Pages[0].DoubtfulOutline(); len(lines) != 3 || lines[2].Text != long {
+	if lines := suggested(read(t, "a.docx", docx(body)).Pages[0]); len(lines) != 3 || lines[2].Text != long {
 		t.Errorf("got %+v", lines)
 	}
 	body = paragraphs(prose) + item(1, 0, "Overview") + paragraphs(prose) + item(1, 0, "Examples") + paragraphs(prose)
-	if lines := read(t, "a.docx", docx(body)).Pages[0].DoubtfulOutline(); len(lines) != 2 || lines[1].Text != "2. Examples" {
+	if lines := suggested(read(t, "a.docx", docx(body)).Pages[0]); len(lines) != 2 || lines[1].Text != "2. Examples" {
 		t.Errorf("got %+v", lines)
 	}
 }

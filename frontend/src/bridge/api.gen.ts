@@ -11473,6 +11473,8 @@ export interface components {
             title: string;
         };
         ImportOutlineLine: {
+            /** @description nothing in the document suggests that the line is a heading */
+            isPlain?: boolean;
             /**
              * Format: int64
              * @description from 1 to 6, or 0 if the line is no heading
@@ -11492,7 +11494,7 @@ export interface components {
             namesake?: boolean;
             /** @enum {string} */
             outcome: "create" | "update" | "skip" | "fail";
-            /** @description in a dry run, for the first pages, if their headings are doubtful */
+            /** @description in a dry run, for the first pages, if they come from Word or their headings are doubtful */
             outline?: components["schemas"]["ImportOutlineLine"][];
             path: string;
             /** @description why it is skipped or fails */

@@ -2806,6 +2806,8 @@ export interface Messages {
       titleOf: (values: { path: string }) => string;
       leaveOut: string;
       whichHeadings: string;
+      allLines: string;
+      makeHeading: string;
       noHeading: string;
       headingLevel: (values: { level: number }) => string;
       pages: string;
