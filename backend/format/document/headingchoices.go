@@ -65,7 +65,8 @@ func (d *draft) noteMissedHeadings() {
 		}
 		isInSeries := series[l.numbering] > 1 && !l.isItem()
 		isShort := hasHeadingWords(l.text) || (l.isStressed || isInSeries) && !l.isItem() && l.hasLongHeadingWords()
-		headsText := label != "" && l.words() <= itemWordsMax && aboveText[attribute(l.node, itemLevel)+l.numbering] > 1
+		headsText := label != "" && l.words() <= itemWordsMax && aboveText[attribute(l.node, itemLevel)+l.numbering] > 1 ||
+			l.numbering == "一" // Chinese numerals count chapters.
 		if is(l.node, "p") && (l.isDistinct || isInSeries || headsText) && isShort && !typedContentsEntry.MatchString(l.text) &&
 			(!l.isItem() || label != "" || l.isLarge) {
 			d.distinct[lineKey(label+l.text)] = true

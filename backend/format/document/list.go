@@ -25,6 +25,10 @@ var (
 		"a": "lowerLetter", "lower-alpha": "lowerLetter", "lower-latin": "lowerLetter", "i": "lowerRoman", "lower-roman": "lowerRoman",
 		"A": "upperLetter", "upper-alpha": "upperLetter", "upper-latin": "upperLetter", "I": "upperRoman", "upper-roman": "upperRoman",
 	}
+	numeralSigns = map[string][]rune{
+		"ideographTraditional": []rune("甲乙丙丁戊己庚辛壬癸"), "ganada": []rune("가나다라마바사아자차카타파하"),
+		"russianLower": []rune("абвгдежзиклмнопрстуфхцчшщыэюя"), "russianUpper": []rune("АБВГДЕЖЗИКЛМНОПРСТУФХЦЧШЩЫЭЮЯ"),
+	}
 )
 
 // numeral writes a number in one of Word's formats, or else in digits.
@@ -34,6 +38,13 @@ func numeral(n int, style string) (text string) {
 	case style == "none":
 	case style == "decimalZero" && n < 10:
 		return "0" + strconv.Itoa(n)
+	case n > 0 && n <= len(numeralSigns[style]):
+		return string(numeralSigns[style][n-1])
+	case n > 0 && n < 100 && strings.Contains(style, "eseCounting"):
+		digits := strings.Split(",一,二,三,四,五,六,七,八,九", ",")
+		if text = digits[n%10]; n >= 10 {
+			text = strings.TrimPrefix(digits[n/10], "一") + "十" + text
+		}
 	case n < 1 || n > largest || !among(style, "lowerLetter upperLetter lowerRoman upperRoman"):
 		return strconv.Itoa(n)
 	case strings.HasSuffix(style, "Letter"):

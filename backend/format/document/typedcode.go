@@ -55,7 +55,7 @@ func readIndentedCode(body *html.Node) {
 	hasSigns := func(p *html.Node) bool { return codeSigns.MatchString(textOf(p)) }
 	for _, run := range paragraphRuns(body, func(p *html.Node) bool {
 		return (is(p.Parent, "body") || isOnlyCell(p.Parent)) && !sentence.MatchString(codeRemark.ReplaceAllString(textOf(p), "")) &&
-			!lookOf(p, 0, format{}).bold
+			!lookOf(p, 0, format{}).bold && !isEastAsianProse(textOf(p))
 	}) {
 		run = run[max(slices.IndexFunc(run, hasSigns), 0):]
 		for len(run) > 0 && !hasSigns(run[len(run)-1]) && !indentedLine.MatchString(printable(textOf(run[len(run)-1]))) {

@@ -19,10 +19,12 @@ var (
 		`gcloud|curl|wget|ssh|ssh-keygen|scp|rsync|tar|unzip|cd|ls|cp|mv|rm|ln|mkdir|touch|cat|grep|sed|echo|export|chmod|chown|vim?|nano|` +
 		`useradd|usermod|adduser|passwd|mount|umount|ufw|iptables|firewall-cmd|netstat|netsh|ipconfig|ifconfig|nslookup|ping|ps|openssl|` +
 		`mysql|mysqldump|psql|crontab|chkconfig|bash|sh) +[^\s:=]|service \S+ (re)?(start|stop|status|load)$|make( install|$| &&)|\./\w|` +
-		`[a-z][\w.+-]+ --?[a-zA-Z]|` +
+		`[a-z][\w.+-]+(( \S+){0,4} -| )-[a-zA-Z]|[a-z].* \\$|` +
 		`(Get|Set|New|Add|Remove|Install|Import|Enable|Disable|Start|Stop|Restart|Invoke|Connect|Test)-[A-Z]\w+( +[-$"'|]|$))`)
 	// otherCommand matches any program with an option, a path or a pipe.
 	otherCommand = regexp.MustCompile(`^[a-z][\w.+-]+( \S+){0,4} (--?[a-zA-Z]|[~.]*/[\w.]|[|>] )`)
+	// moreArguments matches options, or names of which one is no ordinary word, on the line below their command.
+	moreArguments = regexp.MustCompile(`^--?[a-z]|^([a-z][\w.+-]* )*[a-z]+[\d-][\w.+-]*( [a-z][\w.+-]*)*$`)
 	// explanation matches the words that tell a sentence about a command from the command.
 	explanation = regexp.MustCompile(`(?i) (the|is|are|will|this|or|oder|und|ist|der|para|que|pour|est|les)( |$)|` +
 		`^(the|use|where|with|and|add|option|then|see) |[:,?]$|\pL\.$| : ?\pL|: \pL+ \pL+ `)
@@ -60,7 +62,9 @@ func readTypedCommands(parent *html.Node) {
 	var run []*html.Node
 	isCertain, isLikely, continues, isSession := false, false, false, false
 	end := func(next *html.Node) {
-		if !isCertain && isLikely { // A code block beside it settles the doubt.
+		if isCertain && continues && is(next, "pre") {
+			run = append(run, next)
+		} else if !isCertain && isLikely { // A code block beside it settles the doubt.
 			above := run[0].PrevSibling
 			for is(above, "p") && isBlank(above) {
 				above = above.PrevSibling
@@ -98,7 +102,7 @@ func readTypedCommands(parent *html.Node) {
 			if text = oneLine(text); fits && text != "" {
 				mayBeCommand := otherCommand.MatchString(text) && explainsNothing(text)
 				isNamed, isOther = isNamed || isCommand(text), isOther || mayBeCommand
-				fits = continues || mayBeCommand || isCommand(text) ||
+				fits = continues || mayBeCommand || isCommand(text) || isCertain && moreArguments.MatchString(text) && explainsNothing(text) ||
 					(strings.HasPrefix(text, "#") || isSession && isOutput(text)) && !lookOf(p, 0, format{}).bold
 				continues, isSession = strings.HasSuffix(text, ` \`), isSession || shellPrompt.MatchString(text)
 			}

@@ -46,17 +46,22 @@ func TestTypedBlocksBecomeCode(t *testing.T) {
 	for _, code := range []string{
 		"\"Storage\": {\n\"Name\": \"a\"\n}", `{"a": [1]}`, "<VirtualHost *:80>\nServerName a\nRequire all granted\n</VirtualHost>",
 		"<?xml version=\"1.0\"?>\n<a>\n\t<a>Ask the desk for a new one.</a>\n</a>", "SELECT name\nFROM users;\nflush privileges;",
-		"zcat /tmp/a.gz | less\nsudo reboot",
+		"zcat /tmp/a.gz | less\nsudo reboot", "kops create cluster \\\n--cloud=aws\nkops update cluster a.org --yes",
+		"sudo apt-get install\nwget build-essential apache2\n--yes",
 	} {
 		expect(t, read(t, "a.docx", docx(paragraphs("Enter\n"+code+"\nDone"))), "Enter\n```\n"+code+"\n```\nDone")
 	}
-	for _, prose := range []string{"CREATE A USER\nOpen Settings;", "Type {\nThen ask the desk for a new one.\n}", "see /etc/hosts"} {
+	for _, prose := range []string{
+		"CREATE A USER\nOpen Settings;", "Type {\nThen ask the desk for a new one.\n}", "see /etc/hosts",
+		"建立一个自定义组，GID=1500\n把这个组改名，GID=2000\n再建立另一个组，GID=2500",
+	} {
 		expect(t, read(t, "a.docx", docx(paragraphs(prose))), prose)
 	}
 }
 
 func TestALikelyCommandJoinsTheCodeBesideIt(t *testing.T) {
 	const code = `<w:p><w:r><w:rPr><w:rFonts w:ascii="Consolas"/></w:rPr><w:t>quit</w:t></w:r></w:p>`
+	expect(t, read(t, "a.docx", docx(paragraphs("kops create \\")+code)), "```\nkops create \\\nquit\n```")
 	command := paragraphs("zcat /tmp/a.gz")
 	expect(t, read(t, "a.docx", docx(code+command+paragraphs("Or")+command+code+paragraphs("Not")+command)),
 		"```\nquit\nzcat /tmp/a.gz\n```\nOr\n```\nzcat /tmp/a.gz\nquit\n```\nNot\nzcat /tmp/a.gz")

@@ -151,3 +151,18 @@ func TestSubheadingsFollowAHeadingThatAnotherListNumbers(t *testing.T) {
 func TestAnAddressEndsWhereChineseProseGoesOn(t *testing.T) {
 	expect(t, read(t, "a.docx", docx(paragraph("", "在https://example.org/下载"))), "在<https://example.org/> 下载")
 }
+
+func TestNumeralsKeepTheirScript(t *testing.T) {
+	for style, want := range map[string]string{
+		"japaneseCounting": "二 十 十一 二十三 120", "chineseCountingThousand": "二 十 十一 二十三 120", "russianLower": "б к л ч 120",
+		"ideographTraditional": "乙 癸 11 23 120",
+	} {
+		var got []string
+		for _, n := range []int{2, 10, 11, 23, 120} {
+			got = append(got, numeral(n, style))
+		}
+		if strings.Join(got, " ") != want {
+			t.Errorf("%s: got %q, want %s", style, got, want)
+		}
+	}
+}
