@@ -10,11 +10,17 @@ import (
 
 var continuesSentence = regexp.MustCompile(`^\s*([,.;:=—–)]\s|\.$|\p{Ll})`)
 
+// ownBox is the attribute of an inline element that is laid out as a box, so that its words do not run into those beside it.
+const ownBox = "data-own-box"
+
 // breakLines ends the lines around an inline element that its style makes a block, such as the label of a note.
 func (all appearances) breakLines(body *html.Node) {
 	for _, node := range findAll(body, "code label "+labelElements) {
 		a, around := all[node], all[node.Parent]
 		isLine := around.stacksChildren() || among(a["display"], "block flex grid") && !around.arrangesChildren()
+		if (isLine || around.arrangesChildren()) && !a.has("float") {
+			setAttribute(node, ownBox, "")
+		}
 		if !isLine || a.has("float") || a.has("position") || isHidden(node) ||
 			!longWord.MatchString(textOf(node)) || isWithin(node, "pre") {
 			continue

@@ -11,9 +11,9 @@ import (
 
 // properties are those that decide whether a reader sees a line, a title, a note or code.
 const properties = "display flex-direction grid-template-columns float position font-family font-size font-weight white-space " +
-	"text-transform background border-left overflow margin-right text-align counter-reset counter-increment"
+	"text-transform background border-left overflow margin-right text-align counter-reset counter-increment list-style"
 
-var synonyms = map[string]string{"background-color": "background", "overflow-x": "overflow"}
+var synonyms = map[string]string{"background-color": "background", "overflow-x": "overflow", "list-style-type": "list-style"}
 
 // appearance holds the values of an element's own properties. It does not include inherited ones.
 type appearance map[string]string

@@ -165,11 +165,14 @@ func (v *inventory) joinedIn(result string) string {
 	return ""
 }
 
-// reportMissing puts the lost passages and line breaks of a written page before its other warnings.
+// reportMissing warns first that a written page is empty, or has lost passages or line breaks.
 func (d *draft) reportMissing() {
 	others := d.Warnings
 	d.Warnings = nil
 	text := markdown.WithoutCellBreaks(d.text)
+	if strings.TrimSpace(text) == "" && len(d.Files) == 0 {
+		d.warn(pageEmpty)
+	}
 	for _, start := range d.missingFrom(d.Title + " " + text) {
 		d.warn(passageMissing(start))
 	}

@@ -254,14 +254,19 @@ func (f *folder) download(from *draft, address string) target {
 
 var thumbnail = regexp.MustCompile(`^attachments/thumbnails/(\d+/\d+)$`)
 
-// original returns the address of the picture of which an old export shows a thumbnail, or else the address itself.
-func (f *folder) original(d *draft, address string) string {
-	found := thumbnail.FindStringSubmatch(address)
-	if found == nil {
-		return address
+// wholePicture is the attribute with the address of the picture that a thumbnail stands for.
+const wholePicture = "data-image-src"
+
+// original returns the address of the picture of which an export shows a thumbnail, or else the picture's own address.
+func (f *folder) original(d *draft, picture *html.Node) string {
+	address, candidates := attribute(picture, "src"), []string{attribute(picture, wholePicture)}
+	if found := thumbnail.FindStringSubmatch(address); found != nil {
+		for _, ending := range []string{".png", ".jpg", ".jpeg", ".gif", ""} {
+			candidates = append(candidates, "attachments/"+found[1]+ending)
+		}
 	}
-	for _, ending := range []string{".png", ".jpg", ".jpeg", ".gif", ""} {
-		if whole := "attachments/" + found[1] + ending; f.locate(d, whole).Path != "" {
+	for _, whole := range candidates {
+		if whole != "" && pictureExtension(f.locate(d, whole).Content) != "" {
 			f.used[f.locate(d, address).Path] = true
 			return whole
 		}

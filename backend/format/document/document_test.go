@@ -139,7 +139,7 @@ func TestLimitsRefuseEverything(t *testing.T) {
 }
 
 func TestCharacterSets(t *testing.T) {
-	expect(t, read(t, "a.md", "\xff\xfe\xe4\x00\r\x00\n\x00b\x00"), "ä b")
+	expect(t, read(t, "a.md", "\xff\xfe\xe4\x00\r\x00\n\x00b\x00"), "ä\nb")
 	expect(t, read(t, "a.txt", "\ufeff# ä\r\n  *b*"), "\\# ä\n&#32; \\*b\\*")
 	expect(t, read(t, "a.txt", "Gr\xfc\xdfe"), "Grüße", charsetGuessed)
 	expect(t, read(t, "a.htm", "<meta content='text/html; charset=windows-1251'>\xc4\xe0"), "Да")
@@ -165,7 +165,7 @@ func TestMarkdownDialects(t *testing.T) {
 		"!!! warning \"Hot\"\n    Wait.\n\n    - a\n\nb": "> **Warning: Hot**\n> Wait.\n> - a\nb",
 		":::tip\nWait.\n:::\nb":                          "> **Tip**\n> Wait.\nb",
 		"> [!NOTE]\n> Wait.":                             "> **Note**\n> Wait.",
-		"<title>\nssh <host> <kbd>Enter</kbd><br>a":      "\\<title> ssh \\<host> `Enter`\na",
+		"<title>\nssh <host> <kbd>Enter</kbd><br>a":      "\\<title>\nssh \\<host> `Enter`\na",
 		"```sh\n[[a]] <b>\n!!! note\n```":                "```sh\n[[a]] <b>\n!!! note\n```",
 		"- [x] a\n- [ ] b":                               "- [x] a\n- [ ] b",
 		"a[^n]\n\n[^n]: b":                               "a[1]\n---\n1. b",

@@ -79,6 +79,7 @@ func (d *draft) readHTML(f *folder, text string) error {
 		d.windowTitle = d.withoutSiteName(root)
 		removeRepeatedLabels(d.body)
 		d.writeCounters(styled)
+		styled.markNumerals(d.body)
 		styled.breakLines(d.body)
 		styled.markBoxes(d.body)
 		d.applyStyles(sheets, hasScript)
@@ -91,6 +92,7 @@ func (d *draft) readHTML(f *folder, text string) error {
 		}
 		d.readStyledTitle()
 		d.readOutline()
+		d.reportVariables(d.body)
 	}
 	readMonospacedLines(d.body)
 	readPreservedLines(d.body)

@@ -45,10 +45,11 @@ func TestSavedPages(t *testing.T) {
 }
 
 func TestEveryCharacterIsShownAsWritten(t *testing.T) {
-	texts := append(strings.Fields("a ä b: (c) * _ ` ~ # - 1. ! [ ] [x] | \\ \\\\srv <b> &amp; = > 日本。 https://example.org/a_b a@example.org"),
+	texts := append(strings.Fields("a ä b: (e) * _ ` ~ # - 1. ! [ ] [x] | \\ \\\\srv <b> &amp; = > 日本。 https://example.org/a_b a@example.org"),
 		" ", " d ")
 	frames := []string{"<p>", "<h2>", "<ul><li>", "<blockquote>", "<table><tr><td><td>"}
-	formats := []string{"%", "%", "<b>%</b>", "<i>%</i>", "<b><i>%</i></b>", "<s>%</s>", "<code>%</code>", "<a href=a.html>%</a>", "%<br>"}
+	formats := []string{"%", "%", "<b>%</b>", "<i>%</i>", "<b><i>%</i></b>", "<s>%</s>", "<code>%</code>",
+		"<s><b>%</b></s>", "<s><code>%</code></s>", "<s>a <i>%</i> </s>", "<a href=a.html>%</a>", "%<br>"}
 	random := rand.New(rand.NewPCG(1, 2))
 	pick := func(from []string) string { return from[random.IntN(len(from))] }
 	shown := func(page string) string {
@@ -61,7 +62,7 @@ func TestEveryCharacterIsShownAsWritten(t *testing.T) {
 			source += strings.Replace(pick(formats), "%", html.EscapeString(pick(texts)+pick(texts)), 1)
 		}
 		if text := written(read(t, "a.html", source).Pages[0]); shown(records.HTML(text)) != shown(source) {
-			t.Errorf("%q is shown as %s, want %s", text, shown(records.HTML(text)), shown(source))
+			t.Errorf("%s as %q is shown as %s, want %s", source, text, shown(records.HTML(text)), shown(source))
 		}
 	}
 }
@@ -88,4 +89,57 @@ func TestAPictureForTwoScreenSizesIsShownOnce(t *testing.T) {
 	const picture = "![](/f/a.png)"
 	expect(t, read(t, "a.htm", "<p><img src=a.png class=desktop><p>x<p><img src=a.png class=mobile>", "a.png", png), picture+"\nx")
 	expect(t, read(t, "a.htm", "<p><img src=a.png class=img-responsive><p>x<p><img src=a.png>", "a.png", png), picture+"\nx\n"+picture)
+}
+
+func TestStruckTextKeepsItsFormats(t *testing.T) {
+	for _, source := range []string{"~~For LUKS, edit `/etc/crypttab`:~~", "Do ~~**not** restart~~.", "~~`a`~~ b"} {
+		expect(t, read(t, "a.md", source), source)
+	}
+	expect(t, read(t, "a.html", "<p>un<s><b>lock</b>ed</s>"), "un~~locked~~")
+}
+
+func TestRemotePicturesGetAReadableLabel(t *testing.T) {
+	const address = "https://example.org/1"
+	for alt, want := range map[string]string{
+		"{B44A2684-EFB4-4FE0-80BE-949C23F99CB4}": "Picture 1 (example.org)",
+		"IMG_0042.png":                           "Picture 1 (example.org)",
+		"Screenshot 2024-05-01 at 10.15.02 AM":   "Picture 1 (example.org)",
+		"Screenshot of the VPN dialog":           "Screenshot of the VPN dialog",
+	} {
+		expect(t, read(t, "a.md", "!["+alt+"]("+address+")"), "["+want+"]("+address+")", remotePicture(address))
+	}
+}
+
+func TestAMissingThumbnailGivesWayToItsPicture(t *testing.T) {
+	expect(t, read(t, "a.html", "<p>a<img src=attachments/thumbnails/1/9 data-image-src=attachments/1/2.png>", "attachments/1/2.png", png),
+		"a![](/f/attachments/1/2.png)")
+}
+
+func TestAnEmptyPageSaysSo(t *testing.T) {
+	expect(t, read(t, "a.md", "---\ntitle: VPN\n---\n"), "", pageEmpty)
+	expect(t, read(t, "a.html", "<h1>VPN</h1>"), "", pageEmpty)
+}
+
+func TestUnresolvedMarkupIsQuoted(t *testing.T) {
+	for _, name := range []string{"a.md", "a.html"} {
+		expect(t, read(t, name, "<p>Open {{ portal }} <code>{{ a }}</code></p>"), "Open {{ portal }} `{{ a }}`", templateKept("{{ portal }}"))
+	}
+	expect(t, read(t, "a.md", "Run\n\n    echo {{ a }}"), "Run\n```\necho {{ a }}\n```")
+	expect(t, read(t, "a.md", "See [Raft][raft] for a[i][j]"), "See [Raft][raft] for a[i][j]", syntaxKept("[Raft][raft]"))
+}
+
+func TestNestedStepsKeepTheirLetters(t *testing.T) {
+	const steps, want = "<ol><li>Copy<ol><li>Check<li>Send</ol></ol>", "1. Copy\n   - a. Check\n   - b. Send"
+	expect(t, read(t, "a.html", "<style>ol ol{list-style-type:lower-alpha}</style>"+steps), want)
+	expect(t, read(t, "1.html", "<p id=main-header><b id=title-text>A</b><div id=main-content>"+steps), want)
+}
+
+func TestShortBoxesDoNotRunTogether(t *testing.T) {
+	expect(t, read(t, "a.html", "<style>.facts span{display:block}</style><p class=facts>Version<span>1.0</span>"), "Version 1.0")
+	expect(t, read(t, "a.html", "<style>li a{display:flex}</style><ul><li><a><span>Setup</span><span>page 2</span></a></ul>"),
+		"- Setup page 2")
+}
+
+func TestAnAddressKeepsTheValueOfItsParameter(t *testing.T) {
+	expect(t, read(t, "a.html", "<p>https://example.org/?page=資訊"), "https://example.org/?page=資訊")
 }

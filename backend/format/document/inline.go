@@ -79,10 +79,14 @@ func (f format) addText(parent *html.Node, text string) {
 	if !isSpace || is(parent.LastChild, "a") {
 		parent = f.container(parent)
 	}
+	if f.struck {
+		if attribute(parent.LastChild, "class") != "del" {
+			add(parent, "span", "class", "del")
+		}
+		parent = parent.LastChild
+	}
 	name, emphasis := "span", ""
 	switch {
-	case f.struck: // It changes the meaning, so it prevails.
-		emphasis = "del"
 	case f.code:
 		name = "code"
 	case f.bold && f.italic && !f.inHeading:
@@ -105,8 +109,16 @@ func (f format) addText(parent *html.Node, text string) {
 func settleEmphasis(body *html.Node) {
 	isSign := func(char rune) bool { return !unicode.In(char, unicode.L, unicode.N, unicode.M) }
 	for _, span := range findAll(body, "span code") {
-		if is(span.Parent, "pre") {
+		if span.Parent == nil || is(span.Parent, "pre") {
 			continue
+		}
+		if inner := findAll(span, "span code"); inner != nil && standsFree(span) {
+			span.Data = "del"
+			continue
+		} else if inner != nil { // Strikethrough changes the meaning, so it prevails over the formats within it.
+			whole := textOf(span)
+			remove(inner...)
+			setText(span, whole)
 		}
 		text, names := textOf(span), strings.Fields(attribute(span, "class"))
 		words := strings.TrimSpace(text)
@@ -142,6 +154,12 @@ func settleEmphasis(body *html.Node) {
 		}
 		unwrap(span)
 	}
+}
+
+// standsFree reports whether Markdown recognises the delimiters around an element whatever it begins and ends with.
+func standsFree(node *html.Node) bool {
+	next := node.NextSibling
+	return !isBlank(node) && !touches(node.PrevSibling, node) && (!touches(node, next) || isText(next) && startsWithStop.MatchString(next.Data))
 }
 
 // touches reports whether two neighbours stand on one line without a space between them.

@@ -46,6 +46,7 @@ func (d *draft) separateLabels(parent *html.Node, sheets []styleSheet) {
 		mayContinue := unicode.IsLower(first) && unicode.IsLetter(last) || isRepeated && unicode.IsDigit(last) && unicode.IsDigit(first)
 		switch {
 		case isRow, isSetApart(left) && isSetApart(right), isWord && (isSetApart(left) || isSetApart(right)),
+			isWord && (hasAttribute(left, ownBox) || hasAttribute(right, ownBox)),
 			isWord && is(left, "a") && is(right, "a") && attribute(left, "href") != attribute(right, "href"),
 			isUnknown && !mayContinue:
 			parent.InsertBefore(textNode(" "), right)

@@ -6,6 +6,7 @@ import (
 	"encoding/base64"
 	"fmt"
 	"net/http"
+	"net/url"
 	"path"
 	"regexp"
 	"strings"
@@ -181,7 +182,7 @@ func (f *folder) resolveLink(d *draft, link *html.Node) {
 
 // resolvePicture points a picture at its file. One that cannot be shown becomes a link, or else its description.
 func (f *folder) resolvePicture(d *draft, picture *html.Node) {
-	address := f.original(d, attribute(picture, "src"))
+	address := f.original(d, picture)
 	label := cmp.Or(attribute(picture, "alt"), attribute(picture, fileName))
 	if strings.EqualFold(label, "alt text") { // Editors insert this for the author to replace.
 		label = ""
@@ -201,7 +202,7 @@ func (f *folder) resolvePicture(d *draft, picture *html.Node) {
 		to.file, label = found.Path, cmp.Or(label, path.Base(found.Path))
 		d.warn(pictureAttached(path.Base(found.Path)))
 	case webAddress.MatchString(address):
-		to.address, label = address, cmp.Or(label, address)
+		to.address, label = address, d.remoteLabel(label, address)
 		d.firstRemote = cmp.Or(d.firstRemote, shortAddress(address))
 		d.warn(remotePicture(d.firstRemote))
 	default:
@@ -220,6 +221,19 @@ func (f *folder) resolvePicture(d *draft, picture *html.Node) {
 	}
 	picture.Data = "a"
 	setAttribute(picture, "href", d.refer(to))
+}
+
+// generatedLabel matches the alternative texts that editors make up for a pasted picture: an id, a file's name or a word for "picture".
+var generatedLabel = regexp.MustCompile(`(?i)^\{?[\da-f]{8}(-?[\da-f]{4}){3}-?[\da-f]{12}\}?$|\.(png|jpe?g|gif|webp|svg|bmp)$|` +
+	`^(image[mn]?|img|picture|grafik|bild|screen ?shot|pasted image|图片)([\d\s_.:()-]|at|[ap]m)*$`)
+
+// remoteLabel returns the label of the link that stands for a picture on a web server.
+func (d *draft) remoteLabel(label, address string) string {
+	d.remotePictures++
+	if parsed, err := url.Parse(address); err == nil && generatedLabel.MatchString(label) {
+		return fmt.Sprintf("Picture %d (%s)", d.remotePictures, parsed.Hostname())
+	}
+	return cmp.Or(label, address)
 }
 
 // showSVG points a picture at an SVG file. PDFs, emails and older releases show only its description, so it always has one, and links to

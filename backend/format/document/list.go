@@ -56,7 +56,7 @@ func (d *draft) copyList(into, list *html.Node, f format) {
 		next, step = len(slices.Collect(children(list, "li"))), -1
 	}
 	next = number(attribute(list, "start"), next)
-	style := listFormats[cmp.Or(listStyle.FindString(styleOf(list)), attribute(list, "type"))]
+	style := listFormats[cmp.Or(listStyle.FindString(styleOf(list)), attribute(list, "type"), d.nestedNumerals(list))]
 	item := into
 	var loose *html.Node // holds the text that stands in the list without an item, which a browser shows on a line of its own
 	for node := range list.ChildNodes() {
@@ -82,6 +82,29 @@ func (d *draft) copyList(into, list *html.Node, f format) {
 			continue
 		}
 		item = cmp.Or(d.copyItem(into, node, f, label), item)
+	}
+}
+
+// nestedNumerals returns the numerals that Confluence gives a list for its depth, by which its text refers to steps such as "2b".
+func (d *draft) nestedNumerals(list *html.Node) string {
+	if !d.fromConfluence && !d.isStorage {
+		return ""
+	}
+	numerals, depth := []string{"1", "a", "i"}, 0
+	for outer := range list.Ancestors() {
+		if is(outer, "ol") {
+			depth++
+		}
+	}
+	return numerals[depth%len(numerals)]
+}
+
+// markNumerals gives the lists the letters or Roman numerals that a style sheet selects for them.
+func (all appearances) markNumerals(body *html.Node) {
+	for _, list := range findAll(body, "ol") {
+		if numerals := listStyle.FindString(all[list]["list-style"]); numerals != "" && !hasAttribute(list, "type") {
+			setAttribute(list, "type", numerals)
+		}
 	}
 }
 

@@ -47,7 +47,8 @@ func (d *draft) readMarkdown(f *folder, text string) error {
 	if err := checkMarkdown(text); err != nil {
 		return err
 	}
-	text = sizedPicture.ReplaceAllString(d.expandTemplates(rewritePandoc(d.readFrontMatter(text))), "$1)")
+	text, isFromPandoc := rewritePandoc(d.readFrontMatter(text))
+	text = sizedPicture.ReplaceAllString(d.expandTemplates(text), "$1)")
 	if strings.Contains(text, "\u00a0") { // Editors show such a space like any other, before a fence or alone on a line.
 		text = blockIndent.ReplaceAllStringFunc(text, strings.NewReplacer("\u00a0", " ").Replace)
 	}
@@ -68,6 +69,9 @@ func (d *draft) readMarkdown(f *folder, text string) error {
 		parser.WithBlockParsers(util.Prioritized(htmlBlockParser{parser.NewHTMLBlockParser(), tags}, 900)),
 		parser.WithInlineParsers(util.Prioritized(wikiLinkParser{d}, 50), util.Prioritized(parser.NewRawHTMLParser(), 400)),
 		parser.WithASTTransformers(util.Prioritized(surplusCells{d}, 0)))
+	if !isFromPandoc { // It marks every break that is not a wrap.
+		reader.Parser().AddOptions(parser.WithASTTransformers(util.Prioritized(typedBreaks{}, 1)))
+	}
 	reader.Renderer().AddOptions(rendered.WithUnsafe(), renderer.WithNodeRenderers(util.Prioritized(tags, 0)))
 	if f.hardWraps || d.isFromNotion() {
 		reader.Renderer().AddOptions(rendered.WithHardWraps())
@@ -91,7 +95,6 @@ func (d *draft) readMarkdown(f *folder, text string) error {
 	for _, title := range findAll(d.body, "summary") {
 		readTitle(title, reader)
 	}
-	keepTypedLines(d.body)
 	d.readShorthands(d.body)
 	d.unfold()
 	d.applyStyles(f.styleSheetsOf(d, root), false)
@@ -103,6 +106,7 @@ func (d *draft) readMarkdown(f *folder, text string) error {
 	}
 	d.expect(d.body, unseenInHTML, "")
 	d.reportSyntax(d.body)
+	d.reportVariables(d.body)
 	return nil
 }
 
@@ -122,9 +126,10 @@ func readTitle(title *html.Node, reader goldmark.Markdown) {
 }
 
 // leftoverSyntax matches the signs of a code block, link, table or box, of an abbreviation, a comment in Obsidian, an undefined
-// footnote or a correction, and of a tag that spans several lines.
+// footnote or link or a correction, of attributes, and of a tag that spans several lines.
 var leftoverSyntax = regexp.MustCompile("(?m)^.*(```|\\]\\(|\\| *:?---).*|^(:::|!!! |\\?\\?\\? ).*" +
-	`|^\*\[.+\]:.*|(^| )%%( .*|.+%%|$)|\[\^\w+\]|\{(--|\+\+|>>).*|(\{\{[<%]|\{%)[^}\n]*$|^<[A-Z][a-z]\w*( [^>\n]*=[^>\n]*)?$`)
+	`|^\*\[.+\]:.*|(^| )%%( .*|.+%%|$)|\[\^\w+\]|\{(--|\+\+|>>).*|(\{\{[<%]|\{%)[^}\n]*$|^<[A-Z][a-z]\w*( [^>\n]*=[^>\n]*)?$` +
+	`|\B\[[^\[\]\n]+\]\[[^\[\]\n]*\]|\{[\w-]+="[^"\n]*"\}`)
 
 // leftoverWikiLink also matches an opening alone, because the rest may be in another element.
 var leftoverWikiLink = regexp.MustCompile(`\[\[(.*?\]\]|.*)`)

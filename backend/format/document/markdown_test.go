@@ -38,16 +38,6 @@ func TestEmphasisKeepsItsBrackets(t *testing.T) {
 	expect(t, read(t, "a.md", "**Sign-in (MFA)**: on"), "**Sign-in (MFA)**: on")
 }
 
-func TestTypedLinesStayApart(t *testing.T) {
-	for source, want := range map[string]string{
-		"**Owner:** Ann\n**Last review:** May": "**Owner:** Ann\n**Last review:** May",
-		"1. Check\na. one\nb. two":             "1. Check\n   a. one\n   b. two",
-		"A wrapped\nSentence goes on":          "A wrapped Sentence goes on",
-	} {
-		expect(t, read(t, "a.md", source), want)
-	}
-}
-
 func TestPicturesOfMicrosoftLearn(t *testing.T) {
 	expect(t, read(t, "a.md", "> [!div class=\"border\"]\n> a\n\n:::image type=\"content\" source=\"b.png\" alt-text=\"c\":::\n\nd", "b.png", png),
 		"> a\n![c](/f/b.png)\nd")

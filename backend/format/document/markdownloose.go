@@ -3,7 +3,6 @@ package document
 import (
 	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 
 	"github.com/yuin/goldmark-emoji/definition"
@@ -109,22 +108,6 @@ var (
 		"check": "✓", "close": "✗", "xmark": "✗", "alert": "⚠", "information": "ℹ", "cog": "⚙", "trash_can": "🗑",
 	}
 )
-
-// typedLine matches the start of a line that has a bullet or letter of its own, or a short label such as "Owner:".
-var typedLine = regexp.MustCompile(`^\s*([•●▪◦→✓✔✅❌☐]|[a-z][.)] |\p{Lu}[\pL\d/-]*( [\pL\d/-]+){0,4} ?: )`)
-
-// keepTypedLines keeps the line breaks in a paragraph that is a list of such lines. Markdown would join them.
-func keepTypedLines(body *html.Node) {
-	for _, block := range findAll(body, "p li") {
-		if find(block, "br p ul ol pre div blockquote table") != nil {
-			continue
-		}
-		lines := strings.Split(strings.TrimSpace(textOf(block)), "\n")[1:]
-		if len(lines) > 0 && !slices.ContainsFunc(lines, func(line string) bool { return !typedLine.MatchString(line) }) {
-			setAttribute(block, "style", keepsLines)
-		}
-	}
-}
 
 // lastBreak matches a backslash after a sentence or a space, but not at the end of a path.
 var lastBreak = regexp.MustCompile(`(^|\s|(?:^|\s)[^\s\\]{2,}[.!?:)。])\\\s*$`)

@@ -157,6 +157,9 @@ func asideKept(start string) i18n.Text {
 		"The sidebar or dialog that begins with “{{.text}}” was kept. Delete it if it does not belong to the article.", "text", start)
 }
 
+var pageEmpty = i18n.T("document.pageEmpty",
+	"The page is empty apart from its title. Compare it with the original, and leave it out if you do not need it.")
+
 var wikiMarkup = i18n.T("document.wikiMarkup",
 	"The text seems to use a wiki’s own markup, which is not converted. Export the page as HTML, and import that.")
 

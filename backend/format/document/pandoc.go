@@ -35,8 +35,9 @@ type pandocText struct {
 	depth     int
 }
 
-func rewritePandoc(text string) string {
-	return strings.Join(pandocText{isCertain: pandocSign.MatchString(text)}.blocks(strings.Split(text, "\n")), "\n")
+func rewritePandoc(text string) (rewritten string, isFromPandoc bool) {
+	p := pandocText{isCertain: pandocSign.MatchString(text)}
+	return strings.Join(p.blocks(strings.Split(text, "\n")), "\n"), p.isCertain
 }
 
 // paragraphEnd returns the number of lines before the first empty one.

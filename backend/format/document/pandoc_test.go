@@ -38,5 +38,5 @@ func TestAlignedLinesKeepTheirLayout(t *testing.T) {
 		expect(t, read(t, "a.md", source), "```\n"+source+"\n```")
 	}
 	expect(t, read(t, "a.md", "Text\n\nFiles\n-----\na    x\nb    y"), "Text\n## Files\n```\na    x\nb    y\n```")
-	expect(t, read(t, "a.md", "One.  Two\nSix.  Ten"), "One. Two Six. Ten")
+	expect(t, read(t, "a.md", "One.  Two\nSix.  Ten"), "One. Two\nSix. Ten")
 }

@@ -115,7 +115,7 @@ func (d *draft) copyElement(into, node *html.Node, f format) {
 	case is(node, "img"):
 		address := pictureAddress(node)
 		add(f.container(into), "img", "src", address, "alt", oneLine(attribute(node, "alt")), fileName, attribute(node, fileName),
-			"width", shownSize(node, "width"), "height", shownSize(node, "height"))
+			wholePicture, attribute(node, wholePicture), "width", shownSize(node, "width"), "height", shownSize(node, "height"))
 	case is(node, "a area") && isBlank(node):
 		d.copyChildren(into, node, f)
 		if !f.inHeading || !strings.Contains(attribute(node, "href"), "#") {

@@ -13,7 +13,7 @@ func TestSiteGeneratorTags(t *testing.T) {
 		"<details>\n<summary>**a**</summary>\n```\nb\n```\n</details>\n## c":                    "**a**\n```\nb\n```\n## c",
 		"<pre>\nimport a from 'b'\n</pre>":                                                      "```\nimport a from 'b'\n```",
 		"{% highlight sh %}\n# {{ a }}\n{% endhighlight %}":                                     "```sh\n# {{ a }}\n```",
-		"`{% link a %}` {{ host }}\n{: .wide }\n```\n{{< b >}}\n```":                            "`{% link a %}` {{ host }}\n```\n{{< b >}}\n```",
+		"`{% link a %}` `{{ host }}`\n{: .wide }\n```\n{{< b >}}\n```":                          "`{% link a %}` `{{ host }}`\n```\n{{< b >}}\n```",
 		"import T from 't';\n<Tabs>\n  <TabItem label=\"Mac\">\n      a\n  </TabItem>\n</Tabs>": "> **Mac**\n> a",
 		`[b]({{< ref "b.md" >}}) [c]({% link b.md %}) [d](/b/)`:                                 "[b](/p/b.md) [c](/p/b.md) [d](/p/b.md)",
 	} {

@@ -3,9 +3,10 @@ package document
 import (
 	"cmp"
 	"fmt"
-	"html"
 	"regexp"
 	"strings"
+
+	"golang.org/x/net/html"
 )
 
 const (
@@ -204,11 +205,26 @@ func (t *templates) tag(tag, line string) string {
 			return text
 		}
 	}
-	// Variables and words in angle brackets are usually placeholders for the reader.
+	// Words in angle brackets are usually placeholders for the reader. Without front matter, reportVariables tells variables from code.
 	if parts[1] == "" && (tag[0] == '{' && (!isVariable || t.isSitePage) || strings.HasSuffix(tag, "/>")) || strings.HasPrefix(tag, "</") {
 		t.warn(templateKept(fmt.Sprintf("%.100s", tag)))
 	}
 	return tag
+}
+
+var templateVariable = regexp.MustCompile(`\{\{[^<%{}][^{}]*\}\}`)
+
+// reportVariables quotes the variables outside code. MkDocs and other generators replace them even in a page without front matter.
+func (d *draft) reportVariables(parent *html.Node) {
+	for node := range parent.ChildNodes() {
+		if isText(node) {
+			for _, tag := range templateVariable.FindAllString(node.Data, warningsMax+1) {
+				d.warn(templateKept(fmt.Sprintf("%.100s", tag)))
+			}
+		} else if !is(node, "pre code "+unseenInHTML) && !isCodeBlock(node) {
+			d.reportVariables(node)
+		}
+	}
 }
 
 // directive returns a link for a directive such as ::download[Form]{src="a.pdf"}. Those with three colons open a box, and are read later.

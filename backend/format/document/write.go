@@ -114,7 +114,8 @@ func escapeTexts(parent *html.Node, inLink bool) {
 var (
 	leadingEmail = regexp.MustCompile(`^([^\s<@/]*)@`)
 	// addressInProse matches an address that runs into a language without spaces, whose next words would become part of the link.
-	addressInProse = regexp.MustCompile(`(https?://[!-~]+)([\p{Han}\p{Hiragana}\p{Katakana}\p{Thai}])`)
+	// After an equals sign, they are the value of a parameter.
+	addressInProse = regexp.MustCompile(`(https?://[!-~]*[!-<>-~])([\p{Han}\p{Hiragana}\p{Katakana}\p{Thai}])`)
 	openAddress    = regexp.MustCompile(`(://|www\.)[^\s>]*$`)
 )
 
