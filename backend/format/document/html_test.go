@@ -45,7 +45,7 @@ func TestSavedPages(t *testing.T) {
 }
 
 func TestEveryCharacterIsShownAsWritten(t *testing.T) {
-	texts := append(strings.Fields("a ä b: (e) * _ ` ~ # - 1. ! [ ] [x] | \\ \\\\srv <b> &amp; = > 日本。 https://example.org/a_b a@example.org"),
+	texts := append(strings.Fields("a ä b: (c) * _ ` ~ # - 1. ! [ ] [x] | \\ \\\\srv <b> &amp; = > 日本。 https://example.org/a_b a@example.org"),
 		" ", " d ")
 	frames := []string{"<p>", "<h2>", "<ul><li>", "<blockquote>", "<table><tr><td><td>"}
 	formats := []string{"%", "%", "<b>%</b>", "<i>%</i>", "<b><i>%</i></b>", "<s>%</s>", "<code>%</code>",
@@ -61,7 +61,8 @@ func TestEveryCharacterIsShownAsWritten(t *testing.T) {
 		for range 3 {
 			source += strings.Replace(pick(formats), "%", html.EscapeString(pick(texts)+pick(texts)), 1)
 		}
-		if text := written(read(t, "a.html", source).Pages[0]); shown(records.HTML(text)) != shown(source) {
+		page := read(t, "a.html", "<h1>Signs</h1>"+source).Pages[0] // Without a heading, a bold line could become the title.
+		if text := written(page); shown(records.HTML(text)) != shown(source) {
 			t.Errorf("%s as %q is shown as %s, want %s", source, text, shown(records.HTML(text)), shown(source))
 		}
 	}
@@ -122,7 +123,8 @@ func TestAnEmptyPageSaysSo(t *testing.T) {
 
 func TestUnresolvedMarkupIsQuoted(t *testing.T) {
 	for _, name := range []string{"a.md", "a.html"} {
-		expect(t, read(t, name, "<p>Open {{ portal }} <code>{{ a }}</code></p>"), "Open {{ portal }} `{{ a }}`", templateKept("{{ portal }}"))
+		expect(t, read(t, name, "<p>Open {{ portal }} <code>{{ a }}</code></p>"), "Open {{ portal }} `{{ a }}`",
+			templateKept("{{ portal }}"))
 	}
 	expect(t, read(t, "a.md", "Run\n\n    echo {{ a }}"), "Run\n```\necho {{ a }}\n```")
 	expect(t, read(t, "a.md", "See [Raft][raft] for a[i][j]"), "See [Raft][raft] for a[i][j]", syntaxKept("[Raft][raft]"))

@@ -159,7 +159,8 @@ func settleEmphasis(body *html.Node) {
 // standsFree reports whether Markdown recognises the delimiters around an element whatever it begins and ends with.
 func standsFree(node *html.Node) bool {
 	next := node.NextSibling
-	return !isBlank(node) && !touches(node.PrevSibling, node) && (!touches(node, next) || isText(next) && startsWithStop.MatchString(next.Data))
+	return !isBlank(node) && !touches(node.PrevSibling, node) &&
+		(!touches(node, next) || isText(next) && startsWithStop.MatchString(next.Data))
 }
 
 // touches reports whether two neighbours stand on one line without a space between them.
