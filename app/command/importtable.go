@@ -378,7 +378,7 @@ func describeWarning(warning site.ImportWarning) i18n.Text {
 	case exchange.WarnUncompared:
 		return i18n.T(
 			"command.warningUncompared",
-			"The rows under “{{.column}}” cannot be compared with restricted records that you cannot read, and become new ones (rows: {{.rows}}). If they correct earlier rows, ask a member of the team to import the file.",
+			"The rows under “{{.column}}” cannot be compared with restricted records that you cannot read, and become new ones (rows: {{.rows}}). If they may exist already, ask a member of the team to import the file.",
 			"column", warning.Column, "rows", warning.Count,
 		)
 	case exchange.WarnSeveralPeople:

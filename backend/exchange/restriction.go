@@ -51,3 +51,9 @@ func (r *ExportReader) rejectUnknownTeam(item *Item) error {
 	}
 	return nil
 }
+
+// IsMatchedByField reports whether a column for a field can connect a row with a record that was created by hand.
+func IsMatchedByField(kind *record.Kind, name string) bool {
+	field, _ := kind.Field(name)
+	return field.Rule == record.RuleUnique || name == kind.Title && isKnownByName(kind)
+}

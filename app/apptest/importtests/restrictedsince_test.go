@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"holdfast/app/apptest"
+	"holdfast/backend/exchange"
 	"holdfast/backend/site"
 )
 
@@ -80,6 +81,33 @@ func TestAnExportedRowCreatesNoCopyOfARecordThatWasRestrictedSince(t *testing.T)
 	leader.Settle(t)
 	restrictToHR(t, leader, outsider, "Secret")
 	expectHiddenRows(t, importSettled(t, outsider, "incident", "Number,Title\nINC-BER-00001,Secret\n").Plan, "map[] 1 0")
+}
+
+func TestAnOutsiderIsWarnedOfARecordThatWasCreatedByHandWithoutLearningItsContent(t *testing.T) {
+	leader, _, outsider := officeWithRestrictedContracts(t)
+	const asset, licence = "Name,Asset tag\nSecret PC,A-1\n", "Title,Seats,Software product\nSecret CAD,2,CAD\n"
+	isWarned := func(p *apptest.App, kind, file string) bool {
+		return strings.Contains(fmt.Sprint(importSettled(t, p, kind, file).Plan.Warnings), exchange.WarnUncompared)
+	}
+	leader.Create(t, "asset", apptest.Fields{"title": "Secret PC", "asset_tag": "A-1", "class": "computer"})
+	leader.Create(t, "licence", apptest.Fields{"title": "Secret CAD", "program": "CAD", "seats": 2, "metric": "person"})
+	leader.CreateIncident(t, apptest.Fields{"title": "Secret pay"})
+	leader.Settle(t)
+	for _, title := range []string{"Secret PC", "Secret CAD", "Secret pay"} {
+		restrictToHR(t, leader, outsider, title)
+	}
+	for kind, file := range map[string]string{"asset": asset, "licence": licence} {
+		if plan := importSettled(t, leader, kind, file).Plan; plan.Create[kind] > 0 || len(plan.Warnings) > 0 {
+			t.Errorf("a member's import of the %s gives %+v", kind, plan)
+		}
+		unrelated := strings.NewReplacer("Secret", "Other", "A-1", "A-2").Replace(file)
+		if !isWarned(outsider, kind, file) || !isWarned(outsider, kind, unrelated) {
+			t.Errorf("the outsider must get the same warning for the restricted %s and for another", kind)
+		}
+	}
+	if isWarned(outsider, "incident", "Title,Status\nSecret pay,New\n") { // A member's import would create a ticket too.
+		t.Error("the outsider is warned of a ticket")
+	}
 }
 
 func TestAnOutsiderOnANodeGetsTheSameAnswer(t *testing.T) {

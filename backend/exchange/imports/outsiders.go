@@ -27,6 +27,8 @@ type hiddenRecord struct {
 	creation
 	number  string
 	created time.Time
+	// wasReadable says that it was created without its restriction.
+	wasReadable bool
 	// isImportedHere and isFromSameFile are known from this device's journal. The latter holds only for one that was readable at first.
 	isImportedHere, isFromSameFile bool
 }
@@ -46,12 +48,19 @@ func listedAs(kind string) string {
 
 // check warns of a new row without a number if it is for another team, or if an earlier import has lost sight of a record. team is the
 // row's default restriction, or zero. The table has skipped the rows that it can connect with such a record.
+//
+// It also warns of every new row that a member's import would compare with a hidden record that was created by hand. Warning only of the
+// matching row would let an outsider guess that record's name or serial number.
 func (h *hiddenRecords) check(ctx context.Context, item *exchange.Item, table *site.ImportTable, team record.ID) error {
 	kind, known := h.config.Kinds().Kind(item.Kind)
-	if table == nil || table.Key != "" || !item.IsNew || item.Referenced || !known {
+	if table == nil || !item.IsNew || item.Referenced || !known {
 		return nil
 	}
-	if _, isRestrictable := kind.Field(record.FieldRestrictedTo); !isRestrictable {
+	isUnnumbered := table.Key == ""
+	isMatchedByContent := slices.ContainsFunc(table.Columns, func(c site.ImportColumn) bool {
+		return exchange.IsMatchedByField(kind, c.Field)
+	})
+	if _, isRestrictable := kind.Field(record.FieldRestrictedTo); !isRestrictable || !isUnnumbered && !isMatchedByContent {
 		return nil
 	}
 	if err := h.load(ctx); err != nil {
@@ -59,7 +68,9 @@ func (h *hiddenRecords) check(ctx context.Context, item *exchange.Item, table *s
 	}
 	hidden := h.byKind[listedAs(item.Kind)]
 	wasImported := slices.ContainsFunc(hidden, func(r hiddenRecord) bool { return r.isImportedHere })
-	if len(hidden) > 0 && (wasImported || h.isForOtherTeam(item, team)) {
+	// Of a record without a number that was restricted from the start, an outsider's desktop has not even a placeholder.
+	wasTyped := slices.ContainsFunc(hidden, func(r hiddenRecord) bool { return !r.isDerived() && (kind.Prefix != "" || r.wasReadable) })
+	if isMatchedByContent && wasTyped || isUnnumbered && len(hidden) > 0 && (wasImported || h.isForOtherTeam(item, team)) {
 		title := max(slices.IndexFunc(table.Columns, func(c site.ImportColumn) bool { return c.Field == kind.Title }), 0)
 		item.Warnings = append(item.Warnings, exchange.Warning{
 			Cause: exchange.WarnUncompared, Column: table.Columns[title].Name, Count: 1, Sample: item.Title,
@@ -89,15 +100,15 @@ func (h *hiddenRecords) load(ctx context.Context) error {
 		if !state.IsPlaceholder() && identity.MayRead(records.Reader(), person, state) {
 			return nil
 		}
-		hidden, wasReadable := hiddenRecord{creation: creation{state.ID, state.Created}}, wasRestrictedLater(state)
-		if wasReadable { // Any other placeholder has no date from a source, and may only fill a gap in an export's numbers.
+		hidden := hiddenRecord{creation: creation{state.ID, state.Created}, wasReadable: wasRestrictedLater(state)}
+		if hidden.wasReadable { // Any other placeholder has no date from a source, and may only fill a gap in an export's numbers.
 			hidden.number = state.Text(record.FieldNumber)
 			if state.Created.On != 0 {
 				hidden.created = state.Created.On.Time()
 			}
 		}
 		if at := slices.IndexFunc(runs, func(r run) bool { return r.created(state) }); at >= 0 {
-			hidden.isImportedHere, hidden.isFromSameFile = true, runs[at].Name == h.fileName && wasReadable
+			hidden.isImportedHere, hidden.isFromSameFile = true, runs[at].Name == h.fileName && hidden.wasReadable
 		}
 		h.byKind[listedAs(state.Kind)] = append(h.byKind[listedAs(state.Kind)], hidden)
 		return nil
