@@ -75,6 +75,51 @@ func TestPlanValidationReportsCyclesAndGaps(t *testing.T) {
 	}
 }
 
+func TestAPlanSaysThatItsRunbooksHaveChanged(t *testing.T) {
+	p := apptest.New(t)
+	publish := func(name, frontMatter, port string) {
+		p.PublishFile(t, "runbooks/"+name+".md", "---\ntitle: "+name+"\n"+frontMatter+"---\n1. Stop it.\n2. Open port "+port+".\n")
+	}
+	publish("failover", "", "5433")
+	publish("firewall", "", "22")
+	plan := apptest.Post[site.RecordView](t, p, "/plans/from-runbook", apptest.Fields{"path": "runbooks/failover.md"}).ID
+	createPlanStep(t, p, plan, "Check", 5, apptest.Fields{"step_runbook": "runbooks/firewall.md"})
+	p.Set(t, plan, "lead_role", p.Create(t, "plan_role", apptest.Fields{"title": "Servers", "held_by": p.Actor().Person}))
+	course := func() string { return p.Body(t, "/plans/"+plan+"/course") }
+	publish("failover", "review: 2030-01-01\n", "5433")
+	apptest.AssertOmits(t, course(), "has changed")
+	publish("failover", "", "5432")
+	apptest.AssertContains(t, course(), "“failover” has changed since the plan was created")
+
+	p.Transition(t, plan, "in_force")
+	apptest.AssertOmits(t, course(), "has changed")
+	publish("failover", "", "5431")
+	publish("firewall", "", "2222")
+	p.Transition(t, plan, "draft")
+	apptest.AssertContains(t, course(), "“failover” has changed since the plan was put", "“firewall” has changed since the plan was put")
+	p.Transition(t, plan, "in_force")
+	apptest.AssertOmits(t, course(), "has changed")
+}
+
+func TestAPlanThatWasApprovedOfflineSaysThatItsRunbookWasOutdated(t *testing.T) {
+	ana, ben, _ := apptest.NewOffice(t)
+	ana.CommitEdit(t, ben.Actor().Person.String(), apptest.Fields{"op": "add", "field": "roles", "value": "administrator"})
+	ana.PublishFile(t, "runbooks/failover.md", "---\ntitle: Failover\n---\n1. Stop it.\n2. Open port 5433.\n")
+	ben.CatchUpWith(t, ana)
+	ben.WaitForText(t, "/runbooks", "5433")
+	ben.GoOffline(t)
+	ana.PublishFile(t, "runbooks/failover.md", "---\ntitle: Failover\n---\n1. Stop it.\n2. Open port 5432.\n")
+	plan := apptest.Post[site.RecordView](t, ben, "/plans/from-runbook", apptest.Fields{"path": "runbooks/failover.md"}).ID
+	role := ben.Create(t, "plan_role", apptest.Fields{"title": "Servers", "held_by": ben.Actor().Person})
+	ben.Edit(t, plan, apptest.Fields{"op": "set", "field": "lead_role", "value": role})
+	ben.Clock.Advance(time.Second)
+	ben.Transition(t, plan, "in_force")
+	ana.Clock.Advance(2 * time.Second)
+	ben.GoOnline(t)
+	ben.WaitCommitted(t)
+	ben.WaitForText(t, "/plans/"+plan+"/course", "“Failover” has changed since the plan was put")
+}
+
 func TestBuiltInRunbooksAreTranslatedOrMarkedAsEnglish(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	german := p.Request(t, "GET", "/plans/runbooks", nil, "Accept-Language", "de").Body.String()

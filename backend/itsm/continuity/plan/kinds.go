@@ -25,6 +25,13 @@ const (
 	FieldLeadRole           = "lead_role"  // performs the steps that name no role
 	FieldAcknowledgeMinutes = "take_up_minutes"
 	FieldExerciseMonths     = "exercise_months"
+	FieldSourceRunbook      = "source_runbook" // the published runbook from which its steps were copied
+)
+
+// Names in the value of FieldSourceRunbook.
+const (
+	SourcePath   = "path"
+	SourceCommit = "commit"
 )
 
 // Fields of a step.
@@ -97,6 +104,7 @@ func Kinds() []record.Kind {
 				{Name: FieldLeadRole, Label: "Lead role", Rule: register, Type: record.TypeRef, Target: KindRole, Facet: true},
 				restores, bia.RTOField(), acknowledgeMinutes,
 				{Name: FieldExerciseMonths, Label: "Exercise interval (months)", Rule: register, Type: record.TypeInteger},
+				{Name: FieldSourceRunbook, Label: "Runbook", Rule: register, Type: record.TypeEntry, Hidden: true},
 			},
 		}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.Owned, trait.HasComments, trait.Linked),
 		trait.Compose(record.Kind{

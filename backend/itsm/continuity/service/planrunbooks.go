@@ -8,7 +8,10 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/format/markdown"
+	"holdfast/backend/itsm/continuity/plan"
 	"holdfast/backend/site"
 	"holdfast/build/docs"
 )
@@ -75,5 +78,13 @@ func CreatePlanFromRunbook(ctx context.Context, r *site.ReadContext, runbookPath
 		}
 		runbook = all.Runbooks[at]
 	}
-	return r.RecordResponse(planFromRunbook(ctx, r.Desk, r.Actor, runbook.Title, runbook.Text))
+	var source record.Value
+	if runbookPath != "" && !strings.HasPrefix(runbookPath, builtInRunbookPrefix) {
+		file, err := r.Config.File(ctx, runbookPath, config.Main)
+		if err != nil {
+			return site.RecordView{}, err
+		}
+		source = record.Named(map[string]record.Value{plan.SourcePath: record.Text(file.Path), plan.SourceCommit: record.Text(file.Commit)})
+	}
+	return r.RecordResponse(planFromRunbook(ctx, r.Desk, r.Actor, runbook.Title, runbook.Text, source))
 }

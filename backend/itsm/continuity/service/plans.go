@@ -5,6 +5,7 @@ import (
 	"context"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
@@ -57,9 +58,14 @@ func activationObjection(d *desk.Desk, state *record.State) i18n.Text {
 // defaultStepMinutes is the duration of a step taken from a runbook, until somebody estimates it.
 const defaultStepMinutes = 10
 
+// sourceRunbooks is off while a node does not know plan.FieldSourceRunbook.
+var sourceRunbooks = feature.Feature{Since: "0.4.0"}
+
 // planFromRunbook creates a draft plan with the steps of a Markdown runbook, in sequence, in one edit. It fails with fault.Invalid if
-// there are no steps or more than plan.MaxSteps, and with fault.Forbidden.
-func planFromRunbook(ctx context.Context, d *desk.Desk, actor desk.Actor, title, markdown string) (*record.State, error) {
+// there are no steps or more than plan.MaxSteps, and with fault.Forbidden. source is the value of plan.FieldSourceRunbook, or nil.
+func planFromRunbook(
+	ctx context.Context, d *desk.Desk, actor desk.Actor, title, markdown string, source record.Value,
+) (*record.State, error) {
 	const op = "desk.PlanFromRunbook"
 	overview, steps := plan.ParseRunbook(title, markdown)
 	if len(steps) == 0 || len(steps) > plan.MaxSteps {
@@ -78,6 +84,9 @@ func planFromRunbook(ctx context.Context, d *desk.Desk, actor desk.Actor, title,
 	}})
 	if err != nil {
 		return nil, err
+	}
+	if source != nil && d.Features().IsOn(sourceRunbooks) {
+		draft.Mutations = append(draft.Mutations, record.Mutation{Op: record.OpSet, Record: id, Field: plan.FieldSourceRunbook, Value: source})
 	}
 	var before []record.Value
 	for _, step := range steps {

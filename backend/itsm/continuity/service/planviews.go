@@ -85,7 +85,7 @@ type PlanFinding struct {
 
 // GetPlanSchedule returns a recovery plan's forecast schedule with rendered instructions and its validation findings. It also lists the
 // steps that the plan defines itself, as opposed to those of the plans that it includes.
-func GetPlanSchedule(_ context.Context, r *site.ReadContext, state *record.State) (PlanView, error) {
+func GetPlanSchedule(ctx context.Context, r *site.ReadContext, state *record.State) (PlanView, error) {
 	schedule, findings := plannedSchedule(r, state)
 	view := PlanView{RecoverySchedule: withRenderedInstructions(r, schedule), Own: []DirectStep{}, Findings: []PlanFinding{}}
 	for _, finding := range findings {
@@ -98,7 +98,9 @@ func GetPlanSchedule(_ context.Context, r *site.ReadContext, state *record.State
 			ID: step.ID.String(), Title: step.Shown(trait.FieldTitle).AsText(), Answers: append([]string{}, plan.DecisionAnswers(step)...),
 		})
 	}
-	return view, nil
+	changed, err := changedRunbookFindings(ctx, r, state, schedule.Steps)
+	view.Findings = append(view.Findings, changed...)
+	return view, err
 }
 
 // plannedSchedule returns the forecast schedule of a plan and its defects.
