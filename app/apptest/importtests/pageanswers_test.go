@@ -1,6 +1,7 @@
 package importtests_test
 
 import (
+	"strings"
 	"testing"
 
 	"holdfast/app/apptest"
@@ -62,14 +63,43 @@ func TestTheAnswersAboutADocumentApplyToItsCorrection(t *testing.T) {
 	}
 }
 
-func TestAnotherDeviceRecognisesADocumentThatWasRenamedInThePreview(t *testing.T) {
+func TestAnUnchangedDocumentKeepsTheAnswersFromAnotherDevice(t *testing.T) {
 	ana, ben, _ := apptest.NewOffice(t)
 	ana.CommitEdit(t, ben.Actor().Person.String(), apptest.Fields{"op": "add", "field": "roles", "value": "administrator"})
-	files := map[string]string{"backup.md": "# Backup\n\n**Tapes**\n\nChange them.\n"}
-	id := ana.PlanDocuments(t, "article", files).ID
-	ana.ReplanImport(t, id, site.ImportCorrections{Answers: map[string]string{"title:backup.md": "Tapes", "heading:1:backup.md": "2"}})
-	ana.RunImport(t, id)
-	ana.Settle(t)
-	ben.CatchUpWith(t, ana)
-	apptest.AssertContains(t, ben.Body(t, "/imports/"+ben.PlanDocuments(t, "article", files).ID), `"outcome":"update"`)
+	const backup = "# Backup\n\nSee [the safe](safe.md).\n\n**Tapes**\n\nChange them on Monday.\n\n## Take care\n\nLock the door.\n\n" +
+		"```\n# Tapes\n```\n\n**Tapes**\n\nLabel them.\n\n**Use C#**\n\nCompile it.\n"
+	for _, kind := range []string{"article", "runbook"} {
+		files := map[string]string{"backup.md": backup, "safe.md": "# Safe\n\n**Key**\n\nAsk Bo.\n"}
+		id := ana.PlanDocuments(t, kind, files).ID
+		ana.ReplanImport(t, id, site.ImportCorrections{Answers: map[string]string{
+			"title:backup.md": "Tape backup", "heading:2:backup.md": "0", "heading:3:backup.md": "2", "heading:4:backup.md": "3",
+			"title:safe.md": "Key", "heading:1:safe.md": "2",
+		}})
+		ana.RunImport(t, id)
+		if kind == "runbook" {
+			ana.Publish(t)
+			ben.WaitForText(t, "/config/file?path=runbooks/tape-backup.md", "Label them.")
+		}
+		ana.Settle(t)
+		ben.CatchUpWith(t, ana)
+		expectPages(t, ben, ben.PlanDocuments(t, kind, files), "Key skip, Tape backup skip")
+
+		renamed := site.ImportCorrections{Answers: map[string]string{"title:backup.md": "Tapes"}}
+		apptest.AssertContains(t, ben.Body(t, "/imports/"+ben.ReplanImport(t, ben.PlanDocuments(t, kind, files).ID, renamed).ID),
+			`"title":"Tapes","outcome":"update"`)
+		files["backup.md"] = strings.Replace(backup, "Monday", "Friday", 1)
+		replace := site.ImportCorrections{Answers: map[string]string{"namesakes": "replace"}}
+		expectPages(t, ben, ben.ReplanImport(t, ben.PlanDocuments(t, kind, files).ID, replace), "Backup update, Key skip")
+	}
+}
+
+func TestAnEarlierFileStillReplacesItsCorrection(t *testing.T) {
+	p := apptest.New(t)
+	const steps = "\n\nChange the tape in the library every Monday, and take the old one to the safe in the second building.\n"
+	first := map[string]string{"a.md": "# Backup\n\n**Tapes**" + steps}
+	second := map[string]string{"a.md": "# Backup\n\n## Tapes" + steps + "Hurry."}
+	expectPages(t, p, p.PlanDocuments(t, "article", first), "Backup create")
+	expectPages(t, p, p.PlanDocuments(t, "article", second), "Backup update")
+	expectPages(t, p, p.PlanDocuments(t, "article", first), "Backup update")
+	expectContains(t, activeTitled(t, p, "Backup").Text("body"), "**Tapes**")
 }

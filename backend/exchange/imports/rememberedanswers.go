@@ -66,13 +66,19 @@ func (d *documentSource) recallAnswers(sources []document.Page, existing []pagem
 	for i := range sources {
 		source := &sources[i]
 		kept, isKnown := earlier[sourceKey(source)]
+		if len(sources) > 1 { // Whoever imports one file wants it.
+			suggest("page:"+source.Path, kept.Page)
+		}
+		if answers, isUnchanged := storedAnswers(source, d.view.Kind, existing); isUnchanged {
+			for about, answer := range answers {
+				suggest(about, answer)
+			}
+			continue
+		}
 		if !isKnown {
 			continue
 		}
 		suggest("title:"+source.Path, titles[kept.Title])
-		if len(sources) > 1 { // Whoever imports one file wants it.
-			suggest("page:"+source.Path, kept.Page)
-		}
 		for n, key := range lineKeys(source) {
 			suggest(headingSubject(n+1, source.Path), kept.Levels[key])
 		}

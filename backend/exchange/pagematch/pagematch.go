@@ -45,6 +45,9 @@ func Vary(id record.ID, seed string) record.ID {
 	return other
 }
 
+// IsSameFile reports whether two ids derive from the same path, title and text. An undone page's replacement has other last bytes.
+func IsSameFile(a, b record.ID) bool { return [12]byte(a[:]) == [12]byte(b[:]) }
+
 // Match is the existing page that belongs to an imported one. The zero Match means that there is none.
 type Match struct {
 	ID         record.ID
