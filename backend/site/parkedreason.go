@@ -35,6 +35,13 @@ func reasonView(v *Services, parked store.ParkedEdit) ReasonView {
 			return ReasonView{reason.Code, sentence}
 		}
 	}
+	if reason.Message().ID() == record.ExistsMessage.ID() {
+		sentence := record.ExistsMessage // An earlier release's leader has stored advice that suits only the importer.
+		if parked.Edit.Action == desk.ActionImport && parked.Edit.Author == v.Actor.Person {
+			sentence = i18n.Join(" ", sentence, i18n.T("api.importAgain", "You can also import your file again."))
+		}
+		return ReasonView{reason.Code, sentence}
+	}
 	label := func(transition *record.Mutation) string { return targetLabel(v, parked.Edit, transition) }
 	return ReasonView{reason.Code, desk.ParkedMessage(parked.Edit, reason, label)}
 }

@@ -55,6 +55,7 @@ func OpenActionView(ctx context.Context, v *Services, action ParkedAction) (Park
 	met, err := decisionMetBy(v, action)
 	if met != nil {
 		met.describe(v, &view)
+		namePublishedFiles(ctx, v, action.cause().Edit, &view)
 	}
 	return view, err
 }

@@ -95,9 +95,21 @@ func TestAnOutsiderIsToldOfARefusedRestrictedRow(t *testing.T) {
 	if seen := apptest.Get[site.ConflictReview](t, member, "/conflicts").Parked; len(seen) != 1 || seen[0].Reason.Code != "exists" {
 		t.Errorf("the member sees %+v", seen)
 	}
+	apptest.AssertOmits(t, member.Body(t, "/conflicts"), "file again")
 	apptest.Post[any](t, outsider, "/conflicts/settle", apptest.Fields{"items": []apptest.Fields{{"edit": parked[0].Edit, "choice": "keep"}}})
 	reconnect(t, outsider, leader)
 	expectNoConflicts(t, outsider)
+}
+
+func TestOnlyTheImporterIsAdvisedToImportAgain(t *testing.T) {
+	leader, first, second := apptest.NewOffice(t)
+	importOffline(t, first, "Number,Title\nT1,Jam\n")
+	importOffline(t, second, "Number,Title\nT1,Paper jam\n")
+	reconnect(t, first, leader)
+	reconnect(t, second, leader)
+	second.WaitForText(t, "/conflicts", "import your file again")
+	leader.WaitForText(t, "/conflicts", "already been created")
+	apptest.AssertOmits(t, leader.Body(t, "/conflicts"), "file again")
 }
 
 func TestAnOutsidersCorrectedRowIsNoSilentDuplicate(t *testing.T) {

@@ -92,7 +92,7 @@ func (o *Outcome) leavesNoHistory(e *Edit) bool {
 }
 
 // ExistsMessage goes with ReasonExists.
-var ExistsMessage = i18n.T("record.exists", "This record has already been created. Enter what it lacks there, or import your file again.")
+var ExistsMessage = i18n.T("record.exists", "This record has already been created. Enter any missing values there.")
 
 // evaluation holds the state for deciding one edit.
 type evaluation struct {
