@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"holdfast/backend/core/waittest"
+	"holdfast/backend/engine/config"
 	"holdfast/backend/site"
 )
 
@@ -24,6 +25,8 @@ func replaceInRunbook(t *testing.T, p *Program, old, new string) {
 		t.Fatal(err)
 	}
 }
+
+func inForce(p *Program) string { return p.site.config.InForce().Tree[tableRunbook] }
 
 // overtakeBen lets Ben work offline on a runbook's table while Tess publishes a correction of its last row, and then reconnects him.
 func overtakeBen(t *testing.T, work func(ben *Program)) (tess, ben *Program) {
@@ -55,7 +58,7 @@ func TestAnOfflineEditOfTheNextRowIsMergedAndPublished(t *testing.T) {
 	})
 	for _, at := range []*Program{tess, ben} {
 		waittest.True(t, "both rows to be published", func() bool {
-			return strings.HasSuffix(at.site.config.InForce().Tree[tableRunbook], "| Prepare | Print the log |\n| Switch | Wait 90 s |\n")
+			return strings.HasSuffix(inForce(at), "| Prepare | Print the log |\n| Switch | Wait 90 s |\n")
 		})
 	}
 	waittest.True(t, "no conflict to remain", func() bool {
@@ -90,6 +93,9 @@ func TestTheAuthorIsToldOfAnOfflinePublicationThatIsNotApplied(t *testing.T) {
 			card, err := site.OpenActionView(t.Context(), v, actions[0])
 			if err != nil || !card.Mine || !strings.Contains(card.Options.Refusal.String(), "publish it again under Configuration") {
 				t.Errorf("the conflict does not say what to do: %+v, %v", card.Options, err)
+			}
+			if got := card.Reason.Sentence.String(); !strings.Contains(got, "changes “"+config.NameOf(tableRunbook, inForce(ben))+"”") {
+				t.Errorf("the conflict does not name the runbook: %s", got)
 			}
 			if status, err := v.Config.Status(t.Context()); err != nil || !status.Draft.Overtaken {
 				t.Errorf("the draft's status is %+v, %v", status.Draft, err)
@@ -136,4 +142,39 @@ func TestADraftWhoseChangesWereTakenBackFollowsThePublishedVersion(t *testing.T)
 		file, err := ben.Services().Config.File(t.Context(), tableRunbook, "")
 		return err == nil && strings.Contains(file.Text, "Wait 90 s")
 	})
+}
+
+func TestADraftWithChangesOfItsOwnGetsWhatIsPublished(t *testing.T) {
+	t.Parallel()
+	tess, ben := overtakeBen(t, func(ben *Program) { replaceInRunbook(t, ben, "Save the log", "Print the log") })
+	const added = "runbooks/tapes.md"
+	waitForConfiguration(t, ben, tess.site.config.Commit())
+	if _, err := tess.Services().Config.Edit(t.Context(), added, "---\ntitle: Tapes\n---\nChange them.\n", ""); err != nil {
+		t.Fatal(err)
+	}
+	publish(t, tess)
+	waittest.True(t, "the draft to have the new runbook", func() bool {
+		_, err := ben.Services().Config.File(t.Context(), added, "")
+		return err == nil
+	})
+	if status, err := ben.Services().Config.Status(t.Context()); err != nil || status.Draft.Changed != 1 || len(status.Notices) > 0 {
+		t.Errorf("the draft is %+v with the notices %v: %v", status.Draft, status.Notices, err)
+	}
+	if strings.Contains(inForce(ben), "Print the log") {
+		t.Error("the draft was published")
+	}
+	publish(t, ben)
+	waittest.True(t, "both rows to be published", func() bool {
+		return strings.HasSuffix(inForce(tess), "| Prepare | Print the log |\n| Switch | Wait 90 s |\n")
+	})
+}
+
+func TestADraftThatCannotBeMergedNamesTheFileThatWasPublishedSince(t *testing.T) {
+	t.Parallel()
+	tess, ben := overtakeBen(t, func(ben *Program) { replaceInRunbook(t, ben, "Wait 30 s", "Wait 60 s") })
+	waitForConfiguration(t, ben, tess.site.config.Commit())
+	status, err := ben.Services().Config.Status(t.Context())
+	if err != nil || len(status.Notices) != 1 || status.Notices[0].File != tableRunbook {
+		t.Errorf("the notices are %v: %v", status.Notices, err)
+	}
 }

@@ -20,7 +20,7 @@ func commitMessageText(message string) i18n.Text {
 	switch line {
 	case "Begin with the starter configuration":
 		return i18n.T("configsync.commitStarter", "Begin with the starter configuration")
-	case "Merge with the latest published version", "Merge with what was published meanwhile":
+	case automaticMergeMessage, "Merge with what was published meanwhile":
 		return i18n.T("configsync.commitMergePublished", "Merge with the latest published version")
 	case "Recover the draft":
 		return i18n.T("configsync.commitRecover", "Recover the draft")

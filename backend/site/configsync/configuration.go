@@ -336,8 +336,8 @@ func (se *Service) applyPublished(ctx context.Context) error {
 	return err
 }
 
-// advancePublished imports new publications, puts the published commit in force and moves the published branch to it. A draft without
-// changes of its own follows. The caller holds mu.
+// advancePublished imports new publications, puts the published commit in force and moves the published branch to it. The draft
+// follows. The caller holds mu.
 func (se *Service) advancePublished(ctx context.Context) error {
 	published, err := se.importPublications(ctx)
 	if err != nil {
@@ -347,7 +347,7 @@ func (se *Service) advancePublished(ctx context.Context) error {
 		return nil
 	}
 	if current := se.current.Load(); current != nil && current.Commit == published {
-		return se.fastForwardDraft(ctx, published, published)
+		return se.updateDraft(ctx, published, published)
 	}
 	before, err := se.repository.Head(branchMain)
 	if err != nil {
@@ -359,7 +359,7 @@ func (se *Service) advancePublished(ctx context.Context) error {
 	if err := se.moveBranch(ctx, branchMain, published); err != nil {
 		return err
 	}
-	return se.fastForwardDraft(ctx, before, published)
+	return se.updateDraft(ctx, before, published)
 }
 
 // importPublications unpacks the committed publications and returns the published commit, or "" before the first publication.
@@ -392,9 +392,10 @@ func (se *Service) unpack(ctx context.Context, item record.Value) error {
 	return se.repository.Unpack(ctx, named[desk.ItemPack].AsBytes())
 }
 
-// fastForwardDraft moves the draft to the published commit if it has no changes of its own: it is at before, the previously published
+// updateDraft moves the draft to the published commit if it has no changes of its own: it is at before, the previously published
 // commit, or at any ancestor of published, as after a crash between the two branch moves, or its changes have all been taken back.
-func (se *Service) fastForwardDraft(ctx context.Context, before, published config.Hash) error {
+// Any other draft is merged with it, if possible.
+func (se *Service) updateDraft(ctx context.Context, before, published config.Hash) error {
 	draft, err := se.repository.Head(branchDraft)
 	if err != nil || draft == published {
 		return err
@@ -403,8 +404,11 @@ func (se *Service) fastForwardDraft(ctx context.Context, before, published confi
 	if !follows {
 		follows, err = se.hasNoChanges(ctx, draft, published)
 	}
-	if err != nil || !follows {
+	if err != nil {
 		return err
+	}
+	if !follows {
+		return se.mergeIfClean(ctx, draft, published)
 	}
 	return se.moveBranch(ctx, branchDraft, published)
 }

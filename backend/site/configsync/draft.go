@@ -68,6 +68,7 @@ func (se *Service) Status(ctx context.Context) (site.ConfigStatus, error) {
 		return site.ConfigStatus{}, err
 	}
 	_, problems, notices := se.env.Schema.Check(tree)
+	notices = append(publishedSinceNotices(baseTree, tree, current.Tree), notices...)
 	status := site.ConfigStatus{
 		Branch: branchMain, Commit: string(current.Commit), PublishedAt: &published, By: version.Author,
 		Problems: problemViews(append(config.UncorrectedOverlaps(tree), problems...)), Notices: problemViews(notices),
@@ -244,7 +245,7 @@ func (se *Service) EditFiles(ctx context.Context, editor record.ID, edit func(co
 		return err
 	}
 	published := se.current.Load().Commit
-	return se.fastForwardDraft(ctx, published, published)
+	return se.updateDraft(ctx, published, published)
 }
 
 // setDraft moves the draft to a commit and returns that commit's problems.

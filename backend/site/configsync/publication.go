@@ -327,7 +327,7 @@ func (se *Service) resubmitOvertaken(ctx context.Context) error {
 		return nil
 	}
 	ctx = site.WithPrincipal(ctx, site.Principal{Person: author})
-	publication, edit, err := se.submit(ctx, "Merge with the latest published version")
+	publication, edit, err := se.submit(ctx, automaticMergeMessage)
 	if err == nil && (!edit.IsZero() || publication.State == "nothing") {
 		err = se.dismissOvertaken(ctx)
 	}

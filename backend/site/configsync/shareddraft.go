@@ -74,7 +74,7 @@ func (se *Service) othersEdits(ctx context.Context, published config.Hash) (shar
 		at = version.Parents[0]
 		editor, _ := uuid.Parse(version.Email)
 		isOwn := version.Email == own.Email || version.Email == "" && version.Author == own.Author // earlier releases store only the name
-		if isOwn || d.IsAdministrator(d.Views(), editor) {
+		if isOwn || isAutomaticMerge(version) || d.IsAdministrator(d.Views(), editor) {
 			continue
 		}
 		diffs, err := se.repository.Diff(ctx, at, version.Hash)
