@@ -22,7 +22,8 @@ func changedRunbookFindings(ctx context.Context, r *site.ReadContext, state *rec
 	sourcePath := source[plan.SourcePath].AsText()
 	published, err := r.Config.Runbooks(ctx)
 	published = slices.DeleteFunc(published, func(runbook site.Runbook) bool {
-		return runbook.Path != sourcePath && !slices.ContainsFunc(steps, func(step RecoveryStep) bool { return step.Runbook == runbook.Path })
+		isNamed := slices.ContainsFunc(steps, func(step RecoveryStep) bool { return step.Runbook == runbook.Path })
+		return !isNamed && runbook.Path != sourcePath
 	})
 	if err != nil || len(published) == 0 {
 		return nil, err

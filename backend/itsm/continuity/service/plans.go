@@ -86,7 +86,9 @@ func planFromRunbook(
 		return nil, err
 	}
 	if source != nil && d.Features().IsOn(sourceRunbooks) {
-		draft.Mutations = append(draft.Mutations, record.Mutation{Op: record.OpSet, Record: id, Field: plan.FieldSourceRunbook, Value: source})
+		draft.Mutations = append(draft.Mutations, record.Mutation{
+			Op: record.OpSet, Record: id, Field: plan.FieldSourceRunbook, Value: source,
+		})
 	}
 	var before []record.Value
 	for _, step := range steps {
