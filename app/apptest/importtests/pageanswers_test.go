@@ -67,13 +67,13 @@ func TestAnUnchangedDocumentKeepsTheAnswersFromAnotherDevice(t *testing.T) {
 	ana, ben, _ := apptest.NewOffice(t)
 	ana.CommitEdit(t, ben.Actor().Person.String(), apptest.Fields{"op": "add", "field": "roles", "value": "administrator"})
 	const backup = "# Backup\n\nSee [the safe](safe.md).\n\n**Tapes**\n\nChange them on Monday.\n\n## Take care\n\nLock the door.\n\n" +
-		"```\n# Tapes\n```\n\n**Tapes**\n\nLabel them.\n\n**Use C#**\n\nCompile it.\n"
+		"```\n# Tapes\n```\n\n**Tapes**\n\nLabel them.\n\n**Use C#**\n\nCompile it.\n\n- Outer\n  - Inner\n"
 	for _, kind := range []string{"article", "runbook"} {
 		files := map[string]string{"backup.md": backup, "safe.md": "# Safe\n\n**Key**\n\nAsk Bo.\n"}
 		id := ana.PlanDocuments(t, kind, files).ID
 		ana.ReplanImport(t, id, site.ImportCorrections{Answers: map[string]string{
-			"title:backup.md": "Tape backup", "heading:2:backup.md": "0", "heading:3:backup.md": "2", "heading:4:backup.md": "3",
-			"title:safe.md": "Key", "heading:1:safe.md": "2",
+			"title:backup.md": "Tape backup", "heading:4:backup.md": "0", "heading:6:backup.md": "2", "heading:8:backup.md": "3",
+			"heading:11:backup.md": "3", "title:safe.md": "Key", "heading:1:safe.md": "2",
 		}})
 		ana.RunImport(t, id)
 		if kind == "runbook" {

@@ -20,7 +20,7 @@ func headingSubject(number int, path string) string {
 
 // withAnswers returns a copy of a converted page with the chosen headings and title, and its outline if that is doubtful.
 func withAnswers(source document.Page, answers map[string]string) (_ *document.Page, outline []site.ImportOutlineLine) {
-	lines := source.DoubtfulOutline()
+	lines := source.Outline()
 	for i := range lines {
 		if level, err := strconv.Atoi(answers[headingSubject(i+1, source.Path)]); err == nil {
 			lines[i].Level = level

@@ -22,7 +22,7 @@ func sourceKey(source *document.Page) string { return checksum(source.Path + "\n
 // lineKeys identifies the lines of a document's outline wherever they move. A line that its author has reformatted gets another key.
 func lineKeys(source *document.Page) (keys []string) {
 	counts := map[string]int{}
-	for _, line := range source.DoubtfulOutline() {
+	for _, line := range source.Outline() {
 		name := fmt.Sprintf("%d %s", line.Level, line.Text)
 		counts[name]++
 		keys = append(keys, checksum(fmt.Sprintf("%d %s", counts[name], name)))

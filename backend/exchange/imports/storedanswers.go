@@ -20,12 +20,11 @@ import (
 // still has its words. They are read from that page, because only the importing device has a journal.
 func storedAnswers(source *document.Page, kind string, existing []pagematch.Page) (answers map[string]string, isUnchanged bool) {
 	path := pagematch.PathOf(pagematch.New(kind, source.Path, "", "").ID)
-	versions := slices.DeleteFunc(slices.Clone(existing), func(other pagematch.Page) bool { return pagematch.PathOf(other.ID) != path })
-	if len(versions) == 0 {
+	if !slices.ContainsFunc(existing, func(other pagematch.Page) bool { return pagematch.PathOf(other.ID) == path }) {
 		return nil, false
 	}
 	plain := newPage(source, 0, &site.ImportDocuments{Kind: kind})
-	for _, stored := range slices.Backward(versions) { // An article's imported version follows its edited one.
+	for _, stored := range slices.Backward(existing) { // An article's imported version follows its edited one.
 		if !pagematch.IsSameFile(stored.ID, plain.version.ID) {
 			continue
 		}
@@ -63,28 +62,24 @@ func storedLevels(outline []site.ImportOutlineLine, original, stored string) (le
 	return levels
 }
 
-// levelsByWords returns the heading levels of a text's single lines outside code, tables, quotes and inner lists, with 0 for other text.
+// levelsByWords returns the heading levels of a text's lines outside code, with 0 for other text.
 func levelsByWords(source string) map[string][]int {
 	levels := map[string][]int{}
-	add := func(node ast.Node) {
-		if node == nil || node.Lines().Len() != 1 {
-			return
-		}
-		at, level := node.Lines().At(0), 0
+	root := goldmark.DefaultParser().Parse(text.NewReader([]byte(source)))
+	_ = ast.Walk(root, func(node ast.Node, entering bool) (ast.WalkStatus, error) { // The visitor never fails.
+		level := 0
 		if heading, isHeading := node.(*ast.Heading); isHeading {
 			level = heading.Level
 		} else if node.Kind() != ast.KindParagraph && node.Kind() != ast.KindTextBlock {
-			return
+			return ast.WalkContinue, nil
 		}
-		words := lettersOf(markdown.PlainText(source[at.Start:at.Stop]))
-		levels[words] = append(levels[words], level)
-	}
-	for node := goldmark.DefaultParser().Parse(text.NewReader([]byte(source))).FirstChild(); node != nil; node = node.NextSibling() {
-		add(node)
-		for item := node.FirstChild(); item != nil && node.Kind() == ast.KindList; item = item.NextSibling() {
-			add(item.FirstChild())
+		for at := 0; entering && at < node.Lines().Len(); at++ {
+			line := node.Lines().At(at)
+			words := lettersOf(markdown.PlainText(source[line.Start:line.Stop]))
+			levels[words] = append(levels[words], level)
 		}
-	}
+		return ast.WalkSkipChildren, nil
+	})
 	return levels
 }
 

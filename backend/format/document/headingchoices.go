@@ -77,9 +77,9 @@ func (d *draft) noteMissedHeadings() {
 // wholeLine matches a line of a paragraph that no format or link continues beyond.
 var wholeLine = regexp.MustCompile(`^(?:[^*~\[\]\\\x60]|\\.|\*{1,3}(?:[^*\\]|\\.)+\*{1,3}|\x60[^\x60]+\x60)+$`)
 
-// DoubtfulOutline returns the headings and all short lines outside tables, so that the user can settle what no rule can. It returns nil if
+// Outline returns the headings and all short lines outside tables, so that the user can settle what no rule can. It returns nil if
 // the page does not come from Word and its own headings leave no doubt, which means that none was inferred and no line is bold.
-func (p *Page) DoubtfulOutline() (lines []OutlineLine) {
+func (p *Page) Outline() (lines []OutlineLine) {
 	isDoubtful := p.distinct != nil ||
 		slices.ContainsFunc(p.Warnings, func(warning i18n.Text) bool { return warning.ID() == headingsGuessed.ID() })
 	var visit func(parent ast.Node)
@@ -142,7 +142,7 @@ func withoutBreak(line string) string {
 	return line[:len(line)-(len(line)-len(strings.TrimRight(line, `\`)))%2]
 }
 
-// SetLevels rewrites the page's DoubtfulOutline with the levels that its lines now have. A new heading leaves its list or quote, and what
+// SetLevels rewrites the page's Outline with the levels that its lines now have. A new heading leaves its list or quote, and what
 // was nested with it moves outwards.
 func (p *Page) SetLevels(lines []OutlineLine) {
 	var out []string

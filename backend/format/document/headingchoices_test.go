@@ -13,7 +13,7 @@ func formattedLine(properties, format, text string) string {
 }
 
 func suggested(page Page) []OutlineLine {
-	return slices.DeleteFunc(page.DoubtfulOutline(), func(l OutlineLine) bool { return l.IsPlain })
+	return slices.DeleteFunc(page.Outline(), func(l OutlineLine) bool { return l.IsPlain })
 }
 
 func TestAnyShortLineCanBecomeAHeading(t *testing.T) {
@@ -26,7 +26,7 @@ func TestAnyShortLineCanBecomeAHeading(t *testing.T) {
 		"Quoted": "</ol><h2>Quoted</h2><blockquote><p>More</p></blockquote>",
 	} {
 		page := read(t, "a.md", source).Pages[0]
-		lines, texts := page.DoubtfulOutline(), ""
+		lines, texts := page.Outline(), ""
 		for at, line := range lines {
 			if texts += line.Text + ","; line.Text == title {
 				lines[at].Level = 2
@@ -98,7 +98,7 @@ func FuzzMarkdownLayouts(f *testing.F) {
 			t.Error(c.Skipped[0].Reason)
 		}
 		for _, page := range c.Pages {
-			before, lines := spelling(page.text), page.DoubtfulOutline()
+			before, lines := spelling(page.text), page.Outline()
 			for i := range lines {
 				lines[i].Level = (lines[i].Level + 5) % 7
 			}
