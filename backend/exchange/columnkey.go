@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/exchange/shape"
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/contract"
 	"holdfast/backend/itsm/contract/licence"
 	"holdfast/backend/itsm/contract/supplier"
 	"holdfast/backend/itsm/ticket"
@@ -25,7 +26,7 @@ func (g *columnGuess) chooseKey() {
 		isShared := len(keys) > fewRows && 4*len(keys.Distinct()) < 3*len(names.Distinct()) && !keys.IsUnique()
 		isHouseNumber := t.options.Proposes && at > 0 && at+1 < len(t.Headings) && vocabulary.Joined(t.Headings[at+1]) == "street"
 		restarts := t.options.Proposes && g.kind.Name == asset.Asset && keys.CountsRows() && !keys.IsUnique() // in each section
-		if isShared || isHouseNumber || restarts ||
+		if isShared && !g.holdsContractNumbers(at) || isHouseNumber || restarts ||
 			at > 0 && 2*len(keys) < len(t.sample.ahead) && vocabulary.IsIdentifier(g.kind.Name, t.Headings[0]) {
 			g.Key = ""
 		}
@@ -35,11 +36,18 @@ func (g *columnGuess) chooseKey() {
 	}
 	for i, heading := range t.Headings {
 		isFree := g.Fields[heading] == "" || i == 0 && g.Fields[heading] == record.FieldLinks // as "Problem ID" in a list of problems
-		if g.Key == "" && isFree && g.mayBeKey(i) && t.sample.columns[i].IsUnique() {
+		if g.Key == "" && isFree && g.mayBeKey(i) && (t.sample.columns[i].IsUnique() || g.holdsContractNumbers(i)) {
 			delete(g.Fields, heading)
 			g.Key = heading
 		}
 	}
+}
+
+// holdsContractNumbers reports whether a heading names the contract's own number, which its shares repeat.
+func (g *columnGuess) holdsContractNumbers(column int) bool {
+	heading := g.table.Headings[column]
+	return g.kind.Name == contract.Contract && vocabulary.IsIdentifier(contract.Contract, heading) &&
+		g.table.sample.columns[column].Most(shape.HasDigit)
 }
 
 // proposeKey preselects the number that people know instead of a database's id, or the id that a device keeps when it is renamed. A

@@ -105,9 +105,11 @@ func (t *Table) matchRows(from io.ReadSeeker) (found map[lineage]bool, rows []ne
 		t.seen[item.Record], found[lineageOf(item.Record)] = true, true
 		if _, isUndone := t.directory.undone.byID[item.Record]; existing == nil && !isUndone {
 			number, hasNoIdentifier := t.sourceNumber(cells), t.identityKey(cells) == ""
+			isShare := slices.ContainsFunc(t.warnings, func(w Warning) bool { return w.Cause == WarnSharedKey })
 			rows = append(rows, newRow{
-				id: item.Record, number: number, title: item.Title, isNumbered: hasNoIdentifier && number != "" && !isDigits(number),
-				isDated: hasNoIdentifier && isDigits(number) && t.cellOf(cells, vocabulary.CreatedAt) != "",
+				id: item.Record, number: number, title: item.Title,
+				isNumbered: hasNoIdentifier && number != "" && !isDigits(number) && !isShare,
+				isDated:    hasNoIdentifier && isDigits(number) && t.cellOf(cells, vocabulary.CreatedAt) != "",
 			})
 		}
 		return err

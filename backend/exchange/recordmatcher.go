@@ -23,24 +23,14 @@ import (
 // one corrects, or from the same ticket in another kind of source.
 func (t *Table) assignID(item *Item, cells []string) (existing *record.State, err error) {
 	existing, err = t.deriveRowID(item, cells)
-	if err == nil && t.sharesNumber(item, cells) {
-		t.warn(WarnSharedKey, t.keyColumn, cells[t.keyColumn])
-		key := t.sourceNumber(cells) + "\x1f\x1f" + strings.ToLower(item.Title)
-		if t.hasWordForNumber(cells) {
-			key += "\x1f" + t.creationCell(cells) + "\x1f" + t.cellOf(cells, trait.FieldCaller)
-		}
-		if existing, err = t.lookUp(item, key); existing == nil && err == nil {
-			return t.adoptUndoneID(item, cells)
-		}
+	if err != nil {
+		return nil, err
 	}
-	if earlier := t.countOtherShares(item, cells); earlier > 0 && err == nil {
-		t.warn(WarnSharedKey, t.keyColumn, cells[t.keyColumn])
-		if existing, err = t.lookUp(item, item.Record.String()+"\x1e"+strconv.Itoa(earlier)); existing == nil && err == nil {
-			return t.adoptUndoneID(item, cells)
-		}
+	if shared, isSettled, err := t.assignShareID(item, cells); isSettled {
+		return shared, err
 	}
-	if existing != nil || err != nil {
-		return existing, err
+	if existing != nil {
+		return existing, nil
 	}
 	if id := t.corrections[item.Record]; id != (record.ID{}) {
 		existing, err = t.views.View(id)

@@ -11,9 +11,6 @@ import (
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/asset/supply"
-	"holdfast/backend/itsm/contract"
-	"holdfast/backend/itsm/governance"
-	"holdfast/backend/itsm/ticket"
 )
 
 var (
@@ -152,40 +149,6 @@ func areUnlike(a, b string) bool {
 	}
 	x, y := strings.Fields(vocabulary.Normalise(a)), strings.Fields(vocabulary.Normalise(b))
 	return !abbreviates(x, y) && !abbreviates(y, x)
-}
-
-// sharesNumber reports whether an earlier row has the number of a row's record, but another title.
-func (t *Table) sharesNumber(item *Item, cells []string) bool {
-	if item.Title == "" || len(t.identifying) > 0 || t.kind.Name == identity.Person || t.sourceNumber(cells) == "" {
-		return false
-	}
-	first, isRepeated := t.titlesByID[item.Record]
-	if !isRepeated {
-		t.titlesByID[item.Record] = strings.Clone(item.Title)
-	}
-	isRetitled := isRepeated && first != item.Title && areUnlike(first, item.Title) && t.explicitTitle(cells) != ""
-	return (isRetitled || isRepeated && t.hasWordForNumber(cells)) && t.isFreeForm(t.kind)
-}
-
-// countOtherShares returns how many different rows came before one with the number of its contract or risk, as in a list with a row
-// for each site that shares in a contract. A row that repeats an earlier one gets that one's count.
-func (t *Table) countOtherShares(item *Item, cells []string) int {
-	if t.kind.Name != contract.Contract && t.kind.Name != governance.KindRisk || t.sourceNumber(cells) == "" || !t.isFreeForm(t.kind) {
-		return 0
-	}
-	if t.sharesByID[item.Record] == nil {
-		t.sharesByID[item.Record] = map[string]int{}
-	}
-	row, shares := normaliseRow(t.mappedCells(cells)), t.sharesByID[item.Record]
-	if _, isRepeated := shares[row]; !isRepeated {
-		shares[row] = len(shares)
-	}
-	return shares[row]
-}
-
-// hasWordForNumber reports whether a ticket's number is a remark such as "Phone call", which many tickets may have.
-func (t *Table) hasWordForNumber(cells []string) bool {
-	return ticket.IsTicket(t.kind.Name) && !shape.HasDigit(t.sourceNumber(cells))
 }
 
 // warnOfRepeatedKey names the values for which a row is skipped as the repetition of an earlier one.

@@ -84,13 +84,15 @@ type Table struct {
 	models map[string]modelValues // cache of asset models by normalised name
 	snipe  *snipeImport           // nil unless the table is one of Snipe-IT's files
 
-	corrections  map[record.ID]record.ID      // see findCorrections
-	mayBeHidden  map[record.ID]bool           // see findHiddenRows
-	isRevision   bool                         // see revisesList
-	traitsByKey  map[nameKey]string           // see withdrawSharedKeys
-	labelColumns []int                        // see findLabelColumns
-	titlesByID   map[record.ID]string         // see sharesNumber
-	sharesByID   map[record.ID]map[string]int // see countOtherShares
+	corrections  map[record.ID]record.ID // see findCorrections
+	mayBeHidden  map[record.ID]bool      // see findHiddenRows
+	isRevision   bool                    // see revisesList
+	traitsByKey  map[nameKey]string      // see withdrawSharedKeys
+	labelColumns []int                   // see findLabelColumns
+
+	sharesNumbers  bool                 // see mayShareNumbers
+	shares         map[lineage]share    // see assignShareID
+	recordsByShare map[string]record.ID // by shareKey; see findShares
 
 	referenced   map[int]int // for each column that cites other rows, the column of their keys
 	rowsByKey    map[rowKey]record.ID
@@ -149,16 +151,17 @@ type Table struct {
 
 // Survey holds what a first pass over all rows found out.
 type Survey struct {
-	Rows        int // number of rows in the table
-	fileOptions tabular.Options
-	layout      Layout // samples, words and questions; no mapping
-	people      peopleIndex
-	subjects    subjectIndex
-	dateOrders  []dates.Order // the date order of each column
-	zone        *time.Location
-	hasParents  bool            // some assets are checked out to others
-	standIns    map[nameKey]int // see countStandIn
-	otherStates []choiceWord    // the statuses in rows of other kinds than the table's
+	Rows         int // number of rows in the table
+	fileOptions  tabular.Options
+	layout       Layout // samples, words and questions; no mapping
+	people       peopleIndex
+	subjects     subjectIndex
+	dateOrders   []dates.Order // the date order of each column
+	zone         *time.Location
+	hasParents   bool            // some assets are checked out to others
+	rowsByNumber map[string]int  // see countNumber
+	standIns     map[nameKey]int // see countStandIn
+	otherStates  []choiceWord    // the statuses in rows of other kinds than the table's
 
 	ratings          map[string]*ratingColumn // by field; see findRatingScales
 	asksAboutRatings bool
@@ -202,8 +205,7 @@ func ReadTable(from io.ReadSeeker, mapping TableMapping, kinds record.Catalogue,
 		dated:           map[nameKey]byDate{},
 		identifierLines: map[nameKey]int{},
 		traitsByKey:     map[nameKey]string{},
-		titlesByID:      map[record.ID]string{},
-		sharesByID:      map[record.ID]map[string]int{},
+		shares:          map[lineage]share{},
 		models:          map[string]modelValues{},
 		units:           map[int]columnUnit{},
 		amountHeadings:  map[int]string{},
@@ -246,6 +248,9 @@ func ReadTable(from io.ReadSeeker, mapping TableMapping, kinds record.Catalogue,
 		return t, err
 	}
 	if err := t.findCorrections(from); err != nil {
+		return t, err
+	}
+	if err := t.findShares(from); err != nil {
 		return t, err
 	}
 	if err := t.findHiddenRows(from); err != nil {
@@ -365,7 +370,7 @@ func (t *Table) mapColumns(kinds record.Catalogue) error {
 	t.objectColumn = slices.IndexFunc(t.Headings, objectTypeHeading.MatchString)
 	t.loginsAreAddresses, t.mixesNumbers = t.lacksAddresses(), t.isNumberedByKind()
 	t.accountColumns, t.idColumns, t.impliedClass = t.findAccountColumns(), t.findIDColumns(), t.findImpliedClass()
-	t.subject = t.findSubjectColumns()
+	t.subject, t.sharesNumbers = t.findSubjectColumns(), t.mayShareNumbers()
 	if t.options.Proposes && t.snipe == nil {
 		t.Mapping.NamesByValues = !t.canIdentifyRecords()
 	}
@@ -486,6 +491,9 @@ func (t *Table) queueRow(row tabular.Row) error {
 	if err != nil {
 		return err
 	}
+	if problem.IsZero() {
+		problem = t.describeUnclearShare(title, row.Cells)
+	}
 	if !problem.IsZero() {
 		t.reject(row.Line, problem)
 		return nil
@@ -524,7 +532,7 @@ func (t *Table) queueRow(row tabular.Row) error {
 	} else if t.mayBeHidden[item.Record] {
 		skip = mayCorrectHidden()
 	}
-	if skip.IsZero() {
+	if skip.IsZero() && !t.isStoredShare(item.Record) {
 		t.warnOfRepeatedNumber(row.Cells)
 	}
 	if isKnownByName(t.kind) && existing != nil || t.isListedByName() && !skip.IsZero() {

@@ -135,7 +135,7 @@ func (t *Table) scanRows() error {
 	s := &surveyor{table: t, evidence: make([]dates.Evidence, len(t.Headings)), words: map[FoundWord]int{}, rowCounts: rowCounts{}}
 	s.hints, s.names, s.partners = map[string]map[string]int{}, map[string]bool{}, map[string]string{}
 	s.categoryColumn, s.categories = slices.IndexFunc(t.Headings, vocabulary.IsStatusCategory), map[string]string{}
-	s.versions = map[string][]rowVersion{}
+	s.versions, t.rowsByNumber = map[string][]rowVersion{}, map[string]int{}
 	for _, above := range t.rows.Above {
 		s.findZone(above)
 	}
@@ -152,6 +152,7 @@ func (t *Table) scanRows() error {
 			s.findStrays(row)
 			s.collectSeat(row)
 			s.collectVersion(row)
+			s.countNumber(row.Cells)
 		}
 		if t.Rows++; t.options.OnScanned != nil {
 			t.options.OnScanned(t.Rows)

@@ -20,6 +20,7 @@ type undoneRows struct {
 type undoneRow struct {
 	kind, site, title, text, created string
 	requester                        record.ID
+	state                            *record.State // only if its title does not tell it from others with its number; see isSharedByParts
 }
 
 func (u *undoneRows) note(state *record.State) {
@@ -31,10 +32,14 @@ func (u *undoneRows) note(state *record.State) {
 	}
 	number := state.Text(trait.FieldSourceNumber)
 	u.byNumber[number] = append(u.byNumber[number], state.ID)
-	u.byID[state.ID] = undoneRow{
+	row := undoneRow{
 		state.Kind, state.Space.Site(), state.Text(trait.FieldTitle), textTrait(state.Text(trait.FieldDescription)), createdTrait(state),
-		state.Ref(trait.FieldCaller),
+		state.Ref(trait.FieldCaller), nil,
 	}
+	if isSharedByParts(state.Kind) {
+		row.state = state
+	}
+	u.byID[state.ID] = row
 }
 
 // latest returns the last undone record among id and its replacements, or id.
@@ -95,7 +100,7 @@ func (t *Table) adoptUndoneID(item *Item, cells []string) (*record.State, error)
 		found = slices.DeleteFunc(t.undoneWithNumber(number), func(id record.ID) bool {
 			row, undone := t.traitsOfRow(cells), t.traitsOfUndone(id)
 			row.Title = normaliseName(item.Title)
-			return t.seen[id] || !resembles(row, undone) && !(t.isRevision && agreements(row, undone) > 0)
+			return t.seen[id] || t.isStoredShare(id) || !resembles(row, undone) && !(t.isRevision && agreements(row, undone) > 0)
 		})
 	}
 	if len(found) != 1 || found[0] == (record.ID{}) {
