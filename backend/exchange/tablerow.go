@@ -564,8 +564,9 @@ func (b *rowBuilder) setTime(field string, at time.Time) {
 }
 
 // addSource adds mutations that store which tool a row came from and its number there. It skips an update whose row has no number or the
-// record's Holdfast number, and a new record with neither a number nor a change time. A kind that several tools may report on gets
-// checksums of the row's values instead, and for a kind without the Imported trait the number is only noted in the import item.
+// record's Holdfast number, and a new record with neither a number nor a change time, unless it is an undated ticket, which would otherwise
+// pass for a native one. A kind that several tools may report on gets checksums of the row's values instead, and for a kind without the
+// Imported trait the number is only noted in the import item.
 func (b *rowBuilder) addSource() {
 	t := b.table
 	number := t.sourceNumber(b.cells)
@@ -581,7 +582,7 @@ func (b *rowBuilder) addSource() {
 		b.item.Number = number
 		return
 	case b.update != nil && (number == "" || b.update.existing.Shown(record.FieldNumber).AsText() == number),
-		number == "" && b.changed.IsZero():
+		number == "" && b.changed.IsZero() && !(b.update == nil && b.created.IsZero() && ticket.IsTicket(t.kind.Name)):
 		return
 	}
 	facts := map[string]record.Value{"system": record.Text(t.sourceSystem())}

@@ -66,9 +66,10 @@ func SlotFields(kind string) (start, end string) {
 // FieldNative marks a ticket that a full export restored or a move brought, and that was created in Holdfast, not in another tool.
 const FieldNative = "native"
 
-// IsNative reports whether a ticket was created in Holdfast, so that its responses are known.
+// IsNative reports whether a ticket was created in Holdfast, so that its responses are known. An imported ticket has an earlier creation
+// time, or else a source.
 func IsNative(state *record.State) bool {
-	return state.Created.On == 0 || state.Shown(FieldNative).AsFlag()
+	return state.Created.On == 0 && len(state.Shown(trait.FieldSource)) == 0 || state.Shown(FieldNative).AsFlag()
 }
 
 // majorField returns the definition of the flag that marks a major incident.
