@@ -109,6 +109,8 @@ func (t *Table) misfit(kind *record.Kind, name string, column int) string {
 	switch {
 	case name == asset.FieldSerial && values.CountsRows():
 		return WarnRowNumbers
+	case name == asset.FieldSerial: // such as the series of an invoice
+		contradicts = len(values) > fewRows && !values.IsUnique() && values.Most(func(value string) bool { return len(value) == 1 })
 	case name == asset.FieldWarrantyUntil, field.Type == record.TypeInteger, field.Type == record.TypeMoney,
 		name == identity.FieldPhone, name == identity.FieldMobilePhone:
 		contradicts = none(shape.HasDigit) && (unitOf(field) != "months" || none(isTerm))

@@ -46,7 +46,8 @@ func (t *Table) guessColumns(kind *record.Kind) columnGuess {
 	for i, heading := range t.Headings {
 		field, values := g.Fields[heading], t.sample.columns[i]
 		isExcluded := field == "" && (isFieldOf(kind, heading) || strings.HasPrefix(heading, "__") || vocabulary.IsRegion(t.Headings, i))
-		if field != "" && (t.misfit(kind, field, i) != "" || g.isSeller(i) || t.isOtherGroup(kind, field, i)) {
+		if field != "" && (t.misfit(kind, field, i) != "" || g.isSeller(i) || t.isOtherGroup(kind, field, i) ||
+			field == trait.FieldStatus && t.holdsRegions(i)) {
 			delete(g.Fields, heading)
 			g.mapUnitsToTeam(i, field)
 		}

@@ -78,8 +78,21 @@ func (t *Table) isOutvoted(field string) bool {
 func (t *Table) hidesStatus(column int) bool {
 	isNamed, isOther := announces(t.Headings[column], trait.FieldStatus)
 	return isNamed && !isOther && t.targets[column] == trait.FieldOtherDetails && t.keepsRest() && t.isRest(column) &&
-		t.stateField() != "" && t.headingOf(t.stateField()) == "" && !vocabulary.IsRegion(t.Headings, column) &&
+		t.stateField() != "" && t.headingOf(t.stateField()) == "" && !vocabulary.IsRegion(t.Headings, column) && !t.holdsRegions(column) &&
 		!slices.Contains(t.sample.columns[column], "Managed") // Intune's "Device state" is about the enrolment.
+}
+
+var (
+	regionCode    = regexp.MustCompile(`^[A-Z]{2}$`)
+	regionHeading = regexp.MustCompile(`^(regi(on|ao|oes)|city|cidade|ciudad|municipio|country|pais)`)
+)
+
+// holdsRegions reports whether a column such as "State" has codes like "SP" and stands beside a region or a city, and so is no status.
+func (t *Table) holdsRegions(column int) bool {
+	isPlace := func(heading string) bool { return regionHeading.MatchString(vocabulary.Joined(heading)) }
+	codes := t.sample.columns[column]
+	return codes.Most(regionCode.MatchString) && !slices.Contains(codes, "OK") &&
+		slices.ContainsFunc(t.Headings[max(0, column-1):min(len(t.Headings), column+2)], isPlace)
 }
 
 // isInName reports whether a column holds first or last names that the imported names of the first rows include.

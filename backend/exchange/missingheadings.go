@@ -53,6 +53,13 @@ func (t *Table) supplyHeadings(rows *tabular.Table) {
 	}
 }
 
+// holdsUnheadedPasswords reports whether supplyHeadings has taken a column for passwords, and the user has not mapped it to a field.
+func (t *Table) holdsUnheadedPasswords(column int) bool {
+	heading := t.Headings[column]
+	return t.Mapping.Headings == HeadingsAbsent && heading == "#"+strconv.Itoa(column+1) &&
+		t.Mapping.Fields[heading]+t.options.Corrected[heading] == "" && t.sample.columns[column].Most(shape.MayBePassword)
+}
+
 // guessHeadings returns the likelier answer to QuestionHeadings, or "" if the first row clearly holds headings. The heading of a lone
 // column is nearly always a known one, or says what the file lists.
 func (t *Table) guessHeadings(first []string, columns []shape.Column) string {

@@ -31,7 +31,8 @@ func (t *Table) detectSnipeIT() error {
 	file := snipeit.Detect(t.Headings)
 	t.secret = make([]bool, len(t.Headings))
 	for i, heading := range t.Headings {
-		t.secret[i] = vocabulary.IsSecret(heading) && !t.sample.columns[i].All(isYesOrNo) || file != nil && file.IsSecret(i)
+		t.secret[i] = vocabulary.IsSecret(heading) && !t.sample.columns[i].All(isYesOrNo) || file != nil && file.IsSecret(i) ||
+			t.holdsUnheadedPasswords(i)
 	}
 	if file == nil || cmp.Or(t.Mapping.Kind, file.Kind) != file.Kind {
 		return nil

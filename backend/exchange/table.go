@@ -146,6 +146,8 @@ type Table struct {
 	warnings []Warning      // for the current row
 	teams    map[int]string // by column, the cells of the current row that named several teams
 
+	laterDetails []string // see withLaterValues; of the current row
+
 	Survey
 }
 
@@ -169,6 +171,11 @@ type Survey struct {
 	filledRows    []int  // by column, the rows that have a value
 	recordRows    int    // the rows that are neither unreadable nor notes
 	hasUnusedText []bool // by column; its short cells are then reported too, so that the count is that of the rows which lose a value
+
+	guardedColumns []int                 // see tabular.Table.Apostrophes
+	plainAmounts   int                   // the rows whose amounts name no currency
+	namedCurrency  string                // the first that a row names, apart from the base currency
+	laterRows      map[string][][]string // see collectRepetition
 
 	termlessRenewals int    // see lacksRenewalTerm
 	generatedTitle   string // the first one, if no column has titles
@@ -272,6 +279,8 @@ func (t *Table) open(from io.ReadSeeker) error {
 		Separator: cmp.Or(t.Mapping.Separator, t.fileOptions.Separator),
 		Sheet:     cmp.Or(t.Mapping.Sheet, t.fileOptions.Sheet),
 		Columns:   t.FileHeadings(),
+
+		LiteralApostrophes: t.fileOptions.LiteralApostrophes,
 	})
 	if err != nil {
 		return err
@@ -522,7 +531,7 @@ func (t *Table) queueRow(row tabular.Row) error {
 		item.Space = existing.Space
 	}
 	t.switchKind(t.rowKind(row.Cells, existing))
-	item.Kind = t.kind.Name
+	item.Kind, row.Cells = t.kind.Name, t.withLaterValues(row)
 	var skip i18n.Text
 	if t.markSeen(&item, row.Cells) {
 		skip = duplicateRecord()

@@ -7,11 +7,8 @@ import (
 	"strings"
 
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/exchange/shape"
 	"holdfast/backend/exchange/vocabulary"
-	"holdfast/backend/format/tabular"
 	"holdfast/backend/itsm/change"
 	"holdfast/backend/itsm/contract"
 )
@@ -30,7 +27,7 @@ func (t *Table) listAssumptions() (texts []i18n.Text) {
 	texts = slices.Concat(
 		t.rows.Remarks, t.rows.DescribeOmissions(), t.describeGuessedValues(), t.describeOtherStates(), t.describeTimes(),
 		t.strays.describe(), t.describeUnsignedComments(), t.describeCommaNames(), t.describeImpliedClass(), t.describeIDColumns(),
-		t.describeBareNotice(),
+		t.describeBareNotice(), t.describeGuards(), t.describeAssumedCurrency(),
 	)
 	if len(t.emptyWords) > 0 {
 		texts = append(texts, i18n.T(
@@ -128,10 +125,11 @@ func (t *Table) listAssumptions() (texts []i18n.Text) {
 		))
 	}
 	texts = append(texts, t.describeAssumedRatings()...)
-	if t.hasPlainAmounts() {
+	if len(t.laterRows) > 0 {
 		texts = append(texts, i18n.T(
-			"exchange.assumedCurrency", "The amounts of new records are read as {{.currency}} unless the file names a currency.",
-			"currency", t.options.Currencies.Base,
+			"exchange.assumedRepeatedPeople",
+			"Some people have several rows ({{.count}}). The later rows fill empty texts of the first, and their other values are kept in the additional details.",
+			"count", len(t.laterRows),
 		))
 	}
 	if key := t.keyColumn; key >= 0 && t.targets[key] == "" && !t.kind.Has(trait.Imported) && !t.isHomelessKey(key) &&
@@ -246,14 +244,35 @@ func (t *Table) hasResolvedTickets() bool {
 	})
 }
 
-// hasPlainAmounts reports whether a column has amounts for which neither its heading, its first cells nor another column name a currency.
-func (t *Table) hasPlainAmounts() bool {
-	for i, heading := range t.Headings {
-		field, _ := t.kind.Field(t.targets[i])
-		if field.Type == record.TypeMoney && withoutCurrency(heading) == heading && t.sample.columns[i].Most(shape.IsNumber) {
-			return t.options.Currencies.Base != "" && !slices.Contains(t.targets, record.FieldCurrency) &&
-				!slices.ContainsFunc(t.sample.ahead, func(row tabular.Row) bool { return len(currencyMarks(row.Displayed[i])) > 0 })
+// describeGuards names the imported columns whose texts lose an apostrophe. It needs the survey.
+func (t *Table) describeGuards() (texts []i18n.Text) {
+	for _, i := range t.guardedColumns {
+		if i < len(t.targets) && t.targets[i] != "" {
+			texts = append(texts, i18n.T(
+				"exchange.assumedFormulaGuard",
+				"In the column “{{.column}}”, an apostrophe before a leading =, +, - or @ is taken for protection against spreadsheet formulas, and is removed.",
+				"column", t.Headings[i],
+			))
 		}
 	}
-	return false
+	return texts
+}
+
+// describeAssumedCurrency says which currency the amounts without one get, and how to name another. It needs the survey.
+func (t *Table) describeAssumedCurrency() []i18n.Text {
+	switch base := t.options.Currencies.Base; {
+	case t.plainAmounts == 0 || base == "":
+		return nil
+	case t.namedCurrency != "":
+		return []i18n.Text{i18n.T(
+			"exchange.assumedOtherCurrency",
+			"Some amounts name no currency ({{.count}}) and are read as {{.currency}} in new records, although others are in {{.named}}. If all are in {{.named}}, add that code to the column’s header.",
+			"count", t.plainAmounts, "currency", base, "named", t.namedCurrency,
+		)}
+	default:
+		return []i18n.Text{i18n.T(
+			"exchange.assumedCurrency", "The amounts of new records are read as {{.currency}} unless the file names a currency.",
+			"currency", base,
+		)}
+	}
 }

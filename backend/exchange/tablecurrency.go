@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/money"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/exchange/shape"
 	"holdfast/backend/itsm/contract"
 	"holdfast/backend/itsm/finance"
 )
@@ -62,6 +63,8 @@ type currencyEvidence struct {
 	column   int      // where it names them
 	sample   string
 	dissent  []int // the columns that name another currency
+
+	hasAmounts bool
 }
 
 // currencyEvidence reads a row's currency column, and then the marks in its amounts or else in their formats or headings.
@@ -90,7 +93,7 @@ func (t *Table) currencyEvidence(cells []string) (e currencyEvidence) {
 		case field.Denominates:
 			narrow(i, cells[i], money.Meanings(cells[i]))
 		default:
-			amounts = append(amounts, i)
+			amounts, e.hasAmounts = append(amounts, i), e.hasAmounts || shape.HasDigit(cells[i])
 		}
 	}
 	for _, i := range amounts {
@@ -119,10 +122,18 @@ func (t *Table) amountHeading(column int) string {
 	return t.amountHeadings[column]
 }
 
+// countCurrency notes for describeAssumedCurrency whether a row's amounts name a currency.
+func (t *Table) countCurrency(evidence currencyEvidence) {
+	if code, _ := t.chosenCurrency(evidence.possible); code == "" && evidence.hasAmounts {
+		t.plainAmounts++
+	} else if code != t.options.Currencies.Base && money.IsCode(code) {
+		t.namedCurrency = cmp.Or(t.namedCurrency, code)
+	}
+}
+
 // askAboutCurrency adds the question about a row's ambiguous symbol, once for the whole table. The base currency is always a choice,
 // because spreadsheets show their default currency format with a dollar sign.
-func (t *Table) askAboutCurrency(cells []string) {
-	evidence := t.currencyEvidence(cells)
+func (t *Table) askAboutCurrency(evidence currencyEvidence) {
 	possible, sample := evidence.possible, evidence.sample
 	if len(possible) < 2 || slices.ContainsFunc(t.Questions, func(q Question) bool { return q.About == symbolQuestions[possible[0]] }) {
 		return

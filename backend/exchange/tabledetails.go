@@ -25,7 +25,7 @@ func (b *rowBuilder) addDetails() (problem i18n.Text, err error) {
 	if !t.listsDetails {
 		return i18n.Text{}, nil
 	}
-	var lines []string
+	lines := slices.Clone(t.laterDetails)
 	for i, cell := range b.cells {
 		if p := t.placeOf(i); p != nil && p.field == trait.FieldOtherDetails {
 			if cell = t.joinPlace(p, b.cells); i != p.columns[0] {

@@ -15,6 +15,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/dates"
 	"holdfast/backend/exchange/vocabulary"
+	"holdfast/backend/format/tabular"
 )
 
 // Layout is what was detected about a table, for the user to review and correct.
@@ -109,7 +110,8 @@ type surveyor struct {
 	seats      string // the title of the first licence that has several rows
 	rowCounts  rowCounts
 
-	versions map[string][]rowVersion // by ticket
+	versions  map[string][]rowVersion // by ticket
+	firstRows map[nameKey]tabular.Row // by login and address; see collectRepetition
 
 	categoryColumn int
 	categories     map[string]string // see collectCategory
@@ -136,6 +138,7 @@ func (t *Table) scanRows() error {
 	s.hints, s.names, s.partners = map[string]map[string]int{}, map[string]bool{}, map[string]string{}
 	s.categoryColumn, s.categories = slices.IndexFunc(t.Headings, vocabulary.IsStatusCategory), map[string]string{}
 	s.versions, t.rowsByNumber = map[string][]rowVersion{}, map[string]int{}
+	s.firstRows, t.laterRows = map[nameKey]tabular.Row{}, map[string][][]string{}
 	for _, above := range t.rows.Above {
 		s.findZone(above)
 	}
@@ -153,12 +156,14 @@ func (t *Table) scanRows() error {
 			s.collectSeat(row)
 			s.collectVersion(row)
 			s.countNumber(row.Cells)
+			s.collectRepetition(row)
 		}
 		if t.Rows++; t.options.OnScanned != nil {
 			t.options.OnScanned(t.Rows)
 		}
 	}
 	slices.SortStableFunc(t.Words, func(a, b FoundWord) int { return slices.Index(t.targets, a.Field) - slices.Index(t.targets, b.Field) })
+	t.guardedColumns, t.fileOptions.LiteralApostrophes = t.rows.Apostrophes()
 	s.followStatusCategories()
 	s.resolveDateOrders()
 	s.resolveZone()
@@ -236,7 +241,9 @@ func (s *surveyor) inspectRow(cells []string) {
 	if t.lacksRenewalTerm(cells) {
 		t.termlessRenewals++
 	}
-	t.askAboutCurrency(cells)
+	currency := t.currencyEvidence(cells)
+	t.askAboutCurrency(currency)
+	t.countCurrency(currency)
 	t.askAboutComma(cells)
 	t.switchKind(t.defaultKind)
 	s.collectPeople(cells)

@@ -35,6 +35,7 @@ func openText(from io.ReadSeeker, size int64, options Options) (*Table, error) {
 	}
 	separator, _ := utf8.DecodeRuneInString(t.Separator)
 	rows := newDelimitedReader(newDecoder(from, t.Encoding), separator)
+	rows.guards.literal, t.guards = t.LiteralApostrophes, rows.guards
 	rows.skipDeclaration()
 	return t, t.readHeadings(rows)
 }
@@ -75,11 +76,12 @@ func (t *Table) findEncoding(from io.ReadSeeker) error {
 type delimitedReader struct {
 	from      *bufio.Reader
 	separator rune
+	guards    *formulaGuards
 	line      int // the number of the next line
 }
 
 func newDelimitedReader(from io.Reader, separator rune) *delimitedReader {
-	return &delimitedReader{from: bufio.NewReaderSize(from, 64<<10), separator: separator, line: 1}
+	return &delimitedReader{from: bufio.NewReaderSize(from, 64<<10), separator: separator, guards: newFormulaGuards(), line: 1}
 }
 
 // skipDeclaration skips a first line such as "sep=;", which Excel reads and does not display.
@@ -110,7 +112,7 @@ func (d *delimitedReader) next() (Row, error) {
 	var cell strings.Builder
 	state, bytes := cellStart, 0
 	finish := func() {
-		row.Cells = append(row.Cells, unescapeFormula(cell.String()))
+		row.Cells = append(row.Cells, d.guards.remove(len(row.Cells), cell.String()))
 		cell.Reset()
 		state = cellStart
 	}

@@ -33,15 +33,17 @@ func shortWidths(rows []Row, headings int) []int {
 
 // isAligned reports whether each cell of a short row is of the same sort as in some full row, so that none seems to be missing in between.
 func isAligned(cells []string, full [][]string) bool {
-	sortOf := func(cell string) [2]bool {
-		return [2]bool{strings.Contains(cell, "@"), strings.ContainsFunc(cell, unicode.IsLetter)}
-	}
 	for i, cell := range cells {
 		if cell != "" && !slices.ContainsFunc(full, func(other []string) bool { return sortOf(other[i]) == sortOf(cell) }) {
 			return false
 		}
 	}
 	return true
+}
+
+// sortOf tells email addresses, words and numbers apart.
+func sortOf(cell string) [2]bool {
+	return [2]bool{strings.Contains(cell, "@"), strings.ContainsFunc(cell, unicode.IsLetter)}
 }
 
 // commonWidth returns the number of cells that all rows have if their writer evidently omits empty cells at the end, and otherwise 0.

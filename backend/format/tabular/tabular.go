@@ -32,6 +32,8 @@ type Options struct {
 	Sheet     string // of a workbook, or the list in a JSON file that has several; “A / B” joins two
 	// Columns are the headings from an earlier Open of the same file. They save a full pass over a JSON file.
 	Columns []string
+	// LiteralApostrophes are the columns in which an apostrophe before a formula sign is kept; see Table.Apostrophes.
+	LiteralApostrophes []int
 }
 
 // Question is an ambiguity that the user must resolve.
@@ -74,7 +76,8 @@ type Table struct {
 	Head []Row
 	// Remarks say which parts of the file or of its source the rows leave out.
 	Remarks []i18n.Text
-	omitted *omissions // nil unless the file is JSON
+	omitted *omissions     // nil unless the file is JSON
+	guards  *formulaGuards // nil unless the file is delimited text
 	merged  []mergedColumn
 	rows    rowReader
 	ahead   []Row          // read by joinLines, and not used

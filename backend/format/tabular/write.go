@@ -36,14 +36,6 @@ func EscapeFormula(cell string) string {
 
 const formulaSigns = "=+-@\t\r"
 
-// unescapeFormula reverses EscapeFormula.
-func unescapeFormula(cell string) string {
-	if rest, guarded := strings.CutPrefix(cell, "'"); guarded && strings.IndexAny(rest, formulaSigns) == 0 {
-		return rest
-	}
-	return cell
-}
-
 // csvWriter writes CSV.
 type csvWriter struct{ to *csv.Writer }
 
