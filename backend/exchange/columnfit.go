@@ -30,7 +30,8 @@ func (t *Table) suits(kind *record.Kind, name string, column int) bool {
 		return false
 	case field.Type == record.TypeMoney && ratingHeading.MatchString(t.Headings[column]):
 		return false
-	case name == asset.FieldTag && repeatsTags(values), t.isOtherGroup(kind, name, column):
+	case name == asset.FieldTag && repeatsTags(values), t.isOtherGroup(kind, name, column),
+		name == identity.FieldLogin && groupHeading.MatchString(vocabulary.Joined(t.Headings[column])):
 		return false
 	case field.Type == record.TypeInstant || isLifecycleTime(name):
 		return t.holdsDates(column)

@@ -29,7 +29,8 @@ func (s *surveyor) collectRepetition(row tabular.Row) {
 
 // repetitionKey identifies a person's first row. Its line does not, because all rows of a JSON file may be in one.
 func (t *Table) repetitionKey(row tabular.Row) string {
-	return t.cellOf(row.Cells, identity.FieldLogin) + "\x1f" + t.cellOf(row.Cells, identity.FieldEmail) + "\x1f" + t.explicitTitle(row.Cells)
+	return t.cellOf(row.Cells, identity.FieldLogin) + "\x1f" + t.cellOf(row.Cells, identity.FieldEmail) + "\x1f" +
+		t.explicitTitle(row.Cells)
 }
 
 // withLaterValues returns a person's cells with the gaps that the person's later rows fill. It notes their other values for the details.

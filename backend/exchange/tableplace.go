@@ -114,7 +114,8 @@ func (t *Table) orderPlace(p *place, parts map[int]vocabulary.PlacePart) {
 		}
 		at := slices.IndexFunc(p.columns[:n], func(other int) bool {
 			isNarrow := !parts[other].IsKnown || parts[other].Name == "room"
-			isNamedAroundRoom := parts[other].Name == "room" && variety(i) == variety(other) && !t.sample.columns[i].Many(shape.HasDigit)
+			isNamedAroundRoom := parts[other].Name == "room" && (variety(i) == variety(other) || i < other) &&
+				!t.sample.columns[i].Many(shape.HasDigit)
 			return (variety(i) < variety(other) || isNamedAroundRoom) && len(t.sample.columns[i]) >= len(t.sample.columns[other]) &&
 				(isNarrow || t.encloses(i, other))
 		})

@@ -59,7 +59,8 @@ func TestTheAssumedCurrencyIsNamedWhereverAnAmountHasNone(t *testing.T) {
 	} {
 		wantParts(t, f.describe(t, "Name,Price\n"+rows, mappingOf("asset", "Name", "name", "Price", "price")), want)
 	}
-	if got := f.describe(t, "Name,Price BRL\nPC,1215", mappingOf("asset", "Name", "name", "Price BRL", "price")); strings.Contains(got, "EUR") {
+	got := f.describe(t, "Name,Price BRL\nPC,1215", mappingOf("asset", "Name", "name", "Price BRL", "price"))
+	if strings.Contains(got, "EUR") {
 		t.Errorf("a currency is assumed although the heading names one:\n%s", got)
 	}
 }
@@ -79,6 +80,7 @@ func TestValuesAndNeighboursCorrectAMisleadingHeading(t *testing.T) {
 			"assets.csv", "Nome,N/S,Série\nPC1,RV2M041,1\nPC2,RV2M042,1\nPC3,RV2M043,3\nPC4,RV2M044,1\nPC5,RV2M045,2\nPC6,RV2M046,1",
 			`serial: "RV2M041"|!serial: "3"`,
 		},
+		{"users.csv", "Name,Email,primaryGroup\nBo Holt,bo@example.org,Finance.Read\nAl Roy,al@example.org,IT.Helpdesk", "!login"},
 		{"tickets.csv", "Subject,assigned_to,opened_by_email\nJam,Al Roy,bo@example.org", "caller: "},
 	})
 }

@@ -123,6 +123,7 @@ func TestOddCellsAreReadOrReported(t *testing.T) {
 	})
 	mapping := mappingOf("asset", "Name", "name", "Cinema", "location", "Room", "location")
 	wantParts(t, newTableFixture(t, nil).describe(t, "Name,Cinema,Room\nProjector,Odeon,1", mapping), "Odeon > Room 1")
+	wantParts(t, newTableFixture(t, nil).describe(t, "Name,Cinema,Room\nProjector,Odeon,1\nScreen,Rex,1", mapping), "Rex > Room 1")
 }
 
 func TestAnAddressThatSpellsAnotherNameGetsAWarning(t *testing.T) {
