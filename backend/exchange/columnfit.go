@@ -30,7 +30,8 @@ func (t *Table) suits(kind *record.Kind, name string, column int) bool {
 		return false
 	case field.Type == record.TypeMoney && ratingHeading.MatchString(t.Headings[column]):
 		return false
-	case name == asset.FieldTag && repeatsTags(values), t.isOtherGroup(kind, name, column):
+	case name == asset.FieldTag && repeatsTags(values), t.isOtherGroup(kind, name, column),
+		name == identity.FieldLogin && groupHeading.MatchString(vocabulary.Joined(t.Headings[column])):
 		return false
 	case field.Type == record.TypeInstant || isLifecycleTime(name):
 		return t.holdsDates(column)
@@ -109,6 +110,8 @@ func (t *Table) misfit(kind *record.Kind, name string, column int) string {
 	switch {
 	case name == asset.FieldSerial && values.CountsRows():
 		return WarnRowNumbers
+	case name == asset.FieldSerial: // such as the series of an invoice
+		contradicts = len(values) > fewRows && !values.IsUnique() && values.Most(func(value string) bool { return len(value) == 1 })
 	case name == asset.FieldWarrantyUntil, field.Type == record.TypeInteger, field.Type == record.TypeMoney,
 		name == identity.FieldPhone, name == identity.FieldMobilePhone:
 		contradicts = none(shape.HasDigit) && (unitOf(field) != "months" || none(isTerm))
