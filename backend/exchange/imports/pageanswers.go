@@ -25,7 +25,8 @@ func withAnswers(source document.Page, answers map[string]string) (_ *document.P
 		if level, err := strconv.Atoi(answers[headingSubject(i+1, source.Path)]); err == nil {
 			lines[i].Level = level
 		}
-		outline = append(outline, site.ImportOutlineLine{Number: i + 1, Text: lines[i].Text, Level: lines[i].Level, IsPlain: lines[i].IsPlain})
+		line := lines[i]
+		outline = append(outline, site.ImportOutlineLine{Number: i + 1, Text: line.Text, Level: line.Level, IsPlain: line.IsPlain})
 	}
 	source.SetLevels(lines)
 	if title := answers["title:"+source.Path]; title != "" {

@@ -44,6 +44,7 @@ type draft struct {
 	isBelowRoot    bool            // the result of linksToRoot
 	guesses        []string        // the start of each part that was left out because it looks like a site's frame
 	firstRemote    string          // the address of the first picture on a web server, which stands for all in one warning
+	properties     []string        // of the front matter, for the end of the text
 	remotePictures int             // how many pictures on web servers have become links
 	counts         map[string]int  // of the warnings, by message
 	attached       map[string]bool // the paths in Files

@@ -170,9 +170,11 @@ func (d *draft) removeControls(root *html.Node) {
 			}
 		}
 	}
-	for _, fallback := range findAll(root, "noscript") { // It repeats a picture that a script loads.
+	for _, fallback := range findAll(root, "noscript") {
 		if lazy := previousElement(fallback); is(lazy, "img") && pictureAddress(lazy) == attribute(child(fallback, "img"), "src") {
-			remove(lazy)
+			remove(lazy) // The fallback repeats this picture, which a script loads.
+		} else if text := fold(textOf(fallback)); strings.Contains(text, "javascript") && strings.Contains(text, "comments") {
+			d.omit(fallback)
 		}
 	}
 }
@@ -222,7 +224,7 @@ func (d *draft) keepClosingRemarks(whole *html.Node) {
 }
 
 // keepOpeningRemarks moves the title of an article's own header, and what follows it, into the area that the body was narrowed to. A short
-// line needs a title that agrees with the window's, because it may be the motto of the site.
+// line needs a title that agrees with the window's or the file's, because it may be the motto of the site.
 func (d *draft) keepOpeningRemarks(whole *html.Node) {
 	title := find(whole, "h1")
 	if title == nil || contains(d.body, title) || contains(title.Parent, d.body) || find(d.body, "h1") != nil ||
@@ -240,7 +242,8 @@ func (d *draft) keepOpeningRemarks(whole *html.Node) {
 	size := prose(title.Parent) - prose(title)
 	shared, all := sharedWords(textOf(title), titleSeparator.Split(d.windowTitle, 2)[0])
 	isLong := isWithin(title, "header") && hasOwnProse(title.Parent) && size > passageBytesMin
-	if !isLong && (size == 0 || 2*shared <= all || len(findAll(title.Parent, "a")) > 1) {
+	inFile, _ := sharedWords(titleOfFile(d.Path), textOf(title))
+	if !isLong && (size == 0 || 2*shared <= all && inFile == 0 || len(findAll(title.Parent, "a")) > 1) {
 		return
 	}
 	for header := title.Parent; title.Parent == header; {
@@ -305,7 +308,7 @@ func (d *draft) removeNavigation(f *folder) {
 		if prose(node) > passageBytesMin && !d.fromConfluence {
 			d.noteGuess(node)
 		}
-		d.omit(node)
+		d.omit(withCaption(node, d.body))
 	}
 	if len(oneLine(textOf(d.body))) < size && !d.fromConfluence {
 		d.warn(navigationRemoved)
@@ -317,6 +320,20 @@ func (d *draft) removeNavigation(f *folder) {
 		d.removeSiteFrame(f, d.body != whole)
 	}
 	d.reportGuesses()
+}
+
+// withCaption returns the wrapper that holds only a menu and a minor heading above it, or else the menu.
+func withCaption(menu, body *html.Node) *html.Node {
+	words := spelling(textOf(menu))
+	for wrapper := menu.Parent; is(menu, "nav") && wrapper != nil && wrapper != body; wrapper = wrapper.Parent {
+		if all := spelling(textOf(wrapper)); all != words {
+			if all == spelling(textOf(find(wrapper, "h3 h4 h5 h6")))+words && find(wrapper, "img") == nil {
+				return wrapper
+			}
+			break
+		}
+	}
+	return menu
 }
 
 // holdsOwnText is false for an area that is empty, or that a page closes before most of its text or before code,

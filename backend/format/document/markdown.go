@@ -69,8 +69,9 @@ func (d *draft) readMarkdown(f *folder, text string) error {
 		parser.WithBlockParsers(util.Prioritized(htmlBlockParser{parser.NewHTMLBlockParser(), tags}, 900)),
 		parser.WithInlineParsers(util.Prioritized(wikiLinkParser{d}, 50), util.Prioritized(parser.NewRawHTMLParser(), 400)),
 		parser.WithASTTransformers(util.Prioritized(surplusCells{d}, 0)))
-	if !isFromPandoc { // It marks every break that is not a wrap.
-		reader.Parser().AddOptions(parser.WithASTTransformers(util.Prioritized(typedBreaks{}, 1)))
+	if !isFromPandoc { // It marks every break that is not a wrap, and escapes every sign.
+		reader.Parser().AddOptions(parser.WithASTTransformers(util.Prioritized(typedBreaks{}, 1)),
+			parser.WithInlineParsers(util.Prioritized(literalSigns{}, 1)))
 	}
 	reader.Renderer().AddOptions(rendered.WithUnsafe(), renderer.WithNodeRenderers(util.Prioritized(tags, 0)))
 	if f.hardWraps || d.isFromNotion() {
@@ -107,6 +108,7 @@ func (d *draft) readMarkdown(f *folder, text string) error {
 	d.expect(d.body, unseenInHTML, "")
 	d.reportSyntax(d.body)
 	d.reportVariables(d.body)
+	d.addProperties()
 	return nil
 }
 
@@ -283,13 +285,32 @@ func (d *draft) readFrontMatter(text string) string {
 		case "private", "restricted", "confidential":
 			d.Restricted = d.Restricted || among(strings.Join(values, ""), "true yes")
 		default:
-			others = append(others, key)
+			if value := strings.Join(values, ", "); value != "" && readersProperty.MatchString(key) {
+				d.properties = append(d.properties, key+": "+value)
+			} else {
+				others = append(others, key)
+			}
 		}
 	}
 	if others != nil {
 		d.warn(propertiesRemoved(strings.Join(others, ", ")))
 	}
 	return text[len(found[0]):]
+}
+
+// readersProperty matches the properties that tell a reader who is responsible for a page and how current it is, unlike those for a site.
+var readersProperty = regexp.MustCompile(`(?i)^((doc(ument)?|policy|last|next|effective)[ _-]?)?(authors?|owners?|approv|review|version|` +
+	`revision|status|date|updated|modified|created|expir|severity|classification|audience|subtitle|summary|description)[a-z _-]*$`)
+
+// addProperties ends a page's text with the properties from its front matter that readers need.
+func (d *draft) addProperties() {
+	if d.properties == nil || isBlank(d.body) {
+		return
+	}
+	add(d.body, "hr")
+	for _, property := range d.properties {
+		addText(add(d.body, "p"), property)
+	}
 }
 
 // scalars returns a YAML value, or the items of a list, as texts.

@@ -85,12 +85,33 @@ func continuesLine(above, below string) bool {
 	case typedLine.MatchString(below), strings.HasSuffix(above, ":"), strings.HasSuffix(above, "："),
 		pictureLine.MatchString(above), pictureLine.MatchString(below):
 		return false
+	case !readsAsProse(above) && isFull || !readsAsProse(below):
+		return false
 	case bareLine.MatchString(below) && !finalStop.MatchString(above) && !openEnd.MatchString(below):
 		return false
 	case plainStart.MatchString(below):
 		return isFull || !finalStop.MatchString(above) && finalStop.MatchString(below)
 	}
 	return isFull && (!isUnwrapped || finalStop.MatchString(above))
+}
+
+var (
+	proseWord  = regexp.MustCompile(`^[^\pL\d/\\.@$#-]*[\pL\d][\pL\pM\d'’-]*[^\pL\d/\\]*$`)
+	markedCode = regexp.MustCompile("`[^`]*`")
+	proseEnd   = regexp.MustCompile(`[.,;:!?)]["”]?$`)
+)
+
+// readsAsProse reports whether a line consists mostly of ordinary words, and has several or ends like a clause.
+func readsAsProse(line string) bool {
+	const wordsMin = 4
+	words, ordinary := strings.Fields(markedCode.ReplaceAllString(linkAddress.ReplaceAllString(line, ""), "code")), 0
+	for _, word := range words {
+		if proseWord.MatchString(word) {
+			ordinary++
+		}
+	}
+	return isEastAsianProse(line) || !strings.Contains(line, "\t") &&
+		(len(words) >= wordsMin && 4*ordinary >= 3*len(words) || proseEnd.MatchString(line) && 2*ordinary >= len(words))
 }
 
 // isCodeLine reports whether a line is a command or a setting, with or without backticks around it.

@@ -3,6 +3,8 @@ package document
 import (
 	"strings"
 	"testing"
+
+	"holdfast/backend/format/markdown"
 )
 
 func TestTypedLinesStayApart(t *testing.T) {
@@ -34,4 +36,48 @@ func TestWrappedProseIsJoined(t *testing.T) {
 		expect(t, read(t, "a.md", source), strings.ReplaceAll(source, "\n", " "))
 	}
 	expect(t, read(t, "a.md", "See <a href=\"https://example.org\">Remote\nAccess</a>"), "See [Remote Access](https://example.org)")
+}
+
+func TestLinesThatAreNoProseStayApart(t *testing.T) {
+	for _, source := range []string{
+		"vim-cmd vimsvc/task_info haTask-2-vim.VirtualMachine.powerOn --> to see task info\nvim-cmd vimsvc/task_cancel task_id",
+		"STEP 3 — Check Memory Reservation and Admission Control of the host\nesxtop",
+		"Enter the address of the share as it is shown in the settings of the cloud\nn",
+	} {
+		if got := read(t, "a.md", source).Pages[0].text; strings.Count(got, "\n") != 1 {
+			t.Errorf("got %q", got)
+		}
+	}
+	const rows = "Area\tWhat to check\nCPU\tReady time, limits"
+	expect(t, read(t, "a.md", rows), "```\n"+rows+"\n```")
+	expect(t, read(t, "a.md", "| Flag\t| Use\t|\n|---\t|---\t|\n| ro\t| Read\t|"), "| Flag | Use |\n| --- | --- |\n| ro | Read |")
+}
+
+func TestPathsAndPatternsKeepTheirSigns(t *testing.T) {
+	for _, source := range []string{
+		`Open \\server\share\$data and C:\Users\*\AppData\.cache now`, "Edit /home/pi/frame/__main__.py and __init__.py",
+		"Delete /var/*.log and /tmp/*.tmp", `Find "*.txt" or "*.md"`, "It is 2*3*4", `grep -E '^[a-z]*foo[0-9]*$' a | sed 's/\./-/'`,
+	} {
+		if got := markdown.PlainText(read(t, "a.md", source).Pages[0].text); strings.TrimSpace(got) != source {
+			t.Errorf("got %q, want %q", got, source)
+		}
+	}
+	for source, want := range map[string]string{
+		"__Take care__, *now*. See */etc/a/* and *.env*": "**Take care**, *now*. See */etc/a/* and *.env*",
+		"sudo useradd *name*":                            "sudo useradd *name*", `Open C:\Temp\my\_file`: `Open C:\Temp\my_file`,
+	} {
+		expect(t, read(t, "a.md", source), want)
+	}
+}
+
+func TestFrontMatterForReadersEndsThePage(t *testing.T) {
+	c := read(t, "a.md", "---\nlayout: post\nowner: Ann\nlast_updated: 2026-01-12\n---\n###Scope###\nAll staff.")
+	expect(t, c, "### Scope\nAll staff.\n---\nowner: Ann\nlast_updated: 2026-01-12", propertiesRemoved("layout"))
+}
+
+func TestAMenuTakesItsCaptionAlongAndAHeaderKeepsItsSubtitle(t *testing.T) {
+	const menu = `<div><div><h3>Term one</h3></div><nav><a href="a.html">Mail</a> <a href="b.html">Web</a></nav></div>`
+	expect(t, read(t, "samba.html", "<title>Blog</title><header><h1>About Samba</h1><p>Shares for Windows</p></header><main>"+menu+
+		"<p>Install the package on the file server.</p></main>"), "Shares for Windows\nInstall the package on the file server.",
+		navigationRemoved)
 }

@@ -12,6 +12,7 @@ import (
 var (
 	tightSubheading = regexp.MustCompile(`(?m)^#{2,6}[\pL\d*]`)
 	tightHeading    = regexp.MustCompile(`^(#{2,6})([\pL\d*])|^(#)(\p{Lu})`)
+	tightClosing    = regexp.MustCompile(`^(#{2,6} .*[^\s#])(#{2,6}\s*)$`)
 	// spacedAddress matches a code span, or the address of a file that may have spaces.
 	spacedAddress = regexp.MustCompile("`[^`]*`" + `|\]\((?:[^()<>"\n]|\(\d+\))+\.[A-Za-z]{2,4}(?:#[\w-]+)?(?:\)| ")`)
 	listMarker    = regexp.MustCompile(`[^\s>]`)
@@ -31,7 +32,7 @@ var (
 // a bar within a cell, and an address with spaces.
 func loosen(line string, tightHeadings bool) string {
 	if tightHeadings {
-		line = tightHeading.ReplaceAllString(line, "$1$3 $2$4")
+		line = tightClosing.ReplaceAllString(tightHeading.ReplaceAllString(line, "$1$3 $2$4"), "$1 $2")
 	}
 	if strings.HasPrefix(line, "|") {
 		line = withinCell.ReplaceAllStringFunc(line, cellBars.Replace)

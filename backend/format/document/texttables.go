@@ -319,6 +319,8 @@ func (g drawnTable) text(top, left, bottom, right int) (lines []string) {
 
 var (
 	drawnLine = regexp.MustCompile(`[\x{2500}-\x{257f}]|\+[-=]{2,}\+|^ *[|+\x60\\]-- `)
+	// tabbedLine matches a row that was pasted from a table, but not an item such as "a)" before a tab.
+	tabbedLine = regexp.MustCompile(`^[^|]*\pL[\pL\d ]\t+[^\s|][^|]*$`)
 	// cellMarkup matches what would show as signs in a code block, or would stop working there.
 	cellMarkup = regexp.MustCompile("\\]\\(|\\]\\[|\\[\\[|\\*\\*|`[^`]+`|</|<br|<img|&\\w+;|\\{[{%]|\\\\([#*_]|$)")
 	// otherLayout matches the lines of a pipe table, of HTML and of link definitions, which authors also align.
@@ -334,7 +336,7 @@ func keepLayout(lines []string) []string {
 		if otherLayout.MatchString(line) && !gridRule.MatchString(lines[0]) {
 			return lines
 		}
-		if drawnLine.MatchString(line) {
+		if drawnLine.MatchString(line) || tabbedLine.MatchString(line) {
 			drawn++
 		}
 		if text := strings.TrimSpace(line); strings.Contains(text, "   ") {

@@ -102,7 +102,8 @@ func readTypedCommands(parent *html.Node) {
 			if text = oneLine(text); fits && text != "" {
 				mayBeCommand := otherCommand.MatchString(text) && explainsNothing(text)
 				isNamed, isOther = isNamed || isCommand(text), isOther || mayBeCommand
-				fits = continues || mayBeCommand || isCommand(text) || isCertain && moreArguments.MatchString(text) && explainsNothing(text) ||
+				fits = continues || mayBeCommand || isCommand(text) ||
+					isCertain && moreArguments.MatchString(text) && explainsNothing(text) ||
 					(strings.HasPrefix(text, "#") || isSession && isOutput(text)) && !lookOf(p, 0, format{}).bold
 				continues, isSession = strings.HasSuffix(text, ` \`), isSession || shellPrompt.MatchString(text)
 			}
