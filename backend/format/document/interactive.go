@@ -187,7 +187,9 @@ func lookalikesFrom(node *html.Node) (panes []*html.Node) {
 var tabWord = regexp.MustCompile(`(?i)\b(tab|pill)(s?\b|link|btn|button)|(open|show|switch)tab\b`)
 
 func isTab(control *html.Node) bool {
-	return slices.ContainsFunc(control.Attr, func(a html.Attribute) bool { return tabWord.MatchString(a.Key + " " + a.Val) })
+	return slices.ContainsFunc(control.Attr, func(a html.Attribute) bool {
+		return tabWord.MatchString(a.Key+" "+a.Val) && !webAddress.MatchString(a.Val)
+	})
 }
 
 // controlledName returns the id or class of what a control shows, or "".

@@ -74,10 +74,3 @@ func TestFrontMatterForReadersEndsThePage(t *testing.T) {
 	c := read(t, "a.md", "---\nlayout: post\nowner: Ann\nlast_updated: 2026-01-12\n---\n###Scope###\nAll staff.")
 	expect(t, c, "### Scope\nAll staff.\n---\nowner: Ann\nlast_updated: 2026-01-12", propertiesRemoved("layout"))
 }
-
-func TestAMenuTakesItsCaptionAlongAndAHeaderKeepsItsSubtitle(t *testing.T) {
-	const menu = `<div><div><h3>Term one</h3></div><nav><a href="a.html">Mail</a> <a href="b.html">Web</a></nav></div>`
-	expect(t, read(t, "samba.html", "<title>Blog</title><header><h1>About Samba</h1><p>Shares for Windows</p></header><main>"+menu+
-		"<p>Install the package on the file server.</p></main>"), "Shares for Windows\nInstall the package on the file server.",
-		navigationRemoved)
-}

@@ -234,3 +234,16 @@ func TestAPageThatIsOnlyAMenuKeepsIt(t *testing.T) {
 		t.Errorf("got %+v", c.Pages)
 	}
 }
+
+func TestALinkToATabOfAnotherSiteDoesNotKeepAMenu(t *testing.T) {
+	const text = "Install the package on the file server, and start the service."
+	const menu = `<div class="sidenav"><a href="a.html">Mail</a> <a href="https://example.org/?tab=code">Code</a></div>`
+	expect(t, read(t, "a.html", menu+"<p>"+text), text, navigationRemoved)
+}
+
+func TestAMenuTakesItsCaptionAlongAndAHeaderKeepsItsSubtitle(t *testing.T) {
+	const menu = `<div><div><h3>Term one</h3></div><nav><a href="a.html">Mail</a> <a href="b.html">Web</a></nav></div>`
+	expect(t, read(t, "samba.html", "<title>Blog</title><header><h1>About Samba</h1><p>Shares for Windows</p></header><main>"+menu+
+		"<p>Install the package on the file server.</p></main>"), "Shares for Windows\nInstall the package on the file server.",
+		navigationRemoved)
+}
