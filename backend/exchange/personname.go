@@ -41,6 +41,9 @@ func parsePerson(cell string) personRef {
 
 // isAddress reports whether text is a bare email address, without a display name or angle brackets.
 func isAddress(text string) bool {
+	if !strings.Contains(text, "@") { // The parser's error is costly.
+		return false
+	}
 	parsed, err := mail.ParseAddress(text)
 	return err == nil && parsed.Address == text
 }

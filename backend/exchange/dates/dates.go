@@ -114,8 +114,8 @@ func parseSerialDate(text string) (p parts, is bool) {
 // an ambiguous date nor checks that the day exists.
 func parseParts(text string) (p parts, ok bool) {
 	text = normaliseEastAsian(strings.Join(strings.Fields(text), " "))
-	if !nameDay.MatchString(text) {
-		text = weekday.ReplaceAllString(text, "")
+	if day := weekday.FindString(text); day != "" && !nameDay.MatchString(text) {
+		text = text[len(day):]
 	}
 	if p, is := parseSerialDate(text); is {
 		return p, true
