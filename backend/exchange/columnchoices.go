@@ -37,6 +37,7 @@ func (g *columnGuess) settle() {
 	g.nameByDescription()
 	g.nameByCompany()
 	g.findByValues()
+	g.proposeRepeatedKey()
 	g.preferTeam()
 	g.matchAddresses()
 	if g.kind.Name == asset.Asset {

@@ -50,8 +50,7 @@ func (t *Table) askAboutColumns() {
 	if !t.Mapping.Unconfirmed {
 		return
 	}
-	t.Mapping.Fields = maps.Clone(t.Mapping.Fields) // Saved mappings are shared.
-	t.withdrawOverruledColumns()
+	t.preferOwnNames()
 	doubts := t.findDoubts()
 	isAnswered := answer == columnsSuggested || answer == columnsConfirmed
 	for i, doubt := range doubts {
@@ -71,24 +70,16 @@ func (t *Table) askToConfirm() {
 	t.addQuestion(QuestionColumns, ColumnsUnconfirmed, QuestionChoice{Key: columnsSuggested}, QuestionChoice{Key: columnsConfirmed})
 }
 
-// withdrawOverruledColumns takes a detected field from its column if the user has chosen another column for it. A proposal also prefers
-// a complete column that has the field's own name.
-func (t *Table) withdrawOverruledColumns() {
+// preferOwnNames takes a proposed field from a column if a complete one has the field's own name.
+func (t *Table) preferOwnNames() {
 	hasOwnName := func(heading string) bool {
 		field, _ := t.kind.Field(t.FieldOf(heading))
 		return t.options.Proposes && t.isFreeForm(t.kind) && vocabulary.Joined(heading) == vocabulary.Joined(field.Label) &&
 			len(t.sample.columns[slices.Index(t.Headings, heading)]) == len(t.sample.ahead)
 	}
 	for i, heading := range t.Headings {
-		_, isChosen := t.options.Corrected[heading]
-		overrules := func(other string) bool {
-			return t.options.Corrected[other] != "" || hasOwnName(other) && !hasOwnName(heading)
-		}
-		if !isChosen && slices.ContainsFunc(t.competitors(i), overrules) {
-			delete(t.Mapping.Fields, heading)
-			if fallback := t.fallbackField(i); fallback != "" {
-				t.Mapping.Fields[heading] = fallback
-			}
+		if t.chosenField(heading) == "" && slices.ContainsFunc(t.competitors(i), hasOwnName) && !hasOwnName(heading) {
+			t.withdrawColumn(i)
 		}
 	}
 }
@@ -163,24 +154,38 @@ func (t *Table) doubtAboutField(column int, name string) string {
 	return DoubtGuessed
 }
 
-// competitors returns the other headings that supply the same single value as a column. The parts of a person, of a place and of a moment
-// complement each other.
+// competitors returns the other headings that have values, and compete with a column.
 func (t *Table) competitors(column int) (headings []string) {
-	heading := t.Headings[column]
-	name := t.FieldOf(heading)
-	field, _ := t.kind.Field(name)
-	if name == "" || name == trait.FieldOtherDetails || field.Rule == record.RuleSet || field.Rule == record.RuleList ||
-		t.partOf(column) == vocabulary.SurnamePrefix || t.isArticleText(name) {
+	if !t.takesOneValue(t.FieldOf(t.Headings[column])) {
 		return nil
 	}
 	for i, other := range t.Headings {
-		if other != heading && t.FieldOf(other) == name && len(t.sample.columns[i]) > 0 &&
-			t.partOf(i) == t.partOf(column) && t.holdsTimesOfDay(i) == t.holdsTimesOfDay(column) &&
-			(!t.isPlace(field) || areOnePart(name, heading, other)) {
+		if len(t.sample.columns[i]) > 0 && t.compete(column, i) {
 			headings = append(headings, other)
 		}
 	}
 	return headings
+}
+
+// compete reports whether two columns supply the same single value. The parts of a person, of a place and of a moment complement each
+// other.
+func (t *Table) compete(a, b int) bool {
+	name := t.FieldOf(t.Headings[a])
+	if t.Headings[a] == t.Headings[b] || t.FieldOf(t.Headings[b]) != name || !t.takesOneValue(name) {
+		return false
+	}
+	field, _ := t.kind.Field(name)
+	part := t.partOf(a)
+	return (!t.holdsPerson(field) || part == t.partOf(b) && part != vocabulary.SurnamePrefix) &&
+		(!t.isTimeField(name) || t.holdsTimesOfDay(a) == t.holdsTimesOfDay(b)) &&
+		(!t.isPlace(field) || areOnePart(name, t.Headings[a], t.Headings[b]))
+}
+
+// takesOneValue reports whether a target is a field that does not collect the values of all its columns.
+func (t *Table) takesOneValue(name string) bool {
+	field, _ := t.kind.Field(name)
+	return name != "" && name != trait.FieldOtherDetails && field.Rule != record.RuleSet && field.Rule != record.RuleList &&
+		!t.isArticleText(name)
 }
 
 // selfEvidentFields are guessed only from values of a fixed format, or from the attribute names of directories and inventories.

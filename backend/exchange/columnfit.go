@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
+	"holdfast/backend/exchange/dates"
 	"holdfast/backend/exchange/shape"
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/itsm/asset"
@@ -33,6 +34,8 @@ func (t *Table) suits(kind *record.Kind, name string, column int) bool {
 	case name == asset.FieldTag && repeatsTags(values), t.isOtherGroup(kind, name, column),
 		name == identity.FieldLogin && groupHeading.MatchString(vocabulary.Joined(t.Headings[column])):
 		return false
+	case name == asset.FieldDisposedOn && values.Many(t.isInFuture): // These are plans.
+		return false
 	case field.Type == record.TypeInstant || isLifecycleTime(name):
 		return t.holdsDates(column)
 	case field.Type == record.TypeMoney && len(values) > fewRows && values.All(func(value string) bool { return len(value) == 1 }):
@@ -44,6 +47,8 @@ func (t *Table) suits(kind *record.Kind, name string, column int) bool {
 		return false
 	case kind.Name == governance.KindRisk && slices.Contains(ratingFields, name):
 		return t.holdsRatings(kind, column)
+	case name == trait.FieldResolutionCode && t.listsCodes(column): // Every tool has its own.
+		return true
 	case name == "channel":
 		return values.Many(t.isChoiceOf(kind, name))
 	case field.Type == record.TypeChoice && !AcceptsUnknownWords(name), name == vocabulary.TicketKind:
@@ -137,7 +142,7 @@ func (t *Table) misfit(kind *record.Kind, name string, column int) string {
 	case name == vocabulary.TicketKind:
 		contradicts = vocabulary.Tool(t.Headings) == "" && none(t.isChoiceOf(kind, name))
 	case name == trait.FieldResolutionCode:
-		contradicts = values.Most(shape.IsSentence) && !values.Many(t.isChoiceOf(kind, name))
+		contradicts = values.Most(shape.IsSentence) && !values.Many(t.isChoiceOf(kind, name)) && !t.listsCodes(column)
 	case field.Type == record.TypeRef && field.Target == kind.Name && t.citesRows(kind, column):
 	case field.Type == record.TypeRef && slices.Contains(likelyTargets, field.Target) && values.Most(shape.IsWebAddress):
 		contradicts = true
@@ -154,6 +159,24 @@ func (t *Table) misfit(kind *record.Kind, name string, column int) string {
 		return WarnMisfit
 	}
 	return ""
+}
+
+// listsCodes reports whether a column is headed as a code, and repeats a few values as codes do.
+func (t *Table) listsCodes(column int) bool {
+	values := t.sample.columns[column]
+	return strings.HasSuffix(vocabulary.Joined(t.Headings[column]), "code") && 2*len(values.Distinct()) <= len(values)
+}
+
+// isInFuture reports whether a value is a date that has not come yet, whichever of day and month stands first.
+func (t *Table) isInFuture(value string) (isLater bool) {
+	for _, order := range []dates.Order{dates.DayFirst, dates.MonthFirst} {
+		if at, _ := dates.Read(value, order, t.options.Zone); !at.IsZero() {
+			if isLater = !t.options.Now.IsZero() && at.After(t.options.Now); !isLater {
+				break
+			}
+		}
+	}
+	return isLater
 }
 
 // canRead reports whether a value is valid for a field that holds a number, an amount or a flag.

@@ -60,12 +60,28 @@ func (t *Table) guessColumns(kind *record.Kind) columnGuess {
 	case asset.Asset:
 		g.mapHolderNames()
 		g.mapKeyToTag()
+	case identity.Person:
+		g.proposeLogins()
 	case contract.Contract:
 		g.mapAnnualCostToPrice()
 	case governance.KindRisk:
 		g.mapConsequenceToImpact()
 	}
 	return g
+}
+
+// proposeLogins takes a column for the logins if it repeats what stands before the @ of the email addresses.
+func (g *columnGuess) proposeLogins() {
+	t := g.table
+	addresses := t.valuesOf(kindFit{fields: g.Fields}, identity.FieldEmail)
+	isMailbox := func(value string) bool {
+		return slices.ContainsFunc(addresses, func(address string) bool { return strings.HasPrefix(address, value+"@") })
+	}
+	for _, i := range g.open {
+		if values := t.sample.columns[i]; t.options.Proposes && values.IsUnique() && values.Most(isMailbox) {
+			g.offer(i, identity.FieldLogin)
+		}
+	}
 }
 
 // mapProblemNumbers maps a column such as "Problem" to the links instead of the title, unless its values describe something.

@@ -71,6 +71,23 @@ func (g *columnGuess) proposeKey() {
 	}
 }
 
+// proposeRepeatedKey preselects the numbers of a list that has several rows for a ticket, such as one for each assignment. The rows of a
+// number then agree in their title.
+func (g *columnGuess) proposeRepeatedKey() {
+	t := g.table
+	title := slices.IndexFunc(t.Headings, func(heading string) bool { return g.Fields[heading] == g.kind.Title })
+	if !t.options.Proposes || g.Key != "" || isKnownByName(g.kind) || title < 0 || t.variety(title) < 2 {
+		return
+	}
+	for i, heading := range t.Headings {
+		if g.Fields[heading] == "" && g.mayBeKey(i) && g.isFilled(heading) && t.sample.columns[i].All(shape.HasDigit) &&
+			t.encloses(title, i) {
+			g.Key = heading
+			return
+		}
+	}
+}
+
 // mayBeKey reports whether a column seems to hold the records' numbers. The first column needs less evidence.
 func (g *columnGuess) mayBeKey(column int) bool {
 	t, kind := g.table, g.kind.Name

@@ -56,7 +56,7 @@ func (t *Table) mapRest() {
 	}
 	for i, heading := range t.Headings {
 		_, isChosen := t.options.Corrected[heading]
-		if t.Mapping.Fields[heading] != "" || isChosen || !isHeading(heading) || heading == t.Mapping.Key && !t.hasSeveralSources() ||
+		if t.FieldOf(heading) != "" || isChosen || !isHeading(heading) || heading == t.Mapping.Key && !t.hasSeveralSources() ||
 			t.secret[i] || isSensitive(vocabulary.Normalise(heading)) {
 			continue
 		}

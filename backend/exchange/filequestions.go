@@ -2,6 +2,7 @@ package exchange
 
 import (
 	"cmp"
+	"io"
 	"slices"
 
 	"holdfast/backend/core/i18n"
@@ -14,7 +15,7 @@ const QuestionSheet = "sheet"
 
 // askAboutFile adds a question of the file's reader, and returns its assumed answer or "". A sheet that has the name of the file is assumed
 // without confirmation. The question stays listed, so that the user can choose another answer.
-func (t *Table) askAboutFile(question *tabular.Question) (answer string) {
+func (t *Table) askAboutFile(from io.ReadSeeker, question *tabular.Question) (answer string) {
 	switch question.About {
 	case "encoding":
 		slices.SortStableFunc(question.Choices, func(a, b tabular.Choice) int {
@@ -24,6 +25,8 @@ func (t *Table) askAboutFile(question *tabular.Question) (answer string) {
 		t.rankSheets(question.Choices)
 		if first := question.Choices[0]; t.isNamedLikeFile(first.Key) && !isHelperSheet(first) {
 			answer = first.Key
+		} else {
+			preferWordsToCodes(from, question.Choices)
 		}
 	}
 	var choices []QuestionChoice

@@ -68,7 +68,10 @@ func (t *Table) judgeKinds(fits []kindFit) []string {
 	}
 	if !t.supports(fitOf(fits, ticket.Incident)) { // Tickets have a field for nearly any column, so their number says little.
 		leading = append(leading, slices.DeleteFunc(slices.Clone(named), func(kind string) bool { return !fitOf(fits, kind).hasName })...)
-		if slices.ContainsFunc(t.Headings, vocabulary.IsNamePart) && slices.Index(likely, ticket.Incident) == 0 {
+		person := fitOf(fits, identity.Person)
+		listsAccounts := person.mapsAnyOf(identity.FieldLogin) && len(person.fields) == len(fits[0].fields) &&
+			t.valuesOf(person, identity.FieldLogin).IsUnique() && t.supports(person)
+		if listsAccounts || slices.ContainsFunc(t.Headings, vocabulary.IsNamePart) && slices.Index(likely, ticket.Incident) == 0 {
 			leading = append(leading, identity.Person)
 		}
 	}

@@ -72,7 +72,8 @@ func (t *Table) mayHoldField(column int) bool {
 func (t *Table) likelyFields(columns []int) map[int]string {
 	likely, missing := map[int]string{}, t.missingCoreFields()
 	isFree := func(name string) bool {
-		return len(t.valuesOf(kindFit{fields: t.Mapping.Fields}, name)) == 0 && !slices.Contains(slices.Collect(maps.Values(likely)), name)
+		return len(t.valuesOf(kindFit{fields: t.Mapping.Fields}, name)) == 0 && !kindFit{fields: t.options.Corrected}.mapsAnyOf(name) &&
+			!slices.Contains(slices.Collect(maps.Values(likely)), name)
 	}
 	offer := func(column int, name string) {
 		field, _ := t.kind.Field(name)

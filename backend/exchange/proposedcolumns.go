@@ -21,9 +21,10 @@ func (t *Table) proposeColumns() {
 	if !t.options.Proposes || !t.isDetected {
 		return
 	}
+	chosen := kindFit{fields: t.options.Corrected}
 	for i, heading := range t.Headings {
 		if _, isChosen := t.options.Corrected[heading]; !isChosen {
-			if field := t.proposedField(i); field != "" {
+			if field := t.proposedField(i); field != "" && !(t.takesOneValue(field) && chosen.mapsAnyOf(field)) {
 				t.Mapping.Fields[heading] = field
 			}
 		}

@@ -1,12 +1,14 @@
 package exchange
 
 import (
+	"io"
 	"math/bits"
 	"path"
 	"regexp"
 	"slices"
 	"strings"
 
+	"holdfast/backend/exchange/shape"
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/format/tabular"
 )
@@ -55,4 +57,50 @@ func (t *Table) rankSheets(sheets []tabular.Choice) {
 		scores[sheet.Key] = score
 	}
 	slices.SortStableFunc(sheets, func(a, b tabular.Choice) int { return scores[b.Key] - scores[a.Key] })
+}
+
+// preferWordsToCodes exchanges the two best sheets if they have mostly the same headings, and the first has a database's numbers in
+// several columns in which the second has words.
+func preferWordsToCodes(from io.ReadSeeker, sheets []tabular.Choice) {
+	isSingle := func(sheet tabular.Choice) bool { return !strings.Contains(sheet.Key, "/") } // A slash joins sheets that are read together.
+	next := 1 + slices.IndexFunc(sheets[1:], isSingle)
+	if next == 0 || !isSingle(sheets[0]) || isHelperSheet(sheets[next]) {
+		return
+	}
+	headings, others := shape.Column(strings.Split(sheets[0].Sample, " | ")), strings.Split(sheets[next].Sample, " | ")
+	if !headings.Most(func(heading string) bool { return slices.Contains(others, heading) }) {
+		return
+	}
+	first, second, lead := sampleSheet(from, sheets[0].Key), sampleSheet(from, sheets[next].Key), 0
+	for heading, values := range first {
+		if values.Most(shape.IsNumber) && second[heading].Most(shape.IsWords) {
+			lead++
+		} else if values.Most(shape.IsWords) && second[heading].Most(shape.IsNumber) {
+			lead--
+		}
+	}
+	if lead > 1 {
+		sheets[0], sheets[next] = sheets[next], sheets[0]
+	}
+}
+
+// sampleSheet returns the first values of a sheet by heading, or nil if it cannot be read. Choosing that sheet reports the error.
+func sampleSheet(from io.ReadSeeker, sheet string) map[string]shape.Column {
+	rows, err := tabular.Open(from, tabular.Options{Sheet: sheet})
+	if err != nil || rows.Question != nil {
+		return nil
+	}
+	columns := map[string]shape.Column{}
+	for range peekRows {
+		row, err := rows.Next()
+		if err != nil {
+			break
+		}
+		for i, cell := range row.Cells[:min(len(row.Cells), len(rows.Headings))] {
+			if !isBlank(cell) {
+				columns[rows.Headings[i]] = append(columns[rows.Headings[i]], strings.TrimSpace(cell))
+			}
+		}
+	}
+	return columns
 }

@@ -286,7 +286,7 @@ func (t *Table) open(from io.ReadSeeker) error {
 		return err
 	}
 	if question := rows.Question; question != nil {
-		if answer := t.askAboutFile(question); answer != "" && t.Mapping.SetAnswer(question.About, answer) {
+		if answer := t.askAboutFile(from, question); answer != "" && t.Mapping.SetAnswer(question.About, answer) {
 			return t.open(from)
 		}
 	}
@@ -332,6 +332,7 @@ func (t *Table) mapColumns(kinds record.Catalogue) error {
 	} else if t.options.SavedMapping && t.snipe == nil {
 		t.unmapRowNumbers()
 	}
+	t.withdrawReplacedColumns()
 	t.askAboutColumns()
 	t.proposeColumns()
 	clear(t.choiceCache) // The guesses were made before the kind was known.

@@ -68,11 +68,17 @@ func (l *Layout) FieldOf(heading string) string {
 		return field
 	}
 	for column, field := range l.Mapping.Fields {
-		if plain := l.normalised(column); plain != "" && plain == l.normalised(heading) && !slices.Contains(l.Headings, column) {
+		if l.spells(column, heading) {
 			return field
 		}
 	}
 	return ""
+}
+
+// spells reports whether a column's name in a mapping stands for a heading.
+func (l *Layout) spells(name, heading string) bool {
+	plain := l.normalised(name)
+	return name == heading || plain != "" && plain == l.normalised(heading) && !slices.Contains(l.Headings, name)
 }
 
 // normalised caches vocabulary.Normalise, because FieldOf compares every heading with every other.

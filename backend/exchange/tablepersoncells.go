@@ -2,6 +2,7 @@ package exchange
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 
 	"holdfast/backend/engine/identity"
@@ -77,4 +78,28 @@ func joinName(whole, given, surname string) string {
 		return whole
 	}
 	return strings.TrimSpace(given + " " + whole + " " + surname)
+}
+
+// holdsPerson reports whether the columns of a field may be the parts of one person, such as a first name, a last name and an address.
+func (t *Table) holdsPerson(field record.Definition) bool {
+	return field.Target == identity.Person || t.kind.Name == identity.Person && field.Name == identity.FieldTitle
+}
+
+// warnOfLostNameParts warns of the row's first and last names for a field that are missing from name, which the field gets.
+func (b *rowBuilder) warnOfLostNameParts(field record.Definition, name string) {
+	t := b.table
+	for i, part := range t.parts {
+		if t.targets[i] != field.Name || !part.IsOfName() || t.snipe != nil {
+			continue
+		}
+		cell := strings.TrimSpace(b.cells[i])
+		if strings.Contains(name, cell) || vocabulary.IsNobody(cell) || b.isOutranked(field, i, cell) {
+			continue
+		}
+		words := strings.Fields(vocabulary.Normalise(name))
+		isMissing := func(word string) bool { return !slices.Contains(words, word) }
+		if slices.ContainsFunc(strings.Fields(vocabulary.Normalise(cell)), isMissing) {
+			t.warnOfPart(partOutranked, i, cell)
+		}
+	}
 }

@@ -22,7 +22,6 @@ type place struct {
 	isPostal bool
 	// labelled holds the columns whose numbers mean nothing without their heading, as in "Floor 2".
 	labelled []int
-	inner    []int // the columns for parts within a site
 }
 
 // findPlaces notes the fields whose columns are joined. A supplier has no field for its address, which becomes one of its details.
@@ -82,9 +81,6 @@ func (t *Table) addPlace(p place) {
 		if parts[i], p.columns = part, append(p.columns, i); part.NeedsLabel {
 			p.labelled = append(p.labelled, i)
 		}
-		if slices.Contains(innerPlaceParts, part.Name) {
-			p.inner = append(p.inner, i)
-		}
 	}
 	t.orderPlace(&p, parts)
 	if len(p.columns) > 1 && (p.field != trait.FieldOtherDetails || parts[p.columns[0]].IsStreet) {
@@ -95,15 +91,9 @@ func (t *Table) addPlace(p place) {
 // orderPlace sorts the columns of a place by their headings. Where those do not tell, a column with fewer distinct values is the more
 // general.
 func (t *Table) orderPlace(p *place, parts map[int]vocabulary.PlacePart) {
-	variety := func(column int) int { return len(t.sample.columns[column].Distinct()) }
-	for _, i := range p.columns { // "Location" may hold several buildings, or be a place in one, and then on one of its floors.
-		for _, name := range []string{vocabulary.Building, "floor"} {
-			at := slices.IndexFunc(p.columns, func(other int) bool { return parts[other].Name == name && variety(other) < variety(i) })
-			part := parts[i]
-			if !part.IsVague || at < 0 {
-				break
-			}
-			part.Rank = parts[p.columns[at]].Rank + 1
+	for _, i := range p.columns {
+		if part := parts[i]; part.IsVague {
+			part.Rank = t.rankVaguePart(p, parts, i)
 			parts[i] = part
 		}
 	}
@@ -114,9 +104,9 @@ func (t *Table) orderPlace(p *place, parts map[int]vocabulary.PlacePart) {
 		}
 		at := slices.IndexFunc(p.columns[:n], func(other int) bool {
 			isNarrow := !parts[other].IsKnown || parts[other].Name == "room"
-			isNamedAroundRoom := parts[other].Name == "room" && (variety(i) == variety(other) || i < other) &&
+			isNamedAroundRoom := parts[other].Name == "room" && (t.variety(i) == t.variety(other) || i < other) &&
 				!t.sample.columns[i].Many(shape.HasDigit)
-			return (variety(i) < variety(other) || isNamedAroundRoom) && len(t.sample.columns[i]) >= len(t.sample.columns[other]) &&
+			return (t.variety(i) < t.variety(other) || isNamedAroundRoom) && len(t.sample.columns[i]) >= len(t.sample.columns[other]) &&
 				(isNarrow || t.encloses(i, other))
 		})
 		if at >= 0 {
@@ -124,6 +114,37 @@ func (t *Table) orderPlace(p *place, parts map[int]vocabulary.PlacePart) {
 			p.columns[at] = i
 		}
 	}
+}
+
+// variety returns the number of distinct values in the first rows of a column.
+func (t *Table) variety(column int) int { return len(t.sample.columns[column].Distinct()) }
+
+// rankVaguePart ranks a column such as "Location", which may be the site or a place within a building. It is the site if other columns
+// name the rooms and none the site, or if its values lead down to the building. Otherwise it follows the parts that vary less.
+func (t *Table) rankVaguePart(p *place, parts map[int]vocabulary.PlacePart, column int) int {
+	find := func(name string) int {
+		if at := slices.IndexFunc(p.columns, func(other int) bool { return parts[other].Name == name }); at >= 0 {
+			return p.columns[at]
+		}
+		return -1
+	}
+	rank, building, room := parts[column].Rank, find(vocabulary.Building), find("room")
+	leadsToBuilding := func(value string) bool {
+		return slices.ContainsFunc(t.sample.columns[building], func(name string) bool {
+			return !shape.IsShortCode(name) && strings.Index(value, name) > 0
+		})
+	}
+	if room >= 0 && find("site") < 0 && t.variety(column) <= t.variety(room) ||
+		building >= 0 && t.sample.columns[column].Most(leadsToBuilding) {
+		return rank
+	}
+	for _, other := range []int{building, find("floor")} {
+		if other < 0 || t.variety(other) >= t.variety(column) {
+			break
+		}
+		rank = parts[other].Rank + 1
+	}
+	return rank
 }
 
 // encloses reports whether each value of the inner column goes with only one of the outer column in the first rows.
@@ -151,37 +172,33 @@ func (t *Table) placeOf(column int) *place {
 	return nil
 }
 
-// joinPlace returns the row's parts of a place as one text, without those that another part includes.
+// joinPlace returns the row's parts of a place as one text.
 func (t *Table) joinPlace(p *place, cells []string) string {
-	var parts, plain []string
-	var isInner []bool
+	if p.isPostal {
+		return strings.Join(t.placeParts(p, cells), ", ")
+	}
+	return strings.Join(t.placeParts(p, cells), placeSeparator)
+}
+
+// placeParts returns the row's parts of a place in order. It leaves out only placeholders and parts that equal an earlier one. A cell that
+// holds a path counts as its levels.
+func (t *Table) placeParts(p *place, cells []string) (parts []string) {
 	field, _ := t.kind.Field(p.field)
 	for _, i := range p.columns {
-		part := strings.TrimSuffix(joinLines(cells[i]), ".0")
-		isEmpty := isBlank(part) || vocabulary.IsNoValue(part) || strings.EqualFold(part, "unknown") || t.isEmptyName(field, i, part)
-		if isEmpty && !t.namesRecord(field.Target, part) {
+		cell := withoutZeroDecimal(joinLines(cells[i]))
+		isEmpty := isBlank(cell) || vocabulary.IsNoValue(cell) || strings.EqualFold(cell, "unknown") || t.isEmptyName(field, i, cell)
+		if isEmpty && !t.namesRecord(field.Target, cell) {
 			continue
 		}
-		if slices.Contains(p.labelled, i) && shape.IsShortCode(part) {
-			part = vocabulary.PlaceLabel(strings.TrimPrefix(t.Headings[i], "u_")) + " " + part
+		if slices.Contains(p.labelled, i) && shape.IsShortCode(cell) {
+			cell = vocabulary.PlaceLabel(strings.TrimPrefix(t.Headings[i], "u_")) + " " + cell
 		}
-		parts, plain = append(parts, part), append(plain, " "+vocabulary.Normalise(part)+" ")
-		isInner = append(isInner, slices.Contains(p.inner, i))
-	}
-	var kept []string
-	for n, part := range parts {
-		isIncluded := false
-		for m, other := range plain {
-			isNamedAfter := m > n && isInner[m] && !strings.ContainsAny(parts[m], ">/,") // A room in Lyon may be called "Lyon Lab".
-			isIncluded = isIncluded || !p.isPostal && !isDigits(part) && other != plain[n] && strings.Contains(other, plain[n]) &&
-				(!isNamedAfter || isInner[n])
-		}
-		if slices.Index(plain, plain[n]) == n && !isIncluded {
-			kept = append(kept, part)
+		earlier := parts
+		for part := range strings.SplitSeq(cell, placeSeparator) {
+			if !slices.ContainsFunc(earlier, func(other string) bool { return strings.EqualFold(other, part) }) {
+				parts = append(parts, part)
+			}
 		}
 	}
-	if p.isPostal {
-		return strings.Join(kept, ", ")
-	}
-	return strings.Join(kept, placeSeparator)
+	return parts
 }

@@ -81,12 +81,16 @@ func (b *rowBuilder) addFields() (problem i18n.Text, err error) {
 		if cell == "" && target == trait.FieldCaller {
 			cell = b.table.requesterOf(b.cells).cellText() // The row may have only the address.
 		}
-		if !ok || cell == "" || field.Rule == record.RuleState || field.Rule == record.RuleList || isLifecycleTime(target) ||
+		p := b.table.placeOf(i) // Its first column stands for all, even if that is empty.
+		if !ok || cell == "" && p == nil || field.Rule == record.RuleState || field.Rule == record.RuleList || isLifecycleTime(target) ||
 			target == trait.FieldOtherDetails && b.table.listsDetails || b.table.snipe.combines(target) || b.table.isClockColumn(i) {
 			continue
 		}
-		if p := b.table.placeOf(i); p != nil {
-			if cell = b.table.joinPlace(p, b.cells); cell == "" || b.filled[target] {
+		if p != nil {
+			if b.filled[target] {
+				continue
+			}
+			if cell = b.table.joinPlace(p, b.cells); cell == "" {
 				continue
 			}
 		}
@@ -120,6 +124,9 @@ func (b *rowBuilder) addFields() (problem i18n.Text, err error) {
 			cell = b.table.warrantyEnd(b.cells, i, cell)
 		case field.Type == record.TypeInstant:
 			cell = b.table.momentIn(b.cells, i)
+		}
+		if b.table.holdsPerson(field) {
+			b.warnOfLostNameParts(field, cell)
 		}
 		if slices.Contains(identifierFields, target) && isRounded(cell) && b.table.snipe == nil {
 			b.table.warn(WarnRounded, i, cell)
@@ -173,7 +180,13 @@ func (b *rowBuilder) hasValueElsewhere(field record.Definition) bool {
 // combined instead, and Snipe-IT's further values go into the details.
 func (b *rowBuilder) isOutranked(field record.Definition, column int, cell string) bool {
 	t := b.table
-	hasParts := field.Target == identity.Person || t.kind.Name == identity.Person && field.Name == identity.FieldTitle
+	if at := slices.IndexFunc(t.places, func(p place) bool { return p.field == field.Name }); at >= 0 {
+		if p := &t.places[at]; len(t.placeParts(p, b.cells)) > 0 {
+			isEqual := func(i int) bool { return strings.EqualFold(strings.TrimSpace(b.cells[i]), cell) }
+			return !isBlank(cell) && !slices.ContainsFunc(p.columns, isEqual)
+		}
+	}
+	hasParts := t.holdsPerson(field)
 	if hasParts && t.parts[column] == vocabulary.SurnamePrefix {
 		return false
 	}

@@ -47,7 +47,7 @@ func TestSeveralColumnsMakeOneValue(t *testing.T) {
 		{"incident", "Subject,Date,Time spent\nJam,2024-08-11,1:30", "title,created_at", `@2024-08-11 00:00`},
 		{
 			"asset", "Name,Rack,Room No.,Floor,City,Site\nR1,A3,12,2.0,Lyon,Lyon North\nR2,,Lab,n/a,,",
-			"name,location,location,location,location,location", `"Lyon North > Floor 2 > Room 12 > Rack A3"|location: "Lab"|!warns`,
+			"name,location,location,location,location,location", `"Lyon > Lyon North > Floor 2 > Room 12 > Rack A3"|location: "Lab"|!warns`,
 		},
 		{"asset", "Name,Old room,New room\nR1,Lab,Hall", "name,location,location", `location: "Lab"|warns partial New room`},
 		{"location", "Building,Room\nMain,Lab\nMain,Hall", "title,title", `location Main > Lab|location Main > Hall|!warns`},

@@ -61,9 +61,10 @@ func IsNumberedAlike(a, b string) bool {
 	return HasDigit(b) && slices.Equal(strings.FieldsFunc(a, unicode.IsDigit), strings.FieldsFunc(b, unicode.IsDigit))
 }
 
-// MayBePassword reports whether a value is one word of small letters with digits or signs.
+// MayBePassword reports whether a value is one word of small letters with digits or signs, and is no path, web address or date.
 func MayBePassword(value string) bool {
-	return !strings.Contains(value, " ") && strings.ContainsFunc(value, unicode.IsLower) && strings.ContainsAny(value, "0123456789!#$%&*@")
+	return !strings.Contains(value, " ") && strings.ContainsFunc(value, unicode.IsLower) &&
+		strings.ContainsAny(value, "0123456789!#$%&*@") && !filePath.MatchString(value) && !IsWebAddress(value) && !IsDate(value)
 }
 
 // columnNames holds the headings that the columns of a table get.

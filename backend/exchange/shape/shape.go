@@ -126,3 +126,7 @@ var webAddress = regexp.MustCompile(`(?i)^(https?://|www\.)\S+$`)
 
 // IsWebAddress reports whether a value is the address of a web page.
 func IsWebAddress(value string) bool { return webAddress.MatchString(value) }
+
+// filePath matches a path from a drive, a share or a root, a file in a folder, and the name of a file of a common type.
+var filePath = regexp.MustCompile(`(?i)^([a-z]:[\\/]|\\\\[\w.-]+\\|(~|\.\.?)?/[\w.-]+/)|[\\/].*\.[a-z][a-z\d]{1,3}$|` +
+	`.\.(png|jpe?g|gif|bmp|tiff?|heic|webp|svg|pdf|docx?|xlsx?|pptx?|od[pst]|rtf|txt|csv|log|xml|json|html?|zip|rar|7z|gz|eml|msg|mp[34])$`)

@@ -32,6 +32,11 @@ var (
 		{"resolved", `resol solv done fix complet finish final deliver deploy releas ship conclu acab termin entreg resuel soluc risol
 			erledig gelost opgelost afgehandeld verif реш выполн`},
 	}
+	// turnStems tell whose turn it is. A status that only names the requester waits for them, unless it says that they have answered.
+	turnStems = [][2]string{
+		{"in progress", "replied responded answered updated geantwortet respondi repondu"},
+		{"on hold", "customer client user requester requestor caller author kunde anwender benutzer usuario utilisateur klant клиент"},
+	}
 	levelStems = [][2]string{
 		{"critical", "cannot unable stopped outage down"},
 		{"low", `not non no low min nice could whenever cosmetic info green bronze baj baix bass laag niedrig gering faibl routine trivial
@@ -172,6 +177,7 @@ func guessStatus(word, usual string) []string {
 	if state := states[Normalise(usual)]; state == "closed" || state == "resolved" {
 		likely = []string{usual}
 	}
+	likely = append(likely, kindsByStems(word, turnStems)...)
 	return slices.Concat(kindsByStems(word, droppedStems), likely, []string{"in progress", "active", "new", "draft"})
 }
 

@@ -43,7 +43,7 @@ var (
 	wordBoundary = regexp.MustCompile(`(\p{Ll})(\p{Lu})|(\p{Lu})(\p{Lu}\p{Ll})`)
 	// legend matches a scale that ends a heading without brackets, such as "1-5" or "1=Low 2=High".
 	legend = regexp.MustCompile(`\s(\d ?(-|–|to) ?\d+$|\d ?[-–=:] ?\pL.*\d ?[-–=:] ?\pL.*)`)
-	remark = regexp.MustCompile(`[(\[].*`)
+	remark = regexp.MustCompile(`[(\[（【].*`)
 )
 
 // Words returns the normalised words of a heading, also if only their capitals separate them.
@@ -53,7 +53,7 @@ func Words(heading string) []string {
 
 // WithoutRemark cuts a heading at its first bracket, as in "Memory (MB)".
 func WithoutRemark(heading string) string {
-	if !strings.ContainsAny(heading, "([") {
+	if !strings.ContainsAny(heading, "([（【") {
 		return heading
 	}
 	return remark.ReplaceAllString(gender.ReplaceAllString(heading, ""), "")
@@ -63,7 +63,7 @@ func WithoutRemark(heading string) string {
 var kindNouns = map[string]string{
 	"incident": "ticket incident inc issue case caso complaint bug", "request": "request ticket", "problem": "problem",
 	"change": "changerequest change rfc",
-	"person": "employee emp staff user person member worker", "contract": "contract agreement vertrags",
+	"person": "employee emp staff user person member worker 员工 員工 社員 従業員", "contract": "contract agreement vertrags",
 	"team":     "team group department dept",
 	"asset":    "asset device dev computer equipment hardware machine host server laptop printer pc vm ci item system",
 	"supplier": "supplier vendor company contractor provider lieferanten lieferant firmen firma",
@@ -149,6 +149,7 @@ var fileStems = [][2]string{
 	{"person", "user employe staff people person contact usuario utilisateur benutzer mitarbeiter empleado funcionario"},
 	{"person", "gebruiker medewerker werknemer utenti dipendenti colaborador bruker ansatte anvandare pracowni karyawan pegawai"},
 	{"asset", "printer impressora impresora imprimante drucker notebook monitor switches router workstation desktop pcs host machine"},
+	{"person", "员工 員工 社員 従業員 人员 用户"},
 	{"person", "сотрудник работник пользовател персонал співробітник працівник"}, {"supplier", "поставщик dostawc"},
 	{"asset", "оборудован компьютер инвентар техника sprzet"}, {"incident", "заявк инцидент обращени zgłosz"},
 	{"asset", "activos ativos patrimon materiel parc cihaz"},

@@ -1,0 +1,108 @@
+package importtest
+
+import (
+	"cmp"
+	"maps"
+	"strings"
+	"testing"
+	"time"
+
+	"holdfast/backend/exchange"
+	"holdfast/backend/format/tabular"
+)
+
+func TestJoinedColumnsLoseNoPart(t *testing.T) {
+	const place = "name,location,location,location"
+	newTableFixture(t, nil).checkCells(t, []cellCase{
+		{"asset", "Name,Site,Building,Room\nR1,Lyon,Main,Opposite main desk", place, `"Lyon > Main > Opposite main desk"|!warns`},
+		{"asset", "Name,Site,Building,Room\nR1,Lyon,D Wing,D??", place, `"Lyon > D Wing > D??"`},
+		{"asset", "Name,Site,Building,Room\nR1,Lyon,LYON,Lab 2.0", place, `"Lyon > Lab 2.0"`},
+		{"asset", "Name,Zq,Zr,Zs\nR1,Lyon,-1,1", place, `"Lyon > -1 > 1"`},
+		{"asset", "Name,Old room,New room,Building\nR1,Lab,Lab,Main\nR2,,Hall,East", place, `location: "East"|New room: Hall|warns partial`},
+		{"asset", "Name,Building,Old room,New room\nR1,Main,Lab,Lab", place, `"Main > Lab"|!warns`},
+		{"asset", "Name,Room,Building,Location\nR1,Lab,Main,Lyon\nR2,Hall,Main,Paris", place, `"Paris > Main > Hall"`},
+		{"asset", "Name,Floor,Building,Location\nR1,1,Main,Lyon-Main\nR2,1,Main,Nice-Main", place, `"Nice-Main > Main > Floor 1"`},
+		{"person", "Vorname,Nachname,Full name\nRobert,Holt,Bo Holt", "title,title,title", `person Bo Holt|warns partial Vorname|!Nachname`},
+		{"asset", "Name,User,Last name\nR1,Bo,Holt", "name,user,user", `Last name: Holt|warns partial Last name`},
+	}...)
+}
+
+func TestAChosenColumnReplacesOthersHoweverTheyWereMapped(t *testing.T) {
+	for _, c := range []struct {
+		kind, table string
+		chosen      map[string]string
+		want        string
+	}{
+		{"person", "Name,Zq\nadmin,holt", map[string]string{"Zq": "title"}, "person holt\n"},
+		{"person", "Zr,Zq\nadmin,holt\nagent,roy", map[string]string{"Zq": "title"}, "person holt\n"},
+		{"person", "Name,Vorname,Nachname\nAl Roy,Bo,Holt", map[string]string{"Vorname": "title", "Nachname": "title"}, "person Bo Holt\n"},
+		{"person", "First name,Last name,Zq\nAl,Roy,Bo Holt", map[string]string{"Zq": "title"}, "person Bo Holt\n"},
+		{"incident", "Subject,Zq\nJam,Hum", map[string]string{"zq": "title"}, "incident Hum\n"},
+		{"incident", "Subject,Status,Zq\nJam,New,Closed", map[string]string{"Zq": "status"}, `"closed"`},
+		{"incident", "Subject,Created,Zq\nJam,2026-01-05,2026-02-17", map[string]string{"Zq": "created_at"}, "@2026-02-17"},
+		{"incident", "Subject,Assignee,Zq\nJam,Al Roy,Bo Holt", map[string]string{"Zq": "assignee"}, "assignee: Bo Holt"},
+		{"asset", "Name,Model,Zq email\nP1,T14,X13", map[string]string{"Zq email": "model"}, `model: "X13"`},
+	} {
+		s := newTableFixture(t, nil)
+		s.around.Proposes = true
+		_, detected := s.read(t, c.table, exchange.TableMapping{Kind: c.kind})
+		s.around.Corrected = c.chosen
+		for _, isUnconfirmed := range []bool{true, false} {
+			mapping := detected.Mapping
+			mapping.Fields, mapping.Unconfirmed = maps.Clone(mapping.Fields), isUnconfirmed
+			maps.Copy(mapping.Fields, c.chosen)
+			got := s.describe(t, c.table, mapping)
+			if !strings.Contains(got, c.want) || strings.Contains(got, "warns partial") {
+				t.Errorf("%s\nbecame\n%swant %s", c.table, got, c.want)
+			}
+		}
+		wantParts(t, s.describe(t, c.table, exchange.TableMapping{Kind: c.kind}), c.want)
+	}
+}
+
+func TestColumnsArePreselectedByTheirValues(t *testing.T) {
+	const repeats = "inc_number,inc_short_description,inc_assigned_to,inc_close_code\n" +
+		"I71,Jam,Bo Holt,Fault is not in list\nI71,Jam,Al Roy,Fault is not in list\nI72,Hum,Al Roy,Fault is not in list"
+	const files = "bo,16/06/2025,Erro ao abrir o menu,anexos\\2019-02-08.png\nal,16/06/2025,Erro na rede do andar,scan1.pdf"
+	wantProposals(t, [][3]string{
+		{"tickets.csv", repeats, `source_number: "I72"|line 3:|!description:`},
+		{"tickets.csv", "Ticket No.,Subject,Status\n7,Jam,New\n7,Hum,New", "incident Jam|incident Hum"},
+		{"chamados.csv", files, "scan1.pdf|!secret"},
+		{"team.csv", "holt,holt@example.org\nroy,roy@example.org\nal_k,al@example.org", `asks kind (person)|login: "roy"`},
+		{"员工.csv", "*员工姓名 （必填）,*员工账号 （必填）,*角色 （必填）\n王小明,wxm,全量", `person 王小明|login: "wxm"|!小明 全量`},
+	})
+}
+
+func TestADateInTheFutureIsNoDisposalDate(t *testing.T) {
+	s := newTableFixture(t, nil)
+	s.around.Proposes, s.around.Now = true, time.Date(2026, 6, 1, 0, 0, 0, 0, time.UTC)
+	for date, want := range map[string]string{"11/30/2029": "other_details", "11/30/2025": "left_on"} {
+		_, layout := s.read(t, "Name,Model,u_retirement\nP1,T14,"+date, exchange.TableMapping{Kind: "asset"})
+		if got := layout.FieldOf("u_retirement"); got != want {
+			t.Errorf("%s goes into %q, want %q", date, got, want)
+		}
+	}
+}
+
+func TestAStatusThatNamesTheRequesterWaitsForThem(t *testing.T) {
+	for word, want := range map[string]string{"Customer Action": "on_hold", "Client responded again": "in_progress"} {
+		_, layout := newTableFixture(t, nil).read(t, "Subject,Status\nJam,"+word, exchange.TableMapping{Kind: "incident"})
+		if got := cmp.Or(layout.Words[0].Key, layout.Words[0].Suggested); got != want {
+			t.Errorf("%s is suggested as %q, want %q", word, got, want)
+		}
+	}
+}
+
+func TestASheetOfWordsIsPreferredToItsCodedCopy(t *testing.T) {
+	var book strings.Builder
+	if err := tabular.WriteSheets(&book, []tabular.Sheet{
+		{
+			Name: "A", Headings: []string{"ID", "Created", "Subject", "Status", "Priority"},
+			Rows: [][]tabular.Cell{tabular.TextCells("7", "2026-01-05", "Jam", "1", "2")},
+		},
+		{Name: "B", Headings: []string{"Subject", "Status", "Priority"}, Rows: [][]tabular.Cell{tabular.TextCells("Jam", "New", "High")}},
+	}); err != nil {
+		t.Fatal(err)
+	}
+	wantProposals(t, [][3]string{{"book.xlsx", book.String(), "asks sheet (B)"}})
+}
