@@ -21,7 +21,7 @@ var (
 // restoreElements gives HTML's own elements to the lists, tables, code and pictures that generators build from classes and roles.
 func (d *draft) restoreElements() {
 	for _, node := range slices.Collect(d.body.Descendants()) {
-		if len(node.Attr) == 0 {
+		if len(node.Attr) == 0 && !is(node, "td") {
 			continue
 		}
 		level := googleListLevel.FindStringSubmatch(attribute(node, "class"))
@@ -32,7 +32,7 @@ func (d *draft) restoreElements() {
 			node.Data = name
 		case level != nil && is(node, "ul ol"):
 			nestList(node, number(level[1], 0))
-		case is(node, "td") && matches(node, ".gutter") && strings.Trim(oneLine(textOf(node)), "0123456789 ") == "":
+		case is(node, "td") && holdsLineNumbers(node):
 			d.omit(node)
 		case matches(node, ".line .code-line"):
 			restoreCodeLine(node)
@@ -52,6 +52,12 @@ func (d *draft) restoreElements() {
 			remove(node)
 		}
 	}
+}
+
+// holdsLineNumbers reports whether a cell only numbers the lines of the code beside it.
+func holdsLineNumbers(cell *html.Node) bool {
+	isBesideCode := previousElement(cell) == nil && find(cell, "pre") != nil && len(findAll(cell.Parent, "pre")) == 2
+	return (isBesideCode || matches(cell, ".gutter")) && strings.Trim(oneLine(textOf(cell)), "0123456789 ") == ""
 }
 
 var (

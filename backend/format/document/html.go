@@ -33,7 +33,7 @@ func (d *draft) readHTML(f *folder, text string) error {
 	if text = d.readFrontMatter(text); d.isSitePage {
 		text = d.expandTemplates(text)
 	}
-	root, err := parseHTML(text)
+	root, err := parseHTML(escapeTagsInCode(text))
 	if err != nil {
 		return err
 	}

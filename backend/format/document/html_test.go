@@ -145,3 +145,21 @@ func TestShortBoxesDoNotRunTogether(t *testing.T) {
 func TestAnAddressKeepsTheValueOfItsParameter(t *testing.T) {
 	expect(t, read(t, "a.html", "<p>https://example.org/?page=資訊"), "https://example.org/?page=資訊")
 }
+
+func TestLineNumbersBesideCodeAreLeftOut(t *testing.T) {
+	expect(t, read(t, "a.html", "<p>Run<table><tr><td><pre>1\n2</pre><td><pre>ls\npwd</pre></table>"), "Run\n```\nls\npwd\n```")
+}
+
+func TestUnescapedTagsInCodeAreKept(t *testing.T) {
+	for _, code := range []string{"cat <<END\nhello\nEND", "ssh <user>@<your-host>", "<VirtualHost *:80>\n<Port>80</Port>\n</VirtualHost>"} {
+		expect(t, read(t, "a.html", "<pre><code>"+code+"</code></pre><p>Done"), "```\n"+code+"\n```\nDone")
+	}
+	expect(t, read(t, "a.html", "<pre><kw>if</kw> <b>a</b> <o:p></o:p>b</pre>"), "```\nif a b\n```")
+}
+
+func TestATableInACellFollowsItsRow(t *testing.T) {
+	const inner = "<table><tr><th>Role<th>Task<tr><td>Lead<td>Approve</table>"
+	expect(t, read(t, "a.html", "<table><tr><th>Part<th>Content<tr><td>Roles<td>"+inner+"<tr><td>Tools<td>Log</table>"),
+		"| Part | Content |\n| --- | --- |\n| Roles | ↓ |\n| Role | Task |\n| --- | --- |\n| Lead | Approve |\n"+
+			"| Part | Content |\n| --- | --- |\n| Tools | Log |")
+}

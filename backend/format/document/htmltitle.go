@@ -105,10 +105,21 @@ func (f *folder) distinguishTitles() {
 		shared, _ := sharedWords(titleOfFile(d.Path), words)
 		if (shared > 0 || !hasPeersIn(d.body, heading)) && mayBeTitle(words) &&
 			find(heading, "img a") == nil && !isWithin(heading, "table") {
-			d.Title = words
-			d.omit(heading)
+			if d.Title = words; !hasPeersIn(d.body, heading) {
+				d.omit(heading)
+			} else if hasNamesake(d.body, heading, titleOfFile(d.Path)) {
+				d.Title = titleOfFile(d.Path)
+			}
 		}
 	}
+}
+
+// hasNamesake reports whether another heading of the same level also agrees with a file's name, so that neither is the page's title.
+func hasNamesake(body, heading *html.Node, name string) bool {
+	return slices.ContainsFunc(findAll(body, heading.Data), func(other *html.Node) bool {
+		shared, _ := sharedWords(name, textOf(other))
+		return other != heading && shared > 0
+	})
 }
 
 // titleOnSite returns the title of a page whose first heading is the name of its site: another heading that the window's title begins or

@@ -260,7 +260,8 @@ func (d *draft) readFrontMatter(text string) string {
 	}
 	d.isSitePage = true
 	var properties yaml.MapSlice
-	if yaml.Unmarshal([]byte(found[1]+tomlKey.ReplaceAllString(found[2], "$1: ")), &properties) != nil {
+	source := []byte(found[1] + tomlKey.ReplaceAllString(found[2], "$1: "))
+	if yaml.UnmarshalWithOptions(source, &properties, yaml.UseOrderedMap()) != nil {
 		return "````\n" + found[1] + found[2] + "\n````\n" + text[len(found[0]):]
 	}
 	var others []string
@@ -286,7 +287,9 @@ func (d *draft) readFrontMatter(text string) string {
 			d.Restricted = d.Restricted || among(strings.Join(values, ""), "true yes")
 		default:
 			if value := strings.Join(values, ", "); value != "" && readersProperty.MatchString(key) {
-				d.properties = append(d.properties, key+": "+value)
+				d.properties = append(d.properties, key+": "+oneLine(value))
+			} else if entries := entriesOf(property); entries != "" {
+				d.properties = append(d.properties, entries)
 			} else {
 				others = append(others, key)
 			}
@@ -309,8 +312,23 @@ func (d *draft) addProperties() {
 	}
 	add(d.body, "hr")
 	for _, property := range d.properties {
-		addText(add(d.body, "p"), property)
+		if strings.HasSuffix(property, "\n") {
+			addText(add(d.body, "pre", "class", "language-yaml"), property)
+		} else {
+			addText(add(d.body, "p"), property)
+		}
 	}
+}
+
+// entriesOf returns a property as YAML if it lists several entries with fields of their own, as the steps of a procedure have. That is
+// content, unless it describes a site's menus or files. Otherwise it returns "".
+func entriesOf(property yaml.MapItem) string {
+	entries, _ := property.Value.([]any)
+	if len(entries) < 2 || scalars(entries) != nil || among(fmt.Sprint(property.Key), "head meta menu nav resources links actions") {
+		return ""
+	}
+	text, _ := yaml.Marshal(yaml.MapSlice{property}) // It has just been read.
+	return string(text)
 }
 
 // scalars returns a YAML value, or the items of a list, as texts.

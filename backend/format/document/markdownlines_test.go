@@ -74,3 +74,8 @@ func TestFrontMatterForReadersEndsThePage(t *testing.T) {
 	c := read(t, "a.md", "---\nlayout: post\nowner: Ann\nlast_updated: 2026-01-12\n---\n###Scope###\nAll staff.")
 	expect(t, c, "### Scope\nAll staff.\n---\nowner: Ann\nlast_updated: 2026-01-12", propertiesRemoved("layout"))
 }
+
+func TestStepsInTheFrontMatterAreKept(t *testing.T) {
+	const steps = "steps:\n- title: List\n  command: kubectl get nodes\n- title: Ask\n"
+	expect(t, read(t, "a.md", "---\n"+steps+"---\nHurry."), "Hurry.\n---\n```yaml\n"+steps+"```")
+}

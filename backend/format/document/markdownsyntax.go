@@ -13,7 +13,6 @@ import (
 	"github.com/yuin/goldmark/renderer"
 	"github.com/yuin/goldmark/text"
 	"github.com/yuin/goldmark/util"
-	"golang.org/x/net/html/atom"
 )
 
 var (
@@ -134,7 +133,7 @@ func newRawHTML(source string) rawHTML {
 	closed := rawHTML{}
 	for _, tag := range htmlTag.FindAllStringSubmatch(source, ElementsMax) {
 		name := strings.ToLower(tag[2])
-		if tag[1] == "/" && atom.Lookup([]byte(name)) != 0 && !among(name, "title name value type template") {
+		if tag[1] == "/" && isHTMLName(name) {
 			closed[name] = true
 		}
 	}

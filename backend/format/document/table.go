@@ -77,6 +77,7 @@ func (d *draft) fitTable(table *html.Node) {
 		if width > 1 && slices.ContainsFunc(slices.Collect(table.Ancestors()), func(outer *html.Node) bool { return is(outer, "td th") }) {
 			d.warn(tableSimplified)
 		}
+		liftInnerTables(table)
 		for at, row := range rows {
 			for _, cell := range row {
 				d.fitCell(cell, at == 0 && !hasAttribute(table, headerless))
