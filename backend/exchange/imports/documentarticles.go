@@ -196,8 +196,10 @@ func (d *documentSource) editArticle(p *page, article *record.State, mutations [
 	if err != nil {
 		return err
 	}
+	warned := map[string]bool{} // Each replacement of a picture leaves one more file of its name.
 	for _, file := range attachment.Of(article) {
-		if !p.hasFile(file.ID) {
+		if !p.hasFile(file.ID) && !warned[file.Name] {
+			warned[file.Name] = true
 			p.warn(i18n.T("imports.attachmentStays", "The earlier file “{{.name}}” stays attached.", "name", file.Name))
 		}
 	}

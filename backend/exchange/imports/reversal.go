@@ -47,10 +47,15 @@ func (r reversal) of(fields []string) (mutations []record.Mutation, kept []Impor
 			continue
 		}
 		reverting := r.revert(field, first)
+		rivals := r.rivalsOf(name)
 		var reason i18n.Text
 		switch {
 		case field.Rule == record.RuleList:
 			reason = keptEntries
+		case len(rivals) == 1 && r.standsAlone(field) && !r.isMergedWithOthers(name):
+			mutations = append(mutations, r.withdraw(field, rivals[0]))
+		case len(rivals) > 0:
+			reason = keptConflict
 		case len(reverting) == 0:
 		case r.isEditedSince(field, first, fields):
 			reason = keptEdited
@@ -73,7 +78,43 @@ func (r reversal) of(fields []string) (mutations []record.Mutation, kept []Impor
 	return mutations, kept
 }
 
-// isEditedSince reports whether a field is in conflict, or whether it or one that belongs with it was written after the row first. The
+// rivalsOf returns the distinct values with which the import's value of a field is in a sync conflict.
+func (r reversal) rivalsOf(name string) (rivals []record.Value) {
+	values := r.state.Fields[name].Values
+	own := slices.IndexFunc(values, func(held record.Held) bool { return r.run.Edits.has(held.Edit) })
+	if own < 0 || !slices.ContainsFunc(values, func(held record.Held) bool { return !held.Value.Equal(values[own].Value) }) {
+		return nil
+	}
+	for _, held := range values {
+		if !r.run.Edits.has(held.Edit) && !slices.ContainsFunc(rivals, held.Value.Equal) {
+			rivals = append(rivals, held.Value)
+		}
+	}
+	return rivals
+}
+
+// isMergedWithOthers reports whether the import's text also holds somebody else's edit, which would be withdrawn with it.
+func (r reversal) isMergedWithOthers(name string) bool {
+	return slices.ContainsFunc(r.state.Fields[name].Values, func(held record.Held) bool {
+		return r.run.Edits.has(held.Edit) && slices.ContainsFunc(held.Merged, func(id record.EditID) bool { return !r.run.Edits.has(id) })
+	})
+}
+
+// withdraw returns the mutation that settles a conflict in favour of the other side. It has no date, like any value that somebody entered.
+func (r reversal) withdraw(field record.Definition, rival record.Value) record.Mutation {
+	m := r.state.SetMutation(field.Name, rival)
+	if m.From = desk.ImportReversal; field.Rule == record.RuleText {
+		m.Op, m.Base = record.OpText, r.state.Shown(field.Name)
+	}
+	return m
+}
+
+// standsAlone reports whether a field can be reverted by itself, unlike an amount and its currency.
+func (r reversal) standsAlone(field record.Definition) bool {
+	return !isMonetary(field) && !r.isPartOfStatus(field)
+}
+
+// isEditedSince reports whether a field has several values, or whether it or one that belongs with it was written after the row first. The
 // members of a set are reverted one by one instead.
 func (r reversal) isEditedSince(field record.Definition, first int, imported []string) bool {
 	isLater := func(row record.Change) bool {
@@ -100,7 +141,7 @@ func (r reversal) revert(field record.Definition, first int) []record.Mutation {
 	shown := r.state.Shown(field.Name)
 	m := r.state.SetMutation(field.Name, r.rows[first].From)
 	m.On = r.earlierDate(first)
-	if !isMonetary(field) && !r.isPartOfStatus(field) { // The leader must not drop one of several fields that belong together.
+	if r.standsAlone(field) { // The leader must not drop one of several fields that belong together.
 		m.From = desk.ImportReversal
 	}
 	switch {

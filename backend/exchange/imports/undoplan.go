@@ -19,6 +19,7 @@ import (
 // The reasons why an undo keeps something.
 var (
 	keptEdited     = i18n.T("imports.keptEdited", "Edited since the import.")
+	keptConflict   = i18n.T("imports.keptConflict", "The imported value is in a sync conflict. Open the record and choose the right value.")
 	keptShared     = i18n.T("imports.keptShared", "Somebody else imported it too. It stays until that import is undone as well.")
 	keptInUse      = i18n.T("imports.keptInUse", "Used by another record or by the configuration.")
 	keptRestricted = i18n.T("imports.keptRestriction", "Undo does not change who can read a record.")
