@@ -117,9 +117,7 @@ func printGuesses(w printer, table *site.ImportTable) {
 				"columns", question.Choices[0].Sample,
 			))
 		case question.About == exchange.QuestionHeadings:
-			w.println(i18n.T(
-				"command.importFirstRow", "The first row is read as headings. If it is a record, use --answer headings=absent.",
-			))
+			printHeaderRow(w, question)
 		case question.About == exchange.QuestionColumns:
 			printDoubtfulColumns(w, table.Columns)
 		case question.About == exchange.QuestionValues:
@@ -132,6 +130,19 @@ func printGuesses(w printer, table *site.ImportTable) {
 					fmt.Fprintf(w, "  --word %s   (%d)\n", quoteFlagValue(word.Field+":"+word.Word+"="+word.Suggested), word.Count)
 				}
 			}
+		}
+	}
+}
+
+// printHeaderRow says which row is read as the headings, and how to choose another.
+func printHeaderRow(w printer, question site.ImportQuestion) {
+	for _, choice := range question.Choices {
+		if choice.Key == question.Answer {
+			w.println(i18n.T(
+				"command.importHeaderRow",
+				"The headings are read from this row: “{{.row}}”. If another line holds them, give its number, as in --answer headings=2. If none does, use --answer headings=absent.",
+				"row", choice.Sample,
+			))
 		}
 	}
 }

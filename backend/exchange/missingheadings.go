@@ -6,31 +6,24 @@ import (
 	"strconv"
 	"strings"
 
-	"holdfast/backend/core/i18n"
 	"holdfast/backend/exchange/shape"
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/format/tabular"
 )
 
-// The question whether the first row holds headings, and its answers.
+// The question which row holds the headings, and its answers. The detected row is called present, and any other goes by its line.
 const (
 	QuestionHeadings = "headings"
 	HeadingsAbsent   = "absent"
 	headingsPresent  = "present"
 )
 
-// supplyHeadings names the columns after their values if the first row is data. A mapping that names its cells says that it is not.
+// supplyHeadings asks about the headings if they are in doubt, and names the columns after their values if the first row is data.
 func (t *Table) supplyHeadings(rows *tabular.Table) {
-	columns := columnsOf(rows.Head)
-	isMapped := func(heading string) bool {
-		return t.Mapping.Fields[heading] != "" || t.options.Corrected[heading] != ""
-	}
-	if len(columns) > 0 && t.Mapping.Headings == "" && !slices.ContainsFunc(rows.Headings, isMapped) {
-		t.Mapping.Headings = t.guessHeadings(rows.Headings, columns)
-	}
-	if len(columns) == 0 || t.Mapping.Headings == "" {
+	if len(rows.Head) == 0 || t.Mapping.Headings == "" {
 		return
 	}
+	columns := columnsOf(rows.Head)
 	names := shape.NameColumns(columns, vocabulary.KindsOfFile(t.options.FileName))
 	for i := range names {
 		if columns[i].Most(shape.MayBePassword) {
@@ -40,15 +33,12 @@ func (t *Table) supplyHeadings(rows *tabular.Table) {
 	}
 	isFirstPass := t.rows == nil
 	if isFirstPass {
-		t.addQuestion(
-			QuestionHeadings, t.Mapping.Headings,
-			QuestionChoice{HeadingsAbsent, i18n.Verbatim(strings.Join(names, ", "))}, QuestionChoice{Key: headingsPresent},
-		)
+		t.askAboutHeadings(rows, names)
 	}
 	if t.Mapping.Headings == HeadingsAbsent {
 		rows.SupplyHeadings(names)
 	}
-	if isFirstPass && !slices.ContainsFunc(rows.Headings, isMapped) {
+	if isFirstPass && !slices.ContainsFunc(rows.Headings, t.isMappedHeading) {
 		t.Mapping.Fields, t.Mapping.Key = nil, "" // They belong to the other answer.
 	}
 }

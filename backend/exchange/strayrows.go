@@ -28,7 +28,7 @@ func (o *occurrences) addIf(applies bool, row tabular.Row) {
 
 // strayRows are the rows that can be read, but may not be one record each.
 type strayRows struct {
-	hidden, joined, swallowing, headings, namesakes, requesters, lone, untitled occurrences
+	hidden, joined, swallowing, headings, namesakes, requesters, lone, untitled, legend occurrences
 
 	full     int         // the rows with fullRowCellsMin values or more
 	lastLine int         // of the previous row
@@ -84,6 +84,7 @@ func (t *Table) findLoneValue(row tabular.Row) {
 func (s *surveyor) findStrays(row tabular.Row) {
 	t := s.table
 	t.findLoneValue(row)
+	t.strays.legend.addIf(row.IsLegend, row)
 	t.strays.hidden.addIf(row.Hidden, row)
 	t.strays.joined.addIf(row.Joined, row)
 	t.strays.swallowing.addIf(slices.ContainsFunc(row.Cells, t.holdsRow), row)
@@ -183,6 +184,13 @@ func (s strayRows) describe() (texts []i18n.Text) {
 		texts = append(texts, i18n.T(
 			"exchange.assumedPivot", "Line {{.line}} seems to begin a pivot table, so it and all later lines are skipped.",
 			"line", strconv.Itoa(s.pivot),
+		))
+	}
+	if o := s.legend; o.count > 0 {
+		texts = append(texts, i18n.T(
+			"exchange.assumedLegend",
+			"Rows below the table seem to be a legend, and are skipped ({{.count}}, the first in line {{.line}}). If they are records, remove the empty rows above them.",
+			"count", o.count, "line", strconv.Itoa(o.line),
 		))
 	}
 	if o := s.lone; o.count > 0 && s.full > o.count {

@@ -146,7 +146,7 @@ type Table struct {
 	warnings []Warning      // for the current row
 	teams    map[int]string // by column, the cells of the current row that named several teams
 
-	laterDetails []string // see withLaterValues; of the current row
+	laterDetails []string // see withLaterValues and addSideNote; of the current row
 
 	Survey
 }
@@ -274,12 +274,14 @@ func ReadTable(from io.ReadSeeker, mapping TableMapping, kinds record.Catalogue,
 // open reads the file from its start up to the headings, and stores the row reader, headings and file options in t. It adds a question
 // if the encoding, separator or sheet is ambiguous.
 func (t *Table) open(from io.ReadSeeker) error {
+	headerLine := t.Mapping.HeaderLine()
 	rows, err := tabular.Open(from, tabular.Options{
 		Encoding:  cmp.Or(t.Mapping.Encoding, t.fileOptions.Encoding),
 		Separator: cmp.Or(t.Mapping.Separator, t.fileOptions.Separator),
 		Sheet:     cmp.Or(t.Mapping.Sheet, t.fileOptions.Sheet),
 		Columns:   t.FileHeadings(),
 
+		HeaderLine:         headerLine,
 		LiteralApostrophes: t.fileOptions.LiteralApostrophes,
 	})
 	if err != nil {
@@ -289,6 +291,9 @@ func (t *Table) open(from io.ReadSeeker) error {
 		if answer := t.askAboutFile(question); answer != "" && t.Mapping.SetAnswer(question.About, answer) {
 			return t.open(from)
 		}
+	}
+	if t.chooseHeadings(rows); t.Mapping.HeaderLine() != headerLine {
+		return t.open(from)
 	}
 	t.supplyHeadings(rows)
 	t.rows, t.Headings, t.fileOptions = rows, rows.Headings, rows.Options
@@ -532,6 +537,7 @@ func (t *Table) queueRow(row tabular.Row) error {
 	}
 	t.switchKind(t.rowKind(row.Cells, existing))
 	item.Kind, row.Cells = t.kind.Name, t.withLaterValues(row)
+	t.addSideNote(row.SideNote)
 	var skip i18n.Text
 	if t.markSeen(&item, row.Cells) {
 		skip = duplicateRecord()

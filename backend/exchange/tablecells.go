@@ -4,7 +4,6 @@ import (
 	"html"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"holdfast/backend/engine/identity"
@@ -36,10 +35,7 @@ func (t *Table) nextRow() (tabular.Row, error) {
 	t.position++
 	t.warnings, t.teams, t.displayed = nil, nil, row.Displayed
 	if row.SideNote != "" {
-		t.warnings = append(t.warnings, Warning{
-			Cause: WarnPartial, Detail: partSideNote, Column: "#" + strconv.Itoa(len(t.Headings)+1), Count: 1,
-			Sample: truncateSample(row.SideNote),
-		})
+		t.warnOfSideNote(row.SideNote)
 	}
 	if len(row.Cells) > 0 && row.Problem.IsZero() {
 		row.Problem = t.describeShift(row.Cells)

@@ -58,7 +58,7 @@ type Answers struct {
 
 	Amounts string `yaml:"amounts,omitempty" json:"amounts,omitempty"` // after the comma of KWD 1,234: thousands or decimals
 
-	Headings string `yaml:"headings,omitempty" json:"headings,omitempty"` // in the first row: present or absent
+	Headings string `yaml:"headings,omitempty" json:"headings,omitempty"` // present, absent, or the line that holds them
 	Values   string `yaml:"values,omitempty" json:"values,omitempty"`     // unknown choices: unmapped or suggested
 	Columns  string `yaml:"columns,omitempty" json:"columns,omitempty"`   // doubtful ones: confirmed or suggested
 	Scale    string `yaml:"scale,omitempty" json:"scale,omitempty"`       // of numeric priorities, such as 4-highest

@@ -1,5 +1,11 @@
 package exchange
 
+import (
+	"slices"
+
+	"holdfast/backend/itsm/ticket"
+)
+
 // substituteTitle names a ticket, an asset or similar work whose title is empty after its other values. It returns "" for a row with
 // too few of them to be a record.
 func (t *Table) substituteTitle(cells []string) string {
@@ -16,8 +22,11 @@ func (t *Table) substituteTitle(cells []string) string {
 	if name := t.namingValue(cells, namingFields(t.kind.Name, true)...); name != "" {
 		return name + " " + number
 	}
-	if number == "" {
-		return ""
+	switch {
+	case number != "":
+		return t.kind.Label + " " + number
+	case ticket.IsTicket(t.kind.Name) && slices.Contains(t.targets, t.kind.Title):
+		return t.firstValues(cells)
 	}
-	return t.kind.Label + " " + number
+	return ""
 }

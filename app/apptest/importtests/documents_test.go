@@ -2,6 +2,7 @@ package importtests_test
 
 import (
 	"bytes"
+	"fmt"
 	"image"
 	"image/png"
 	"net/http"
@@ -94,6 +95,27 @@ func TestCorrectedDocumentsKeepEditsAndPublishedTexts(t *testing.T) {
 	expectUndo(t, p, id, "map[] 1 []")
 	if expectNoConflicts(t, p); knowledge.HasDraft(p.Record(t, tunnel)) {
 		t.Error("the undo left the draft")
+	}
+}
+
+func TestAPictureThatIsReplacedTwiceGetsOneWarning(t *testing.T) {
+	p := apptest.New(t)
+	var warnings string
+	for width := range 3 {
+		files := wikiFiles(t, fmt.Sprint(443+width))
+		var picture bytes.Buffer
+		if err := png.Encode(&picture, image.NewGray(image.Rect(0, 0, 8+width, 8))); err != nil {
+			t.Fatal(err)
+		}
+		files["dialog.png"], warnings = picture.String(), ""
+		for _, page := range p.RunImport(t, p.PlanDocuments(t, "", files).ID).Documents.Pages {
+			for _, warning := range page.Warnings {
+				warnings += warning.String()
+			}
+		}
+	}
+	if strings.Count(warnings, "stays attached") != 1 {
+		t.Errorf("the warnings are %s", warnings)
 	}
 }
 

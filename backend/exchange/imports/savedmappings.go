@@ -157,6 +157,9 @@ func (im *Imports) saveMapping(s *source, id string) error {
 	if mapping.Headings == exchange.HeadingsAbsent {
 		return nil // Made-up headings say nothing about the next file.
 	}
+	if mapping.HeaderLine() != 0 {
+		mapping.Headings = "" // The next file may have its headings in another line.
+	}
 	mapping.Values = "" // The next file has other words.
 	var custom []string
 	if kind, isKnown := im.config.Kinds().Kind(mapping.Kind); isKnown {

@@ -20,6 +20,18 @@ func (t *Table) nextLine() (row Row, err error) {
 	return row, nil
 }
 
+// lookAhead returns the row that nextLine will return after n others, or io.EOF. n must be at most the number of rows read ahead.
+func (t *Table) lookAhead(n int) (Row, error) {
+	if n == len(t.ahead) {
+		row, err := t.rows.next()
+		if err != nil {
+			return row, err
+		}
+		t.ahead = append(t.ahead, row)
+	}
+	return t.ahead[n], nil
+}
+
 // joinLines repairs a row whose cells have unquoted line breaks: it joins a short line with the following ones if together they have
 // exactly a cell for each heading. It returns any other row unchanged.
 func (t *Table) joinLines(row Row) (Row, error) {
@@ -28,17 +40,14 @@ func (t *Table) joinLines(row Row) (Row, error) {
 	}
 	cells, used := slices.Clone(row.Cells), 0
 	for ; len(cells) < len(t.Headings) && used < joinedLinesMax; used++ {
-		if used == len(t.ahead) {
-			next, err := t.rows.next()
-			if errors.Is(err, io.EOF) {
-				return row, nil
-			}
-			if err != nil {
-				return row, err
-			}
-			t.ahead = append(t.ahead, next)
+		following, err := t.lookAhead(used)
+		if errors.Is(err, io.EOF) {
+			return row, nil
 		}
-		next := t.ahead[used].Cells
+		if err != nil {
+			return row, err
+		}
+		next := following.Cells
 		if len(next) == 0 || len(next) > 1 && areLikeKeys(row.Cells[0], next[0]) {
 			return row, nil
 		}

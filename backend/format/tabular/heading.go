@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"holdfast/backend/core/i18n"
 )
@@ -85,6 +86,41 @@ func precedesHeadings(rows []Row) bool {
 		filledCells(rows[1].Cells) == len(rows[0].Cells) && !hasDigits(rows[1]) && hasDigits(rows[2]) && hasDigits(rows[len(rows)-1])
 }
 
+// remarksOnHeadings reports whether the first row is a title with remarks, such as the range of a rating, and the headings follow: a wider
+// row without digits, which has words above columns of numbers. One missing heading and one word among numbers may be a coincidence.
+func remarksOnHeadings(rows []Row) bool {
+	const rowsMin = 4
+	if len(rows) < rowsMin || strings.ContainsAny(strings.Join(rows[1].Cells, ""), "0123456789") {
+		return false
+	}
+	added, aboveNumbers := filledCells(rows[1].Cells)-filledCells(rows[0].Cells), 0
+	for i, cell := range rows[1].Cells {
+		if strings.ContainsFunc(cell, unicode.IsLetter) && holdsNumbers(rows[2:], i) &&
+			!slices.ContainsFunc(rows[2:], func(row Row) bool { return cellAt(row.Cells, i) == cell }) {
+			aboveNumbers++
+		}
+	}
+	return added > 0 && aboveNumbers > 0 && added+aboveNumbers > 2
+}
+
+// holdsNumbers reports whether a column begins with several values, all of which are numbers or dates. An empty row ends it.
+func holdsNumbers(rows []Row, column int) bool {
+	count := 0
+	for i, row := range rows {
+		cell := cellAt(row.Cells, column)
+		if count > 1 && (isBlankRow(row.Cells) || row.Ragged && row.Line > rows[i-1].Line+1) {
+			break
+		}
+		if strings.ContainsFunc(cell, unicode.IsLetter) {
+			return false
+		}
+		if strings.ContainsFunc(cell, unicode.IsDigit) {
+			count++
+		}
+	}
+	return count > 1
+}
+
 // filledCells counts the cells that hold more than white space.
 func filledCells(cells []string) int {
 	filled := 0
@@ -119,8 +155,17 @@ func (t *Table) readHeadings(from rowReader) error {
 	if at < 0 {
 		return invalidFileError(i18n.T("tabular.noHeader", "The file has no header row with column names."), nil)
 	}
-	if hasSubheadings(head[at:]) {
+	if hasSubheadings(head[at:]) || remarksOnHeadings(head[at:]) {
 		at++
+	}
+	t.DetectedLine, t.Top = head[at].Line, slices.DeleteFunc(slices.Clone(head), func(row Row) bool { return isBlankRow(row.Cells) })
+	if t.HeaderLine != 0 {
+		if at = slices.IndexFunc(head, func(row Row) bool { return row.Line == t.HeaderLine && !isBlankRow(row.Cells) }); at < 0 {
+			return invalidFileError(i18n.T(
+				"tabular.headerLine", "Line {{.line}} cannot be the header row. Choose one of the first 25 rows that is not empty.",
+				"line", itoa(t.HeaderLine),
+			), nil)
+		}
 	}
 	for _, row := range head[:at] {
 		if text := strings.TrimSpace(strings.Join(row.Cells, " ")); text != "" {

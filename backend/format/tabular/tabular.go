@@ -30,6 +30,8 @@ type Options struct {
 	Encoding  string // such as utf-8 or windows-1252
 	Separator string // one character
 	Sheet     string // of a workbook, or the list in a JSON file that has several; “A / B” joins two
+	// HeaderLine is the line of the header row, which must be one of Table.Top.
+	HeaderLine int
 	// Columns are the headings from an earlier Open of the same file. They save a full pass over a JSON file.
 	Columns []string
 	// LiteralApostrophes are the columns in which an apostrophe before a formula sign is kept; see Table.Apostrophes.
@@ -62,7 +64,8 @@ type Row struct {
 	Joined  bool      // it was put together from several lines; see joinLines
 	// Displayed holds, by column, how a workbook shows the numbers that Cells has unformatted. It may name their currency.
 	Displayed map[int]string
-	SideNote  string // what a workbook has to the right of the last heading
+	SideNote  string // what stands to the right of the last heading
+	IsLegend  bool   // it explains the table above it, and its cells have been emptied; see markLegend
 }
 
 // Table is an open file. Next returns its rows in order, starting below the headings.
@@ -74,17 +77,21 @@ type Table struct {
 	Question    *Question // must be answered first; there are no rows then
 	// Head holds the heading row and the first rows below it, as they are in the file. JSON has none.
 	Head []Row
+	// Top holds the first rows that are not empty, any of which may be chosen as the header row. DetectedLine is that of the likeliest.
+	Top          []Row
+	DetectedLine int
 	// Remarks say which parts of the file or of its source the rows leave out.
 	Remarks []i18n.Text
 	omitted *omissions     // nil unless the file is JSON
 	guards  *formulaGuards // nil unless the file is delimited text
 	merged  []mergedColumn
 	rows    rowReader
-	ahead   []Row          // read by joinLines, and not used
+	ahead   []Row          // read by lookAhead, and not used
 	parts   []joinedPart   // the sheets or lists, if there are several
 	book    *excelize.File // nil unless it is small enough for HasOnlyFormulas
 
 	gathersRest bool // the last column also takes the cells to its right
+	lastLine    int  // of the previous row that was not empty
 }
 
 // rowReader returns rows one by one, and io.EOF at the end.
@@ -142,13 +149,21 @@ func rewind(from io.Seeker) error {
 
 // Next returns the next non-empty row, or io.EOF. A row that cannot be read has a Problem and does not affect the others.
 func (t *Table) Next() (Row, error) {
-	for {
+	for followsGap := false; ; followsGap = true {
 		row, err := t.nextLine()
 		if err != nil || !row.Problem.IsZero() {
 			return row, err
 		}
-		if isBlankRow(row.Cells) {
+		if isBlankRow(row.Cells) && !row.IsLegend {
 			continue
+		}
+		if !row.IsLegend && (followsGap || t.Sheet != "" && row.Line > t.lastLine+1) {
+			if row.IsLegend, err = t.markLegend(row); err != nil {
+				return Row{}, err
+			}
+		}
+		if t.lastLine = row.Line; row.IsLegend {
+			return Row{Line: row.Line, Cells: make([]string, len(t.Headings)), IsLegend: true}, nil
 		}
 		row.Cells = unwrapRow(row.Cells, t.Separator, len(t.Headings))
 		if row, err = t.joinLines(row); err != nil {

@@ -33,6 +33,8 @@ interface Props {
 const allColumnsMax = 100;
 /** These have defaults that suit nearly every import, so they stand apart from what must be confirmed. */
 const optionQuestions = ['zone', 'edited', 'inactive'];
+/** Any range can be a rating scale, and any row the header, so the samples name these choices. */
+const isNamedBySample = (about: string, key: string) => about === 'ratings' || (about === 'headings' && key !== 'absent');
 
 /**
  * Shows how an imported table is interpreted, and lets the user answer questions and correct the record kind and the column and value
@@ -206,9 +208,8 @@ function Questions({
         maw={520}
         data={question.choices.map((choice) => ({
           value: choice.key,
-          // Any range can be a rating scale, so its sample names it.
           label: [
-            question.about === 'ratings' ? '' : (lookUp(t.importExport.answers, choice.key) ?? choice.key),
+            isNamedBySample(question.about, choice.key) ? '' : (lookUp(t.importExport.answers, choice.key) ?? choice.key),
             choice.sample,
           ]
             .filter((part) => part !== '')

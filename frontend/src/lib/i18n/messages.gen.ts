@@ -2957,7 +2957,6 @@ export interface Messages {
       'as-text': string;
       reject: string;
       absent: string;
-      present: string;
     };
     sending: string;
     planning: string;
@@ -6727,6 +6726,7 @@ export interface Messages {
     added: string;
     removed: string;
     merged: (values: { label: string }) => string;
+    emptied: string;
     noOverlap: string;
     overlaps: (values: { count: number }) => string;
     use: string;

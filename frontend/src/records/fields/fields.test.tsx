@@ -215,11 +215,11 @@ describe('a long text that two people changed', () => {
     ],
   };
 
-  function ConflictingText() {
+  function ConflictingText({ value = mine }: { value?: string }) {
     return (
       <LongText
         recordId="r1"
-        field={conflicting}
+        field={{ ...conflicting, value }}
         edits={useRecordEdits('r1')}
         placeholder="Add a description"
         html="<p>shown</p>"
@@ -254,6 +254,12 @@ describe('a long text that two people changed', () => {
         { op: 'text', field: 'description', value: 'Since Monday, or Tuesday.', base: mine, seen: ['e1', 'e9'] },
       ],
     });
+  });
+
+  it('says so if one side has emptied the text', async () => {
+    mockApi(responses({}));
+    await renderWithProviders(<ConflictingText value="" />);
+    expect(screen.getByRole('group', { name: /Sync conflict/ })).toHaveTextContent('One edit deletes the whole text');
   });
 
   it('accepts either version with one click', async () => {
