@@ -51,7 +51,8 @@ func likelierHeaderRow(rows *tabular.Table) string {
 // repeatsBelow reports whether a cell of the first row recurs in its column, as values such as "Software" do.
 func repeatsBelow(rows []tabular.Row) bool {
 	for i, cell := range rows[0].Cells {
-		if !isBlank(cell) && slices.ContainsFunc(rows[1:], func(row tabular.Row) bool { return i < len(row.Cells) && row.Cells[i] == cell }) {
+		repeats := func(row tabular.Row) bool { return i < len(row.Cells) && row.Cells[i] == cell }
+		if !isBlank(cell) && slices.ContainsFunc(rows[1:], repeats) {
 			return true
 		}
 	}
