@@ -20,7 +20,7 @@ func TestACellKeepsItsLines(t *testing.T) {
 	expectCell("<ul><li><input type=checkbox checked>a<li>b<br>https://example.org</ul>", "☒ a\n• b\n~~~~ https://example.org")
 	expectCell("<pre>server:\n  listen: a | b\n\n\tcompress\nverbose</pre>", "`server:`\n~~`listen: a \\| b`\n\n&#9;`compress`\n`verbose`")
 	expectCell("<table><tr><td>a<tr><td>b<br>c</table>", "a\nb\nc")
-	expectCell("<table><tr><th rowspan=2>a<th>b<tr><td>d<br>e</table>", "a \\| b\nd · e", tableSimplified)
+	expectCell("<table><tr><th rowspan=2>a<th>b<tr><td>c<td>d<br>e</table>", "a \\| b\nc \\| d · e", tableSimplified)
 }
 
 func TestALongScriptStaysACodeBlock(t *testing.T) {

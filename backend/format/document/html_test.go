@@ -154,6 +154,7 @@ func TestUnescapedTagsInCodeAreKept(t *testing.T) {
 	for _, code := range []string{"cat <<END\nhello\nEND", "ssh <user>@<your-host>", "<VirtualHost *:80>\n<Port>80</Port>\n</VirtualHost>"} {
 		expect(t, read(t, "a.html", "<pre><code>"+code+"</code></pre><p>Done"), "```\n"+code+"\n```\nDone")
 	}
+	expect(t, read(t, "a.html", `<pre>ls<button><svg><path d="M0 0"/></svg></button></pre>`), "```\nls\n```")
 	expect(t, read(t, "a.html", "<pre><kw>if</kw> <b>a</b> <o:p></o:p>b</pre>"), "```\nif a b\n```")
 }
 
