@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/yuin/goldmark"
@@ -14,10 +15,14 @@ import (
 )
 
 // Section is a heading of a runbook and the Markdown below it.
-type Section struct{ Title, Text string }
+type Section struct {
+	Title, Text string
+	Procedure   string // the heading above a step, if the runbook has several separately numbered procedures
+}
 
 var (
 	numbering   = regexp.MustCompile(`^(?i:(?:step|schritt)\s+\d+[.):]?|\d+ ?[.):])\s+`)
+	digits      = regexp.MustCompile(`\d+`)
 	frontMatter = regexp.MustCompile(`(?s)\A---\n.*?\n---\n`)
 	picture     = regexp.MustCompile(`!\[[^\]]*\]\([^)]*\)`)
 	boldLine    = regexp.MustCompile(`^\*\*[^*]{0,80}[^*.!]\*\*:?$`)
@@ -61,12 +66,14 @@ func ParseRunbook(title, source string) (overview Section, steps []Section) {
 	for i := range steps {
 		steps[i].Text = strings.Trim(steps[i].Text, "\n")
 	}
+	nameProcedures(steps, boundaries, isStep, overview.Title)
 	return overview, steps
 }
 
 // boundary is a line at which a step may begin.
 type boundary struct {
 	at, end, level int
+	number         int // as the author counted; 0 without one
 	title          string
 	isBold         bool   // it is a bold line, and no real heading
 	isAnnounced    bool   // it is the first item of a list that a sentence such as "To restart:" introduces
@@ -80,13 +87,16 @@ const itemLevel = 7
 // top-level numbered lists.
 func findBoundaries(source string) []boundary {
 	boundaries := []boundary{{}}
-	add := func(node ast.Node, level int) {
+	add := func(node ast.Node, level, number int) {
 		if node == nil || node.Lines().Len() == 0 {
 			return
 		}
 		line := node.Lines().At(0)
 		written := strings.TrimSpace(source[line.Start:line.Stop])
 		found := boundary{at: strings.LastIndex(source[:line.Start], "\n") + 1, level: level, title: plainTitle(written)}
+		if found.number = number; level != itemLevel {
+			found.number, _ = strconv.Atoi(digits.FindString(numbering.FindString(found.title)))
+		}
 		if strings.Contains(written, "](") {
 			found.linked = written + "\n"
 		}
@@ -99,13 +109,14 @@ func findBoundaries(source string) []boundary {
 	for node := goldmark.DefaultParser().Parse(text.NewReader([]byte(source))).FirstChild(); node != nil; node = node.NextSibling() {
 		switch node := node.(type) {
 		case *ast.Heading:
-			add(node, node.Level)
+			add(node, node.Level, 0)
 		case *ast.Paragraph:
-			add(node, 0)
+			add(node, 0, 0)
 		case *ast.List:
-			first := len(boundaries)
+			first, number := len(boundaries), node.Start
 			for item := node.FirstChild(); item != nil && node.IsOrdered(); item = item.NextSibling() {
-				add(item.FirstChild(), itemLevel)
+				add(item.FirstChild(), itemLevel, number)
+				number++
 			}
 			if before := node.PreviousSibling(); first < len(boundaries) && before != nil && before.Kind() == ast.KindParagraph {
 				boundaries[first].isAnnounced = procedure.MatchString(plainTitle(string(before.Lines().Value([]byte(source)))))

@@ -81,3 +81,25 @@ func TestStepsCoverTheRunbook(t *testing.T) {
 		}
 	}
 }
+
+func TestStepsNameTheirSectionWhereTheNumberingRestarts(t *testing.T) {
+	for text, want := range map[string]string{
+		"## On:\n1. a\n2. b\n## Off:\n1. c":                     "On › a; On › b; Off › c",
+		"## On\n### Step 1: a\n## Off\n### Step 1: b":           "On › a; Off › b",
+		"## On\n### Steps\n1. a\n## Off\n### Steps\n1. b":       "On, Steps › a; Off, Steps › b",
+		"## Steps\n1. a\n## Steps\n1. b":                        "Steps › a; Steps (2) › b",
+		"1. a\n2. b\n## Off\n1. c":                              "T › a; T › b; Off › c",
+		"## Prepare\n1. a\n2. b\n## Switch\n3. c":               "a; b; c",
+		"## Steps\n1. a\n\nText\n\n1. b":                        "a; b",
+		"## Prepare\n### 1. a\n1. x\n## Switch\n### 2. b\n1. y": "a; b",
+	} {
+		_, steps := ParseRunbook("", "# T\n"+text+"\n")
+		var titles []string
+		for _, step := range steps {
+			titles = append(titles, step.StepTitle())
+		}
+		if got := strings.Join(titles, "; "); got != want {
+			t.Errorf("%q gives %s, want %s", text, got, want)
+		}
+	}
+}

@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/continuity/plan"
@@ -17,6 +18,7 @@ import (
 
 // changedRunbookFindings reports the published runbooks whose instructions have changed since a plan was last put into effect: the one from
 // which its steps were copied, and those that its steps name. Before that, only the former is compared, with the version that was copied.
+// It also reports the removal of the former. Plan validation reports that of the others.
 func changedRunbookFindings(ctx context.Context, r *site.ReadContext, state *record.State, steps []RecoveryStep) ([]PlanFinding, error) {
 	source := state.Shown(plan.FieldSourceRunbook).AsNamed()
 	sourcePath := source[plan.SourcePath].AsText()
@@ -25,7 +27,7 @@ func changedRunbookFindings(ctx context.Context, r *site.ReadContext, state *rec
 		isNamed := slices.ContainsFunc(steps, func(step RecoveryStep) bool { return step.Runbook == runbook.Path })
 		return !isNamed && runbook.Path != sourcePath
 	})
-	if err != nil || len(published) == 0 {
+	if err != nil || len(published) == 0 && sourcePath == "" {
 		return nil, err
 	}
 	approved, err := approvedCommit(ctx, r, state)
@@ -59,7 +61,26 @@ func changedRunbookFindings(ctx context.Context, r *site.ReadContext, state *rec
 			findings = append(findings, PlanFinding{Sentence: sentence})
 		}
 	}
-	return findings, nil
+	if sourcePath == "" || slices.ContainsFunc(published, func(runbook site.Runbook) bool { return runbook.Path == sourcePath }) {
+		return findings, nil
+	}
+	removed, err := removedSourceFindings(ctx, r, sourcePath, cmp.Or(approved, source[plan.SourceCommit].AsText()))
+	return append(findings, removed...), err
+}
+
+// removedSourceFindings reports a source runbook that is no longer published, unless the known version already lacked it.
+func removedSourceFindings(ctx context.Context, r *site.ReadContext, path, known string) ([]PlanFinding, error) {
+	earlier, err := r.Config.File(ctx, path, known)
+	if fault.Is(err, fault.NotFound) {
+		return nil, nil
+	} else if err != nil {
+		return nil, err
+	}
+	return []PlanFinding{{Sentence: i18n.T(
+		"continuity.sourceRunbookRemoved",
+		"The runbook “{{.title}}”, from which the plan was created, has been removed. Check whether the steps still apply. Putting the plan into effect from draft clears this warning.",
+		"title", cmp.Or(config.NameOf(path, earlier.Text), path),
+	)}}, nil
 }
 
 // hasSameInstructions compares two runbooks without their front matter, in which a review changes only a date.

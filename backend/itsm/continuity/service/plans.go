@@ -95,7 +95,7 @@ func planFromRunbook(
 		part, stepID, err := d.CreationDraft(actor, desk.Creation{
 			Kind: plan.KindStep, Elements: map[string][]record.Value{plan.FieldAfter: before},
 			Fields: map[string]record.Value{
-				trait.FieldTitle: record.Text(step.Title), trait.FieldDescription: record.Text(step.Text),
+				trait.FieldTitle: record.Text(step.StepTitle()), trait.FieldDescription: record.Text(step.Text),
 				plan.FieldPlan: record.Ref(id), plan.FieldMinutes: record.Integer(defaultStepMinutes),
 			},
 		})

@@ -98,6 +98,15 @@ func GetPlanSchedule(ctx context.Context, r *site.ReadContext, state *record.Sta
 			ID: step.ID.String(), Title: step.Shown(trait.FieldTitle).AsText(), Answers: append([]string{}, plan.DecisionAnswers(step)...),
 		})
 	}
+	var ownTitles []string
+	for _, step := range schedule.Steps {
+		if step.From == "" {
+			ownTitles = append(ownTitles, step.Title)
+		}
+	}
+	if warning, found := plan.SeparateProceduresWarning(ownTitles); found && state.Shown(trait.FieldStatus).AsText() == plan.Draft {
+		view.Findings = slices.Insert(view.Findings, 0, PlanFinding{Sentence: warning})
+	}
 	changed, err := changedRunbookFindings(ctx, r, state, schedule.Steps)
 	view.Findings = append(view.Findings, changed...)
 	return view, err
