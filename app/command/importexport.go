@@ -244,6 +244,11 @@ func waitForImport(ctx context.Context, conn *client, id, state string, line *pr
 		case "failed":
 			return x, fault.New(fault.Code(x.Problem.Code), x.Problem.Op, i18n.Verbatim(x.Problem.Detail))
 		case "cancelled":
+			if x.Result == nil {
+				return x, fault.New(
+					fault.Unavailable, "command.import", i18n.T("command.importCheckCancelled", "Cancelled. Nothing was imported."),
+				)
+			}
 			return x, fault.New(
 				fault.Unavailable, "command.import",
 				i18n.T(

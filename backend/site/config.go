@@ -145,7 +145,10 @@ type Publication struct {
 	State     string          `json:"state" enum:"published,waiting,merged,conflict,refused,nothing"`
 	Commit    string          `json:"commit"`
 	Problems  []ConfigProblem `json:"problems,omitempty"`
-	Conflicts []string        `json:"conflicts,omitempty" doc:"files that two people changed in the same or adjacent lines"`
+	Conflicts []string        `json:"conflicts,omitempty" doc:"files that two people changed in incompatible ways"`
+
+	RemovedInDraft []string `json:"removedInDraft,omitempty" doc:"the conflicts that the draft removed and the other version changed"`
+	RemovedInOther []string `json:"removedInOther,omitempty" doc:"the conflicts that the other version removed and the draft changed"`
 }
 
 // Runbook is a published runbook, rendered.

@@ -181,10 +181,9 @@ func dateLayout(format string) (string, bool) {
 // loadRunbook adds one runbook, a Markdown file with YAML front matter, to the configuration. It reports missing front matter, unknown
 // roles, an invalid review date, a negative duration and an empty body.
 func (l *Loader) loadRunbook(file string) {
-	const fence = "---\n"
 	content := l.tree[file]
-	rest, begun := strings.CutPrefix(content, fence)
-	head, body, ended := strings.Cut(rest, "\n"+fence)
+	rest, begun := strings.CutPrefix(content, frontMatterFence)
+	head, body, ended := strings.Cut(rest, "\n"+frontMatterFence)
 	if !begun || !ended {
 		l.problems = append(
 			l.problems,

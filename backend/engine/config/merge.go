@@ -25,6 +25,9 @@ type FileConflict struct {
 	Merged string
 }
 
+// IsRemovedBy reports whether a side, "ours" or "theirs", removed the file that the other one edited.
+func (c FileConflict) IsRemovedBy(side string) bool { return slices.Equal(c.Missing, []string{side}) }
+
 // MergeResult is the outcome of a merge: a commit, or the conflicts that prevented one. MergeKeepingBoth sets both.
 type MergeResult struct {
 	Commit    Hash
@@ -240,16 +243,19 @@ func mergeFile(path string, base, ours, theirs Tree) (content string, keep bool,
 		conflict.What = "The file was edited in this version and removed in the other."
 		return "", false, conflict
 	}
-	result := textmerge.Merge(b, o, t)
+	var result textmerge.Result
 	// In YAML, a line's meaning depends on its neighbours: a key that is added beside a removed entry would join another entry.
 	isProse := strings.HasSuffix(path, ".md")
+	if isProse { // Its overlaps are marked, because no validation would notice two versions of a line.
+		result, content = mergeImported(b, o, t)
+	} else {
+		result = textmerge.Merge(b, o, t)
+		content = result.Text
+	}
 	if result.Clean || !result.Overlaps && isProse {
-		return result.Text, true, nil
+		return content, true, nil
 	}
-	conflict.What, conflict.Merged = "Both versions edit the same lines or adjacent ones.", result.Text
-	if isProse { // No validation would notice two versions of a line.
-		conflict.Merged = withOverlapsMarked(result)
-	}
+	conflict.What, conflict.Merged = "Both versions edit the same lines or adjacent ones.", content
 	return "", false, conflict
 }
 

@@ -98,7 +98,7 @@ func TestMergeConflicts(t *testing.T) {
 			if conflict.Path != c.path || !strings.Contains(conflict.What, c.what) || strings.Join(conflict.Missing, " ") != c.missing {
 				t.Errorf("got %+v", conflict)
 			}
-			if marked := config.UncorrectedOverlaps(config.Tree{c.path: conflict.Merged}); (len(marked) > 0) != (c.what == "same lines") {
+			if marked := config.WithOverlaps(config.Tree{c.path: conflict.Merged}, nil); (len(marked) > 0) != (c.what == "same lines") {
 				t.Errorf("%d overlaps are marked in %q", len(marked), conflict.Merged)
 			}
 		})

@@ -23,13 +23,16 @@ func withOverlapsMarked(merged textmerge.Result) string {
 	return strings.Join(lines, "\n")
 }
 
-// UncorrectedOverlaps returns a problem for each overlap of a merge whose marker lines have not both been removed.
-func UncorrectedOverlaps(tree Tree) (problems []Problem) {
+// WithOverlaps returns a problem for each overlap of a merge whose marker lines have not both been removed, followed by the others. It
+// leaves out those of the files with overlaps, because the markers cause errors that would mislead.
+func WithOverlaps(tree Tree, others []Problem) (problems []Problem) {
+	hasOverlap := map[string]bool{}
 	for _, path := range sortedKeys(tree) {
 		isInside := false
 		for i, line := range strings.Split(tree[path], "\n") {
 			line = strings.TrimSpace(line)
 			if line == overlapStart || line == overlapEnd && !isInside {
+				hasOverlap[path] = true
 				problems = append(problems, Problem{File: path, Line: i + 1, Column: 1, What: i18n.T(
 					"config.overlap", "Two people changed these lines. Keep what is right, and remove the marker lines around them.",
 				)})
@@ -37,5 +40,5 @@ func UncorrectedOverlaps(tree Tree) (problems []Problem) {
 			isInside = line == overlapStart || isInside && line != overlapEnd
 		}
 	}
-	return problems
+	return append(problems, slices.DeleteFunc(slices.Clone(others), func(p Problem) bool { return hasOverlap[p.File] })...)
 }

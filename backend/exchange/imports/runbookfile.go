@@ -27,9 +27,6 @@ type runbookFile struct {
 	isAsImported  bool   // an import wrote it, and nobody has edited it
 }
 
-// importMark holds a runbook's id and the checksum of the rest of the file. It is a comment, because earlier releases reject unknown keys.
-var importMark = regexp.MustCompile(`(?m)^# Imported document ([0-9a-f-]{36}), checksum (\w+)\n`)
-
 // checksum returns a short hash of a file, or "" for an absent one.
 func checksum(content string) string {
 	if content == "" {
@@ -42,8 +39,7 @@ func titleHeading(title string) string { return "# " + markdown.ForFile(markdown
 
 // formatRunbook returns the file for an imported page.
 func formatRunbook(id record.ID, title, text string) string {
-	rest := fmt.Sprintf("title: %q\n---\n\n%s\n%s\n", title, titleHeading(title), text)
-	return fmt.Sprintf("---\n# Imported document %s, checksum %s\n%s", id, checksum("---\n"+rest), rest)
+	return config.MarkImported(id.String(), fmt.Sprintf("---\ntitle: %q\n---\n\n%s\n%s\n", title, titleHeading(title), text))
 }
 
 // runbookFiles returns a configuration's runbooks by the ids in their marks. One without a mark of its own gets an id from its path.
@@ -59,10 +55,9 @@ func runbookFiles(tree config.Tree) map[record.ID]runbookFile {
 		text := strings.TrimPrefix(strings.TrimLeft(body, "\n"), titleHeading(front.Title))
 		file := runbookFile{path: path, content: tree[path], title: front.Title, text: text}
 		id := uuid.NewSHA1(uuid.NameSpaceURL, []byte(path))
-		if mark := importMark.FindStringSubmatch(head + "\n"); mark != nil {
-			if marked, err := uuid.Parse(mark[1]); err == nil && files[marked].path == "" {
-				id, file.isAsImported = marked, mark[2] == checksum(strings.Replace(file.content, mark[0], "", 1))
-			}
+		importID, isAsImported := config.ImportOf(file.content)
+		if marked, err := uuid.Parse(importID); err == nil && files[marked].path == "" {
+			id, file.isAsImported = marked, isAsImported
 		}
 		files[id] = file
 	}

@@ -71,7 +71,7 @@ func (se *Service) Status(ctx context.Context) (site.ConfigStatus, error) {
 	notices = append(publishedSinceNotices(baseTree, tree, current.Tree), notices...)
 	status := site.ConfigStatus{
 		Branch: branchMain, Commit: string(current.Commit), PublishedAt: &published, By: version.Author,
-		Problems: problemViews(append(config.UncorrectedOverlaps(tree), problems...)), Notices: problemViews(notices),
+		Problems: problemViews(config.WithOverlaps(tree, problems)), Notices: problemViews(notices),
 		Files: fileInfos(tree, baseTree), Unused: []site.ConfigLocation{},
 		Incomparable: len(se.env.Schema.PreventingComparison(problems)) > 0,
 	}
@@ -258,6 +258,7 @@ func (se *Service) setDraft(ctx context.Context, commit config.Hash) (site.Confi
 		return site.ConfigEditResult{}, err
 	}
 	_, problems, notices := se.env.Schema.Check(tree)
+	problems = config.WithOverlaps(tree, problems)
 	return site.ConfigEditResult{Commit: string(commit), Problems: problemViews(problems), Notices: problemViews(notices)}, nil
 }
 

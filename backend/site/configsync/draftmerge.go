@@ -36,12 +36,25 @@ func isAutomaticMerge(version config.Version) bool {
 // publishedSinceNotices names the files that a draft and the published version have changed in different ways since their common base.
 func publishedSinceNotices(base, draft, published config.Tree) (notices []config.Problem) {
 	for _, edit := range EditsBetween(base, draft) {
-		if !slices.Contains([]string{base[edit.Path], edit.Content}, published[edit.Path]) {
-			notices = append(notices, config.Problem{File: edit.Path, Line: 1, Column: 1, What: i18n.T(
-				"configsync.publishedSince",
-				"Another version of this file has been published, and the draft does not show it yet. Publishing merges both, and stops for you to correct any overlap.",
-			)})
+		if slices.Contains([]string{base[edit.Path], edit.Content}, published[edit.Path]) {
+			continue
 		}
+		what := i18n.T(
+			"configsync.publishedSince",
+			"Another version of this file has been published, and the draft does not show it yet. Publishing merges both, and stops for you to correct any overlap.",
+		)
+		if edit.Remove {
+			what = i18n.T(
+				"configsync.changedSinceRemoval",
+				"Your draft removes this file, but someone else has published a change to it. Publishing stops for you to decide whether to keep it.",
+			)
+		} else if _, exists := published[edit.Path]; !exists {
+			what = i18n.T(
+				"configsync.removedSince",
+				"Someone else has removed this file, which your draft changes. Publishing stops for you to decide whether to keep it.",
+			)
+		}
+		notices = append(notices, config.Problem{File: edit.Path, Line: 1, Column: 1, What: what})
 	}
 	return notices
 }

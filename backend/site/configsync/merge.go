@@ -58,9 +58,9 @@ func (se *Service) Merge(ctx context.Context, commit string) (site.Publication, 
 	if err != nil {
 		return site.Publication{}, err
 	}
-	result := site.Publication{State: "merged", Commit: string(merged.Commit), Conflicts: conflictPaths(merged.Conflicts)}
+	result := site.Publication{State: "merged", Commit: string(merged.Commit)}
 	if len(merged.Conflicts) > 0 {
-		result.State = "conflict"
+		result = conflictResult(merged.Commit, merged.Conflicts, "ours", "theirs")
 	}
 	return result, se.moveBranch(ctx, branchDraft, merged.Commit)
 }

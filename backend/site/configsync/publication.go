@@ -110,7 +110,7 @@ func (se *Service) submit(ctx context.Context, message string) (site.Publication
 	}
 	draft, conflicts, err := se.rebaseDraft(ctx, published, message)
 	if err != nil || len(conflicts) > 0 {
-		return site.Publication{State: "conflict", Commit: string(draft), Conflicts: conflicts}, none, err
+		return conflictResult(draft, conflicts, "theirs", "ours"), none, err
 	}
 	if draft == published {
 		state := "nothing"
@@ -123,7 +123,7 @@ func (se *Service) submit(ctx context.Context, message string) (site.Publication
 	if err != nil {
 		return site.Publication{}, none, err
 	}
-	if problems := append(config.UncorrectedOverlaps(tree), se.refusals(published, tree)...); len(problems) > 0 {
+	if problems := config.WithOverlaps(tree, se.refusals(published, tree)); len(problems) > 0 {
 		return site.Publication{State: "refused", Commit: string(draft), Problems: problemViews(problems)}, none, nil
 	}
 	loaded, _ := se.env.Schema.Load(tree)
@@ -185,8 +185,9 @@ func (se *Service) pendingCommit() (to config.Hash) {
 }
 
 // rebaseDraft turns the draft into one commit whose parent is the published commit: a squash, or a merge if the published branch has
-// moved. It moves the draft branch there and returns that commit, or returns the unchanged draft's commit and the conflicting paths.
-func (se *Service) rebaseDraft(ctx context.Context, published config.Hash, message string) (config.Hash, []string, error) {
+// moved. It moves the draft branch there and returns that commit, or returns the unchanged draft's commit and the conflicts.
+// In those, the draft is "theirs".
+func (se *Service) rebaseDraft(ctx context.Context, published config.Hash, message string) (config.Hash, []config.FileConflict, error) {
 	draft, err := se.repository.Head(branchDraft)
 	if err != nil || draft == published {
 		return draft, nil, err
@@ -202,7 +203,7 @@ func (se *Service) rebaseDraft(ctx context.Context, published config.Hash, messa
 		var merged config.MergeResult
 		merged, err = se.repository.Merge(ctx, "", published, draft, se.commitInfo(ctx, message))
 		if rebased = merged.Commit; err == nil && len(merged.Conflicts) > 0 {
-			return draft, conflictPaths(merged.Conflicts), nil
+			return draft, merged.Conflicts, nil
 		}
 	}
 	if err != nil {
@@ -245,12 +246,18 @@ func EditsBetween(before, after config.Tree) []config.FileEdit {
 	return changes
 }
 
-func conflictPaths(conflicts []config.FileConflict) []string {
-	paths := make([]string, 0, len(conflicts))
+// conflictResult describes the conflicts of a merge, in which the draft was one side and the other version the other.
+func conflictResult(commit config.Hash, conflicts []config.FileConflict, draftSide, otherSide string) site.Publication {
+	result := site.Publication{State: "conflict", Commit: string(commit)}
 	for _, conflict := range conflicts {
-		paths = append(paths, conflict.Path)
+		result.Conflicts = append(result.Conflicts, conflict.Path)
+		if conflict.IsRemovedBy(draftSide) {
+			result.RemovedInDraft = append(result.RemovedInDraft, conflict.Path)
+		} else if conflict.IsRemovedBy(otherSide) {
+			result.RemovedInOther = append(result.RemovedInOther, conflict.Path)
+		}
 	}
-	return paths
+	return result
 }
 
 // commitsKnownEverywhere returns the Git commits that a publication need not carry because every replica has them: just from, the

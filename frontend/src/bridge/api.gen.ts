@@ -14774,9 +14774,13 @@ export interface components {
         };
         Publication: {
             commit: string;
-            /** @description files that two people changed in the same or adjacent lines */
+            /** @description files that two people changed in incompatible ways */
             conflicts?: string[];
             problems?: components["schemas"]["ConfigProblem"][];
+            /** @description the conflicts that the draft removed and the other version changed */
+            removedInDraft?: string[];
+            /** @description the conflicts that the other version removed and the draft changed */
+            removedInOther?: string[];
             /** @enum {string} */
             state: "published" | "waiting" | "merged" | "conflict" | "refused" | "nothing";
         };

@@ -51,3 +51,12 @@ it('is translated into German', () => {
   renderOutcome({ state: 'conflict', commit: 'a' }, 'de');
   expect(screen.getByRole('alert')).toHaveTextContent(/dieselben oder benachbarte Zeilen/);
 });
+
+it.each([
+  ['removedInOther', /Someone else removed this file, and you changed it/],
+  ['removedInDraft', /You removed this file, and someone else changed it/],
+] as const)('explains a removal that conflicts with an edit: %s', (side, words) => {
+  renderOutcome({ state: 'conflict', commit: 'a', conflicts: ['choices.yaml'], [side]: ['choices.yaml'] });
+  expect(screen.getByRole('listitem')).toHaveTextContent(words);
+  expect(screen.getByRole('alert')).not.toHaveTextContent(/adjacent lines|both versions/);
+});

@@ -29,6 +29,11 @@ export function PublishOutcome({ outcome, open, close }: PublishOutcomeProps) {
   const failed = outcome.state === 'conflict' || outcome.state === 'refused';
   const problems = outcome.problems ?? [];
   const conflicts = outcome.conflicts ?? [];
+  const removals = new Map([
+    ...(outcome.removedInDraft ?? []).map((path) => [path, t.config.removedInDraft] as const),
+    ...(outcome.removedInOther ?? []).map((path) => [path, t.config.removedInOther] as const),
+  ]);
+  const hasOnlyRemovals = removals.size > 0 && removals.size === conflicts.length;
   return (
     <div
       className={classes.outcome}
@@ -37,7 +42,7 @@ export function PublishOutcome({ outcome, open, close }: PublishOutcomeProps) {
     >
       <OutcomeIcon size={18} stroke={1.5} aria-hidden />
       <div>
-        <p>{t.config.result[outcome.state]}</p>
+        <p>{hasOnlyRemovals ? t.config.removalConflict : t.config.result[outcome.state]}</p>
         {problems.length > 0 && (
           <ul>
             {problems.map((problem, i) => (
@@ -69,7 +74,8 @@ export function PublishOutcome({ outcome, open, close }: PublishOutcomeProps) {
                   }}
                 >
                   {titleOf(path)}
-                </button>
+                </button>{' '}
+                {removals.get(path)}
               </li>
             ))}
           </ul>

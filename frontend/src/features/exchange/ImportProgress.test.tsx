@@ -163,3 +163,11 @@ it('leaves unknown statuses to their question, and lists the other errors', () =
   expect(screen.getByText(/^1 row has an unknown status/)).toBeVisible();
   expect(screen.getByText('The date is none.')).toBeVisible();
 });
+
+it.each([
+  [{ plan }, 'Cancelled. Nothing was imported.'],
+  [{ plan, result: plan }, 'Records imported so far are kept.'],
+])('says after a cancellation whether anything was imported', (part, words) => {
+  renderStage({ state: 'cancelled', ...part });
+  expect(screen.getByText(words, { exact: false })).toBeVisible();
+});

@@ -133,7 +133,9 @@ export function ImportStage({ job, startOver, run }: ImportStageProps) {
       return (
         <div className={classes.form}>
           <ToneBadge tone="idle" icon={IconPlayerStop} label={job.name} />
-          <p role="status">{t.importExport.cancelled}</p>
+          <p role="status">
+            {(job.result ?? null) === null ? t.importExport.checkCancelled : t.importExport.cancelled}
+          </p>
           {job.result !== undefined && job.result !== null && (
             <PlanView done title={t.importExport.resultSoFar} plan={job.result} />
           )}

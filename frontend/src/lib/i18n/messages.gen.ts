@@ -1140,6 +1140,9 @@ export interface Messages {
     fixFirst: string;
     dismiss: string;
     conflictFiles: string;
+    removalConflict: string;
+    removedInDraft: string;
+    removedInOther: string;
     result: {
       published: string;
       waiting: string;
@@ -3011,6 +3014,7 @@ export interface Messages {
     match: (values: { kind: string; name: string; title: string }) => string;
     run: string;
     again: string;
+    checkCancelled: string;
     cancelled: string;
     failed: string;
     done: string;
