@@ -151,7 +151,9 @@ func TestLineNumbersBesideCodeAreLeftOut(t *testing.T) {
 }
 
 func TestUnescapedTagsInCodeAreKept(t *testing.T) {
-	for _, code := range []string{"cat <<END\nhello\nEND", "ssh <user>@<your-host>", "<VirtualHost *:80>\n<Port>80</Port>\n</VirtualHost>"} {
+	for _, code := range []string{
+		"cat <<END\nhello\nEND", "ssh <user>@<your-host>", "<VirtualHost *:80>\n<Port>80</Port>\n</VirtualHost>",
+	} {
 		expect(t, read(t, "a.html", "<pre><code>"+code+"</code></pre><p>Done"), "```\n"+code+"\n```\nDone")
 	}
 	expect(t, read(t, "a.html", `<pre>ls<button><svg><path d="M0 0"/></svg></button></pre>`), "```\nls\n```")

@@ -55,7 +55,7 @@ func TestLinesThatAreNoProseStayApart(t *testing.T) {
 
 func TestPathsAndPatternsKeepTheirSigns(t *testing.T) {
 	for _, source := range []string{
-		`Open \\server\share\$data and C:\Users\*\AppData\.cache now`, "Edit /home/pi/frame/__main__.py and __init__.py",
+		`Open \\server\share\$data and C:\Sites\*\AppData\.cache now`, "Edit /opt/frame/__main__.py and __init__.py",
 		"Delete /var/*.log and /tmp/*.tmp", `Find "*.txt" or "*.md"`, "It is 2*3*4", `grep -E '^[a-z]*foo[0-9]*$' a | sed 's/\./-/'`,
 	} {
 		if got := markdown.PlainText(read(t, "a.md", source).Pages[0].text); strings.TrimSpace(got) != source {
