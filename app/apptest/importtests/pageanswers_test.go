@@ -67,7 +67,7 @@ func TestAnUnchangedDocumentKeepsTheAnswersFromAnotherDevice(t *testing.T) {
 	ana, ben, _ := apptest.NewOffice(t)
 	ana.CommitEdit(t, ben.Actor().Person.String(), apptest.Fields{"op": "add", "field": "roles", "value": "administrator"})
 	const backup = "# Backup\n\nSee [the safe](safe.md).\n\n**Tapes**\n\nChange them on Monday.\n\n## Take care\n\nLock the door.\n\n" +
-		"```\n# Tapes\n```\n\n**Tapes**\n\nLabel them.\n\n**Use C#**\n\nCompile it.\n\n- Outer\n  - Inner\n"
+		"```\n# Tapes\n```\n\n**Tapes**\n\nLabel them.\n\n**Use C#**\n\nCompile it.\n\n- Outer\n  - [Inner](https://example.org)\n"
 	for _, kind := range []string{"article", "runbook"} {
 		files := map[string]string{"backup.md": backup, "safe.md": "# Safe\n\n**Key**\n\nAsk Bo.\n"}
 		id := ana.PlanDocuments(t, kind, files).ID

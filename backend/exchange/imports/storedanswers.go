@@ -75,7 +75,7 @@ func levelsByWords(source string) map[string][]int {
 		}
 		for at := 0; entering && at < node.Lines().Len(); at++ {
 			line := node.Lines().At(at)
-			words := lettersOf(markdown.PlainText(source[line.Start:line.Stop]))
+			words := lettersOf(markdown.Words(source[line.Start:line.Stop]))
 			levels[words] = append(levels[words], level)
 		}
 		return ast.WalkSkipChildren, nil

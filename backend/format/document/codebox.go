@@ -10,7 +10,7 @@ import (
 
 var (
 	// codeName matches the classes that name a box for code even if its style sheet is missing, and codeWord those that suggest one.
-	codeName    = regexp.MustCompile(`(?i)(^| )(code[-_]?(block|box|snippet)|(command|cmd|terminal)[-_]?(block|box))( |$)`)
+	codeName    = regexp.MustCompile(`(?i)(^| )(code[-_]?(block|box|snippet)|(command|cmd|terminal)[-_]?(block|box)|comm?and[eo]|codigo)( |$)`)
 	codeWord    = regexp.MustCompile(`\b(code(block|box)?|cmd|command|terminal|console|shell|snippet|output|(file)?tree)\b`)
 	captionName = regexp.MustCompile(`\b(head(er|ing)?|title(bar)?|label|lang(uage)?|caption|(tool)?bar|filename|desc(ription)?)\b`)
 	treeSigns   = regexp.MustCompile(`[├└│┌]`)
@@ -35,7 +35,7 @@ func isLayoutCell(node *html.Node) bool { return is(node, "td") && find(node, he
 func (all appearances) isCodeBox(node *html.Node) bool {
 	a := all[node]
 	if !is(node, "div p") && !(is(node, "code span") && a["display"] == "block" && !is(node.Parent, "p li a")) ||
-		strings.HasPrefix(a["display"], "inline") || a.has("text-transform") {
+		strings.HasPrefix(a["display"], "inline") && !(is(node, "div") && readsAsCode(oneLine(textOf(node)))) || a.has("text-transform") {
 		return false
 	}
 	isDiagramSource := matches(node, ".mermaid") && find(node, "svg") == nil
@@ -61,6 +61,9 @@ func (all appearances) isCodeBox(node *html.Node) bool {
 		(a.has("background") || a.has("overflow")) && !isLabel && len(findAll(node, "a")) < 2 &&
 			!sentence.MatchString(codeRemark.ReplaceAllString(oneLine(text), "")))
 }
+
+// readsAsCode tells a command, path or setting from the words of a badge.
+func readsAsCode(text string) bool { return isCodeLine(text) || strings.HasPrefix(text, "/") }
 
 // makeCode keeps the lines that a browser shows. Where it would show only one, those of the source are what the author meant.
 func (all appearances) makeCode(box *html.Node) {

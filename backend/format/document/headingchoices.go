@@ -122,7 +122,7 @@ func (p *Page) outlineLine(node ast.Node, index int) OutlineLine {
 		line.content = strings.Replace(strings.TrimLeft(marker, "-0 "), ".", `\.`, 1) + line.content
 	}
 	if len(line.content) <= 4*headingBytesMax || node.Kind() == ast.KindHeading {
-		line.Text = oneLine(markdown.PlainText("# " + line.content + " #"))
+		line.Text = markdown.Words("# " + line.content + " #")
 	}
 	isAlone := node.Parent().Kind() == ast.KindDocument && node.Lines().Len() == 1
 	line.IsPlain = !(isBold && isAlone) && !p.distinct[lineKey(line.Text)]

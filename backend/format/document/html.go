@@ -253,6 +253,35 @@ func (d *draft) keepOpeningRemarks(whole *html.Node) {
 	}
 }
 
+// keepOpeningHeadings moves the headings between a site's last link and the area that the body was narrowed to into that area, unless
+// it has a main heading or the window's title repeats theirs. The name of a site is a link, or stands above the menu.
+func (d *draft) keepOpeningHeadings(whole *html.Node) {
+	if d.body == whole || find(d.body, "h1") != nil {
+		return
+	}
+	var above []*html.Node
+	for node := range whole.Descendants() {
+		if node == d.body {
+			break
+		} else if is(node, "a") && hasAttribute(node, "href") {
+			above = nil
+		} else if is(node, "h1 h2 h3") && !isHidden(node) && !isWithin(node, "a aside") && !contains(node, d.body) &&
+			!logoName.MatchString(namesOf(node)+" "+namesOf(node.Parent)) {
+			if is(node, "h1") {
+				above = nil
+			}
+			above = append(above, node)
+		}
+	}
+	if len(above) == 0 || !is(above[0], "h1") || strings.Contains(spelling(fold(d.windowTitle)), spelling(fold(textOf(above[0])))) {
+		return
+	}
+	for _, heading := range slices.Backward(above) {
+		remove(heading)
+		d.body.InsertBefore(heading, d.body.FirstChild)
+	}
+}
+
 // removeNavigation narrows the body to the page's own text.
 func (d *draft) removeNavigation(f *folder) {
 	whole, size := d.body, len(oneLine(textOf(d.body)))
@@ -265,6 +294,7 @@ func (d *draft) removeNavigation(f *folder) {
 	if !d.fromConfluence {
 		d.narrowToArticle()
 		d.keepOpeningRemarks(whole)
+		d.keepOpeningHeadings(whole)
 		d.keepClosingRemarks(whole)
 		d.excuseAround(d.body)
 	}

@@ -9,17 +9,25 @@ import (
 )
 
 var (
-	writingScript = regexp.MustCompile(`document\.write|\.(innerHTML|outerHTML)\s*\+?=|insertAdjacent|\.(append|appendChild|html)\(`)
-	quotedWord    = regexp.MustCompile("['\"`][#.]?([\\w-]+)['\"` ]")
-	loadingText   = regexp.MustCompile(`(?i)^\s*(loading( \w+)?|wird geladen|chargement|cargando) ?(\.\.\.|…)\s*$`)
-	fixedHeight   = regexp.MustCompile(`(^|;)(min-)?height:([1-9]\d\d+px|\d\d+(vh|r?em))`)
+	writingScript  = regexp.MustCompile(`document\.write|\.(innerHTML|outerHTML)\s*\+?=|insertAdjacent|\.(append|appendChild|html)\(`)
+	textSetter     = regexp.MustCompile(`\.(innerHTML|innerText|textContent)\s*\+?=|\.(html|text)\([^)]`)
+	quotedSentence = regexp.MustCompile("['\"`>]\\p{Lu}\\pL*,?( [\\pL\\d/-]+,?){5}")
+	quotedWord     = regexp.MustCompile("['\"`][#.]?([\\w-]+)['\"` ]")
+	loadingText    = regexp.MustCompile(`(?i)^\s*(loading( \w+)?|wird geladen|chargement|cargando) ?(\.\.\.|…)\s*$`)
+	fixedHeight    = regexp.MustCompile(`(^|;)(min-)?height:([1-9]\d\d+px|\d\d+(vh|r?em))`)
 )
 
 // scriptNames holds the quoted words of a script, which include the ids and classes of the elements that it works on.
 type scriptNames map[string]bool
 
+// writesSentences is among the names of a script that puts text into elements and holds several sentences, such as the steps of a slideshow.
+const writesSentences = " writes sentences"
+
 func namesIn(script string) scriptNames {
-	names := scriptNames{}
+	const sentencesMin = 4
+	names := scriptNames{
+		writesSentences: textSetter.MatchString(script) && len(quotedSentence.FindAllStringIndex(script, sentencesMin)) == sentencesMin,
+	}
 	for _, found := range quotedWord.FindAllStringSubmatch(script, -1) {
 		names[found[1]] = true
 	}
@@ -46,7 +54,8 @@ func (f *folder) scriptsOf(d *draft, root *html.Node) (scripts []scriptNames, is
 }
 
 // reportScripts warns if a script may add content, whatever the area for it is called: the text holds a script that writes, a notice that
-// it is loading, or an empty element that a script names, that reserves space, or that has an id for a script which cannot be read.
+// it is loading, an element that a script with sentences of its own names, or an empty one that a script names, that reserves space, or
+// that has an id for a script which cannot be read.
 func (d *draft) reportScripts(scripts []scriptNames, isPartial bool) {
 	isNamed := func(name string) bool {
 		return slices.ContainsFunc(scripts, func(names scriptNames) bool { return names[name] })
@@ -55,7 +64,9 @@ func (d *draft) reportScripts(scripts []scriptNames, isPartial bool) {
 		id := attribute(node, "id")
 		isArea := isNamed(id) || is(node, "div section figure") && (id != "" && isPartial || fixedHeight.MatchString(styleOf(node)) ||
 			slices.ContainsFunc(strings.Fields(attribute(node, "class")), isNamed))
-		if is(node, "script") && writingScript.MatchString(textOf(node)) ||
+		isRewritten := id != "" && is(node, "p span div") && find(node, "p div") == nil &&
+			slices.ContainsFunc(scripts, func(names scriptNames) bool { return names[id] && names[writesSentences] })
+		if isRewritten || is(node, "script") && writingScript.MatchString(textOf(node)) ||
 			is(node, "div p") && isText(node.FirstChild) && loadingText.MatchString(node.FirstChild.Data) ||
 			isArea && !is(node, "script") && showsNothing(node) && !isScripted(node) {
 			d.warn(scriptedContent)

@@ -247,3 +247,24 @@ func TestAMenuTakesItsCaptionAlongAndAHeaderKeepsItsSubtitle(t *testing.T) {
 		"<p>Install the package on the file server.</p></main>"), "Shares for Windows\nInstall the package on the file server.",
 		navigationRemoved)
 }
+
+func TestAHeadingBetweenTheMenuAndTheMainContentIsKept(t *testing.T) {
+	const text = "Install the package on the file server."
+	const banner = `<title>Wiki</title><header><h1>Our team</h1></header><nav><a href="a.html">Mail</a> <a href="b.html">Web</a></nav>`
+	c := read(t, "a.html", banner+"<h1>Set up Telnet</h1><nav><h3>On the server</h3></nav><main><p>"+text+"</main>")
+	if page := c.Pages[0]; !strings.Contains(page.Title+page.text, "Set up Telnet") || !strings.Contains(page.text, "### On the server") {
+		t.Errorf("got %q with %q", page.Title, page.text)
+	}
+	expect(t, read(t, "a.html", banner+"<main><p>"+text+"</main>"), text, navigationRemoved)
+}
+
+func TestAScriptWithStepsOfItsOwnIsReported(t *testing.T) {
+	script := `<script>steps = [` + strings.Repeat(`"Press the button at the top right.", `, 4) + `];
+		document.getElementById("step").textContent = steps[1]</script>`
+	expect(t, read(t, "a.html", "<head>"+script+`</head><p id="step">Select Install.</p>`), "Select Install.", scriptedContent)
+}
+
+func TestAnInlineBoxWithACommandIsCode(t *testing.T) {
+	const box = `<div style="display:inline-block;font-family:monospace;background:black">`
+	expect(t, read(t, "a.html", "<p>Run</p>"+box+"sudo nano /etc/hosts</div>"+box+"Beta</div>"), "Run\n```\nsudo nano /etc/hosts\n```\nBeta")
+}

@@ -11,7 +11,8 @@ import (
 
 var (
 	// codeSigns matches a line of a script or a configuration file.
-	codeSigns    = regexp.MustCompile(`[{}=$]|[;(]\s*$|^\s*(#|//|</?\w|[\])|]|"[^"]*",?\s*$|\[[\w.-]+\]\s*$|\+-|(- )?"?[a-z][\w./-]*"?:(\s|$))`)
+	codeSigns = regexp.MustCompile(`[{}=$]|[;(]\s*$|^[a-z]+:\w|` +
+		`^\s*(#|//|</?\w|[\])|]|"[^"]*",?\s*$|\[[\w.-]+\]\s*$|\+-|(- )?"?[a-z][\w./-]*"?:(\s|$))`)
 	indentedLine = regexp.MustCompile(`(?m)^( {2,}|\t)\S`)
 	// alignedLine also matches the columns of a program's output.
 	alignedLine = regexp.MustCompile(`^( {2,}|\t)\S|^\+-{3,}`)

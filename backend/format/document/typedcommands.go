@@ -22,7 +22,7 @@ var (
 		`[a-z][\w.+-]+(( \S+){0,4} -| )-[a-zA-Z]|[a-z].* \\$|` +
 		`(Get|Set|New|Add|Remove|Install|Import|Enable|Disable|Start|Stop|Restart|Invoke|Connect|Test)-[A-Z]\w+( +[-$"'|]|$))`)
 	// otherCommand matches any program with an option, a path or a pipe.
-	otherCommand = regexp.MustCompile(`^[a-z][\w.+-]+( \S+){0,4} (--?[a-zA-Z]|[~.]*/[\w.]|[|>] )`)
+	otherCommand = regexp.MustCompile(`^[a-z][\w.+-]+( \S+){0,4} (--?[a-zA-Z]|[~.]*/[\w.]|[|>] )|^/[\w./-]+(\.(sh|pl|py)|bin/[\w-]+) \S`)
 	// moreArguments matches options, or names of which one is no ordinary word, on the line below their command.
 	moreArguments = regexp.MustCompile(`^--?[a-z]|^([a-z][\w.+-]* )*[a-z]+[\d-][\w.+-]*( [a-z][\w.+-]*)*$`)
 	// explanation matches the words that tell a sentence about a command from the command.

@@ -47,6 +47,7 @@ func TestTypedBlocksBecomeCode(t *testing.T) {
 		"\"Storage\": {\n\"Name\": \"a\"\n}", `{"a": [1]}`, "<VirtualHost *:80>\nServerName a\nRequire all granted\n</VirtualHost>",
 		"<?xml version=\"1.0\"?>\n<a>\n\t<a>Ask the desk for a new one.</a>\n</a>", "SELECT name\nFROM users;\nflush privileges;",
 		"zcat /tmp/a.gz | less\nsudo reboot", "kops create cluster \\\n--cloud=aws\nkops update cluster a.org --yes",
+		"dn:dc=a,dc=org\nobjectclass:top\ndc:a", "cd /srv\n/usr/share/tools/migrate.pl a.in a.ldif",
 		"sudo apt-get install\nwget build-essential apache2\n--yes",
 	} {
 		expect(t, read(t, "a.docx", docx(paragraphs("Enter\n"+code+"\nDone"))), "Enter\n```\n"+code+"\n```\nDone")
