@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/exchange/shape"
 	"holdfast/backend/exchange/vocabulary"
 )
 
@@ -43,10 +45,18 @@ func (t *Table) chosenField(heading string) string {
 	return ""
 }
 
+// mayCompleteName reports whether the user has chosen a column of email addresses for a person. withdrawReplacedColumns then decides
+// whether the detected column of names stays.
+func (t *Table) mayCompleteName(heading string) bool {
+	field, _ := t.kind.Field(t.options.Corrected[heading])
+	column := slices.IndexFunc(t.Headings, func(other string) bool { return t.spells(heading, other) })
+	return field.Target == identity.Person && t.takesOneValue(field.Name) && column >= 0 && t.sample.columns[column].Most(shape.IsEmail)
+}
+
 // isReplaced reports whether the columns that were chosen for the field of another column leave no room for it.
 func (t *Table) isReplaced(column int, chosen []int) bool {
 	field, _ := t.kind.Field(t.FieldOf(t.Headings[column]))
-	part := vocabulary.PartOf(t.Tool, t.Headings[column])
+	part := t.evidentPart(column)
 	if t.holdsPerson(field) && t.takesOneValue(field.Name) && (part == vocabulary.Whole || part.IsOfName()) && t.makeWholeName(chosen) {
 		return true
 	}
@@ -63,7 +73,7 @@ func (t *Table) makeWholeName(columns []int) bool {
 	hasSpace := func(name string) bool { return strings.Contains(name, " ") }
 	has := map[vocabulary.Part]bool{}
 	for _, i := range columns {
-		part := vocabulary.PartOf(t.Tool, t.Headings[i])
+		part := t.evidentPart(i)
 		if part != vocabulary.Whole || !hasParts || t.sample.columns[i].Most(hasSpace) {
 			has[part] = true
 		}

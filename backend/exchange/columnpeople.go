@@ -37,7 +37,7 @@ func (t *Table) partOf(column int) vocabulary.Part {
 	isName := func(other string) bool {
 		return t.kind.Name == identity.Person && t.FieldOf(other) == identity.FieldTitle
 	}
-	part := vocabulary.PartOf(t.Tool, heading)
+	part := t.evidentPart(column)
 	if part == vocabulary.Whole && isName(heading) && !t.isNamedAfter(column, identity.FieldTitle) &&
 		slices.ContainsFunc(t.Headings, func(other string) bool { return other != heading && isName(other) }) &&
 		t.sample.columns[column].Most(func(value string) bool { return !strings.ContainsAny(value, " @") }) {

@@ -83,6 +83,10 @@ func (t *Table) likelyFields(columns []int) map[int]string {
 		if isRequestersDepartment(name, t.Headings[column]) && t.FieldOf(t.Headings[column]) == trait.FieldOtherDetails {
 			return // preferTeam has ruled it out.
 		}
+		if (name == vocabulary.CallerAddress || name == trait.FieldAssignee) && t.sample.columns[column].Most(shape.IsEmail) &&
+			t.holdsOpenersAddresses(t.Mapping.Fields, column) {
+			return
+		}
 		if name == trait.FieldAssignee && requesterHeading.MatchString(vocabulary.Joined(t.Headings[column])) {
 			return
 		}

@@ -47,7 +47,8 @@ func (t *Table) supplyHeadings(rows *tabular.Table) {
 func (t *Table) holdsUnheadedPasswords(column int) bool {
 	heading := t.Headings[column]
 	return t.Mapping.Headings == HeadingsAbsent && heading == "#"+strconv.Itoa(column+1) &&
-		t.Mapping.Fields[heading]+t.options.Corrected[heading] == "" && t.sample.columns[column].Most(shape.MayBePassword)
+		t.Mapping.Fields[heading]+t.options.Corrected[heading] == "" && t.sample.columns[column].Most(shape.MayBePassword) &&
+		!t.sample.columns[column].ListsMailboxes()
 }
 
 // guessHeadings returns the likelier answer to QuestionHeadings, or "" if the first row clearly holds headings. The heading of a lone

@@ -84,6 +84,8 @@ type Table struct {
 	models map[string]modelValues // cache of asset models by normalised name
 	snipe  *snipeImport           // nil unless the table is one of Snipe-IT's files
 
+	contacts map[record.ID]bool // cache of isSuppliersContact
+
 	corrections  map[record.ID]record.ID // see findCorrections
 	mayBeHidden  map[record.ID]bool      // see findHiddenRows
 	isRevision   bool                    // see revisesList
@@ -328,7 +330,8 @@ func (t *Table) mapColumns(kinds record.Catalogue) error {
 	if t.isDetected = t.Mapping.Fields == nil; t.isDetected {
 		suggested := t.guessColumns(kind)
 		suggested.settle()
-		suggested.applyCorrections(t.options.Corrected)
+		suggested.preferRecipient()
+		suggested.applyCorrections(t.options.Corrected, t.mayCompleteName)
 		t.Mapping.Fields, t.Mapping.Unconfirmed = suggested.Fields, true
 		if t.Mapping.Key == "" {
 			t.Mapping.Key = suggested.Key
@@ -454,7 +457,8 @@ func (t *Table) cellOf(cells []string, target string) string {
 
 // columnPrecedence returns 1 for a column that outranks others mapped to the same field, -1 for a fallback column, and otherwise 0.
 func (t *Table) columnPrecedence(headings []string, column int) int {
-	if vocabulary.IsPreferred(headings[column]) || t.checkout.found && column == t.checkout.holderType {
+	if vocabulary.IsPreferred(headings[column]) || t.checkout.found && column == t.checkout.holderType ||
+		t.targets[column] == trait.FieldCaller && namesRecipient(headings[column]) {
 		return 1
 	}
 	if vocabulary.IsFallback(t.kind.Name, headings[column]) || t.snipe != nil && headings[column] == "purchase order" {

@@ -90,5 +90,5 @@ func (t *Table) upgradeMapping() {
 		}
 	}
 	t.Mapping.Fields = fields
-	t.Mapping.applyCorrections(t.options.Corrected)
+	t.Mapping.applyCorrections(t.options.Corrected, func(string) bool { return false })
 }

@@ -132,10 +132,13 @@ func (m *TableMapping) mapAddressToRequester() {
 }
 
 // applyCorrections overrides a suggested mapping with columns, the user's choice of a field for each heading; "" means not imported. A
-// field that the user chose loses its suggested columns.
-func (m *TableMapping) applyCorrections(columns map[string]string) {
-	named := slices.Collect(maps.Values(columns))
-	maps.DeleteFunc(m.Fields, func(_, field string) bool { return slices.Contains(named, field) })
+// field that the user chose loses its suggested columns, unless the chosen one only completes them.
+func (m *TableMapping) applyCorrections(columns map[string]string, completes func(heading string) bool) {
+	for heading, chosen := range columns {
+		if !completes(heading) {
+			maps.DeleteFunc(m.Fields, func(_, field string) bool { return field == chosen })
+		}
+	}
 	maps.Copy(m.Fields, columns)
 	maps.DeleteFunc(m.Fields, func(_, field string) bool { return field == "" })
 }

@@ -278,7 +278,10 @@ func (b *rowBuilder) parseValue(field record.Definition, column int, word string
 			t.warn(WarnUnresolved, column, word)
 			return nil, i18n.Text{}, nil
 		}
-		id, problem, err := b.resolveName(field, word)
+		id, isBare, err := b.resolveBareContact(field, column, word)
+		if !isBare {
+			id, problem, err = b.resolveName(field, word)
+		}
 		if id == (record.ID{}) {
 			return nil, problem, err
 		}

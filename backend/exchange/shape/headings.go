@@ -67,6 +67,14 @@ func MayBePassword(value string) bool {
 		strings.ContainsAny(value, "0123456789!#$%&*@") && !filePath.MatchString(value) && !IsWebAddress(value) && !IsDate(value)
 }
 
+var mailbox = regexp.MustCompile(`(?i)^[\pL\d._'+-]+@([\pL\d-]+\.)+[a-z]{2,}$`)
+
+// ListsMailboxes reports whether a column has various email addresses. It is stricter than IsEmail, which passwords such as "Sun@2024.1"
+// satisfy.
+func (c Column) ListsMailboxes() bool {
+	return c.Most(mailbox.MatchString) && 2*len(c.Distinct()) > len(c)
+}
+
 // columnNames holds the headings that the columns of a table get.
 type columnNames struct {
 	columns []Column

@@ -147,7 +147,7 @@ func PartOf(tool, heading string) Part {
 		{Login, []string{"username", "login", "benutzername", "identifiant"}},
 		{Given, []string{"firstname", "givenname", "forename", "vorname", "prenom"}},
 		{Surname, []string{"lastname", "surname", "familyname", "nachname", "nomdefamille"}},
-		{Address, []string{"email", "emailaddress", "upn", "principalname", "usernames", "courriel"}},
+		{Address, []string{"email", "emailaddress", "mailid", "upn", "principalname", "usernames", "courriel"}},
 	} {
 		if slices.ContainsFunc(part.words, func(word string) bool { return strings.HasSuffix(plain, word) }) {
 			return part.Part

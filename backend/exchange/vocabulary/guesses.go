@@ -105,7 +105,7 @@ var accessories = strings.Fields(`bag case sleeve cover charger cable adapter ad
 func Guesses(field, word, usual string) []string {
 	switch field {
 	case "status":
-		return guessStatus(word, usual)
+		return append(listOrNil(leadingStatus(word)), guessStatus(word, usual)...)
 	case "stage":
 		return slices.Concat(kindsByStems(word, guessStems[field]), []string{"live"})
 	case "priority", "impact", "urgency", "risk":
@@ -160,6 +160,25 @@ func IsKVM(word string) bool { return Normalise(word) == "kvm" }
 
 // ambiguousClasses name a class only if they stand alone.
 var ambiguousClasses = strings.Fields(`san ap mobile domain blade`)
+
+// statusWithRemark matches a status and the remark that follows it.
+var statusWithRemark = regexp.MustCompile(`(?s)^(.+?)(?:[:;,.(\n]| [-–—] )(.+)$`)
+
+// leadingStatus returns the known status with which a text begins, or "". A short remark may refine it, as in "Open: waiting for vendor",
+// but it never reopens finished work.
+func leadingStatus(text string) string {
+	const refinementWordsMax = 3
+	m := statusWithRemark.FindStringSubmatch(text)
+	if m == nil {
+		return ""
+	}
+	state := states[englishValues(Normalise(m[1]))]
+	isFinished := (state == "closed" || state == "resolved") && len(kindsByStems(m[2], droppedStems)) == 0
+	if state != "" && (isFinished || len(Words(m[2])) > refinementWordsMax) {
+		return strings.TrimSpace(m[1])
+	}
+	return ""
+}
 
 func guessStatus(word, usual string) []string {
 	if notStarted.MatchString(Normalise(word)) {

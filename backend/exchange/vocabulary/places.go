@@ -45,6 +45,7 @@ var postalOrder = []string{Building, "floor", "room", "street", "city", "region"
 
 var (
 	headingNumber = regexp.MustCompile(`\d+`)
+	laterLine     = regexp.MustCompile(`[2-9]\D*$`) // as in "Address 2"
 	// electronicAddress matches the joined headings of addresses that are not postal.
 	electronicAddress = regexp.MustCompile(`mail(ad|$)|email|^ip|^mac|web|url|internet|^(status|state)of`)
 	labelSuffix       = regexp.MustCompile(`(?i)[\s_.-]*(#|\b(no|nr|id)\.?|_(no|nr|id)|number|nummer|num|name|code|libell[eé])$`)
@@ -56,6 +57,9 @@ func PartOfPlace(heading string, isPostal bool) PlacePart {
 	words := Words(headingNumber.ReplaceAllString(heading, " "))
 	if isPostal && slices.Equal(words, []string{"ort"}) {
 		words[0] = "city"
+	}
+	if at := slices.Index(words, "code"); at > 0 && words[at-1] == "post" {
+		words[at] = "postcode"
 	}
 	name, rank := "", 0
 	for i, part := range placeWords {
@@ -76,6 +80,9 @@ func PartOfPlace(heading string, isPostal bool) PlacePart {
 		at := slices.Index(postalOrder, name)
 		if part.Rank, part.IsKnown = 2*at, at >= 0 && !electronicAddress.MatchString(compact(heading)); at < 0 {
 			part.Rank = 2*slices.Index(postalOrder, "street") + 1
+		}
+		if part.IsStreet && laterLine.MatchString(heading) {
+			part.Rank++
 		}
 		part.IsVague, part.NeedsLabel = false, at >= 0 && at < slices.Index(postalOrder, "street")
 		return part
