@@ -8,6 +8,7 @@ import (
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/exchange/vocabulary"
+	"holdfast/backend/format/tabular"
 	"holdfast/backend/itsm/asset"
 )
 
@@ -32,10 +33,12 @@ func (t *Table) countEqualRows(counts rowCounts, cells []string) int {
 }
 
 // findEqualRow notes the first row that repeats another, if the question may be asked.
-func (s *surveyor) findEqualRow(cells []string) {
-	t := s.table
+func (s *surveyor) findEqualRow(row tabular.Row) {
+	t, cells := s.table, row.Cells
 	if s.equal == "" && (t.options.Proposes || t.Mapping.Equal != "") && t.countEqualRows(s.rowCounts, cells) > 0 {
-		s.equal = t.rowSample(cells)
+		if title, _ := t.titleOf(cells); !t.isPreparedRow(row, title) {
+			s.equal = t.rowSample(cells)
+		}
 	}
 }
 

@@ -499,7 +499,7 @@ func (t *Table) queueRow(row tabular.Row) error {
 		return nil
 	}
 	title, implied := t.titleOf(row.Cells)
-	if title == "" && !t.isUpdateList() && t.rows.HasOnlyFormulas(row) {
+	if t.isPreparedRow(row, title) {
 		t.queue = append(t.queue, Item{Line: row.Line, Skip: i18n.T("exchange.formulaRow", "The line has only the results of formulas.")})
 		return nil
 	}

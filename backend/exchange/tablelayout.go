@@ -157,7 +157,7 @@ func (t *Table) scanRows() error {
 			return err
 		}
 		if row.Problem.IsZero() && !t.isInPivot(row) {
-			s.inspectRow(row.Cells)
+			s.inspectRow(row)
 			s.findStrays(row)
 			s.collectSeat(row)
 			s.collectVersion(row)
@@ -213,8 +213,8 @@ func (t *Table) addQuestion(about, answer string, choices ...QuestionChoice) {
 }
 
 // inspectRow collects a row's samples, date formats, choice words and people. An annotation row is only searched for a time zone.
-func (s *surveyor) inspectRow(cells []string) {
-	t := s.table
+func (s *surveyor) inspectRow(row tabular.Row) {
+	t, cells := s.table, row.Cells
 	if t.isAnnotationRow(cells) {
 		s.findZone(strings.Join(cells, " "))
 		return
@@ -253,7 +253,7 @@ func (s *surveyor) inspectRow(cells []string) {
 	t.askAboutComma(cells)
 	t.switchKind(t.defaultKind)
 	s.collectPeople(cells)
-	s.findEqualRow(cells)
+	s.findEqualRow(row)
 }
 
 // addSample keeps the first distinct values of a column.

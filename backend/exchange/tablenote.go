@@ -80,6 +80,11 @@ func (t *Table) isAnnotationRow(cells []string) bool {
 	return !shape.HasDigit(label) || strings.ContainsAny(label, " :") || shape.IsDate(label)
 }
 
+// isPreparedRow reports whether a row with the given title has only the formulas that a template holds ready.
+func (t *Table) isPreparedRow(row tabular.Row, title string) bool {
+	return title == "" && !t.isUpdateList() && t.rows.HasOnlyFormulas(row)
+}
+
 // repeatsHeadings reports whether at least two and most of a row's values are the headings of their columns.
 func (t *Table) repeatsHeadings(cells []string) bool {
 	equal, filled := 0, 0

@@ -88,7 +88,8 @@ func TestAContactThatIsNoNameStaysText(t *testing.T) {
 		s.checkCells(t, cellCase{"supplier", "Name,Contact\nNetline," + cell, "title,contacts", "person " + cell + "|!warns"})
 	}
 	s.checkCells(t, cellCase{
-		"supplier", "Name,Address 2,Address,City,Post Code\nNetline,Hof B,1 Rue Roy,Lyon,69001", "", "Address: 1 Rue Roy, Hof B, Lyon, 69001",
+		"supplier", "Name,Address 2,Address,City,Post Code\nNetline,Hof B,1 Rue Roy,Lyon,69001", "",
+		"Address: 1 Rue Roy, Hof B, Lyon, 69001",
 	})
 }
 

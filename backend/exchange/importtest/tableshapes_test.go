@@ -101,7 +101,7 @@ func TestCommentsWithUnknownReadersAreProposedAsNotes(t *testing.T) {
 }
 
 func TestPreparedRowsOfATemplateAreSkipped(t *testing.T) {
-	plain := workbookOf(t, "Subject,Priority,Score", "Jam,Low,4", ",,0", ",,5")
+	plain := workbookOf(t, "Subject,Priority,Score", "Jam,Low,4", ",,0", ",,5", ",,0")
 	from, err := zip.NewReader(strings.NewReader(plain), int64(len(plain)))
 	if err != nil {
 		t.Fatal(err)
@@ -112,7 +112,7 @@ func TestPreparedRowsOfATemplateAreSkipped(t *testing.T) {
 		content, readErr := fs.ReadFile(from, part.Name)
 		w, err := to.Create(part.Name)
 		if err == nil {
-			_, err = w.Write(regexp.MustCompile(`<c r="C3".*?</c>`).ReplaceAll(content, []byte(`<c r="C3"><f>LEN(A3)</f><v>0</v></c>`)))
+			_, err = w.Write(regexp.MustCompile(`<c r="(C[35])".*?</c>`).ReplaceAll(content, []byte(`<c r="$1"><f>A3</f><v>0</v></c>`)))
 		}
 		if readErr != nil || err != nil {
 			t.Fatal(readErr, err)
@@ -121,8 +121,13 @@ func TestPreparedRowsOfATemplateAreSkipped(t *testing.T) {
 	if err := to.Close(); err != nil {
 		t.Fatal(err)
 	}
-	items, _ := newTableFixture(t, nil).read(t, file.String(), exchange.TableMapping{Kind: "incident"})
-	if len(items) != 3 || !strings.Contains(fmt.Sprint(items[1].Skip), "formulas") || !items[2].Skip.IsZero() {
+	s := newTableFixture(t, nil)
+	mapping := exchange.TableMapping{Kind: "incident", Answers: exchange.Answers{Equal: "each"}}
+	if got := s.describe(t, file.String(), mapping); strings.Contains(got, "asks equal") {
+		t.Errorf("skipped rows lead to a question:\n%s", got)
+	}
+	items, _ := s.read(t, file.String(), exchange.TableMapping{Kind: "incident"})
+	if len(items) != 4 || !strings.Contains(fmt.Sprint(items[1].Skip), "formulas") || !items[2].Skip.IsZero() {
 		t.Errorf("got\n%s", formatItems(items))
 	}
 }
