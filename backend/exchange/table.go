@@ -146,7 +146,8 @@ type Table struct {
 	warnings []Warning      // for the current row
 	teams    map[int]string // by column, the cells of the current row that named several teams
 
-	laterDetails []string // see withLaterValues and addSideNote; of the current row
+	laterDetails []string         // see withLaterValues and addSideNote; of the current row
+	blocks       map[int][]string // by first line, the details that the other rows of a merged block add; see readBlock
 
 	Survey
 }
@@ -186,8 +187,10 @@ type Survey struct {
 	seatGroups map[string]seatGroup
 	outdated   map[int]bool // by position; see findOutdatedRows
 
-	strays strayRows
-	gaps   timeGaps
+	strays     strayRows
+	swapped    swappedDates
+	blockLines []int // the first line of each merged block
+	gaps       timeGaps
 
 	categories map[string]string // see followStatusCategories
 	emptyWords []string          // see collectEmptyWords
@@ -538,6 +541,7 @@ func (t *Table) queueRow(row tabular.Row) error {
 	}
 	t.switchKind(t.rowKind(row.Cells, existing))
 	item.Kind, row.Cells = t.kind.Name, t.withLaterValues(row)
+	t.laterDetails = append(t.laterDetails, t.blocks[row.Line]...)
 	t.addSideNote(row.SideNote)
 	var skip i18n.Text
 	if t.markSeen(&item, row.Cells) {

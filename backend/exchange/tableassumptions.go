@@ -27,7 +27,7 @@ func (t *Table) listAssumptions() (texts []i18n.Text) {
 	texts = slices.Concat(
 		t.rows.Remarks, t.rows.DescribeOmissions(), t.describeGuessedValues(), t.describeOtherStates(), t.describeTimes(),
 		t.strays.describe(), t.describeUnsignedComments(), t.describeCommaNames(), t.describeImpliedClass(), t.describeIDColumns(),
-		t.describeBareNotice(), t.describeGuards(), t.describeAssumedCurrency(),
+		t.describeBareNotice(), t.describeGuards(), t.describeAssumedCurrency(), t.describeBlocks(),
 	)
 	if len(t.emptyWords) > 0 {
 		texts = append(texts, i18n.T(

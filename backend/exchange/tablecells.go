@@ -31,8 +31,9 @@ func isFormulaError(cell string) bool {
 // nextRow returns the next row and starts a new list of warnings for it. It removes formula errors, strips HTML from short values, and
 // empties a user cell that names a location or an asset (see separateCheckout). Long texts may be whole web pages and are converted later.
 func (t *Table) nextRow() (tabular.Row, error) {
-	row, err := t.readRow()
+	row, err := t.readBlock()
 	t.position++
+	t.unswapDates(row.Cells)
 	t.warnings, t.teams, t.displayed = nil, nil, row.Displayed
 	if row.SideNote != "" {
 		t.warnOfSideNote(row.SideNote)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"io"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -170,6 +171,7 @@ func (t *Table) scanRows() error {
 	}
 	slices.SortStableFunc(t.Words, func(a, b FoundWord) int { return slices.Index(t.targets, a.Field) - slices.Index(t.targets, b.Field) })
 	t.guardedColumns, t.fileOptions.LiteralApostrophes = t.rows.Apostrophes()
+	t.blockLines = slices.Sorted(maps.Keys(t.blocks))
 	s.followStatusCategories()
 	s.resolveDateOrders()
 	s.resolveZone()
@@ -292,7 +294,7 @@ func (s *surveyor) inspectCell(column int, cell string, isRepeated bool) {
 	switch {
 	case t.isTimeField(target), t.snipe.listsCheckouts() && column == t.snipe.dateColumn():
 		if !isBlank(cell) {
-			s.evidence[column].Add(cell)
+			s.addDate(column, cell)
 		}
 	case slices.Contains(commentFields, target):
 		for _, parsed := range parseComments(cell) {
@@ -430,22 +432,6 @@ func (s *surveyor) resolveDateOrders() {
 		})
 	}
 	t.addQuestion("dates", t.Mapping.Dates, choices...)
-}
-
-// findSwappedDates returns a date to ask about if the spreadsheet program seems to have exchanged days and months, and otherwise "". It
-// marks the columns for which the answer confirms that. One column speaks for the others, because the program read them all alike.
-func (s *surveyor) findSwappedDates() (sample string) {
-	t := s.table
-	at := slices.IndexFunc(s.evidence, func(e dates.Evidence) bool { return e.SwappedSample() != "" })
-	if at < 0 || t.rows.Sheet == "" || t.rows.Head == nil {
-		return ""
-	}
-	for i := range s.evidence {
-		if s.evidence[i].MayBeSwapped() && dates.Order(t.Mapping.Dates) == s.evidence[at].Order() {
-			t.dateOrders[i] = dates.Swapped
-		}
-	}
-	return s.evidence[at].SwappedSample()
 }
 
 // resolveZone chooses the zone from the mapping, else the file, else the site. If any time lacks a zone, it shows the choice as an

@@ -309,10 +309,11 @@ func (b *rowBuilder) parseValue(field record.Definition, column int, word string
 	case record.TypeInstant, record.TypeInteger, record.TypeMoney, record.TypeFlag:
 		return t.parseScalar(field, column, word, b.amountCurrency())
 	case record.TypeMarkdown:
-		if markup.HasOwnPictures(word) {
+		text := t.toMarkdown(word)
+		if markup.HasOwnPictures(word) && !markup.HasOwnPictures(text) {
 			t.warnOfPart(partNoPictures, column, word)
 		}
-		return record.Text(t.toMarkdown(word)), i18n.Text{}, nil
+		return record.Text(text), i18n.Text{}, nil
 	}
 	if field.Target == supplier.Supplier { // the field holds a name, and contracts need a record to choose
 		if _, _, err := t.resolveName(b.item, field, joinLines(word)); err != nil {
@@ -372,10 +373,10 @@ func textOrNil(text string) record.Value {
 
 // toMarkdown converts HTML, Jira markup or another tool's plain text to Markdown, and takes any other text for Markdown.
 func (t *Table) toMarkdown(text string) string {
-	switch text = strings.ReplaceAll(text, "_x000D_", ""); { // Converters of workbooks write a carriage return like that.
-	case strings.Contains(text, "[/code]") && markup.IsHTML(text): // ServiceNow puts these markers around HTML.
-		return markup.FromHTML(strings.NewReplacer("[code]", "", "[/code]", "").Replace(text))
-	case markup.IsHTML(text) && (t.Tool != vocabulary.Jira || !markup.HasWikiCode(text)):
+	switch {
+	case markup.HasJournalHTML(text):
+		return markup.FromJournal(text)
+	case markup.IsHTML(text) && (t.Tool != vocabulary.Jira || markup.IsWholeHTML(text) && !markup.HasWikiCode(text)):
 		return markup.FromHTML(text)
 	case markup.IsEscapedHTML(text):
 		return markup.FromHTML(html.UnescapeString(text))

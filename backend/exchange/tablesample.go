@@ -64,6 +64,19 @@ func (t *Table) readRow() (row tabular.Row, err error) {
 	return t.rows.Next()
 }
 
+// upcomingRow returns the row that readRow will return next, or an empty one at the end.
+func (t *Table) upcomingRow() tabular.Row {
+	s := &t.sample
+	if len(s.ahead) == 0 {
+		var row tabular.Row
+		if row, s.failure = t.readRow(); s.failure != nil {
+			return tabular.Row{}
+		}
+		s.ahead = []tabular.Row{row}
+	}
+	return s.ahead[0]
+}
+
 // sampleFirstRows gives the user some values by which to answer a question that precedes the survey.
 func (t *Table) sampleFirstRows() {
 	t.Samples = make([][]string, len(t.Headings))

@@ -62,11 +62,7 @@ func (t *Table) describeTimes() (texts []i18n.Text) {
 			"count", count,
 		))
 	}
-	if slices.Contains(t.dateOrders, dates.Swapped) {
-		texts = append(texts, i18n.T(
-			"exchange.assumedSwapped", "The spreadsheet program seems to have exchanged day and month in some dates. They are exchanged back.",
-		))
-	}
+	texts = append(texts, t.describeSwappedDates()...)
 	if heading := t.headingOf(vocabulary.ChangedAt); heading != "" && (t.hasSeveralSources() || !t.kind.Has(trait.Imported)) {
 		texts = append(texts, i18n.T(
 			"exchange.assumedNoChangeTime",

@@ -34,6 +34,8 @@ func (b *rowBuilder) needsNoMutation(field record.Definition, column int, cell s
 	switch {
 	case isBlank(cell), vocabulary.IsEmptyName(cell), t.isPlaceholder(field, cell), t.isClockColumn(column), b.isDisplaced(column):
 		return true
+	case slices.Contains(commentFields, field.Name): // Each comment is stored, if not from this column, then from another or earlier.
+		return !vocabulary.IsNoValue(cell)
 	case field.Rule == record.RuleState, isLifecycleTime(field.Name):
 		return b.update != nil
 	case field.Rule == record.RuleCounter: // A count of zero changes nothing.

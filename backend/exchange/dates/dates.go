@@ -23,18 +23,21 @@ const (
 type Evidence struct {
 	dayFirst, monthFirst int
 	cells                dateCells
-	Ambiguous            string // a sample date that is valid in both orders
-	Invalid              string // a sample text that is not a date
-	NeedsZone            bool   // some date has a time but no zone
+	sequence             []rowDate // see AddRow
+	Ambiguous            string    // a sample date that is valid in both orders
+	Invalid              string    // a sample text that is not a date
+	NeedsZone            bool      // some date has a time but no zone
 }
 
 // Add records what one cell reveals: evidence for a date order, an ambiguous or invalid sample, or a time without a zone.
-func (e *Evidence) Add(text string) {
-	p, ok := parseParts(text)
+func (e *Evidence) Add(text string) { e.add(text) }
+
+func (e *Evidence) add(text string) (p parts, ok bool) {
+	p, ok = parseParts(text)
 	switch {
 	case !ok:
 		e.Invalid = text
-		return
+		return p, false
 	case p.zone == nil && p.hasTime:
 		e.NeedsZone = true
 	}
@@ -48,6 +51,7 @@ func (e *Evidence) Add(text string) {
 	case p.first != p.second && e.Ambiguous == "":
 		e.Ambiguous = text
 	}
+	return p, true
 }
 
 // Order returns the order that most unambiguous dates have, or Unknown if there is no majority.

@@ -32,7 +32,11 @@ func (e *Evidence) SwappedSample() string {
 	if e.cells.early < 2 || !e.MayBeSwapped() || (e.dayFirst > 0) == (e.monthFirst > 0) {
 		return ""
 	}
-	p := e.cells.sample
+	return e.asTyped(e.cells.sample)
+}
+
+// asTyped returns what was typed into a cell whose day and month the program exchanged.
+func (e *Evidence) asTyped(p parts) string {
 	if e.Order() == DayFirst {
 		p.first, p.second = p.second, p.first
 	}

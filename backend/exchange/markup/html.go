@@ -17,8 +17,11 @@ var tags = regexp.MustCompile(
 	`(?i)</?(a|b|blockquote|br|code|div|em|h[1-6]|hr|i|img|li|ol|p|pre|s|span|strong|table|td|th|tr|u|ul|font|html|body)(\s[^<>]*=[^<>]*)?\s*/?>`,
 )
 
-// IsHTML reports whether a text contains known HTML tags. "<name>" is not one, and neither is the middle of "a<b and c>d".
-func IsHTML(text string) bool { return tags.MatchString(text) }
+// IsHTML reports whether a text is formatted with known HTML tags, and does not merely quote them. "<name>" is not one, and neither
+// is the middle of "a<b and c>d".
+func IsHTML(text string) bool {
+	return strings.Contains(text, "<") && tags.MatchString(text) && !quotesHTML(text)
+}
 
 // IsEscapedHTML reports whether a whole text is HTML whose tags are written as character references, as in GLPI's database.
 func IsEscapedHTML(text string) bool {
@@ -90,7 +93,7 @@ func (w *writer) convert(text string) string {
 	for {
 		switch tokens.Next() {
 		case html.ErrorToken:
-			if rest := string(tokens.Raw()); !strings.Contains(rest, "=") { // Otherwise an export has cut a tag short.
+			if rest := string(tokens.Raw()); w.isTyped || !strings.Contains(rest, "=") { // Otherwise an export has cut a tag short.
 				w.out.WriteString(markdown.Escape(rest))
 			}
 			return tidy(w.out.String())
@@ -100,6 +103,7 @@ func (w *writer) convert(text string) string {
 			raw := string(tokens.Raw())
 			token := tokens.Token()
 			if w.hidden == 0 && w.isText(&token) {
+				tokens.NextIsNotRawText()
 				w.out.WriteString(markdown.Escape(raw))
 			} else {
 				w.startTag(&token)
@@ -113,16 +117,22 @@ func (w *writer) convert(text string) string {
 
 var endTags = regexp.MustCompile(`</([\w:-]+)`)
 
+// openElements need no end tag.
+var openElements = []string{"br", "dd", "dt", "hr", "img", "meta", "wbr"}
+
 // isText reports whether what looks like a start tag is an address, a placeholder such as <server>, or a mention of a tag.
 func (w *writer) isText(token *html.Token) bool {
 	if strings.Contains(token.Data, "@") || strings.HasPrefix(token.Data, "http") || w.isTyped && token.DataAtom == 0 {
+		return true
+	}
+	if w.isTyped && !w.closed[token.Data] && token.Type == html.StartTagToken && !slices.Contains(openElements, token.Data) {
 		return true
 	}
 	hasValues := slices.ContainsFunc(token.Attr, func(a html.Attribute) bool { return a.Val != "" })
 	if w.closed[token.Data] || hasValues || token.Type == html.SelfClosingTagToken || strings.Contains(token.Data, ":") {
 		return false
 	}
-	return token.DataAtom == 0 || w.isTyped && (inline[token.Data] != "" || token.Data == "a")
+	return token.DataAtom == 0
 }
 
 var spaces = regexp.MustCompile(`[ \t\r\n]+`)

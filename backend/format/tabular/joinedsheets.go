@@ -3,6 +3,7 @@ package tabular
 import (
 	"errors"
 	"io"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -72,7 +73,12 @@ func (t *Table) join(parts []joinedPart, originHeading string) {
 			parts[i].columns = append(parts[i].columns, at[key][used[key]])
 			used[key]++
 		}
-		t.Above, t.Remarks = append(t.Above, part.table.Above...), append(t.Remarks, part.table.Remarks...)
+		t.Above = append(t.Above, part.table.Above...)
+		for _, remark := range part.table.Remarks {
+			if !slices.ContainsFunc(t.Remarks, func(made i18n.Text) bool { return reflect.DeepEqual(made, remark) }) {
+				t.Remarks = append(t.Remarks, remark)
+			}
+		}
 	}
 	if at[strings.ToLower(originHeading)] != nil {
 		originHeading += " in the file"
@@ -103,6 +109,12 @@ func (j *joinedRows) next() (Row, error) {
 			if shown, differs := own.Displayed[i]; differs {
 				row.Displayed[column] = shown
 			}
+		}
+		for _, column := range own.Inherited {
+			row.Inherited = append(row.Inherited, part.columns[column])
+		}
+		if row.Inherited != nil { // A merged cell lies within one sheet.
+			row.Inherited = append(row.Inherited, j.width-1)
 		}
 		if filledCells(own.Cells) > 1 { // A note below a table is recognised by its single cell.
 			row.Cells[j.width-1] = part.table.Sheet

@@ -44,7 +44,7 @@ func (t *Table) fillMergedColumns(row Row) Row {
 		case row.Line == merged.first:
 			t.merged[i].text = row.Cells[merged.column]
 		case row.Line > merged.first && row.Line <= merged.last && row.Cells[merged.column] == "":
-			row.Cells[merged.column] = merged.text
+			row.Cells[merged.column], row.Inherited = merged.text, append(row.Inherited, merged.column)
 		}
 	}
 	return row

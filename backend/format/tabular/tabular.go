@@ -6,12 +6,10 @@ import (
 	"bytes"
 	"errors"
 	"io"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/xuri/excelize/v2"
-	"golang.org/x/text/unicode/norm"
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -64,6 +62,7 @@ type Row struct {
 	Joined  bool      // it was put together from several lines; see joinLines
 	// Displayed holds, by column, how a workbook shows the numbers that Cells has unformatted. It may name their currency.
 	Displayed map[int]string
+	Inherited []int  // the columns whose value is that of a merged cell which begins in a row above
 	SideNote  string // what stands to the right of the last heading
 	IsLegend  bool   // it explains the table above it, and its cells have been emptied; see markLegend
 }
@@ -182,26 +181,6 @@ func (t *Table) Next() (Row, error) {
 	}
 }
 
-var colourCodes = regexp.MustCompile("\x1b\\[[0-9;]*m")
-
-// cleanCell removes control characters and terminal colour codes, turns no-break spaces into spaces, and composes the decomposed
-// accents that macOS writes.
-func cleanCell(cell string) string {
-	if isPrintableASCII(cell) {
-		return cell
-	}
-	seen := func(r rune) rune {
-		switch {
-		case r == '\u00a0', r == '\u202f':
-			return ' '
-		case r == '\ufeff', r < ' ' && r != '\n' && r != '\t', r == '\x7f':
-			return -1
-		}
-		return r
-	}
-	return norm.NFC.String(strings.Map(seen, colourCodes.ReplaceAllString(cell, "")))
-}
-
 // fitToWidth pads or trims a row to the width of the headings. A row with extra values gets a Problem instead. So does a short row with
 // several values, unless it is Ragged, because missing cells cannot be distinguished from an unquoted line break.
 func fitToWidth(row Row, width int) Row {
@@ -247,13 +226,4 @@ func tooLargeError(bytesMax int64) error {
 		),
 		nil,
 	)
-}
-
-func isPrintableASCII(text string) bool {
-	for i := range len(text) {
-		if text[i] < ' ' || text[i] > '~' {
-			return false
-		}
-	}
-	return true
 }

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"testing"
 
+	"holdfast/backend/exchange/markup"
 	"holdfast/backend/itsm/migration"
 )
 
@@ -22,7 +23,7 @@ func TestTextsReadAsTheyDidInTheTool(t *testing.T) {
 		return c.Text
 	}
 	for _, c := range []struct{ got, want string }{
-		{snowText("# rm *.tmp [code]<b>now</b>[/code] in __cache__"), `\# rm \*.tmp **now** in \_\_cache\_\_`},
+		{markup.FromJournal("# rm *.tmp [code]<b>now</b>[/code] in __cache__"), `\# rm \*.tmp **now** in \_\_cache\_\_`},
 		{zammadText("text/plain", "2*3*4"), `2\*3\*4`},
 		{zammadText("text/html", "<div>2*3 <b>is</b> <code>a*b</code> &amp;lt;</div>"), "2\\*3 **is** `a*b` \\&lt;"},
 		{jiraText("2*3*4 is *big*"), `2\*3\*4 is **big**`},

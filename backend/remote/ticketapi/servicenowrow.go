@@ -3,7 +3,6 @@ package ticketapi
 import (
 	"cmp"
 	"net/url"
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
@@ -84,22 +83,8 @@ func (r snowRow) ticket(address, table string) *migration.Ticket {
 	return t
 }
 
-// snowHTML matches the parts of a journal entry that ServiceNow shows as HTML.
-var snowHTML = regexp.MustCompile(`(?s)\[code\](.*?)\[/code\]`)
-
-// snowText converts a journal entry, which is plain text around those parts.
-func snowText(entry string) string {
-	var text strings.Builder
-	done := 0
-	for _, at := range snowHTML.FindAllStringSubmatchIndex(entry, -1) {
-		text.WriteString(markup.FromPlain(entry[done:at[0]]) + markup.FromStrictHTML(entry[at[2]:at[3]]))
-		done = at[1]
-	}
-	return text.String() + markup.FromPlain(entry[done:])
-}
-
 func (r snowRow) comment(author migration.Person) migration.Comment {
-	text := snowText(r.value("value"))
+	text := markup.FromJournal(r.value("value"))
 	return migration.Comment{
 		ID: r.value("sys_id"), Text: text, IsPublic: r.value("element") == "comments", Author: author, Created: r.time("sys_created_on"),
 	}

@@ -1,0 +1,101 @@
+package importtest
+
+import (
+	"errors"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/xuri/excelize/v2"
+
+	"holdfast/backend/exchange"
+)
+
+func TestQuotedHTMLIsKept(t *testing.T) {
+	const plain, jira = "Subject,Description\nJam,", "Summary,Issue key,Issue id,Issue Type,Description\nJam,IT-1,10001,Bug,"
+	wantProposals(t, [][3]string{
+		{"t.csv", jira + "\"The class is :\n<li class=active>\n\nin the menu\"", "<li class=active>"},
+		{"t.csv", jira + "Write <b>x</b> for bold", "<b>x</b>"},
+		{"t.csv", jira + "<p>Tray <b>2</b></p>", `"Tray **2**"`},
+		{"t.csv", plain + "The page has <div id=a>x</div> twice", "<div id=a>x</div>"},
+		{"t.csv", plain + "\"<div id=a>x</div>\nThis overlaps.\"", "<div id=a>x</div>"},
+		{"t.csv", plain + "<li class=a> is missing", "<li class=a> is"},
+		{"t.csv", plain + "Use <br> in the footer", "<br> in"},
+		{"t.csv", plain + "Type `<b>x</b>` here", "`<b>x</b>`"},
+		{"t.csv", plain + "Hi<br>set <title> to <b>Home</b> if a<b x=1", "title|to **Home**|x=1"},
+		{"t.csv", plain + "Fix <li id=a> [code]<b>now</b>[/code]", "li id=a|**now**"},
+		{"t.csv", plain + "Hello<div>Tray <b>2</b></div>", "Tray **2**|!div"},
+	})
+}
+
+func TestSomeSwappedDatesAreFoundFromTheirNeighbours(t *testing.T) {
+	book := workbookOf(
+		t, "Subject,Created", "A,11/29/2020", "B,2020-02-12", "C,12/14/2020", "D,2021-07-01", "E,2021-01-15", "F,2021-07-01", "G,2021-07-14",
+	)
+	for answer, want := range map[string][]string{
+		"":            {"asks dates ()"},
+		"month-first": {"@2020-12-02", "@2021-01-07", "@2021-01-15", "@2021-07-01", "exchanged back"},
+		"day-first":   {"@2020-02-12", "mix dates"},
+	} {
+		wantParts(t, newTableFixture(t, nil).describe(t, book, exchange.TableMapping{Answers: exchange.Answers{Dates: answer}}), want...)
+	}
+	unsorted := workbookOf(t, "Subject,Created", "A,11/29/2020", "B,2020-02-12", "C,3/14/2020", "D,2020-07-01", "E,2020-08-15")
+	wantProposals(t, [][3]string{{"t.xlsx", unsorted, "mix dates|@2020-02-12|!asks dates"}})
+}
+
+func mergedWorkbook(t *testing.T, from, to string, rows ...string) string {
+	book := excelize.NewFile()
+	var err error
+	for n, row := range rows {
+		cells := strings.Split(row, ",")
+		err = errors.Join(err, book.SetSheetRow("Sheet1", "A"+strconv.Itoa(n+1), &cells))
+	}
+	err = errors.Join(err, book.MergeCell("Sheet1", from, to))
+	file, writeErr := book.WriteToBuffer()
+	if err = errors.Join(err, writeErr); err != nil {
+		t.Fatal(err)
+	}
+	return file.String()
+}
+
+func TestRowsWithAMergedTitleOrKeyAreOneRecord(t *testing.T) {
+	const headings = "Subject,Description,Priority,Part,Bin"
+	for _, c := range []struct {
+		book, kind string
+		records    int
+		want       []string
+	}{
+		{
+			mergedWorkbook(t, "A2", "A4", headings, "Jam,Tray,,Roller,B1", ",Door,High,Belt,B2", ",,Low,,", "Hum,Fan,Low,Fan,B3"), "incident", 2,
+			[]string{`"Tray\n\nDoor"`, `priority: "2"`, "Part: Belt; Bin: B2", "Priority: Low", "one record (1, the first in line 2)"},
+		},
+		{mergedWorkbook(t, "A2", "A3", "Number,Subject,Status", "INC7,Jam,Open", ",Hum,Open"), "incident", 1, []string{"Subject: Hum"}},
+		{mergedWorkbook(t, "B2", "B3", "Number,Subject,Status", "INC7,Jam,Open", "INC8,,Open"), "incident", 2, nil},
+		{mergedWorkbook(t, "A2", "A3", "Name,Serial,Model", "Laptop,X71,T14", ",X72,T14"), "asset", 2, nil},
+		{mergedWorkbook(t, "C2", "C3", "Subject,Status,Priority", "Jam,Open,Low", "Hum,Open,"), "incident", 2, nil},
+	} {
+		s := newTableFixture(t, nil)
+		s.around.Proposes = true
+		items, _ := s.read(t, c.book, exchange.TableMapping{Kind: c.kind})
+		records := 0
+		for _, item := range items {
+			if item.Kind == c.kind && item.IsNew {
+				records++
+			}
+		}
+		got := s.describe(t, c.book, exchange.TableMapping{Kind: c.kind})
+		if wantParts(t, got, c.want...); records != c.records {
+			t.Errorf("got %d records, want %d:\n%s", records, c.records, got)
+		}
+	}
+}
+
+func TestCommentsThatAnotherColumnSuppliesGetNoWarning(t *testing.T) {
+	const entry = "\"2026-01-05 08:00:00 - Bo Holt (Additional comments)\nDone\""
+	const table = "number,short_description,comments,comments_and_work_notes\nINC1,Jam," + entry + "," + entry
+	mapping := mappingOf("incident", "short_description", "title", "comments", "replies", "comments_and_work_notes", "notes")
+	if got := newTableFixture(t, nil).describe(t, table, mapping); !strings.Contains(got, `replies: "Done"`) ||
+		strings.Contains(got, "warns unreadable") {
+		t.Errorf("the table gives\n%s", got)
+	}
+}
