@@ -1,12 +1,12 @@
 package importtest
 
 import (
+	"archive/zip"
 	"errors"
-	"strconv"
+	"io"
+	"io/fs"
 	"strings"
 	"testing"
-
-	"github.com/xuri/excelize/v2"
 
 	"holdfast/backend/exchange"
 )
@@ -30,7 +30,8 @@ func TestQuotedHTMLIsKept(t *testing.T) {
 
 func TestSomeSwappedDatesAreFoundFromTheirNeighbours(t *testing.T) {
 	book := workbookOf(
-		t, "Subject,Created", "A,11/29/2020", "B,2020-02-12", "C,12/14/2020", "D,2021-07-01", "E,2021-01-15", "F,2021-07-01", "G,2021-07-14",
+		t, "Subject,Created",
+		"A,11/29/2020", "B,2020-02-12", "C,12/14/2020", "D,2021-07-01", "E,2021-01-15", "F,2021-07-01", "G,2021-07-14",
 	)
 	for answer, want := range map[string][]string{
 		"":            {"asks dates ()"},
@@ -43,16 +44,27 @@ func TestSomeSwappedDatesAreFoundFromTheirNeighbours(t *testing.T) {
 	wantProposals(t, [][3]string{{"t.xlsx", unsorted, "mix dates|@2020-02-12|!asks dates"}})
 }
 
+// mergedWorkbook is like workbookOf, with one range of merged cells.
 func mergedWorkbook(t *testing.T, from, to string, rows ...string) string {
-	book := excelize.NewFile()
-	var err error
-	for n, row := range rows {
-		cells := strings.Split(row, ",")
-		err = errors.Join(err, book.SetSheetRow("Sheet1", "A"+strconv.Itoa(n+1), &cells))
+	book := workbookOf(t, rows...)
+	parts, err := zip.NewReader(strings.NewReader(book), int64(len(book)))
+	if err != nil {
+		t.Fatal(err)
 	}
-	err = errors.Join(err, book.MergeCell("Sheet1", from, to))
-	file, writeErr := book.WriteToBuffer()
-	if err = errors.Join(err, writeErr); err != nil {
+	var file strings.Builder
+	archive := zip.NewWriter(&file)
+	merged := `</sheetData><mergeCells><mergeCell ref="` + from + ":" + to + `"/></mergeCells>`
+	for _, part := range parts.File {
+		content, readErr := fs.ReadFile(parts, part.Name)
+		entry, err := archive.Create(part.Name)
+		if err == nil {
+			_, err = io.WriteString(entry, strings.Replace(string(content), "</sheetData>", merged, 1))
+		}
+		if err = errors.Join(readErr, err); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if err := archive.Close(); err != nil {
 		t.Fatal(err)
 	}
 	return file.String()
@@ -66,7 +78,8 @@ func TestRowsWithAMergedTitleOrKeyAreOneRecord(t *testing.T) {
 		want       []string
 	}{
 		{
-			mergedWorkbook(t, "A2", "A4", headings, "Jam,Tray,,Roller,B1", ",Door,High,Belt,B2", ",,Low,,", "Hum,Fan,Low,Fan,B3"), "incident", 2,
+			mergedWorkbook(t, "A2", "A4", headings, "Jam,Tray,,Roller,B1", ",Door,High,Belt,B2", ",,Low,,", "Hum,Fan,Low,Fan,B3"),
+			"incident", 2,
 			[]string{`"Tray\n\nDoor"`, `priority: "2"`, "Part: Belt; Bin: B2", "Priority: Low", "one record (1, the first in line 2)"},
 		},
 		{mergedWorkbook(t, "A2", "A3", "Number,Subject,Status", "INC7,Jam,Open", ",Hum,Open"), "incident", 1, []string{"Subject: Hum"}},
