@@ -13,6 +13,7 @@ import (
 	"holdfast/backend/exchange/snipeit"
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/format/markdown"
+	"holdfast/backend/format/tabular"
 	"holdfast/backend/service/sla"
 )
 
@@ -199,9 +200,12 @@ func sameText(a, b record.Value) bool {
 	return a.Equal(b) || a.AsText() != "" && (written(a) == written(b) || markdown.Escape(written(a)) == written(b))
 }
 
-// sameComment reports whether two texts are the same comment, allowing for characters lost in a code page conversion.
+// sameComment reports whether two texts are the same comment, allowing for characters lost in a code page conversion, and for
+// the line breaks that earlier releases dropped or left escaped.
 func sameComment(a, b record.Value) bool {
-	return sameText(a, b) || isLossyCopy(a.AsText(), b.AsText()) || isLossyCopy(b.AsText(), a.AsText())
+	return sameText(a, b) || isLossyCopy(a.AsText(), b.AsText()) || isLossyCopy(b.AsText(), a.AsText()) ||
+		strings.Contains(b.AsText(), "\n") && tabular.WithoutSpacing(markdown.Unescape(a.AsText())) ==
+			tabular.WithoutSpacing(markdown.Unescape(b.AsText()))
 }
 
 // derivesPriority reports whether the existing ticket has both impact and urgency, so that its priority is computed and not imported.

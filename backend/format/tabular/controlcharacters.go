@@ -55,6 +55,9 @@ func cleanCell(cell string) string {
 	return norm.NFC.String(clean.String())
 }
 
+// WithoutSpacing returns what a text has in common with its cleaned form, whichever characters separate its words and lines.
+func WithoutSpacing(text string) string { return strings.Join(strings.Fields(cleanCell(text)), "") }
+
 func isPlainASCII(text string) bool {
 	for i := range len(text) {
 		if text[i] < ' ' && text[i] != '\n' || text[i] > '~' {
