@@ -77,6 +77,9 @@ func (t *Table) peopleIn(field record.Definition, cell string) []string {
 	if field.Rule != record.RuleSet && t.countAroundComma(field.Name, cell) == 1 {
 		return []string{cell}
 	}
+	if field.Rule == record.RuleSet && !strings.Contains(cell, " | ") { // With spaces, a bar may precede somebody's company.
+		cell = strings.ReplaceAll(cell, "|", ";")
+	}
 	return splitPeople(cell, t.isKnownPerson)
 }
 

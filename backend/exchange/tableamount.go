@@ -50,8 +50,14 @@ func (t *Table) askAboutComma(cells []string) {
 	}
 }
 
+// serialLike matches capitals that run into a long number, as in a serial number that has slipped into the column.
+var serialLike = regexp.MustCompile(`^([A-Z]{2,}\d{5,}|[A-Z]\d{7,})$`)
+
 // readAmount parses a cell's amount into cents, and warns of a guess, of rounding and of words such as "per month".
 func (t *Table) readAmount(column int, cell, currency string) (int64, bool) {
+	if serialLike.MatchString(cell) && currencyMarks(cell) == nil {
+		return 0, false
+	}
 	hasDecimals := t.displayed[column] != "" || t.hasThreeDecimals(column, cell)
 	if !hasDecimals && hasAmbiguousComma(cell, currency) {
 		if hasDecimals = t.Mapping.Amounts == commaDecimals; !hasDecimals && t.Mapping.Amounts != commaThousands {

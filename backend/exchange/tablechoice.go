@@ -2,6 +2,7 @@ package exchange
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -65,9 +66,14 @@ func (t *Table) isApproximated(field, word, key string) bool {
 // hasPriorityAboveMajor reports whether the table has the words of a scale such as Jira's, on which "Major" is not the highest.
 func (t *Table) hasPriorityAboveMajor() bool {
 	return slices.ContainsFunc(t.valuesOf(kindFit{fields: t.Mapping.Fields}, trait.FieldPriority), func(word string) bool {
-		return strings.EqualFold(word, "critical") || strings.EqualFold(word, "blocker")
+		return aboveMajor.MatchString(word)
 	})
 }
+
+var (
+	majorWord  = regexp.MustCompile(`(?i)^(major|majeure?)$`)
+	aboveMajor = regexp.MustCompile(`(?i)^(critical|blocker|critique|bloquante?)$`)
+)
 
 // readPhrase looks for a choice among the words of a cell.
 func (t *Table) readPhrase(field, phrase string) choiceResult {
@@ -112,7 +118,7 @@ func (t *Table) lookUpChoiceKey(field, word string) (key string, known bool) {
 			word = cmp.Or(t.numbering.States[word], word)
 		}
 	}
-	if field == trait.FieldPriority && t.Tool != vocabulary.GLPI && strings.EqualFold(word, "major") && t.hasPriorityAboveMajor() {
+	if field == trait.FieldPriority && t.Tool != vocabulary.GLPI && majorWord.MatchString(word) && t.hasPriorityAboveMajor() {
 		word = "high"
 	}
 	if field == "channel" {

@@ -106,3 +106,13 @@ func TestASheetOfWordsIsPreferredToItsCodedCopy(t *testing.T) {
 	}
 	wantProposals(t, [][3]string{{"book.xlsx", book.String(), "asks sheet (B)"}})
 }
+
+func TestCellsAreNotTakenForWhatTheyOnlyResemble(t *testing.T) {
+	newTableFixture(t, nil).checkCells(t, []cellCase{
+		{"incident", "Title,Zq\nJam,George|Jared", "title,watchers", "person George\n|person Jared\n"},
+		{"incident", "Title,Zq\nJam,(no one is watching)", "title,watchers", "incident Jam|!person"},
+		{"incident", "Title,Priority\nJam,Critique\nHum,Majeure", "title,priority", `priority: "2"`},
+		{"asset", "Name,Price\nR1,TX256577", "name,price", "TX256577|!25657700"},
+		{"asset", "Name,Price\nR1,INR56500", "name,price", "5650000"},
+	}...)
+}

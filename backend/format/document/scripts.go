@@ -20,7 +20,7 @@ var (
 // scriptNames holds the quoted words of a script, which include the ids and classes of the elements that it works on.
 type scriptNames map[string]bool
 
-// writesSentences is among the names of a script that puts text into elements and holds several sentences, such as the steps of a slideshow.
+// writesSentences is among the names of a script that puts text into elements and holds several sentences, as a slideshow does.
 const writesSentences = " writes sentences"
 
 func namesIn(script string) scriptNames {

@@ -266,5 +266,6 @@ func TestAScriptWithStepsOfItsOwnIsReported(t *testing.T) {
 
 func TestAnInlineBoxWithACommandIsCode(t *testing.T) {
 	const box = `<div style="display:inline-block;font-family:monospace;background:black">`
-	expect(t, read(t, "a.html", "<p>Run</p>"+box+"sudo nano /etc/hosts</div>"+box+"Beta</div>"), "Run\n```\nsudo nano /etc/hosts\n```\nBeta")
+	expect(t, read(t, "a.html", "<p>Run</p>"+box+"sudo nano /etc/hosts</div>"+box+"Beta</div>"),
+		"Run\n```\nsudo nano /etc/hosts\n```\nBeta")
 }

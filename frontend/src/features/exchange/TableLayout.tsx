@@ -34,7 +34,8 @@ const allColumnsMax = 100;
 /** These have defaults that suit nearly every import, so they stand apart from what must be confirmed. */
 const optionQuestions = ['zone', 'edited', 'inactive'];
 /** Any range can be a rating scale, and any row the header, so the samples name these choices. */
-const isNamedBySample = (about: string, key: string) => about === 'ratings' || (about === 'headings' && key !== 'absent');
+const isNamedBySample = (about: string, key: string) =>
+  about === 'ratings' || (about === 'headings' && key !== 'absent');
 
 /**
  * Shows how an imported table is interpreted, and lets the user answer questions and correct the record kind and the column and value
@@ -209,7 +210,9 @@ function Questions({
         data={question.choices.map((choice) => ({
           value: choice.key,
           label: [
-            isNamedBySample(question.about, choice.key) ? '' : (lookUp(t.importExport.answers, choice.key) ?? choice.key),
+            isNamedBySample(question.about, choice.key)
+              ? ''
+              : (lookUp(t.importExport.answers, choice.key) ?? choice.key),
             choice.sample,
           ]
             .filter((part) => part !== '')

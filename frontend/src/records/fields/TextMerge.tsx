@@ -34,7 +34,8 @@ export function TextMerge({ label, current, others, resolve }: TextMergeProps) {
     },
     { text: textOf(current), clashes: 0 },
   );
-  const isEmptied = base !== undefined && base !== '' && [current, ...others].some((side) => textOf(side).trim() === '');
+  const isEmptied =
+    base !== undefined && base !== '' && [current, ...others].some((side) => textOf(side).trim() === '');
   const overlap = merged.clashes === 0 ? t.textMerge.noOverlap : t.textMerge.overlaps({ count: merged.clashes });
   const [text, setText] = useInputState<string | null>(null);
   return (
