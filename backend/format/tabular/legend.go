@@ -16,9 +16,10 @@ var legendTitle = regexp.MustCompile(`(?i)^\s*(l[eé]gend[ae]?|leyenda|key|(zeic
 
 // markLegend reports whether a row after an empty one begins a legend, and if so marks the rest of the file. The rows of a legend fill at
 // most half as many cells as any of the first records. Unless it has a title such as "Legend", each also has words in a column of numbers,
-// which tells it from an incomplete record.
+// which tells it from an incomplete record. In a workbook, it is enough that the first row has only a caption or a footnote with its mark,
+// and that no row fills more than a third.
 func (t *Table) markLegend(first Row) (bool, error) {
-	const recordsMin = 3
+	const recordsMin, noteCellsMax = 3, 2
 	var records []Row
 	fewest := len(t.Headings)
 	for _, row := range t.Head[min(1, len(t.Head)):] {
@@ -27,8 +28,9 @@ func (t *Table) markLegend(first Row) (bool, error) {
 		}
 	}
 	hasTitle := slices.ContainsFunc(first.Cells, legendTitle.MatchString)
+	beginsWithNote := t.Sheet != "" && filledCells(first.Cells) <= noteCellsMax
 	belongs := func(row Row) bool {
-		fits := hasTitle
+		fits := hasTitle || beginsWithNote && 3*filledCells(row.Cells) <= fewest
 		for i, cell := range row.Cells {
 			fits = fits || strings.ContainsFunc(cell, unicode.IsLetter) && holdsNumbers(records, i)
 		}
