@@ -117,7 +117,7 @@ func previewRow(row tabular.Row, above []tabular.Row) string {
 		case cell == "":
 		case len(shown) == cellsMax:
 			return strings.Join(append(shown, "…"), ", ")
-		case shape.MayBePassword(cell), slices.ContainsFunc(above, announcesSecret):
+		case slices.ContainsFunc(strings.Split(cell, "\n"), shape.MayBePassword), slices.ContainsFunc(above, announcesSecret):
 			shown = append(shown, "••••••")
 		default:
 			shown = append(shown, truncateSample(cell))

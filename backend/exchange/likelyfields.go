@@ -54,7 +54,7 @@ func (t *Table) missingCoreFields() (missing []string) {
 }
 
 // mayHoldField reports whether it is worth asking about a column without a field. Flags and the key are not, nor what the import leaves
-// out on purpose.
+// out on purpose. Low ratings resemble row numbers that start again at 1, so a scale in the heading tells them apart.
 func (t *Table) mayHoldField(column int) bool {
 	heading, values := t.Headings[column], t.sample.columns[column]
 	plain := vocabulary.Normalise(heading)
@@ -62,7 +62,7 @@ func (t *Table) mayHoldField(column int) bool {
 		plain = strings.ReplaceAll(plain, "serial", "") // Only that of a licence is a secret.
 	}
 	return heading != t.Mapping.Key && !vocabulary.IsDue(heading) && !isFieldOf(t.kind, heading) && !values.Most(isYesOrNo) &&
-		(!values.CountsRows() || t.kind.Name == identity.Person && len(vocabulary.Words(heading)) > 1) &&
+		(!values.CountsRows() || scaleInHeading(heading).top > 0 || t.kind.Name == identity.Person && len(vocabulary.Words(heading)) > 1) &&
 		!values.Most(shape.IsGUID) && !isSensitive(plain) &&
 		!(t.kind.Name == identity.Person && vocabulary.PartOf(t.Tool, heading).IsOfName())
 }

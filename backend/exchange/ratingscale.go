@@ -117,7 +117,7 @@ func checkRatingsAnswer(answer string) error {
 }
 
 var (
-	headingRange  = regexp.MustCompile(`\b(\d{1,4}) ?(?:-|–|\.\.+|to|bis|a|à) ?(\d{1,4})\b`)
+	headingRange  = regexp.MustCompile(`\b(\d{1,4}) ?(?:-+|–|\.\.+|to|bis|a|à) ?(\d{1,4})\b`)
 	headingAnchor = regexp.MustCompile(`\b(\d{1,4}) ?(?:[-–=:(]|is |ist |being ) ?(?:the |die )?(\pL[\pL ]*)`)
 )
 

@@ -1,6 +1,7 @@
 package importtest
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -39,6 +40,32 @@ func TestOnlyALegendIsSkippedBelowATable(t *testing.T) {
 		{"assets.csv", table + "PC4,,T17,\nPC5,500,,", "asset PC4|asset PC5|!a legend"},
 		{"assets.csv", table + "Key,,,\nPC5,500,T18,X5", "asset PC5|!a legend"},
 	})
+}
+
+func TestFootnotesBelowAWorkbooksTableAreSkipped(t *testing.T) {
+	below := func(rows ...string) string {
+		return workbookOf(t, append([]string{
+			"No.,Name,Price,Model,Serial,Location", "1,PC1,900,T14,X1,Lyon", "2,PC2,800,T15,X2,Oslo", "3,PC3,700,T16,X3,Lyon", ",,,,,",
+		}, rows...)...)
+	}
+	wantProposals(t, [][3]string{
+		{"assets.xlsx", below("(*),Estimated", "1,Price list"), "asset PC3|!asset Estimated|!asset Price list|seem to be a legend"},
+		{"assets.xlsx", below("4,PC4", "5,PC5,500"), "asset PC4|asset PC5|!a legend"},
+	})
+}
+
+func TestRatingsUnderAnAbbreviatedHeadingWithAScaleAreProposed(t *testing.T) {
+	const table = "Risk,\"Probab.\n1--3\",Impact\nFire,1,5\nFlood,1,4\nTheft,2,2\nStrike,1,2\nStorm,2,4\nOutage,3,1"
+	wantProposals(t, [][3]string{{"risks.csv", table, `risk Fire|likelihood: "5"`}})
+}
+
+func TestTheHeaderQuestionMasksPasswordsButNoWrappedHeadings(t *testing.T) {
+	const table = "Register\nTitle,\"Probab.\n1--5\",Zr\nFire,1,\"admin\nWinter123\"\nFlood,2,none"
+	_, layout := newTableFixture(t, nil).read(t, table, exchange.TableMapping{Kind: "risk"})
+	got := fmt.Sprint(layout.Questions)
+	if !strings.Contains(got, "Title, Probab.") || !strings.Contains(got, "Fire, 1, ••••••") {
+		t.Errorf("the questions are %s", got)
+	}
 }
 
 func TestARowWithARemarkArrivesUnlessItsCellsHaveShifted(t *testing.T) {

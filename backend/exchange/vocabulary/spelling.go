@@ -42,7 +42,7 @@ func Joined(heading string) string { return compact(heading) }
 var (
 	wordBoundary = regexp.MustCompile(`(\p{Ll})(\p{Lu})|(\p{Lu})(\p{Lu}\p{Ll})`)
 	// legend matches a scale that ends a heading without brackets, such as "1-5" or "1=Low 2=High".
-	legend = regexp.MustCompile(`\s(\d ?(-|–|to) ?\d+$|\d ?[-–=:] ?\pL.*\d ?[-–=:] ?\pL.*)`)
+	legend = regexp.MustCompile(`\s(\d ?(-+|–|to) ?\d+$|\d ?[-–=:] ?\pL.*\d ?[-–=:] ?\pL.*)`)
 	remark = regexp.MustCompile(`[(\[（【].*`)
 )
 
