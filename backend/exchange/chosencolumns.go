@@ -33,17 +33,7 @@ func (t *Table) withdrawReplacedColumns() {
 }
 
 // chosenField returns the field that the user has just chosen for a heading, or "".
-func (t *Table) chosenField(heading string) string {
-	if field, isChosen := t.options.Corrected[heading]; isChosen {
-		return field
-	}
-	for column, field := range t.options.Corrected {
-		if t.spells(column, heading) {
-			return field
-		}
-	}
-	return ""
-}
+func (t *Table) chosenField(heading string) string { return t.fieldIn(t.options.Corrected, heading) }
 
 // mayCompleteName reports whether the user has chosen a column of email addresses for a person. withdrawReplacedColumns then decides
 // whether the detected column of names stays.

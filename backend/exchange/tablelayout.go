@@ -64,11 +64,14 @@ func (l *Layout) HasOpenQuestions() bool {
 
 // FieldOf returns the field that a column is mapped to, or "". Letter case and punctuation in the heading are ignored, unless they
 // tell two columns apart.
-func (l *Layout) FieldOf(heading string) string {
-	if field, mapped := l.Mapping.Fields[heading]; mapped {
+func (l *Layout) FieldOf(heading string) string { return l.fieldIn(l.Mapping.Fields, heading) }
+
+// fieldIn is like FieldOf for any mapping of columns to fields.
+func (l *Layout) fieldIn(fields map[string]string, heading string) string {
+	if field, mapped := fields[heading]; mapped {
 		return field
 	}
-	for column, field := range l.Mapping.Fields {
+	for column, field := range fields {
 		if l.spells(column, heading) {
 			return field
 		}

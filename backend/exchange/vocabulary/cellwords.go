@@ -7,7 +7,8 @@ import (
 	"strings"
 )
 
-var noValue = regexp.MustCompile(`^(none|(no one|nobody) (is )?\w+(ing|ed)|n a|tbd|not ?(set|specified|available|applicable|assigned)|unassigned|(no|without|keine?|ohne|` +
+var noValue = regexp.MustCompile(`^(none|(no one|nobody) (is )?\w+(ing|ed)|n a|tbd|` +
+	`not ?(set|specified|available|applicable|assigned)|unassigned|(no|without|keine?|ohne|` +
 	`aucune?|sans|sin|sem) (usuario|utilisateur|groupe?|gruppe|team|agent|assignee|owner|user|manager|department|abteilung|` +
 	`company|location|standort|category|kategorie|priority|product|service|supplier|vendor|e ?mail|phone|value|data))$`)
 

@@ -17,8 +17,8 @@ func suggested(page Page) []OutlineLine {
 }
 
 func TestAnyShortLineCanBecomeAHeading(t *testing.T) {
-	const source = "**Bold**\n\nFirst\\\nSecond\\\nThird\n\n1. Outer\n   - Inner\n\n     Held\n\n     ```\n       code\n     ```\n   - Next\n2. Last\n\n" +
-		"> Quoted\n>\n> More\n\n| a | b |\n| - | - |\n| c | d |\n"
+	const source = "**Bold**\n\nFirst\\\nSecond\\\nThird\n\n1. Outer\n   - Inner\n\n     Held\n\n     ```\n       code\n     ```\n   - Next\n" +
+		"2. Last\n\n> Quoted\n>\n> More\n\n| a | b |\n| - | - |\n| c | d |\n"
 	for title, want := range map[string]string{
 		"Second": "<p>First</p><h2>Second</h2><p>Third</p>",
 		"Inner":  "Outer</li></ol><h2>Inner</h2><p>Held</p><pre><code>  code</code></pre><ul><li>Next</li></ul><ol start=\"2\">",

@@ -27,7 +27,8 @@ var (
 	}
 	numeralSigns = map[string][]rune{
 		"ideographTraditional": []rune("甲乙丙丁戊己庚辛壬癸"), "ganada": []rune("가나다라마바사아자차카타파하"),
-		"russianLower": []rune("абвгдежзиклмнопрстуфхцчшщыэюя"), "russianUpper": []rune("АБВГДЕЖЗИКЛМНОПРСТУФХЦЧШЩЫЭЮЯ"),
+		"russianLower": []rune("абвгдежзиклмнопрстуфхцчшщыэюя"),
+		"russianUpper": []rune("АБВГДЕЖЗИКЛМНОПРСТУФХЦЧШЩЫЭЮЯ"),
 	}
 )
 
