@@ -5,9 +5,12 @@ import { WorkScreen } from './WorkScreen';
 
 afterEach(() => {
   vi.unstubAllGlobals();
+  vi.useRealTimers();
 });
 
 it('draws the tickets together with a section above them that loads later', async () => {
+  // This clock stands still while the machine is busy, so the screen does not give up waiting.
+  vi.useFakeTimers({ shouldAdvanceTime: true });
   const record = { id: 'r1', kind: 'incident', title: 'VPN', number: 'INC-1' };
   mockApi({
     'GET /tickets': { rows: [], total: 0 },

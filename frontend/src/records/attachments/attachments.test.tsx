@@ -160,12 +160,14 @@ describe('the attachments of a record', () => {
     await renderWithProviders(<Attachments id="r1" />);
     const file = new File([new Uint8Array(600_000)], 'image.png', { type: 'image/png' });
     fireEvent.paste(window, { clipboardData: { files: [file], types: ['Files'] } });
-    expect(await screen.findByText(/^Screenshot \d{4}-\d\d-\d\d \d\d\.\d\d\.\d\d\.png$/)).toBeVisible();
-    await screen.findByRole('list', { name: 'Attached files' });
+    const attached = within(await screen.findByRole('list', { name: 'Attached files' }));
+    expect(attached.getByText(/^Screenshot \d{4}-\d\d-\d\d \d\d\.\d\d\.\d\d\.png$/)).toBeVisible();
     expect([...chunkSizes]).toEqual([262_144, 262_144, 75_712]);
     // The SHA-256 of 600,000 zero bytes: the server must receive exactly what was pasted.
     expect(chunkSizes.sums).toEqual(['1358f4ce65f0d1ed482d572e4eac6ea90d465c0ab878f477297474f8f23226c3']);
-    expect(screen.queryByRole('list', { name: 'Uploads in progress' })).toBeNull();
+    await waitFor(() => {
+      expect(screen.queryByRole('list', { name: 'Uploads in progress' })).toBeNull();
+    });
   });
 
   it('lets a permitted user erase a file permanently after giving a reason', async () => {
