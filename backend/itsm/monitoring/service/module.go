@@ -15,6 +15,7 @@ func Module() desk.Module {
 	return desk.Module{
 		Kinds:     slices.Concat(alert.Kinds(), check.Kinds()),
 		Workflows: alert.Workflows(),
+		Guards:    []desk.Guard{{Stage: desk.AuthorsDevice, Check: refusePasswordInAddress}},
 		Actions: map[string]desk.SystemAction{
 			actionAlert: {IsObsolete: func(c *desk.ProposalContext) (bool, error) { return isAlertEditObsolete(c.State, c.Edit), nil }},
 			actionCorrelate: {
