@@ -25,6 +25,7 @@ type TicketHistory struct {
 	FromConversation bool      // the ticket came from a conversation, which is not in Responses because its time is unknown
 	Alert            bool
 	Imported         bool
+	LacksSteps       bool // it was imported without its reassignments and status changes
 	Clocks           []sla.Clock
 }
 
@@ -90,8 +91,12 @@ func (h *TicketHistory) addAcknowledgedPoint(f *Fact) {
 const reopenWindow = 7 * 24 * time.Hour
 
 // addFirstContactPoint adds whether the first resolution was one at first contact: no reassignment, at most one response, and no
-// reopening within reopenWindow. Alerts, cancelled tickets and tickets that were never resolved get no point.
+// reopening within reopenWindow. Alerts, cancelled tickets, tickets that were never resolved and those of which neither steps nor
+// responses are known get no point.
 func (h *TicketHistory) addFirstContactPoint(f *Fact) {
+	if h.LacksSteps && len(h.Responses) == 0 {
+		return
+	}
 	if h.Alert || len(h.Transitions) == 0 || h.Transitions[0].To != Resolved || h.LastTransition().To == Cancelled {
 		return
 	}

@@ -49,6 +49,13 @@ func TestRowsAreComparedWithThePreviousPeriod(t *testing.T) {
 	apptest.AssertOmits(t, earlier, "Printer smears", "Printer offline")
 }
 
+func TestATableWithoutHistoryIsLeftOutOfFirstContactResolution(t *testing.T) {
+	p := siteWithTwoQuarters(t)
+	p.Resolve(t, p.ReportIncident(t).String(), p.CreateLiveService(t, "Printing"))
+	p.Settle(t)
+	apptest.AssertContains(t, p.Body(t, "/reports/first_contact"), `"basis":"1 of 1"`)
+}
+
 func TestReportOptions(t *testing.T) {
 	p := siteWithTwoQuarters(t)
 	for query, want := range map[string]string{
@@ -77,7 +84,7 @@ func TestReportOptions(t *testing.T) {
 		"created?by=team&target=4":        `"text":"≤ 4 each","met":true`,
 		"resolution":                      `"subject":"Time to resolution, median"`,
 		"resolution?statistic=mean":       `"subject":"Time to resolution (MTTR), average"`,
-		"first_contact":                   `"basis":"4 of 4"`,
+		"first_contact":                   `"total":null`,
 		"satisfaction":                    `"missing":"Too few survey responses (0 of the 5 required)."`,
 		"count?by=team,status,day":        "at most two groupings",
 		"count?by=day,month":              "at most one is by time",

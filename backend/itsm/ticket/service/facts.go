@@ -72,6 +72,7 @@ func ticketTimeline(d *desk.Desk, state *record.State, history func() ([]record.
 		})
 		timeline.FirstAction = firstAction(state, rows, logged || replayed)
 	}
+	timeline.LacksSteps = timeline.Imported && !logged && !replayed
 	timeline.AddTransition(outcomeOfStatus(d, state.Kind, state.Text(trait.FieldStatus)), state.Origin(trait.FieldStatus).When().Time())
 	// A spreadsheet, or an export without history, gives the time of resolution, but not that of each transition.
 	end, resolvedAt := timeline.LastTransition(), cmp.Or(state.Time(trait.FieldResolvedAt), state.Time(trait.FieldClosedAt))
