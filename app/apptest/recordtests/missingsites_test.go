@@ -22,6 +22,7 @@ func TestAResultThatLacksASiteSaysSo(t *testing.T) {
 	node.Promote(t, laptop)
 	node.Create(t, "site", apptest.Fields{"title": "Oslo", "code": "OSL"})
 	laptop.ReportIncident(t)
+	laptop.Create(t, "licence", apptest.Fields{"title": "Office", "program": "Office", "seats": 5})
 	laptop.Settle(t)
 	node.Settle(t)
 	laptop.WaitForText(t, "/meta", `"missingSites":[{"code":"OSL","name":"Oslo"}]`)
@@ -31,7 +32,7 @@ func TestAResultThatLacksASiteSaysSo(t *testing.T) {
 		"/records?kind=person": false, "/tickets": true, "/people": false, "/search?q=printer": true, "/search?q=ana&kind=person": false,
 		"/board?kind=incident&by=status": true, "/calendar?kind=incident&by=createdAt&from=2026-01-01": true, "/coverage/itil": true,
 		"/reports/created": true, "/reports/created?where=site=LYO": false, "/reports/created?where=site!=LYO": true,
-		"/reports/count?kind=person": false, "/reports/cost": true,
+		"/reports/count?kind=person": false, "/reports/cost": true, "/licences/positions": true,
 	} {
 		response := laptop.Request(t, http.MethodGet, path, nil)
 		if got := strings.Contains(response.Body.String(), `"missingSites"`); got != isIncomplete || response.Code != http.StatusOK {

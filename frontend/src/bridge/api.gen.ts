@@ -12133,6 +12133,8 @@ export interface components {
             covered: number;
             /** @enum {string} */
             metric: "device" | "person" | "core";
+            /** @description the sites whose records are not included */
+            missingSites?: components["schemas"]["SiteName"][];
             /** Format: int64 */
             owned: number;
             parts: components["schemas"]["LicencePart"][];

@@ -43,6 +43,8 @@ type LicencePosition struct {
 	Short   int           `json:"short" doc:"seats that are missing"`
 	Parts   []LicencePart `json:"parts"`
 	Uses    []LicenceUse  `json:"uses" doc:"uncovered uses first, at most 500"`
+
+	MissingSites site.MissingSites `json:"missingSites,omitempty" doc:"the sites whose records are not included"`
 }
 
 // maxLicenceUses limits the uses in a response. The totals cover all uses.
@@ -57,6 +59,7 @@ func ComputeLicencePosition(v *site.Services, state *record.State, in site.ZoneP
 	}
 	position := LicencePosition{
 		Program: state.Shown(licence.FieldProgram).AsText(), Metric: licence.MetricOf(state), Parts: []LicencePart{}, Uses: []LicenceUse{},
+		MissingSites: v.MissingSites(),
 	}
 	pool, err := licencePool(v, state)
 	if err != nil {

@@ -4,6 +4,7 @@ import { queries } from '@/bridge/queries';
 import { formatLocale } from '@/lib/i18n';
 import { formatIsoDay } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
+import { useMissingSitesWarning } from '@/state/missingSites';
 import type { SectionProps } from '@/records/feature';
 import { MetricSummary } from '@/entities/reports/MetricSummary';
 import { RecordLink } from '@/records/links';
@@ -19,10 +20,12 @@ export function LicencePosition({ record }: SectionProps) {
   const t = useText();
   const language = useLanguage();
   const { data } = useQuery(queries.licencePosition(record.id));
+  const missingSites = useMissingSitesWarning(data?.missingSites);
   if (data === undefined) return null;
   const formatCount = (n: number) => n.toLocaleString(formatLocale(language));
   return (
     <Section title={t.contracts.position} hint={data.program}>
+      {missingSites !== undefined && <p className="muted">{missingSites}</p>}
       <MetricSummary
         metrics={[
           { label: t.contracts.owned, value: formatCount(data.owned) },
