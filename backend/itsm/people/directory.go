@@ -162,15 +162,23 @@ func Unlinked(person *record.State) *record.State {
 	return &unlinked
 }
 
+// Limits say what a sync may not do. The zero value allows everything.
+type Limits struct {
+	// MayLink reports whether an account may be linked to the existing person who has its address or login.
+	MayLink func(Entry, *record.State) bool
+	// HeldFields returns the fields of an update that are held back.
+	HeldFields func(Update) []string
+}
+
 // PlanSync compares a directory's entries with the existing people and returns a summary and the updates that create, change or deactivate
 // people. People whose account is gone or disabled are deactivated, while ambiguous accounts are skipped and reported as conflicts. active
-// is the number of the directory's people who were active before the sync. Each of limits returns the fields to hold back of an update.
+// is the number of the directory's people who were active before the sync.
 func PlanSync(
-	directory record.ID, entries []Entry, existing []*record.State, limits ...func(Update) []string,
+	directory record.ID, entries []Entry, existing []*record.State, limits Limits,
 ) (run DirectoryRun, updates []Update, active int) {
 	remains := func(name string, update Update) bool {
-		for _, limit := range limits {
-			held := limit(update)
+		if limits.HeldFields != nil {
+			held := limits.HeldFields(update)
 			for _, field := range held { // whoever confirms the directory must see where an account would go
 				if value := update.Fields[field].AsText(); value != "" && field != identity.FieldDirectoryID {
 					name += " → " + value
@@ -182,7 +190,7 @@ func PlanSync(
 		return len(update.Fields) > 0
 	}
 	run.Read = len(entries)
-	matched, ids, staying := match(directory, entries, existing), map[string]record.ID{}, map[record.ID]bool{}
+	matched, ids, staying := match(directory, entries, existing, limits.MayLink), map[string]record.ID{}, map[record.ID]bool{}
 	if matched.conflicts.Count > 0 {
 		run.Conflicts = &matched.conflicts
 	}

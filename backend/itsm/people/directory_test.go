@@ -45,6 +45,8 @@ func TestAccountsThatCouldBeTheSamePersonChangeNothing(t *testing.T) {
 	two := []Entry{account("eva", address), account("adm", "EVA@k.example")}
 	impostor := existing("Mallory", "", "", "")
 	impostor.Fields[identity.FieldSignInID] = linkedEva.Fields[identity.FieldDirectoryID]
+	founder, caller := existing("account EVA", "", "", ""), existing("Account eva", "", "", "")
+	founder.Fields[identity.FieldRoles] = record.Field{Rule: record.RuleSet, Elements: []record.Element{{Value: record.Text("finance")}}}
 	for name, c := range map[string]struct {
 		entries   []Entry
 		here      []*record.State
@@ -62,10 +64,12 @@ func TestAccountsThatCouldBeTheSamePersonChangeNothing(t *testing.T) {
 		"a leaver's address is reused": {
 			[]Entry{disabled(two[0]), two[1]}, []*record.State{linkedEva}, "Account eva leaves, new is adm", 0,
 		},
+		"an agent has only the name":     {two[:1], []*record.State{founder}, "", 1},
+		"a requester has only the name":  {two[:1], []*record.State{caller}, "new is eva", 0},
 		"a single sign-on id is no link": {two[:1], []*record.State{impostor, linkedEva}, "Account eva stays", 0},
 		"the only account is deleted":    {nil, []*record.State{linkedEva}, "Account eva leaves", 0},
 	} {
-		run, updates, _ := PlanSync(testDirectory, c.entries, c.here)
+		run, updates, _ := PlanSync(testDirectory, c.entries, c.here, Limits{})
 		var got []string
 		for _, update := range updates {
 			who, what := "new", "stays"
@@ -98,7 +102,7 @@ func TestADirectoryLeavesThePeopleOfAnotherAlone(t *testing.T) {
 	moved.ID = newPersonID(other, entry.ID)
 	for name, person := range map[string]*record.State{"active": eva, "a leaver": left, "created by this directory": moved} {
 		for _, entries := range [][]Entry{nil, {entry}, {disabled(entry)}} {
-			if _, updates, _ := PlanSync(other, entries, []*record.State{person}); len(updates) > 0 {
+			if _, updates, _ := PlanSync(other, entries, []*record.State{person}, Limits{}); len(updates) > 0 {
 				t.Errorf("%s: %v causes %v", name, entries, updates)
 			}
 		}
@@ -112,7 +116,7 @@ func TestOnlyACloudDirectoryClearsValues(t *testing.T) {
 	entry.Superior, entry.Texts[identity.FieldPhone], entry.Texts[identity.FieldJobTitle] = "not synced", "", ""
 	for clears, want := range map[bool][]string{false: nil, true: {identity.FieldPhone, identity.FieldSuperior}} {
 		entry.ClearsEmpty = clears
-		run, _, _ := PlanSync(testDirectory, []Entry{entry}, []*record.State{eva})
+		run, _, _ := PlanSync(testDirectory, []Entry{entry}, []*record.State{eva}, Limits{})
 		if slices.Sort(want); !slices.Equal(slices.Concat(run.ChangedFields...), want) {
 			t.Errorf("with ClearsEmpty %v, %v change, want %v", clears, run.ChangedFields, want)
 		}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"holdfast/backend/core/collation"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 )
@@ -18,6 +19,9 @@ type matching struct {
 	claims    map[string][]*Entry      // the enabled accounts that claim each address, login or person
 	logins    map[string]*record.State // all people by login, in lower case
 	conflicts NameSample
+	// unidentified holds the agents who have neither an address nor a login, by name.
+	unidentified map[string]*record.State
+	mayLink      func(Entry, *record.State) bool
 }
 
 // candidates are the people who have an account's address and its login. Either may be nil.
@@ -36,9 +40,10 @@ func loginClaim(e *Entry) string { return "login " + strings.ToLower(e.Texts[ide
 
 // match pairs directory accounts with people: by the stored account id or, for people who are not linked to a directory yet, by email
 // address and then login. Ambiguous accounts are skipped and reported as conflicts.
-func match(directory record.ID, entries []Entry, persons []*record.State) *matching {
+func match(directory record.ID, entries []Entry, persons []*record.State, mayLink func(Entry, *record.State) bool) *matching {
 	m := &matching{
 		people: map[string]*record.State{}, skipped: map[string]bool{}, contested: map[record.ID]bool{}, claims: map[string][]*Entry{},
+		unidentified: map[string]*record.State{}, mayLink: mayLink,
 	}
 	book, logins := identity.NewAddressBook(persons), map[string]*record.State{}
 	linked := map[string]*record.State{}     // not the address book, which also files people under their single sign-on ids
@@ -51,6 +56,9 @@ func match(directory record.ID, entries []Entry, persons []*record.State) *match
 			linked[id] = person
 		}
 		logins[strings.ToLower(person.Text(identity.FieldLogin))] = person
+		if isUnidentifiedAgent(person) {
+			m.unidentified[collation.Fold(person.Text(identity.FieldTitle))] = person
+		}
 	}
 	delete(logins, "")
 	m.logins = logins
@@ -97,6 +105,12 @@ func match(directory record.ID, entries []Entry, persons []*record.State) *match
 // isLinked reports whether a person is already linked to an account in any directory.
 func isLinked(person *record.State) bool { return person.Text(identity.FieldDirectoryID) != "" }
 
+// isUnidentifiedAgent reports whether an active person has roles but nothing that an account could match, like the founder of a new site.
+func isUnidentifiedAgent(person *record.State) bool {
+	return person.Text(identity.FieldEmail) == "" && person.Text(identity.FieldLogin) == "" && !isLinked(person) &&
+		identity.IsActive(person) && len(person.Texts(identity.FieldRoles)) > 0
+}
+
 // claimKeys returns a key for an account's email address, for its login and for each person that it could match. Accounts that share a
 // key compete for one person.
 func claimKeys(entry *Entry, found candidates) (keys []string) {
@@ -136,7 +150,10 @@ func (m *matching) link(entry *Entry, found candidates) (conflict string) {
 	}
 	competitors := m.competingAccounts(entry, found)
 	shared := len(competitors) > 1
-	free := person == nil || len(all) == 1 && !isLinked(person)
+	if namesake := m.unidentified[collation.Fold(entry.Texts[identity.FieldTitle])]; person == nil && namesake != nil {
+		all = []*record.State{namesake} // a name is too little to link them, and a new person would probably be a duplicate
+	}
+	free := len(all) == 0 || len(all) == 1 && person != nil && !isLinked(person) && (m.mayLink == nil || m.mayLink(*entry, person))
 	// Address and login together leave no doubt, as for somebody whose administrator account has the same address.
 	certain := free && person != nil && found.byAddress == found.byLogin && len(m.claims[loginClaim(entry)]) == 1
 	switch {
@@ -164,7 +181,10 @@ func (m *matching) link(entry *Entry, found candidates) (conflict string) {
 func describeConflict(accounts []*Entry, people []*record.State) string {
 	const namedAccountsMax = 5
 	label := func(name string, details ...string) string {
-		return name + " (" + strings.Join(slices.DeleteFunc(slices.Compact(details), func(s string) bool { return s == "" }), ", ") + ")"
+		if details = slices.DeleteFunc(slices.Compact(details), func(s string) bool { return s == "" }); len(details) == 0 {
+			return name
+		}
+		return name + " (" + strings.Join(details, ", ") + ")"
 	}
 	var names []string
 	for _, account := range accounts[:min(len(accounts), namedAccountsMax)] {

@@ -43,6 +43,17 @@ func DecodeGroupMappings(stored record.Value) GroupMappings {
 // Groups returns the names of the mapped groups, sorted.
 func (m GroupMappings) Groups() []string { return slices.Sorted(maps.Keys(m)) }
 
+// GrantsByEntry returns what the mappings give to each account, by entry id. members holds the entry ids in each group.
+func (m GroupMappings) GrantsByEntry(members map[string][]string) map[string][]identity.Grant {
+	grants := map[string][]identity.Grant{}
+	for group, given := range m {
+		for _, entry := range members[group] {
+			grants[entry] = append(grants[entry], given...)
+		}
+	}
+	return grants
+}
+
 // GroupRun summarises what the group mappings change in a directory sync, or would change in a dry run.
 type GroupRun struct {
 	Gaining NameSample `json:"gaining" doc:"people who get a role or join a team"`

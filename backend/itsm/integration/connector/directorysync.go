@@ -94,7 +94,13 @@ func (j *job) syncPeople(ctx context.Context, listing people.Listing) (run peopl
 	}
 	limits := directoryLimits{integrationservice.AuthorityOf(records, j.connection), records}
 	j.responsible = limits.Responsible()
-	run, updates, activeCount := people.PlanSync(j.connection.ID, listing.Entries, existing, limits.heldFields)
+	grants := people.DecodeGroupMappings(j.connection.Shown(connection.FieldGroupMappings)).GrantsByEntry(listing.Members)
+	run, updates, activeCount := people.PlanSync(j.connection.ID, listing.Entries, existing, people.Limits{
+		HeldFields: limits.heldFields,
+		MayLink: func(account people.Entry, person *record.State) bool {
+			return integrationservice.MayLinkAccount(records, account, grants[account.ID], person)
+		},
+	})
 	run.Excluded = listing.Excluded
 	changes, err := j.planGroups(listing, limits, existing, updates, &run)
 	if err != nil || !j.connection.Shown(connection.FieldApplyUpdates).AsFlag() {

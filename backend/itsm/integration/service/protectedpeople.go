@@ -109,9 +109,14 @@ func hasAdministratorRole(records *desk.RecordCache, person *record.State) bool 
 
 // permissionBeyond returns a permission that a person, active or not, has and the given roles lack, or "".
 func permissionBeyond(records *desk.RecordCache, roles []string, person *record.State) string {
-	rules, theirs := records.Desk().Rulebook().Policy, person.Texts(identity.FieldRoles)
-	for _, permission := range allPermissions(records.Desk()) {
-		if !rules.May(roles, permission).Allowed && rules.May(theirs, permission).Allowed {
+	return permissionOnlyIn(records.Desk(), person.Texts(identity.FieldRoles), roles)
+}
+
+// permissionOnlyIn returns a permission that roles have and others lack, or "".
+func permissionOnlyIn(d *desk.Desk, roles, others []string) string {
+	rules := d.Rulebook().Policy
+	for _, permission := range allPermissions(d) {
+		if !rules.May(others, permission).Allowed && rules.May(roles, permission).Allowed {
 			return permission
 		}
 	}
