@@ -118,6 +118,8 @@ type Presenter struct {
 	PDF func(ctx context.Context, r *ReadContext, id string, localizer Localizer) (name string, p *pdf.Document, err error)
 	// PDFFiles returns the attachments that the generic PDF may show or name, if those are not all.
 	PDFFiles func(state *record.State) []attachment.File
+	// PDFForOutsiders returns a record, followed by those merged into it, with only what a PDF without internal notes may show.
+	PDFForOutsiders func(records *desk.RecordCache, state *record.State, merged []*record.State) []*record.State
 	// PDFSection adds to the generic PDF of a record, after its fields and texts.
 	PDFSection func(ctx context.Context, r *ReadContext, d Document, state *record.State, localizer Localizer) error
 }

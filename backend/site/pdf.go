@@ -187,8 +187,8 @@ func (se *Services) Picture(file *attachment.File, caption string, localizer Loc
 }
 
 // PrintRecord returns a file name and a record as a PDF: its fields, tasks, conversation, pictures and file names, including those of
-// merged tickets. Internal notes and their files appear only if withNotes is set. A kind's presenter can add a section or replace the
-// document.
+// merged tickets. Internal notes, their files and what belongs to other requesters appear only if withNotes is set. A kind's presenter
+// can add a section or replace the document.
 func PrintRecord(
 	ctx context.Context, v *Services, p *pdf.Document, state *record.State, localizer Localizer, withNotes bool,
 ) (string, *pdf.Document, error) {
@@ -214,7 +214,14 @@ func PrintRecord(
 	if err != nil {
 		return "", nil, err
 	}
-	files := NewPDFFiles(v, p, append([]*record.State{state}, merged...), localizer, withNotes)
+	printed := append([]*record.State{state}, merged...)
+	if !withNotes && presenter.PDFForOutsiders != nil {
+		records := v.Desk.Records()
+		if printed = presenter.PDFForOutsiders(records, state, merged); records.Err() != nil {
+			return "", nil, records.Err()
+		}
+	}
+	files := NewPDFFiles(v, p, printed, localizer, withNotes)
 	description, _ := kind.Field(trait.FieldDescription)
 	facts, texts := PDFFields(v, kind, &view, localizer)
 	p.Fields(facts)
@@ -237,7 +244,7 @@ func PrintRecord(
 	if err := v.PrintTasks(p, state, localizer); err != nil {
 		return "", nil, err
 	}
-	PrintConversation(v, p, state, merged, localizer, withNotes, files)
+	PrintConversation(v, p, printed[0], printed[1:], localizer, withNotes, files)
 	files.PrintRemaining(withNotes) // a picture that belongs to no entry has never been shown to the requester
 	return v.NumberOf(state) + " " + view.Title, p, nil
 }

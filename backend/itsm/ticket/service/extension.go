@@ -12,7 +12,7 @@ import (
 func Extension() site.Extension {
 	presenter := site.Presenter{
 		PreferredByNumber: true, ChoiceKinds: map[string]string{ticket.FieldCategory: ticket.Category}, PDFSection: PrintTimeSpent,
-		PhoneFields: phoneTicketFields,
+		PDFForOutsiders: withoutOtherRequesters, PhoneFields: phoneTicketFields,
 	}
 	return site.Extension{
 		DoubleWork: site.DoubleWorkRules(DoubleBookings()),
