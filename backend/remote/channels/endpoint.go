@@ -97,6 +97,23 @@ func (e endpoint) do(ctx context.Context, r request) ([]byte, error) {
 	return nil, e.rejection(response, body)
 }
 
+// submit makes the request that sends a message. Many providers refuse one in the body of a 2xx response, which is a *remote.Rejection too.
+// text is the message, if the provider may quote it.
+func (e endpoint) submit(ctx context.Context, r request, text string) error {
+	body, err := e.do(ctx, r)
+	if err != nil {
+		return err
+	}
+	cause := reportedError(string(body), text)
+	if cause == "" {
+		return nil
+	}
+	if !isWebPage(body) {
+		cause = refusalText(http.StatusOK, body)
+	}
+	return &remote.Rejection{Response: e.excerpt([]byte(cause))}
+}
+
 // rejection returns the error for a response whose status is not 2xx.
 func (e endpoint) rejection(response *http.Response, body []byte) error {
 	return &remote.Rejection{

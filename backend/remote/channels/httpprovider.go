@@ -39,6 +39,5 @@ func (p httpProvider) send(ctx context.Context, m channel.Message) (string, erro
 	if name, value, found := strings.Cut(c.Header, ":"); found {
 		r.header.Set(name, strings.TrimSpace(values.Expand(value, "")))
 	}
-	_, err := p.do(ctx, r)
-	return "", err
+	return "", p.submit(ctx, r, values["text"])
 }

@@ -36,6 +36,5 @@ func (c mattermost) send(ctx context.Context, m channel.Message) (string, error)
 	if m.AckLink != "" {
 		link = "[" + acknowledgeLabel(m) + "](" + m.AckLink + ")"
 	}
-	_, err := c.do(ctx, jsonRequest(c.credential, object{"text": join("\n", mention, "```", text, "```", link)}))
-	return "", err
+	return "", c.submit(ctx, jsonRequest(c.credential, object{"text": join("\n", mention, "```", text, "```", link)}), "")
 }

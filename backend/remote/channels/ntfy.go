@@ -56,8 +56,7 @@ func (n ntfy) send(ctx context.Context, m channel.Message) (string, error) {
 	}
 	r := jsonRequest(strings.TrimRight(n.config.URL, "/")+"/", payload)
 	r.header = n.authorization()
-	_, err := n.do(ctx, r)
-	return "", err
+	return "", n.submit(ctx, r, "")
 }
 
 // replies fetches the presses of acknowledge buttons since a time from the channel's ntfy reply topic. In each reply, From is the

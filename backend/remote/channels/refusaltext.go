@@ -20,11 +20,13 @@ func refusalText(status int, body []byte) string {
 	decoder.UseNumber()
 	isJSON := json.Valid(body) && decoder.Decode(&decoded) == nil
 	fallback := string(body)
-	if isJSON && status >= http.StatusInternalServerError || strings.HasPrefix(http.DetectContentType(body), "text/html") {
+	if isJSON && status >= http.StatusInternalServerError || isWebPage(body) {
 		fallback = http.StatusText(status)
 	}
 	return cmp.Or(messageIn(decoded), fallback)
 }
+
+func isWebPage(body []byte) bool { return strings.HasPrefix(http.DetectContentType(body), "text/html") }
 
 // messageIn returns the first explanation in a decoded JSON error, with the provider's code for it, or an empty string.
 func messageIn(decoded any) string {

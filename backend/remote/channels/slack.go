@@ -46,8 +46,7 @@ func (s slack) send(ctx context.Context, m channel.Message) (string, error) {
 		blocks = append(blocks, object{"type": "section", "text": object{"type": "mrkdwn", "text": line, "verbatim": true}})
 	}
 	preview := slackEscaper.Replace(shorten(join("\n", m.Title, m.Text), smsBytesMax)) // push notifications show it
-	_, err := s.do(ctx, jsonRequest(s.credential, object{
+	return "", s.submit(ctx, jsonRequest(s.credential, object{
 		"text": join(" ", mention, preview), "mrkdwn": false, "blocks": blocks, "unfurl_links": false, "unfurl_media": false,
-	}))
-	return "", err
+	}), "")
 }

@@ -1,12 +1,10 @@
 package channels
 
 import (
-	"bytes"
 	"context"
 	"strings"
 
 	"holdfast/backend/itsm/integration/channel"
-	"holdfast/backend/remote"
 )
 
 // These limits keep a card below the 28 KB that Teams accepts.
@@ -22,17 +20,12 @@ var teamsEscaper = strings.NewReplacer("{{", "{"+zeroWidthSpace+"{", "<at", "<"+
 // teams posts an Adaptive Card to a Workflows webhook or an older connector webhook of Microsoft Teams.
 type teams struct{ endpoint }
 
-// send posts a message as an Adaptive Card to the channel's Microsoft Teams webhook. A failure that Teams reports in the body of a 200
-// response is a *remote.Rejection too.
+// send posts a message as an Adaptive Card to the channel's Microsoft Teams webhook.
 func (t teams) send(ctx context.Context, m channel.Message) (string, error) {
-	body, err := t.do(ctx, jsonRequest(t.credential, object{
+	return "", t.submit(ctx, jsonRequest(t.credential, object{
 		"type":        "message",
 		"attachments": []object{{"contentType": "application/vnd.microsoft.card.adaptive", "content": adaptiveCard(m)}},
-	}))
-	if bytes.Contains(body, []byte("Microsoft Teams endpoint returned HTTP error")) {
-		return "", &remote.Rejection{Response: t.excerpt(body)}
-	}
-	return "", err
+	}), "")
 }
 
 // adaptiveCard returns a message as a Microsoft Teams card, shortened, with a mention of the recipient and an acknowledge button if it has

@@ -6,15 +6,12 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/url"
-	"slices"
 	"strings"
-	"time"
 
 	"golang.org/x/text/language"
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/itsm/integration/channel"
-	"holdfast/backend/remote"
 )
 
 // twilio uses the Messages and Calls resources of Twilio's REST API, version 2010-04-01.
@@ -86,47 +83,4 @@ func SpeechLanguage(preference string) string {
 		return "en-GB"
 	}
 	return base.String() + "-" + region.String()
-}
-
-// replyPagesMax bounds one poll at 20,000 messages.
-const replyPagesMax = 100
-
-// replies fetches the SMS that the channel's Twilio number has received at or after since. Twilio lists the newest first, so it reads pages
-// until one reaches back that far. It returns nil if the sender cannot be answered.
-func (t twilio) replies(ctx context.Context, since time.Time) (replies []channel.Reply, err error) {
-	if !t.receivesReplies() {
-		return nil, nil
-	}
-	filter := url.Values{"DateSent>": {since.UTC().Format(time.DateOnly)}, "PageSize": {"200"}}
-	if !t.config.UsesMessagingService() {
-		filter.Set("To", channel.PhoneNumber(t.config.From))
-	}
-	for query, pages := filter.Encode(), 0; query != "" && pages < replyPagesMax; pages++ {
-		body, err := t.do(ctx, request{url: t.resource("Messages") + "?" + query, header: t.authorization()})
-		if err != nil {
-			return replies, err
-		}
-		var page struct {
-			Messages []struct {
-				From, Body, Direction string
-				Created               string `json:"date_created"`
-			}
-			Next string `json:"next_page_uri"`
-		}
-		if err := json.Unmarshal(body, &page); err != nil {
-			return replies, remote.NetworkFault(err)
-		}
-		_, query, _ = strings.Cut(page.Next, "?") // only its query is used, so that the credential goes nowhere else
-		for _, message := range page.Messages {
-			switch at, err := time.Parse(time.RFC1123Z, message.Created); {
-			case err != nil || message.Direction != "inbound":
-			case at.Before(since):
-				query = ""
-			default:
-				replies = append(replies, channel.Reply{From: message.From, Text: message.Body, At: at})
-			}
-		}
-	}
-	slices.Reverse(replies) // replies within one second differ only in their order
-	return replies, nil
 }

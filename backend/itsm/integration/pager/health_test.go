@@ -1,7 +1,10 @@
 package pager_test
 
 import (
+	"io"
 	"log/slog"
+	"net/http"
+	"net/http/httptest"
 	"strings"
 	"testing"
 	"time"
@@ -108,4 +111,17 @@ func TestALaptopLearnsOnlyThatAPageFailedAndItsTestClearsThat(t *testing.T) {
 	sms.Report(1, "delivered")
 	sendTest(t, laptop, sms)
 	waitForWarning(false)
+}
+
+func TestAnErrorInASuccessfulResponseFailsThePage(t *testing.T) {
+	provider := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		_, _ = io.WriteString(w, `{"status":"error","message":"No credit"}`)
+	}))
+	t.Cleanup(provider.Close)
+	node, sms := apptest.New(t, apptest.Frozen()), channelstest.Start(t, channel.HTTPSMS)
+	sms.Config.URL = provider.URL
+	saveChannel(t, node, sms)
+	_, team := addOnCallTeam(t, node, "Ben", apptest.Fields{"mobile_phone": "+49 171 5550102"})
+	waitForEvents(t, node, pageTeam(t, node, team), "failed")
+	assertFailing(t, node, true)
 }

@@ -141,9 +141,9 @@ func TestEmergencySenderAlertsStaffAndTheReturningLeaderRepeatsNothing(t *testin
 	sms.Reply(staffPhone(1), "Ich brauche Hilfe")
 	sms.Reply(staffPhone(1), "Danke")
 	sms.Reply(staffPhone(2), "1 person is *stuck* in the lift")
-	sms.Reply(staffPhone(99), "Eva here, on my own phone")
+	sms.Reply(staffPhone(99), "1, Eva here, on my own phone")
 	waitForStatuses(t, ben, path, "can_work need_help other silent unreached unreached")
-	ben.WaitForText(t, path, staffPhone(99)+": Eva here")
+	ben.WaitForText(t, path, staffPhone(99)+": 1, Eva here")
 	apptest.AssertContains(t, ben.Body(t, path), "1 person is *stuck* in the lift", "Landline")
 	ben.WaitForText(t, "/sync/care", "staff_alert")
 

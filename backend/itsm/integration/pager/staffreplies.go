@@ -29,6 +29,8 @@ const (
 	replyOverlap = 2 * time.Minute
 	// unmatchedMax bounds what strangers can add to a staff alert.
 	unmatchedMax = 500
+	// withheldText stands for the words of a stranger.
+	withheldText = "…"
 )
 
 // replyCursor says how far a channel's replies have been read, and for which staff alerts.
@@ -244,7 +246,8 @@ func (c *answerCollector) addText(from string, answer staffalert.Answer, isKnown
 }
 
 // note adds an SMS to a staff alert. people are the channel's recipients who have its number. If there are several or none, nobody can
-// tell who wrote it, so it is kept with its number for somebody to read.
+// tell who wrote it, so it is kept with its number. Every device holds the staff alert, and a stranger's text may be meant for somebody
+// else. So unless it is an answer, only the number is kept, in case a recipient has borrowed a phone.
 func (c *answerCollector) note(a *staffalert.Alert, from string, people []record.ID, answer staffalert.Answer) {
 	switch owners := c.owners(a, from); {
 	case len(people) == 1 && slices.Equal(owners, people):
@@ -253,13 +256,23 @@ func (c *answerCollector) note(a *staffalert.Alert, from string, people []record
 		answer = answer.FromNumber(from)
 	case len(people) > 0: // it is from a recipient of other staff alerts only
 		return
+	case channel.PhoneNumber(from) == "": // a company's sender name
+		return
 	default:
 		if c.unmatched[a.ID]++; len(a.Answers[record.ID{}])+c.unmatched[a.ID] > unmatchedMax {
 			return
 		}
+		if answer.Choice == staffalert.Other && c.knowsRecipients(a) {
+			answer.Text = withheldText
+		}
 		answer = answer.FromNumber(from)
 	}
 	c.unsaved = append(c.unsaved, answer.Mutation(a.ID))
+}
+
+// knowsRecipients reports whether this device has the records of all recipients, and can thus tell that a number is a stranger's.
+func (c *answerCollector) knowsRecipients(a *staffalert.Alert) bool {
+	return !slices.ContainsFunc(a.People, func(person record.ID) bool { return c.records.Get(person) == nil })
 }
 
 // save writes the answers that have been noted.

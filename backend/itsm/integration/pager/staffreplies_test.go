@@ -65,3 +65,23 @@ func TestACallForHelpFromASharedNumberCountsForEverybodyWhoHasIt(t *testing.T) {
 	apptest.Post[any](t, node, path+"/answers", apptest.Fields{"id": uuid.NewString(), "person": staff[0], "choice": "can_work"})
 	waitForStatuses(t, node, path, "can_work need_help can_work")
 }
+
+func TestAStrangersTextIsKeptOnlyIfItIsAnAnswer(t *testing.T) {
+	node := apptest.New(t)
+	sms := startChannel(t, node, channel.TwilioSMS, 6000)
+	addStaff(t, node, 1)
+	path := sendStaffAlert(t, node, staffAlertBody(sms))
+	sms.WaitFor(t, 1)
+	sms.Reply("MyBank", "Your code is 7731. For help, call us.")
+	sms.Reply(staffPhone(98), "Please deliver my parcel to Mill Lane")
+	sms.Reply(staffPhone(99), "Eva here, on my own phone. I need help")
+	sms.Reply(staffPhone(0), "1")
+	waitForStatuses(t, node, path, "can_work")
+	var got []string
+	for _, answer := range progressAt(t, node, path).Unmatched {
+		got = append(got, answer.Text)
+	}
+	if want := []string{staffPhone(98) + ": …", staffPhone(99) + ": Eva here, on my own phone. I need help"}; !slices.Equal(got, want) {
+		t.Errorf("the staff alert keeps %q, want %q", got, want)
+	}
+}

@@ -154,6 +154,7 @@ func (s *StandIn) listMessages(r *http.Request) (int, string) {
 			messages = append([]map[string]string{
 				{"from": reply.From, "body": reply.Text, "direction": "inbound", "date_created": reply.At.UTC().Format(time.RFC1123Z)},
 			}, messages...)
+			messages[0]["messaging_service_sid"] = messagingService.FindString(s.Config.From)
 		}
 	}
 	if r.FormValue("To") == "" { // without that filter, the list also has the pages themselves, with their codes

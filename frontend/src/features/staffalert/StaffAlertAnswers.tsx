@@ -80,7 +80,7 @@ function Progress({ id, progress }: { id: string; progress: StaffAlertProgress }
         </Group>
       </Stack>
       {unmatched.length > 0 && (
-        <Section title={messages.unmatched}>
+        <Section title={messages.unmatched} hint={messages.unmatchedHint}>
           {unmatched.map((answer) => (
             <div key={answer.id}>
               {answer.choice !== 'other' && <StatusBadge status={answer.choice} />}
