@@ -15,6 +15,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/itsm/migration"
 	migrationapi "holdfast/backend/itsm/migration/httpapi"
 	migrationservice "holdfast/backend/itsm/migration/service"
@@ -22,10 +23,11 @@ import (
 
 // apiImport is an import by API that a command works on.
 type apiImport struct {
-	e      *environment
-	conn   *client
-	id     string
-	status migrationservice.APIImportStatus
+	e       *environment
+	conn    *client
+	id      string
+	readers string // the flag: agents, or the name of a team
+	status  migrationservice.APIImportStatus
 }
 
 // apiImportCommand builds "holdfast api-import" with its subcommands. The settings are a record, which "holdfast new" creates.
@@ -34,8 +36,10 @@ func apiImportCommand(e *environment) *cobra.Command {
 		Use: "api-import", Args: noArgs, RunE: showHelp,
 		Short: e.text(i18n.T("migration.commandShort", "Import tickets from ServiceNow, Jira Service Management or Zammad")),
 		Example: "  holdfast new api_import title=Helpdesk source_tool=zammad url=https://help.example.com import_mode=all\n" +
-			"  holdfast api-import secret Helpdesk < token.txt\n  holdfast api-import preview Helpdesk\n  holdfast api-import run Helpdesk",
+			"  holdfast api-import secret Helpdesk < token.txt\n  holdfast api-import preview Helpdesk\n" +
+			"  holdfast api-import run Helpdesk --readers agents",
 	}
+	var readers string
 	add := func(name string, short i18n.Text, act func(*apiImport, context.Context) error) *cobra.Command {
 		sub := &cobra.Command{Use: name + " NAME", Short: e.text(short), Args: oneArg}
 		sub.RunE = e.connected(func(ctx context.Context, conn *client, args []string) error {
@@ -43,7 +47,7 @@ func apiImportCommand(e *environment) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			i := &apiImport{e: e, conn: conn, id: id}
+			i := &apiImport{e: e, conn: conn, id: id, readers: readers}
 			if err := i.refresh(ctx); err != nil {
 				return err
 			}
@@ -55,19 +59,23 @@ func apiImportCommand(e *environment) *cobra.Command {
 	add("secret", i18n.T("migration.secretShort", "Save the password or token, read from standard input"),
 		func(i *apiImport, ctx context.Context) error { return i.saveSecret(ctx, root.InOrStdin()) })
 	add("preview", i18n.T("migration.previewShort", "Test the connection and preview the import"), (*apiImport).preview)
-	add("run", i18n.T("migration.runShort", "Start or resume the import and wait for its reconciliation"),
+	run := add("run", i18n.T("migration.runShort", "Start or resume the import and wait for its reconciliation"),
 		func(i *apiImport, ctx context.Context) error { return i.run(ctx, migration.ActionRun) })
 	add("status", i18n.T("migration.statusShort", "Show the progress and the last reconciliation"), (*apiImport).report)
 	add("stop", i18n.T("migration.stopShort", "Stop the import and its scheduled updates"), (*apiImport).stop)
 	var now bool
-	add("cut-over", i18n.T("migration.cutOverShort", "Update the read-only copies once more and make them editable"),
+	cutOver := add("cut-over", i18n.T("migration.cutOverShort", "Update the read-only copies once more and make them editable"),
 		func(i *apiImport, ctx context.Context) error {
 			if now {
 				return i.run(ctx, migration.ActionCutOverNow)
 			}
 			return i.run(ctx, migration.ActionCutOver)
 		},
-	).Flags().BoolVar(&now, "without-update", false, e.text(i18n.T("migration.withoutUpdateFlag", "do not contact the other tool")))
+	)
+	for _, sub := range []*cobra.Command{run, cutOver} {
+		e.stringFlag(sub, &readers, "readers", i18n.T("migration.readersFlag", "who may read the tickets: agents, or the name of a team"))
+	}
+	cutOver.Flags().BoolVar(&now, "without-update", false, e.text(i18n.T("migration.withoutUpdateFlag", "do not contact the other tool")))
 	return root
 }
 
@@ -91,12 +99,25 @@ func (i *apiImport) saveSecret(ctx context.Context, input io.Reader) error {
 
 // request saves a request and shows the progress until isOver. It fails if no leader answers within the --wait time.
 func (i *apiImport) request(ctx context.Context, action string, isOver func() bool) error {
+	if i.status.NeedsReaders && i.readers == "" && (action == migration.ActionRun || action == migration.ActionCutOver) {
+		return fault.New(fault.Invalid, "command.apiImport", i18n.T(
+			"migration.readersQuestion",
+			"Nothing was imported, because the permissions in {{.tool}} cannot be read. If all agents may read the tickets, use --readers agents. To restrict them to a team, use --readers 'TEAM'.",
+			"tool", i.status.Tool,
+		))
+	}
 	if !i.status.HasSecret && action != migration.ActionStop && action != migration.ActionCutOverNow {
 		return fault.New(fault.Invalid, "command.apiImport", i18n.T(
 			"migration.noSecret", "This API import has no password or token. Save one with “holdfast api-import secret”.",
 		))
 	}
-	body := migrationapi.APIImportRequest{Action: action}
+	body := migrationapi.APIImportRequest{Action: action, Readers: i.readers}
+	if i.readers != "" && i.readers != migration.ReadersAgents {
+		var err error
+		if body.Readers, err = resolveRecordID(ctx, i.conn, i.readers, identity.Team); err != nil {
+			return err
+		}
+	}
 	if err := i.conn.call(ctx, http.MethodPost, "/api-imports/"+i.id+"/requests", body, nil); err != nil {
 		return err
 	}

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/exchange/imports"
 	"holdfast/backend/site"
@@ -112,6 +113,23 @@ func printDocuments(w printer, documents *site.ImportDocuments) {
 	if documents.Kind == site.ImportRunbook {
 		w.println(runbooksInDraft)
 	}
+}
+
+// unansweredReadersError returns an error with the flags that say who may read the pages, if the import needs one of them.
+func unansweredReadersError(documents *site.ImportDocuments) error {
+	if !documents.LacksReaders() {
+		return nil
+	}
+	question := i18n.T(
+		"command.pageReaders",
+		"Nothing was imported, because Confluence's permissions cannot be read. If all agents may read these pages, use --answer readers=agents. Leave out others with --answer page:PATH=skip.",
+	)
+	if documents.Kind != site.ImportRunbook {
+		question = i18n.Join(" ", question, i18n.T(
+			"command.pageReadersPortal", "If everybody in the portal may read them once they are published, use --answer readers=portal.",
+		))
+	}
+	return fault.New(fault.Invalid, "command.import", question)
 }
 
 var runbooksInDraft = i18n.T("command.runbooksInDraft", "Changes to runbooks take effect when you publish the configuration.")

@@ -100,7 +100,7 @@ func (e *environment) importFile(ctx context.Context, conn *client, path string,
 	if x, err = waitForImport(ctx, conn, x.ID, "planned", line); err != nil {
 		return withTitleHint(err, x.Table)
 	}
-	if question := unansweredQuestionError(x.Table); flags.dryRun || question != nil {
+	if question := cmp.Or(unansweredQuestionError(x.Table), unansweredReadersError(x.Documents)); flags.dryRun || question != nil {
 		err := e.print(x, func(w printer) {
 			kinds := fetchKindLabels(ctx, e, conn)
 			printDocuments(w, x.Documents)

@@ -94,7 +94,7 @@ func (t *Table) findDoubts() []ColumnDoubt {
 	for i, heading := range t.Headings {
 		_, isChosen := t.options.Corrected[heading]
 		switch field := t.FieldOf(heading); {
-		case isChosen || len(t.sample.columns[i]) == 0 || t.secret[i] || heading == "":
+		case isChosen || len(t.sample.columns[i]) == 0 || t.secret[i] || heading == "" || t.decidesReaders(i):
 		case field != "" && field != trait.FieldOtherDetails:
 			if reason := t.doubtAboutField(i, field); isUnknown || reason == DoubtValues && t.isFreeForm(t.kind) {
 				doubts[i].Reason = reason

@@ -102,24 +102,6 @@ func (t *Table) isInName(column int) bool {
 	})
 }
 
-// publicHeading matches the normalised headings of comments that were written for the requester.
-var publicHeading = regexp.MustCompile(`repl[yi]|antwort|public|customer visible|additional comments`)
-
-// exposesComments reports whether a column becomes replies, which requesters can read, although neither the file nor the user says so.
-func (t *Table) exposesComments(column int) bool {
-	return t.targets[column] == trait.FieldReplies && t.hasUnknownReaders(t.Headings[column])
-}
-
-// hasUnknownReaders reports whether neither the file nor the user says who may read the comments under a heading.
-func (t *Table) hasUnknownReaders(heading string) bool {
-	if !t.hasField(trait.FieldCaller) || t.options.Corrected[heading] != "" {
-		return false
-	}
-	return !publicHeading.MatchString(vocabulary.Normalise(heading)) && !slices.ContainsFunc(t.Headings, func(other string) bool {
-		return slices.Contains([]string{"internal notes", "work notes"}, vocabulary.Normalise(other))
-	})
-}
-
 // noteUnusedColumns remembers why columns are not imported or need checking, so that each row can report it.
 func (t *Table) noteUnusedColumns() {
 	t.misfits = make([]string, len(t.Headings))
@@ -130,7 +112,7 @@ func (t *Table) noteUnusedColumns() {
 		if t.exposesComments(i) {
 			t.misfits[i] = WarnPublicComments
 		}
-		if t.targets[i] != "" || i == t.keyColumn || t.isInName(i) {
+		if t.targets[i] != "" || i == t.keyColumn || t.isInName(i) || t.decidesReaders(i) {
 			continue
 		}
 		if len(t.sample.columns[i]) > 0 {

@@ -16,6 +16,7 @@ import (
 // and extend its long texts and tags. The rest of each row becomes one line of the additional details, so that it stays together.
 func (t *Table) readBlock() (tabular.Row, error) {
 	row, err := t.readRow()
+	t.markReplies(&row)
 	if err != nil || t.rows.Sheet == "" || t.snipe != nil || len(row.Cells) == 0 {
 		return row, err
 	}
@@ -58,6 +59,10 @@ func (t *Table) continuesBlock(row tabular.Row) bool {
 
 // addToBlock adds a later row's own values to the first row of its block, and returns those that no field takes as a line of details.
 func (t *Table) addToBlock(first *tabular.Row, later tabular.Row) string {
+	t.markReplies(&later)
+	for column, isPublic := range later.IsPublic { // The comments of a column become one.
+		first.MarkComment(column, isPublic)
+	}
 	var rest []string
 	for i, cell := range later.Cells {
 		target := t.targets[i]

@@ -39,8 +39,6 @@ func (t *Table) proposedField(column int) string {
 	isJournal := func(cell string) bool { return parseComments(cell)[0].journal != "" }
 	isSite := func(name string) bool { return len(t.options.Directory.Match(identity.Site, name)) > 0 }
 	switch {
-	case field == trait.FieldReplies && t.hasUnknownReaders(heading): // What a requester has read cannot be taken back.
-		return trait.FieldNotes
 	case (field == "" || field == trait.FieldDescription) && values.Most(isJournal) && t.hasField(trait.FieldNotes) &&
 		isFree(commentFields...): // A further journal usually repeats the others.
 		return trait.FieldNotes

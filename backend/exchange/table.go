@@ -43,6 +43,7 @@ type TableOptions struct {
 	Zone          *time.Location // for times without a zone; nil means UTC
 	Columns       []string       // the headings, if the table was opened before
 	SavedMapping  bool           // the mapping was saved for an earlier table with the same headings
+	IsRemembered  bool           // the same, even if the user has named the kind
 	Outdated      bool           // that mapping was saved by a release that did not ask for the kind
 	Now           time.Time
 	Currencies    money.Currencies
@@ -64,6 +65,7 @@ type Table struct {
 	Layout
 	rows          *tabular.Table
 	displayed     map[int]string // see tabular.Row.Displayed; of the current row
+	isPublic      map[int]bool   // see markReplies; of the current row
 	kind          *record.Kind   // the kind of the current row
 	defaultKind   *record.Kind   // the kind that the mapping names
 	kinds         record.Catalogue
@@ -111,9 +113,10 @@ type Table struct {
 	isRead    bool           // only postponed rows are left
 
 	sample  tableSample
-	misfits []string           // for each column, the warning that applies to all its cells, or ""
-	parts   []vocabulary.Part  // the part of a person that each column would hold
-	units   map[int]columnUnit // by column
+	marks   map[int]tabular.Mark // see findMarks
+	misfits []string             // for each column, the warning that applies to all its cells, or ""
+	parts   []vocabulary.Part    // the part of a person that each column would hold
+	units   map[int]columnUnit   // by column
 
 	amountHeadings map[int]string             // cache of amountHeading by column
 	periods        map[string]contract.Period // cache of pricePeriod by heading
@@ -246,6 +249,9 @@ func ReadTable(from io.ReadSeeker, mapping TableMapping, kinds record.Catalogue,
 	if options.Outdated {
 		t.upgradeMapping()
 	}
+	if t.marks = t.findMarks(); options.IsRemembered { // What held for an earlier file's comments need not hold for these.
+		t.keepCommentsInternal()
+	}
 	if err := t.detectSnipeIT(); err != nil {
 		return t, err
 	}
@@ -355,6 +361,9 @@ func (t *Table) mapColumns(kinds record.Catalogue) error {
 	}
 	t.withdrawReplacedColumns()
 	t.askAboutColumns()
+	if t.isDetected {
+		t.keepCommentsInternal()
+	}
 	t.proposeColumns()
 	clear(t.choiceCache) // The guesses were made before the kind was known.
 	if t.Mapping.State == "" && t.listsRunningDevices() {
@@ -506,7 +515,7 @@ func (t *Table) queueRow(row tabular.Row) error {
 		)
 		return nil
 	}
-	t.copy = t.copyNumber(row.Cells)
+	t.copy, t.isPublic = t.copyNumber(row.Cells), row.IsPublic
 	if t.withdrawSharedKeys(row.Cells) {
 		t.queue = append(t.queue, Item{Line: row.Line, Skip: duplicateRecord()})
 		return nil

@@ -152,6 +152,11 @@ func (t *Table) listAssumptions() (texts []i18n.Text) {
 			))
 		case target == trait.FieldOtherDetails && t.listsDetails:
 			details = append(details, heading)
+		case t.decidesReaders(i):
+			texts = append(texts, i18n.T(
+				"exchange.assumedMarks", "Comments become replies only where the column “{{.column}}” says that they are public, and otherwise internal notes.",
+				"column", heading,
+			))
 		case target == trait.FieldNotes && slices.Index(t.Headings, heading) == i && t.hasUnknownReaders(heading) &&
 			fieldForHeading(t.kind, heading, t.Tool) == trait.FieldReplies:
 			texts = append(texts, i18n.T(
@@ -199,7 +204,7 @@ func (t *Table) unreportedColumns() (headings []string) {
 	for i, filled := range t.filledRows {
 		heading := cmp.Or(t.Headings[i], "#"+strconv.Itoa(i+1))
 		if filled > 0 && t.targets[i] == "" && i != t.keyColumn && t.misfits[i] == "" && !t.hasUnusedText[i] && !t.isInName(i) &&
-			!t.isClockColumn(i) && !slices.Contains(headings, heading) {
+			!t.isClockColumn(i) && !t.decidesReaders(i) && !slices.Contains(headings, heading) {
 			headings = append(headings, heading)
 		}
 	}

@@ -114,13 +114,10 @@ func (b *rowBuilder) hasEntry(column int, c comment) bool {
 }
 
 // addComment adds one comment with its time and author, and queues an unknown author as a new person. What cannot be read stays in the
-// text. A work note is internal in any column.
+// text.
 func (b *rowBuilder) addComment(column int, c comment) (problem i18n.Text, err error) {
 	t := b.table
-	m := record.Mutation{Op: record.OpAppend, Field: t.targets[column], Item: b.commentID(column, c)}
-	if c.journal != "" && fieldForHeading(t.kind, c.journal, "") == trait.FieldNotes {
-		m.Field = trait.FieldNotes
-	}
+	m := record.Mutation{Op: record.OpAppend, Field: t.commentField(column, c), Item: b.commentID(column, c)}
 	at, isDated := t.parseDate(column, c.when)
 	if person := parsePerson(t.nameOfAccount(b.cells, c.account)); isDated && person != (personRef{}) {
 		author := record.Definition{Name: m.Field, Target: identity.Person}

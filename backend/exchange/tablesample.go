@@ -19,6 +19,7 @@ type tableSample struct {
 	ahead   []tabular.Row // the rows that readRow has yet to return
 	failure error         // what ended the reading, such as io.EOF
 	columns []shape.Column
+	marked  map[string]bool // the normalised headings of the JSON comments that say who may read them
 	// wordings holds the headings without the prefix that most share, and then twice as paraphrases, which may be empty.
 	wordings [3][]string
 }
@@ -26,7 +27,7 @@ type tableSample struct {
 // peek reads the first rows ahead, so that the file need not be opened again.
 func (t *Table) peek() {
 	s := &t.sample
-	s.columns = make([]shape.Column, len(t.Headings))
+	s.columns, s.marked = make([]shape.Column, len(t.Headings)), map[string]bool{}
 	prefix := vocabulary.TablePrefix(t.Headings)
 	for _, heading := range t.Headings {
 		own := strings.TrimPrefix(heading, prefix)
@@ -41,6 +42,9 @@ func (t *Table) peek() {
 			return
 		}
 		s.ahead = append(s.ahead, row)
+		for i := range row.IsPublic {
+			s.marked[vocabulary.Normalise(t.Headings[i])] = true
+		}
 		for i, cell := range row.Cells {
 			if names, _ := shape.Unpack(cell); len(names) > 0 && names[0] != "" {
 				cell = strings.Join(names, " ")

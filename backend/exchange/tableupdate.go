@@ -176,6 +176,9 @@ func (r *recordUpdate) prepareMutation(m *record.Mutation) (changes, kept bool) 
 			(m.On.Time().Equal(r.existing.Created.When().Time()) || r.hasSeveralSources() && m.On < r.existing.Created.When()) {
 			m.On = r.on // the source does not date the comment
 		}
+		if slices.Contains(commentFields, m.Field) { // An earlier import may have stored the comment for other readers.
+			field.Items = slices.Concat(r.existing.Fields[trait.FieldReplies].Items, r.existing.Fields[trait.FieldNotes].Items)
+		}
 		return !slices.ContainsFunc(field.Items, isSameItem), false
 	}
 	return false, false

@@ -22,7 +22,13 @@ type ImportDocuments struct {
 	PageAnswers       map[string]string   `json:"pageAnswers,omitempty" doc:"the answers to title:PATH, page:PATH and heading:NUMBER:PATH"`
 	Pages             []ImportPage        `json:"pages"`
 	Skipped           []ImportSkippedFile `json:"skipped"`
+
+	AsksForReaders bool   `json:"asksForReaders,omitempty" doc:"the source's permissions are unknown, so the import needs the answer to readers"`
+	Readers        string `json:"readers,omitempty" enum:"agents,portal" doc:"the answer to readers: who may read the new pages"`
 }
+
+// LacksReaders reports whether the import must wait until somebody says who may read its pages. d may be nil.
+func (d *ImportDocuments) LacksReaders() bool { return d != nil && d.AsksForReaders && d.Readers == "" }
 
 // ImportPage is one converted document.
 type ImportPage struct {

@@ -13,7 +13,7 @@ func TestACommentThatOnlyGainsLineBreaksIsNotRepeated(t *testing.T) {
 	for _, comment := range []string{"Called backno answer", "Called back\vno answer", "\"Called back_x000D_\nno answer\""} {
 		p.ImportTable(t, "incident", start+comment+"\n", site.ImportCorrections{})
 	}
-	if got := activeTitled(t, p, "Mail down").Fields["replies"].Items; len(got) != 1 {
-		t.Errorf("the ticket has %d replies", len(got))
+	if got := activeTitled(t, p, "Mail down").Fields["notes"].Items; len(got) != 1 {
+		t.Errorf("the ticket has %d notes", len(got))
 	}
 }

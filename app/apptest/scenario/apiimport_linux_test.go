@@ -56,7 +56,7 @@ func TestAnAPIImportSurvivesTwoKills(t *testing.T) {
 	).ID
 	d.call(t, http.MethodPost, "/connections/"+id+"/secret", map[string]any{"secret": ticketapitest.Secret}, nil)
 	began, deadline, peakMiB := time.Now(), syncTimeout+time.Duration(total)*30*time.Millisecond, 0
-	d.call(t, http.MethodPost, "/api-imports/"+id+"/requests", map[string]any{"action": "run"}, nil)
+	d.call(t, http.MethodPost, "/api-imports/"+id+"/requests", map[string]any{"action": "run", "readers": "agents"}, nil)
 	status := func() migrationservice.APIImportStatus {
 		return get[migrationservice.APIImportStatus](t, d, "/api-imports/"+id)
 	}

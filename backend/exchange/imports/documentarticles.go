@@ -170,6 +170,9 @@ func (d *documentSource) createArticle(p *page, fields map[string]string) error 
 	for name, text := range fields {
 		creation.Fields[name] = textValue(text)
 	}
+	if d.isForPortal(p) {
+		creation.Fields[knowledge.FieldInPortal] = record.Flag(true)
+	}
 	for _, label := range p.source.Labels {
 		creation.Elements = withEntry(creation.Elements, "tags", append(creation.Elements["tags"], record.Text(label)))
 	}

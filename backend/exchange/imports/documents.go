@@ -53,6 +53,9 @@ func (im *Imports) openDocuments(ctx context.Context, j *job, s *source, correct
 	}
 	if earlier := j.view.Documents; earlier != nil {
 		d.view.ImportsRestricted, d.view.ReplacesNamesakes = earlier.ImportsRestricted, earlier.ReplacesNamesakes
+		if earlier.Kind == d.view.Kind {
+			d.view.Readers = earlier.Readers
+		}
 		maps.Copy(d.view.PageAnswers, earlier.PageAnswers)
 	}
 	if err := d.applyAnswers(corrections.Answers); err != nil {
@@ -99,6 +102,7 @@ func (im *Imports) openDocuments(ctx context.Context, j *job, s *source, correct
 		}
 		d.plan(p, target)
 	}
+	d.askAboutReaders()
 	s.Source, s.documents = d, d
 	return nil
 }
@@ -112,11 +116,13 @@ func (d *documentSource) applyAnswers(answers map[string]string) error {
 			d.view.ImportsRestricted = answer == "import"
 		case about == "namesakes" && (answer == "replace" || answer == "keep"):
 			d.view.ReplacesNamesakes = answer == "replace"
+		case about == questionReaders && (answer == readersAgents || answer == readersPortal && d.view.Kind == knowledge.Article):
+			d.view.Readers = answer
 		case about != exchange.QuestionKind:
 			return invalidDocuments(i18n.T(
 				"imports.documentAnswers",
-				"For documents, the answers are restricted=import or skip, namesakes=replace or keep, title:PATH=TITLE, "+
-					"page:PATH=import or skip, and heading:NUMBER:PATH=LEVEL with a level from 0 to 6.",
+				"For documents, the answers are readers=agents or (for articles) portal, restricted=import or skip, "+
+					"namesakes=replace or keep, title:PATH=TITLE, page:PATH=import or skip, and heading:NUMBER:PATH=LEVEL with a level from 0 to 6.",
 			))
 		}
 	}

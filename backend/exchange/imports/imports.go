@@ -444,9 +444,13 @@ func (im *Imports) withValidation(
 }
 
 // Run saves the mapping and imports the planned file in the background, leaving out the records that the plan rejected. It fails with
-// fault.Conflict unless the import has been planned.
+// fault.Conflict unless the import has been planned, and with fault.Invalid if nobody has said who may read its pages.
 func (im *Imports) Run(ctx context.Context, id string) error {
 	im = im.forRequest(ctx)
+	planned, err := im.Import(id)
+	if err = cmp.Or(err, requireReaders(planned.Documents)); err != nil {
+		return err
+	}
 	return im.start(id, "running", []string{"planned"}, func(ctx context.Context, j *job) error {
 		im, store := im.forJob(j)
 		source, err := im.openSource(ctx, j, j.view.Mapping, &site.ImportCorrections{})
@@ -462,6 +466,11 @@ func (im *Imports) Run(ctx context.Context, id string) error {
 					"The file's format is ambiguous. Answer the questions in the import preview and check the file again.",
 				),
 			)
+		}
+		if source.documents != nil { // A page that existed during the dry run may be new by now.
+			if err := requireReaders(&source.documents.view); err != nil {
+				return err
+			}
 		}
 		if err := im.saveMapping(source, id); err != nil {
 			return err

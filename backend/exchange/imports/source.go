@@ -250,7 +250,7 @@ func (im *Imports) openTable(ctx context.Context, s *source, kind string, correc
 	if err != nil {
 		return err
 	}
-	mapping, outdated := found.Mapping, saved && !found.KindChecked
+	mapping, outdated, isRemembered := found.Mapping, saved && !found.KindChecked, saved
 	if saved && kind != "" && kind != mapping.Kind && !(ticket.IsTicket(kind) && ticket.IsTicket(mapping.Kind)) {
 		mapping = exchange.TableMapping{Answers: mapping.Answers} // the saved columns belong to another kind
 	}
@@ -278,7 +278,7 @@ func (im *Imports) openTable(ctx context.Context, s *source, kind string, correc
 		Initial: im.config.Initial, Currencies: im.config.Configuration().Currencies,
 		Zone:    im.config.Zone(),
 		Columns: s.columns, SavedMapping: saved, Survey: s.survey, OnScanned: s.onScanned, Now: im.config.Wall(),
-		Outdated: outdated, FileName: s.name, Locale: im.noteLocale(),
+		Outdated: outdated, IsRemembered: isRemembered, FileName: s.name, Locale: im.noteLocale(),
 	}
 	options.History = func(id record.ID) ([]record.Change, error) { return im.config.Store.History(ctx, id) }
 	options.Hidden = func(kind *record.Kind) ([]exchange.HiddenRecord, error) { return s.hidden.of(ctx, kind) }

@@ -233,7 +233,7 @@ func TestCellsKeepTheirWholeMeaning(t *testing.T) {
 		"Name,Serial,Model\nPC1,X71," + id:                                                    "warns misfit Model|!model:",
 		"Name,Serial,RAM (MB)\nA,X71,-1\nB,X72,128\nC,X73,8192":                               "asset A|C own_memory: 8|!B own_memory|!A own_memory",
 		"Name,Serial,Log\nPC1,X71,\"Hello,\nThanks.\nAgain:\nThanks.\"":                       `Hello,  \n  Thanks.  \n  Again:  \n  Thanks.|!×`,
-		"Subject,Status,Comments,Comments and Work notes\nJam,Open,Oiled,Oiled":               `replies: "Oiled"|!notes: "Oiled"`,
+		"Subject,Status,Additional comments,Comments and Work notes\nJam,Open,Oiled,Oiled":    `replies: "Oiled"|!notes: "Oiled"`,
 		"Name,Serial,address_id,country\nPC1,X71,A001,UK":                                     `A001|country: UK|!A001, UK`,
 		"Name,Serial,Status\nPC1,X71,Robado":                                                  `"retired"|Status: Robado`,
 		"Description,Category,Requester,Status\nIt jams,Bug,Bo Holt,New\n,Access,Bo Holt,New": "incident It jams|incident Access|!no value",

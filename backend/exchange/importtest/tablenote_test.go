@@ -71,7 +71,7 @@ func TestAccountsAreKnownHoweverTheHeadingIsWritten(t *testing.T) {
 	} {
 		table := head + "\nPrinter,HELP-1,1,Ana Lima,712020:aa,03/Feb/26 1:40 PM;712020:aa;Done\n"
 		items, _ := newTableFixture(t, nil).read(t, table, exchange.TableMapping{})
-		if got := formatItems(items); !strings.Contains(got, `replies: "Done" by Ana Lima`) || strings.Contains(got, "712020") {
+		if got := formatItems(items); !strings.Contains(got, `notes: "Done" by Ana Lima`) || strings.Contains(got, "712020") {
 			t.Errorf("with %s it became\n%s", head, got)
 		}
 	}

@@ -119,7 +119,7 @@ func TestLossyCopyOfAListRemovesNothing(t *testing.T) {
 		t.Errorf("the better copy leaves %q", got)
 	}
 	state, _ := l.View(id)
-	if said := state.Fields[trait.FieldReplies].Items; len(said) != 1 {
+	if said := state.Fields[trait.FieldNotes].Items; len(said) != 1 {
 		t.Errorf("the remark is there %d times", len(said))
 	}
 }

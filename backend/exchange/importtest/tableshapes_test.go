@@ -79,7 +79,7 @@ func TestOddRowsKeepTheirMeaning(t *testing.T) {
 		{
 			`[{"subject":"Jam","status":"open","comments":[{"author":"Bo Holt","at":"2020-01-02T03:04:05.218667+00:00","body":"Oiled"},` +
 				`{"body":"Rude","is_private":1},{"body":"Costly","visibility":{"type":"role","value":"Staff"}}]}]`,
-			`replies: "Oiled"|by Bo Holt|notes: "Rude"|notes: "Costly"`,
+			`notes: "Oiled"|by Bo Holt|notes: "Rude"|notes: "Costly"`,
 		},
 		{
 			`{"total":1,"issues":[{"id":"9","key":"IT-1","fields":{"summary":"Jam","status":{"name":"Open"},"priority":{"name":"Low"},` +

@@ -146,7 +146,7 @@ func TestTablesAreJudgedByTheirValues(t *testing.T) {
 		{
 			"Resumen,Clave de incidencia,ID de la incidencia,Estado,Prioridad,Informador,ID del informador,Creada,Comentario\nSin red,AY-1,10,En curso,Alta,Bo Holt,7:ab,06/ago/25 2:05 p. m.,07/dic/25 9:00;7:ab;Sigue",
 			`incident Sin red|"in_progress" @2025-08-06 14:05|priority: "2"|caller: Bo Holt|"Sigue" by Bo Holt @2025-12-07|"AY-1"|` +
-				`warns public_comments|!warns un|!warns partial|!warns misfit`,
+				`notes: "Sigue"|!warns un|!warns partial|!warns misfit`,
 		},
 		{"ID,Título,Status,Requerente - Requerente,Data de abertura\n7,Sem rede,Fechado,Bo Holt,3 de outubro de 2025", `"closed" @2025-10-03|caller: Bo Holt`},
 		{"Oggetto,Stato,Priorità,Creato\nRete lenta,Risolto,Bassa,1760000000", `"resolved" @2025-10-09 08:53|priority: "4"`},
@@ -189,7 +189,7 @@ func TestTablesAreJudgedByTheirValues(t *testing.T) {
 		{"Subject,Priority\nJam,1", `priority: "1"|asks scale (1-highest)|warns guessed_scale Priority`},
 		{"subject,priority,status,fr_escalated\nJam,1,5,false", `priority: "4"|"closed"|asks scale (4-highest)|!guessed_scale`},
 		{"title,priority,urgency,status,entities_id\nJam,4,1,5,0", `priority: "2"|urgency: "3"|"resolved"|!guessed_scale`},
-		{"Subject,Priority,Comment\nJam,Low,User error", `replies: "User error"|warns public_comments Comment|!asks scale`},
+		{"Subject,Priority,Comment\nJam,Low,User error", `notes: "User error"|!warns public_comments|!asks scale`},
 		{"Subject,Priority,Comments,Work notes\nJam,Low,Fixed,User error", `replies: "Fixed"|!warns`},
 		{"Number,State,CI type,Affected User\nINC0071,Resolved,Laptop,Bo Holt", `incident INC0071|"resolved"|caller: Bo Holt`},
 		{"Name,Serial,Status\nPC1,X71,Resolved\nPC2,X72,Closed", `asks kind ()`},

@@ -101,10 +101,11 @@ var formats = []Format{
 			"work_location": "location, ort", "language": "language",
 			"superior": "manager, manager first name, manager last name, manager username",
 			// "Activated" only allows signing in to Snipe-IT. It is off for most employees, who must not become leavers.
-			details: `activated, active, address, city, state, country, zip, website, notes, remote, vip, start date, end date, gravatar,
-				groups, permissions, ldap enabled, auto assign licenses`,
+			details: `activated, active, website, notes, remote, vip, start date, end date, gravatar, groups, permissions, ldap enabled,
+				auto assign licenses`,
+			// The address is left out too. It is often the person's home, and every agent can read the details.
 			derived: `assets, licenses, lizenzen, accessories, consumables, managed users, managed locations, last login, 2fa active,
-				2fa device enrolled`,
+				2fa device enrolled, address, city, state, country, zip`,
 		}),
 	},
 	{

@@ -62,6 +62,9 @@ type Page struct {
 	Files      []File      // pictures and attachments; the last element of a path is the file's name
 	Warnings   []i18n.Text // what was not carried over
 
+	// HasUnknownReaders says that the page comes from Confluence, whose permissions an export has only in part or not at all.
+	HasUnknownReaders bool
+
 	text       string
 	references []reference
 	distinct   map[string]bool // the lines that stood out in Word, by lineKey

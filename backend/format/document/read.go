@@ -89,6 +89,7 @@ func (r *reader) readFolder(files []File, prefix string, depth int) {
 			continue
 		}
 		d.reportMissing()
+		d.HasUnknownReaders = d.fromConfluence || d.isStorage
 		r.Pages = append(r.Pages, d.Page)
 	}
 	for _, file := range f.files {

@@ -109,6 +109,9 @@ func (j *joinedRows) next() (Row, error) {
 			if shown, differs := own.Displayed[i]; differs {
 				row.Displayed[column] = shown
 			}
+			if isPublic, isMarked := own.IsPublic[i]; isMarked {
+				row.MarkComment(column, isPublic)
+			}
 		}
 		for _, column := range own.Inherited {
 			row.Inherited = append(row.Inherited, part.columns[column])

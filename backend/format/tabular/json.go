@@ -109,7 +109,7 @@ func (t *Table) findColumns(from io.ReadSeeker, list objectList, columns *object
 		if err != nil {
 			return err
 		}
-		columns.assign(members, func(int, string) {})
+		columns.assign(members, func(int, objectCell) {})
 		if len(columns.headings) > ColumnsMax {
 			return invalidFileError(
 				i18n.T("tabular.tooManyColumns", "The table has more than 5,000 columns. Remove the columns that you do not need."), nil,
@@ -381,9 +381,9 @@ type objectColumns struct {
 	omitted  *omissions
 }
 
-// assign calls put with the column index and text of each cell of a JSON object, adding columns as needed. A heading that repeats within
+// assign calls put with the column index of each cell of a JSON object, adding columns as needed. A heading that repeats within
 // the object, as with comments, gets a separate column each time.
-func (c *objectColumns) assign(members []member, put func(column int, text string)) {
+func (c *objectColumns) assign(members []member, put func(column int, cell objectCell)) {
 	used := map[string]int{}
 	for _, cell := range c.omitted.cellsOf("", members) {
 		heading := strings.Join(strings.Fields(cleanCell(cell.heading)), " ")
@@ -392,7 +392,7 @@ func (c *objectColumns) assign(members []member, put func(column int, text strin
 		if nth == len(c.at[heading]) {
 			c.add(heading)
 		}
-		put(c.at[heading][nth], cell.text)
+		put(c.at[heading][nth], cell)
 	}
 }
 
@@ -414,9 +414,12 @@ func (o *objectRows) next() (Row, error) {
 		return Row{}, err
 	}
 	row := Row{Line: line, Cells: make([]string, len(o.columns.headings))}
-	o.columns.assign(members, func(column int, text string) {
+	o.columns.assign(members, func(column int, cell objectCell) {
 		if column < len(row.Cells) { // the file may have changed since its headings were read
-			row.Cells[column] = text
+			row.Cells[column] = cell.text
+			for _, isPublic := range cell.marks {
+				row.MarkComment(column, isPublic)
+			}
 		}
 	})
 	return row, nil

@@ -14,7 +14,10 @@ type member struct {
 }
 
 // objectCell is a text with the heading of its column.
-type objectCell struct{ heading, text string }
+type objectCell struct {
+	heading, text string
+	marks         []bool // of a comment; see marksOf
+}
 
 // internalHeading is the column for comments that are marked as internal.
 const internalHeading = "internal notes"
@@ -38,21 +41,21 @@ func (o *omissions) cellsOf(path string, members []member) (cells []objectCell) 
 	for _, m := range members {
 		switch value := m.value.(type) {
 		case string:
-			cells = append(cells, objectCell{m.name, value})
+			cells = append(cells, objectCell{heading: m.name, text: value})
 		case []member:
 			isBody := slices.Contains(bodyNames, m.name) && textOf(members, keyNames) != ""
 			if name := displayName(value); name != "" && !isBody {
-				cells = append(cells, objectCell{m.name, name})
+				cells = append(cells, objectCell{heading: m.name, text: name})
 				o.noteRest(path+m.name, value, name)
 				continue
 			}
 			for _, inner := range o.cellsOf(path+m.name+".", value) {
-				cells = append(cells, objectCell{m.name + " " + inner.heading, inner.text})
+				cells = append(cells, objectCell{m.name + " " + inner.heading, inner.text, inner.marks})
 			}
 		case []any:
 			comments, lines := o.listCells(path, m.name, value)
 			if cells = append(cells, comments...); len(lines) > 0 || len(comments) == 0 {
-				cells = append(cells, objectCell{m.name, strings.Join(lines, "\n")})
+				cells = append(cells, objectCell{heading: m.name, text: strings.Join(lines, "\n")})
 			}
 		}
 	}
@@ -108,21 +111,23 @@ func (o *omissions) spellOut(path string, value any) string {
 
 // commentCell formats a comment as Jira's CSV export does: "time;author;text". An internal comment gets internalHeading instead of heading.
 func commentCell(heading string, comment []member, text string) objectCell {
+	marks := marksOf(comment)
 	if isInternal(comment) {
-		heading = internalHeading
+		heading, marks = internalHeading, []bool{false}
 	}
 	when, author := textOf(comment, timeNames), textOf(comment, authorNames)
 	if when == "" || strings.Contains(when+author, ";") {
-		return objectCell{heading, text}
+		return objectCell{heading, text, marks}
 	}
 	author = cmp.Or(author, " ")
-	return objectCell{heading, when + ";" + author + ";" + text}
+	return objectCell{heading, when + ";" + author + ";" + text, marks}
 }
 
 // internalType matches the types of comments that requesters cannot read.
 var internalType = regexp.MustCompile(`(?i)internal|private|work.?note|^note$`)
 
-// isInternal reports whether a comment is marked as internal, or is limited to some readers.
+// isInternal reports whether a comment is marked as internal, or is limited to some readers. The columns, and with them the ids of imported
+// rows, depend on it, so further marks belong in marksOf.
 func isInternal(comment []member) bool {
 	isOneOf := func(names []string, values ...string) bool {
 		return slices.Contains(values, strings.ToLower(textOf(comment, names)))

@@ -66,6 +66,8 @@ type Row struct {
 	isUnterminated bool // the file ends without a line break after it
 	// Displayed holds, by column, how a workbook shows the numbers that Cells has unformatted. It may name their currency.
 	Displayed map[int]string
+	// IsPublic says, by column, whether requesters may read a comment. It has no entry for one that nothing marks.
+	IsPublic  map[int]bool
 	Inherited []int  // the columns whose value is that of a merged cell which begins in a row above
 	SideNote  string // what stands to the right of the last heading
 	IsLegend  bool   // it explains the table above it, and its cells have been emptied; see markLegend

@@ -28,7 +28,15 @@ const (
 type Request struct {
 	ID, Action string
 	Undo       Undo `json:",omitzero"` // the latest one; each request passes it on
+	// Readers says who may read the tickets, and is passed on too. It is empty until somebody has been asked.
+	Readers string `json:",omitempty"`
 }
+
+// The values of Request.Readers.
+const (
+	ReadersAgents = "agents"
+	ReadersTeam   = "team" // the one in Settings.RestrictTo
+)
 
 // Undo is an administrator's undo of all runs so far.
 type Undo struct {

@@ -7868,6 +7868,8 @@ export interface components {
              * @enum {string}
              */
             action: "preview" | "run" | "stop" | "cut_over" | "cut_over_now";
+            /** @description for run and cut_over, who may read new tickets: agents, or the id of a team; see needsReaders */
+            readers?: string;
         };
         APIImportStatus: {
             /**
@@ -7879,6 +7881,8 @@ export interface components {
             /** @description there are read-only copies that can be cut over */
             hasCopies: boolean;
             hasSecret: boolean;
+            /** @description run and cut_over need an answer to who may read the tickets */
+            needsReaders: boolean;
             /**
              * Format: date-time
              * @description the next scheduled update, or the next attempt after an error
@@ -11438,6 +11442,8 @@ export interface components {
             type: string;
         };
         ImportDocuments: {
+            /** @description the source's permissions are unknown, so the import needs the answer to readers */
+            asksForReaders?: boolean;
             /** @description the answer to restricted is import, and not skip */
             importsRestricted: boolean;
             /** @enum {string} */
@@ -11447,6 +11453,11 @@ export interface components {
                 [key: string]: string;
             };
             pages: components["schemas"]["ImportPage"][];
+            /**
+             * @description the answer to readers: who may read the new pages
+             * @enum {string}
+             */
+            readers?: "agents" | "portal";
             /** @description the answer to namesakes is replace, and not keep */
             replacesNamesakes: boolean;
             skipped: components["schemas"]["ImportSkippedFile"][];

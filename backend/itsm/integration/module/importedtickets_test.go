@@ -20,7 +20,7 @@ func TestImportedTicketsByMailAndInThePortal(t *testing.T) {
 	})
 	apptest.Post[any](t, o.App, "/connections/"+source+"/secret", apptest.Fields{"secret": ticketapitest.Secret})
 	request := func(action string) {
-		apptest.Post[any](t, o.App, "/api-imports/"+source+"/requests", apptest.Fields{"action": action})
+		apptest.Post[any](t, o.App, "/api-imports/"+source+"/requests", apptest.Fields{"action": action, "readers": "agents"})
 		o.WaitForText(t, "/api-imports/"+source, `"state":"done"`)
 		o.Settle(t)
 	}

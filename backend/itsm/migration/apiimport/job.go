@@ -96,7 +96,8 @@ func (im *importer) runIfDue(ctx context.Context, key workerKey, state *record.S
 	if !due {
 		return nil
 	}
-	return (&runner{session: session, run: run, saved: run, revision: key.revision, writing: &im.writing}).execute(ctx)
+	r := &runner{session: session, run: run, saved: run, revision: key.revision, writing: &im.writing, readers: key.request.Readers}
+	return r.execute(ctx)
 }
 
 // currentKey returns the key of an import's latest request, and its record. The record is nil if nothing is requested.

@@ -7,7 +7,9 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/migration"
+	"holdfast/backend/itsm/migration/service"
 )
 
 // After a failure, a run is tried again by itself. Refused credentials wait longer, so that the account is not locked.
@@ -25,6 +27,7 @@ type runner struct {
 	run      migration.Run
 	saved    migration.Run // the last checkpoint; run is ahead of it within a page
 	revision string
+	readers  string // of the request
 	writing  *sync.Mutex
 
 	listed      map[string]bool        // the URLs of the tickets that the last pass listed; nil unless this runner saw all of that pass
@@ -53,6 +56,9 @@ func (r *runner) runPhases(ctx context.Context) error {
 		return err
 	}
 	if r.run.Phase != migration.PhaseUnlocking {
+		if r.readers == migration.ReadersTeam && r.settings.RestrictTo == (record.ID{}) { // The team was removed since.
+			return service.ReadersUnknown()
+		}
 		if err := sleep(ctx, r.run.ThrottledUntil.Sub(r.now())); err != nil {
 			return err
 		}

@@ -11,6 +11,8 @@ import (
 // APIImportRequest asks the leader to act on an import.
 type APIImportRequest struct {
 	Action string `json:"action" enum:"preview,run,stop,cut_over,cut_over_now" doc:"run also resumes; cut_over_now skips the last update"`
+
+	Readers string `json:"readers,omitempty" doc:"for run and cut_over, who may read new tickets: agents, or the id of a team; see needsReaders"`
 }
 
 type requestInput struct {
@@ -19,7 +21,7 @@ type requestInput struct {
 }
 
 func saveRequest(ctx context.Context, r *site.ReadContext, in *requestInput) (migrationservice.APIImportStatus, error) {
-	return migrationservice.SaveRequest(ctx, r, in.ID, in.Body.Action)
+	return migrationservice.SaveRequest(ctx, r, in.ID, in.Body.Action, in.Body.Readers)
 }
 
 type differencesInput struct {

@@ -63,7 +63,11 @@ func (s *importSite) await(isOver func(status) bool) status {
 
 func (s *importSite) request(action string) status {
 	s.t.Helper()
-	apptest.Post[any](s.t, s.App, "/api-imports/"+s.id+"/requests", apptest.Fields{"action": action})
+	body := apptest.Fields{"action": action}
+	if s.status().NeedsReaders {
+		body["readers"] = "agents"
+	}
+	apptest.Post[any](s.t, s.App, "/api-imports/"+s.id+"/requests", body)
 	return s.await(func(now status) bool {
 		return now.Preview.State != "waiting" && slices.Contains([]string{"none", "done", "failed", "stopped"}, now.State)
 	})
@@ -274,7 +278,7 @@ func TestOfflineCopy(t *testing.T) {
 func TestAnImportResumesAfterThrottlingAndAnExpiredToken(t *testing.T) {
 	s := newSite(t, ticketapitest.Jira, migration.ModeAll, 3)
 	s.tool.Change(func() { s.tool.ThrottleEvery, s.tool.RetryAfter = 6, 600 })
-	apptest.Post[any](t, s.App, "/api-imports/"+s.id+"/requests", apptest.Fields{"action": "run"})
+	apptest.Post[any](t, s.App, "/api-imports/"+s.id+"/requests", apptest.Fields{"action": "run", "readers": "agents"})
 	s.await(func(now status) bool { return !now.ThrottledUntil.IsZero() })
 	if got := s.request("stop"); got.State != "stopped" {
 		t.Fatalf("got %+v", got)

@@ -12,8 +12,9 @@ import (
 	"holdfast/backend/site"
 )
 
-// SaveRequest saves a request for the leader, which alone can use the secret. A cut-over also changes the mode, in the same edit.
-func SaveRequest(ctx context.Context, r *site.ReadContext, id, action string) (status APIImportStatus, err error) {
+// SaveRequest saves a request for the leader, which alone can use the secret. A cut-over also changes the mode, in the same edit. No
+// request stores tickets before somebody has said who may read them; see chooseReaders.
+func SaveRequest(ctx context.Context, r *site.ReadContext, id, action, readers string) (status APIImportStatus, err error) {
 	state, err := findImport(ctx, r, id)
 	if err != nil {
 		return status, err
@@ -30,18 +31,25 @@ func SaveRequest(ctx context.Context, r *site.ReadContext, id, action string) (s
 	case action == migration.ActionPreview:
 		job = migration.PreviewRequestJob
 	}
+	earlier := Progress[migration.Request](r.Cache, state.ID, job)
+	request := migration.Request{Action: action, Undo: earlier.Undo, Readers: earlier.Readers}
 	var more []record.Mutation
+	if action == migration.ActionRun || action == migration.ActionCutOver {
+		if request.Readers, more, err = chooseReaders(ctx, r, state, earlier, readers); err != nil {
+			return status, err
+		}
+	}
 	if cutsOver && state.Text(migration.FieldMode) == migration.ModeCopy {
 		more = append(more, state.SetMutation(migration.FieldMode, record.Text(migration.ModeOpen)))
 	}
-	request := migration.Request{Action: action, Undo: Progress[migration.Request](r.Cache, state.ID, job).Undo}
 	if err := saveRequest(ctx, r, state.ID, job, request, more...); err != nil {
 		return status, err
 	}
 	return GetStatus(ctx, r.NewReadContext(), id)
 }
 
-// SaveUndo tells all devices how far an undo has come. It stops the import, so that no scheduled update brings the tickets back.
+// SaveUndo tells all devices how far an undo has come. It stops the import, so that no scheduled update brings the tickets back. The
+// next run asks for the readers again, because a wrong answer is a reason for an undo.
 func SaveUndo(ctx context.Context, r *site.ReadContext, id record.ID, undo migration.Undo) error {
 	return saveRequest(ctx, r, id, migration.RequestJob, migration.Request{Action: migration.ActionStop, Undo: undo})
 }

@@ -16,6 +16,7 @@ type APIImportStatus struct {
 	Tool           string                          `json:"tool" doc:"the product's name"`
 	State          string                          `json:"state" enum:"none,waiting,importing,reconciling,following,unlocking,done,stopped,failed" doc:"waiting means that no leader has started it yet"`
 	HasSecret      bool                            `json:"hasSecret"`
+	NeedsReaders   bool                            `json:"needsReaders" doc:"run and cut_over need an answer to who may read the tickets"`
 	HasCopies      bool                            `json:"hasCopies" doc:"there are read-only copies that can be cut over"`
 	Offline        bool                            `json:"offline" doc:"this device has no working leader, so the other fields may be out of date"`
 	Progress       migration.ImportProgress        `json:"progress"`
@@ -43,6 +44,7 @@ func statusOf(r *site.ReadContext, state *record.State) APIImportStatus {
 	status := APIImportStatus{
 		Tool: migration.ToolName(settings.Tool), HasSecret: r.Cache.Get(connection.SecretID(state.ID)) != nil, HasCopies: run.HasCopies,
 		Offline: r.Sync.Status().Outage != nil, Progress: run.Progress, CurrentAsOf: run.CurrentAsOf, Preview: previewOf(r, &settings),
+		NeedsReaders: lacksReaders(state, request),
 	}
 	switch {
 	case request.ID == "":

@@ -1,4 +1,4 @@
-import { Checkbox } from '@mantine/core';
+import { Checkbox, Radio } from '@mantine/core';
 import type { ImportDocuments } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
@@ -39,6 +39,19 @@ export function DocumentOptions({ documents, answer }: Props) {
           answer({ kind });
         }}
       />
+      {documents.asksForReaders === true && (
+        <Radio.Group
+          label={t.readers}
+          description={t.readersHint}
+          value={documents.readers ?? null}
+          onChange={(readers) => {
+            answer({ readers });
+          }}
+        >
+          <Radio value="agents" mt="xs" label={t.readersAgents} />
+          {documents.kind === 'article' && <Radio value="portal" mt="xs" label={t.readersPortal} />}
+        </Radio.Group>
+      )}
       {documents.pages.some((page) => page.restricted === true) && (
         <Checkbox
           label={t.restricted}

@@ -221,6 +221,7 @@ function ImportPreview({ job, startOver, run }: ImportStageProps) {
   const [remapped, setRemapped] = useState(false);
   const [pending, setPending] = useState<Answers>({});
   const unchecked = !hasOpenQuestions && (corrected || remapped || Object.keys(pending).length > 0);
+  const lacksReaders = job.documents?.asksForReaders === true && job.documents.readers === undefined;
   const answer = (answers: Answers) => {
     run(() => api.planImport(job.id, undefined, { answers: { ...pending, ...answers } }));
   };
@@ -263,7 +264,7 @@ function ImportPreview({ job, startOver, run }: ImportStageProps) {
           onClick={() => {
             run(() => api.runImport(job.id));
           }}
-          disabled={nothingToImport || unchecked || hasOpenQuestions}
+          disabled={nothingToImport || unchecked || hasOpenQuestions || lacksReaders}
           {...(unchecked ? { 'aria-describedby': 'check-first' } : {})}
         >
           {t.importExport.run}

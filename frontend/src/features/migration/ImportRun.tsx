@@ -1,10 +1,12 @@
 import { Alert, Button, Group, Progress, Stack } from '@mantine/core';
+import { useState } from 'react';
 import type { APIImportStatus } from '@/bridge/api.gen';
 import { formatDateTime, formatDuration } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 import { Section } from '@/ui/page';
+import { ReadersQuestion } from './ReadersQuestion';
 import { useRequest } from './useRequest';
 
 interface RunProps {
@@ -21,6 +23,8 @@ export function ImportRun({ id, status }: RunProps) {
   const time = (at: string) => ({ time: formatDateTime(new Date(at), language) });
   const isIdle = state === 'none' || state === 'done' || state === 'stopped' || state === 'failed';
   const needsTest = state === 'none' && status.preview.state !== 'passed';
+  const [readers, setReaders] = useState<string>();
+  const asksForReaders = isIdle && status.needsReaders;
   const runLabel = state === 'none' ? messages.start : state === 'done' ? messages.update : messages.resume;
   return (
     <Section title={messages.run}>
@@ -38,9 +42,14 @@ export function ImportRun({ id, status }: RunProps) {
             {nextRun !== undefined && messages.nextRun(time(nextRun))}
           </p>
         )}
+        {asksForReaders && <ReadersQuestion tool={tool} onChange={setReaders} />}
         <Group>
           {isIdle && (
-            <Button variant={state === 'done' ? 'default' : 'filled'} disabled={needsTest} onClick={request('run')}>
+            <Button
+              variant={state === 'done' ? 'default' : 'filled'}
+              disabled={needsTest || (asksForReaders && readers === undefined)}
+              onClick={request('run', asksForReaders ? readers : undefined)}
+            >
               {runLabel}
             </Button>
           )}

@@ -5,7 +5,7 @@ import { useAction } from '@/state/useAction';
 /** Returns a function that makes the click handler for a request to the leader. */
 export function useRequest(id: string) {
   const { mutate } = useAction((body: APIImportRequest) => post('/api-imports/{id}/requests', { path: { id }, body }));
-  return (action: APIImportRequest['action']) => () => {
-    mutate({ action });
+  return (action: APIImportRequest['action'], readers?: string) => () => {
+    mutate({ action, ...(readers === undefined ? {} : { readers }) });
   };
 }

@@ -167,6 +167,13 @@ export interface Messages {
     counts: (values: { archived: number; created: number; failed: number; updated: number }) => string;
     currentAsOf: (values: { time: string }) => string;
     nextRun: (values: { time: string }) => string;
+    readers: {
+      question: string;
+      hint: (values: { tool: string }) => string;
+      agents: string;
+      oneTeam: string;
+      team: string;
+    };
     start: string;
     update: string;
     resume: string;
@@ -2807,6 +2814,10 @@ export interface Messages {
       articleHint: string;
       runbookHint: string;
       restricted: string;
+      readers: string;
+      readersHint: string;
+      readersAgents: string;
+      readersPortal: string;
       namesakes: string;
       rename: string;
       titleOf: (values: { path: string }) => string;
@@ -6365,6 +6376,7 @@ export interface Messages {
     saveAnswer: string;
     recordedBy: (values: { name: string }) => string;
     unmatched: string;
+    unmatchedHint: string;
     confirmSendToSome: (values: { count: number; reachable: number; title: string }) => string;
     peopleAtMissingSites: string;
     selectChannel: string;
