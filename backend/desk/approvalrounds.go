@@ -62,7 +62,8 @@ func (d Approvals) advanceApproval(r record.Reader, e *record.Edit, state *recor
 		return append(d.implicitVote(machine, e, state, round, was, now), updateDeciders(state, nil)...)
 	}
 	keepsSubject := KeepsMeaning(e.Responsible(), e.Action) // as when an asset moves; a person's merge may substitute any record
-	if now != was || !keepsSubject && subjectDiffers(kind, before, state) || round != nil && round.AsksOnlyImplementer(round.Groups) {
+	if now != was || !keepsSubject && (subjectDiffers(kind, before, state) || d.outgrowsApproval(r, before, state)) ||
+		round != nil && round.AsksOnlyImplementer(round.Groups) {
 		return d.startRound(r, e, machine, state, round, now)
 	}
 	if round == nil || len(round.Groups) == 0 {

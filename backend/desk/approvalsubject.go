@@ -134,12 +134,13 @@ func refuseChangedSubject(
 }
 
 // revertApproval returns the transition back to the state that awaits approval, if an edit changes a field under approval after the
-// decision and before the work has begun. Exempt are the system's own edits, administrators' imports and rules, edits that change the
-// status, edits by somebody who decided alone without a round, and form requests that keep their form and answers and need no approval.
+// decision, and before or with the start of the work. Exempt are the system's own edits, administrators' imports and rules, edits by
+// somebody who decided alone without a round, records that are still pre-approved, and form requests that keep their form and answers and
+// need no approval.
 func (d Approvals) revertApproval(r record.Reader, e *record.Edit, state *record.State) []record.Mutation {
 	kind, known := d.rules.Kinds().Kind(state.Kind)
 	before, err := r.Committed(state.ID)
-	if !known || err != nil || before == nil || !isPersonsAction(e.Author, e.Action) && d.authority.hasFullAuthority(r, e) {
+	if !known || err != nil || before == nil || d.keepsApproval(r, e) {
 		return nil
 	}
 	machine, hasWorkflow := d.rules.WorkflowOf(before) // the workflow under which it was approved
@@ -147,16 +148,20 @@ func (d Approvals) revertApproval(r record.Reader, e *record.Edit, state *record
 		return nil
 	}
 	status := workflowField(kind)
-	decided := before.Fields[status]
-	from, wasDecided := machine.ApprovalStateBefore(before.Shown(status).AsText())
-	if !wasDecided || len(decided.Values) == 0 || decided.Values[0].Author == e.Author && d.decidedWithoutRound(before) ||
-		!state.Shown(status).Equal(before.Shown(status)) {
+	decided, was, now := before.Fields[status], before.Text(status), state.Text(status)
+	from, wasDecided := machine.ApprovalStateBefore(was)
+	if !wasDecided || len(decided.Values) == 0 || now != was && (!machine.FollowsApproval(now) || machine.Phase(now) != workflow.Open) {
 		return nil
 	}
 	drafts := slices.Collect(maps.Values(d.rules.RulesOf(state.Kind).Drafts))
 	if !slices.ContainsFunc(kind.Fields, func(f record.Definition) bool {
-		return f.Judged && !slices.Contains(drafts, f.Name) && fieldDiffers(before, state, f.Name)
-	}) {
+		isSupplied := now != was && !isFilled(before, f.Name) && slices.Contains(machine.Required(was, now), f.Name)
+		return f.Judged && !isSupplied && !slices.Contains(drafts, f.Name) && fieldDiffers(before, state, f.Name)
+	}) || d.isPreapproved(state) {
+		return nil
+	}
+	if roles, err := RolesOf(r, e.Author); err == nil && decided.Values[0].Author == e.Author && machine.MayTake(from, was, roles) &&
+		d.decidedWithoutRound(before) {
 		return nil
 	}
 	sameOrder := len(state.Shown(trait.FieldForm)) > 0 && !fieldDiffers(before, state, trait.FieldForm) &&
@@ -165,8 +170,7 @@ func (d Approvals) revertApproval(r record.Reader, e *record.Edit, state *record
 		return nil // a new round would ask nobody and only repeat the tasks
 	}
 	return []record.Mutation{{
-		Op: record.OpTransition, Record: state.ID, Field: status, From: before.Shown(status).AsText(), Value: record.Text(from),
-		Seen: state.SeenIn(status),
+		Op: record.OpTransition, Record: state.ID, Field: status, From: now, Value: record.Text(from), Seen: state.SeenIn(status),
 	}}
 }
 

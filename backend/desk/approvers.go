@@ -11,9 +11,14 @@ import (
 	"holdfast/backend/service/form"
 )
 
-// approvalPolicy returns who approves a record: its configured policy and, for a request, the groups that its service or an agent has
-// added. It returns nil if there is no policy; whoever may take the transition then decides.
+// approvalPolicy returns who approves a record: those whom its values select, and those of its earlier rounds who stay. It returns nil if
+// there is no policy; whoever may take the transition then decides.
 func (d Approvals) approvalPolicy(state *record.State) *approval.Policy {
+	return d.withEarlierApprovers(state, d.selectedPolicy(state))
+}
+
+// selectedPolicy returns a record's configured policy and, for a request, the groups that its service or an agent has added, or nil.
+func (d Approvals) selectedPolicy(state *record.State) *approval.Policy {
 	if !d.isRequest(state) {
 		return d.configuredPolicy(state)
 	}
@@ -72,7 +77,7 @@ func (d Approvals) needsNoApproval(state *record.State) bool {
 // or assets, the members of its team or of a named team, the holders of a role, the requester's manager, and named people. The result
 // may contain duplicates, and zero ids for missing owners and managers.
 func (d Approvals) resolveApprovers(r record.Reader, state *record.State, rule *approval.GroupRule) []record.ID {
-	var found []record.ID
+	found := slices.Clone(rule.Seats)
 	if rule.Owner {
 		for _, service := range referencedRecords(
 			r, state, trait.FieldService, trait.FieldServices, d.rules.RulesOf(state.Kind).Approval.SubjectField,

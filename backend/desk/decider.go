@@ -277,12 +277,11 @@ func (d *Decider) Consequences(r record.Reader, e *record.Edit, touched map[reco
 			derived = append(derived, d.derivePriority(r, e, state, m, fields)...)
 			effect := EffectContext{Reader: r, Edit: e, Touched: touched, State: state, Edited: fields}
 			derived = d.desk.applyEffects(BeforeDerivedFields, effect, derived)
-			derived = append(derived, d.withoutRestored(r, e, state, d.deriveFields(r, state, fields))...)
+			computed := d.withoutRestored(r, e, state, d.deriveFields(r, state, fields))
+			derived = append(derived, computed...)
 			derived = append(derived, d.desk.explainReplacedChoices(r, e, state, derived)...)
 			derived = d.desk.applyEffects(BeforeApproval, effect, derived)
-			derived = append(derived, d.desk.Approvals().revertApproval(r, e, state)...)
-			derived = append(derived, d.recallForApproval(r, e, state, derived)...)
-			derived = append(derived, d.desk.Approvals().advanceApproval(r, e, state, derived)...)
+			derived = append(derived, d.keepApproval(r, e, state, derived, computed)...)
 			derived = d.desk.applyEffects(AfterApproval, effect, derived)
 			derived = append(derived, d.assignmentTransition(r, e, state)...)
 		}

@@ -154,6 +154,8 @@ type ApprovalRules struct {
 	// Cost returns the first year's cost in hundredths of the original currency, which the thresholds of approver groups are in.
 	// If it is not known, all groups are asked.
 	Cost func(d *Desk, state *record.State) (hundredths int64, isKnown bool)
+	// IsRequired reports whether a record that was never submitted may not take its workflow's way around the approval.
+	IsRequired func(d *Desk, state *record.State) bool
 	// OwnerRequests makes the owner the requester, who has no vote. The creator becomes the owner unless they name somebody else.
 	OwnerRequests bool
 	// RequesterField names the requester where the field is not trait.FieldCaller.

@@ -19,13 +19,14 @@ func (d Approvals) isRequest(state *record.State) bool {
 	return d.rules.RulesOf(state.Kind).IsTicket && d.hasApprovals(state)
 }
 
-// isRequired reports whether a request may not go around its approval: it has a form, whose policy decides, its service asks for one,
-// or it awaits one or has failed to get one.
+// isRequired reports whether a record may not go around its approval: it has a form, whose policy decides, its service or its area asks
+// for one, or it has ever been submitted.
 func (d Approvals) isRequired(machine *workflow.Machine, state *record.State) bool {
 	_, _, awaits := machine.Decision(state.Text(trait.FieldStatus))
-	_, wasRejected := state.Fields[trait.FieldRejectReason] // resubmitting only empties it
-	return awaits || wasRejected || isFilled(state, trait.FieldForm) || len(state.Fields[trait.FieldApprovals].Items) > 0 ||
-		state.Text(trait.FieldStatus) == machine.Initial() && wasClosed(state) || len(d.groupsOfService(state)) > 0
+	byArea := d.rules.RulesOf(state.Kind).Approval.IsRequired
+	return awaits || wasRejected(state) || isFilled(state, trait.FieldForm) || len(state.Fields[trait.FieldApprovals].Items) > 0 ||
+		state.Text(trait.FieldStatus) == machine.Initial() && wasClosed(state) || len(d.groupsOfService(state)) > 0 ||
+		byArea != nil && byArea(d.records.RecordsFrom(d.records.Views()).Desk(), state)
 }
 
 // wasClosed reports whether a record has been closed before. Unlike an emptied field, that survives a move and an export.
@@ -55,32 +56,10 @@ func (d Approvals) gainsApprovers(before, after *record.State) bool {
 	if !d.isRequest(after) || !fieldDiffers(before, after, trait.FieldService) && !fieldDiffers(before, after, trait.FieldForm) {
 		return false
 	}
-	policy := d.approvalPolicy(after)
-	return policy != nil && len(policy.Groups) > 0 && !everHadApprovers(after)
+	return d.asksSomebody(after) && !everHadApprovers(after)
 }
 
-// recallForApproval returns the mutations that submit an unfinished request which has gained approvers, even if its fulfilment has begun.
-// Otherwise choosing the service last would avoid them. derived holds the edit's consequences so far.
-func (d *Decider) recallForApproval(r record.Reader, e *record.Edit, state *record.State, derived []record.Mutation) []record.Mutation {
-	approvals := d.desk.Approvals()
-	movesIt := func(m record.Mutation) bool { return m.Op == record.OpTransition && m.Record == state.ID }
-	if !approvals.isRequest(state) || slices.ContainsFunc(derived, movesIt) || KeepsMeaning(e.Responsible(), e.Action) {
-		return nil
-	}
-	before, err := r.Committed(state.ID)
-	if err != nil || before == nil || before.Text(trait.FieldStatus) == "" || !approvals.gainsApprovers(before, state) ||
-		!d.desk.IsActive(state) || approvals.awaitsApproval(state) || d.desk.isMigration(r, e) {
-		return nil
-	}
-	machine, _ := d.desk.WorkflowOf(state)
-	step := TransitionTo(state, firstApprovalState(machine))
-	if len(step.Value) == 0 || slices.ContainsFunc(e.Mutations, movesIt) {
-		return nil
-	}
-	return slices.Concat([]record.Mutation{step}, d.desk.PhaseMutations(r, e, state, &step), d.clearExpiredReasons(r, e, state, &step))
-}
-
-// guardGainedApprovers refuses an edit that works on a request and also gives it approvers.
+// guardGainedApprovers refuses an edit that works on a request and also makes it need another approval.
 func guardGainedApprovers(c *GuardContext) (*record.Reason, error) {
 	approvals := c.Desk.Approvals()
 	for i := range c.Mutations {
@@ -92,7 +71,8 @@ func guardGainedApprovers(c *GuardContext) (*record.Reason, error) {
 		if before == nil {
 			before = &record.State{}
 		}
-		if !approvals.gainsApprovers(before, after) {
+		isExempt := c.IsAutomated && c.IsAdministrator
+		if !approvals.gainsApprovers(before, after) && (isExempt || !approvals.outgrowsApproval(c.Reader, before, after)) {
 			continue
 		}
 		machine, hasWorkflow := c.Desk.WorkflowOf(after)
@@ -104,13 +84,15 @@ func guardGainedApprovers(c *GuardContext) (*record.Reason, error) {
 	return nil, nil
 }
 
-// isAskedByAgent reports whether an edit requests approval of a request whose form would approve it at once, after the work has begun.
+// isAskedByAgent reports whether an agent wants approval of a request whose form would approve it at once: the edit asks for it after the
+// work has begun, or adds the form while the request awaits it.
 func (d Approvals) isAskedByAgent(e *record.Edit, state *record.State, approve workflow.Transition) bool {
 	machine, _ := d.rules.WorkflowOf(state)
-	return d.isRequest(state) && e.Action != ActionUndo && slices.ContainsFunc(e.Mutations, func(m record.Mutation) bool {
-		return m.Op == record.OpTransition && m.Record == state.ID && m.Value.AsText() == approve.From && m.From != "" &&
-			isWorkingStatus(machine, m.From)
-	}) && d.needsNoApproval(state)
+	addsForm := state.Origin(trait.FieldForm).Edit == e.ID && state.Origin(trait.FieldStatus).Edit != e.ID &&
+		state.Text(trait.FieldStatus) == approve.From
+	return d.isRequest(state) && (addsForm || e.Action != ActionUndo && slices.ContainsFunc(e.Mutations, func(m record.Mutation) bool {
+		return movesTo(state.ID, approve.From)(m) && m.From != "" && isWorkingStatus(machine, m.From)
+	})) && d.needsNoApproval(state)
 }
 
 // followRouteTaken chooses the workflow by which a change of a request's status is compared with what its author has missed. whole is the

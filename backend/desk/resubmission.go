@@ -37,7 +37,7 @@ func (d Approvals) nextPaths(machine *workflow.Machine, state *record.State, fro
 // Resubmitted reports whether a request awaits approval after a rejection. The explanation is the Markdown of the reply that was saved
 // with the resubmission, if any, which is the only reply meant for the approvers.
 func (d Approvals) Resubmitted(state *record.State) (explanation string, isResubmitted bool) {
-	if _, wasRejected := state.Fields[trait.FieldRejectReason]; !wasRejected || !d.isRequest(state) || !d.awaitsApproval(state) {
+	if !wasRejected(state) || !d.isRequest(state) || !d.awaitsApproval(state) {
 		return "", false
 	}
 	replies := state.Fields[trait.FieldReplies].Items

@@ -14,14 +14,14 @@ func (d *Desk) Workflow(kind string) (*workflow.Machine, bool) {
 	return machine, ok
 }
 
-// WorkflowOf returns the workflow of a record, without the transitions whose conditions the record does not meet. A request that
+// WorkflowOf returns the workflow of a record, without the transitions whose conditions the record does not meet. A record that
 // has to be approved also lacks those that go around the approval.
 func (d *Desk) WorkflowOf(state *record.State) (*workflow.Machine, bool) {
-	machine, ok := d.wholeWorkflowOf(state)
-	if ok && d.hasOptionalApproval(machine, state) && d.Approvals().isRequired(machine, state) {
-		machine = machine.RequiringApproval()
+	whole, ok := d.Workflow(state.Kind)
+	if ok && whole.RequiringApproval() != whole && d.Approvals().hasApprovals(state) && d.Approvals().isRequired(whole, state) {
+		return whole.ForApproval(state.Text), true
 	}
-	return machine, ok
+	return d.wholeWorkflowOf(state)
 }
 
 // hasOptionalApproval reports whether a record is a request, and machine has a way around its approval.

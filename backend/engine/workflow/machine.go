@@ -29,8 +29,8 @@ type Machine struct {
 
 	former func(key string) *Machine // see WithFormer; may be nil
 
-	strictOnce sync.Once
-	strict     *Machine // see RequiringApproval
+	approvalOnce sync.Once
+	approval     approvalPath
 }
 
 // New returns the machine for a definition. The error lists everything that Check finds.

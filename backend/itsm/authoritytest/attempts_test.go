@@ -161,6 +161,12 @@ type attempt struct {
 
 // succeeds hands an attempt to the leader's evaluation without storing the outcome. disguise may be nil.
 func (o *office) succeeds(a attempt, by route, disguise func(*record.Draft)) bool {
+	state := o.decide(a, by, disguise)
+	return state != nil && holds(state, a.changes[len(a.changes)-1])
+}
+
+// decide returns the record as an attempt leaves it, or nil if the leader does not change it.
+func (o *office) decide(a attempt, by route, disguise func(*record.Draft)) *record.State {
 	draft := record.Draft{Space: a.target.Space, Author: o.people[a.role], Action: by.action}
 	draft.Mutations, o.Device = o.mutationsOf(a.target, a.changes...), fmt.Sprint(slices.Index(o.roles, a.role))
 	if by.viaNode || by.automated {
@@ -180,7 +186,7 @@ func (o *office) succeeds(a attempt, by route, disguise func(*record.Draft)) boo
 	if err != nil || outcome.Result == record.Poison {
 		o.T.Fatalf("%s by %s: %v %+v", a.name, by.name, err, outcome)
 	}
-	return states[a.target.ID] != nil && holds(states[a.target.ID], a.changes[len(a.changes)-1])
+	return states[a.target.ID]
 }
 
 // withPendingRun triggers a rule on a record and lets the draft complete it, because the leader ignores a rule's edit otherwise.

@@ -1,6 +1,10 @@
 package approval
 
-import "slices"
+import (
+	"slices"
+
+	"holdfast/backend/engine/record"
+)
 
 // GroupRule defines a group of approvers by function (owner, role, team), which is resolved to people when a round starts.
 type GroupRule struct {
@@ -10,11 +14,12 @@ type GroupRule struct {
 	// AssetOwner selects the owner of each asset that the record names. Colleagues selects the members of the record's team.
 	AssetOwner bool
 	Colleagues bool
-	Manager    bool     // the person to whom the requester reports
-	Role       string   // everybody who has the role
-	PeerRoles  []string // everybody who has one of these roles, which count as Role
-	Team       string   // everybody in the team of that name
-	People     []string // by their login, e-mail address or name
+	Manager    bool        // the person to whom the requester reports
+	Role       string      // everybody who has the role
+	PeerRoles  []string    // everybody who has one of these roles, which count as Role
+	Team       string      // everybody in the team of that name
+	People     []string    // by their login, e-mail address or name
+	Seats      []record.ID // the approvers of an earlier round
 	Quorum     Quorum
 	Advisory   bool
 	When       map[string][]string // applies only if each of these fields or form questions has one of the listed values

@@ -27,7 +27,7 @@ func Module() desk.Module {
 				Timer:     &desk.Timer{States: []string{change.Scheduled}, Due: unscheduleWhenDue},
 				Approval: desk.ApprovalRules{
 					Default: change.DefaultApproval, OwnerRequests: true, IsUrgent: change.IsEmergency, HoldField: change.FieldOnHold,
-					Represented: meeting.RepresentedBy, ImplementerField: change.FieldImplementer,
+					Represented: meeting.RepresentedBy, ImplementerField: change.FieldImplementer, IsRequired: lacksPreapproval,
 				},
 			},
 			release.Release: {
