@@ -62,6 +62,7 @@ type Attachment struct {
 	Picture  bool      `json:"picture" doc:"an image that can be shown inline"`
 	Internal bool      `json:"internal,omitempty" doc:"it belongs to an internal note, and cannot be sent with a reply"`
 	Earlier  bool      `json:"earlier,omitempty" doc:"an imported document now uses another file of this name"`
+	Withheld bool      `json:"withheld,omitempty" doc:"the readers of the article do not get it"`
 	Signer   string    `json:"signer,omitempty" doc:"for a signature: the person who signed"`
 	On       *Ref      `json:"on,omitempty" doc:"the merged ticket to which it is attached; use that ticket's id in its path"`
 }
@@ -94,13 +95,17 @@ func AttachmentList(v *Services, state *record.State) Attachments {
 		tentative[edit.ID] = true
 	}
 	view, entries, earlier := Attachments{Attachments: []Attachment{}}, entryfile.Of(state), earlierVersions(v, state)
+	published := entries.Current()
+	if own := v.Presenter(state.Kind).PublishedFiles; own != nil {
+		published = own(v.Desk, state)
+	}
 	for _, f := range entries.Current() {
 		status := v.Files.Status(f.Blob)
 		view.Attachments = append(view.Attachments, Attachment{
 			Item: f.ID.String(), Name: f.Name, Media: f.Media, Size: f.Size, By: v.Ref(f.Origin.Author), At: f.Origin.When().Time(),
 			Device: v.DeviceName(f.Origin.Edit.Device), Pending: tentative[f.Origin.Edit],
 			State: status.State, Received: status.Received, Picture: attachment.IsSafeImage(f.Media), Signer: f.Signer,
-			Internal: entries.Internal(f.ID), Earlier: earlier[f.ID],
+			Internal: entries.Internal(f.ID), Earlier: earlier[f.ID], Withheld: !slices.Contains(published, f),
 		})
 	}
 	return view
@@ -125,6 +130,7 @@ func ParseContentHash(op, text string) (record.Hash, error) {
 type AttachInputBody struct {
 	UploadRequest
 	SHA256 string `json:"sha256,omitempty" doc:"the hexadecimal hash of the content; content that does not match is rejected"`
+	Inline bool   `json:"inline,omitempty" doc:"it is a picture in a text; an article's readers get it only while the text shows it"`
 	Signer string `json:"signer,omitempty" doc:"for a signature: the person who signs"`
 	Signed string `json:"signed,omitempty" doc:"for a signature: the statement returned with the visits"`
 }
@@ -192,7 +198,7 @@ func AttachUpload(ctx context.Context, r *ReadContext, id string, itemID string,
 		return AttachmentList(r.Services, state), nil
 	}
 	f := in.ToFile(item)
-	f.Signer, f.Signed = strings.TrimSpace(in.Signer), in.Signed
+	f.Signer, f.Signed, f.Inline = strings.TrimSpace(in.Signer), in.Signed, in.Inline
 	if err := r.Desk.MayAttach(r.Actor, state.ID, f); err != nil {
 		return Attachments{}, err
 	}

@@ -120,6 +120,8 @@ type Presenter struct {
 	PDFFiles func(state *record.State) []attachment.File
 	// PDFForOutsiders returns a record, followed by those merged into it, with only what a PDF without internal notes may show.
 	PDFForOutsiders func(records *desk.RecordCache, state *record.State, merged []*record.State) []*record.State
+	// PublishedFiles returns the attachments that readers get, for a kind that is published. The list of attachments marks the others.
+	PublishedFiles func(d *desk.Desk, state *record.State) []attachment.File
 	// PDFSection adds to the generic PDF of a record, after its fields and texts.
 	PDFSection func(ctx context.Context, r *ReadContext, d Document, state *record.State, localizer Localizer) error
 }

@@ -111,6 +111,6 @@ func (v *visit) articlePage() error {
 		return errPageNotFound
 	}
 	return v.render("article", state.Text(knowledge.FieldTitle), message{
-		RecordID: state.ID, Text: state.Text(knowledge.FieldBody), Files: knowledge.PublishedFiles(state),
+		RecordID: state.ID, Text: state.Text(knowledge.FieldBody), Files: knowledgeservice.PublishedFiles(v.services.Desk, state),
 	})
 }

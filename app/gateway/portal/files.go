@@ -15,7 +15,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/markdown"
-	"holdfast/backend/itsm/knowledge"
+	knowledgeservice "holdfast/backend/itsm/knowledge/service"
 )
 
 // Pictures returns the pictures among a message's files that its text does not already show.
@@ -64,9 +64,9 @@ func embeddedFiles(state *record.State, text string) []attachment.File {
 func (v *visit) visibleFiles(state *record.State) (files []attachment.File, err error) {
 	if article := v.publishedArticle(cmp.Or(state, &record.State{}).ID); article != nil {
 		if slices.Contains(article.Refs(trait.FieldDeciders), v.person.ID) {
-			return attachment.Of(article), nil // an approver decides on the draft's pictures too
+			return knowledgeservice.FilesUnderReview(v.services.Desk, article), nil
 		}
-		return knowledge.PublishedFiles(article), nil
+		return knowledgeservice.PublishedFiles(v.services.Desk, article), nil
 	}
 	if policy := v.requestedPolicy(); policy != nil && state != nil {
 		return embeddedFiles(state, policy.Text), nil

@@ -26,6 +26,8 @@ const (
 	itemSize  = "size"  // in bytes
 	itemMedia = "media" // type and subtype
 
+	itemInline = "inline" // it was added as a picture in a text
+
 	itemSigner = "signer" // for a signature: who signed
 	itemSigned = "signed" // for a signature: the text that was signed
 )
@@ -43,6 +45,8 @@ type File struct {
 	Size   int64
 	Media  string
 	Origin record.Origin
+	// Inline says that it was added as a picture in a text, so that it is meant for readers only while a text shows it.
+	Inline bool
 	// Signer and Signed are set for a signature: who signed, and the text above it. They are stored in the same entry as the image, so
 	// that they cannot be separated.
 	Signer, Signed string
@@ -90,6 +94,9 @@ func (f *File) Value() record.Value {
 	named := map[string]record.Value{
 		itemBlob: record.Bytes(f.Blob[:]), itemName: record.Text(f.Name), itemSize: record.Integer(f.Size), itemMedia: record.Text(f.Media),
 	}
+	if f.Inline {
+		named[itemInline] = record.Flag(true)
+	}
 	if f.Signer != "" {
 		named[itemSigner], named[itemSigned] = record.Text(f.Signer), record.Text(f.Signed)
 	}
@@ -107,6 +114,7 @@ func Read(value record.Value) (File, bool) {
 	f := File{
 		Name: SanitiseName(named[itemName].AsText()), Size: named[itemSize].AsInteger(),
 		Media: NormaliseMediaType(named[itemMedia].AsText()), Signer: named[itemSigner].AsText(), Signed: named[itemSigned].AsText(),
+		Inline: named[itemInline].AsFlag(),
 	}
 	if f.Size < 0 || f.Size > limit.BlobBytesMax {
 		return File{}, false

@@ -71,7 +71,9 @@ func indexOf(state *record.State, entries []entry) *Index {
 		x.retracted = slices.DeleteFunc(slices.Clone(replies), func(reply record.Item) bool { return !retracted[reply.ID] })
 	}
 	for _, f := range x.files {
-		if f.Origin.Edit == state.Created.Edit && state.Created.On == 0 { // an import or a move brings internal files in that edit too
+		isDeleted := f.Inline && !strings.Contains(state.Text(trait.FieldDescription), attachment.Path(state.ID, f.ID))
+		// An import or a move brings internal files in the first edit too.
+		if f.Origin.Edit == state.Created.Edit && state.Created.On == 0 && !isDeleted {
 			x.assign(state.ID, f, false)
 		}
 	}

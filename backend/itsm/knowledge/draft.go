@@ -3,7 +3,6 @@ package knowledge
 import (
 	"slices"
 
-	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/record"
 )
 
@@ -39,25 +38,6 @@ func HasDraftConflict(article *record.State) bool {
 	return slices.ContainsFunc(DraftedFields, func(field string) bool {
 		draft := article.Fields[DraftOf[field]]
 		return len(draft.Conflicts()) > 0
-	})
-}
-
-// FilesInDraft returns the ids of the attachments that the draft shows, in any of its conflicting versions.
-func FilesInDraft(article *record.State) (ids []string) {
-	for _, version := range article.Fields[FieldDraftBody].Values {
-		for _, file := range attachment.Embedded(article.ID, attachment.Of(article), version.Value.AsText()) {
-			ids = append(ids, file.ID.String())
-		}
-	}
-	return ids
-}
-
-// PublishedFiles returns the attachments for readers. One that has ever been in a draft is among them only while the text shows it.
-func PublishedFiles(article *record.State) []attachment.File {
-	files, drafted := attachment.Of(article), append(FilesInDraft(article), article.Texts(FieldDraftFiles)...)
-	shown := attachment.Embedded(article.ID, files, article.Text(FieldBody))
-	return slices.DeleteFunc(files, func(file attachment.File) bool {
-		return slices.Contains(drafted, file.ID.String()) && !slices.Contains(shown, file)
 	})
 }
 

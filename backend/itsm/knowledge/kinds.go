@@ -31,8 +31,10 @@ const (
 
 	FieldDraftTitle     = "draft_title"
 	FieldDraftBody      = "draft_body"
-	FieldDraftFiles     = "draft_files"     // the ids of the attachments that any draft has shown
 	FieldStaysPublished = "stays_published" // readers keep the article although its status has left Published
+
+	FieldTextFiles        = "draft_files"       // the ids of the attachments that readers get only while the text shows them
+	FieldUnpublishedFiles = "unpublished_files" // the ids of those that were attached beside the draft, until that is published
 )
 
 // States of an article.
@@ -70,7 +72,8 @@ func Kinds() []record.Kind {
 			{Name: FieldFeedback, Label: "Feedback", Rule: record.RuleList, Type: record.TypeEntry},
 			{Name: FieldDraftTitle, Label: "Draft title", Rule: record.RuleRegister, Type: record.TypeText, Judged: true},
 			{Name: FieldDraftBody, Label: "Draft text", Rule: record.RuleText, Type: record.TypeMarkdown, Judged: true},
-			{Name: FieldDraftFiles, Label: "Attachments", Rule: record.RuleSet, Type: record.TypeText, Hidden: true},
+			{Name: FieldTextFiles, Label: "Attachments", Rule: record.RuleSet, Type: record.TypeText, Hidden: true},
+			{Name: FieldUnpublishedFiles, Label: "Attachments", Rule: record.RuleSet, Type: record.TypeText, Hidden: true},
 			{Name: FieldStaysPublished, Label: "Published", Rule: record.RuleRegister, Type: record.TypeFlag, Hidden: true, Filter: true},
 		},
 	}

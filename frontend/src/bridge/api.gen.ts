@@ -8349,6 +8349,8 @@ export interface components {
             totalMB: number;
         };
         AttachInputBody: {
+            /** @description it is a picture in a text; an article's readers get it only while the text shows it */
+            inline?: boolean;
             /** @description type and subtype; defaults to application/octet-stream */
             media?: string;
             name: string;
@@ -8391,6 +8393,8 @@ export interface components {
             size: number;
             /** @enum {string} */
             state: "here" | "coming" | "waiting" | "elsewhere";
+            /** @description the readers of the article do not get it */
+            withheld?: boolean;
         };
         Attachments: {
             attachments: components["schemas"]["Attachment"][];

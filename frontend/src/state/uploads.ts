@@ -5,6 +5,7 @@ import { keys } from '@/bridge/keys';
 import { toBase64 } from '@/lib/base64';
 import { type Catalogue, errorMessage } from '@/lib/i18n';
 import { newId } from '@/lib/ids';
+import { isPicture } from '@/lib/pictures';
 import { createStore } from '@/lib/store';
 import { type DraftFile, draftFile, draftFileName, dropUnusedDraftFiles } from './draftFiles';
 import { draftsOf, dropDraft, readDraft, writeDraft } from './drafts';
@@ -29,6 +30,8 @@ export interface PendingUpload {
   signature?: { signer: string; signed: string };
   /** It belongs to a text or form that is being saved, so it does not join a reply that is being written. */
   ofDraft?: true;
+  /** It is a picture in a text, so it is not published without that text. */
+  inline?: boolean;
 }
 
 /** The uploads in progress or failed, oldest first. */
@@ -77,13 +80,23 @@ export async function attachFile(
 }
 
 /** Attaches a draft's file under the id by which the draft's text refers to it, and returns whether that succeeded. It can be repeated. */
-export function attachDraftFile(client: QueryClient, record: string, kept: DraftFile): Promise<boolean> {
+export function attachDraftFile(
+  client: QueryClient,
+  record: string,
+  kept: DraftFile,
+  inline = false,
+): Promise<boolean> {
   writeDraft(unfinishedPrefix + kept.item, record);
-  return uploadAndAttach(client, listDraftUpload(record, kept, null));
+  return uploadAndAttach(client, listDraftUpload(record, kept, inline, null));
 }
 
 /** Adds a draft's file to `uploads`, in place of any earlier attempt. */
-function listDraftUpload(record: string, { item, file, name }: DraftFile, error: unknown): PendingUpload {
+function listDraftUpload(
+  record: string,
+  { item, file, name }: DraftFile,
+  inline: boolean,
+  error: unknown,
+): PendingUpload {
   const upload: PendingUpload = {
     item,
     record,
@@ -93,6 +106,7 @@ function listDraftUpload(record: string, { item, file, name }: DraftFile, error:
     error,
     stop: new AbortController(),
     ofDraft: true,
+    inline,
   };
   uploads.set((all) => [...all.filter((other) => other.item !== item), upload]);
   return upload;
@@ -110,7 +124,8 @@ export function restoreUploads(t: Catalogue, record: string, attached: readonly 
       toast({ tone: 'bad', message: t.draftFiles.attachAgain({ name: draftFileName(item) }) });
       removeUpload(item);
     } else {
-      listDraftUpload(record, kept, new ApiError(t.draftFiles.interrupted, 'unavailable', 0));
+      // Where a picture was added is no longer known, and publishing it by mistake would be worse than withholding it.
+      listDraftUpload(record, kept, isPicture(kept.file), new ApiError(t.draftFiles.interrupted, 'unavailable', 0));
     }
   }
 }
@@ -179,6 +194,7 @@ async function uploadAndAttach(client: QueryClient, upload: PendingUpload): Prom
       size: file.size,
       media: file.type,
       ...(sha256 === '' ? {} : { sha256 }),
+      ...(upload.inline === true && { inline: true }),
       ...upload.signature,
     });
     client.setQueryData(keys.attachments(record), all);

@@ -6,6 +6,7 @@ import (
 	"mime/multipart"
 	"net/http"
 	"net/textproto"
+	"net/url"
 	"regexp"
 	"strings"
 	"testing"
@@ -47,8 +48,17 @@ const pngSignature = "\x89PNG\r\n\x1a\n"
 // upload posts one file to a page and returns the response.
 func (v *visitor) upload(page, name, media, content string) string {
 	v.t.Helper()
+	return v.uploadWith(page, nil, name, media, content)
+}
+
+// uploadWith is upload for a form with further fields.
+func (v *visitor) uploadWith(page string, fields url.Values, name, media, content string) string {
+	v.t.Helper()
 	var body bytes.Buffer
 	form := multipart.NewWriter(&body)
+	for field := range fields {
+		_ = form.WriteField(field, fields.Get(field))
+	}
 	part, _ := form.CreatePart(textproto.MIMEHeader{
 		"Content-Disposition": {multipart.FileContentDisposition("files", name)}, "Content-Type": {media},
 	})

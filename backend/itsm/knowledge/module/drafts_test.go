@@ -77,7 +77,7 @@ func TestReadersSeeOnlyThePublishedVersion(t *testing.T) {
 			apptest.AssertContains(t, shown, "Projector")
 			apptest.AssertOmits(t, shown, "Unfinished")
 		}
-		if state := p.Record(t, id); !knowledge.IsInPortal(state) || len(knowledge.PublishedFiles(state)) > 0 {
+		if state := p.Record(t, id); !knowledge.IsInPortal(state) || len(knowledgeservice.PublishedFiles(p.Desk(), state)) > 0 {
 			t.Fatalf("in the status %s, the portal lacks the article or has the picture", state.Text("status"))
 		}
 	}
@@ -86,7 +86,7 @@ func TestReadersSeeOnlyThePublishedVersion(t *testing.T) {
 	replace(t, p, id, "draft_body", "Two", picture)
 	p.Transition(t, id, "review", "published")
 	assertVersions(t, p, id, "One "+picture+" Three", "")
-	if len(knowledge.PublishedFiles(p.Record(t, id))) != 1 {
+	if len(knowledgeservice.PublishedFiles(p.Desk(), p.Record(t, id))) != 1 {
 		t.Error("the picture was not published")
 	}
 	p.Transition(t, id, "review", "draft", "retired", "draft")

@@ -20,19 +20,22 @@ func Module() desk.Module {
 			IsUnrestricted: knowledge.IsRating,
 			Approval:       desk.ApprovalRules{RefusalList: knowledge.FieldFeedback},
 			Drafts:         knowledge.DraftOf,
-			SearchedFiles:  knowledge.PublishedFiles,
+			SearchedFiles:  knowledge.CurrentFiles,
 			InitialValues:  ownerAndReviewDate,
 			Complete:       completeEdit,
 			Reconcile:      reconcileEdit,
 		}},
-		Effects: []desk.Effect{{Stage: desk.BeforeApproval, Derive: reopenApproval}, {Stage: desk.AfterApproval, Derive: maintainVersions}},
+		Effects: []desk.Effect{
+			{Stage: desk.BeforeApproval, Derive: reopenApproval}, {Stage: desk.AfterApproval, Derive: maintainVersions},
+			{Stage: desk.AfterApproval, Derive: trackFiles},
+		},
 	}
 }
 
 // Extension keeps an article's draft and its pictures out of PDFs.
 func Extension() site.Extension {
 	return site.Extension{
-		Kinds:  map[string]site.Presenter{knowledge.Article: {PDFFiles: knowledge.PublishedFiles}},
+		Kinds:  map[string]site.Presenter{knowledge.Article: {PDFFiles: knowledge.CurrentFiles, PublishedFiles: PublishedFiles}},
 		Fields: map[string]site.FieldOptions{knowledge.FieldDraftTitle: site.Internal, knowledge.FieldDraftBody: site.Internal},
 	}
 }

@@ -107,13 +107,6 @@ func maintainVersions(c *desk.EffectContext) []record.Mutation {
 	}
 	status := statusAfter(c)
 	derived := markStaying(article, staysPublished(c.Desk, before, c.Edit.Action, status, c.Edited))
-	for _, id := range knowledge.FilesInDraft(article) {
-		if !slices.Contains(article.Texts(knowledge.FieldDraftFiles), id) {
-			derived = append(derived, record.Mutation{
-				Op: record.OpAdd, Record: article.ID, Field: knowledge.FieldDraftFiles, Value: record.Text(id),
-			})
-		}
-	}
 	switch {
 	case status != knowledge.Published || before.Text(knowledge.FieldStatus) == status:
 	case article.Text(knowledge.FieldStatus) != status && knowledge.HasDraft(article): // the votes were on exactly this draft

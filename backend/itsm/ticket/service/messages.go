@@ -1,6 +1,7 @@
 package service
 
 import (
+	"slices"
 	"strings"
 
 	"holdfast/backend/desk"
@@ -39,7 +40,12 @@ type Message struct {
 func CreationFromMessage(d *desk.Desk, c desk.Creation, m *Message) (record.Draft, error) {
 	c.ID, c.Action = m.ID, m.Action
 	draft, _, err := d.CreationDraft(desk.Actor{}, c)
-	return m.ApplyTo(draft, m.ID), err
+	marked := *m
+	marked.Files = slices.Clone(m.Files)
+	for i, file := range m.Files {
+		marked.Files[i].Inline = strings.Contains(c.Fields[trait.FieldDescription].AsText(), attachment.Path(m.ID, file.ID))
+	}
+	return marked.ApplyTo(draft, m.ID), err
 }
 
 // MessageEntry returns the mutation that appends a message to a record's replies or notes.

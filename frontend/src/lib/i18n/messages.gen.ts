@@ -260,6 +260,7 @@ export interface Messages {
     waiting: (values: { device: string }) => string;
     waitingForAnyDevice: string;
     earlier: string;
+    withheld: string;
     elsewhere: string;
     attached: (values: { count: number }) => string;
     failed: (values: { name: string; reason: string }) => string;

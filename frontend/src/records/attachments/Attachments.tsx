@@ -154,6 +154,7 @@ function AttachmentRow({ id, file, show }: { id: string; file: Attachment; show:
         </span>
         <span className={classes.meta}>
           {file.earlier === true && <b>{t.attachments.earlier}</b>}
+          {file.withheld === true && file.earlier !== true && <b>{t.attachments.withheld}</b>}
           <span className="num">{formatFileSize(file.size, language)}</span>
           <span>{file.media}</span>
           {file.by !== null && <span>{t.attachments.by({ person: file.by.title })}</span>}

@@ -14,17 +14,18 @@ interface DraftAttachments {
 }
 
 /** Returns a function that attaches kept files to a record, shows any failure, and reports whether all of them are attached. */
-export function useAttachDraftFiles(): (id: string, items: readonly string[]) => Promise<boolean> {
+export function useAttachDraftFiles(): (id: string, items: readonly string[], inline?: boolean) => Promise<boolean> {
   const t = useText();
   const client = useQueryClient();
-  const attach = async (id: string, item: string) => {
+  const attach = async (id: string, item: string, inline: boolean) => {
     const kept = draftFile(item);
     if (kept === undefined) return false;
-    const attached = await attachDraftFile(client, id, kept);
+    const attached = await attachDraftFile(client, id, kept, inline);
     if (!attached) toastFailedUpload(client, t, kept.file);
     return attached;
   };
-  return async (id, items) => (await Promise.all(items.map((item) => attach(id, item)))).every(Boolean);
+  return async (id, items, inline = false) =>
+    (await Promise.all(items.map((item) => attach(id, item, inline)))).every(Boolean);
 }
 
 /** Returns the operations on the files of a draft: the pictures that its Markdown `text` embeds, and the files that `items` lists. */
@@ -41,7 +42,7 @@ export function useDraftAttachments(text: string, items: readonly string[] = [])
     },
     attachTo: (id) => {
       void attach(id, items);
-      return attach(id, pictures);
+      return attach(id, pictures, true);
     },
   };
 }
