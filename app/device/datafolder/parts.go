@@ -25,6 +25,9 @@ var programParts = []string{
 // setAsidePattern matches the timestamped folders that a recovery, a rejoin, a rollback or the addition of nodes has set aside.
 var setAsidePattern = regexp.MustCompile(`^(raft\.before|raft\.alone|before|rolled-back)-\d{8}T\d{6}`)
 
+// formerFolderPattern matches those of them that are data folders of their own.
+var formerFolderPattern = regexp.MustCompile(`^(before|rolled-back)-`)
+
 // temporaryPattern matches the file that a crash during diskfile.Replace leaves behind, and captures the name that it was to get.
 var temporaryPattern = regexp.MustCompile(`^\.(.+)\.\d+$`)
 

@@ -30,6 +30,7 @@ func (s *Service) startUpkeep(ctx context.Context) {
 	s.config.Scheduler.Start(ctx, &s.running,
 		afterChanges("purge", i18n.T("jobs.purge", "Removing erased data from the disk"), s.purgeErased),
 		afterChanges("clones", i18n.T("jobs.clones", "Recording cloned devices"), s.replica.reportClones),
+		s.replica.setAsideJob(),
 		s.grantJob(ctx),
 		scheduler.Job{
 			Name: "certificate", Label: i18n.T("jobs.certificate", "Renewing the device certificate"),
