@@ -22,7 +22,8 @@ const actionReportApprovers = "report_approvers"
 func outsideApproversJob() Job {
 	return Job{
 		MayHaveWork: func(_ *Desk, state *record.State) bool {
-			return state.RestrictedTo() != record.ID{} && len(state.Fields[trait.FieldDeciders].Elements) > 0
+			team := state.RestrictedTo()
+			return team != record.ID{} && team != holdingTeam && len(state.Fields[trait.FieldDeciders].Elements) > 0
 		},
 		Propose: func(c *JobContext) ([]record.Draft, error) {
 			return c.Desk.Approvals().reportOutsiders(c.Reader, c.State), nil

@@ -75,9 +75,9 @@ func outsideAssigneeJob() Job {
 }
 
 // unassignOutsider returns the system edit that removes an assignee who may not read their record, or none. It waits until the record has
-// arrived in its restricted space.
+// arrived in its restricted space, which that of the holdingTeam is not.
 func (d Restrictions) unassignOutsider(r record.Reader, state *record.State) []record.Draft {
-	if state.IsInTransit() || !d.hasOutsideAssignee(r, state) {
+	if state.IsInTransit() || state.RestrictedTo() == holdingTeam || !d.hasOutsideAssignee(r, state) {
 		return nil
 	}
 	removal := state.SetMutation(trait.FieldAssignee, nil)

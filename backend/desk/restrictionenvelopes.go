@@ -30,6 +30,8 @@ type sealedDraft struct {
 	Replaces record.EditID `cbor:"6,keyasint,omitzero"`
 	// Site is set if the edit is not for the envelope's site, because its device does not sync that of the edit.
 	Site string `cbor:"7,keyasint,omitempty"`
+	// Withdrawn takes the place of an edit; see ReportWithdrawn. A leader of an earlier release leaves it for its successor.
+	Withdrawn *record.WithdrawnErasure `cbor:"8,keyasint,omitempty"`
 }
 
 // isValid reports whether the content names a team or a site, and can be saved as an edit together with its delivery's routing note.
@@ -101,7 +103,11 @@ func (d Restrictions) openEnvelope(c *JobContext) ([]record.Draft, error) {
 		return nil, err
 	}
 	var sealed sealedDraft
-	if err != nil || record.Decode(plain, &sealed) != nil || sealed.Envelope != envelope.ID || !sealed.isValid(delivery) {
+	isGenuine := err == nil && record.Decode(plain, &sealed) == nil && sealed.Envelope == envelope.ID
+	if isGenuine && sealed.Withdrawn != nil {
+		return d.repeatWithdrawn(c, sealed.Withdrawn)
+	}
+	if !isGenuine || !sealed.isValid(delivery) {
 		d.log.Warn("an encrypted edit for a restricted record is not valid and is ignored", "edit", delivery.Original.String())
 		return nil, nil
 	}

@@ -157,12 +157,18 @@ func (d Restrictions) clearingDrafts(c *JobContext, left *record.State) (drafts 
 	}
 	// Fields with files come first, because erasing another field may also erase the late edit that names them.
 	slices.SortStableFunc(fields, func(a, b string) int { return len(files[b]) - len(files[a]) })
+	var destination []byte
+	if len(fields) > 0 && len(left.SealedDestination()) == 0 {
+		if destination, err = d.sealDestination(c.State); err != nil {
+			return nil, false, err
+		}
+	}
 	for _, field := range fields {
 		leaving, err := d.sortFiles(left, files[field])
 		if err != nil {
 			return nil, false, err
 		}
-		drafts = append(drafts, record.VacateDraft(left, field, leaving))
+		drafts, destination = append(drafts, record.VacateDraft(left, field, leaving, destination)), nil
 	}
 	return drafts, isClear, nil
 }

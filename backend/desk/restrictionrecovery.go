@@ -2,6 +2,7 @@ package desk
 
 import (
 	"cmp"
+	"slices"
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/engine/record"
@@ -14,6 +15,7 @@ const (
 	stepWait    transferStep = iota // other edits that are on their way come first
 	stepReserve                     // the cluster lacks the record, which first needs a number
 	stepMove                        // the cluster has an older copy in another space, which must first be transferred
+	stepErase                       // the cluster's copy has content that was erased before the transfer
 	stepRestore
 	stepIgnore
 )
@@ -41,8 +43,14 @@ func (d Restrictions) generation() uint64 {
 // nextStep returns what must happen next for a resubmitted transfer, and the record's current copy or nil.
 func (d Restrictions) nextStep(r record.Reader, t *record.ResubmittedTransfer) (transferStep, *record.State, error) {
 	here, err := r.Committed(t.Copy.ID)
-	if err != nil || here.IsSettledIn(t.Edit.Space) {
-		return stepRestore, here, err
+	if err != nil {
+		return stepWait, nil, err
+	}
+	if here.IsSettledIn(t.Edit.Space) {
+		if missed, err := d.missedErasures(t, here); err != nil || len(missed) > 0 {
+			return stepErase, here, err
+		}
+		return stepRestore, here, nil
 	}
 	current, err := d.store.Committed(t.Copy.ID)
 	if err != nil {
@@ -66,6 +74,47 @@ func (d Restrictions) nextStep(r record.Reader, t *record.ResubmittedTransfer) (
 		return stepIgnore, current, nil
 	}
 	return stepMove, current, nil
+}
+
+// missedErasures returns the system edits that erase from the cluster's copy of a record what was erased before a resubmitted transfer.
+// They spare a field's value, which the transfer then replaces.
+func (d Restrictions) missedErasures(t *record.ResubmittedTransfer, here *record.State) (drafts []record.Draft, err error) {
+	erasures := slices.DeleteFunc(t.History(), func(row record.Change) bool { return !row.IsErasure() })
+	if len(erasures) == 0 {
+		return nil, nil
+	}
+	history, err := d.spaces.HistoryIn(here.Space, here.ID)
+	if err != nil || hasFailedErasure(history, t.Edit.Time) {
+		return nil, err
+	}
+	add := func(op record.Op, name string, item record.ID) {
+		m, field := recoveryErasure(op, here.ID, name, item), here.Fields[name]
+		isSame := func(d record.Draft) bool { return d.Mutations[0].Field == name && d.Mutations[0].Item == item }
+		if field.Redactable(&m) && !slices.ContainsFunc(drafts, isSame) {
+			drafts = append(drafts, SystemDraft(here.Space, record.ActionRedact, []record.Mutation{m}))
+		}
+	}
+	for _, erasure := range erasures {
+		for _, item := range t.Copy.Fields[erasure.Field].Items {
+			entry := record.WithdrawnErasure{Field: erasure.Field, Item: item.ID}
+			if item.Value.IsErased() && entry.IsExposedBy(here) {
+				add(record.OpRedact, erasure.Field, item.ID)
+			}
+		}
+		if past := (record.WithdrawnErasure{Field: erasure.Field, At: erasure.At}); !past.IsRedone(here, history) {
+			add(record.OpRedactSparing, erasure.Field, record.ID{})
+		}
+	}
+	return drafts, nil
+}
+
+// hasFailedErasure reports whether the leader has refused an erasure of its own since a time. That erasure waits among the sync conflicts,
+// and is not proposed again and again.
+func hasFailedErasure(history []record.Change, since clock.Stamp) bool {
+	return slices.ContainsFunc(history, func(row record.Change) bool {
+		isErasing := row.Action == record.ActionRedact || row.Action == ActionRecover
+		return isErasing && row.Author == (record.ID{}) && row.Field == "" && row.At > since
+	})
 }
 
 // isOvertaken reports whether the record's restriction has changed again since the transfer. Of two changes that did not know of each
@@ -145,6 +194,8 @@ func (d Restrictions) preparingDrafts(t *record.ResubmittedTransfer, keepOrder b
 	switch {
 	case err != nil:
 		return nil, err
+	case step == stepErase:
+		return d.missedErasures(t, current)
 	case step == stepMove:
 		team := t.Edit.Space.Team()
 		if reason, err := d.validateTeam(d.store, current.Kind, record.Ref(team)); team != (record.ID{}) && (reason != nil || err != nil) {

@@ -86,7 +86,7 @@ func (s *side) vacateNote(t *testing.T) {
 	t.Helper()
 	left := s.committedNote(t)
 	for _, field := range left.FieldsToVacate() {
-		s.append(t, record.VacateDraft(left, field, record.LeavingFiles{}))
+		s.append(t, record.VacateDraft(left, field, record.LeavingFiles{}, nil))
 		s.evaluate(t)
 	}
 	noError(t, s.store.Purge(t.Context()))

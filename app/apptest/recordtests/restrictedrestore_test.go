@@ -11,6 +11,7 @@ import (
 	"holdfast/app/node/recovery"
 	"holdfast/app/program"
 	"holdfast/backend/core/waittest"
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
 )
@@ -57,7 +58,10 @@ func (o *backedUpOffice) settle(t *testing.T, id, team record.ID) *record.State 
 	o.ben.WaitCommitted(t)
 	state := awaitSettled(t, o.node, id, team)
 	waittest.True(t, "Ben to catch up", func() bool {
-		differs := func(f record.Frontier) bool { return o.ben.Store().Frontier(f.Space) != f }
+		differs := func(f record.Frontier) bool {
+			isHis := !f.Space.IsRestricted() || identity.MayHold(o.node.Store(), o.ben.Services().Device, f.Space)
+			return isHis && o.ben.Store().Frontier(f.Space) != f
+		}
 		return !slices.ContainsFunc(o.node.Store().Frontiers(), differs)
 	})
 	o.cem.CatchUpWith(t, o.node)
@@ -68,6 +72,10 @@ func (o *backedUpOffice) settle(t *testing.T, id, team record.ID) *record.State 
 func (o *backedUpOffice) restore(t *testing.T) {
 	t.Helper()
 	o.node = o.node.OpenFolder(t, o.restoreFolder(t).Data)
+	waittest.True(t, "the node to register itself", func() bool {
+		device, err := o.node.Store().Committed(identity.DeviceRecord(o.node.Services().Device))
+		return err == nil && device != nil
+	})
 }
 
 // restoreFolder takes the desktops offline, stops the node and restores the backup into a new folder, which it does not start.
@@ -210,9 +218,9 @@ func TestARecordThatWasRestrictedAfterTheBackupIsRestrictedAgain(t *testing.T) {
 	before := o.settle(t, id, o.hr)
 
 	o.restore(t)
+	addNote(t, o.node, id, "Before a member synced")
+	o.node.WaitCommitted(t)
 	o.reconnect(t, o.cem)
-	addNote(t, o.cem, id, "Before a member synced")
-	o.cem.WaitCommitted(t)
 	o.reconnect(t, o.ben)
 	o.awaitRestored(t, before, "In the backup", "Before", "Later", "Before a member synced")
 	awaitNoTraces(t, o.cem, id)

@@ -110,13 +110,14 @@ func (s *Service) registerFounder(ctx context.Context) (again bool) {
 	return err != nil
 }
 
-// watchWithdrawnNumbers claims the numbers that a recovery withdrew for their records, until ctx ends.
-func (r *Replica) watchWithdrawnNumbers(ctx context.Context) {
+// watchWithdrawn reports the erasures, restrictions and record numbers that a recovery withdrew, until ctx ends.
+func (r *Replica) watchWithdrawn(ctx context.Context) {
 	changes := r.Store.Subscribe(1)
 	defer changes.Close()
 	for checkNow := true; ; {
 		if checkNow {
-			checkNow = r.claimWithdrawnNumbers(ctx)
+			hasErasures := r.reportWithdrawnErasures(ctx) // first, because a device's edits are decided in order
+			checkNow = r.claimWithdrawnNumbers(ctx) || hasErasures
 		}
 		select {
 		case <-ctx.Done():
@@ -128,6 +129,20 @@ func (r *Replica) watchWithdrawnNumbers(ctx context.Context) {
 			checkNow = checkNow || set.Everything
 		}
 	}
+}
+
+// reportWithdrawnErasures reports to the leader each erasure and restriction of an abandoned history. It returns true while the cluster has
+// not repeated them all.
+func (r *Replica) reportWithdrawnErasures(ctx context.Context) (again bool) {
+	for _, withdrawn := range r.Store.WithdrawnErasures() {
+		isDone, err := r.Desk.Restrictions().ReportWithdrawn(ctx, r.Maintainer(), withdrawn)
+		if isDone {
+			err = r.Store.ForgetWithdrawnErasure(withdrawn)
+		}
+		again = again || !isDone || err != nil
+		r.warnOnError(ctx, "an erasure or a restriction from before the recovery could not be reported yet", err)
+	}
+	return again
 }
 
 // claimWithdrawnNumbers reports to the leader each record number that was assigned in an abandoned history.

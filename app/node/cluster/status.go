@@ -57,7 +57,7 @@ func (s *Service) startSyncer(ctx, serviceCtx context.Context) error {
 	s.running.Go(func() { s.followRecoveries(serviceCtx) })
 	s.running.Go(func() { s.marks.run(serviceCtx) })
 	s.running.Go(func() { s.watchVersions(serviceCtx) })
-	s.running.Go(func() { s.replica.watchWithdrawnNumbers(serviceCtx) })
+	s.running.Go(func() { s.replica.watchWithdrawn(serviceCtx) })
 	s.running.Go(func() { s.exchangeProvisionalCertificate(serviceCtx) })
 	s.running.Go(func() { s.runDiscovery(serviceCtx) })
 	s.running.Go(func() { s.watchDivergence(serviceCtx) })

@@ -76,6 +76,12 @@ func (t *ResubmittedTransfer) IsFirst() bool { return t.Edit.Mutations[0].Delta 
 // Restriction returns the origin of the edit that changed the record's restriction and so caused the transfer.
 func (t *ResubmittedTransfer) Restriction() Origin { return t.Copy.Origin(FieldRestrictedTo) }
 
+// History returns the history rows that the edit carries.
+func (t *ResubmittedTransfer) History() []Change {
+	rows, _ := DecodeChanges(t.Edit.Mutations[0].Value.AsBytes()) // the leader that committed it has decoded them
+	return rows
+}
+
 // KnowsRestriction reports whether an edit that changed the record's restriction has been applied to this copy.
 func (s *State) KnowsRestriction(edit EditID) bool {
 	field := s.Fields[FieldRestrictedTo]

@@ -25,6 +25,8 @@ const (
 	fieldTransferred = "transferred"
 	// fieldAwaitedFiles holds the hashes of the files that are to leave a copy's space as soon as the leader has them.
 	fieldAwaitedFiles = "awaited_files"
+	// fieldSealedDestination names, encrypted to the nodes, the team to which a placeholder's record has gone; see WithdrawnErasure.
+	fieldSealedDestination = "sealed_destination"
 )
 
 // transferBytesMax bounds the history rows, and separately the list entries, that one edit transfers.
@@ -33,7 +35,7 @@ const transferBytesMax = 400 << 10
 // IsPlacementField reports whether only the engine writes a field, to keep track of a record's copies in several spaces.
 func IsPlacementField(field string) bool {
 	return field == FieldPlaceholder || field == FieldPlacement || field == fieldTransferred || field == fieldAwaitedFiles ||
-		field == fieldEnvelope
+		field == fieldEnvelope || field == fieldSealedDestination
 }
 
 // Destination returns the space in which the record belongs according to FieldRestrictedTo. A record whose field was never set stays where
@@ -219,7 +221,7 @@ func (e *evaluation) copyFields(source, s *State) {
 
 // clearPlaceholder empties the fields that s has only as a placeholder.
 func (e *evaluation) clearPlaceholder(s *State) {
-	for _, name := range []string{FieldPlaceholder, fieldTransferred, fieldAwaitedFiles, FieldArchived} {
+	for _, name := range []string{FieldPlaceholder, fieldTransferred, fieldAwaitedFiles, fieldSealedDestination, FieldArchived} {
 		if _, present := s.Fields[name]; present {
 			e.replaceField(s, name, vacantField)
 		}

@@ -64,13 +64,18 @@ func hashesIn(value Value) []Hash {
 // AwaitedFiles returns the files that earlier erasures have left in a copy's space; see LeavingFiles.Awaited.
 func (s *State) AwaitedFiles() []Hash { return hashesIn(s.Shown(fieldAwaitedFiles)) }
 
+// SealedDestination returns what VacateDraft was given for a placeholder, or nil.
+func (s *State) SealedDestination() []byte { return s.Shown(fieldSealedDestination).AsBytes() }
+
 // VacateDraft returns the system edit that permanently erases one field from the copy of a record that a transfer has left behind. An
-// erasure covers only one field, because that is what devices of earlier releases can carry out.
-func VacateDraft(left *State, field string, files LeavingFiles) Draft {
+// erasure covers only one field, because that is what devices of earlier releases can carry out. The placeholder keeps
+// sealedDestination, unless that is nil or it has one.
+func VacateDraft(left *State, field string, files LeavingFiles, sealedDestination []byte) Draft {
 	return Draft{Space: left.Space, Action: ActionRedact, Mutations: []Mutation{{
 		Op: OpRedact, Record: left.ID, Field: field, Value: Text(vacateReason),
 		Base: Named(map[string]Value{
 			filesUnused: hashesValue(files.Unused), filesShared: hashesValue(files.Shared), filesAwaited: hashesValue(files.Awaited),
+			fieldSealedDestination: Bytes(sealedDestination),
 		}),
 	}}}
 }
@@ -109,6 +114,9 @@ func Vacate(r Reader, left *State, parked []*Edit, e *Edit, received clock.Stamp
 	s := v.addWorkingCopy(left, left.copy(left.ID))
 	if !s.IsPlaceholder() {
 		v.makePlaceholder(s)
+	}
+	if destination := files[fieldSealedDestination]; len(destination.AsBytes()) > 0 && len(s.SealedDestination()) == 0 {
+		v.replaceField(s, fieldSealedDestination, v.register(destination))
 	}
 	if changesAwaited {
 		v.replaceField(s, fieldAwaitedFiles, v.register(hashesValue(awaited)))

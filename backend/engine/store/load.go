@@ -64,7 +64,7 @@ func (s *Store) load() error {
 	s.imports, s.shown = map[record.Space]bool{}, map[record.Space]bool{}
 	s.raft = RaftPosition{}
 	return s.db.view("store.Open", func(txn *readTxn) error {
-		if err := s.loadKnownErasures(txn); err != nil {
+		if err := errors.Join(s.loadKnownErasures(txn), s.loadWithdrawnErasures(txn)); err != nil {
 			return err
 		}
 		raw, err := get(txn, []byte{famRaft})

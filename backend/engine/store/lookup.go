@@ -192,7 +192,7 @@ func (s *Store) Conflicted(ctx context.Context) ([]record.ID, error) {
 // and there are none if that is a placeholder.
 func (s *Store) History(ctx context.Context, id record.ID) ([]record.Change, error) {
 	s.mu.RLock()
-	spaces, tentative, preview := s.spacesLocked(id), s.pending.records[id], s.previews[id]
+	spaces, tentative, preview, withdrawn := s.spacesLocked(id), s.pending.records[id], s.previews[id], s.withdrawn
 	r, err := s.readerLocked()
 	s.mu.RUnlock()
 	if err != nil {
@@ -221,7 +221,11 @@ func (s *Store) History(ctx context.Context, id record.ID) ([]record.Change, err
 		}
 		all = append(all, rows...)
 	}
-	return preview.withoutErased(append(all, tentativeChanges(id, committed, tentative)...)), nil
+	all = preview.withoutErased(append(all, tentativeChanges(id, committed, tentative)...))
+	if len(withdrawn[id]) > 0 {
+		all = withdrawn.hideInHistory(fold(id, committed, tentative), all)
+	}
+	return all, nil
 }
 
 // EachOverwritten calls yield for every committed history row that replaced an earlier value, in one pass over the database. It stops

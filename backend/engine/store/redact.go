@@ -64,6 +64,13 @@ func (s *Store) loadRedactions(txn *readTxn) error {
 	if len(dropped) == 8 {
 		all.dropped = int(binary.BigEndian.Uint64(dropped))
 	}
+	for _, erasures := range s.withdrawn {
+		for _, w := range erasures {
+			for _, blob := range w.Blobs {
+				all.blobs[blob] = true
+			}
+		}
+	}
 	s.redactions = all
 	s.blobs.setRedacted(all.blobs)
 	return cmp.Or(err, droppedErr)

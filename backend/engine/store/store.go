@@ -53,6 +53,7 @@ type Store struct {
 	imports              map[record.Space]bool // spaces being imported
 	shown                map[record.Space]bool // importing spaces whose records are visible; true if subscribers were notified since Open
 	previews             map[record.ID]*previewedRecord
+	withdrawn            withdrawnErasures
 	retired              []record.Space // spaces in which Append is rejected
 
 	redactions redactions

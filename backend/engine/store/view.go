@@ -57,10 +57,10 @@ func (s *Store) View(id record.ID) (*record.State, error) {
 		return cached, nil
 	}
 	spaces, tentative, preview, revision := s.spacesLocked(id), s.pending.records[id], s.previews[id], s.revision
-	committed := s.recent.find(id)
+	committed, withdrawn := s.recent.find(id), s.withdrawn
 	if committed != nil && len(tentative) == 0 && preview == nil && !s.closed {
 		s.mu.RUnlock()
-		return committed, nil
+		return withdrawn.hide(committed), nil
 	}
 	r, err := s.readerLocked()
 	s.mu.RUnlock()
@@ -77,9 +77,9 @@ func (s *Store) View(id record.ID) (*record.State, error) {
 	}
 	base, tentative := preview.overlay(committed, tentative)
 	if err != nil || len(tentative) == 0 {
-		return base, err
+		return withdrawn.hide(base), err
 	}
-	view := fold(id, base, tentative)
+	view := withdrawn.hide(fold(id, base, tentative))
 	s.cacheView(id, view, revision)
 	return view, nil
 }
@@ -132,7 +132,7 @@ func (s *Store) EachViewOrPlaceholder(ctx context.Context, yield func(*record.St
 	spaces := s.spacesLocked(record.ID{})
 	tentative := make(map[record.ID][]*record.Edit, len(s.pending.records))
 	maps.Copy(tentative, s.pending.records)
-	previews := maps.Clone(s.previews)
+	previews, withdrawn := maps.Clone(s.previews), s.withdrawn
 	r, err := s.readerLocked()
 	s.mu.RUnlock()
 	if err != nil {
@@ -142,7 +142,7 @@ func (s *Store) EachViewOrPlaceholder(ctx context.Context, yield func(*record.St
 	s.fullScans.begin()
 	defer s.fullScans.end()
 	w := &viewScan{reader: r, spaces: spaces, tentative: tentative, previews: previews, stop: make(chan struct{})}
-	return w.run(ctx, yield)
+	return w.run(ctx, func(view *record.State) error { return yield(withdrawn.hide(view)) })
 }
 
 // viewScan is one call of EachView: one goroutine reads rows, several decode them, and the caller's goroutine yields them.

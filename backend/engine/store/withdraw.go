@@ -17,6 +17,7 @@ import (
 // Finish withdraws the local commits that the new state lacks: their edits become tentative again under the same ids. The record
 // numbers that they assigned, and all assigned after commit common, are kept in WithdrawnNumbers. Both histories supposedly agree up to
 // common, but that is false if the recovered device was restored from an old copy, so no edit is dropped on that basis.
+// The erasures and restrictions that the new state may lack are kept in WithdrawnErasures.
 func (s *Store) ReplaceSpace(ctx context.Context, frontier record.Frontier, common uint64) (*SpaceImport, error) {
 	return s.beginImport(ctx, &SpaceImport{store: s, frontier: frontier, staged: true, laterGeneration: true, common: common})
 }
@@ -125,7 +126,7 @@ func (i *SpaceImport) withdraw(ctx context.Context, out *rowCopier) error {
 				return err
 			}
 		}
-		return nil
+		return w.saveErasures()
 	})
 }
 
