@@ -71,6 +71,9 @@ type KindRules struct {
 	Complete func(d *Desk, state *record.State, action string, mutations []record.Mutation) ([]record.Mutation, error)
 	// Reconcile returns the mutations of a person's edit, adapted to what its author had not seen of a record. It runs on the leader.
 	Reconcile func(d *Desk, state *record.State, e *record.Edit, mutations []record.Mutation) []record.Mutation
+	// RebaseImport returns the mutations of an import, which concern only state, as if its author had seen that. They may turn a second
+	// creation into an update. It returns false if there is nothing to adapt, and runs on the leader.
+	RebaseImport func(d *Desk, state *record.State, e *record.Edit) ([]record.Mutation, bool)
 	// Drafts maps fields to those that hold their next version. Editing a draft reverts no approval, and it is erased with its field.
 	Drafts map[string]string
 	// PrepareCreation fills in fields of a new record that its author left out.

@@ -32,6 +32,27 @@ func (d *Decider) repeatsImport(r record.Reader, e *record.Edit) (bool, error) {
 	return d.hasOrHadValues(existing, d.withoutInitialValues(e)), nil
 }
 
+// rebaseImport returns an import of one existing record as KindRules.RebaseImport adapts it, or nil. The result is checked again, because
+// the permission to create a record does not include that to edit it.
+func (d *Decider) rebaseImport(r record.Reader, e *record.Edit) (*record.Edit, *record.Reason, error) {
+	if e.Action != ActionImport || len(e.Mutations) == 0 {
+		return nil, nil, nil
+	}
+	state, err := r.Committed(e.Mutations[0].Record)
+	if state == nil || state.Space != e.Space || state.Archived || state.IsPlaceholder() || state.IsInTransit() {
+		return nil, nil, err
+	}
+	rebase := d.desk.RulesOf(state.Kind).RebaseImport
+	if rebase == nil || slices.ContainsFunc(e.Mutations, func(m record.Mutation) bool { return m.Record != state.ID }) {
+		return nil, nil, nil
+	}
+	rebased, isAdapted := *e, false
+	if rebased.Mutations, isAdapted = rebase(d.desk, state, e); !isAdapted {
+		return nil, nil, nil
+	}
+	return &rebased, d.Permit(r, &rebased), nil
+}
+
 // initialDateTolerance allows for the author's time zone and for leap days.
 const initialDateTolerance = 72 * time.Hour
 

@@ -52,6 +52,10 @@ func (b *batch) itemsOf(d *device) ([]exchange.Item, error) {
 	}
 	e.addReports()
 	e.item.FactsOnly = !e.item.Skip.IsZero() && len(e.item.Mutations) > 0
+	// The leader needs the reports to merge the edit with a concurrent one, so only programs may be left for a continuation.
+	isProgram := func(m record.Mutation) bool { return m.Field == asset.FieldSoftware }
+	programs := slices.DeleteFunc(slices.Clone(e.item.Mutations), func(m record.Mutation) bool { return !isProgram(m) })
+	e.item.Mutations = append(slices.DeleteFunc(e.item.Mutations, isProgram), programs...)
 	return e.item.Split(), nil
 }
 

@@ -11,7 +11,7 @@ func MeterOf(state *record.State) (reading int64, at time.Time) {
 	if entered := state.Shown(FieldMeter); len(entered) > 0 {
 		reading, at = entered.AsInteger(), state.Origin(FieldMeter).When().Time()
 	}
-	for _, half := range newestHalves[Readings](state, FieldReadings) {
+	for _, half := range newestHalves[Readings](state.Texts(FieldReadings)) {
 		pages, isReported := half.Data.Counters[CounterTotal]
 		if seen := half.Data.ObservedAt(SectionCounters); isReported && (seen.After(at) || seen.Equal(at) && pages > reading) {
 			reading, at = pages, seen

@@ -90,7 +90,7 @@ func (r *Readings) LastObserved() (last time.Time) {
 type Reports map[string]*Report
 
 // storedHalf is a member of FieldReports or FieldReadings. They are sets, so that devices that report concurrently cause no sync
-// conflict: the newest member of a source counts, and the next report replaces all of them.
+// conflict. The leader merges such reports. If a source has several members anyway, the newest counts.
 type storedHalf[T any] struct {
 	Source string `json:"source"`
 	At     int64  `json:"at"` // when the source last saw the device, in Unix seconds
@@ -99,11 +99,19 @@ type storedHalf[T any] struct {
 
 // ReportsOf decodes an asset's reports. The caller may modify them.
 func ReportsOf(state *record.State) Reports {
+	return ReportsIn(state.Texts(FieldReports), state.Texts(FieldReadings), nil)
+}
+
+// ReportsIn decodes members of FieldReports and FieldReadings. Readings without a description take that of their source in earlier.
+func ReportsIn(descriptions, readings []string, earlier Reports) Reports {
 	reports := Reports{}
-	for source, half := range newestHalves[Description](state, FieldReports) {
+	for source, half := range newestHalves[Description](descriptions) {
 		reports[source] = &Report{Description: half.Data}
 	}
-	for source, half := range newestHalves[Readings](state, FieldReadings) {
+	for source, half := range newestHalves[Readings](readings) {
+		if reports[source] == nil && earlier[source] != nil {
+			reports[source] = &Report{Description: earlier[source].Description}
+		}
 		if report := reports[source]; report != nil {
 			report.Readings = half.Data
 		}
@@ -112,9 +120,9 @@ func ReportsOf(state *record.State) Reports {
 }
 
 // newestHalves returns the newest readable member of a field for each source.
-func newestHalves[T any](state *record.State, field string) map[string]storedHalf[T] {
+func newestHalves[T any](members []string) map[string]storedHalf[T] {
 	newest := map[string]storedHalf[T]{}
-	for _, text := range state.Texts(field) {
+	for _, text := range members {
 		var half storedHalf[T]
 		if json.Unmarshal([]byte(text), &half) == nil && half.At >= newest[half.Source].At {
 			newest[half.Source] = half

@@ -240,7 +240,7 @@ func TestReportsFromAnOfflineLaptopCauseNoConflict(t *testing.T) {
 	}
 }
 
-func TestConcurrentInventoriesNeedADecisionOnlyIfAttributesDiffer(t *testing.T) {
+func TestConcurrentInventoriesNeedNoDecision(t *testing.T) {
 	node := apptest.New(t, apptest.Joinable())
 	laptop := node.AddDesktop(t, "Ben")
 	report := func(p *apptest.App, name, model string, age int) {
@@ -268,7 +268,7 @@ func TestConcurrentInventoriesNeedADecisionOnlyIfAttributesDiffer(t *testing.T) 
 		t.Errorf("the report that is shown is %d days old, want 2", age)
 	}
 	parked, _, err := node.Store().Parked(t.Context(), "")
-	if err != nil || len(parked) != 1 || parked[0].Edit.Mutations[0].Record != assetNamed(t, node, "differing").ID {
+	if err != nil || len(parked) > 0 || assetNamed(t, node, "differing").Text(asset.FieldModel) != "A" {
 		t.Errorf("parked %+v, %v", parked, err)
 	}
 	apptest.AssertOmits(t, node.Body(t, "/conflicts"), asset.FieldReports, asset.FieldReadings, asset.FieldKeys)

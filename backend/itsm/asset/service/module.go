@@ -21,7 +21,7 @@ func Module() desk.Module {
 		Rules: map[string]desk.KindRules{
 			asset.Asset: {
 				Cleared: asset.FieldsToClear, ClassField: asset.FieldClass, NameFields: []string{asset.FieldTag, trait.FieldNumber},
-				Together: []string{asset.FieldUser, asset.FieldLentUntil},
+				Together: []string{asset.FieldUser, asset.FieldLentUntil}, RebaseImport: rebaseInventory,
 			},
 			supply.Receipt: {Repeat: repeatHandover},
 		},
@@ -31,7 +31,5 @@ func Module() desk.Module {
 			{Stage: desk.AfterApproval, Derive: keepSignedReceipt},
 		},
 		Jobs: []desk.Job{{MayHaveWork: mayRevealName, Propose: concealRestrictedNames}},
-
-		IsRedundant: repeatsInventoryCreation,
 	}
 }
