@@ -318,6 +318,7 @@ func GetClusterHealth(ctx context.Context, r *ReadContext) (ClusterHealth, error
 	r = r.NewReadContext() // an unreadable record must not fail the page that reports damage
 	health.Checks = slices.Concat(
 		health.Checks, JobChecks(r.Services), automationReviewChecks(r), vacancyChecks(r), filterChecks(r), leftoverChecks(ctx, r),
+		permissionChecks(r),
 	)
 	for _, module := range r.Extensions.All {
 		if module.Checks != nil {

@@ -305,7 +305,7 @@ func TestAPersonInABrowserActsWithTheirOwnRights(t *testing.T) {
 	}
 }
 
-func TestExportsNeedAPermissionOnceTheConfigurationSaysSo(t *testing.T) {
+func TestExportsNeedAPermissionUnlessTheConfigurationSaysOtherwise(t *testing.T) {
 	s := newReadersSite(t)
 	technician, requester := s.As(s.addPerson(t, "Tom", "technician")), s.As(s.addPerson(t, "Rita", "requester"))
 	manager := s.As(s.addPerson(t, "Mia", "service-manager"))
@@ -325,10 +325,27 @@ func TestExportsNeedAPermissionOnceTheConfigurationSaysSo(t *testing.T) {
 	if got := []int{allowed(requester), allowed(technician), allowed(manager)}; !slices.Equal(got, []int{0, 1, 6}) {
 		t.Errorf("on a new site, a requester, a technician and a service manager may use %v routes", got)
 	}
+	const warning = `"name":"export_permissions"`
 	s.PublishFile(t, "access/exports.yaml", "") // as on a site that an earlier release created
-	if got := allowed(requester); got != 6 || !apptest.Get[site.Me](t, requester, "/me").May["record.export"] {
-		t.Errorf("without the file, a requester may use %d routes", got)
+	if got := []int{allowed(requester), allowed(technician), allowed(manager)}; !slices.Equal(got, []int{0, 1, 6}) {
+		t.Errorf("without the file, a requester, a technician and a service manager may use %v routes", got)
 	}
+	apptest.AssertOmits(t, s.Body(t, "/sync/care"), warning)
+
+	s.PublishFile(t, "access/exports.yaml", "require_permission: false\n")
+	if got := allowed(requester); got != 6 || !apptest.Get[site.Me](t, requester, "/me").May["record.export"] {
+		t.Errorf("with the permissions turned off, a requester may use %d routes", got)
+	}
+	apptest.AssertContains(t, s.Body(t, "/sync/care"), warning, "Configuration → Export permissions")
+	apptest.AssertOmits(t, technician.Body(t, "/sync/care"), warning)
+
+	s.PublishFile(t, "access/exports.yaml", "")
+	s.PublishFile(t, "rights/ours.yaml", "rights:\n  - {role: requester, may: [list.export]}\n")
+	apptest.AssertContains(t, s.Body(t, "/sync/care"), warning, "Requester", "Configuration → Roles")
+
+	apptest.AssertOmits(t, s.Body(t, "/sync/care"), "outdated_roles")
+	s.PublishFile(t, "rights/roles.yaml", "rights: []\n") // as in the first release
+	apptest.AssertContains(t, s.Body(t, "/sync/care"), "outdated_roles", "New in the starter pack")
 }
 
 func TestAnOutsidersHistoryVerifiesWithoutARecordThatWasRestrictedLater(t *testing.T) {

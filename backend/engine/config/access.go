@@ -21,7 +21,7 @@ type Access struct {
 
 // LoadAccess reads the roles and the access rules, whatever problems other files have. If there are problems, Policy is nil.
 func (s *Schema) LoadAccess(tree Tree) (Access, []Problem) {
-	l := &Loader{schema: s, tree: tree, config: &Configuration{schema: s}}
+	l := &Loader{schema: s, tree: tree, config: &Configuration{schema: s, Exports: defaultExportPolicy}}
 	l.loadRoles()
 	l.loadEach(FileDuties, l.loadDuties)
 	l.loadEach(fileExports, l.loadExports)

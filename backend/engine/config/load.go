@@ -38,7 +38,7 @@ func (s *Schema) loadPartly(tree Tree) (*Configuration, []Problem) {
 		return known, nil
 	}
 	l := &Loader{schema: s, tree: tree, config: &Configuration{
-		schema: s, sections: map[string]any{}, SignIn: DefaultSignInPolicy(),
+		schema: s, sections: map[string]any{}, SignIn: DefaultSignInPolicy(), Exports: defaultExportPolicy,
 		Workflows: map[string]*workflow.Machine{}, Lists: map[string][]Choice{},
 		Calendars: map[string]*sla.Calendar{}, Mappings: map[string]Mapping{}, Fields: map[string][]record.Definition{},
 	}}

@@ -3,15 +3,18 @@ package config
 // fileExports is not part of the roles file, because earlier releases reject unknown keys there but ignore unknown folders.
 const fileExports = "access/exports.yaml"
 
-// ExportPolicy says whether exporting needs a permission. The zero value suits a site from before those were checked.
+// ExportPolicy says whether exporting needs a permission.
 type ExportPolicy struct {
 	RequirePermission bool `yaml:"require_permission"`
 }
 
+// defaultExportPolicy applies unless the file says otherwise, as on a site from before those permissions were checked.
+var defaultExportPolicy = ExportPolicy{RequirePermission: true}
+
 // exportsShape describes the file with the export policy.
 func exportsShape() Shape {
 	return Object("", Optional(
-		"require_permission", Flag("exports, the search for personal data and audit packs need their permissions; default: false"),
+		"require_permission", Flag("exports, the search for personal data and audit packs need their permissions; default: true"),
 	))
 }
 

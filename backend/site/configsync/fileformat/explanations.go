@@ -133,7 +133,7 @@ var rolesKeys = explanations{
 var exportsKeys = explanations{
 	"require_permission": i18n.T(
 		"fileformat.exportsRequirePermission",
-		"Exports, the search for personal data and audit packs need their own permissions. Default: false.",
+		"Exports, the search for personal data and audit packs need their own permissions. Default: true.",
 	),
 }
 

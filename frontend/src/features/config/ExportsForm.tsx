@@ -12,7 +12,7 @@ export function ExportsForm({ value, change }: PartProps) {
       <Checkbox
         label={t.importExport.requirePermission}
         description={t.importExport.requirePermissionHint}
-        checked={value['require_permission'] === true}
+        checked={value['require_permission'] !== false}
         onChange={({ currentTarget: { checked } }) => {
           change((current) => ({ ...current, require_permission: checked }));
         }}

@@ -162,6 +162,8 @@ const remedies: Readonly<Record<keyof Catalogue['errorCodes'], Remedy>> = {
   shared_draft: 'understood',
   paging: 'again',
   automation_review: 'again',
+  export_permissions: 'again',
+  outdated_roles: 'again',
   staff_alert: 'again',
   outdated_filters: 'again',
   removed_classes: 'again',
