@@ -107,7 +107,7 @@ func NewDirectory(ctx context.Context, from Walker) (*Directory, error) {
 			for _, address := range identity.FormerEmails(state) {
 				into.add(uniqueKey(identity.Person, identity.FieldFormerEmails, address), entry)
 			}
-			if name := unaccentedName(givenNameFirst(entry.Title)); name != "" {
+			if name := unaccentedName(givenNameFirst(entry.Title)); name != "" && entry.Title != record.Removed {
 				into.byUnaccentedName[name] = append(into.byUnaccentedName[name], entry)
 			}
 		}
@@ -204,9 +204,9 @@ func valueText(value record.Value) string {
 	return strconv.FormatInt(value.AsInteger(), 10)
 }
 
-// add indexes a record under a key, unless the key's name is empty or the record is already listed there.
+// add indexes a record under a key, unless the key's name is empty or erased, or the record is already listed there.
 func (d *Directory) add(key nameKey, entry DirectoryEntry) {
-	if key.name != "" && !slices.Contains(d.byName[key], entry) {
+	if key.name != "" && key.name != record.Removed && !slices.Contains(d.byName[key], entry) {
 		d.byName[key] = append(d.byName[key], entry)
 	}
 }

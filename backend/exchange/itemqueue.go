@@ -28,9 +28,18 @@ func (q *itemQueue) reject(line int, reason i18n.Text) {
 	q.queue = append(q.queue, Item{Line: line, Problem: reason})
 }
 
-// deriveID returns a deterministic id for a name in the source, so that importing again finds the same record.
+// deriveID returns a deterministic id for a name in the source, so that importing again finds the same record. It passes over a person
+// whose name has been erased, because the id would otherwise still tie that name to them.
 func (q *itemQueue) deriveID(kind, name string) record.ID {
-	return uuid.NewSHA1(uuid.NameSpaceURL, []byte("holdfast:import:"+string(q.space)+":"+kind+":"+name))
+	id := uuid.NewSHA1(uuid.NameSpaceURL, []byte("holdfast:import:"+string(q.space)+":"+kind+":"+name))
+	for q.views != nil && strings.TrimPrefix(kind, "row:") == identity.Person {
+		person, _ := q.views.View(id) // the caller reads the record next, and gets the error then
+		if person == nil || !person.Shown(identity.FieldTitle).IsErased() {
+			break
+		}
+		id = uuid.NewSHA1(id, []byte("erased"))
+	}
+	return id
 }
 
 // ensureRecord queues the creation of a record with the name as its title, unless it was queued before, and returns its id. If an

@@ -12,6 +12,8 @@ import (
 	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
+
+	"holdfast/backend/engine/record"
 )
 
 // Normalise removes letter case, accents, punctuation, extra spaces and full-width forms from a text: "Date d'ouverture" becomes "date
@@ -90,7 +92,7 @@ var nobody = indexSynonyms(
 func IsNobody(cell string) bool {
 	plain := Normalise(cell)
 	return plain == "" || nobody[plain] != "" || emptyWords[strings.ReplaceAll(plain, " ", "")] || noValue.MatchString(plain) ||
-		IsNameTemplate(cell)
+		IsNameTemplate(cell) || cell == record.Removed
 }
 
 var nameTemplate = regexp.MustCompile(`(?i)^[\[<{]+[a-z. _]*name[a-z. _]*[\]>}]+$`)
