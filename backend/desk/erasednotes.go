@@ -78,6 +78,28 @@ func notesRepeating(state *record.State, field string, id record.ID) (ids []reco
 	return ids
 }
 
+// originalsOfNote returns the erasures of the replies and fields that have the text of a note which kept them during a sync conflict. It
+// returns none for any other erasure.
+func originalsOfNote(d *Desk, state *record.State, r ErasureRequest) (originals []ErasureRequest) {
+	notes := state.Fields[trait.FieldNotes].Items
+	at := slices.IndexFunc(notes, func(note record.Item) bool { return note.ID == r.Item })
+	if at < 0 || r.Field != trait.FieldNotes || r.KeepSplitCopies {
+		return nil
+	}
+	for _, reply := range state.Fields[trait.FieldReplies].Items {
+		if trait.WithheldID(reply.ID) == r.Item && !reply.Value.IsErased() {
+			originals = append(originals, ErasureRequest{Field: trait.FieldReplies, Item: reply.ID, Why: r.Why})
+		}
+	}
+	kept := notes[at].Value.AsNamed()[trait.ItemText].AsText()
+	for _, note := range copyingNotes(d, state) {
+		if note.ID == r.Item && repeats(kept, state.Text(note.field)) {
+			originals = append(originals, ErasureRequest{Field: note.field, Why: r.Why})
+		}
+	}
+	return originals
+}
+
 // repeats is like record.RepeatsText, where either text may be Markdown and the other plain, such as a reply and a reason.
 func repeats(entry, text string) bool {
 	return record.RepeatsText(entry, text) || record.RepeatsText(markdown.Unescape(entry), text) ||

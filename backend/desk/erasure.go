@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/engine/conversion"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 )
 
@@ -25,7 +26,7 @@ type ErasureRequest struct {
 	Why   string    // stays in the history, so it must not repeat the erased content
 	// KeepInUse spares what is still in use: a field's current value, or an entry's file for the other records that have it.
 	KeepInUse bool
-	// KeepSplitCopies spares the other tickets that have the content because of a split.
+	// KeepSplitCopies spares the other tickets that have the content because of a split, and what a sync conflict's note repeats.
 	KeepSplitCopies bool
 }
 
@@ -34,6 +35,37 @@ type ErasureRequest struct {
 // copies are not affected. It fails with fault.Forbidden, fault.Invalid, or fault.Conflict if the content is not committed yet.
 // A record's lists include those of its merged duplicates.
 func (d *Desk) Erase(ctx context.Context, actor Actor, id record.ID, r ErasureRequest) (*record.State, error) {
+	drafts, err := d.PlanErasure(actor, id, r)
+	if err == nil {
+		err = d.SaveErasures(ctx, drafts)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return d.store.View(id)
+}
+
+// SaveErasures saves all of the drafts from PlanErasure or none, so that a crash cannot leave an erasure half done. Content that several
+// plans reach is erased once.
+func (d *Desk) SaveErasures(ctx context.Context, drafts []record.Draft) error {
+	type erasure struct {
+		op           record.Op
+		holder, item record.ID
+		field        string
+	}
+	planned := map[erasure]bool{}
+	_, err := d.store.Append(ctx, slices.DeleteFunc(drafts, func(draft record.Draft) bool {
+		m := &draft.Mutations[0]
+		key := erasure{m.Op, m.Record, m.Item, m.Field}
+		isRepeated := planned[key]
+		planned[key] = true
+		return isRepeated
+	})...)
+	return err
+}
+
+// PlanErasure returns the edits that Erase would save, or the error with which it would fail.
+func (d *Desk) PlanErasure(actor Actor, id record.ID, r ErasureRequest) ([]record.Draft, error) {
 	const op = "desk.Redact"
 	state, err := d.Find(op, id)
 	if err != nil {
@@ -66,18 +98,22 @@ func (d *Desk) Erase(ctx context.Context, actor Actor, id record.ID, r ErasureRe
 		}
 		drafts = append(drafts, erasing...)
 	}
+	for _, original := range originalsOfNote(d, state, r) {
+		erasing, err := erasureDrafts(d, op, actor, state, original)
+		if err != nil {
+			return nil, err
+		}
+		drafts = append(drafts, erasing...)
+	}
 	copies, err := splitErasureDrafts(d, op, actor, state, r)
-	if err != nil {
-		return nil, err
+	if drafts = append(drafts, copies...); err == nil {
+		err = checkSitesAreSynced(d, drafts) // the store would refuse these together with all other plans
 	}
-	if _, err := d.store.Append(ctx, append(drafts, copies...)...); err != nil {
-		return nil, err
-	}
-	return d.store.View(id)
+	return drafts, err
 }
 
 // holdersOfContent returns those of a record and its merged duplicates that have the list entries to erase, or else the record alone.
-// The other records of a converted ticket are added if they have the content too.
+// The other records of a converted ticket are added if they have the content too, and so are the duplicates that share a field's value.
 func holdersOfContent(records *RecordCache, state *record.State, r ErasureRequest) ([]*record.State, error) {
 	holders := slices.DeleteFunc(append(records.Duplicates(state), state), func(holder *record.State) bool {
 		field := holder.Fields[r.Field]
@@ -92,7 +128,27 @@ func holdersOfContent(records *RecordCache, state *record.State, r ErasureReques
 	if len(holders) == 0 {
 		holders = append(holders, state)
 	}
+	for _, duplicate := range records.Duplicates(state) {
+		if r.Item == (record.ID{}) && !r.KeepInUse && sharesValue(duplicate, state, r.Field) {
+			holders = append(holders, duplicate)
+		}
+	}
 	return holders, records.Err()
+}
+
+// sharesValue reports whether a duplicate has one of the survivor's values of a field. A unique value that it gave up is in its history.
+func sharesValue(duplicate, survivor *record.State, field string) bool {
+	return duplicate.Fields[field].Rule == record.RuleUnique ||
+		slices.ContainsFunc(valuesIn(duplicate, field), func(value record.Value) bool {
+			return !value.IsErased() && slices.ContainsFunc(valuesIn(survivor, field), value.Equal)
+		})
+}
+
+// eraseHistoryOfEmptySet turns the erasure of a set without members into that of its former ones, which may be all that is left of it.
+func eraseHistoryOfEmptySet(state *record.State, m *record.Mutation) {
+	if field := state.Fields[m.Field]; m.Op == record.OpRedact && field.Rule == record.RuleSet && len(field.Elements) == 0 {
+		m.Op = record.OpRedactSparing
+	}
 }
 
 // erasureDrafts returns the edits that erase content from one record, or the error for which they would be refused.
@@ -102,6 +158,7 @@ func erasureDrafts(d *Desk, op string, actor Actor, state *record.State, r Erasu
 	if r.KeepInUse && conversion.Current(d.Views(), state).Shown(r.Field).Equal(state.Shown(r.Field)) {
 		m.Op = record.OpRedactSparing
 	}
+	eraseHistoryOfEmptySet(state, &m)
 	if err := d.validator().checkErasable(op, state, &m); err != nil {
 		return nil, err
 	}
@@ -142,7 +199,7 @@ func KindForErasure(d *Desk, kind *record.Kind, state *record.State) *record.Kin
 	return &extended
 }
 
-// validateErasure refuses to erase a field that IsErasable rejects.
+// validateErasure refuses to erase a field that CanErase rejects.
 func (d validator) validateErasure(r record.Reader, m *record.Mutation) (*record.Reason, error) {
 	state, err := r.Committed(m.Record)
 	if err != nil || state == nil {
@@ -153,21 +210,28 @@ func (d validator) validateErasure(r record.Reader, m *record.Mutation) (*record
 		if !known {
 			field, known = d.Rulebook().Lineage.Field(kind.Name, m.Field)
 		}
-		if known && IsErasable(state.Kind, &field) {
+		if known && d.CanErase(state.Kind, &field) {
 			return nil, nil
 		}
 	}
 	return record.NewReason(record.ReasonNothing, nothingToEraseMessage, nil), nil
 }
 
+// CanErase is IsErasable without the lists that only the system writes. Whatever offers an erasure asks this, as the leader does.
+func (d *Desk) CanErase(kind string, field *record.Definition) bool {
+	return IsErasable(kind, field) && !slices.Contains(d.hooks.fields.SystemOnly, field.Name)
+}
+
 // IsErasable reports whether a field holds text written by people, and nothing that the program or the cluster depends on. That excludes
-// the records of devices, invites, the cluster and its configuration, a site's unique fields, and sets other than tags and custom fields.
+// the records of devices, invites, the cluster and its configuration, a site's unique fields, sets other than tags and custom fields, the
+// traces of a move, and hidden fields other than logs.
 func IsErasable(kind string, field *record.Definition) bool {
 	isStructural := slices.Contains([]string{Repository, clusterrecovery.Cluster, identity.Device, identity.Invite}, kind)
 	isText := slices.Contains([]record.Type{record.TypeText, record.TypeMarkdown, record.TypeEntry}, field.Type)
 	// The leader refuses any edit of these by a person.
 	isSLAHistory := slices.Contains([]string{trait.FieldBreaches, trait.FieldReminders, trait.FieldTerms}, field.Name)
-	if isStructural || isSLAHistory || !isText {
+	isBookkeeping := field.Hidden && field.Rule != record.RuleList || sitemove.IsMoveField(field.Name)
+	if isStructural || isSLAHistory || isBookkeeping || !isText {
 		return false
 	}
 	switch field.Rule {
@@ -203,8 +267,12 @@ func (d validator) checkErasable(op string, state *record.State, m *record.Mutat
 		return f.Redactable(m)
 	}
 	switch {
-	case hasContent(committed):
-		return nil
+	case hasContent(committed): // the system is checked too, and before a guard gives a reason that misleads
+		reason, err := d.validateErasure(d.Views(), m)
+		if reason != nil {
+			return fault.New(fault.Code(reason.Code), op, reason.Message())
+		}
+		return err
 	case hasContent(state):
 		return fault.New(
 			fault.Conflict, op, i18n.T("desk.eraseUncommittedContent", "This content is not committed yet. Erase it after it has synced."),

@@ -27,6 +27,11 @@ func (d *Decider) Reconcile(r record.Reader, e *record.Edit) (record.Reconciliat
 	if collapsed, err := collapseSplit(r, e); err != nil || collapsed != nil {
 		return *cmp.Or(collapsed, &result), nil, err
 	}
+	if rebased, reason, err := d.rebaseImport(r, e); err != nil || reason != nil {
+		return result, reason, err
+	} else if rebased != nil {
+		e, result.Mutations = rebased, rebased.Mutations
+	}
 	isAction := isPersonsAction(e.Author, e.Action) || e.Action == ActionStartWork
 	for i, id := range RecordsUpdatedBy(e) {
 		state, err := r.Committed(id)
@@ -70,6 +75,7 @@ func (d *Decider) Reconcile(r record.Reader, e *record.Edit) (record.Reconciliat
 		}
 		for i := range result.Mutations {
 			if m := &result.Mutations[i]; m.Record == id {
+				eraseHistoryOfEmptySet(state, m)
 				d.overrideAutomaticValues(state, e, m)
 				if e.Action != actionCarryOver { // its author saw the duplicate's values, and none of the survivor's
 					adoptCreation(state, m)

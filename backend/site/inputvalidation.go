@@ -19,10 +19,10 @@ type EnteredValues struct {
 }
 
 // ValidateInput checks Presenter.Needs and Validate for each record that the drafts create or edit, and returns the first error. An undo is
-// exempt, because it restores what the record held.
+// exempt, because it restores what the record held, and so is an erasure, which enters nothing.
 func ValidateInput(ctx context.Context, v *Services, drafts ...record.Draft) error {
 	for i := range drafts {
-		if drafts[i].Action == desk.ActionUndo {
+		if drafts[i].Action == desk.ActionUndo || drafts[i].Action == record.ActionRedact {
 			continue
 		}
 		var checked []record.ID

@@ -26,14 +26,23 @@ const (
 	phoneDigits, minPhoneDigits = 8, 6
 )
 
+// nameFields are the fields of a person that hold one name, address or number each.
+var nameFields = []string{
+	identity.FieldTitle, identity.FieldEmail, identity.FieldLogin, identity.FieldPhone, identity.FieldEmergencyPhone,
+	identity.FieldMobilePhone,
+}
+
+// IsNameField reports whether NewNameMatcher reads a field.
+func IsNameField(kind, field string) bool {
+	return kind == identity.Person &&
+		(slices.Contains(nameFields, field) || field == identity.FieldOtherEmails || field == identity.FieldFormerEmails)
+}
+
 // NewNameMatcher returns a matcher for a person's name, addresses, login and phone numbers, and for any further names. The record may
 // be empty.
 func NewNameMatcher(person *record.State, more ...string) (names NameMatcher) {
 	var all []string
-	for _, field := range []string{
-		identity.FieldTitle, identity.FieldEmail, identity.FieldLogin, identity.FieldPhone, identity.FieldEmergencyPhone,
-		identity.FieldMobilePhone,
-	} {
+	for _, field := range nameFields {
 		all = append(all, person.Text(field))
 	}
 	for _, name := range slices.Concat(all, identity.OtherEmails(person), identity.FormerEmails(person), more) {

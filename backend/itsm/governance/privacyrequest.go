@@ -113,13 +113,16 @@ func privacyRequestWorkflows() (workflows []workflow.Definition) {
 	return workflows
 }
 
-// PrivacyProgress is what the leader reports on a request or a retention rule. It is not restricted, so it names no team or record.
+// PrivacyProgress is what the leader reports on a request or a retention rule. Everybody can read it, so it names no team and no
+// restricted record.
 type PrivacyProgress struct {
 	Day               string // of the last successful search or run, in UTC; empty before the first
 	Tasks, Open, Kept int64  // Kept counts the teams that have finished and left erasable matches
 	Unstaffed         int64  // the open tasks that no member can do
 	IsFinal           bool   // the search after the closure found nothing new
 	Failure           string // an encoded i18n.Text
+	Unerased          int64  // the records that the failure has left
+	UnerasedIDs       string // the first few of them, separated by spaces
 }
 
 // ProgressOf returns what the leader has reported on a record.
@@ -128,6 +131,7 @@ func ProgressOf(state *record.State) PrivacyProgress {
 	return PrivacyProgress{
 		Day: v["day"].AsText(), Tasks: v["tasks"].AsInteger(), Open: v["open"].AsInteger(), Kept: v["kept"].AsInteger(),
 		Unstaffed: v["unstaffed"].AsInteger(), IsFinal: v["final"].AsFlag(), Failure: v["failure"].AsText(),
+		Unerased: v["unerased"].AsInteger(), UnerasedIDs: v["unerased_ids"].AsText(),
 	}
 }
 
@@ -135,6 +139,7 @@ func ProgressOf(state *record.State) PrivacyProgress {
 func (p PrivacyProgress) Value() record.Value {
 	parts := map[string]record.Value{
 		"day": record.Text(p.Day), "failure": record.Text(p.Failure),
+		"unerased": record.Integer(p.Unerased), "unerased_ids": record.Text(p.UnerasedIDs),
 		"unstaffed": record.Integer(p.Unstaffed), "final": record.Flag(p.IsFinal),
 		"tasks": record.Integer(p.Tasks), "open": record.Integer(p.Open), "kept": record.Integer(p.Kept),
 	}

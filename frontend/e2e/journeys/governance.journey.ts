@@ -207,7 +207,6 @@ journey(
     await page.getByLabel('Select everything by or about this person').check();
     await erasePermanently();
     await expect(page.getByText('files erased permanently: 1.')).toBeVisible();
-    await press(page, 'Find');
     await expect(page.getByText('Matches: 0.')).toBeVisible();
 
     await follow(page, 'Retention rules');

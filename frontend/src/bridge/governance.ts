@@ -55,7 +55,7 @@ export const governanceApi = {
     get('/privacy-tasks/{id}/matches', { path: { id }, query: { language } }),
   eraseTaskMatches: (id: string, places: ErasureTarget[]) =>
     post('/privacy-tasks/{id}/removals', { path: { id }, body: { places } }),
-  /** Erases data permanently, stopping at the first target that is refused. */
+  /** Erases data permanently, and returns the targets that are left. */
   erase: (places: ErasureTarget[], why: string) => post('/removals', { body: { places, why } }),
 };
 

@@ -16,9 +16,9 @@ type erasureInput struct {
 	}
 }
 
-// erasePersonalData permanently erases the texts and files that the request names, in order, and stops at the first error.
+// erasePersonalData permanently erases the texts and files that the request names, and responds with those that are left.
 func erasePersonalData(ctx context.Context, r *site.ReadContext, in *erasureInput) (governanceservice.ErasureResult, error) {
-	return governanceservice.EraseAll(ctx, r, in.Body.Places, in.Body.Why)
+	return governanceservice.ErasePersonalData(ctx, r, in.Body.Places, in.Body.Why)
 }
 
 type privacySelectionInput struct {

@@ -92,7 +92,7 @@ func register(router *web.Router, s *web.Server) {
 		web.WithDocument(s, exportSubjectAccess),
 	)
 	web.Handle(
-		router, http.MethodPost, "/removals", "remove-places", "Erase texts and files permanently, stopping at the first that is refused",
+		router, http.MethodPost, "/removals", "remove-places", "Erase texts and files permanently, and list those that are left",
 		web.WithReadContext(s, erasePersonalData),
 	)
 

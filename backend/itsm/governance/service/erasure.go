@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/attachment"
@@ -25,15 +26,27 @@ type ErasureTarget struct {
 	Former bool   `json:"former,omitempty" doc:"erase only the field's former values, and keep the current one"`
 }
 
-// ErasureResult says how many targets were erased.
+// ErasureResult says how many targets were erased, and which were not.
 type ErasureResult struct {
-	Removed int `json:"removed"`
+	Removed int            `json:"removed"`
+	Left    []UnerasedText `json:"left" doc:"the targets that were not erased; the request can be repeated"`
+	erased  []ErasureTarget
+}
+
+// UnerasedText is a target that an erasure has left.
+type UnerasedText struct {
+	Record site.RecordSummary `json:"record"`
+	Field  string             `json:"field"`
+	Label  string             `json:"label"`
+	Item   string             `json:"item,omitempty"`
+	Why    i18n.Text          `json:"why"`
+	cause  error
 }
 
 // isErasable reports whether users may permanently erase the text of a field value or list entry in a record of the given kind. A site
 // code is excluded: it says nothing about a person, and many look-ups depend on it.
-func isErasable(kind string, p *governance.Passage) bool {
-	return desk.IsErasable(kind, p.Field) && p.Field.Name != identity.FieldSite && p.Text() != ""
+func isErasable(d *desk.Desk, kind string, p *governance.Passage) bool {
+	return d.CanErase(kind, p.Field) && p.Field.Name != identity.FieldSite && p.Text() != ""
 }
 
 // canErase reports whether the user has the permission to erase content permanently.
@@ -42,29 +55,122 @@ func canErase(r *site.ReadContext) (bool, error) {
 	return may[policy.RecordRedact], err
 }
 
-// EraseAll permanently erases the targets in order, stops at the first error, and returns how many it erased. A file is deleted from disk
-// together with its last attachment.
-func EraseAll(ctx context.Context, r *site.ReadContext, targets []ErasureTarget, reason string) (done ErasureResult, err error) {
+// plannedErasure is a target with the edits that erase it, or the reason why it cannot be erased.
+type plannedErasure struct {
+	ErasureTarget
+	id      record.ID
+	drafts  []record.Draft
+	refusal error
+}
+
+// planErasures plans each target by itself, so that a refused one stops no other. A file is deleted from disk together with its last
+// attachment.
+func planErasures(ctx context.Context, r *site.ReadContext, targets []ErasureTarget, reason string) (plans []plannedErasure, _ error) {
 	targets = slices.Compact(targets)
 	shared, err := sharedFiles(ctx, r, targets)
 	if err != nil {
-		return done, err
+		return nil, err
 	}
 	for _, target := range targets {
 		entry, err := target.Entry()
 		if err != nil {
-			return done, err
+			return nil, err
 		}
-		removal := desk.ErasureRequest{
+		plan := plannedErasure{ErasureTarget: target, id: entry.Record}
+		plan.drafts, plan.refusal = r.Desk.PlanErasure(r.Actor, entry.Record, desk.ErasureRequest{
 			Field: target.Field, Item: entry.item, Why: reason, KeepInUse: target.Former && target.Item == "" || shared[entry],
 			KeepSplitCopies: true, // a search lists each copy by itself, and an expired ticket may share a message with an open one
+		})
+		plans = append(plans, plan)
+	}
+	return plans, nil
+}
+
+// saveErasures saves the plans that were not refused, all or none. If all were refused, it also fails with the first refusal.
+func saveErasures(ctx context.Context, r *site.ReadContext, plans []plannedErasure) (ErasureResult, error) {
+	done, records := ErasureResult{Left: []UnerasedText{}}, r.NewReadContext() // an unreadable record must not fail the response
+	var drafts []record.Draft
+	for _, plan := range plans {
+		if plan.refusal == nil {
+			drafts, done.erased = append(drafts, plan.drafts...), append(done.erased, plan.ErasureTarget)
+			continue
 		}
-		if _, err := r.Desk.Erase(ctx, r.Actor, entry.Record, removal); err != nil {
-			return done, err
+		left := UnerasedText{
+			Record: records.RecordSummary(plan.id), Field: plan.Field, Label: plan.Field, Item: plan.Item,
+			Why: fault.MessageOf(plan.refusal), cause: plan.refusal,
 		}
-		done.Removed++
+		if kind, known := r.Kinds.Kind(left.Record.Kind); known {
+			field, _ := kind.Field(plan.Field)
+			left.Label = cmp.Or(field.Label, plan.Field)
+		}
+		done.Left = append(done.Left, left)
+	}
+	if done.Removed = len(done.erased); done.Removed == 0 && len(done.Left) > 0 {
+		return done, done.Left[0].cause
+	}
+	if err := r.Desk.SaveErasures(ctx, drafts); err != nil {
+		return ErasureResult{}, err
 	}
 	return done, nil
+}
+
+// EraseAll permanently erases those of the targets that can be erased, and returns the others.
+func EraseAll(ctx context.Context, r *site.ReadContext, targets []ErasureTarget, reason string) (ErasureResult, error) {
+	plans, err := planErasures(ctx, r, targets, reason)
+	if err != nil {
+		return ErasureResult{}, err
+	}
+	return saveErasures(ctx, r, plans)
+}
+
+var errNamesStillNeeded = fault.New(fault.Conflict, "governance.erase", i18n.T(
+	"governance.namesStillNeeded", "This is kept so that the rest can still be found. Erase it together with the rest.",
+))
+
+// ErasePersonalData is like EraseAll, but keeps people's names, addresses and numbers while another target has to wait for a sync.
+func ErasePersonalData(ctx context.Context, r *site.ReadContext, targets []ErasureTarget, reason string) (ErasureResult, error) {
+	plans, err := planErasures(ctx, r, targets, reason)
+	if err != nil {
+		return ErasureResult{}, err
+	}
+	if !slices.ContainsFunc(plans, func(plan plannedErasure) bool { return fault.Is(plan.refusal, fault.Conflict) }) {
+		return saveErasures(ctx, r, plans)
+	}
+	var others, names []plannedErasure
+	for _, plan := range plans {
+		if plan.refusal == nil && !plan.Former && governance.IsNameField(r.RecordSummary(plan.id).Kind, plan.Field) {
+			plan.refusal = errNamesStillNeeded
+			names = append(names, plan)
+		} else {
+			others = append(others, plan)
+		}
+	}
+	return saveErasures(ctx, r, append(others, names...))
+}
+
+// withdrawRefused asks the code that erases about each match on offer, because an area can refuse more than a field's definition shows. A
+// match that only waits for a sync stays on offer.
+func withdrawRefused(r *site.ReadContext, matches []PersonalDataMatch) {
+	for i := range matches {
+		match := &matches[i]
+		if match.Removable {
+			item, _ := site.ParseOptionalID(match.Item) // the search has written it
+			request := desk.ErasureRequest{
+				Field: match.Field, Item: item, Why: "-", KeepInUse: match.How == "former", KeepSplitCopies: true,
+			}
+			if _, err := r.Desk.PlanErasure(r.Actor, match.id, request); err != nil && !fault.Is(err, fault.Conflict) {
+				match.Removable, match.Kept = false, fault.MessageOf(err)
+			}
+		}
+	}
+}
+
+// keptMessage says why a match of a type is not erasable.
+func keptMessage(how string) i18n.Text {
+	if how == "linked" {
+		return i18n.T("governance.keptLink", "This link stays. It shows no name once the person’s record is erased.")
+	}
+	return i18n.T("governance.keptData", "Holdfast depends on this value, so it cannot be erased.")
 }
 
 // listEntry is an entry of a record's list.
@@ -158,7 +264,10 @@ func (e systemEraser) erase(ctx context.Context, matches []governance.PrivacyMat
 	for _, m := range matches {
 		targets = append(targets, ErasureTarget{Record: m.Record.String(), Field: m.Field, Item: m.Item, Former: m.IsFormer})
 	}
-	_, err := EraseAll(ctx, e.readContext(), targets, why)
+	done, err := EraseAll(ctx, e.readContext(), targets, why)
+	if len(done.Left) > 0 {
+		return done.Left[0].cause
+	}
 	return err
 }
 

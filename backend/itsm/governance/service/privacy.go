@@ -19,7 +19,6 @@ import (
 	"holdfast/backend/itsm/governance"
 	"holdfast/backend/itsm/integration/connection"
 	"holdfast/backend/itsm/ticket/correspondence"
-	"holdfast/backend/service/metrics"
 	"holdfast/backend/site"
 )
 
@@ -43,6 +42,7 @@ type PersonalDataMatch struct {
 	How       string             `json:"how" enum:"own,named,wrote,filed,linked,former,unread,expired" doc:"filed: attached to their ticket; former: an overwritten value; unread: a file that could not be searched"`
 	Text      string             `json:"text"`
 	Removable bool               `json:"removable"`
+	Kept      i18n.Text          `json:"kept,omitzero" doc:"why it cannot be erased"`
 	Shared    bool               `json:"shared,omitempty" doc:"the file is also attached to other people's records, where it stays"`
 	file      *attachment.File
 	created   time.Time     // when its record was created
@@ -82,12 +82,16 @@ type personalDataSearch struct {
 func findSubject(
 	ctx context.Context, r *site.ReadContext, id string, also []string,
 ) (_ record.ID, names governance.NameMatcher, err error) {
-	person := &record.State{}
-	if found := cmp.Or(id, findPersonByName(r, also)); found != "" {
-		if person, err = r.Find(ctx, identity.Person, found); err != nil {
-			return record.ID{}, names, err
-		}
+	var person *record.State
+	if id == "" {
+		person, err = findPersonByName(ctx, r, also)
+	} else {
+		person, err = r.Find(ctx, identity.Person, id)
 	}
+	if err != nil {
+		return record.ID{}, names, err
+	}
+	person = cmp.Or(r.Cache.Survivor(person), person, &record.State{})
 	for _, duplicate := range r.Cache.Duplicates(person) {
 		also = slices.Concat(also, governance.NewNameMatcher(duplicate).Written)
 	}
@@ -135,13 +139,15 @@ func (s *personalDataSearch) run(ctx context.Context, covers func(*record.State)
 		Names: append([]string{}, s.names.Written...), Places: []PersonalDataMatch{}, Coverage: PartialCoverage, Person: s.person,
 	}
 	defer s.files.Close()
+	person := s.Cache.Get(s.person)
+	if person != nil {
+		s.merged = s.Cache.Duplicates(person)
+	}
 	if err := s.searchHistories(ctx); err != nil {
 		return s.found, err
 	}
-	if person := s.Cache.Get(s.person); person != nil {
-		if s.merged = s.Cache.Duplicates(person); covers(person) {
-			s.searchRecord(ctx, person)
-		}
+	if person != nil && covers(person) {
+		s.searchRecord(ctx, person)
 	}
 	err := s.Store.EachView(ctx, func(state *record.State) error {
 		if state.ID != s.person && covers(state) {
@@ -158,17 +164,29 @@ func (s *personalDataSearch) isSubject(id record.ID) bool {
 	return id == s.person || slices.ContainsFunc(s.merged, func(duplicate *record.State) bool { return duplicate.ID == id })
 }
 
-// findPersonByName returns the id of the only person whose full name is in names, so that references to their record are found too. It
-// returns "" for none or several.
-func findPersonByName(r *site.ReadContext, names []string) string {
-	var ids []record.ID
-	for _, name := range names {
-		ids = append(ids, r.Tables.For(identity.Person).FindByTitle(strings.TrimSpace(name))...)
+// findPersonByName returns the only person whose full name is in names, so that their record and the references to it are found too. It
+// includes archived people, and counts a duplicate as the person who was kept. It returns nil for none or several.
+func findPersonByName(ctx context.Context, r *site.ReadContext, names []string) (*record.State, error) {
+	var named []record.ID
+	err := r.Store.EachView(ctx, func(state *record.State) error {
+		if state.Kind != identity.Person || desk.IsUndoneImport(state) || state.Shown(identity.FieldTitle).IsErased() {
+			return nil
+		}
+		title := state.Text(identity.FieldTitle)
+		if slices.ContainsFunc(names, func(name string) bool { return strings.EqualFold(strings.TrimSpace(name), title) }) {
+			named = append(named, state.ID)
+		}
+		return nil
+	})
+	var only *record.State
+	for _, id := range named {
+		person := cmp.Or(r.Cache.Survivor(r.Cache.Get(id)), r.Cache.Get(id))
+		if person == nil || only != nil && only.ID != person.ID {
+			return nil, err
+		}
+		only = person
 	}
-	if ids = slices.Compact(ids); len(ids) != 1 {
-		return ""
-	}
-	return ids[0].String()
+	return only, err
 }
 
 // markSharedFiles marks the matched files that are also attached elsewhere, such as a logo or a form. To find them, it subtracts the
@@ -186,11 +204,12 @@ func (s *personalDataSearch) markSharedFiles() {
 	}
 }
 
-// searchHistories fills s.former with the history rows whose overwritten value names the person, since histories still show those values.
+// searchHistories fills s.former with the history rows whose overwritten value names the person or is on their own record, since histories
+// still show those values.
 func (s *personalDataSearch) searchHistories(ctx context.Context) error {
 	s.former = map[record.ID][]record.Change{}
 	return s.Store.EachOverwritten(ctx, func(id record.ID, change *record.Change) error {
-		if markdown.Matches(change.From.AsText(), s.names.Matches) {
+		if s.isSubject(id) || markdown.Matches(change.From.AsText(), s.names.Matches) {
 			s.former[id] = append(s.former[id], *change)
 		}
 		return nil
@@ -204,13 +223,13 @@ func (s *personalDataSearch) formerMatches(
 	for _, change := range s.former[state.ID] {
 		field, known := kind.Field(change.Field)
 		listed := func(match PersonalDataMatch) bool { return match.Field == change.Field }
-		if !known || slices.ContainsFunc(present, listed) || slices.ContainsFunc(matches, listed) {
+		if !known || field.Hidden || slices.ContainsFunc(present, listed) || slices.ContainsFunc(matches, listed) {
 			continue
 		}
 		if p := (governance.Passage{Field: &field, Value: change.From}); p.Text() != "" {
 			matches = append(matches, PersonalDataMatch{
 				Record: s.RecordSummary(state.ID), Field: field.Name, Label: field.Label, How: "former", Text: p.Text(),
-				Removable: isErasable(kind.Name, &p),
+				Removable: isErasable(s.Desk, kind.Name, &p),
 			})
 		}
 	}
@@ -237,7 +256,7 @@ func (s *personalDataSearch) searchRecord(ctx context.Context, state *record.Sta
 				}
 				matches = append(matches, PersonalDataMatch{
 					Record: s.RecordSummary(state.ID), Field: p.Field.Name, Label: p.Field.Label, Item: site.IDOrEmpty(p.Item),
-					How: how, Text: text, Removable: isErasable(kind.Name, &p), file: file,
+					How: how, Text: text, Removable: isErasable(s.Desk, kind.Name, &p), file: file,
 				})
 			}
 		}
@@ -246,6 +265,9 @@ func (s *personalDataSearch) searchRecord(ctx context.Context, state *record.Sta
 	if slices.ContainsFunc(matches, func(p PersonalDataMatch) bool { return p.How != "unread" }) {
 		for _, match := range matches {
 			match.created, match.id, match.team = state.Created.When().Time(), state.ID, state.RestrictedTo()
+			if !match.Removable {
+				match.Kept = keptMessage(match.How)
+			}
 			if match.Item == "" && match.How != "former" {
 				match.edit = state.Origin(match.Field).Edit
 			}
@@ -300,7 +322,7 @@ func (s *personalDataSearch) matchType(
 	switch {
 	case s.person == record.ID{} && named:
 		return "named", file
-	case s.person == record.ID{}:
+	case s.person == record.ID{}, p.Field.Hidden && !named && p.Field.Type != record.TypeRef:
 		return how, file
 	case s.isSubject(state.ID):
 		return "own", file
@@ -324,14 +346,26 @@ func GetPersonalData(ctx context.Context, r *site.ReadContext, in *PersonalInput
 	if err == nil {
 		found.MayRemove, err = canErase(r)
 	}
-	return found.Shortened(), err
+	if found = found.Shortened(); found.MayRemove {
+		withdrawRefused(r, found.Places)
+	}
+	return found, err
 }
 
-// Shortened counts the matches and keeps the first maxMatchesShown, erasable ones first.
+// Shortened counts the matches and keeps the first maxMatchesShown, erasable ones first. If not all of those fit, the person's own record
+// gives way, because the rest is found by its names.
 func (d PersonalData) Shortened() PersonalData {
-	slices.SortStableFunc(d.Places, func(a, b PersonalDataMatch) int {
-		return int(metrics.BoolValue(b.Removable) - metrics.BoolValue(a.Removable))
-	})
+	isLong := len(d.Places) > maxMatchesShown
+	rank := func(match PersonalDataMatch) int {
+		switch {
+		case !match.Removable:
+			return 2
+		case isLong && match.How == "own":
+			return 1
+		}
+		return 0
+	}
+	slices.SortStableFunc(d.Places, func(a, b PersonalDataMatch) int { return rank(a) - rank(b) })
 	d.Total, d.Places = len(d.Places), d.Places[:min(len(d.Places), maxMatchesShown)]
 	return d
 }

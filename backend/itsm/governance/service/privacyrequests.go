@@ -82,13 +82,11 @@ func (w *PrivacyWork) advanceTasks(
 	ctx context.Context, records *desk.RecordCache, request *record.State, tasks []*record.State,
 ) (progress governance.PrivacyProgress, err error) {
 	for _, task := range tasks {
-		if err := w.eraseSelected(ctx, request, task); err != nil {
-			return progress, err
-		}
+		err = cmp.Or(err, w.eraseSelected(ctx, request, task)) // one team's failure holds up no other
 	}
-	matches, err := w.Find(ctx, request)
-	if err != nil {
-		return progress, err
+	matches, findErr := w.Find(ctx, request)
+	if findErr != nil {
+		return progress, findErr
 	}
 	byTeam := map[record.ID][]governance.PrivacyMatch{}
 	for _, match := range matches {
@@ -194,11 +192,11 @@ func OpenPrivacyRequest(
 			fields[name] = rule.Shown(name)
 		}
 	} else {
-		person, _, err := findSubject(ctx, r, in.Body.Person, in.Body.Also)
+		person, names, err := findSubject(ctx, r, in.Body.Person, in.Body.Also)
 		if err != nil {
 			return none, err
 		}
-		terms := governance.TermsOf(cmp.Or(r.Cache.Get(person), &record.State{}), in.Body.Also)
+		terms := governance.TermsOf(cmp.Or(r.Cache.Get(person), &record.State{}), names.Written)
 		if terms == "" {
 			return none, fault.New(fault.Invalid, "api.openPrivacyRequest", governance.NameRequiredMessage)
 		}

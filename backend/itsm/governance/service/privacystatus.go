@@ -7,6 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/google/uuid"
+
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
@@ -31,7 +33,7 @@ func PrivacyProblem(records *desk.RecordCache, state *record.State) i18n.Text {
 	case failure != "":
 		return i18n.T(
 			"governance.privacyFailed", "“{{.name}}” under Governance → Privacy has failed and is retried every hour. {{.cause}}",
-			"name", name, "cause", i18n.Decode(failure, ""),
+			"name", name, "cause", failureCause(records, governance.ProgressOf(state)),
 		)
 	case governance.ProgressOf(state).Unstaffed > 0:
 		return i18n.T(
@@ -41,6 +43,27 @@ func PrivacyProblem(records *desk.RecordCache, state *record.State) i18n.Text {
 		)
 	}
 	return i18n.Text{}
+}
+
+// failureCause returns why a run has failed, and which records it has left. Their names are looked up now, so that none is stored.
+func failureCause(records *desk.RecordCache, p governance.PrivacyProgress) i18n.Text {
+	cause := i18n.Decode(p.Failure, "")
+	if p.Unerased == 0 {
+		return cause
+	}
+	var names []string
+	for text := range strings.FieldsSeq(p.UnerasedIDs) {
+		id, _ := uuid.Parse(text) // no record has the zero id
+		if left := records.Get(id); left != nil {
+			title := strings.TrimPrefix(left.Text(trait.FieldTitle), record.Removed)
+			names = append(names, cmp.Or(left.Text(trait.FieldNumber), title, text))
+		}
+	}
+	count := i18n.T("governance.unerasedCount", "Records that were not fully erased: {{.count}}.", "count", int(p.Unerased))
+	if len(names) == 0 {
+		return i18n.Join(" ", cause, count)
+	}
+	return i18n.Join(" ", cause, count, i18n.T("governance.checkRecords", "Check: {{.records}}.", "records", strings.Join(names, ", ")))
 }
 
 // PrivacyWarning is PrivacyProblem for a reader of the health checks. An administrator also learns which teams need a member. All of those

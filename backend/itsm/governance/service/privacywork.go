@@ -3,8 +3,12 @@ package service
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
+	"strings"
 	"time"
+
+	"github.com/google/uuid"
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -19,6 +23,8 @@ const (
 	// rescanInterval is the time until a search of all records is repeated, or a failure is retried.
 	rescanInterval  = time.Hour
 	decisionTimeout = 5 * time.Minute
+	// unerasedNamedMax limits the records that a failure names.
+	unerasedNamedMax = 10
 )
 
 // PrivacyWork is the leader's work on privacy requests or on unattended retention. It is not safe for concurrent use.
@@ -27,7 +33,7 @@ type PrivacyWork struct {
 	Store *store.Store
 	// Find returns the matches of a request in all restricted records, or those of a retention rule in all records.
 	Find func(ctx context.Context, of *record.State) ([]governance.PrivacyMatch, error)
-	// Erase proposes the erasure of matches in the name of the system.
+	// Erase proposes the erasure of matches in the name of the system. If it fails for some, it still proposes the others.
 	Erase func(ctx context.Context, matches []governance.PrivacyMatch, why string) error
 
 	attempts map[record.ID]privacyAttempt
@@ -58,7 +64,11 @@ func (w *PrivacyWork) attempt(
 	progress.Day = now.UTC().Format(time.DateOnly)
 	if err != nil {
 		progress = governance.ProgressOf(state)
-		progress.Failure = fault.MessageOf(err).Encode()
+		progress.Failure, progress.Unerased, progress.UnerasedIDs = fault.MessageOf(err).Encode(), 0, ""
+		if left, found := errors.AsType[*unerasedRecords](err); found {
+			named := uuid.UUIDs(left.unrestricted[:min(len(left.unrestricted), unerasedNamedMax)])
+			progress.Unerased, progress.UnerasedIDs = int64(left.count), strings.Join(named.Strings(), " ")
+		}
 	}
 	w.attempts[state.ID] = privacyAttempt{inputs, now, progress}
 	if progress == governance.ProgressOf(state) {
@@ -84,7 +94,8 @@ func (w *PrivacyWork) propose(ctx context.Context, draft record.Draft) error {
 
 // erase erases matches and waits until that is decided.
 func (w *PrivacyWork) erase(ctx context.Context, matches []governance.PrivacyMatch, why string) error {
-	return cmp.Or(w.Erase(ctx, matches, why), w.awaitDecisions(ctx, recordsOf(matches)...))
+	refusal := w.Erase(ctx, matches, why)
+	return cmp.Or(w.awaitDecisions(ctx, recordsOf(matches)...), refusal)
 }
 
 // awaitDecisions waits until records have no tentative edits of the system.

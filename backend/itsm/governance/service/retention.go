@@ -68,6 +68,7 @@ func (w *PrivacyWork) applyRule(ctx context.Context, rule *record.State) error {
 	for _, id := range recordsOf(matches) {
 		statuses[id] = usageOf(w.Desk.CommittedRecords().Get(id))
 	}
+	var failure error
 	proposed := map[record.ID]bool{}
 	why := i18n.T("governance.unattendedReason", "Retention rule “{{.rule}}”", "rule", rule.Text(trait.FieldTitle)).String()
 	for batch := range slices.Chunk(matches, erasuresPerBatch) {
@@ -77,14 +78,16 @@ func (w *PrivacyWork) applyRule(ctx context.Context, rule *record.State) error {
 			break
 		}
 		batch = matchesWhere(batch, func(m governance.PrivacyMatch) bool { return statuses[m.Record] == usageOf(records.Get(m.Record)) })
-		if err := w.erase(ctx, batch, why); err != nil {
+		err := w.erase(ctx, batch, why)
+		if errors.Is(err, errNotCommitted) { // further batches would only queue up behind this one
 			return err
 		}
+		failure = cmp.Or(failure, err)
 		for _, match := range batch {
 			proposed[match.Key()] = true
 		}
 	}
-	return w.logRun(ctx, rule, proposed)
+	return w.logRun(ctx, rule, proposed, failure)
 }
 
 // usageOf returns a text that changes when a record, which may be nil, comes back into use.
@@ -93,21 +96,39 @@ func usageOf(state *record.State) string {
 	return fmt.Sprint(state.Origin(trait.FieldStatus).Edit, state.Origin(identity.FieldActive).Edit)
 }
 
-// logRun checks that the matches with the proposed keys are gone, and notes their number on the rule.
-func (w *PrivacyWork) logRun(ctx context.Context, rule *record.State, proposed map[record.ID]bool) error {
-	left, err := w.Find(ctx, rule)
-	if err != nil || len(proposed) == 0 {
+// logRun notes on the rule how many of the matches with the proposed keys are gone. If any are left, it returns an unerasedRecords with
+// the failure of the run, which may be nil.
+func (w *PrivacyWork) logRun(ctx context.Context, rule *record.State, proposed map[record.ID]bool, failure error) error {
+	found, err := w.Find(ctx, rule)
+	if err != nil {
 		return err
 	}
-	if slices.ContainsFunc(left, func(m governance.PrivacyMatch) bool { return proposed[m.Key()] }) {
-		return errNotCommitted
+	left := matchesWhere(found, func(m governance.PrivacyMatch) bool { return proposed[m.Key()] })
+	for _, match := range left {
+		delete(proposed, match.Key())
+	}
+	if len(left) > 0 {
+		unrestricted := recordsOf(matchesWhere(left, func(m governance.PrivacyMatch) bool { return m.Team == record.ID{} }))
+		failure = &unerasedRecords{cmp.Or(failure, error(errNotCommitted)), len(recordsOf(left)), unrestricted}
+	}
+	if len(proposed) == 0 {
+		return failure
 	}
 	text := i18n.T(
 		"governance.unattendedNote", "Texts and files erased permanently in an unattended run: {{.erased}}", "erased", len(proposed),
 	)
 	note, err := noteOn(w.Desk, rule, text.String())
-	if err != nil {
-		return err
+	if err == nil {
+		err = w.edit(ctx, rule, note)
 	}
-	return w.edit(ctx, rule, note)
+	return cmp.Or(failure, err)
 }
+
+// unerasedRecords is the failure of a run that has erased everything but some records.
+type unerasedRecords struct {
+	error
+	count        int
+	unrestricted []record.ID
+}
+
+func (e *unerasedRecords) Unwrap() error { return e.error }

@@ -85,7 +85,7 @@ func RunRetention(ctx context.Context, r *site.ReadContext, id string, records [
 	))
 	done, err := EraseAll(ctx, r, confirmed, reason)
 	if done.Removed > 0 {
-		err = cmp.Or(err, logRetentionRun(ctx, r, rule, confirmed[:done.Removed], localizer))
+		err = cmp.Or(err, logRetentionRun(ctx, r, rule, done.erased, localizer))
 	}
 	return done, err
 }

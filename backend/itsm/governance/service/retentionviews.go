@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"holdfast/backend/core/fault"
@@ -13,6 +14,8 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
+	"holdfast/backend/engine/succession"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/governance"
@@ -21,14 +24,25 @@ import (
 	"holdfast/backend/site"
 )
 
-// retentionStart returns when a record's retention period begins: when it was closed, when a person was deactivated, or when a visit or
-// mail was created. It is zero for a record that is still in use.
+// retentionStart returns when a record's retention period begins: when it was closed, when a person was deactivated or archived, or when a
+// visit or mail was created. It is zero for a record that is still in use. A duplicate, or what a move has left behind, follows the record
+// that stands for it.
 func retentionStart(r *site.ReadContext, state *record.State) time.Time {
+	if succession.MergedInto(state) != (record.ID{}) {
+		state = r.Cache.Survivor(state)
+	}
+	state, err := sitemove.Latest(r.Cache.Reader(), state)
+	if r.Cache.Fail(err); state == nil || sitemove.MovedTo(state) != "" && !sitemove.WasImported(state) {
+		return time.Time{}
+	}
+	active := state.Shown(identity.FieldActive)
 	switch {
 	case r.Desk.PhaseOf(state) == string(workflow.Closed):
 		return cmp.Or(state.Time(trait.FieldClosedAt), state.Time(trait.FieldResolvedAt), state.Origin(trait.FieldStatus).When().Time())
-	case state.Kind == identity.Person && !identity.IsActive(state):
+	case state.Kind == identity.Person && len(active) > 0 && !active.AsFlag():
 		return state.Origin(identity.FieldActive).When().Time()
+	case state.Kind == identity.Person && state.Archived:
+		return state.Origin(record.FieldArchived).When().Time()
 	case state.Kind == visit.Visit || state.Kind == connection.KindMail:
 		return state.Created.When().Time()
 	}
@@ -91,14 +105,29 @@ func searchExpired(
 	return found, err
 }
 
-// erasableContent returns the texts and files that people added to a record, which may be nil.
+// erasableContent returns the texts and files that people added to a record, which may be nil. For a field that has been emptied, it
+// returns a text that the history still has.
 func erasableContent(r *site.ReadContext, state *record.State) []governance.Passage {
 	if state == nil {
 		return nil
 	}
 	kind, _ := r.Kinds.Kind(state.Kind)
-	return slices.DeleteFunc(governance.Passages(desk.KindForErasure(r.Desk, kind, state), state), func(p governance.Passage) bool {
-		return !p.IsFreeText(kind.Name) || !isErasable(kind.Name, &p)
+	history := sync.OnceValue(func() []record.Change {
+		rows, _ := r.Desk.History(state.ID) // without it, the next run tries again
+		return rows
+	})
+	passages := governance.Passages(desk.KindForErasure(r.Desk, kind, state), state)
+	for i := range passages {
+		if p := &passages[i]; len(p.Value) == 0 && p.IsFreeText(kind.Name) && r.Desk.CanErase(kind.Name, p.Field) {
+			for _, row := range history() {
+				if row.Field == p.Field.Name && len(row.From) > 0 && !row.From.IsErased() {
+					p.Value = row.From
+				}
+			}
+		}
+	}
+	return slices.DeleteFunc(passages, func(p governance.Passage) bool {
+		return !p.IsFreeText(kind.Name) || !isErasable(r.Desk, kind.Name, &p)
 	})
 }
 

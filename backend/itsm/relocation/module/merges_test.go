@@ -136,3 +136,24 @@ func TestADiscardedSerialNumberFindsAMovedAsset(t *testing.T) {
 	p.WaitForField(t, here, "model", "Book 13")
 	assertAssetCount(t, p, 1)
 }
+
+func TestAnErasureAtAFormerSiteReachesWhatHasMoved(t *testing.T) {
+	p := apptest.New(t)
+	addParis(t, p)
+	first := p.Create(t, "asset", fields{"name": "pc", "class": "laptop", "model": "Secret model", "order_number": "Secret order"})
+	p.Comment(t, first, "notes", "Secret note")
+	second := move(t, p, "PAR", first)
+	p.Set(t, second, "order_number", "Harmless")
+	third := move(t, p, p.Actor().Site, second)
+	erase(t, p, first, desk.ErasureRequest{Field: "model"})
+	erase(t, p, first, desk.ErasureRequest{Field: "order_number"})
+	erase(t, p, first, desk.ErasureRequest{Field: "notes", Item: p.Record(t, first).Fields["notes"].Items[0].ID})
+	for _, id := range []string{second, third} {
+		waitUntilErased(t, p, id, "Secret")
+		p.WaitForField(t, id, "order_number", "Harmless")
+	}
+	p.Settle(t)
+	if due, err := service.MoveEdits(p.Desk(), p.Store(), uuid.MustParse(second), true); len(due) > 0 || err != nil {
+		t.Errorf("still due: %+v, %v", due, err)
+	}
+}

@@ -135,7 +135,7 @@ func moveEditsFor(
 	case here == nil: // a recovery lost its arrival; a device that has it will bring it back with all later work
 		return drafts, nil
 	}
-	erasures, err := desk.ErasuresLeftBehind(d, here, old, duplicates)
+	erasures, err := desk.ErasuresAcrossMove(d, here, old, duplicates)
 	if err != nil {
 		return nil, err
 	}

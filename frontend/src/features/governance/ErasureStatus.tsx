@@ -1,7 +1,13 @@
 import { useQuery } from '@tanstack/react-query';
+import type { ReactNode } from 'react';
+import type { ErasureResult } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
+import { fieldLabel } from '@/lib/i18n';
 import { useText } from '@/state/language';
+import shared from '@/ui/area.module.css';
 import { ConfirmButton } from '@/ui/ConfirmButton';
+import { ShowMore, useShowMore } from '@/ui/ShowMore';
+import { NumberedRecordLink } from './RecordLines';
 
 interface ErasureStatusProps {
   mayErase: boolean;
@@ -28,16 +34,38 @@ export function ErasureStatus({ mayErase, message, disabled, remove }: ErasureSt
 }
 
 /**
- * Reports how many items were erased. It shows the erasure as pending until this device has no tentative edits at all,
- * including unrelated ones, and then as committed.
+ * Reports how many items were erased, and which were left and why. It shows the erasure as pending until this device has no tentative
+ * edits at all, including unrelated ones, and then as committed, followed by its children.
  */
-export function ErasureReceipt({ removed }: { removed: number }) {
+export function ErasureReceipt({ result: { removed, left }, children }: { result: ErasureResult; children?: ReactNode }) {
   const t = useText();
   const { data, isFetchedAfterMount } = useQuery({ ...queries.sync(), refetchOnMount: 'always' });
   const committed = data?.waiting === 0 && isFetchedAfterMount;
+  const paging = useShowMore(left, 10);
   return (
-    <p role="status">
-      {committed ? t.governance.erasureCommitted({ count: removed }) : t.governance.erasurePending({ count: removed })}
-    </p>
+    <>
+      <p role="status">
+        {committed ? t.governance.erasureCommitted({ count: removed }) : t.governance.erasurePending({ count: removed })}
+      </p>
+      {left.length > 0 && (
+        <>
+          <p role="alert">{t.governance.erasureLeft({ count: left.length })}</p>
+          <ul className={shared.lines}>
+            {paging.shown.map(({ record, label, why }, i) => (
+              <li key={i}>
+                <div className={shared.wide}>
+                  <NumberedRecordLink record={record} />
+                  <div>
+                    <span className="muted">{fieldLabel(t, label)}:</span> {why}
+                  </div>
+                </div>
+              </li>
+            ))}
+          </ul>
+          <ShowMore state={paging} />
+        </>
+      )}
+      {committed && children}
+    </>
   );
 }

@@ -1,8 +1,8 @@
 import { Anchor, Button, Checkbox, Group, TextInput } from '@mantine/core';
 import { useInputState } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
-import { useState } from 'react';
-import type { ErasureTarget, PersonalData, PersonalDataMatch } from '@/bridge/api.gen';
+import { useId, useState } from 'react';
+import type { ErasureResult, ErasureTarget, PersonalData, PersonalDataMatch } from '@/bridge/api.gen';
 import { governanceApi, governanceFiles } from '@/bridge/governance';
 import { queries } from '@/bridge/queries';
 import { fieldLabel } from '@/lib/i18n';
@@ -57,12 +57,10 @@ export function OccurrenceList({
   const removable = personalData.places.filter((occurrence) => erase !== undefined && occurrence.removable);
   // "Select all" skips unreadable files, such as pictures on other people's records. The user must check and select those.
   const certain = removable.filter((occurrence) => occurrence.how !== 'unread');
-  // The person's own record is erased last, so that it still holds the search terms if the erasure fails halfway.
   const { mutate: remove, isPending } = useAction(async () =>
     erase?.(
       removable
         .filter((occurrence) => selected.includes(occurrence))
-        .reverse()
         .map(({ record, field, item = '', how }) => ({ record: record.id, field, item, former: how === 'former' })),
     ),
   );
@@ -112,6 +110,7 @@ export function OccurrenceList({
                 <span className="muted">{fieldLabel(t, occurrence.label)}:</span>{' '}
                 <OccurrenceText occurrence={occurrence} />
               </div>
+              {occurrence.kept !== undefined && <div className="muted">{occurrence.kept}</div>}
             </div>
             <span className="muted">
               {t.governance.matchTypes[occurrence.how]}
@@ -125,9 +124,37 @@ export function OccurrenceList({
   );
 }
 
+/** Searches again with the names from before an erasure, and lists what is left, so that the user can go on from there. */
+function RemainingOccurrences({
+  person,
+  names,
+  erase,
+}: {
+  person: string;
+  names: string[];
+  erase: (places: ErasureTarget[]) => Promise<unknown>;
+}) {
+  const t = useText();
+  const language = useLanguage();
+  const { data, error } = useQuery({
+    queryKey: ['remainingPersonalData', useId(), language],
+    queryFn: () => governanceApi.findPersonalData(person, names, language),
+    gcTime: 0,
+    staleTime: 'static',
+  });
+  if (error !== null) return <p role="alert">{error.message}</p>;
+  if (data === undefined) return <p role="status">{t.governance.searching}</p>;
+  return (
+    <>
+      <p>{t.governance.erasureRemaining}</p>
+      <OccurrenceList personalData={data} erase={erase} />
+    </>
+  );
+}
+
 /**
  * Searches for personal data by person or by additional terms and lists where it occurs. The user can then save a subject access export, or
- * erase selected occurrences and see a receipt.
+ * erase selected occurrences and see what is left.
  */
 export function PrivacyScreen({ search, setSearch }: ScreenProps) {
   const t = useText();
@@ -135,7 +162,8 @@ export function PrivacyScreen({ search, setSearch }: ScreenProps) {
   const person = firstParam(search['person']);
   const name = useQuery({ ...queries.basicRecord(person), enabled: person !== '' }).data?.title;
   const [typed, setTyped] = useInputState('');
-  const [removed, setRemoved] = useState<number>();
+  const [erasures, setErasures] = useState<ErasureResult[]>([]);
+  const lastErasure = erasures.at(-1);
   // The names outlast an erasure, after which the person's record no longer has them.
   const [names, setNames] = useState<string[]>();
   const extraTerms = typed.split(';').filter((term) => term.trim() !== '');
@@ -152,9 +180,13 @@ export function PrivacyScreen({ search, setSearch }: ScreenProps) {
   const maySearch = useMay('personal_data.search');
   const ready = maySearch && (person !== '' || extraTerms.length > 0);
   const find = () => {
-    setRemoved(undefined);
+    setErasures([]);
     setNames(undefined);
     mutate();
+  };
+  const erase = async (places: ErasureTarget[]) => {
+    setErasures([...erasures, await governanceApi.erase(places, t.governance.erasureReason)]);
+    reset();
   };
   return (
     <AreaPage
@@ -181,6 +213,7 @@ export function PrivacyScreen({ search, setSearch }: ScreenProps) {
           display={name}
           onChange={(value) => {
             reset();
+            setErasures([]);
             setNames(undefined);
             setSearch({ person: firstParam(value) });
           }}
@@ -216,20 +249,14 @@ export function PrivacyScreen({ search, setSearch }: ScreenProps) {
       {names !== undefined && (
         <AskTeams types={['access', 'erasure']} about={{ person, also: [...names, ...extraTerms] }} />
       )}
-      {removed !== undefined && (
+      {lastErasure !== undefined && names !== undefined && (
         <div className={classes.told}>
-          <ErasureReceipt removed={removed} />
+          <ErasureReceipt key={erasures.length} result={lastErasure}>
+            <RemainingOccurrences person={person} names={names} erase={erase} />
+          </ErasureReceipt>
         </div>
       )}
-      {found !== undefined && (
-        <OccurrenceList
-          personalData={found}
-          erase={async (places) => {
-            setRemoved((await governanceApi.erase(places, t.governance.erasureReason)).removed);
-            reset();
-          }}
-        />
-      )}
+      {found !== undefined && <OccurrenceList personalData={found} erase={erase} />}
     </AreaPage>
   );
 }

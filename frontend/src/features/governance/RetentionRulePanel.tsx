@@ -1,6 +1,6 @@
 import { Button, Group } from '@mantine/core';
 import { useEffect, useRef, useState } from 'react';
-import type { RetentionDryRun } from '@/bridge/api.gen';
+import type { ErasureResult, RetentionDryRun } from '@/bridge/api.gen';
 import { governanceApi } from '@/bridge/governance';
 import { formatDate } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
@@ -29,15 +29,16 @@ function RetentionRun({ rule }: { rule: string }) {
   const t = useText();
   const language = useLanguage();
   const [run, setRun] = useState<RetentionDryRun>();
-  const [removed, setRemoved] = useState(0);
+  const [result, setResult] = useState<ErasureResult>();
   const abortRef = useRef<AbortController>(null);
   const stop = () => abortRef.current?.abort();
   useEffect(() => () => abortRef.current?.abort(), []);
   const dryRun = useAction(governanceApi.dryRunRetentionRule, { onSuccess: setRun });
   const erasure = useAction((first: RetentionDryRun) => {
     abortRef.current = new AbortController();
-    const onRound = (erasedCount: number, remaining: RetentionDryRun) => {
-      setRemoved((before) => before + erasedCount);
+    const onRound = (round: ErasureResult, remaining: RetentionDryRun) => {
+      // Each round tries again what the earlier ones have left.
+      setResult((before) => ({ ...round, removed: (before?.removed ?? 0) + round.removed }));
       setRun(remaining);
     };
     return applyRetentionInBatches({
@@ -80,7 +81,7 @@ function RetentionRun({ rule }: { rule: string }) {
           </>
         )}
       </Group>
-      {removed > 0 && <ErasureReceipt removed={removed} />}
+      {result !== undefined && <ErasureReceipt result={result} />}
       {run !== undefined && (
         <>
           <p role="status">
