@@ -42,6 +42,7 @@ func duplicatesModule() Module {
 				Propose: carryOverLateEdit,
 			},
 			{MayHaveWork: hasOutdatedName, Propose: proposeCurrentNames},
+			{MayHaveWork: isPartOfMerge, Propose: eraseLateMerges},
 		},
 		Actions: map[string]SystemAction{
 			actionCarryOver:     {IsObsolete: isCarryOverObsolete, SkipsWorkflow: true},

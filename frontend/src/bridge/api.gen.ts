@@ -5717,7 +5717,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Erase texts and files permanently, stopping at the first that is refused */
+        /** Erase texts and files permanently, and list those that are left */
         post: operations["remove-places"];
         delete?: never;
         options?: never;
@@ -10587,6 +10587,8 @@ export interface components {
             why: string;
         };
         ErasureResult: {
+            /** @description the targets that were not erased; the request can be repeated */
+            left: components["schemas"]["UnerasedText"][];
             /** Format: int64 */
             removed: number;
         };
@@ -13246,6 +13248,8 @@ export interface components {
              */
             how: "own" | "named" | "wrote" | "filed" | "linked" | "former" | "unread" | "expired";
             item?: string;
+            /** @description why it cannot be erased */
+            kept?: string;
             label: string;
             record: components["schemas"]["RecordSummary"];
             removable: boolean;
@@ -17602,6 +17606,13 @@ export interface components {
             keptEdits?: boolean;
             ticket: components["schemas"]["TicketView"];
         };
+        UnerasedText: {
+            field: string;
+            item?: string;
+            label: string;
+            record: components["schemas"]["RecordSummary"];
+            why: string;
+        };
         UnknownCode: {
             by: string;
             code: string;
@@ -18701,6 +18712,7 @@ export type TypedText = components['schemas']['TypedText'];
 export type UnattendedInputBody = components['schemas']['UnattendedInputBody'];
 export type UnconvertedAmount = components['schemas']['UnconvertedAmount'];
 export type UndoneMessage = components['schemas']['UndoneMessage'];
+export type UnerasedText = components['schemas']['UnerasedText'];
 export type UnknownCode = components['schemas']['UnknownCode'];
 export type UnlockInputBody = components['schemas']['UnlockInputBody'];
 export type UnreadEvents = components['schemas']['UnreadEvents'];

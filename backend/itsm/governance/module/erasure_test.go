@@ -8,6 +8,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/apptest"
+	"holdfast/backend/core/testtier"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/clusterrecovery"
 	"holdfast/backend/engine/identity"
@@ -114,8 +115,27 @@ func TestErasingAFieldReachesADuplicateWithTheSameValue(t *testing.T) {
 	apptest.AssertContains(t, p.Record(t, duplicate).Text("title"), "Eva Berg")
 }
 
+func TestAnOfflineMergeBringsBackNothingThatWasErased(t *testing.T) {
+	ana, ben, _ := apptest.NewOffice(t)
+	ana.Promote(t, ben)
+	kept := ana.Create(t, "person", apptest.Fields{"title": "Eva Lund"})
+	duplicate := ana.Create(t, "person", apptest.Fields{"title": "Eva Berg", "phone": "555 0101", "job_title": "Cook"})
+	ana.Settle(t)
+	ben.CatchUpWith(t, ana)
+	ben.GoOffline(t)
+	apptest.Post[any](t, ana, "/records/"+duplicate+"/remove", apptest.Fields{"field": "phone", "why": "Private"})
+	ana.Settle(t)
+	apptest.Post[any](t, ben, "/records/"+duplicate+"/merge", site.MergeRequest{Into: kept})
+	ben.GoOnline(t)
+	ana.WaitForField(t, kept, "job_title", "Cook")
+	ana.WaitForField(t, kept, "phone", record.Removed)
+	assertNothingParked(t, ana)
+	apptest.AssertOmits(t, recordWithHistory(t, ana, kept)+recordWithHistory(t, ana, duplicate), "555 0101")
+}
+
 // The test writes a name into every text and entry of every kind. Its records are archived, so that no job acts on that nonsense.
 func TestWhateverASearchOffersCanBeErased(t *testing.T) {
+	testtier.Slow(t)
 	p := apptest.New(t, apptest.Frozen())
 	officer := p.As(p.Create(t, "person", apptest.Fields{"title": "Pia", "roles": []string{"privacy-officer"}}))
 	infrastructure := []string{desk.Repository, clusterrecovery.Cluster, identity.Device, identity.Invite, identity.Site}
@@ -158,12 +178,15 @@ func TestWhateverASearchOffersCanBeErased(t *testing.T) {
 		}
 	}
 	type match struct {
-		Record      struct{ Kind string }
+		Record      struct{ ID, Kind string }
 		Field, Kept string
 		Removable   bool
 	}
 	for _, left := range apptest.Get[struct{ Places []match }](t, officer, "/personal-data?also=Zora+Quendt").Places {
-		if left.Removable || left.Kept == "" {
+		wasErased := slices.ContainsFunc(places, func(place governanceservice.ErasureTarget) bool {
+			return place.Record == left.Record.ID && place.Field == left.Field
+		})
+		if wasErased || !left.Removable && left.Kept == "" {
 			t.Errorf("left without a reason: %+v", left)
 		}
 	}

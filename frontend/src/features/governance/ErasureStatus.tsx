@@ -37,7 +37,13 @@ export function ErasureStatus({ mayErase, message, disabled, remove }: ErasureSt
  * Reports how many items were erased, and which were left and why. It shows the erasure as pending until this device has no tentative
  * edits at all, including unrelated ones, and then as committed, followed by its children.
  */
-export function ErasureReceipt({ result: { removed, left }, children }: { result: ErasureResult; children?: ReactNode }) {
+export function ErasureReceipt({
+  result: { removed, left },
+  children,
+}: {
+  result: ErasureResult;
+  children?: ReactNode;
+}) {
   const t = useText();
   const { data, isFetchedAfterMount } = useQuery({ ...queries.sync(), refetchOnMount: 'always' });
   const committed = data?.waiting === 0 && isFetchedAfterMount;
@@ -45,7 +51,9 @@ export function ErasureReceipt({ result: { removed, left }, children }: { result
   return (
     <>
       <p role="status">
-        {committed ? t.governance.erasureCommitted({ count: removed }) : t.governance.erasurePending({ count: removed })}
+        {committed
+          ? t.governance.erasureCommitted({ count: removed })
+          : t.governance.erasurePending({ count: removed })}
       </p>
       {left.length > 0 && (
         <>

@@ -2194,6 +2194,8 @@ export interface Messages {
     stranded_records: string;
     successor_needed: string;
     automation_review: string;
+    export_permissions: string;
+    outdated_roles: string;
     applied_meanwhile: string;
     dismissed_meanwhile: string;
     erased: string;
@@ -2639,6 +2641,8 @@ export interface Messages {
     confirmErase: (values: { count: number }) => string;
     erasurePending: (values: { count: number }) => string;
     erasureCommitted: (values: { count: number }) => string;
+    erasureLeft: (values: { count: number }) => string;
+    erasureRemaining: string;
     confirmEraseAll: (values: { count: number }) => string;
     erasing: string;
     stop: string;
