@@ -29,6 +29,7 @@ type nodeOptions struct {
 	bootstrap                 bool
 	site                      site.SiteOptions
 	invite, joinFile, keyFile string
+	markerFile                string
 	inviteFiles               []string
 }
 
@@ -95,13 +96,16 @@ func addNodeFlags(e *environment, c *cobra.Command) *nodeOptions {
 	e.listFlag(c, &o.inviteFiles, "invite-files", i18n.T(
 		"daemon.inviteFilesFlag", "with --bootstrap: files to create, each with an invitation for one more node",
 	))
+	e.stringFlag(c, &o.markerFile, "marker-file", i18n.T(
+		"daemon.markerFileFlag", "with --bootstrap: file outside the data folder that records that the cluster exists",
+	))
 	return o
 }
 
 // runNode opens the data folder, enters a cluster if necessary, and serves until ctx ends.
 func runNode(ctx context.Context, e *environment, o *nodeOptions) (err error) {
 	if o.unattended {
-		if err := checkUnattendedStart(o, e.data); err != nil {
+		if err := checkUnattendedStart(e, o); err != nil {
 			return err
 		}
 	}
@@ -109,6 +113,11 @@ func runNode(ctx context.Context, e *environment, o *nodeOptions) (err error) {
 	service, _ := loadSettings(serviceSettingsFile(e))
 	if folder := cmp.Or(settingValue(service, "data"), e.Service.Data); folder != "" && isSameFolder(e.data, folder) {
 		if e.asServiceUser, err = daemon.BecomeOwner(folder); err != nil {
+			return err
+		}
+	}
+	if o.unattended && o.bootstrap && !hasSite(e.data) {
+		if err := checkMarkerWritable(clusterMarkers(e, o)); err != nil {
 			return err
 		}
 	}
@@ -131,6 +140,11 @@ func runNode(ctx context.Context, e *environment, o *nodeOptions) (err error) {
 	if err != nil {
 		return closeAfterError(p, err)
 	}
+	if o.bootstrap { // at every start, because the cluster may be older than its markers
+		if err := writeClusterMarkers(clusterMarkers(e, o)); err != nil {
+			e.logger().Warn("the cluster could not be recorded outside the data folder; remove the setting bootstrap", "error", err)
+		}
+	}
 	return e.serveUntilDone(ctx, p, o.serveOptions)
 }
 
@@ -142,8 +156,8 @@ func closeAfterError(p *program.Program, err error) error {
 	return err
 }
 
-// checkBootstrap checks the flags that describe a new cluster.
-func checkBootstrap(o *nodeOptions) error {
+// checkBootstrap checks the flags that describe a new cluster, and that no file of an earlier one exists, including those in more.
+func checkBootstrap(e *environment, o *nodeOptions, more ...string) error {
 	if err := requireFlags(map[string]string{"cluster": o.site.Name, "site": o.site.Code}); err != nil {
 		return err
 	}
@@ -153,13 +167,13 @@ func checkBootstrap(o *nodeOptions) error {
 			languageChoices(),
 		)}
 	}
-	return checkNoEarlierCluster(o.inviteFiles...)
+	return checkNoEarlierCluster(slices.Concat(clusterMarkers(e, o), o.inviteFiles, more)...)
 }
 
 // createCluster creates a cluster, its recovery key and the requested invitations. An unattended node stores the recovery key and code
 // for "holdfast service secrets" instead of printing them.
 func createCluster(ctx context.Context, e *environment, p *program.Program, o *nodeOptions) error {
-	if err := checkBootstrap(o); err != nil {
+	if err := checkBootstrap(e, o); err != nil {
 		return err
 	}
 	o.site.Keep = o.unattended

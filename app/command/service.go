@@ -76,7 +76,7 @@ func serviceCheckCommand(e *environment) *cobra.Command {
 			if err := applyNodeSettings(e, node.Flags(), o); err != nil {
 				return err
 			}
-			if err := checkUnattendedStart(o, e.data); err != nil {
+			if err := checkUnattendedStart(e, o); err != nil {
 				return err
 			}
 			return e.print(map[string]string{"settings": o.settings, "data": e.data}, func(w printer) {

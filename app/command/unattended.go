@@ -29,7 +29,8 @@ import (
 const invitationPollInterval = 250 * time.Millisecond
 
 // checkUnattendedStart checks the settings before the data folder is touched, so that it stays empty for a restore.
-func checkUnattendedStart(o *nodeOptions, folder string) error {
+func checkUnattendedStart(e *environment, o *nodeOptions) error {
+	folder := e.data
 	if err := checkAddresses(append([]string{o.listen, o.console, o.gateway.address}, o.advertise...)); err != nil {
 		return err
 	}
@@ -48,7 +49,7 @@ func checkUnattendedStart(o *nodeOptions, folder string) error {
 		)}
 	}
 	if o.bootstrap {
-		return cmp.Or(checkBootstrap(o), checkNewSite(o.site), checkNoEarlierCluster(o.keyFile))
+		return cmp.Or(checkBootstrap(e, o, o.keyFile), checkNewSite(o.site))
 	}
 	if o.invite == "" {
 		return nil
@@ -88,21 +89,6 @@ func checkNodeInvitation(text string) error {
 		return usageError{i18n.T(
 			"daemon.desktopInvitation", "This invitation is for a desktop. Create one with “holdfast invite --role node”.",
 		)}
-	}
-	return nil
-}
-
-// checkNoEarlierCluster refuses to create a cluster if one of the files of an earlier membership exists. The node has then lost its
-// data, and must return to its cluster instead of creating a second one.
-func checkNoEarlierCluster(files ...string) error {
-	for _, file := range files {
-		if _, err := os.Lstat(file); err == nil {
-			return usageError{i18n.T(
-				"daemon.earlierCluster",
-				"The file {{.path}} shows that this node has been in a cluster before. To return to it, replace “bootstrap” with “join”. To create a new cluster, delete the file.",
-				"path", file,
-			)}
-		}
 	}
 	return nil
 }

@@ -14,6 +14,7 @@ const UnattendedFlag = "unattended"
 type Paths struct {
 	Settings string
 	Data     string // unless the settings name another folder
+	Marker   string // records that the node has created a cluster, where it outlasts the data folder
 }
 
 // Main is the whole program. It runs until ctx ends, and returns its exit status.

@@ -10,7 +10,7 @@ listen: ":7420"
 
 # The next two groups apply only while the data folder is empty. Use one of them.
 
-# On the first node, create the cluster. Afterwards, "holdfast service secrets" shows the recovery key.
+# On the first node, create the cluster, once. Afterwards, "holdfast service secrets" shows the recovery key.
 #bootstrap: true
 #cluster: General hospital
 #site: GEN

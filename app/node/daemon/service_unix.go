@@ -13,7 +13,7 @@ import (
 
 // SystemPaths returns where the Debian package and the container image keep the service's files.
 func SystemPaths() Paths {
-	return Paths{Settings: "/etc/holdfast/node.yaml", Data: "/var/lib/holdfast"}
+	return Paths{Settings: "/etc/holdfast/node.yaml", Data: "/var/lib/holdfast", Marker: "/var/backups/holdfast/node.cluster"}
 }
 
 // Run runs the program. Service managers on Unix need only its signals and its output.

@@ -34,7 +34,9 @@ func SystemPaths() Paths {
 	if isForeign(serviceFolder()) {
 		return Paths{}
 	}
-	return Paths{Settings: settingsFile(), Data: filepath.Join(nodeFolder(), "data")}
+	return Paths{
+		Settings: settingsFile(), Data: filepath.Join(nodeFolder(), "data"), Marker: filepath.Join(nodeFolder(), "backups", "node.cluster"),
+	}
 }
 
 // Run runs the program. If Windows has started it as a service, its output goes to the event log, and a stop request ends its context.

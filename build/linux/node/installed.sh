@@ -36,6 +36,7 @@ IFS=: read -r _ _ uid gid _ < <(grep '^holdfast:' "$root/etc/passwd")
 [ "$(stat -c %a:%g "$root/etc/holdfast")" = "750:$gid" ] || die "Only root and the service may read the settings."
 
 export HOLDFAST_LANGUAGE=en HOLDFAST_NODE_SETTINGS=$root/etc/holdfast/node.yaml HOLDFAST_NODE_DATA=$root/var/lib/holdfast
+export HOLDFAST_NODE_MARKER_FILE=$root/var/backups/holdfast/node.cluster
 sed -i -E 's/^#(bootstrap|cluster|site):/\1:/; s/^listen:.*/listen: 127.0.0.1:0/' "$HOLDFAST_NODE_SETTINGS"
 read -ra start < <(sed -n "s|^ExecStart=| |; T; s| /| $root/|gp" "$root/lib/systemd/system/holdfast.service")
 setpriv --reuid="$uid" --regid="$gid" --clear-groups --no-new-privs "${start[@]}" >"$work/journal.log" 2>&1 &
@@ -49,6 +50,7 @@ key=$("$root/usr/bin/holdfast" service secrets --json | jq -er .recoveryKey)
 kill "$node"
 wait "$node"
 node=
+[ -e "$HOLDFAST_NODE_MARKER_FILE" ] || die "The service must record its cluster outside the data folder."
 echo "the service creates a cluster and keeps its recovery key out of the journal"
 
 "$root/usr/bin/holdfast" status >"$work/status.log"
