@@ -100,6 +100,13 @@ func computerOf(v *site.Services) pinlock.Computer {
 		if people := identity.PeopleOf(device); len(people) > 1 {
 			computer.People = slices.DeleteFunc(people, v.Desk.IsInactive)
 		}
+		computer.IsCodeRevoked = func(digest string, issued record.Origin) bool {
+			records := v.Desk.CommittedRecords()
+			if issued.Edit.IsZero() {
+				issued = records.CodeOrigin(device, digest)
+			}
+			return records.Losses().Revokes(issued)
+		}
 	}
 	return computer
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"net/http"
 
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
 )
@@ -11,6 +12,18 @@ import (
 // Devices lists all enrolled devices.
 type Devices struct {
 	Devices []site.Device `json:"devices"`
+}
+
+// IssuedCredentials lists what got its access through a device.
+type IssuedCredentials struct {
+	Credentials []site.IssuedCredential `json:"credentials"`
+}
+
+// DeviceRevocation is the result of revoking a device.
+type DeviceRevocation struct {
+	Devices []site.Device           `json:"devices"`
+	Revoked []site.IssuedCredential `json:"revokedCredentials,omitempty" doc:"what is revoked together with a compromised device"`
+	Kept    []site.IssuedCredential `json:"keptCredentials,omitempty" doc:"what a device that has left issued; it keeps working"`
 }
 
 // deviceInput is a request about the device that the path names.
@@ -23,6 +36,10 @@ type deviceInput[T any] struct {
 func (s *routes) registerDevices(router *web.Router) {
 	web.Handle(
 		router, http.MethodGet, "/sync/devices", "sync-devices", "List the enrolled devices", web.WithoutInput(s.Server, listDevices),
+	)
+	web.Handle(
+		router, http.MethodGet, "/sync/devices/{id}/credentials", "list-device-credentials",
+		"List what would be revoked together with a lost device", web.WithReadContext(s.Server, listIssuedCredentials),
 	)
 	web.Handle(
 		router, http.MethodPost, "/sync/devices/{id}/shut-out", "shut-out-device", "Revoke a device",
@@ -40,13 +57,27 @@ func listDevices(ctx context.Context, r *site.ReadContext) (Devices, error) {
 	return Devices{devices}, err
 }
 
-// revokeDevice revokes a device, optionally ordering its data erased, and responds with the device list. It takes effect when the edit
-// is committed.
-func revokeDevice(ctx context.Context, r *site.ReadContext, in *deviceInput[site.RevokeDeviceRequest]) (Devices, error) {
-	if err := r.Sync.Revoke(ctx, in.ID, in.Body); err != nil {
-		return Devices{}, err
+// listIssuedCredentials responds with what got its access through a device. Like the lists of devices and phones, it holds no secrets.
+func listIssuedCredentials(_ context.Context, r *site.ReadContext, in *idInput) (IssuedCredentials, error) {
+	credentials, err := site.ListIssuedCredentials(r, in.ID)
+	return IssuedCredentials{credentials}, err
+}
+
+// revokeDevice revokes a device, optionally ordering its data erased, and responds with the device list and with what the device issued.
+// It takes effect when the edit is committed.
+func revokeDevice(ctx context.Context, r *site.ReadContext, in *deviceInput[site.RevokeDeviceRequest]) (DeviceRevocation, error) {
+	issued, err := site.ListIssuedCredentials(r, in.ID)
+	if err == nil {
+		err = r.Sync.Revoke(ctx, in.ID, in.Body)
 	}
-	return listDevices(ctx, r)
+	if err != nil {
+		return DeviceRevocation{}, err
+	}
+	devices, err := r.Sync.Devices(ctx)
+	if in.Body.As == identity.Left {
+		return DeviceRevocation{Devices: devices, Kept: issued}, err
+	}
+	return DeviceRevocation{Devices: devices, Revoked: issued}, err
 }
 
 // reinstateDevice undoes a device's revocation and responds with the device list.

@@ -16,7 +16,7 @@ var genericRouteClasses = web.RouteClasses{
 		"automation-review", "confirm-automation", "list-background-jobs", "run-background-job",
 		"edit-roles", "role-matrix", "replace-config-item", web.BatchOperation, "accept-double-work", "list-double-work",
 		"list-duplicates", "dismiss-duplicate", "preview-merge", "merge-records", "undo-merge", "list-merges",
-		"list-uses", "list-vacancies", "retire-record",
+		"list-uses", "list-vacancies", "retire-record", "list-device-credentials",
 		"conflict-file-content", "fetch-conflict-file", "list-settled-conflicts", "settle-conflicts",
 		"attach", "begin-upload", "cancel-upload", "config-diff", "config-form", "config-log", "config-rehearsal", "config-removals",
 		"config-shape", "config-status", "create-invite", "device-people", "discard-config", "drafts", "edit-mark", "events",

@@ -3,7 +3,6 @@ package api
 import (
 	"context"
 	"net/http"
-	"slices"
 
 	"holdfast/app/device/pinlock"
 	"holdfast/backend/core/fault"
@@ -153,14 +152,14 @@ func (s *routes) choosePIN(ctx context.Context, in *web.Body[ChoosePINRequest]) 
 		proof.RecoveryKey = s.program.IsRecoveryKey(in.Body.Code)
 	}
 	if device != nil {
-		history, err := v.Store.History(ctx, device.ID)
-		if err != nil {
+		records := v.Desk.CommittedRecords()
+		issued := records.CodeOrigin(device, proof.CodeDigest)
+		if !identity.HasLeftSince(records.Get(issued.Author), issued.At) && !records.Losses().Revokes(issued) {
+			proof.Codes, proof.CodeIssued = v.Desk.Sharing().Codes(device, person), issued
+		}
+		if err := records.Err(); err != nil {
 			return nil, err
 		}
-		proof.Codes = slices.DeleteFunc(v.Desk.Sharing().Codes(device, person), func(code identity.SignInCode) bool {
-			issued := identity.CodeOrigin(history, code)
-			return identity.HasLeftSince(v.Desk.CommittedRecords().Get(issued.Author), issued.At)
-		})
 	}
 	if err := s.program.PINLock().ChoosePIN(computer, person, in.Body.PIN, proof); err != nil {
 		return nil, err

@@ -26,18 +26,21 @@ func (e *environment) devicesCommand() *cobra.Command {
 	var revoke, reinstate, change, name string
 	var revocation site.RevokeDeviceRequest
 	var sites []string
-	var mayAdmit bool
+	var mayAdmit, dryRun bool
 	c := &cobra.Command{
 		Use: "devices", Short: e.text(i18n.T("command.devicesShort", "List, rename, revoke or reinstate devices, or assign them to sites")),
 		Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
-			if revoke != "" && revocation.Why == "" {
+			if dryRun && (revoke == "" || revocation.As != identity.Compromised) {
+				return usageError{i18n.T("command.revokeDryRunUsage", "Use --dry-run with --shut-out, and without --as left.")}
+			}
+			if revoke != "" && revocation.Why == "" && !dryRun {
 				return usageError{i18n.T("command.revokeNeedsReason", "--shut-out requires a reason. Add --why.")}
 			}
 			if !slices.Contains([]string{identity.Left, identity.Compromised}, revocation.As) {
 				return usageError{
 					i18n.T(
-						"command.invalidRevocation", "--as must be left (also for a mislaid device) or compromised, not “{{.value}}”.",
+						"command.invalidRevocation", "--as must be compromised (lost or stolen) or left (replaced), not “{{.value}}”.",
 						"value", revocation.As,
 					),
 				}
@@ -68,6 +71,10 @@ func (e *environment) devicesCommand() *cobra.Command {
 				if err := conn.resolveDevices(c.Context(), &revoke, &change); err != nil {
 					return err
 				}
+				if dryRun {
+					path := "/sync/devices/" + url.PathEscape(revoke) + "/credentials"
+					return printResponse(c.Context(), e, conn, http.MethodGet, path, nil, printRevocationPreview)
+				}
 				if reinstate != "" {
 					var err error
 					if reinstate, err = conn.deviceID(c.Context(), reinstate, true); err != nil {
@@ -93,11 +100,17 @@ func (e *environment) devicesCommand() *cobra.Command {
 				if reinstate != "" {
 					method, path = http.MethodPost, "/sync/devices/"+url.PathEscape(reinstate)+"/let-in"
 				}
-				var devices api.Devices
-				if err := conn.call(c.Context(), method, path, body, &devices); err != nil {
+				var result api.DeviceRevocation
+				if err := conn.call(c.Context(), method, path, body, &result); err != nil {
 					return err
 				}
-				return e.printInZone(c.Context(), conn, devices, func(w printer, zone *time.Location) { printDevices(w, &devices, zone) })
+				return e.printInZone(c.Context(), conn, result, func(w printer, zone *time.Location) {
+					printDevices(w, &api.Devices{Devices: result.Devices}, zone)
+					printCredentials(w, result.Revoked, i18n.T("command.revokedWithDevice", "Revoked together with the device:"))
+					printCredentials(w, result.Kept, i18n.T(
+						"command.keptWithDevice", "These keep working. If the device turns out to be lost, revoke it again without --as left:",
+					))
+				})
 			})
 		},
 	}
@@ -116,14 +129,39 @@ func (e *environment) devicesCommand() *cobra.Command {
 		"command.devicesSitesFlag", "codes of the sites whose data the device receives, its own site first",
 	))
 	c.Flags().StringVar(
-		&revocation.As, "as", "left",
+		&revocation.As, "as", identity.Compromised,
 		e.text(i18n.T(
-			"command.revokeAsFlag", "left: the device's uncommitted edits are held for review; compromised: they are quarantined",
+			"command.revokeAsFlag",
+			"compromised: also revoke the phones, sign-in methods, tokens and spare laptops that it issued, and quarantine its uncommitted edits; left: keep them, and hold the edits for review",
 		)),
 	)
 	e.stringFlag(c, &revocation.Why, "why", i18n.T("command.revokeWhyFlag", "reason for revoking the device (required with --shut-out)"))
 	e.boolFlag(c, &revocation.Wipe, "wipe", i18n.T("command.wipeFlag", "wipe the device's data the next time it connects to a node"))
+	e.boolFlag(c, &dryRun, "dry-run", i18n.T(
+		"command.revokeDryRunFlag", "with --shut-out: only list what would be revoked with the device",
+	))
 	return c
+}
+
+// printRevocationPreview prints what would be revoked together with a device.
+func printRevocationPreview(w printer, issued api.IssuedCredentials) {
+	if len(issued.Credentials) == 0 {
+		w.println(i18n.T("command.nothingIssued", "Nothing else would be revoked with the device."))
+	}
+	printCredentials(w, issued.Credentials, i18n.T("command.wouldRevokeWithDevice", "Would be revoked together with the device:"))
+}
+
+// printCredentials prints credentials and their people under a heading, or nothing if there are none.
+func printCredentials(w printer, credentials []site.IssuedCredential, heading i18n.Text) {
+	if len(credentials) > 0 {
+		w.println(heading)
+	}
+	for _, c := range credentials {
+		if c.Person != nil {
+			c.Label = i18n.Join(" · ", c.Label, i18n.Verbatim(c.Person.Title))
+		}
+		w.printIndented(c.Label)
+	}
 }
 
 // printDevices prints a table of the devices with their role, person, sites, enrolment time, revocation and version.

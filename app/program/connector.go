@@ -50,7 +50,8 @@ func (p *Program) AuthenticateScript(token string) (http.Handler, error) {
 		return nil, err
 	}
 	scope := &site.Scope{Write: access.Write, Kinds: access.Kinds, Restricted: access.Restricted, Check: access.CheckDrafts}
-	return web.ServeAs(p.Handler(), site.Principal{Person: access.Person, Channel: site.Token, Scope: scope}), nil
+	principal := site.Principal{Person: access.Person, Channel: site.Token, Credential: access.Token, Scope: scope}
+	return web.ServeAs(p.Handler(), principal), nil
 }
 
 // HandlerAs returns the API with every request made in the name of person instead of this device's user.

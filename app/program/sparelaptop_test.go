@@ -269,6 +269,21 @@ func TestASpareLaptopIsRevokedDuringTheOutage(t *testing.T) {
 	}
 }
 
+func TestALostLaptopsSpareLaptopsAreRevokedExceptTheOneThatRevokesIt(t *testing.T) {
+	s := newSpareSite(t)
+	unknown, own := s.join(s.invite(s.ana, s.ben, ""), "Unknown"), s.join(s.invite(s.ana, s.ana, ""), "Ana's spare")
+	s.awaitExchange(unknown)
+	s.awaitExchange(own)
+	waitCaughtUp(t, own, s.node)
+	request := site.RevokeDeviceRequest{As: identity.Compromised, Why: "Stolen"}
+	callAPIAndDecode[api.Devices](t, own, http.MethodPost, devicePath(s.ana, "shut-out"), request)
+	waittest.Equal(t, "how the spare laptop is revoked", identity.Compromised, func() string { return s.listed(s.node, unknown).RevokedAs })
+	waitCommitted(t, s.node)
+	if got := s.listed(s.node, own); got.RevokedAs != "" {
+		t.Errorf("the revoking laptop is listed as %+v", got)
+	}
+}
+
 func TestTheLeaderRecordsARefusedSpareLaptopAsRevoked(t *testing.T) {
 	for name, c := range map[string]struct {
 		act          func(*spareSite)

@@ -217,7 +217,8 @@ type Revocation struct {
 	Wipe bool   // erase its data at the next contact
 }
 
-// Revoke revokes a device's access to the cluster. It takes effect when the edit is committed.
+// Revoke revokes a device's access to the cluster. It takes effect when the edit is committed. A lost device stays lost
+// until it is reinstated, and one that turns out to be lost keeps its pending wipe.
 func (d Membership) Revoke(ctx context.Context, actor Actor, device record.DeviceID, r Revocation) error {
 	const op = "desk.Revoke"
 	switch {
@@ -231,6 +232,15 @@ func (d Membership) Revoke(ctx context.Context, actor Actor, device record.Devic
 				identity.Left, "compromised", identity.Compromised, "value", r.As,
 			),
 		)
+	}
+	state, err := d.editor.Find(op, identity.DeviceRecord(device))
+	if err != nil {
+		return err
+	}
+	if LostBy(state) != nil {
+		r.As = identity.Compromised
+	} else if r.As == identity.Compromised {
+		r.Wipe = r.Wipe || state.Shown(identity.FieldWipe).AsFlag()
 	}
 	return d.setRevocation(ctx, actor, device, "revoke", r)
 }
@@ -255,7 +265,7 @@ func (d Membership) Readmit(ctx context.Context, actor Actor, device record.Devi
 			),
 		)
 	}
-	return d.setRevocation(ctx, actor, device, "let_in", Revocation{})
+	return d.setRevocation(ctx, actor, device, actionReinstate, Revocation{})
 }
 
 // setRevocation stores a revocation on a device's record. The zero Revocation clears it.

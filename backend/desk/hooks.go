@@ -30,6 +30,7 @@ type hooks struct {
 	writers     []func(*RecordCache) []AutomatedWriter
 	unconfirmed []func(*RecordCache, *record.State) []record.ID
 	linkHolders []func(from, to *record.State) bool
+	gateway     *GatewayAccess
 }
 
 // hooksOf merges the desk's own field rules and the parts of all modules into one index, in the order of the modules.
@@ -74,6 +75,9 @@ func (h *hooks) add(m *Module) {
 	}
 	if m.AutomatedWriters != nil {
 		h.writers = append(h.writers, m.AutomatedWriters)
+	}
+	if m.Gateway != nil {
+		h.gateway = m.Gateway
 	}
 	if m.IsRedundant != nil {
 		h.redundancy = append(h.redundancy, m.IsRedundant)

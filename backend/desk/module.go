@@ -40,6 +40,8 @@ type Module struct {
 	AutomatedWriters func(records *RecordCache) []AutomatedWriter
 	// UnconfirmedApprovers returns the people for whose confirmation by an administrator a record's approval waits.
 	UnconfirmedApprovers func(records *RecordCache, state *record.State) []record.ID
+	// Gateway is set by the area that signs people and scripts in at a node.
+	Gateway *GatewayAccess
 
 	// IsRedundant reports whether a person's edit asks for something that has been achieved otherwise. The leader then commits it without
 	// effect instead of parking it.

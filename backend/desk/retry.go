@@ -114,7 +114,9 @@ func (r retry) actionDrafts(first *record.Edit, corrections []record.Pair) (draf
 		}
 	}
 	whole.Mutations = slices.DeleteFunc(whole.Mutations, func(m record.Mutation) bool { return m.Op == record.OpSettle })
-	if first.Author != r.actor.Person && slices.ContainsFunc(whole.Mutations, r.issuesCredential) {
+	issued := record.Origin{Edit: first.ID, Author: first.Author, At: first.Time}
+	if slices.ContainsFunc(whole.Mutations, r.IssuesCredential) &&
+		(first.Author != r.actor.Person || r.Records().Losses().Revokes(issued)) {
 		return nil, fault.New(fault.Forbidden, opRetry, i18n.T(
 			"desk.retryCredential", "This edit issues a secret that only its author knows. Dismiss it, and generate a new one if needed.",
 		))
@@ -151,12 +153,6 @@ func (r retry) actionDrafts(first *record.Edit, corrections []record.Pair) (draf
 		}
 	}
 	return drafts, nil
-}
-
-func (r retry) issuesCredential(m record.Mutation) bool {
-	return m.Op != record.OpRemove && slices.ContainsFunc(m.Pairs(), func(pair record.Pair) bool {
-		return len(pair.Value) > 0 && slices.Contains(r.hooks.fields.Credentials, pair.Field)
-	})
 }
 
 // recordDrafts returns the drafts that repeat an edit on each of its records. corrections concern the first of them.

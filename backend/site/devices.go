@@ -35,7 +35,7 @@ type Device struct {
 
 // RevokeDeviceRequest says why and how a device is revoked.
 type RevokeDeviceRequest struct {
-	As   string `json:"as" enum:"left,compromised" doc:"left: its tentative edits go to review; compromised: they are quarantined"`
+	As   string `json:"as,omitempty" enum:"left,compromised" doc:"compromised (the default): what it issued is revoked, and its tentative edits are quarantined; left: what it issued is kept, and the edits go to review"`
 	Why  string `json:"why" minLength:"1" maxLength:"500"`
 	Wipe bool   `json:"wipe,omitempty" doc:"erase its data the next time it reaches a node"`
 }

@@ -41,6 +41,9 @@ type Extension struct {
 	// Checks returns a failed health check for each part of the area's work that needs somebody's attention.
 	Checks func(r *ReadContext) []Check
 
+	// IssuedCredentials returns what would be revoked together with a device if it were lost.
+	IssuedCredentials func(r *ReadContext, device record.DeviceID) []IssuedCredential
+
 	// DoubleWork returns the rules that find work which people did twice while apart. v is not filtered for a reader.
 	DoubleWork func(v *Services) []doublework.Rule
 

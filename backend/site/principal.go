@@ -47,6 +47,8 @@ type Principal struct {
 	Channel Channel
 	// Phone is the id of a paired phone's sign-in method.
 	Phone record.ID
+	// Credential is the id of the passkey, linked account or API token with which the request was authenticated, or zero.
+	Credential record.ID
 	// Scope limits a request with an API token; for a phone only Restricted counts. Other channels ignore it, and nil means the zero Scope.
 	Scope *Scope
 }

@@ -101,6 +101,7 @@ func (se *Services) filtered(person record.ID, filter *visibility.Filter, scope 
 	}
 	reader.AfterSave = func(ctx context.Context, saved []record.Draft, ids []record.EditID) {
 		acceptVisibleWork(ctx, &own, saved, ids)
+		noteIssuedCredentials(ctx, all.Desk, saved, ids)
 	}
 	own.Desk = all.Desk.ForReader(reader)
 	own.Config = readersConfiguration{all.Config, reader}

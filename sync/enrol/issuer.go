@@ -107,6 +107,8 @@ type InviteRequest struct {
 	Addresses []string
 	IssuedBy  record.ID     // a person
 	ValidFor  time.Duration // 0: a day; at most 30 days
+	// IssuedWith is the sign-in method with which IssuedBy has signed in at the gateway, or zero.
+	IssuedWith record.ID
 }
 
 // Invite creates an invite and records it in the ledger.
@@ -134,7 +136,7 @@ func (i *Issuer) recordInvite(ctx context.Context, req InviteRequest, invite Inv
 	}
 	return invite, i.Ledger.Add(ctx, IssuedInvite{
 		ID: invite.ID(), Verifier: invite.Secret.verifier(), Role: req.Role, Site: req.Site, Person: req.Person,
-		Expires: invite.Expires, Issued: now, IssuedBy: req.IssuedBy, Grant: grant,
+		Expires: invite.Expires, Issued: now, IssuedBy: req.IssuedBy, IssuedWith: req.IssuedWith, Grant: grant,
 	})
 }
 

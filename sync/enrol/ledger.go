@@ -33,6 +33,8 @@ type IssuedInvite struct {
 	UsedAt    time.Time         `cbor:"10,keyasint"`
 	Withdrawn bool              `cbor:"11,keyasint"`
 	Grant     []byte            `cbor:"12,keyasint,omitempty"` // signed; only in an invite that a laptop issued
+	// IssuedWith is the sign-in method with which IssuedBy had signed in at the gateway, or zero.
+	IssuedWith record.ID `cbor:"13,keyasint,omitzero"`
 }
 
 // Ledger records invites. Changes are durable when a call returns, and calls may come from several goroutines. Only the node that

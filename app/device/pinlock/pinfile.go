@@ -27,6 +27,8 @@ type storedPIN struct {
 	Failures  int       `json:"failures,omitempty"`
 	FailedAt  time.Time `json:"failedAt,omitzero"`
 	UsedCodes []string  `json:"usedCodes,omitempty"` // the digests of used sign-in codes
+	// Code is the edit that issued the last of them. Its device's history loses the code if the leader refuses that edit.
+	Code record.Origin `json:"code,omitzero"`
 }
 
 const fileMode = 0o600

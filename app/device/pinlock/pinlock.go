@@ -38,6 +38,8 @@ type Computer struct {
 	Owner  record.ID
 	People []record.ID // who may sign in
 	Policy config.SignInPolicy
+	// IsCodeRevoked, if not nil, reports whether a used sign-in code stems from a lost device. issued is zero if it was not stored.
+	IsCodeRevoked func(digest string, issued record.Origin) bool
 }
 
 // NeedsPINs reports whether the computer is shared, or the policy asks for a sign-in on every computer.
@@ -97,12 +99,21 @@ type Account struct {
 func (l *Lock) AccountOf(c Computer, person record.ID) Account {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	if l.isRevoked(c, person) {
+		return Account{NeedsCode: true}
+	}
 	if pin := l.stored.People[person]; pin != nil {
 		return Account{HasPIN: true, Wait: pin.remainingDelay(l.now())}
 	}
 	// Until somebody else has a PIN, whoever is at the keyboard has always worked as the owner, so a code would protect nothing.
 	isInUse := slices.ContainsFunc(c.People, func(other record.ID) bool { return l.stored.People[other] != nil })
 	return Account{NeedsCode: person != c.Owner || isInUse || l.stored.Damaged}
+}
+
+// isRevoked reports whether a person's PIN goes back to a revoked sign-in code. The caller holds mu.
+func (l *Lock) isRevoked(c Computer, person record.ID) bool {
+	pin := l.stored.People[person]
+	return pin != nil && len(pin.UsedCodes) > 0 && c.IsCodeRevoked != nil && c.IsCodeRevoked(pin.UsedCodes[len(pin.UsedCodes)-1], pin.Code)
 }
 
 // now returns the wall time without its monotonic reading, which stands still while a laptop sleeps.

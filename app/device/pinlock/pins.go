@@ -17,6 +17,7 @@ type Proof struct {
 	CurrentPIN  string
 	CodeDigest  string                // of the code that they typed
 	Codes       []identity.SignInCode // that were issued to them for this computer
+	CodeIssued  record.Origin         // the edit that issued the code that they typed
 	RecoveryKey bool                  // they typed the cluster's recovery key, which the caller has verified
 }
 
@@ -45,6 +46,9 @@ func (l *Lock) ChoosePIN(c Computer, person record.ID, pin string, proof Proof) 
 	next.People[person] = &storedPIN{Hash: hash, UsedCodes: l.usedCodes(person)}
 	if proof.CodeDigest != "" {
 		next.People[person].UsedCodes = append(next.People[person].UsedCodes, proof.CodeDigest)
+		next.People[person].Code = proof.CodeIssued
+	} else if replaced := l.stored.People[person]; replaced != nil {
+		next.People[person].Code = replaced.Code
 	}
 	if err := next.save(l.config.File); err != nil {
 		return err
@@ -116,12 +120,13 @@ func (l *Lock) verify(op string, c Computer, person record.ID, pin string) error
 	l.mu.Lock()
 	stored := l.stored.People[person]
 	l.mu.Unlock()
-	if stored == nil {
+	account := l.AccountOf(c, person)
+	if !account.HasPIN {
 		return fault.New(
 			PINWrong, op, i18n.T("pinlock.noPIN", "This person has no PIN on this computer yet. Choose one on the sign-in screen."),
 		)
 	}
-	if wait := l.AccountOf(c, person).Wait; wait > 0 {
+	if wait := account.Wait; wait > 0 {
 		return fault.New(Delayed, op, i18n.N(
 			"pinlock.delayed", Seconds(wait), "Too many wrong attempts. Try again in {{.count}} second.",
 			"Too many wrong attempts. Try again in {{.count}} seconds.",

@@ -19,10 +19,11 @@ type session struct {
 // clockStepMax is how far the clock may be set back before a session ends. Otherwise that would postpone the idle lock.
 const clockStepMax = time.Minute
 
-// isLive reports whether the session's person may still sign in, and has been active recently enough.
-func (s *session) isLive(c Computer, now time.Time) bool {
-	idle := now.Sub(s.lastActive)
-	return slices.Contains(c.People, s.person) && idle > -clockStepMax && idle < time.Duration(c.Policy.IdleMinutes)*time.Minute
+// isLive reports whether the session's person may still sign in, and has been active recently enough. The caller holds mu.
+func (l *Lock) isLive(c Computer, s *session) bool {
+	idle := l.now().Sub(s.lastActive)
+	return slices.Contains(c.People, s.person) && idle > -clockStepMax && idle < time.Duration(c.Policy.IdleMinutes)*time.Minute &&
+		!l.isRevoked(c, s.person)
 }
 
 // SignIn checks a person's PIN and makes them the computer's user, in place of whoever was signed in.
@@ -66,7 +67,7 @@ func (l *Lock) SignOut(isSwitching bool) {
 func (l *Lock) Current(c Computer) (record.ID, bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.current == nil || !l.current.isLive(c, l.now()) {
+	if l.current == nil || !l.isLive(c, l.current) {
 		l.end()
 		return record.ID{}, false
 	}
@@ -77,7 +78,7 @@ func (l *Lock) Current(c Computer) (record.ID, bool) {
 func (l *Lock) NoteActivity(c Computer) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.current != nil && l.current.isLive(c, l.now()) {
+	if l.current != nil && l.isLive(c, l.current) {
 		l.current.lastActive = l.now()
 	}
 }
@@ -115,7 +116,7 @@ func (l *Lock) SignInCommand(c Computer, person record.ID, pin string) (string, 
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	maps.DeleteFunc(l.commands, func(_ string, s *session) bool { return !s.isLive(c, l.now()) })
+	maps.DeleteFunc(l.commands, func(_ string, s *session) bool { return !l.isLive(c, s) })
 	token := hex.EncodeToString(raw)
 	l.commands[token] = &session{person: person, lastActive: l.now()}
 	return token, nil
@@ -127,7 +128,7 @@ func (l *Lock) CommandUser(c Computer, token string) (record.ID, bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	s := l.commands[token]
-	if s == nil || !s.isLive(c, l.now()) {
+	if s == nil || !l.isLive(c, s) {
 		return record.ID{}, false
 	}
 	s.lastActive = l.now()

@@ -129,15 +129,15 @@ func (v *visit) checkPhone(phone *record.State) error {
 	if phone != nil {
 		person = v.records.Get(phone.Ref(identity.FieldPerson))
 	}
-	switch {
+	switch stemsFromLostDevice := integrationservice.StemsFromLostDevice(v.records, phone); {
 	case v.records.Err() != nil:
 		return v.records.Err()
 	case phone != nil && connection.IsRevoked(phone):
 		return errPhoneRevoked
-	case person != nil && !identity.IsActive(person):
-		// Otherwise, reactivating the person would let the wiped phone download everything again.
+	case stemsFromLostDevice, person != nil && !identity.IsActive(person):
+		// Otherwise, the wiped phone would keep its cookie, and reactivating the person would let it download everything again.
 		if err := v.revoke(phone); err != nil {
-			v.node.Log.Warn("the phone of a deactivated person could not be revoked", "error", err)
+			v.node.Log.Warn("the revocation of a phone could not be saved", "error", err)
 		}
 		return errPhoneRevoked
 	case !connection.AllowsPhones(v.settings):

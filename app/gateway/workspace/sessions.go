@@ -121,16 +121,21 @@ func (t *sessionTable) closeStream(s *session) {
 }
 
 // validSession returns the session with a token, or nil. It ends one that has expired, whose person is inactive or has lost their role, or
-// whose sign-in method has been removed.
+// whose sign-in method has been removed or revoked.
 func (ws *Workspace) validSession(at *committedSite, token string) *session {
 	if s := ws.sessions.find(at, token); s != nil {
-		method := at.records.Get(s.method)
-		if integrationservice.MayUseBrowser(at.records.Desk(), at.records.Get(s.person)) && (method == nil || !method.Archived) {
+		if integrationservice.MayUseBrowser(at.records.Desk(), at.records.Get(s.person)) && !at.isWithdrawn(s.method) {
 			return s
 		}
 	}
 	ws.sessions.end(token)
 	return nil
+}
+
+// isWithdrawn reports whether a sign-in method was removed, stems from a lost device or cannot be checked. The zero id never is.
+func (at *committedSite) isWithdrawn(id record.ID) bool {
+	method := at.records.Get(id)
+	return method != nil && (method.Archived || integrationservice.StemsFromLostDevice(at.records, method) || at.records.Err() != nil)
 }
 
 // sessionToken returns the token in the request's session cookie, or "".

@@ -38,7 +38,7 @@ func (v *visit) committedLink(token string, opens func(string, *record.State, ti
 		}
 		v.await(pending)
 	}
-	if link := v.records.Get(id); opens(token, link, v.now) && !integrationservice.HasLapsed(v.records, link) {
+	if link := v.records.Get(id); opens(token, link, v.now) && !integrationservice.HasLapsed(v.records, link) && !v.isWithdrawn(id) {
 		return link
 	}
 	return nil

@@ -61,8 +61,10 @@ func (v *visit) takeAttempt() attempt {
 // admit starts a session for an authenticated person, who may be nil, and returns the page to open: next, or the portal for anybody without
 // an agent or approver role. The browser's earlier session ends and the token is always new, which prevents session fixation.
 func (v *visit) admit(person *record.State, method record.ID, next string) (string, error) {
-	if err := v.records.Err(); err != nil {
-		return "", err
+	if v.isWithdrawn(method) || v.records.Err() != nil {
+		return "", cmp.Or[error](v.records.Err(), refusal{i18n.T(
+			"workspace.methodRevoked", "This sign-in method has been revoked. Ask an administrator for a new setup link.",
+		)})
 	}
 	v.workspace.sessions.end(v.sessionToken())
 	switch {

@@ -112,9 +112,10 @@ func (s *testSite) browser() *browser {
 	certificate, _ := remotetest.Certificate()
 	roots := x509.NewCertPool()
 	roots.AppendCertsFromPEM([]byte(certificate))
+	trust := &tls.Config{RootCAs: roots, ServerName: "127.0.0.1"}
 	jar, _ := cookiejar.New(nil)
 	return &browser{site: s, Client: http.Client{
-		Jar: jar, Transport: &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots}, DisableKeepAlives: true},
+		Jar: jar, Transport: &http.Transport{TLSClientConfig: trust, DisableKeepAlives: true},
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}}
 }

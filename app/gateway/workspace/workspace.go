@@ -133,7 +133,8 @@ func (v *visit) serveAPI() {
 	if current == nil {
 		return
 	}
-	ctx, cancel := context.WithCancel(site.WithPrincipal(v.r.Context(), site.Principal{Person: current.person, Channel: site.Browser}))
+	principal := site.Principal{Person: current.person, Channel: site.Browser, Credential: current.method}
+	ctx, cancel := context.WithCancel(site.WithPrincipal(v.r.Context(), principal))
 	defer cancel()
 	if v.r.URL.Path == web.Base+"/events" {
 		if !v.workspace.sessions.openStream(current) {

@@ -60,6 +60,11 @@ func (r *Replica) admitDevice(ctx context.Context, ledger enrol.Ledger, a enrol.
 	if err != nil {
 		return err
 	}
+	if !edit.IsZero() {
+		if err := r.Desk.NoteIssued(context.WithoutCancel(ctx), record.Origin{Edit: edit}, invite.IssuedWith); err != nil {
+			return err
+		}
+	}
 	ctx, cancel := context.WithTimeout(ctx, admissionTimeout)
 	defer cancel()
 	if err := r.AwaitCommit(ctx, edit); err != nil {
@@ -144,12 +149,13 @@ func (r *Replica) similarNames(name string, except record.ID) []string {
 func (s *Service) Invite(ctx context.Context, request site.InviteRequest) (site.Invite, error) {
 	const op = "program.Invite"
 	actor := s.replica.operator(ctx)
+	principal, _ := site.PrincipalFrom(ctx)
 	requested := enrol.InviteRequest{
 		Site: cmp.Or(
 			request.Site,
 			actor.Site,
 		), Role: enrol.Role(request.Role), Addresses: s.inviteAddresses(enrol.Role(request.Role)), IssuedBy: actor.Person,
-		ValidFor: time.Duration(request.Hours) * time.Hour,
+		ValidFor: time.Duration(request.Hours) * time.Hour, IssuedWith: principal.Credential,
 	}
 	if err := s.replica.Desk.Records().RequireOpenSite(op, requested.Site); err != nil {
 		return site.Invite{}, err

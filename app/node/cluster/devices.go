@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"strings"
 	"time"
@@ -126,7 +127,7 @@ func (s *Service) Revoke(ctx context.Context, id string, request site.RevokeDevi
 		return err
 	}
 	return s.replica.Desk.Membership().Revoke(ctx, s.replica.operator(ctx), device, desk.Revocation{
-		Why: request.Why, As: request.As, Wipe: request.Wipe,
+		Why: request.Why, As: cmp.Or(request.As, identity.Compromised), Wipe: request.Wipe,
 	})
 }
 

@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/engine/clusterrecovery"
 	"holdfast/backend/engine/record"
 	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/site"
 )
 
 // tokenPrefix tells a metrics token from Holdfast's other secrets.
@@ -38,9 +39,12 @@ func (m *Monitor) storeToken(ctx context.Context, hash record.Value) error {
 			"health.tokenNeedsKey", "The cluster is not fully set up yet. Run “holdfast recovery-key” on a node first.",
 		))
 	}
-	_, err = m.Env.Desk.Edit(ctx, actor, desk.Intent{
+	state, err = m.Env.Desk.Edit(ctx, actor, desk.Intent{
 		Record: state.ID, Mutations: []record.Mutation{state.SetMutation(clusterrecovery.FieldMetricsToken, hash)},
 	})
+	if err == nil && len(hash) > 0 {
+		site.NoteIssued(ctx, m.Env.Desk, state.Origin(clusterrecovery.FieldMetricsToken))
+	}
 	return err
 }
 

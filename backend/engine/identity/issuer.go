@@ -1,8 +1,6 @@
 package identity
 
 import (
-	"slices"
-
 	"holdfast/backend/core/clock"
 	"holdfast/backend/engine/record"
 )
@@ -25,15 +23,4 @@ func UseTrackedField() record.Definition {
 // is in use.
 func HasLeftSince(person *record.State, issued clock.Stamp) bool {
 	return person != nil && (!IsActive(person) || issued < person.Origin(FieldWasInactive).At)
-}
-
-// CodeOrigin returns who issued a sign-in code and when, according to its device's history.
-func CodeOrigin(history []record.Change, code SignInCode) record.Origin {
-	at := slices.IndexFunc(history, func(c record.Change) bool {
-		return c.Field == FieldSignInCodes && c.Result != record.Parked && c.To.Equal(code.Value())
-	})
-	if at < 0 {
-		return record.Origin{}
-	}
-	return record.Origin{Edit: history[at].Edit, Author: history[at].Author, At: history[at].At}
 }

@@ -91,10 +91,10 @@ const (
 	RoleNode    = "node"
 )
 
-// The reasons for revoking a device, which decide what happens to its uncommitted edits.
+// The reasons for revoking a device, which decide what happens to its uncommitted edits and to the credentials that it issued.
 const (
 	Left        = "left"        // the person or the device left in good order; the edits go to review
-	Compromised = "compromised" // lost, stolen or broken into; the edits are quarantined
+	Compromised = "compromised" // lost, stolen or broken into; the edits are quarantined, and the credentials revoked
 )
 
 // DeviceRecord returns the id of a device's record, which is the device id itself.

@@ -6748,6 +6748,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/sync/devices/{id}/credentials": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List what would be revoked together with a lost device */
+        get: operations["list-device-credentials"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/sync/devices/{id}/let-in": {
         parameters: {
             query?: never;
@@ -10011,6 +10028,13 @@ export interface components {
             /** @description why nobody can be added or get a sign-in code */
             unavailable?: string;
         };
+        DeviceRevocation: {
+            devices: components["schemas"]["Device"][];
+            /** @description what a device that has left issued; it keeps working */
+            keptCredentials?: components["schemas"]["IssuedCredential"][];
+            /** @description what is revoked together with a compromised device */
+            revokedCredentials?: components["schemas"]["IssuedCredential"][];
+        };
         DeviceRun: {
             changed: components["schemas"]["NameSample"];
             new: components["schemas"]["NameSample"];
@@ -11952,6 +11976,15 @@ export interface components {
              * @enum {string}
              */
             method: "node" | "authorised_device" | "recovery_key" | "none";
+        };
+        IssuedCredential: {
+            id: string;
+            label: string;
+            /** @description whom it lets in */
+            person?: components["schemas"]["Ref"];
+        };
+        IssuedCredentials: {
+            credentials: components["schemas"]["IssuedCredential"][];
         };
         IssuedSignInCode: {
             code: string;
@@ -15680,10 +15713,10 @@ export interface components {
         };
         RevokeDeviceRequest: {
             /**
-             * @description left: its tentative edits go to review; compromised: they are quarantined
+             * @description compromised (the default): what it issued is revoked, and its tentative edits are quarantined; left: what it issued is kept, and the edits go to review
              * @enum {string}
              */
-            as: "left" | "compromised";
+            as?: "left" | "compromised";
             why: string;
             /** @description erase its data the next time it reaches a node */
             wipe?: boolean;
@@ -18050,6 +18083,7 @@ export type DepreciationYear = components['schemas']['DepreciationYear'];
 export type Device = components['schemas']['Device'];
 export type DeviceAtJob = components['schemas']['DeviceAtJob'];
 export type DevicePeople = components['schemas']['DevicePeople'];
+export type DeviceRevocation = components['schemas']['DeviceRevocation'];
 export type DeviceRun = components['schemas']['DeviceRun'];
 export type DeviceSelf = components['schemas']['DeviceSelf'];
 export type DeviceSitesRequest = components['schemas']['DeviceSitesRequest'];
@@ -18214,6 +18248,8 @@ export type InspectionView = components['schemas']['InspectionView'];
 export type Invite = components['schemas']['Invite'];
 export type InviteRequest = components['schemas']['InviteRequest'];
 export type Invites = components['schemas']['Invites'];
+export type IssuedCredential = components['schemas']['IssuedCredential'];
+export type IssuedCredentials = components['schemas']['IssuedCredentials'];
 export type IssuedSignInCode = components['schemas']['IssuedSignInCode'];
 export type JobView = components['schemas']['JobView'];
 export type JobVisits = components['schemas']['JobVisits'];
@@ -32919,6 +32955,37 @@ export interface operations {
             };
         };
     };
+    "list-device-credentials": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["IssuedCredentials"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "let-device-in": {
         parameters: {
             query?: never;
@@ -33139,7 +33206,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Devices"];
+                    "application/json": components["schemas"]["DeviceRevocation"];
                 };
             };
             /** @description An error, with a code and a message for users */

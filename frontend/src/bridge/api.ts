@@ -209,6 +209,7 @@ export const api = {
   resume: () => post('/sync/resume'),
   tentativeEdits: (query: QueryOf<'/sync/waiting'>, signal?: Signal) => get('/sync/waiting', { query, signal }),
   devices: (signal?: Signal) => get('/sync/devices', { signal }),
+  deviceCredentials: (id: string, signal?: Signal) => get('/sync/devices/{id}/credentials', { path: { id }, signal }),
   revokeDevice: (id: string, body: BodyOf<'/sync/devices/{id}/shut-out'>) =>
     post('/sync/devices/{id}/shut-out', { path: { id }, body }),
   reinstateDevice: (id: string) => post('/sync/devices/{id}/let-in', { path: { id } }),

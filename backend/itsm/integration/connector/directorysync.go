@@ -209,7 +209,7 @@ func (o *offboarding) createChecklists(ctx context.Context) error {
 		return err
 	}
 	checklist.Site = o.SiteFor(o.desk.CommittedRecords(), &record.State{})
-	issued, err := o.describeLeaverCredentials(ctx)
+	issued, err := o.describeLeaverCredentials()
 	if err != nil {
 		return err
 	}

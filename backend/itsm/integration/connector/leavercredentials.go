@@ -3,7 +3,9 @@ package connector
 import (
 	"cmp"
 	"context"
+	"slices"
 
+	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/record"
 	integrationservice "holdfast/backend/itsm/integration/service"
 )
@@ -14,10 +16,25 @@ func (c *Connector) revokeLapsedCredentials(ctx context.Context) error {
 	return cmp.Or(c.commit(ctx, integrationservice.LapsedRevocations(records)...), records.Err())
 }
 
+// revokeCredentialsOfLostDevices commits the removal of what stems from lost devices.
+func (c *Connector) revokeCredentialsOfLostDevices(ctx context.Context) error {
+	records := c.desk.CommittedRecords()
+	drafts := integrationservice.LostDeviceRevocations(records)
+	if err := records.Err(); err != nil {
+		return err
+	}
+	for batch := range slices.Chunk(drafts, limit.BatchEdits) {
+		if err := c.commit(ctx, batch...); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // describeLeaverCredentials returns, by inactive person, the text that lists the credentials which they leave behind.
-func (c *Connector) describeLeaverCredentials(ctx context.Context) (map[record.ID]string, error) {
+func (c *Connector) describeLeaverCredentials() (map[record.ID]string, error) {
 	records, texts := c.desk.CommittedRecords(), map[record.ID]string{}
-	all := integrationservice.FindLeaverCredentials(ctx, records, c.Store, c.Services.Now())
+	all := integrationservice.FindLeaverCredentials(records, c.Services.Now())
 	for _, credential := range all {
 		if texts[credential.Issuer] == "" {
 			texts[credential.Issuer] = integrationservice.DescribeCredentials(records, all, credential.Issuer)

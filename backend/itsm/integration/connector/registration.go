@@ -4,11 +4,13 @@ import (
 	"context"
 
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/clusterrecovery"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/catalog"
 	"holdfast/backend/itsm/governance"
 	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/monitoring/alert"
 	"holdfast/backend/scheduler"
 )
 
@@ -43,6 +45,10 @@ func (c *Connector) Jobs() []scheduler.Job {
 			c.whenChanged(c.rerouteApprovals, identity.Person, identity.Team, catalog.Service, asset.Asset, governance.KindRight)),
 		c.task("lapsed-credentials", i18n.T("jobs.lapsedCredentials", "Revoking the credentials of inactive people"),
 			c.whenChanged(c.revokeLapsedCredentials, identity.Person)),
+		c.task("lost-device-credentials", i18n.T("jobs.lostDeviceCredentials", "Revoking the credentials of lost devices"), c.whenChanged(
+			c.revokeCredentialsOfLostDevices,
+			identity.Device, connection.KindSignInMethod, connection.KindToken, alert.KindSource, clusterrecovery.Cluster,
+		)),
 		c.task("former-members", i18n.T("jobs.formerMembers", "Unassigning former team members"),
 			c.whenChanged(c.unassignOutsiders, identity.Person, identity.Team)),
 		c.task("control-results", i18n.T("jobs.controlResults", "Recording control results"),

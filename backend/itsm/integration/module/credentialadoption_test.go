@@ -51,3 +51,19 @@ func TestNobodyAppliesASecretThatOnlyAnotherPersonKnows(t *testing.T) {
 	_, err = h.RetryDrafts(desktest.Admin, []*record.Edit{h.Seal(draft)})
 	desktest.Must(t, err)
 }
+
+func TestNobodyAppliesASecretFromALostDevice(t *testing.T) {
+	h := desktest.New(t)
+	draft, _, err := h.CreationDraft(desktest.Admin, desk.Creation{Kind: connection.KindToken, Fields: map[string]record.Value{
+		"title": record.Text("Export"), "acts_as": record.Ref(desktest.Ana), "token_rights": record.Text("read"),
+		"token_until": record.Instant(1 << 60), alert.FieldToken: alert.HashToken("secret"),
+	}})
+	desktest.Must(t, err)
+	thiefs := h.Seal(draft)
+	thiefs.ID.Device = h.DeviceID("b")
+	theft := desk.Revocation{Why: "Stolen", As: identity.Compromised}
+	desktest.Must(t, h.Membership().Revoke(t.Context(), desktest.Admin, h.DeviceID("b"), theft))
+	if _, err := h.RetryDrafts(desktest.Admin, []*record.Edit{thiefs}); !fault.Is(err, fault.Forbidden) {
+		t.Errorf("applying the thief's token gives %v", err)
+	}
+}

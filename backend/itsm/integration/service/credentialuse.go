@@ -49,12 +49,19 @@ func HasLapsed(records *desk.RecordCache, holder *record.State) bool {
 	return identity.HasLeftSince(records.Get(issued.Author), issued.At) && isUnused(records.Desk(), holder)
 }
 
-// UseToken records the first use of a record's token, which the caller has verified. It fails with fault.Forbidden if the token has lapsed.
+// UseToken records the first use of a record's token, which the caller has verified. It fails with fault.Forbidden if the token has lapsed
+// or stems from a lost device.
 func UseToken(d *desk.Desk, holder *record.State) error {
+	records := d.CommittedRecords()
+	if StemsFromLostDevice(records, holder) || records.Err() != nil {
+		return cmp.Or[error](records.Err(), fault.New(fault.Forbidden, "integration.UseToken", i18n.T(
+			"integration.tokenOfLostDevice", "This token was revoked together with the lost device that issued it. Generate a new token.",
+		)))
+	}
 	if !isUnused(d, holder) {
 		return nil
 	}
-	if records := d.CommittedRecords(); HasLapsed(records, holder) || records.Err() != nil {
+	if HasLapsed(records, holder) || records.Err() != nil {
 		return cmp.Or[error](records.Err(), fault.New(fault.Forbidden, "integration.UseToken", i18n.T(
 			"integration.tokenLapsed", "This token was revoked when the person who issued it became inactive. Generate a new token.",
 		)))

@@ -9,11 +9,12 @@ import (
 // Extension returns what the area tells the generic views and operations about its records.
 func Extension() site.Extension {
 	return site.Extension{
-		Delays:        ListDelays,
-		Capabilities:  ListCapabilities,
-		DescribeEntry: DescribeGroupMappings,
-		Brand:         BrandLetterhead,
-		Checks:        leaverCredentialChecks,
+		Delays:            ListDelays,
+		Capabilities:      ListCapabilities,
+		DescribeEntry:     DescribeGroupMappings,
+		Brand:             BrandLetterhead,
+		Checks:            leaverCredentialChecks,
+		IssuedCredentials: listIssuedCredentials,
 		Kinds: map[string]site.Presenter{
 			connection.KindEntra:           {Needs: feature.Feature{Since: "0.3.0"}, Validate: ValidateCloudDirectory},
 			connection.KindGoogleDirectory: {Needs: feature.Feature{Since: "0.3.0"}, Validate: ValidateCloudDirectory},

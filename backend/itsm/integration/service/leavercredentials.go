@@ -2,7 +2,6 @@ package service
 
 import (
 	"cmp"
-	"context"
 	"slices"
 	"time"
 
@@ -16,7 +15,7 @@ import (
 	"holdfast/backend/itsm/monitoring/alert"
 )
 
-// Credential is something in use whose issuer is inactive.
+// Credential is something that gives access, and outlives the person or the device that issued it.
 type Credential struct {
 	Holder *record.State // a token, an alert source, the cluster, a sign-in method or a device
 	Issuer record.ID
@@ -24,48 +23,42 @@ type Credential struct {
 	IsCode bool      // it is Person's sign-in code for the device, and not the device itself
 }
 
-// HistoryReader reads the history of a record.
-type HistoryReader interface {
-	History(ctx context.Context, id record.ID) ([]record.Change, error)
-}
-
 // FindLeaverCredentials returns what inactive people issued and may be in use.
-func FindLeaverCredentials(ctx context.Context, records *desk.RecordCache, from HistoryReader, now time.Time) (all []Credential) {
+func FindLeaverCredentials(records *desk.RecordCache, now time.Time) (all []Credential) {
 	for _, holder := range secretHolders(records) {
 		if until := holder.Time(alert.FieldTokenUntil); (until.IsZero() || now.Before(until)) && !isUnused(records.Desk(), holder) {
-			all = append(all, Credential{
-				Holder: holder, Issuer: holder.Origin(secretFields[holder.Kind]).Author,
-				Person: cmp.Or(holder.Ref(connection.FieldActsAs), holder.Ref(identity.FieldPerson)),
-			})
+			all = append(all, secretCredential(holder))
 		}
 	}
 	for _, device := range records.Find(identity.Device, nil) {
 		if device.Text(identity.FieldRevoked) == "" {
 			inviter := cmp.Or(device.Ref(identity.FieldInvitedBy), device.Ref(identity.FieldAdmittedBy))
-			codes, err := signInCodes(ctx, from, device)
-			records.Fail(err)
+			codes := signInCodes(records, device)
 			all = append(append(all, Credential{Holder: device, Issuer: inviter, Person: device.Ref(identity.FieldPerson)}), codes...)
 		}
 	}
 	return slices.DeleteFunc(all, func(c Credential) bool { return !isLeaver(records.Get(c.Issuer)) })
 }
 
+// secretCredential returns the credential of a record that holds a token or link.
+func secretCredential(holder *record.State) Credential {
+	return Credential{
+		Holder: holder, Issuer: holder.Origin(secretFields[holder.Kind]).Author,
+		Person: cmp.Or(holder.Ref(connection.FieldActsAs), holder.Ref(identity.FieldPerson)),
+	}
+}
+
 // isLeaver reports whether a person is known and inactive.
 func isLeaver(person *record.State) bool { return person != nil && !identity.IsActive(person) }
 
 // signInCodes returns all of a device's sign-in codes, because only that device knows with which of them a PIN was chosen.
-func signInCodes(ctx context.Context, from HistoryReader, device *record.State) (codes []Credential, err error) {
-	elements := device.Fields[identity.FieldSignInCodes].Elements
-	if len(elements) == 0 {
-		return nil, nil
-	}
-	history, err := from.History(ctx, device.ID)
-	for _, element := range elements {
+func signInCodes(records *desk.RecordCache, device *record.State) (codes []Credential) {
+	for _, element := range device.Fields[identity.FieldSignInCodes].Elements {
 		code := identity.SignInCodeFrom(element.Value)
-		issuer := identity.CodeOrigin(history, code).Author
+		issuer := records.CodeOrigin(device, code.Digest).Author
 		codes = append(codes, Credential{Holder: device, Issuer: issuer, Person: code.Person, IsCode: true})
 	}
-	return codes, err
+	return codes
 }
 
 // Key identifies the credential in the API.
@@ -103,6 +96,10 @@ func (c Credential) Label() i18n.Text {
 		return i18n.T("integration.credentialMetrics", "Metrics token")
 	case connection.IsPhone(c.Holder):
 		return i18n.T("integration.credentialPhone", "Phone: {{.name}}", "name", name)
+	case c.Holder.Text(connection.FieldMethodType) == "" && connection.IsPairingLink(c.Holder):
+		return i18n.T("integration.credentialPairingLink", "Unused pairing link")
+	case c.Holder.Text(connection.FieldMethodType) == "":
+		return i18n.T("integration.credentialSetupLink", "Unused setup link")
 	default:
 		return i18n.T("integration.credentialMethod", "Sign-in method: {{.name}}", "name", name)
 	}

@@ -46,6 +46,7 @@ func Module() desk.Module {
 			}
 			return repeatsMail(d, r, e)
 		},
+		Gateway:              &desk.GatewayAccess{Note: noteSignIn, Origins: signInOrigins},
 		UnconfirmedApprovers: unconfirmedApprovers,
 		AutomatedWriters: func(records *desk.RecordCache) []desk.AutomatedWriter {
 			return append(connectionWriters(records), possibleAliases(records)...)

@@ -125,9 +125,9 @@ type LeaverCredentialsInput struct {
 }
 
 // ListLeaverCredentials returns one leaver's credentials, or everybody's working ones. It shows no secrets.
-func ListLeaverCredentials(ctx context.Context, r *site.ReadContext, in *LeaverCredentialsInput) (LeaverCredentials, error) {
+func ListLeaverCredentials(_ context.Context, r *site.ReadContext, in *LeaverCredentialsInput) (LeaverCredentials, error) {
 	list := LeaverCredentials{Credentials: []LeaverCredential{}}
-	for _, c := range FindLeaverCredentials(ctx, r.Cache, r.Store, r.AsOf) {
+	for _, c := range FindLeaverCredentials(r.Cache, r.AsOf) {
 		issuer, isSuspended := r.Cache.Get(c.Issuer), c.IsSuspended(r.Cache)
 		if in.About == "" && !isSuspended || in.About == c.Issuer.String() || in.About == peopleservice.LeaverChecklistID(issuer).String() {
 			list.Credentials = append(list.Credentials, LeaverCredential{
@@ -141,7 +141,7 @@ func ListLeaverCredentials(ctx context.Context, r *site.ReadContext, in *LeaverC
 
 // SettleLeaverCredential adopts or revokes a listed credential. The desk checks the caller's authority.
 func SettleLeaverCredential(ctx context.Context, r *site.ReadContext, key string, adopt bool) error {
-	for _, c := range FindLeaverCredentials(ctx, r.Cache, r.Store, r.AsOf) {
+	for _, c := range FindLeaverCredentials(r.Cache, r.AsOf) {
 		switch {
 		case c.Key() != key:
 		case adopt:

@@ -16,6 +16,7 @@ import (
 
 // TokenAccess is what an API token grants.
 type TokenAccess struct {
+	Token      record.ID
 	Person     record.ID // as whom it acts
 	Write      bool
 	Kinds      []string        // the record types that it covers; all if empty
@@ -63,7 +64,7 @@ func AuthorizeToken(d *desk.Desk, token string, now time.Time) (TokenAccess, err
 		return TokenAccess{}, err
 	}
 	return TokenAccess{
-		Person: person.ID, Write: state.Text(connection.FieldRights) == connection.ReadWrite, issuers: issuers,
+		Token: state.ID, Person: person.ID, Write: state.Text(connection.FieldRights) == connection.ReadWrite, issuers: issuers,
 		Kinds: state.Texts(connection.FieldTokenKinds), Restricted: state.Shown(connection.FieldSeesRestricted).AsFlag(),
 	}, nil
 }

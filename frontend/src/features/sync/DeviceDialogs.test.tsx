@@ -87,6 +87,42 @@ it('flags a copied device until an administrator confirms that only one copy rem
   });
 });
 
+it('revokes a device as lost by default, and lists what goes with it', async () => {
+  const requests = mockApi({
+    'GET /me': { person: null, site: 'LYO', may: { 'device.revoke': true } },
+    'GET /sync/devices': { devices: [device] },
+    'GET /sync/devices/d1/credentials': {
+      credentials: [{ id: 'p1', label: 'Phone: Pixel', person: { id: 'b', title: 'Ben', kind: 'person' } }],
+    },
+    'POST /sync/devices/d1/shut-out': { devices: [] },
+  });
+  await renderWithProviders(<Devices ownDeviceId="d2" />);
+  await userEvent.click(await screen.findByRole('button', { name: 'Revoke Desktop B…' }));
+  const list = await screen.findByRole('list', { name: 'Revoked together with the device' });
+  expect(list).toHaveTextContent('Phone: Pixel · Ben');
+  await userEvent.type(screen.getByRole('textbox', { name: 'Reason' }), 'Stolen');
+  await userEvent.click(screen.getByRole('button', { name: 'Revoke device' }));
+  await waitFor(() => {
+    expect(requests.find((request) => request.method === 'POST')?.body).toEqual({
+      as: 'compromised',
+      why: 'Stolen',
+      wipe: false,
+    });
+  });
+});
+
+it('lets a replaced device be reported as lost', async () => {
+  mockApi({
+    'GET /me': { person: null, site: 'LYO', may: { 'device.revoke': true } },
+    'GET /sync/devices': { devices: [{ ...device, revoked: 'Replaced', shutOut: 'left' }] },
+    'GET /sync/devices/d1/credentials': { credentials: [] },
+  });
+  await renderWithProviders(<Devices ownDeviceId="d2" />);
+  await userEvent.click(await screen.findByRole('button', { name: 'Report as lost: Desktop B' }));
+  expect(await screen.findByRole('radio', { name: 'Lost, stolen or compromised' })).toBeChecked();
+  expect(screen.getAllByRole('radio')).toHaveLength(1);
+});
+
 it('generates the rejoin command for a node left behind by a recovery', async () => {
   const requests = mockApi({
     'GET /me': { person: null, site: 'LYO', may: { 'cluster.manage': true } },

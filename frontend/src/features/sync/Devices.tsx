@@ -200,6 +200,17 @@ export function Devices({ ownDeviceId }: { ownDeviceId: string }) {
                             {t.revocation.open}
                           </TextButton>
                         )}
+                        {canRevoke && device.id !== ownDeviceId && device.shutOut === 'left' && (
+                          <TextButton
+                            neutral
+                            aria-label={t.revocation.reportLostFor({ name: displayName(device) })}
+                            onClick={() => {
+                              setRevoking(device);
+                            }}
+                          >
+                            {t.revocation.reportLost}
+                          </TextButton>
+                        )}
                       </>,
                     ],
                   }))}
@@ -215,13 +226,7 @@ export function Devices({ ownDeviceId }: { ownDeviceId: string }) {
         <DevicePeopleDialog device={sharing} ownDeviceId={ownDeviceId} close={() => setSharing(null)} />
       )}
       {rejoining !== null && <RejoinNode device={rejoining} close={() => setRejoining(null)} />}
-      {revoking !== null && (
-        <RevokeDevice
-          device={revoking}
-          admitted={all.filter((device) => device.admittedOn === revoking.id && !isRevoked(device))}
-          close={() => setRevoking(null)}
-        />
-      )}
+      {revoking !== null && <RevokeDevice device={revoking} close={() => setRevoking(null)} />}
     </>
   );
 }

@@ -82,7 +82,6 @@ export interface Messages {
     authorisationPending: string;
     admittedOnLaptop: (values: { device: string; person: string }) => string;
     admittedWithKey: (values: { device: string; person: string }) => string;
-    revokeAdmitted: (values: { devices: string }) => string;
     form: string;
     introAuthorised: string;
     introKey: string;
@@ -4712,6 +4711,7 @@ export interface Messages {
     share: string;
     unshare: string;
     sign_in_code: string;
+    reinstate: string;
     let_in: string;
     set_sites: string;
     set_address: string;
@@ -5740,6 +5740,12 @@ export interface Messages {
     reinstateFor: (values: { name: string }) => string;
     resolveDuplicate: string;
     resolveDuplicateFor: (values: { name: string }) => string;
+    issuedRevoked: string;
+    issuedKept: string;
+    issuedHint: string;
+    issuedNone: string;
+    reportLost: string;
+    reportLostFor: (values: { name: string }) => string;
   };
   roles: {
     title: string;
