@@ -1,3 +1,4 @@
+import { cellsMax } from './budget';
 import { spellOutFormatting } from './pastedAsText';
 
 /** Word and Outlook copy a list as paragraphs that carry their level in a style, and their bullet or number as text. */
@@ -26,17 +27,42 @@ function restoreWordLists(body: HTMLElement): void {
   }
 }
 
+const cellsOf = (table: HTMLTableElement) => [...table.rows].flatMap((row) => Array.from(row.cells));
+
+function unwrapTable(table: HTMLTableElement): void {
+  for (const cell of cellsOf(table)) {
+    const block = table.ownerDocument.createElement('div');
+    block.append(...cell.childNodes);
+    table.before(block);
+  }
+  table.remove();
+}
+
 /** Emails use tables for their layout, and a spreadsheet copies even one cell as a table. */
 function unwrapLayoutTables(body: HTMLElement): void {
   for (const table of body.querySelectorAll('table')) {
-    const cells = [...table.rows].flatMap((row) => Array.from(row.cells));
-    if (cells.length > 1 && !table.matches('[role=presentation]') && table.querySelector('table') === null) continue;
-    for (const cell of cells) {
-      const block = body.ownerDocument.createElement('div');
-      block.append(...cell.childNodes);
-      table.before(block);
+    if (cellsOf(table).length > 1 && !table.matches('[role=presentation]') && table.querySelector('table') === null)
+      continue;
+    unwrapTable(table);
+  }
+}
+
+/** The editor fills every row up to the widest, so a few merged cells could stand for millions. */
+function unwrapOversizedTables(body: HTMLElement, size: number): void {
+  const span = (cell: Element, name: string) => Math.max(Number(cell.getAttribute(name)) || 1, 1);
+  let cells = 0;
+  for (const table of body.querySelectorAll('table')) {
+    let [width, covered] = [0, 0];
+    for (const row of table.rows) {
+      const own = Array.from(row.cells);
+      width = Math.max(
+        width,
+        own.reduce((sum, cell) => sum + span(cell, 'colspan'), 0),
+      );
+      covered += own.reduce((sum, cell) => sum + span(cell, 'colspan') * span(cell, 'rowspan'), 0);
     }
-    table.remove();
+    cells += Math.max(width * table.rows.length, covered);
+    if (cells > cellsMax(size)) unwrapTable(table);
   }
 }
 
@@ -44,6 +70,7 @@ function unwrapLayoutTables(body: HTMLElement): void {
 export function readPastedHtml(html: string): HTMLElement {
   const hasBareRows = /<tr[\s>]/i.test(html) && !/<table[\s>]/i.test(html);
   const { body } = new DOMParser().parseFromString(hasBareRows ? `<table>${html}</table>` : html, 'text/html');
+  unwrapOversizedTables(body, html.length);
   if (body.querySelector('[data-pm-slice]') !== null) return body;
   restoreWordLists(body);
   unwrapLayoutTables(body);

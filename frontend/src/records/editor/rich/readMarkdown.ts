@@ -8,6 +8,7 @@ import { gfmStrikethrough } from 'micromark-extension-gfm-strikethrough';
 import { gfmTable } from 'micromark-extension-gfm-table';
 import { gfmTaskListItem } from 'micromark-extension-gfm-task-list-item';
 import { noBreakSpace } from '@/lib/literalText';
+import { isParsable, isShowable } from './budget';
 
 /** Keeps both backslashes of \\server\share. */
 const networkPaths = (source: string): Extension => ({
@@ -190,9 +191,13 @@ export interface SourceBlock {
   to: number;
 }
 
-/** Converts Markdown to the editor's blocks. */
+/** Converts Markdown to the editor's blocks. A text beyond the budget becomes one code block, as the server shows it. */
 export function readMarkdown(schema: Schema, source: string): SourceBlock[] {
-  const root = parse(source);
+  const root = isParsable(source) ? parse(source) : undefined;
+  if (root === undefined || !isShowable(root, source.length))
+    return [
+      { node: schema.node('codeBlock', null, schema.text(source.replace(/\r\n?/g, '\n'))), from: 0, to: source.length },
+    ];
   const context = { schema, source, definitions: definitionsIn(root) };
   let end = 0;
   return root.children.map((child) => {
