@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/search"
+	"holdfast/backend/format/budget"
 )
 
 // RenderMarkdown converts Markdown to sanitised HTML and links record numbers.
@@ -33,12 +34,15 @@ func (se *Services) linkRecordNumbers(rendered string) string {
 	if !recordNumberPattern.MatchString(rendered) {
 		return rendered
 	}
-	links := map[string]string{}
+	links, repeated := map[string]string{}, budget.Repeated(len(rendered))
 	link := func(number string) string {
 		written, known := links[number]
 		if !known && len(links) < maxLinkedNumbers {
 			written = se.recordLinkHTML(number)
 			links[number] = written
+		}
+		if known && repeated.Spend(len(written)) != nil {
+			return number
 		}
 		return cmp.Or(written, number)
 	}

@@ -8,13 +8,13 @@ import (
 
 	"github.com/goccy/go-yaml"
 	"github.com/goccy/go-yaml/ast"
-	"github.com/goccy/go-yaml/parser"
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/format/budget"
 )
 
 // VariablePrefix begins the environment variables that set a node's flags. HOLDFAST_ alone would be ambiguous, because HOLDFAST_LANGUAGE
@@ -75,13 +75,8 @@ func ReadSettings(path string) ([]Setting, error) {
 
 // parseSettings keeps values as they were typed, so that YAML does not turn a name such as 007 into a number.
 func parseSettings(path, text string) (settings []Setting, err error) {
-	defer func() {
-		if recover() != nil { // the parser can panic on malformed input
-			settings, err = nil, syntaxError(path)
-		}
-	}()
 	source := func(line int) string { return fmt.Sprintf("%s:%d", path, line) }
-	file, err := parser.ParseBytes([]byte(strings.ReplaceAll(text, "\r\n", "\n")), 0)
+	file, err := budget.ParseYAML(strings.ReplaceAll(text, "\r\n", "\n"))
 	if located, is := err.(yaml.Error); is && located.GetToken() != nil {
 		return nil, syntaxError(source(located.GetToken().Position.Line))
 	}

@@ -9,12 +9,12 @@ import (
 
 	"github.com/goccy/go-yaml"
 	"github.com/goccy/go-yaml/ast"
-	"github.com/goccy/go-yaml/parser"
 	"github.com/goccy/go-yaml/token"
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/finding"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/format/budget"
 )
 
 // These limits keep a hostile file from making the parser slow.
@@ -77,13 +77,9 @@ func quoteHours(content string) string {
 	return listWithinBraces.ReplaceAllStringFunc(content, func(line string) string { return hoursInList.ReplaceAllString(line, `$1"$2"`) })
 }
 
-// decode unmarshals YAML into target. A panic in the third-party parser is returned as an error.
-func decode(content string, target any) (err error) {
-	defer recoverParser(&err)
-	return yaml.UnmarshalWithOptions([]byte(content), target)
-}
+func decode(content string, target any) error { return budget.UnmarshalYAML([]byte(content), target) }
 
-// decodeNode is like decode for YAML that has been parsed already.
+// decodeNode unmarshals parsed YAML into target. A panic in the third-party decoder is returned as an error.
 func decodeNode(root ast.Node, target any) (err error) {
 	defer recoverParser(&err)
 	return yaml.NodeToValue(root, target)
@@ -96,19 +92,13 @@ func recoverParser(err *error) {
 	}
 }
 
-// parseFile parses YAML into a syntax tree. A panic in the parser is returned as an error.
-func parseFile(content string) (file *ast.File, err error) {
-	defer recoverParser(&err)
-	return parser.ParseBytes([]byte(content), 0)
-}
-
 // parse returns the root of the file's single YAML document. Otherwise it reports a problem and returns false.
 func (d *Document) parse() (ast.Node, bool) {
 	if what, at := checkParserLimits(d.text); !what.IsZero() {
 		d.AddProblemAt(at, what, nil)
 		return nil, false
 	}
-	file, err := parseFile(d.text)
+	file, err := budget.ParseYAML(d.text)
 	if err != nil {
 		d.addYAMLError(err)
 		return nil, false
@@ -213,6 +203,10 @@ func (d *Document) Locate(path string) Position {
 
 // addYAMLError reports an error of the YAML library.
 func (d *Document) addYAMLError(err error) {
+	if fault.Is(err, fault.Invalid) {
+		d.AddProblemAt(Position{1, 1}, fault.MessageOf(err), nil)
+		return
+	}
 	var detailed yaml.Error
 	if !errors.As(err, &detailed) {
 		d.AddProblemAt(Position{1, 1}, i18n.T("config.invalidYAML", "The file cannot be read as YAML."), nil)

@@ -3,7 +3,7 @@ package config
 import (
 	"strings"
 
-	"github.com/goccy/go-yaml"
+	"holdfast/backend/format/budget"
 )
 
 // LabelOf returns the top-level label of a YAML file, or "" if it has none on a single line. It reads only that line, so it is cheap and
@@ -14,7 +14,7 @@ func LabelOf(text string) string {
 			continue
 		}
 		var file struct{ Label string }
-		if yaml.Unmarshal([]byte(line), &file) != nil {
+		if budget.UnmarshalYAML([]byte(line), &file) != nil {
 			return ""
 		}
 		return strings.TrimSpace(file.Label)

@@ -13,6 +13,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/format/budget"
 )
 
 // ParseYAML parses a YAML file into the types that encoding/json uses.
@@ -48,7 +49,7 @@ func Rewrite(text string, value map[string]any, shape Shape) (string, error) {
 	if strings.TrimSpace(text) == "" {
 		return strings.Join(renderMap(value, shape, ""), "\n") + "\n", nil
 	}
-	file, err := parseFile(quoteHours(text))
+	file, err := budget.ParseYAML(quoteHours(text))
 	if err != nil || len(file.Docs) != 1 {
 		return "", fault.New(
 			fault.Invalid, op, i18n.T("config.fixYAMLFirst", "The file cannot be read as YAML. Correct it in the text editor first."),

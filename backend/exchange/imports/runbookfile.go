@@ -9,12 +9,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/goccy/go-yaml"
 	"github.com/google/uuid"
 	"golang.org/x/text/unicode/norm"
 
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/format/budget"
 	"holdfast/backend/format/markdown"
 )
 
@@ -51,7 +51,7 @@ func runbookFiles(tree config.Tree) map[record.ID]runbookFile {
 		}
 		head, body, _ := strings.Cut(strings.TrimPrefix(tree[path], "---\n"), "\n---\n")
 		var front config.Runbook
-		_ = yaml.Unmarshal([]byte(head), &front) // the draft may have invalid files, which then match no title
+		_ = budget.UnmarshalYAML([]byte(head), &front) // the draft may have invalid files, which then match no title
 		text := strings.TrimPrefix(strings.TrimLeft(body, "\n"), titleHeading(front.Title))
 		file := runbookFile{path: path, content: tree[path], title: front.Title, text: text}
 		id := uuid.NewSHA1(uuid.NameSpaceURL, []byte(path))

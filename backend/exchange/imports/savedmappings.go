@@ -11,13 +11,12 @@ import (
 	"sync"
 	"time"
 
-	"github.com/goccy/go-yaml"
-
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange"
 	"holdfast/backend/exchange/vocabulary"
+	"holdfast/backend/format/budget"
 )
 
 // savedMappingsMax bounds the saved mappings; the least recently used is dropped first.
@@ -155,7 +154,7 @@ func (im *Imports) saveMapping(s *source, id string) error {
 		return nil
 	}
 	var mapping exchange.TableMapping
-	if err := yaml.Unmarshal([]byte(s.mapping), &mapping); err != nil {
+	if err := budget.UnmarshalYAML([]byte(s.mapping), &mapping); err != nil {
 		return err
 	}
 	if mapping.Headings == exchange.HeadingsAbsent {

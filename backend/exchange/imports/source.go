@@ -25,6 +25,7 @@ import (
 	"holdfast/backend/engine/store/sealedfile"
 	"holdfast/backend/exchange"
 	"holdfast/backend/exchange/reconcile"
+	"holdfast/backend/format/budget"
 	"holdfast/backend/format/tabular"
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/site"
@@ -322,7 +323,9 @@ func writeMapping(mapping *exchange.TableMapping) ([]byte, error) {
 func (im *Imports) mappingFor(s *source) (mapping savedMapping, saved bool, err error) {
 	const op = "imports.mapping"
 	if s.mapping != "" {
-		if err := yaml.UnmarshalWithOptions([]byte(s.mapping), &mapping.Mapping, yaml.Strict()); err != nil {
+		if err := budget.UnmarshalYAML([]byte(s.mapping), &mapping.Mapping, yaml.Strict()); fault.Is(err, fault.Invalid) {
+			return mapping, false, err
+		} else if err != nil {
 			return mapping, false, fault.Wrap(
 				err, fault.Invalid, op,
 				i18n.T(

@@ -6,9 +6,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/yuin/goldmark"
 	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/text"
 
 	"holdfast/backend/exchange/pagematch"
 	"holdfast/backend/format/document"
@@ -65,7 +63,7 @@ func storedLevels(outline []site.ImportOutlineLine, original, stored string) (le
 // levelsByWords returns the heading levels of a text's lines outside code, with 0 for other text.
 func levelsByWords(source string) map[string][]int {
 	levels := map[string][]int{}
-	root := goldmark.DefaultParser().Parse(text.NewReader([]byte(source)))
+	root := markdown.CommonMark.Parse([]byte(source))
 	_ = ast.Walk(root, func(node ast.Node, entering bool) (ast.WalkStatus, error) { // The visitor never fails.
 		level := 0
 		if heading, isHeading := node.(*ast.Heading); isHeading {

@@ -14,6 +14,8 @@ import (
 	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
+
+	"holdfast/backend/format/budget"
 )
 
 // element is a JSON object or an XML element, with lower-case keys. Agents disagree on whether a value is a number or a string, and on
@@ -98,6 +100,10 @@ func (e element) flag(keys ...string) bool {
 // parseDocument parses JSON or XML. It also accepts UTF-16, as PowerShell writes it.
 func parseDocument(raw []byte) (root element, isXML bool, err error) {
 	if raw, _, err = transform.Bytes(unicode.BOMOverride(transform.Nop), raw); err != nil {
+		return nil, false, err
+	}
+	count := func(sign string) int { return bytes.Count(raw, []byte(sign)) }
+	if err := budget.CheckElements(max(count("<"), count(`="`)+count("='"), count("{")+count("[")+count(","))); err != nil {
 		return nil, false, err
 	}
 	if raw = bytes.TrimSpace(raw); bytes.HasPrefix(raw, []byte("<")) {

@@ -99,6 +99,9 @@ func syntaxError(raw []byte, cause error) error {
 	if !resemblesInventory(raw) {
 		return notInventory()
 	}
+	if fault.Is(cause, fault.Invalid) {
+		return fault.Wrap(ErrMalformed, fault.Invalid, "inventory.Read", fault.MessageOf(cause))
+	}
 	return fault.Wrap(ErrMalformed, fault.Invalid, "inventory.Read", i18n.T(
 		"inventory.malformed", "The agent's inventory cannot be read ({{.detail}}). Run the agent again.", "detail", Clean(cause.Error()),
 	))

@@ -226,7 +226,8 @@ func (w *writer) startListItem() {
 		mark = strconv.Itoa(number) + ". "
 		w.lists[last]++
 	}
-	w.out.WriteString("\n" + strings.Repeat("  ", last) + mark)
+	const levelsMax = 20 // Deeper lists are not indented further, or the output would grow quadratically.
+	w.out.WriteString("\n" + strings.Repeat("  ", min(last, levelsMax)) + mark)
 }
 
 // endTag writes the Markdown that closes an element, and ends the list, link or hidden element that it opened.

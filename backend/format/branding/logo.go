@@ -16,6 +16,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/format/budget"
 )
 
 const (
@@ -87,7 +88,7 @@ func decode(content []byte, pixelsMax int64) (image.Image, error) {
 	}
 	var picture image.Image
 	if err == nil {
-		picture, _, err = image.Decode(bytes.NewReader(content))
+		picture, err = budget.DecodePicture(content)
 	}
 	if err != nil || picture.Bounds().Empty() {
 		return nil, fault.New(fault.Invalid, "branding.logo", i18n.T(

@@ -35,6 +35,8 @@ func (r *reader) openArchive(content []byte) ([]*zip.File, error) {
 		r.exceeded = invalid(tooManyFiles)
 	} else if r.unpacked > UnpackedBytesMax {
 		r.exceeded = invalid(unpackedTooLarge)
+	} else if err := r.archived.SpendOnArchive(entries); err != nil {
+		r.exceeded = err
 	}
 	return entries, r.stopped()
 }
@@ -53,6 +55,13 @@ func unpack(entry *zip.File) ([]byte, error) {
 		return nil, invalid(damaged)
 	}
 	return content.Bytes(), nil
+}
+
+// spendOnMarkup counts the tags and lines of an unpacked file, before it is parsed.
+func (r *reader) spendOnMarkup(content []byte) error {
+	const elementBytes = 8
+	elements := bytes.Count(content, []byte("<")) + bytes.Count(content, []byte("\n"))
+	return r.spend(r.converted, elements*elementBytes+len(content)/elementBytes)
 }
 
 // readArchive converts the files of a ZIP archive, and puts the prefix before their paths.
@@ -78,6 +87,9 @@ func (r *reader) readArchive(file File, prefix string, depth int) {
 			r.skip(within(prefix, entry.Name), err)
 		} else {
 			files = append(files, File{entry.Name, content})
+			if among(extension(entry.Name), ".xml .html .htm .xhtml .mht .mhtml .doc .txt .text "+markdownExtensions) {
+				_ = r.spendOnMarkup(content) // It ends the whole call.
+			}
 		}
 	}
 	r.readFolder(files, prefix, depth)

@@ -9,6 +9,7 @@ import (
 	_ "golang.org/x/image/bmp"  // for image.Decode
 	_ "golang.org/x/image/tiff" // for image.Decode
 
+	"holdfast/backend/format/budget"
 	"holdfast/backend/format/sketch"
 )
 
@@ -36,7 +37,7 @@ func (b *bitmaps) showable(file File) File {
 		return file
 	}
 	b.pixels += size.Width * size.Height
-	if picture, _, err := image.Decode(bytes.NewReader(content)); err == nil {
+	if picture, err := budget.DecodePicture(content); err == nil {
 		if content = encoded(picture, false); content != nil {
 			b.done[file.Path] = File{file.Path + ".png", content}
 		}

@@ -12,6 +12,8 @@ import (
 	"strings"
 
 	"golang.org/x/net/html"
+
+	"holdfast/backend/format/budget"
 )
 
 // entity is an object in the entities.xml of a Confluence space export.
@@ -65,7 +67,10 @@ func (r *reader) parseSpace(content []byte) (*space, error) {
 		byID: map[string]*entity{}, byTitle: map[[2]string]string{}, owned: map[string][]*entity{}, names: map[string]string{},
 		files: map[[2]string]string{}, homes: map[string]string{}, included: &r.included, ofEarlierVersions: map[string]bool{},
 	}
-	decoder := xml.NewDecoder(withoutControls{bytes.NewReader(content)})
+	decoder, err := budget.NewXMLDecoder(withoutControls(content))
+	if err != nil {
+		return nil, err
+	}
 	for r.stopped() == nil {
 		token, err := decoder.Token()
 		if errors.Is(err, io.EOF) {
@@ -101,16 +106,17 @@ func (r *reader) parseSpace(content []byte) (*space, error) {
 }
 
 // withoutControls replaces the control characters that Confluence exports although XML forbids them.
-type withoutControls struct{ io.Reader }
-
-func (r withoutControls) Read(into []byte) (int, error) {
-	n, err := r.Reader.Read(into)
-	for at, char := range into[:n] {
+func withoutControls(content []byte) []byte {
+	cleaned, isCopy := content, false
+	for at, char := range content {
 		if char < ' ' && char != '\n' && char != '\r' && char != '\t' {
-			into[at] = ' '
+			if !isCopy {
+				cleaned, isCopy = bytes.Clone(content), true
+			}
+			cleaned[at] = ' '
 		}
 	}
-	return n, err
+	return cleaned
 }
 
 func (s *space) keyOf(page *entity) string { return s.names["Space"+page.get("space")] }

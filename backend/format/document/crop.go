@@ -13,6 +13,8 @@ import (
 	"strings"
 
 	"golang.org/x/net/html"
+
+	"holdfast/backend/format/budget"
 )
 
 // croppedPixelsMax bounds the time for cropping, reducing and drawing pictures in one call of Read.
@@ -61,7 +63,7 @@ func (b *bitmaps) decoded(file File, c crop) image.Image {
 		return image.Pt(int(math.Round(x*float64(size.Width))), int(math.Round(y*float64(size.Height))))
 	}
 	area := image.Rectangle{Min: point(c[0], c[1]), Max: point(1-c[2], 1-c[3])}
-	picture, _, err := image.Decode(bytes.NewReader(file.Content))
+	picture, err := budget.DecodePicture(file.Content)
 	whole, canCrop := picture.(interface {
 		SubImage(image.Rectangle) image.Image
 	})

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/format/budget"
 	"holdfast/backend/format/markdown"
 )
 
@@ -26,12 +27,12 @@ const (
 
 // Beyond these limits, [Read] skips one file.
 const (
-	MarkupBytesMax    = 32 << 20  // of an HTML, Markdown or text file, or of an XML part of a Word file
-	TextBytesMax      = 2 << 20   // of a page's text without markup and pictures
-	ElementsMax       = 1_000_000 // tags or lines in a document
-	NestingMax        = 200       // elements within each other
-	ListNestingMax    = 24        // lists and quotes within each other
-	ArchiveNestingMax = 3         // ZIP files within each other
+	MarkupBytesMax    = 32 << 20           // of an HTML, Markdown or text file, or of an XML part of a Word file
+	TextBytesMax      = 2 << 20            // of a page's text without markup and pictures
+	ElementsMax       = budget.ElementsMax // tags or lines in a document
+	NestingMax        = budget.NestingMax  // elements within each other
+	ListNestingMax    = 24                 // lists and quotes within each other
+	ArchiveNestingMax = 3                  // ZIP files within each other
 )
 
 // File is a file with its slash-separated path, relative to the chosen folder or archive.

@@ -12,6 +12,8 @@ import (
 	"strings"
 
 	"golang.org/x/net/html"
+
+	"holdfast/backend/format/budget"
 )
 
 const svgNamespace = "http://www.w3.org/2000/svg"
@@ -21,7 +23,10 @@ func svgTag(content []byte) (from, to int) {
 	if !bytes.HasPrefix(bytes.TrimLeft(content, "\ufeff \t\r\n"), []byte("<")) {
 		return 0, 0
 	}
-	decoder := xml.NewDecoder(bytes.NewReader(content))
+	decoder, err := budget.NewXMLDecoder(content)
+	if err != nil {
+		return 0, 0
+	}
 	decoder.Strict, decoder.Entity = false, map[string]string{"ns_svg": svgNamespace} // Illustrator declares it.
 	decoder.CharsetReader = func(_ string, from io.Reader) (io.Reader, error) { return from, nil }
 	for {

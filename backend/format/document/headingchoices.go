@@ -5,9 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/yuin/goldmark"
 	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/text"
 	"golang.org/x/net/html"
 
 	"holdfast/backend/core/i18n"
@@ -102,7 +100,7 @@ func (p *Page) Outline() (lines []OutlineLine) {
 			}
 		}
 	}
-	visit(goldmark.DefaultParser().Parse(text.NewReader([]byte(p.text))))
+	visit(markdown.CommonMark.Parse([]byte(p.text)))
 	if !isDoubtful {
 		return nil
 	}

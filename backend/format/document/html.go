@@ -30,7 +30,11 @@ const (
 )
 
 func (d *draft) readHTML(f *folder, text string) error {
-	if text = d.readFrontMatter(text); d.isSitePage {
+	text, err := d.readFrontMatter(text)
+	if err != nil {
+		return err
+	}
+	if d.isSitePage {
 		text = d.expandTemplates(text)
 	}
 	root, err := parseHTML(escapeTagsInCode(text))

@@ -13,6 +13,8 @@ import (
 
 	"golang.org/x/image/draw"
 	"golang.org/x/net/html"
+
+	"holdfast/backend/format/budget"
 )
 
 // iconSideMax is the size in pixels up to which a picture is an icon.
@@ -100,7 +102,7 @@ func (b *bitmaps) asIcon(file File, width, height int) File {
 		return file
 	}
 	b.croppedPixels += size.Width * size.Height
-	picture, _, err := image.Decode(bytes.NewReader(file.Content))
+	picture, err := budget.DecodePicture(file.Content)
 	if err != nil {
 		return file
 	}

@@ -8,6 +8,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"holdfast/backend/format/budget"
 )
 
 // Beyond these limits, an include stays as text. A page also includes no more than TextBytesMax.
@@ -38,14 +40,30 @@ type includer struct {
 	total  *int     // the bytes that all pages have included
 	size   int      // those of this page
 	chain  []string // the page and the files that are being included, the innermost last
+
+	seen               map[string]bool // the files that have been read
+	files              []string        // those that have been included
+	distinct, repeated int             // the bytes of the page and those files, and of their further uses
+	err                error           // why the page is refused
 }
 
-func (r *reader) expandIncludes(f *folder, d *draft, text string) string {
-	if len(text) > TextBytesMax {
-		return text
-	}
+// readWithIncludes reads a Markdown page. The files that it includes count as used only if that succeeds, or their own failures would
+// not be reported.
+func (r *reader) readWithIncludes(f *folder, d *draft, text string) error {
 	in := &includer{draft: d, folder: f, total: &r.included, size: len(text), chain: []string{d.Path}}
-	return in.expand(text, 0)
+	if in.seen, in.distinct = map[string]bool{}, len(text); len(text) <= TextBytesMax {
+		text = in.expand(text, 0)
+	}
+	if in.err != nil {
+		return in.err
+	}
+	if err := d.readMarkdown(f, text); err != nil {
+		return err
+	}
+	for _, name := range in.files {
+		f.used[name], f.included[name] = true, true
+	}
+	return nil
 }
 
 // expand returns the text of the innermost file with its includes, and with its headings lowered by a number of levels. A tag that spans
@@ -154,17 +172,28 @@ func (in *includer) include(arguments map[string]string, indent string, inCode b
 	}
 	name, part, _ := strings.Cut(cmp.Or(arguments["0"], arguments["file"]), ":")
 	file := in.find(name)
-	if file.Path == "" || len(in.chain) > includeNestingMax || slices.Contains(in.chain, file.Path) || isBinary(file.Content) ||
-		!inCode && extension(file.Path) == ".svg" || !in.spend(max(len(file.Content), includeBytesMin)) {
+	if in.err != nil || file.Path == "" || len(in.chain) > includeNestingMax || slices.Contains(in.chain, file.Path) ||
+		isBinary(file.Content) || !inCode && extension(file.Path) == ".svg" || !in.spend(max(len(file.Content), includeBytesMin)) {
 		return "", false
 	}
 	source := newDraft(file.Path)
 	if text = in.decode(file.Content, ""); among(extension(file.Path), markdownExtensions+" .html") {
-		if body := source.readFrontMatter(text); !inCode {
+		if body, err := source.readFrontMatter(text); err != nil {
+			in.err = err
+			return "", false
+		} else if !inCode {
 			text = body
 		}
 	}
 	if text, found = excerpt(text, part, arguments["start"], arguments["end"]); !found {
+		return "", false
+	}
+	if in.seen[file.Path] {
+		in.repeated += len(text)
+	} else {
+		in.seen[file.Path], in.distinct = true, in.distinct+len(file.Content)
+	}
+	if in.err = budget.Repeated(in.distinct).Spend(in.repeated); in.err != nil {
 		return "", false
 	}
 	if !inCode {
@@ -178,7 +207,7 @@ func (in *includer) include(arguments map[string]string, indent string, inCode b
 	if strings.HasPrefix(name, "../") && fold(file.Path) != fold(path.Join(path.Dir(in.chain[len(in.chain)-1]), unescape(name))) {
 		in.warn(targetGuessed(name, file.Path))
 	}
-	in.folder.used[file.Path], in.folder.included[file.Path], in.Restricted = true, true, in.Restricted || source.Restricted
+	in.files, in.Restricted = append(in.files, file.Path), in.Restricted || source.Restricted
 	return strings.ReplaceAll(strings.Trim(text, "\n"), "\n", "\n"+indent), true
 }
 

@@ -15,6 +15,8 @@ import (
 	"github.com/yuin/goldmark/util"
 	"golang.org/x/net/html"
 
+	"holdfast/backend/core/fault"
+	"holdfast/backend/format/budget"
 	"holdfast/backend/format/markdown"
 )
 
@@ -47,7 +49,11 @@ func (d *draft) readMarkdown(f *folder, text string) error {
 	if err := checkMarkdown(text); err != nil {
 		return err
 	}
-	text, isFromPandoc := rewritePandoc(d.readFrontMatter(text))
+	text, err := d.readFrontMatter(text)
+	if err != nil {
+		return err
+	}
+	text, isFromPandoc := rewritePandoc(text)
 	text = sizedPicture.ReplaceAllString(d.expandTemplates(text), "$1)")
 	if strings.Contains(text, "\u00a0") { // Editors show such a space like any other, before a fence or alone on a line.
 		text = blockIndent.ReplaceAllStringFunc(text, strings.NewReplacer("\u00a0", " ").Replace)
@@ -62,24 +68,27 @@ func (d *draft) readMarkdown(f *folder, text string) error {
 		text = equation.ReplaceAllString(text, "```math\n$1```")
 	}
 	text = quoteHTMLPages(text)
-	reader := goldmark.New(markdown.AsTyped(), markdown.GitHubFlavour(), goldmark.WithExtensions(syntax.Footnote, syntax.DefinitionList))
 	tags := newRawHTML(text)
-	reader.Parser().AddOptions(parser.WithHeadingAttribute(),
+	parsing := []parser.Option{
+		parser.WithHeadingAttribute(),
 		parser.WithBlockParsers(util.Prioritized(admonitionParser{}, 50)),
 		parser.WithBlockParsers(util.Prioritized(htmlBlockParser{parser.NewHTMLBlockParser(), tags}, 900)),
 		parser.WithInlineParsers(util.Prioritized(wikiLinkParser{d}, 50), util.Prioritized(parser.NewRawHTMLParser(), 400)),
-		parser.WithASTTransformers(util.Prioritized(surplusCells{d}, 0)))
+		parser.WithASTTransformers(util.Prioritized(surplusCells{d}, 0)),
+	}
 	if !isFromPandoc { // It marks every break that is not a wrap, and escapes every sign.
-		reader.Parser().AddOptions(parser.WithASTTransformers(util.Prioritized(typedBreaks{}, 1)),
+		parsing = append(parsing, parser.WithASTTransformers(util.Prioritized(typedBreaks{}, 1)),
 			parser.WithInlineParsers(util.Prioritized(literalSigns{}, 1)))
 	}
-	reader.Renderer().AddOptions(rendered.WithUnsafe(), renderer.WithNodeRenderers(util.Prioritized(tags, 0)))
+	rendering := []renderer.Option{rendered.WithUnsafe(), renderer.WithNodeRenderers(util.Prioritized(tags, 0))}
 	if f.hardWraps || d.isFromNotion() {
-		reader.Renderer().AddOptions(rendered.WithHardWraps())
+		rendering = append(rendering, rendered.WithHardWraps())
 	}
+	reader := markdown.NewDialect(markdown.AsTyped(), markdown.GitHubFlavour(), goldmark.WithParserOptions(parsing...),
+		goldmark.WithExtensions(syntax.Footnote, syntax.DefinitionList), goldmark.WithRendererOptions(rendering...))
 	var page strings.Builder
 	if err := reader.Convert([]byte(text), &page); err != nil {
-		return invalid(damaged)
+		return err
 	}
 	root, err := parseHTML("<body>" + page.String())
 	if err != nil {
@@ -113,7 +122,7 @@ func (d *draft) readMarkdown(f *folder, text string) error {
 }
 
 // readTitle converts the Markdown in the title of a box, which the parser takes as plain text.
-func readTitle(title *html.Node, reader goldmark.Markdown) {
+func readTitle(title *html.Node, reader markdown.Dialect) {
 	var page strings.Builder
 	if !isText(title.FirstChild) || title.FirstChild != title.LastChild || !strings.ContainsAny(textOf(title), "*`[&<_~\\") ||
 		reader.Convert([]byte("# "+oneLine(textOf(title))), &page) != nil {
@@ -248,7 +257,8 @@ var (
 )
 
 // readFrontMatter reads the YAML or simple TOML before a text, and returns the rest. If that cannot be read, it is kept as code.
-func (d *draft) readFrontMatter(text string) string {
+// Beyond the budget it is an error, because it may say that the page is restricted.
+func (d *draft) readFrontMatter(text string) (string, error) {
 	const bytesMax = 8 << 10
 	found := frontMatter.FindStringSubmatch(text[:min(len(text), bytesMax)])
 	if found == nil {
@@ -256,13 +266,15 @@ func (d *draft) readFrontMatter(text string) string {
 	}
 	if found == nil {
 		text, d.isSitePage = strings.CutPrefix(text, "---\n---\n")
-		return text
+		return text, nil
 	}
 	d.isSitePage = true
 	var properties yaml.MapSlice
 	source := []byte(found[1] + tomlKey.ReplaceAllString(found[2], "$1: "))
-	if yaml.UnmarshalWithOptions(source, &properties, yaml.UseOrderedMap()) != nil {
-		return "````\n" + found[1] + found[2] + "\n````\n" + text[len(found[0]):]
+	if err := budget.UnmarshalYAML(source, &properties, yaml.UseOrderedMap()); fault.Is(err, fault.Invalid) {
+		return "", err
+	} else if err != nil {
+		return "````\n" + found[1] + found[2] + "\n````\n" + text[len(found[0]):], nil
 	}
 	var others []string
 	banner := ""
@@ -304,7 +316,7 @@ func (d *draft) readFrontMatter(text string) string {
 	if others != nil {
 		d.warn(propertiesRemoved(strings.Join(others, ", ")))
 	}
-	return banner + text[len(found[0]):]
+	return banner + text[len(found[0]):], nil
 }
 
 // bannerOf returns the Markdown of the banner that VitePress and Starlight show at the top of a home page.

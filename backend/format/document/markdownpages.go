@@ -5,9 +5,9 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/yuin/goldmark"
 	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/text"
+
+	"holdfast/backend/format/markdown"
 )
 
 var (
@@ -24,7 +24,7 @@ func quoteHTMLPages(source string) string {
 	}
 	var quoted strings.Builder
 	written, read := 0, 0
-	for node := goldmark.DefaultParser().Parse(text.NewReader([]byte(source))).FirstChild(); node != nil; node = node.NextSibling() {
+	for node := markdown.CommonMark.Parse([]byte(source)).FirstChild(); node != nil; node = node.NextSibling() {
 		if node.Kind() != ast.KindHTMLBlock || node.Lines().Len() == 0 {
 			continue
 		}

@@ -10,7 +10,10 @@ import (
 	"slices"
 	"strings"
 
+	"golang.org/x/net/html"
+
 	"holdfast/backend/core/fault"
+	"holdfast/backend/format/budget"
 )
 
 // reader holds the result of one call of Read, and what counts towards its limits.
@@ -21,6 +24,7 @@ type reader struct {
 	included               int // the bytes that includes have added to pages
 	bitmaps                bitmaps
 	unpacked               uint64
+	archived, converted    *budget.Allowance
 	exceeded               error // the first limit that ends the whole call
 }
 
@@ -35,7 +39,7 @@ func Read(ctx context.Context, files []File) (*Collection, error) {
 	if size > BytesMax {
 		return nil, invalid(filesTooLarge)
 	}
-	r := &reader{ctx: ctx, bitmaps: bitmaps{done: map[string]File{}}}
+	r := &reader{ctx: ctx, bitmaps: bitmaps{done: map[string]File{}}, archived: budget.Unpacked(size), converted: budget.Converted(size)}
 	r.readFolder(files, "", 0)
 	if err := r.stopped(); err != nil {
 		return nil, err
@@ -45,6 +49,12 @@ func Read(ctx context.Context, files []File) (*Collection, error) {
 }
 
 func (r *reader) stopped() error { return cmp.Or(r.exceeded, r.ctx.Err()) }
+
+// spend counts a cost, and ends the whole call if that exceeds the allowance.
+func (r *reader) spend(allowance *budget.Allowance, cost int) error {
+	r.exceeded = cmp.Or(r.exceeded, allowance.Spend(cost))
+	return r.stopped()
+}
 
 func (r *reader) skip(name string, err error) {
 	r.Skipped = append(r.Skipped, Skipped{name, fault.MessageOf(err)})
@@ -167,7 +177,7 @@ func (r *reader) readFile(f *folder, file File) error {
 		}
 		err = d.readText(text)
 	case among(kind, markdownExtensions):
-		err = d.readMarkdown(f, r.expandIncludes(f, d, d.decode(file.Content, "")))
+		err = r.readWithIncludes(f, d, d.decode(file.Content, ""))
 	default:
 		text := d.decode(file.Content, declaredCharset(file.Content))
 		if !among(kind, ".html .htm .xhtml") && !htmlStart.MatchString(text) {
@@ -187,6 +197,9 @@ func (r *reader) readFile(f *folder, file File) error {
 
 // addPage simplifies a page and makes it a target for links. An empty page is kept only if it has a title or stands for a folder.
 func (r *reader) addPage(f *folder, d *draft) error {
+	if err := checkAddresses(d.body); err != nil {
+		return err
+	}
 	d.simplify()
 	const bytesPerElement = 100
 	r.elements += d.drawings.copiedBytes / bytesPerElement
@@ -209,9 +222,30 @@ func (r *reader) addPage(f *folder, d *draft) error {
 	if r.pages++; r.pages > PagesMax || r.elements > TotalElementsMax {
 		r.exceeded = invalid(tooManyPages)
 	}
+	if err := cmp.Or(checkAddresses(d.body), r.spend(r.converted, size)); err != nil {
+		return err
+	}
 	d.chooseTitle()
 	f.addPage(d)
 	return nil
+}
+
+// checkAddresses refuses a page whose links repeat long addresses. A source can state one once, and use it for any number of links.
+func checkAddresses(body *html.Node) error {
+	seen, distinct, repeated := map[string]bool{}, 0, 0
+	for node := range body.Descendants() {
+		if address := attribute(node, "href"); isText(node) {
+			distinct += len(node.Data)
+		} else if seen[address] {
+			repeated += len(address)
+		} else {
+			seen[address], distinct = true, distinct+len(address)
+		}
+		if repeated > MarkupBytesMax {
+			break
+		}
+	}
+	return budget.Converted(distinct).Spend(repeated)
 }
 
 func extension(name string) string { return strings.ToLower(path.Ext(name)) }

@@ -10,6 +10,8 @@ import (
 	"strings"
 
 	"golang.org/x/net/html"
+
+	"holdfast/backend/format/budget"
 )
 
 // The functions that read a tree accept nil for a missing node, so that they can be chained.
@@ -221,8 +223,13 @@ func isDeeperThan(node *html.Node, levels int) bool {
 	return false
 }
 
+func isTooLarge(markup string) bool {
+	const attributesMax = 3 * ElementsMax
+	return len(markup) > MarkupBytesMax || strings.Count(markup, "<") > ElementsMax || strings.Count(markup, "=") > attributesMax
+}
+
 func parseHTML(text string) (*html.Node, error) {
-	if len(text) > MarkupBytesMax || strings.Count(text, "<") > ElementsMax {
+	if isTooLarge(text) {
 		return nil, invalid(documentTooLarge)
 	}
 	text = closeEmptyElements(text)
@@ -237,13 +244,13 @@ func parseHTML(text string) (*html.Node, error) {
 }
 
 func parseWithinNesting(text string) (root *html.Node, fits bool) {
-	root, err := html.ParseWithOptions(strings.NewReader(text), html.ParseOptionEnableScripting(false))
+	root, err := budget.ParseHTML(text, html.ParseOptionEnableScripting(false))
 	return root, err == nil && !isDeeperThan(root, NestingMax) // The parser fails only at its own limit of nesting.
 }
 
 // parseXML returns the root element of decoded XML in the same kind of tree as HTML, with names that have no prefix.
 func parseXML(text string) (*html.Node, error) {
-	if len(text) > MarkupBytesMax || strings.Count(text, "<") > ElementsMax {
+	if isTooLarge(text) {
 		return nil, invalid(documentTooLarge)
 	}
 	decoder := xml.NewDecoder(strings.NewReader(text))

@@ -20,6 +20,7 @@ type word struct {
 	*draft
 	wordStyles
 	entries       map[string]*zip.File // by folded path
+	reader        *reader              // for its budget
 	relations     map[string]relation  // of the part that is being read, by id
 	fields        []*field             // the open ones, the innermost last
 	notes         []string             // in the order of their first reference, such as "footnote2"
@@ -51,7 +52,7 @@ func (r *reader) readWord(d *draft, content []byte) error {
 	if err != nil {
 		return err
 	}
-	w := &word{draft: d, bitmaps: &r.bitmaps, entries: map[string]*zip.File{}, noteNumbers: map[string]int{}}
+	w := &word{draft: d, bitmaps: &r.bitmaps, reader: r, entries: map[string]*zip.File{}, noteNumbers: map[string]int{}}
 	for _, entry := range entries {
 		w.entries[fold(within("", entry.Name))] = entry
 	}
@@ -98,6 +99,9 @@ func (w *word) part(name string) (root *html.Node) {
 	}
 	var content []byte
 	if content, w.err = unpack(entry); w.err == nil {
+		w.err = w.reader.spendOnMarkup(content) // A document can use one part many times.
+	}
+	if w.err == nil {
 		root, w.err = parseXML(w.decode(content, declaredCharset(content)))
 	}
 	return root
@@ -132,6 +136,9 @@ func (w *word) related(kind string) (name string) {
 // address returns the address of a relation. If that is a file within the document, it is unpacked.
 func (w *word) address(id string) string {
 	r := w.relations[id]
+	if w.reader.spend(w.reader.converted, len(r.target)) != nil {
+		return ""
+	}
 	if _, tried := w.embedded[r.target]; !tried && !r.external && w.entries[fold(r.target)] != nil {
 		w.embedded[r.target] = File{}
 		if content, err := unpack(w.entries[fold(r.target)]); err == nil { // A damaged file is reported as missing.

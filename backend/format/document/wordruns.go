@@ -154,9 +154,10 @@ func (w *word) isWhiteAmidBlack(run *html.Node, style string) bool {
 
 // addFormat appends the elements for a run's link and format, and returns the innermost.
 func (w *word) addFormat(into *html.Node, property func(name string) *html.Node, isCode bool) *html.Node {
-	for _, f := range w.fields {
-		if f.address != "" {
+	for _, f := range slices.Backward(w.fields) {
+		if f.address != "" { // Links do not nest.
 			into = add(into, "a", "href", f.address)
+			break
 		}
 	}
 	position := attribute(property("vertAlign"), "val")

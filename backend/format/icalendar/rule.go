@@ -16,6 +16,9 @@ var (
 // intervalMax keeps a rule's next occurrence within the years that the library can compute.
 const intervalMax = 1000
 
+// The library goes through the lists of a rule for every day that it tries.
+const ruleBytesMax, positionsMax = 2000, 31
+
 // rule is a parsed RRULE.
 type rule struct {
 	options rrule.ROption // without the end, which expandRule applies
@@ -47,7 +50,8 @@ func parseRule(text string, first moment) (rule, error) {
 		}
 	}
 	options, err := rrule.StrToROption(strings.Join(parts, ";"))
-	if err != nil || options.Freq > rrule.DAILY || options.Interval > intervalMax {
+	if err != nil || options.Freq > rrule.DAILY || options.Interval > intervalMax || len(text) > ruleBytesMax ||
+		len(options.Bysetpos) > positionsMax {
 		return rule{}, errRule
 	}
 	r.count, options.Count = max(options.Count, 0), 0 // some programs write COUNT=-1 for no limit
@@ -72,6 +76,11 @@ func (f *file) expandRule(text string, first moment, horizon time.Time) (starts 
 	if err != nil {
 		return nil, err
 	}
+	// The library lists every combination of these before the first occurrence.
+	times := max(len(r.options.Byhour), 1) * max(len(r.options.Byminute), 1) * max(len(r.options.Bysecond), 1)
+	if f.generated += times - 1; f.generated > occurrencesMax {
+		return nil, errTooMany
+	}
 	series, err := rrule.NewRRule(r.options)
 	if err != nil {
 		return nil, errRule
@@ -80,13 +89,16 @@ func (f *file) expandRule(text string, first moment, horizon time.Time) (starts 
 	if !r.until.IsZero() && r.until.Before(last) {
 		last = r.until
 	}
-	next := series.Iterator()
+	next, year := series.Iterator(), first.local.Year()
 	for r.count == 0 || len(starts) < r.count {
 		local, found := next()
 		if !found { // an impossible rule, such as 30 February, was searched up to the year 9999: once is enough for one file
 			f.generated += occurrencesMax
 			return nil, errRule
 		}
+		// Years without an occurrence take as long to search as others.
+		const occurrencesPerEmptyYear = 10
+		f.generated, year = f.generated+max(local.Year()-year-1, 0)*occurrencesPerEmptyYear, local.Year()
 		if local.After(last) {
 			break
 		}

@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/net/html"
 
+	"holdfast/backend/format/budget"
 	"holdfast/backend/format/markdown"
 )
 
@@ -33,8 +34,9 @@ var (
 // span is a piece of a line with one format.
 type span struct {
 	text, mark, link string
-	picture          string // the image's File.Placeholder
-	shiftDepth       int    // how many raised or lowered elements enclose it
+	picture          string            // the image's File.Placeholder
+	shiftDepth       int               // how many raised or lowered elements enclose it
+	addresses        *budget.Allowance // of the whole mail, because each line and format within a link repeats its address
 }
 
 // converter writes the Markdown of an HTML mail line by line.
@@ -54,16 +56,34 @@ type converter struct {
 	labelDepth int                      // how many items of such lists are open
 }
 
-// fromHTML converts the visible content of an HTML mail to Markdown, or returns "" if it cannot be parsed. Only images that came with the
-// mail are kept; placeholders maps the Content-ID of each to the temporary address that stands for it until the file is stored.
+// fromHTML converts the visible content of an HTML mail to Markdown. Only images that came with the mail are kept; placeholders maps the
+// Content-ID of each to the temporary address that stands for it until the file is stored.
 func fromHTML(page string, placeholders map[string]string) string {
-	root, err := html.Parse(strings.NewReader(truncate(page, pageBytesMax)))
+	page = truncate(page, pageBytesMax)
+	root, err := budget.ParseHTML(page)
 	if err != nil {
-		return ""
+		root = flattened(page)
 	}
 	c := &converter{placeholders: placeholders}
-	c.convertBlock(root, span{}, true)
+	c.convertBlock(root, span{addresses: budget.Repeated(len(page))}, true)
 	return strings.TrimSpace(c.out.String())
+}
+
+// flattened returns the words of a page that is nested too deeply to be parsed, with a line for each block.
+func flattened(page string) *html.Node {
+	root, isHidden := &html.Node{Type: html.DocumentNode}, false
+	for tokens := html.NewTokenizer(strings.NewReader(page)); tokens.Next() != html.ErrorToken; {
+		switch token := tokens.Token(); {
+		case token.Type == html.TextToken && !isHidden:
+			root.AppendChild(&html.Node{Type: html.TextNode, Data: token.Data})
+		case token.Type != html.TextToken:
+			isHidden = token.Type == html.StartTagToken && slices.Contains([]string{"script", "style", "title"}, token.Data)
+			if slices.Contains([]string{"br", "div", "p", "li", "td", "th", "blockquote"}, token.Data) {
+				root.AppendChild(&html.Node{Type: html.ElementNode, Data: "div"})
+			}
+		}
+	}
+	return root
 }
 
 // attribute returns the trimmed value of an element's attribute, or "" if it has none.
@@ -203,6 +223,9 @@ func (c *converter) add(next span) {
 		next.text = strings.TrimPrefix(next.text, " ")
 	}
 	if next.text != "" || next.picture != "" {
+		if next.link != "" && next.addresses.Spend(len(next.link)) != nil {
+			next.link = ""
+		}
 		next.text = strings.ReplaceAll(next.text, "\u00a0", " ")
 		c.line = append(c.line, next)
 	}

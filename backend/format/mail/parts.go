@@ -12,14 +12,16 @@ import (
 )
 
 const (
-	unknownMedia = "application/octet-stream"
-	wrappersMax  = 4 // signatures in one mail that enclose their content
+	unknownMedia   = "application/octet-stream"
+	wrappersMax    = 4  // signatures in one mail that enclose their content
+	partNestingMax = 30 // Each level reads all that it contains once more.
 )
 
 // mimeParser only splits a mail into parts. Its own decoding would drop a part for one wrong character, and would change the bytes of
 // attached text files.
 var mimeParser = enmime.NewParser(
 	enmime.RawContent(true), enmime.DisableTextConversion(true), enmime.SkipMalformedParts(true), enmime.MaxMIMEParts(partsMax),
+	enmime.MaxMIMEDepth(partNestingMax),
 )
 
 // readEnvelope parses a mail, decodes its parts and unwraps signed ones. Content that may be lost is reported as a severe error in the

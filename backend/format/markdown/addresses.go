@@ -52,7 +52,7 @@ func (p addressParser) Parse(parent ast.Node, block text.Reader, context parser.
 	if context.IsInLinkLabel() || mayBeEmail(word) && accentedEmail.Match(word) {
 		return nil
 	}
-	address := leadingAddress(word)
+	address := leadingAddress(word, context.(*meter))
 	if len(address) == 0 {
 		return p.InlineParser.Parse(parent, block, context)
 	}
@@ -84,11 +84,12 @@ func addressLink(address []byte, label *ast.Text) ast.Node {
 }
 
 // leadingAddress returns the web address with which a line begins, if any, without the punctuation and markup after it.
-func leadingAddress(line []byte) []byte {
+func leadingAddress(line []byte, m *meter) []byte {
 	if start := string(line[:min(len(line), 4)]); start != "http" && start != "ftp:" && start != "www." {
 		return nil
 	}
 	address := bareAddress.Find(line)
+	m.work(len(address) * stepsPerMatch) // What follows the markup is matched again.
 	if at := followingMarkup.FindSubmatchIndex(address); at != nil {
 		address = address[:at[2]]
 	}

@@ -4,14 +4,13 @@ import (
 	"strings"
 
 	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/text"
 )
 
 // ForFile rewrites a record's Markdown so that it reads the same in a file. There, single line breaks, words in angle brackets and the
 // first backslash of a network path would not be shown.
 func ForFile(source string) string {
 	insertions, done := map[int]string{}, 0
-	_ = ast.Walk(recordParser.Parse(text.NewReader([]byte(source))), func(node ast.Node, entering bool) (ast.WalkStatus, error) {
+	_ = ast.Walk(RecordDialect.Parse([]byte(source)), func(node ast.Node, entering bool) (ast.WalkStatus, error) {
 		words, isText := node.(*ast.Text)
 		switch {
 		case !entering:

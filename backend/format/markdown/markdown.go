@@ -19,7 +19,7 @@ var localImagePath = regexp.MustCompile(
 
 // Renderer converts Markdown to sanitised HTML. It is safe for concurrent use.
 type Renderer struct {
-	markdown    goldmark.Markdown
+	dialect     Dialect
 	policy      *bluemonday.Policy
 	keepsSpaces bool
 }
@@ -56,14 +56,14 @@ func newRenderer(options ...goldmark.Option) *Renderer {
 	policy.AllowAttrs("type").Matching(regexp.MustCompile(`^checkbox$`)).OnElements("input")
 	policy.AllowAttrs("id").Matching(sectionID).OnElements("h1", "h2", "h3", "h4", "h5", "h6")
 	sections := goldmark.WithParserOptions(parser.WithASTTransformers(util.Prioritized(sectionLinks{}, 1)))
-	return &Renderer{markdown: goldmark.New(append(options, GitHubFlavour(), sections)...), policy: policy}
+	return &Renderer{dialect: NewDialect(append(options, GitHubFlavour(), sections)...), policy: policy}
 }
 
-// HTML renders the text. Text that cannot be rendered is returned escaped.
+// HTML renders the text. Text beyond the budget is shown whole and plainly.
 func (r *Renderer) HTML(text string) string {
 	var out bytes.Buffer
-	if err := r.markdown.Convert([]byte(text), &out); err != nil {
-		return "<pre>" + html.EscapeString(text) + "</pre>"
+	if err := r.dialect.Convert([]byte(text), &out); err != nil {
+		return "<pre>" + SpacesTag + html.EscapeString(text) + "</span></pre>"
 	}
 	page := string(r.policy.SanitizeBytes(out.Bytes()))
 	if r.keepsSpaces {

@@ -7,14 +7,10 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/yuin/goldmark"
 	"github.com/yuin/goldmark/ast"
 	gfm "github.com/yuin/goldmark/extension/ast"
 	rendered "github.com/yuin/goldmark/renderer/html"
-	"github.com/yuin/goldmark/text"
 )
-
-var recordParser = goldmark.New(AsTyped(), GitHubFlavour()).Parser()
 
 // PlainText returns what a record's Markdown says, for places that cannot format it, such as an SMS or a table cell. It keeps line breaks,
 // the markers of lists and quotations, and the address of each link. A picture becomes its description.
@@ -52,7 +48,7 @@ type plainWriter struct {
 }
 
 func (w plainWriter) document() string {
-	all := w.children(recordParser.Parse(text.NewReader(w.source)), "\n\n")
+	all := w.children(RecordDialect.Parse(w.source), "\n\n")
 	return strings.ReplaceAll(all, noBreakSpace, " ")
 }
 

@@ -12,6 +12,7 @@ import (
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/format/branding"
+	"holdfast/backend/format/budget"
 )
 
 // Options holds a document's letterhead, title, language and page setup.
@@ -68,6 +69,7 @@ type Document struct {
 	pendingHeading    string             // see Section
 	left              float64            // the current left edge of text, which lists and quotes indent
 	widths            map[string]float64 // cached text widths by face, at a size of one point
+	links             *budget.Allowance  // for the addresses in the Markdown being written, which each line of a link repeats
 	pictures          int
 	missingScripts    map[int]bool // indexes in scripts of the characters that no font has
 	glyphs            map[[2]rune]glyphChoice

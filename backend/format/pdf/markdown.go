@@ -5,17 +5,11 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/yuin/goldmark"
 	"github.com/yuin/goldmark/ast"
 	tables "github.com/yuin/goldmark/extension/ast"
-	"github.com/yuin/goldmark/text"
 
+	"holdfast/backend/format/budget"
 	"holdfast/backend/format/markdown"
-)
-
-var (
-	fileMarkdown   = goldmark.New(markdown.GitHubFlavour())
-	recordMarkdown = goldmark.New(markdown.AsTyped(), markdown.GitHubFlavour())
 )
 
 // Markdown renders Markdown. If breaks is true, it is text typed into a record, whose line breaks and angle brackets are kept.
@@ -27,11 +21,13 @@ func (d *Document) Markdown(source string, breaks bool) {
 // returns the picture at an address, or nil if its description is to be printed instead.
 func (d *Document) MarkdownWithPictures(source string, breaks bool, load func(address string) *Picture) {
 	m := markdownWriter{Document: d, source: []byte(source), breaks: breaks, load: load}
-	dialect := fileMarkdown
+	d.links = budget.Repeated(len(source))
+	defer func() { d.links = nil }()
+	dialect := markdown.FileDialect
 	if breaks {
-		dialect = recordMarkdown
+		dialect = markdown.RecordDialect
 	}
-	m.writeBlocks(dialect.Parser().Parse(text.NewReader(m.source)))
+	m.writeBlocks(dialect.Parse(m.source))
 }
 
 // markdownWriter draws the syntax tree of one Markdown text.
@@ -115,8 +111,12 @@ func (m *markdownWriter) writePictures(runs []run) {
 	}
 }
 
-// indented calls write with the left edge moved right by the given millimetres.
+// indented calls write with the left edge moved right by the given millimetres, unless that leaves no room for words.
 func (m *markdownWriter) indented(by float64, write func()) {
+	const widthMin = 60
+	if m.availableWidth()-by < widthMin {
+		by = 0
+	}
 	m.left += by
 	write()
 	m.left -= by

@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 
 	"github.com/go-fonts/dejavu/dejavusanscondensed"
 	"github.com/go-fonts/dejavu/dejavusanscondensedbold"
 	"github.com/go-fonts/dejavu/dejavusanscondensedoblique"
 	"github.com/go-fonts/dejavu/dejavusansmono"
-
 	"golang.org/x/text/unicode/norm"
 )
 
@@ -88,6 +88,7 @@ func printable(text string) string {
 
 // width returns the width of a run in millimetres. Results are cached, because documents repeat their words.
 func (d *Document) width(r run) float64 {
+	const cachedBytesMax = 256
 	size := cmp.Or(r.size, d.textSize)
 	key := string(r.style) + "\x00" + r.text
 	if known, ok := d.widths[key]; ok {
@@ -98,7 +99,9 @@ func (d *Document) width(r run) float64 {
 		d.setSegmentFont(part, run{style: r.style, size: 10})
 		unitWidth += d.pdf.GetStringWidth(part.text) / 10
 	}
-	d.widths[key] = unitWidth
+	if len(r.text) <= cachedBytesMax {
+		d.widths[key] = unitWidth
+	}
 	return unitWidth * size
 }
 
@@ -127,7 +130,7 @@ func (d *Document) draw(x, top, height float64, runs []run) {
 			d.pdf.SetLineWidth(0.2)
 			d.pdf.Line(x, base-size*pointMM*0.28, x+width, base-size*pointMM*0.28)
 		}
-		if r.link != "" {
+		if r.link != "" && (d.links == nil || d.links.Spend(len(r.link)) == nil) {
 			d.pdf.LinkString(x, top, width, height, r.link)
 		}
 		x += width
@@ -172,23 +175,21 @@ func (d *Document) wrap(runs []run, room float64) [][]run {
 			for _, word := range splitWords(part) {
 				fragment := r
 				fragment.text = word
-				width := d.width(fragment)
 				bare := fragment
 				bare.text = strings.TrimRight(word, " ")
-				if used > 0 && used+d.width(bare) > room {
+				if used > 0 && used+d.width(bare.head()) > room {
 					end()
 				}
-				for used == 0 && d.width(bare) > room { // wider than a line
+				for used == 0 && d.width(bare.head()) > room { // wider than a line
 					first := bare
 					first.text = d.longestPrefix(bare, room, 1, "")
 					line = append(line, first)
 					end()
 					bare.text = bare.text[len(first.text):]
 					fragment.text = fragment.text[len(first.text):]
-					width = d.width(fragment)
 				}
 				if fragment.text != "" {
-					add(fragment, width)
+					add(fragment, d.width(fragment))
 				}
 			}
 		}
@@ -199,6 +200,17 @@ func (d *Document) wrap(runs []run, room float64) [][]run {
 	return lines
 }
 
+// head returns as much of a run as can fit on a line. Measuring all of a long word for each of its lines would take quadratic time.
+func (r run) head() run {
+	const bytesMax = 1024
+	end := min(len(r.text), bytesMax)
+	for end < len(r.text) && end < bytesMax+utf8.UTFMax && !utf8.RuneStart(r.text[end]) {
+		end++
+	}
+	r.text = r.text[:end]
+	return r
+}
+
 // sameStyle reports whether two runs differ only in their text.
 func (r run) sameStyle(other run) bool {
 	r.text, other.text = "", ""
@@ -207,7 +219,7 @@ func (r run) sameStyle(other run) bool {
 
 // longestPrefix returns the longest prefix of a run that fits into room together with suffix, but no fewer than least characters.
 func (d *Document) longestPrefix(r run, room float64, least int, suffix string) string {
-	runes := []rune(r.text)
+	runes := []rune(r.head().text)
 	low, high := least, len(runes)
 	for low < high {
 		middle := (low + high + 1) / 2

@@ -14,6 +14,8 @@ import (
 
 	"golang.org/x/image/draw"
 	_ "golang.org/x/image/webp"
+
+	"holdfast/backend/format/budget"
 )
 
 const (
@@ -41,7 +43,7 @@ func prepareImage(content []byte) (image.Image, error) {
 	if config.Width <= 0 || config.Height <= 0 || config.Width > picturePixelsMax/config.Height {
 		return nil, fmt.Errorf("a picture of %d × %d pixels", config.Width, config.Height)
 	}
-	original, _, err := image.Decode(bytes.NewReader(content))
+	original, err := budget.DecodePicture(content)
 	if err != nil {
 		return nil, err
 	}

@@ -9,9 +9,6 @@ import (
 	"holdfast/backend/core/i18n"
 )
 
-// formulaBytesMax bounds the workbooks in which formulas are looked up, because the library parses the whole sheet for that.
-const formulaBytesMax = 1 << 20
-
 // HasOnlyFormulas reports whether nobody has typed anything into a row of a workbook, as in the prepared rows of a template.
 func (t *Table) HasOnlyFormulas(row Row) bool {
 	if t.book == nil {
@@ -26,12 +23,9 @@ func (t *Table) HasOnlyFormulas(row Row) bool {
 			return part.table.HasOnlyFormulas(own)
 		}
 	}
+	formulas := t.book.sheet(t.Sheet).formulas
 	for i, cell := range row.Cells {
-		if cell == "" {
-			continue
-		}
-		name, _ := excelize.CoordinatesToCellName(i+1, row.Line) // An invalid name has no formula.
-		if formula, err := t.book.GetCellFormula(t.Sheet, name); err != nil || formula == "" {
+		if _, isFormula := slices.BinarySearch(formulas, cellIndex(i+1, row.Line)); cell != "" && !isFormula {
 			return false
 		}
 	}

@@ -10,7 +10,9 @@ import (
 	"strings"
 	"unicode"
 
+	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/format/budget"
 )
 
 // looksLikeJSONObjects reports whether a text starts with a JSON object or a list of objects.
@@ -187,6 +189,9 @@ type objectReader struct {
 	list    objectList
 	inArray bool // an array encloses the sequence
 	inList  bool // the reader is within the list of a page
+
+	path  int // the bytes of the names of the open members
+	paths int // their sum over all members, each of which repeats them in its heading
 }
 
 // more reports whether the current array, object or file goes on. An error counts as more, so that the next read reports it.
@@ -285,6 +290,9 @@ func (o *objectReader) leave(depth int) error {
 
 // syntaxError wraps a JSON error in a message that names the line at which the decoder stopped.
 func (o *objectReader) syntaxError(err error) error {
+	if fault.Is(err, fault.Invalid) { // It is beyond the budget.
+		return err
+	}
 	if errors.Is(err, io.EOF) {
 		err = io.ErrUnexpectedEOF // A file that was cut off must not pass for a complete one.
 	}
@@ -336,8 +344,12 @@ func (o *objectReader) readMembers() (all []member, err error) {
 		if err != nil {
 			return nil, err
 		}
+		o.path, o.paths = o.path+len(name), o.paths+o.path
+		if err := budget.Converted(int(o.decoder.InputOffset())).Spend(o.paths); err != nil {
+			return nil, err
+		}
 		value, err := o.readValue()
-		if err != nil {
+		if o.path -= len(name); err != nil {
 			return nil, err
 		}
 		all = append(all, member{name, value})
@@ -351,6 +363,9 @@ func (o *objectReader) readValue() (any, error) {
 	kind, text, err := o.readText()
 	if err != nil {
 		return nil, err
+	}
+	if o.decoder.StackDepth() > budget.NestingMax {
+		return nil, budget.ErrNesting
 	}
 	switch kind {
 	case '{':

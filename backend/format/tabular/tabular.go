@@ -9,10 +9,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/xuri/excelize/v2"
-
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/format/budget"
 )
 
 // Size limits. A file that exceeds one is rejected.
@@ -86,14 +85,16 @@ type Table struct {
 	Top          []Row
 	DetectedLine int
 	// Remarks say which parts of the file or of its source the rows leave out.
-	Remarks []i18n.Text
-	omitted *omissions     // nil unless the file is JSON
-	guards  *formulaGuards // nil unless the file is delimited text
-	merged  []mergedColumn
-	rows    rowReader
-	ahead   []Row          // read by lookAhead, and not used
-	parts   []joinedPart   // the sheets or lists, if there are several
-	book    *excelize.File // nil unless it is small enough for HasOnlyFormulas
+	Remarks  []i18n.Text
+	omitted  *omissions        // nil unless the file is JSON
+	guards   *formulaGuards    // nil unless the file is delimited text
+	merged   []mergedColumn    // those that begin below the previous row, in order
+	spanning []mergedColumn    // the last that has begun in each column
+	cells    *budget.Allowance // for all rows, which padding and merged cells make larger than they are in the file
+	rows     rowReader
+	ahead    []Row        // read by lookAhead, and not used
+	parts    []joinedPart // the sheets or lists, if there are several
+	book     *workbook    // nil unless the file is one
 
 	gathersRest bool // the last column also takes the cells to its right
 	lastLine    int  // of the previous row that was not empty
@@ -119,6 +120,14 @@ func Open(from io.ReadSeeker, options Options) (*Table, error) {
 	if err != nil {
 		return nil, err
 	}
+	t, err := openByContent(from, size, options)
+	if t != nil {
+		t.cells = budget.Unpacked(int(size))
+	}
+	return t, err
+}
+
+func openByContent(from io.ReadSeeker, size int64, options Options) (*Table, error) {
 	magic := make([]byte, magicBytes)
 	if err := rewind(from); err != nil {
 		return nil, err
@@ -188,8 +197,20 @@ func (t *Table) Next() (Row, error) {
 		if last := len(t.Headings) - 1; t.gathersRest && len(row.Cells) > last {
 			row.Cells = append(row.Cells[:last:last], strings.TrimSpace(strings.Join(row.Cells[last:], "\n\n")))
 		}
-		return t.fillMergedColumns(fitToWidth(t.separateSideNote(row), len(t.Headings))), nil
+		row = t.fillMergedColumns(fitToWidth(t.separateSideNote(row), len(t.Headings)))
+		if t.cells == nil { // It is a part, whose rows count in the joined table.
+			return row, nil
+		}
+		return row, t.cells.Spend(costOf(row))
 	}
+}
+
+func costOf(row Row) (bytes int) {
+	const cellBytes = 4
+	for _, cell := range row.Cells {
+		bytes += cellBytes + len(cell)
+	}
+	return bytes
 }
 
 // fitToWidth pads or trims a row to the width of the headings. A row with extra values gets a Problem instead. So does a short row with

@@ -21,25 +21,17 @@ const unpackedBytesMax = 256 << 20
 
 // openWorkbook opens the named sheet of a workbook as a table, or else the one that chooseSheet picks. If the user has to choose, it
 // returns a table with Question set and no rows.
-func openWorkbook(from io.Reader, size int64, options Options) (*Table, error) {
+func openWorkbook(from io.ReadSeeker, size int64, options Options) (*Table, error) {
 	if size > WorkbookBytesMax {
 		return nil, tooLargeError(WorkbookBytesMax)
 	}
-	book, err := excelize.OpenReader(from, excelize.Options{UnzipSizeLimit: unpackedBytesMax, UnzipXMLSizeLimit: unpackedBytesMax})
+	loaded, err := loadWorkbook(from, size)
 	if err != nil {
-		return nil, invalidFileError(
-			i18n.T(
-				"tabular.workbookUnreadable",
-				"The workbook cannot be read: it is damaged, has a password, or unpacks to more than 256 MB. Save the sheet as CSV and choose that file.",
-			),
-			err,
-		)
+		return nil, err
 	}
+	book := loaded.File
 	showFullDates(book)
-	t := &Table{Options: options}
-	if size <= formulaBytesMax {
-		t.book = book
-	}
+	t := &Table{Options: options, book: loaded}
 	if t.Sheet == "" {
 		t.Sheet, t.Question = chooseSheet(book)
 	}

@@ -6,6 +6,8 @@ import (
 	"path"
 	"slices"
 	"strings"
+
+	"holdfast/backend/format/budget"
 )
 
 // Unzip returns the name and content of a table that is the only file in a ZIP archive, as in Intune's downloads. The name is "" for any
@@ -16,10 +18,8 @@ func Unzip(from io.ReadSeeker) (name string, content []byte, err error) {
 		return "", nil, err
 	}
 	if file := onlyTable(from, size); file != nil {
-		if packed, err := file.Open(); err == nil {
-			if content, err = io.ReadAll(packed); err == nil { // The reader stops at the declared size.
-				name = path.Base(file.Name)
-			}
+		if content, err = unpack(file); err == nil {
+			name = path.Base(file.Name)
 		}
 	}
 	return name, content, rewind(from)
@@ -33,7 +33,7 @@ func onlyTable(from io.ReadSeeker, size int64) *zip.File {
 	files := slices.DeleteFunc(archive.File, func(file *zip.File) bool {
 		return file.FileInfo().IsDir() || strings.HasPrefix(file.Name, "__MACOSX/") || path.Base(file.Name) == ".DS_Store"
 	})
-	if len(files) != 1 || files[0].UncompressedSize64 > unpackedBytesMax ||
+	if len(files) != 1 || files[0].UncompressedSize64 > unpackedBytesMax || budget.Unpacked(int(size)).SpendOnArchive(files) != nil ||
 		!slices.Contains([]string{".csv", ".tsv", ".xlsx", ".json"}, strings.ToLower(path.Ext(files[0].Name))) {
 		return nil
 	}

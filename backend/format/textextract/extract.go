@@ -9,6 +9,7 @@ import (
 	"io"
 	"regexp"
 	"strings"
+	"time"
 
 	"holdfast/backend/format/mail"
 	"holdfast/backend/format/markdown"
@@ -30,7 +31,7 @@ func (r *Reader) Close() error { return r.pdf.close() }
 // Words returns the text of a text file, web page, mail, PDF, office document or ZIP, including that of nested files. complete is false
 // if text may have been missed: in an image, a scanned page, an old office format, a password-protected file, or beyond BytesMax.
 func (r *Reader) Words(ctx context.Context, content []byte) (words string, complete bool) {
-	t := &extraction{pdf: &r.pdf, bytesLeft: BytesMax}
+	t := &extraction{pdf: &r.pdf, bytesLeft: BytesMax, size: len(content)}
 	t.addFile(ctx, "", content, 0)
 	return t.words.String(), !t.partial
 }
@@ -41,7 +42,7 @@ const TextBytesMax = 2 << 20
 // Text is like Words, but returns only what a reader of the file sees, without markup, metadata or pictures. Words are separated by single
 // spaces, and those beyond TextBytesMax are left out.
 func (r *Reader) Text(ctx context.Context, content []byte) string {
-	t := &extraction{pdf: &r.pdf, bytesLeft: BytesMax, visibleOnly: true}
+	t := &extraction{pdf: &r.pdf, bytesLeft: BytesMax, size: len(content), visibleOnly: true}
 	t.addFile(ctx, "", content, 0)
 	var text []byte
 	for word := range strings.FieldsSeq(strings.ReplaceAll(t.words.String(), "\u00ad", "")) { // soft hyphens are invisible
@@ -56,7 +57,9 @@ func (r *Reader) Text(ctx context.Context, content []byte) string {
 type extraction struct {
 	pdf         *pdfEngine
 	words       strings.Builder
-	bytesLeft   int // bytes that may still be unpacked
+	bytesLeft   int           // bytes that may still be unpacked
+	size        int           // of the outermost file
+	pdfTime     time.Duration // that its PDFs have taken
 	partial     bool
 	visibleOnly bool // markup and metadata are left out
 }
@@ -116,7 +119,9 @@ func (e *extraction) addArchive(ctx context.Context, packed *zip.Reader, depth i
 		content, err := readZipEntry(file, e.bytesLeft)
 		e.partial = e.partial || err != nil
 		if isText {
-			e.add(officeText(content))
+			text, err := officeText(content)
+			e.add(text)
+			e.partial = e.partial || err != nil
 		}
 		if isText && e.visibleOnly {
 			e.bytesLeft -= len(content)

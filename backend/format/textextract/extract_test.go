@@ -129,7 +129,7 @@ func TestWordsOfFilesAsPeopleSaveThem(t *testing.T) {
 	long := buildPDF(t, withText(strings.Repeat("Seconds go by until all of this is read.\n", 100_000)))
 	for _, patience := range []time.Duration{0, 50 * time.Millisecond} {
 		ending, end := context.WithTimeout(t.Context(), patience)
-		if _, err := reader.pdf.read(ending, []byte(long), BytesMax); err == nil {
+		if _, err := reader.pdf.read(ending, []byte(long), BytesMax, time.Minute); err == nil {
 			t.Errorf("a search that was called off after %v reads on", patience)
 		}
 		end()
@@ -191,7 +191,8 @@ func FuzzWords(f *testing.F) {
 	reader := &Reader{}
 	defer reader.Close()
 	f.Fuzz(func(t *testing.T, content []byte) {
-		if text := reader.Text(t.Context(), content); len(text) > TextBytesMax || len(officeText(content)) > len(content) {
+		part, _ := officeText(content)
+		if text := reader.Text(t.Context(), content); len(text) > TextBytesMax || len(part) > len(content) {
 			t.Errorf("%d bytes give too much text", len(content))
 		}
 		if words, _ := reader.Words(t.Context(), content); len(words) > 10*(BytesMax+len(content)) {

@@ -2,11 +2,12 @@ package textextract
 
 import (
 	"archive/zip"
-	"bytes"
 	"encoding/xml"
 	"regexp"
 	"slices"
 	"strings"
+
+	"holdfast/backend/format/budget"
 )
 
 // officeTextPart matches the parts of Office Open XML and OpenDocument files that hold what their authors wrote.
@@ -21,15 +22,18 @@ func isOffice(packed *zip.Reader) bool {
 }
 
 // officeText returns the text of a part that officeTextPart matches, up to its first syntax error. Runs are joined, because editors split
-// words wherever the style changes or typing paused.
-func officeText(part []byte) string {
+// words wherever the style changes or typing paused. It fails for XML beyond the budget.
+func officeText(part []byte) (string, error) {
 	var text strings.Builder
 	var isOpenDocument, inText, inSharedCell bool
-	decoder := xml.NewDecoder(bytes.NewReader(part))
+	decoder, err := budget.NewXMLDecoder(part)
+	if err != nil {
+		return "", err
+	}
 	for {
 		token, err := decoder.Token()
 		if err != nil {
-			return text.String()
+			return text.String(), nil
 		}
 		switch token := token.(type) {
 		case xml.StartElement:

@@ -16,12 +16,8 @@ import (
 	"github.com/tetratelabs/wazero"
 	"github.com/tetratelabs/wazero/api"
 	"github.com/tetratelabs/wazero/experimental"
-)
 
-// Limits for one PDF, because anyone can send one by e-mail.
-const (
-	pdfTimeMax   = time.Minute
-	pdfMemoryMax = 512 << 20
+	"holdfast/backend/format/budget"
 )
 
 // isPDF reports whether the PDF signature occurs in the first 1,024 bytes.
@@ -30,17 +26,20 @@ func isPDF(content []byte) bool {
 }
 
 // pdfEngine runs PDFium as WebAssembly, without access to files or the network.
-type pdfEngine struct{ pool pdfium.Pool }
+type pdfEngine struct {
+	pool      pdfium.Pool
+	memoryMax int // for the next instance
+}
 
 // instance returns a PDFium instance, compiling the sandboxed engine on first use. The caller must close it.
 func (e *pdfEngine) instance(ctx context.Context) (_ pdfium.Pdfium, err error) {
 	if e.pool == nil {
 		sandbox := wazero.NewRuntimeConfig().
 			WithCoreFeatures(api.CoreFeaturesV2 | experimental.CoreFeaturesExceptionHandling).
-			WithMemoryLimitPages(pdfMemoryMax >> 16).
 			WithCloseOnContextDone(true)
+		allocating := experimental.WithMemoryAllocator(context.WithoutCancel(ctx), e)
 		e.pool, err = webassembly.Init(webassembly.Config{
-			Context:  experimental.WithCompilationWorkers(context.WithoutCancel(ctx), runtime.GOMAXPROCS(0)),
+			Context:  experimental.WithCompilationWorkers(allocating, runtime.GOMAXPROCS(0)),
 			MaxTotal: 1, RuntimeConfig: sandbox, FSConfig: wazero.NewFSConfig(), Stdout: io.Discard, Stderr: io.Discard,
 		})
 		if err != nil {
@@ -67,16 +66,18 @@ type pdfContent struct {
 	bytes    int
 	partial  bool // a page has content but no text, or an embedded file cannot be extracted
 	files    []responses.Attachment
+	took     time.Duration // without starting the engine
 }
 
-// read extracts the text and embedded files of a PDF, giving up after pdfTimeMax or bytesMax. It returns what it has extracted even
+// read extracts the text and embedded files of a PDF, giving up after timeMax or bytesMax. It returns what it has extracted even
 // with an error.
-func (e *pdfEngine) read(ctx context.Context, file []byte, bytesMax int) (content pdfContent, err error) {
+func (e *pdfEngine) read(ctx context.Context, file []byte, bytesMax int, timeMax time.Duration) (content pdfContent, err error) {
 	reader, err := e.instance(ctx)
 	if err != nil {
 		return content, err
 	}
-	ctx, cancel := context.WithTimeout(ctx, pdfTimeMax)
+	defer func(began time.Time) { content.took = time.Since(began) }(time.Now())
+	ctx, cancel := context.WithTimeout(ctx, timeMax)
 	defer cancel()
 	killed := make(chan struct{})
 	stopKill := context.AfterFunc(ctx, func() {
@@ -120,7 +121,8 @@ func (c *pdfContent) readDocument(reader pdfium.Pdfium, file []byte, bytesMax in
 		if c.bytes > bytesMax {
 			return io.ErrShortBuffer
 		}
-		if err := c.readPage(reader, requests.Page{ByIndex: &requests.PageByIndex{Document: opened.Document, Index: index}}); err != nil {
+		page := requests.Page{ByIndex: &requests.PageByIndex{Document: opened.Document, Index: index}}
+		if err := c.readPage(reader, page, bytesMax); err != nil {
 			return err
 		}
 	}
@@ -132,7 +134,7 @@ const hyphenAtLineEnd = "\x02"
 
 // readPage adds a page's text and annotations; words hyphenated at a line end are added both with and without the hyphen. A page with
 // content but no text, such as a scan, sets partial.
-func (c *pdfContent) readPage(reader pdfium.Pdfium, page requests.Page) error {
+func (c *pdfContent) readPage(reader pdfium.Pdfium, page requests.Page, bytesMax int) error {
 	shown, err := reader.GetPageText(&requests.GetPageText{Page: page})
 	if err != nil {
 		return err
@@ -149,16 +151,19 @@ func (c *pdfContent) readPage(reader pdfium.Pdfium, page requests.Page) error {
 		}
 		c.partial = c.partial || objects.Count > 0
 	}
-	return c.readAnnotations(reader, page)
+	return c.readAnnotations(reader, page, bytesMax)
 }
 
 // readAnnotations adds comments, their authors and the values of form fields.
-func (c *pdfContent) readAnnotations(reader pdfium.Pdfium, page requests.Page) error {
+func (c *pdfContent) readAnnotations(reader pdfium.Pdfium, page requests.Page, bytesMax int) error {
 	all, err := reader.FPDFPage_GetAnnotCount(&requests.FPDFPage_GetAnnotCount{Page: page})
 	if err != nil || all.Count == 0 {
 		return err
 	}
 	for index := range all.Count {
+		if c.bytes > bytesMax { // Any number of annotations can share one long text.
+			return io.ErrShortBuffer
+		}
 		entry, err := reader.FPDFPage_GetAnnot(&requests.FPDFPage_GetAnnot{Page: page, Index: index})
 		if err != nil {
 			return err
@@ -215,7 +220,14 @@ func (c *pdfContent) readFiles(reader pdfium.Pdfium, document references.FPDF_DO
 
 // addPDF adds the text of a PDF and of the files embedded in it. Any failure marks the extraction as partial.
 func (e *extraction) addPDF(ctx context.Context, file []byte, depth int) {
-	content, err := e.pdf.read(ctx, file, e.bytesLeft)
+	timeLeft := budget.Time(e.size) - e.pdfTime
+	if timeLeft <= 0 {
+		e.partial = true
+		return
+	}
+	e.pdf.memoryMax = min(budget.Drawn(e.size).Limit(), pdfMemoryMax)
+	content, err := e.pdf.read(ctx, file, e.bytesLeft, timeLeft)
+	e.pdfTime += content.took
 	if !e.visibleOnly {
 		e.add(content.metadata...)
 	}

@@ -7,9 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/yuin/goldmark"
 	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/text"
 
 	"holdfast/backend/format/markdown"
 )
@@ -106,7 +104,7 @@ func findBoundaries(source string) []boundary {
 			boundaries = append(boundaries, found)
 		}
 	}
-	for node := goldmark.DefaultParser().Parse(text.NewReader([]byte(source))).FirstChild(); node != nil; node = node.NextSibling() {
+	for node := markdown.CommonMark.Parse([]byte(source)).FirstChild(); node != nil; node = node.NextSibling() {
 		switch node := node.(type) {
 		case *ast.Heading:
 			add(node, node.Level, 0)

@@ -13,6 +13,7 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/format/budget"
 	"holdfast/backend/service/metrics"
 	"holdfast/backend/site"
 )
@@ -75,7 +76,7 @@ func DraftDashboards(ctx context.Context, r *site.ReadContext) (dashboards []met
 			continue
 		}
 		file, err := r.Config.File(ctx, info.Path, "")
-		if err == nil && yaml.Unmarshal([]byte(file.Text), &dashboard) == nil && dashboard.Validate() == nil &&
+		if err == nil && budget.UnmarshalYAML([]byte(file.Text), &dashboard) == nil && dashboard.Validate() == nil &&
 			(isExtended(info) || config.IsBasicDashboard(dashboard)) {
 			dashboards = append(dashboards, dashboard)
 		}
