@@ -85,6 +85,8 @@ const (
 	ItemOutgoing = "outgoing" // flag: it is mailed to the recipients in its header
 	ItemSide     = "side"     // on a note, the side conversation that it belongs to
 	ItemMinutes  = "minutes"
+
+	ItemUnverified = "unverified" // flag: it came by an e-mail that anybody could have sent, so it adds no recipients
 )
 
 // fieldsOf returns the definitions of the fields that a trait adds to a kind, or nil if this package defines none for it.

@@ -65,6 +65,8 @@ type Mail struct {
 	Encrypted bool
 	// Spam means that a spam filter has flagged the mail.
 	Spam bool
+
+	authentication authentication
 }
 
 // Read parses a mail and never fails. If the input is malformed or larger than BytesMax, it returns only the headers and sets Partial.
@@ -131,7 +133,7 @@ func (m *Mail) readHeaders(e *enmime.Envelope) {
 	m.ID = cmp.Or(messageIDsIn(header.Get("Message-ID"))...)
 	m.ViaList = cmp.Or(header.Get("List-Id"), header.Get("List-Post"), header.Get("Mailing-List")) != ""
 	m.Subject = singleLine(decodeHeader(header.Get("Subject")))
-	m.Spam = isFlaggedAsSpam(e.GetHeaderValues)
+	m.Spam, m.authentication = isFlaggedAsSpam(e.GetHeaderValues), readAuthentication(header)
 	m.Date, _ = e.Date() // zero if there is no date
 	m.From = cmp.Or(Addresses(header.Get("From"))...)
 	m.Others = Addresses(strings.Join(slices.Concat(header.Values("To"), header.Values("Cc")), ","))

@@ -40,6 +40,10 @@ const (
 	// FieldBlockedSender is an address whose further mail to the same mailbox is held. It is stored on the mail that gave the reason, so
 	// that it is restricted and erased with that mail.
 	FieldBlockedSender = "blocked_sender"
+	// FieldSenderFailed marks a mail that is held only because its sender failed the mail server's check.
+	FieldSenderFailed = "sender_check_failed"
+	// FieldDisclosed marks a delivery whose Message-ID others have seen, so that it no longer proves who answers it.
+	FieldDisclosed = "message_id_disclosed"
 )
 
 // Delivery statuses.
@@ -112,6 +116,7 @@ func bookkeepingKinds() []record.Kind {
 			{Name: FieldAttempts, Label: "Attempts", Rule: record.RuleRegister, Type: record.TypeInteger},
 			{Name: FieldNextAttempt, Label: "Next attempt", Rule: record.RuleRegister, Type: record.TypeInstant},
 			{Name: FieldLastResponse, Label: "Last response", Rule: record.RuleRegister, Type: record.TypeText},
+			{Name: FieldDisclosed, Label: "Message ID seen by others", Rule: record.RuleRegister, Type: record.TypeFlag},
 		}),
 		define(KindMail, "Email", false, []record.Definition{
 			{Name: FieldAbout, Label: "Related record", Rule: record.RuleRegister, Type: record.TypeRef, Filter: true},
@@ -135,6 +140,7 @@ func bookkeepingKinds() []record.Kind {
 			{Name: trait.FieldEnd, Label: "End", Rule: record.RuleRegister, Type: record.TypeInstant, Start: trait.FieldStart},
 			attachment.Definition(),
 			{Name: FieldBlockedSender, Label: "Blocked sender", Rule: record.RuleRegister, Type: record.TypeText, Filter: true},
+			{Name: FieldSenderFailed, Label: "Sender check failed", Rule: record.RuleRegister, Type: record.TypeFlag},
 		}),
 	}
 }

@@ -43,6 +43,7 @@ const (
 	FieldNoSurveys      = "no_surveys"
 	FieldMachineSenders = "machine_senders"
 	FieldAliases        = "mail_aliases" // further addresses whose mail reaches a mailbox
+	FieldAuthServers    = "authserv_ids" // the names under which a mailbox's server writes Authentication-Results
 	FieldURL            = "url"
 	FieldBase           = "search_base"
 	FieldFilter         = "search_filter"
@@ -124,6 +125,10 @@ func Kinds() []record.Kind {
 			{Name: FieldNoSurveys, Label: "Disable satisfaction surveys", Rule: record.RuleRegister, Type: record.TypeFlag},
 			identity.LanguageField(),
 			{Name: FieldAliases, Label: "Aliases", Rule: record.RuleSet, Type: record.TypeText},
+			{
+				Name: FieldAuthServers, Label: "Trusted authentication servers", Rule: record.RuleSet, Type: record.TypeText,
+				ShownWhen: by(Password, ""),
+			},
 		}),
 		connectionKind(KindDirectory, "Directory", server, []record.Definition{
 			{Name: FieldURL, Label: "Address (URL)", Rule: record.RuleRegister, Type: record.TypeText, Required: true},

@@ -8,6 +8,7 @@ import (
 
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/format/mail"
 )
 
 // The addresses of Microsoft's global cloud. National clouds have their own.
@@ -32,6 +33,20 @@ func MailServers(mailbox *record.State) (reading, sending string) {
 		return "imap.gmail.com", "smtp.gmail.com"
 	}
 	return mailbox.Text(FieldIMAP), mailbox.Text(FieldSMTP)
+}
+
+// ReceiverOf says whose verdict on a sender a mailbox believes. Microsoft and Google check all mail from outside. Any other server may
+// pass on a header that the sender wrote, so it counts only once it has been named.
+func ReceiverOf(mailbox *record.State) mail.Receiver {
+	server, _ := MailServers(mailbox)
+	host, _, _ := strings.Cut(strings.TrimPrefix(strings.ToLower(strings.TrimSpace(server)), "imaps://"), ":")
+	switch {
+	case mailbox.Text(FieldSignIn) == Graph, host == "outlook.office365.com":
+		return mail.Receiver{Names: []string{"mx.microsoft.com"}, IsExchange: true}
+	case host == "imap.gmail.com":
+		return mail.Receiver{Names: []string{"mx.google.com"}}
+	}
+	return mail.Receiver{Names: strings.Fields(strings.Join(mailbox.Texts(FieldAuthServers), " "))}
 }
 
 // AddressesOf returns a mailbox's address and its aliases, in lower case.

@@ -54,6 +54,20 @@ func Message(from, headers, text string) string {
 	return fmt.Sprintf("From: %s\r\nMessage-ID: <%s@test.example>\r\n%s\r\n\r\n%s\r\n", from, uuid.New(), headers, text)
 }
 
+const serverName = "mx.northlake.example"
+
+// TrustServer makes the mailbox believe the verdicts that Verified writes.
+func (s *MailSite) TrustServer(t testing.TB) {
+	t.Helper()
+	s.CommitEdit(t, s.Mailbox, apptest.Fields{"op": "add", "field": "authserv_ids", "value": serverName})
+}
+
+// Verified returns a Message whose sender the server has confirmed.
+func Verified(from, headers, text string) string {
+	domain := mail.Domain(mail.Addresses(from)[0].Email)
+	return "Authentication-Results: " + serverName + "; dmarc=pass header.from=" + domain + "\r\n" + Message(from, headers, text)
+}
+
 // Receive delivers raw mails to the inbox, waits until the site has read them and returns all incidents.
 func (s *MailSite) Receive(t testing.TB, mails ...string) []*record.State {
 	t.Helper()

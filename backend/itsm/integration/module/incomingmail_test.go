@@ -64,8 +64,8 @@ func TestInternalMailStaysInternal(t *testing.T) {
 	p := o.App
 	ben := p.Create(t, "person", apptest.Fields{"title": "Ben", "email": "ben@northlake.example", "roles": []string{"technician"}})
 	p.Create(t, "person", apptest.Fields{"title": "Cem", "email": "cem@northlake.example", "roles": []string{"technician"}})
-	p.WaitCommitted(t)
-	forward := integrationtest.Message("ben@northlake.example", "Subject: VB: Scanner",
+	o.TrustServer(t)
+	forward := integrationtest.Verified("ben@northlake.example", "Subject: VB: Scanner",
 		"SECRET remark\r\n\r\n-------- Vidarebefordrat meddelande --------\r\n"+
 			"Ämne: Scanner\r\nDatum: 3 Nov 2021\r\nFrån: Eva <eva@k.example>\r\n\r\nIt jams")
 	opened := o.Receive(t, forward)[0]
@@ -78,17 +78,17 @@ func TestInternalMailStaysInternal(t *testing.T) {
 		{"op": "add", "field": "mentioned", "value": ben},
 	}})
 	out := o.Sent(t, 2)
-	answer := integrationtest.Message("ben@northlake.example",
+	answer := integrationtest.Verified("ben@northlake.example",
 		"Cc: cem@northlake.example\r\nIn-Reply-To: <"+mailTo(t, out, "ben@northlake.example").ID+">", "SECRET 1")
-	replyAll := integrationtest.Message("cem@northlake.example", inReplyTo(answer), "SECRET 2")
+	replyAll := integrationtest.Verified("cem@northlake.example", inReplyTo(answer), "SECRET 2")
 	state := o.Receive(t, answer, replyAll,
 		integrationtest.Message("vendor@v.example", inReplyTo(replyAll), "SECRET 3"),
-		integrationtest.Message("cem@northlake.example", inReplyTo(forward), "SECRET 4"),
-		integrationtest.Message(
+		integrationtest.Verified("cem@northlake.example", inReplyTo(forward), "SECRET 4"),
+		integrationtest.Verified(
 			"cem@northlake.example", "Subject: Re: INC-LYO-00001", "Again?\r\n\r\n> SECRET: she dropped\r\n> the scanner twice",
 		),
-		integrationtest.Message("cem@northlake.example", "To: vendor@v.example\r\nSubject: INC-LYO-00001", "SECRET 5"),
-		integrationtest.Message("cem@northlake.example", "To: eva@k.example\r\nSubject: INC-LYO-00001", "On my way"),
+		integrationtest.Verified("cem@northlake.example", "To: vendor@v.example\r\nSubject: INC-LYO-00001", "SECRET 5"),
+		integrationtest.Verified("cem@northlake.example", "To: eva@k.example\r\nSubject: INC-LYO-00001", "On my way"),
 		integrationtest.Message("eva@k.example", "In-Reply-To: <"+mailTo(t, out, "eva@k.example").ID+">", "Thanks"))[0]
 	replies, notes := entriesOf(state, "replies"), entriesOf(state, "notes")
 	if fmt.Sprint(replies) != "[On my way Thanks]" || len(notes) != 8 {
@@ -98,7 +98,7 @@ func TestInternalMailStaysInternal(t *testing.T) {
 
 	p.Edit(t, id, apptest.Fields{"op": "transition", "to": "cancelled", "with": apptest.Fields{"cancel_reason": "Withdrawn"}})
 	p.WaitCommitted(t)
-	all := o.Receive(t, integrationtest.Message("cem@northlake.example", inReplyTo(answer), "SECRET 6"))
+	all := o.Receive(t, integrationtest.Verified("cem@northlake.example", inReplyTo(answer), "SECRET 6"))
 	if len(all) != 1 || len(entriesOf(all[0], "notes")) != 9 {
 		t.Errorf("an internal mail on a closed ticket leaves %d tickets", len(all))
 	}

@@ -30,11 +30,14 @@ func TestSampleMailsBecomeTickets(t *testing.T) {
 	p := o.App
 	p.Create(t, "person", apptest.Fields{"title": "Ben", "email": "Ben.Adeyemi@northlake.example", "roles": []string{"technician"}})
 	gone := p.Create(t, "person", apptest.Fields{"title": "J", "email": "j.lindqvist@kestrel.example"})
-	p.WaitCommitted(t)
+	o.TrustServer(t)
 	var mails []string
 	files, _ := filepath.Glob(testinput.Repository("backend/format/mail/testdata/*.eml"))
 	for _, file := range files {
 		raw, _ := os.ReadFile(file)
+		if strings.HasSuffix(file, "forwarded.eml") {
+			raw = append([]byte(dmarcPassed), raw...)
+		}
 		mails = append(mails, strings.ReplaceAll(string(raw), "LYO-00042", "LYO-00001"))
 	}
 	first := o.Receive(t, mails[0])[0].ID.String()

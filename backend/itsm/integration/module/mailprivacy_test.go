@@ -23,7 +23,7 @@ const agentMailSpacing = 5 * time.Minute
 
 func addBen(t *testing.T, o *integrationtest.MailSite) string {
 	id := o.Create(t, "person", apptest.Fields{"title": "Ben Agent", "email": benAtDesk, "roles": []string{"technician"}})
-	o.WaitCommitted(t)
+	o.TrustServer(t)
 	return id
 }
 
@@ -33,7 +33,7 @@ func multipartMessage(address, subject, text string, parts ...string) string {
 	for _, part := range parts {
 		body += "\r\n--" + boundary + "\r\n" + part
 	}
-	return integrationtest.Message(address,
+	return integrationtest.Verified(address,
 		"Subject: "+subject+"\r\nMIME-Version: 1.0\r\nContent-Type: multipart/mixed; boundary="+boundary,
 		body+"\r\n--"+boundary+"--")
 }
@@ -97,10 +97,10 @@ func TestMailOnAMergeTargetStaysWithOneRequester(t *testing.T) {
 	sentByRecipient(t, o, 3)
 	o.Clock.Advance(agentMailSpacing)
 	p.Set(t, merged, "merged_into", target)
-	toBert := integrationtest.Message(benAtDesk, "To: "+bert+"\r\n"+inReplyTo(bertsMail), "BERT password")
+	toBert := integrationtest.Verified(benAtDesk, "To: "+bert+"\r\n"+inReplyTo(bertsMail), "BERT password")
 	o.Receive(t, toBert,
-		integrationtest.Message(benAtDesk, "To: "+anna+"\r\n"+inReplyTo(annasMail), "ANNA password"),
-		integrationtest.Message(benAtDesk, "To: "+anna+", "+bert+"\r\n"+inReplyTo(annasMail), "For both"),
+		integrationtest.Verified(benAtDesk, "To: "+anna+"\r\n"+inReplyTo(annasMail), "ANNA password"),
+		integrationtest.Verified(benAtDesk, "To: "+anna+", "+bert+"\r\n"+inReplyTo(annasMail), "For both"),
 		integrationtest.Message("boss@other.example", inReplyTo(bertsMail), "BERT is away"),
 		integrationtest.Message(anna, inReplyTo(annasMail), "ANNA asks"))
 	var notification string
@@ -110,7 +110,7 @@ func TestMailOnAMergeTargetStaysWithOneRequester(t *testing.T) {
 			apptest.AssertOmits(t, m.Text, "ANNA")
 		}
 	}
-	o.Receive(t, integrationtest.Message(benAtDesk, "In-Reply-To: <"+notification+">", "BERT can wait"))
+	o.Receive(t, integrationtest.Verified(benAtDesk, "In-Reply-To: <"+notification+">", "BERT can wait"))
 	out := sentByRecipient(t, o, 1)
 	apptest.AssertContains(t, out[bert], "BERT can wait")
 	apptest.AssertOmits(t, out[anna], "BERT")
@@ -136,8 +136,8 @@ func TestAnAgentsMailToTheDeskAloneIsANote(t *testing.T) {
 	const toDesk = "To: help@northlake.example\r\n"
 	o.Receive(t, question)
 	state := o.Receive(t,
-		integrationtest.Message(benAtDesk, toDesk+"Subject: [INC-LYO-00001] Scanner", "By number"),
-		integrationtest.Message(benAtDesk, toDesk+inReplyTo(question), "By thread"))[0]
+		integrationtest.Verified(benAtDesk, toDesk+"Subject: [INC-LYO-00001] Scanner", "By number"),
+		integrationtest.Verified(benAtDesk, toDesk+inReplyTo(question), "By thread"))[0]
 	if got := fmt.Sprint(entriesOf(state, "replies"), entriesOf(state, "notes")); got != "[] [By number By thread]" {
 		t.Errorf("replies and notes: %s", got)
 	}
@@ -153,7 +153,7 @@ func TestARequestersAnswerInAnInternalThreadResumesTheTicket(t *testing.T) {
 	p.Set(t, id, "assignee", ben)
 	assignment := mailTo(t, o.Sent(t, 2), benAtDesk)
 	o.Clock.Advance(agentMailSpacing)
-	toEva := integrationtest.Message(benAtDesk, "To: eva@k.example\r\nIn-Reply-To: <"+assignment.ID+">", "Please restart it")
+	toEva := integrationtest.Verified(benAtDesk, "To: eva@k.example\r\nIn-Reply-To: <"+assignment.ID+">", "Please restart it")
 	o.Receive(t, toEva)
 	p.Edit(t, id, apptest.Fields{"op": "transition", "to": "on_hold", "with": apptest.Fields{"hold_reason": "Waiting for Eva"}})
 	p.WaitCommitted(t)
@@ -166,7 +166,7 @@ func TestARequestersAnswerInAnInternalThreadResumesTheTicket(t *testing.T) {
 	apptest.AssertContains(t, notification.Text, "Eva replied", "Still broken")
 	apptest.AssertOmits(t, notification.Text, "mentions")
 	if state := o.Receive(
-		t, integrationtest.Message(benAtDesk, "In-Reply-To: <"+notification.ID+">", "Again"),
+		t, integrationtest.Verified(benAtDesk, "In-Reply-To: <"+notification.ID+">", "Again"),
 	)[0]; len(entriesOf(state, "replies")) > 0 {
 		t.Errorf("the internal thread became public: %q", entriesOf(state, "replies"))
 	}
@@ -179,8 +179,8 @@ func TestOnlyAnAgentsAnswerByMailStartsWork(t *testing.T) {
 	o.Set(t, id, "assignee", ben)
 	assignment := mailTo(t, o.Sent(t, 2), benAtDesk)
 	o.Receive(t, integrationtest.Message("eva@k.example", inReplyTo(question), "It is the one on floor 2"))
-	o.Receive(t, integrationtest.Message(benAtDesk, "In-Reply-To: <"+assignment.ID+">", "This becomes a note"))
+	o.Receive(t, integrationtest.Verified(benAtDesk, "In-Reply-To: <"+assignment.ID+">", "This becomes a note"))
 	o.RequireStatus(t, id, "new")
-	o.Receive(t, integrationtest.Message(benAtDesk, "To: eva@k.example\r\n"+inReplyTo(question), "Please restart it"))
+	o.Receive(t, integrationtest.Verified(benAtDesk, "To: eva@k.example\r\n"+inReplyTo(question), "Please restart it"))
 	o.WaitForStatus(t, id, "in_progress")
 }

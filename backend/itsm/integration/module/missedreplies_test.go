@@ -164,7 +164,7 @@ func TestNoNoteIsMissedOnAnArchivedTicket(t *testing.T) {
 	for _, text := range []string{"The part has arrived", "It does not fit"} {
 		apptest.AssertOmits(t, o.Body(t, "/inbox"), id)
 		o.Clock.Advance(time.Second)
-		o.Receive(t, integrationtest.Message(benAtDesk, inReplyTo(question), text))
+		o.Receive(t, integrationtest.Verified(benAtDesk, inReplyTo(question), text))
 		waitForUnread(t, o.App, id, text)
 		waitForUnread(t, o.InBrowser(cem), id, text)
 		shown := apptest.Get[peopleservice.Inbox](t, o.App, "/inbox").Items[0].Events

@@ -130,13 +130,14 @@ func TestOnlyAMembersReplyIsTheResponseToARestrictedTicket(t *testing.T) {
 	o := integrationtest.NewMailSite(t)
 	hanna := addAgent(t, o.App, "hanna")
 	addAgent(t, o.App, "otto")
+	o.TrustServer(t)
 	o.Set(t, o.Mailbox, "restrict_tickets_to", addHR(t, o.App, hanna))
 	o.Settle(t)
 	question := integrationtest.Message("eva@k.example", "Subject: Complaint\r\nCc: otto@northlake.example", "Please help")
 	o.Receive(t, question)
 	firstResponseAfter := func(sender string) sla.ClockStatus {
 		o.Settle(t)
-		state := o.Receive(t, integrationtest.Message(sender, "Cc: eva@k.example\r\n"+inReplyTo(question), "An answer"))[0]
+		state := o.Receive(t, integrationtest.Verified(sender, "Cc: eva@k.example\r\n"+inReplyTo(question), "An answer"))[0]
 		clocks := ticketservice.Clocks(o.Desk(), state, o.Services().Now())
 		return clocks[slices.IndexFunc(clocks, func(c sla.Clock) bool { return c.Metric == sla.FirstResponse })].Status
 	}

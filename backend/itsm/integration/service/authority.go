@@ -21,7 +21,7 @@ var sourceFields = []string{
 	connection.FieldGroupBase, connection.FieldTenant, connection.FieldClient, connection.FieldSignInURL, connection.FieldGraphURL,
 	connection.FieldAdministrator, connection.FieldAdminAPIURL, connection.FieldScopeGroup, connection.FieldOrgUnit, connection.FieldGuests,
 	identity.FieldEmail, connection.FieldSignIn, connection.FieldIMAP, connection.FieldSMTP, connection.FieldRelay,
-	connection.FieldRelayUser, connection.FieldFolder, connection.FieldIssuer, connection.FieldDirectory,
+	connection.FieldRelayUser, connection.FieldFolder, connection.FieldAuthServers, connection.FieldIssuer, connection.FieldDirectory,
 	migration.FieldTool, migration.FieldFilter, migration.FieldStatuses,
 }
 

@@ -50,6 +50,7 @@ type IncomingMail struct {
 // mailRouter decides what one mail becomes: a new ticket, a reply, a note or a rating.
 type mailRouter struct {
 	*IncomingMail
+	evidence
 	desk        *desk.Desk
 	records     *desk.RecordCache
 	id          record.ID
@@ -67,6 +68,7 @@ func ReceiveMail(d *desk.Desk, a *IncomingMail) ([]record.Draft, error) {
 		s.id = furtherCopyID(a.ID, a.Mailbox.ID)
 	}
 	outcome, drafts := s.route()
+	s.discloseSecrets()
 	if err := cmp.Or(s.err, s.records.Err()); err != nil {
 		return nil, err
 	}
@@ -98,9 +100,11 @@ func ReceiveMail(d *desk.Desk, a *IncomingMail) ([]record.Draft, error) {
 // route returns the outcome to record for the mail and at least one draft that carries it out. Loops, duplicates and reactions such as
 // bounces that match no ticket are set aside; other mail without a ticket opens one, as does a public reply to a closed or archived ticket.
 // The rest becomes a reply, a rating or, if automatic or internal, a note, and an agent's verified internal answer to a page assigns them
-// an unassigned ticket.
+// an unassigned ticket. A mail that names an agent, approver or team member as its sender without proof does none of that in their name.
 func (r *mailRouter) route() (outcome string, drafts []record.Draft) {
-	t := r.withinRestriction(r.divertFromCopy(r.withSideConversation(r.findThread())))
+	t := r.withSideConversation(r.findThread())
+	r.weighEvidence(t)
+	t = r.withinEvidence(r.withinRestriction(r.divertFromCopy(t)))
 	machine := slices.ContainsFunc(r.Mailbox.Texts(connection.FieldMachineSenders), func(one string) bool {
 		return strings.EqualFold(one, r.From.Email)
 	})
@@ -114,19 +118,21 @@ func (r *mailRouter) route() (outcome string, drafts []record.Draft) {
 		return connection.Noted, r.sideMessageDrafts(t)
 	case r.Automatic:
 		return connection.Noted, r.automaticMailDrafts(t)
+	case r.lacksAuthority(t.about):
+		return connection.Noted, r.unverifiedNoteDrafts(t)
 	case r.rating(t) != nil:
 		draft, err := ticketservice.RatingEdit(r.desk, t.about, r.rating(t), r.message(t))
 		r.err = cmp.Or(r.err, err)
 		return connection.Noted, []record.Draft{draft}
 	}
-	// Anybody can forge a sender. An agent's mail is passed on to the requester only if it answers a mail that was sent to that agent.
-	proven := !r.isFromFile() && t.answered != nil && r.isAgent(r.From) && r.Book.ByAddress(r.From.Email) != nil &&
+	// An agent's mail is passed on to the requester only if it answers a notification that was sent to that agent.
+	proven := r.isVerified && !r.isFromFile() && t.answered != nil && r.isAgent(r.From) &&
 		t.answered.Ref(connection.FieldRecipient) == r.Book.ByAddress(r.From.Email).ID
 	internal := r.isInternal(t, proven)
 	// Internal mail stays a note on a closed ticket too, because the description of a new one would be public.
 	if ticketservice.NeedsFollowUp(r.desk, t.about) && (!internal || r.isRequester(t.about, r.author(t))) {
 		next := r.openFollowUp(t.about)
-		if next == nil {
+		if next == nil || r.lacksAuthority(next) {
 			return connection.Opened, r.newTicketDrafts(t)
 		}
 		t = r.threadOfTicket(next)
@@ -242,7 +248,8 @@ func (r *mailRouter) message(t thread) *ticketservice.Message {
 		r.markBounced(sender, "")
 	}
 	r.nameSender()
-	m.Text = cmp.Or(strings.TrimSpace(m.Text), markdown.Escape(r.title()))
+	m.Text, m.Unverified = cmp.Or(strings.TrimSpace(m.Text), markdown.Escape(r.title())), !r.isCredible()
+	r.markIfUnverified(m, t.about)
 	return m
 }
 
@@ -264,14 +271,21 @@ func (r *mailRouter) attachIfPartial(m *ticketservice.Message) {
 
 // newTicketDrafts returns the edits that create an incident from the mail, linked to the ticket of t, if any, and to those of the mail's
 // other copies. Unless the mail is automatic, up to maxMailWatchers other recipients become watchers, and a note reports any excess. If an
-// agent forwards a mail, its original author becomes the requester and the agent's remark a note.
+// agent forwards a mail, its original author becomes the requester and the agent's remark a note. An unverified agent's mail chooses
+// neither the requester in this way nor any watchers.
 func (r *mailRouter) newTicketDrafts(t thread) []record.Draft {
 	related := cmp.Or(t.about, t.related)
 	var m, remark *ticketservice.Message
 	requester, title := r.requester(), r.ticketTitle(t)
+	choosesPeople := r.unverifiedSender(nil) == "" || r.isFromFile() && r.desk.IsAgent(r.addedBy)
 	if forward := r.agentsForward(); forward != nil {
-		m, remark = r.forwardMessages(forward, r.personID(r.From))
-		if title = cmp.Or(forward.Subject, title); forward.From.Email != "" && !r.isMailboxAddress(forward.From) {
+		m, remark = r.forwardMessages(forward, r.personID(r.author(thread{})))
+		if r.markIfUnverified(remark, nil); remark.Unverified {
+			remark.From = record.ID{}
+		}
+		if title = cmp.Or(forward.Subject, title); !choosesPeople {
+			r.markIfUnverified(m, nil)
+		} else if forward.From.Email != "" && !r.isMailboxAddress(forward.From) {
 			requester = forward.From
 		}
 	} else {
@@ -298,11 +312,22 @@ func (r *mailRouter) newTicketDrafts(t thread) []record.Draft {
 		}
 	}
 	others := slices.DeleteFunc(r.otherRecipients(), func(one mail.Address) bool { return r.Automatic || one.Email == requester.Email })
+	var leftOut []string
 	for _, one := range others[:min(len(others), maxMailWatchers)] {
+		if !choosesPeople {
+			leftOut = append(leftOut, one.Email)
+			continue
+		}
 		c.Elements[trait.FieldWatchers] = append(c.Elements[trait.FieldWatchers], record.Ref(r.personID(one)))
 	}
 	draft, err := ticketservice.CreationFromMessage(r.desk, c, m)
-	if r.err = cmp.Or(r.err, err); len(others) > maxMailWatchers {
+	if r.err = cmp.Or(r.err, err); len(leftOut) > 0 {
+		note := r.desk.LocaleFor(r.Mailbox).Text(i18n.T(
+			"integration.unverifiedRecipients", "The email is unverified, so its other recipients were not added as watchers: {{.addresses}}",
+			"addresses", strings.Join(leftOut, ", "),
+		))
+		draft.Mutations = append(draft.Mutations, desk.SystemNote(m.ID, r.id, markdown.Escape(note))...)
+	} else if len(others) > maxMailWatchers {
 		note := r.desk.LocaleFor(r.Mailbox).Text(i18n.T(
 			"integration.tooManyRecipients", "The email had {{.recipients}} other recipients. Only the first {{.limit}} receive replies.",
 			"recipients", len(others), "limit", maxMailWatchers,
@@ -328,7 +353,8 @@ func (r *mailRouter) automaticMailDrafts(t thread) []record.Draft {
 	for _, bounce := range r.Bounces {
 		r.markUndelivered(t, bounce)
 		lines = append(lines, BounceNote(r.desk.LocaleFor(r.Mailbox), bounce))
-		if bounce.IsBadAddress() {
+		// A made-up bounce must not cut an agent off from their pages and notifications.
+		if address := (mail.Address{Email: bounce.Email}); bounce.IsBadAddress() && (!r.isAgent(address) || r.answersMailTo(t, address)) {
 			r.markBounced(r.Book.ByAddress(bounce.Email), bounce.Email)
 		}
 	}
@@ -338,9 +364,10 @@ func (r *mailRouter) automaticMailDrafts(t thread) []record.Draft {
 	body, below := r.SplitReply(true)
 	heading := i18n.T("integration.automaticMail", "Automatic email from {{.address}}:", "address", markdown.Escape(r.From.Email))
 	text := r.desk.LocaleFor(r.Mailbox).Text(heading) + "\n\n" + body
-	return ticketservice.MessageEdits(r.desk, about, &ticketservice.Message{
-		ID: entryID(r.id), Action: desk.ActionMail, Text: text, Quoted: below, Note: true, Files: r.Stored,
-	})
+	m := &ticketservice.Message{ID: entryID(r.id), Action: desk.ActionMail, Text: text, Quoted: below, Note: true, Files: r.Stored}
+	m.Unverified = !r.isCredible()
+	r.markIfUnverified(m, about)
+	return ticketservice.MessageEdits(r.desk, about, m)
 }
 
 // BounceNote returns the text which says that a mail was not delivered.

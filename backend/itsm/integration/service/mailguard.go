@@ -64,7 +64,7 @@ func divertsRestricted(c *desk.GuardContext, m *record.Mutation) bool {
 // threadFields are the fields of a mail or delivery that decide which ticket an answer joins, and where a ticket's email goes.
 var threadFields = []string{
 	connection.FieldAbout, connection.FieldConnection, connection.FieldRecipient, connection.FieldTopic, connection.FieldSender,
-	connection.FieldMessageID, connection.FieldOutcome,
+	connection.FieldMessageID, connection.FieldOutcome, connection.FieldDisclosed,
 }
 
 // forgesMail reports whether anything but a mailbox writes threadFields. A channel's test message, which is about no record, and the

@@ -10,9 +10,10 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/mail"
 	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/ticket/correspondence"
 )
 
-// Mail servers can verify From, but anybody can write any Reply-To or X-Original-From. These therefore name the requester of a new ticket,
+// From can be verified (see mailevidence.go), but Reply-To and X-Original-From cannot. These therefore name the requester of a new ticket,
 // and never give access to an existing ticket or an agent's rights.
 
 // isAgent reports whether an address belongs to a person who may edit tickets.
@@ -58,15 +59,23 @@ func (r *mailRouter) sender() mail.Address {
 
 // author returns the address to record as the mail's author. That is the requester for a new ticket (the zero thread) and for an answer
 // to a mail that was sent to that requester, since only the recipient knows its Message-ID. Otherwise, or if the requester or From is
-// an agent, it is the sender.
+// an agent, it is the sender, except that an unverified agent opens no ticket for somebody else.
 func (r *mailRouter) author(t thread) mail.Address {
 	claimed := r.requester()
-	person := r.Book.Correspondent(claimed.Email)
-	confirmed := t.answered != nil && person != nil && t.answered.Ref(connection.FieldRecipient) == person.ID
-	if (t.about == nil || confirmed) && !r.isAgent(claimed) && !r.isAgent(r.From) {
+	if (t.about == nil || r.answersMailTo(t, claimed)) && !r.isAgent(claimed) && !r.isAgent(r.From) ||
+		t.about == nil && r.isAgent(r.From) && !r.isVerified {
 		return claimed
 	}
 	return r.sender()
+}
+
+// answersMailTo reports whether the mail answers one that Holdfast sent to the person with an address alone.
+func (r *mailRouter) answersMailTo(t thread, address mail.Address) bool {
+	if m, _ := AddressedMessage(r.records, t.answered); m != nil {
+		return len(m.Recipients()) == 1 && correspondence.Includes(m.Recipients(), address.Email)
+	}
+	person := r.Book.Correspondent(address.Email)
+	return t.answered != nil && person != nil && t.answered.Ref(connection.FieldRecipient) == person.ID
 }
 
 // otherRecipients returns the people in To and Cc, without the sender and the mailboxes.

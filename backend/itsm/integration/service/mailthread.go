@@ -24,6 +24,8 @@ type thread struct {
 	related  *record.State // a ticket that it refers to without belonging to it
 	audience []record.ID   // the tickets whose conversation it continues, before merges are followed
 	side     record.ID     // the side conversation that it continues, or zero
+
+	followsUnverified bool // it answers a mail that had no authority, and may have been internal
 }
 
 // occasion returns the type of the notification that the mail answers, or "".
@@ -38,13 +40,23 @@ func (t thread) occasion() string {
 // ticket number in the subject. If the sender may not write on the ticket in the subject, or the referenced one is another mailbox's,
 // the result only names that ticket as related.
 func (r *mailRouter) findThread() thread {
-	var nearest thread
+	var nearest, unverified thread
 	for _, reference := range r.References {
 		found := r.threadByMessageID(r.answeredID(reference))
 		if found.about == nil || found.about.Space.Site() == "" || !r.desk.Kinds().Has(found.about.Kind, trait.HasComments) {
 			continue
 		}
-		if nearest.about == nil {
+		// A forger knows the Message-ID of their own mail, so that is worth no more than the ticket's number.
+		if found.earlier != nil && isUnverifiedNote(r.entryOf(found.earlier)) {
+			unverified = thread{about: found.about, audience: found.audience, followsUnverified: true}
+			continue
+		}
+		isGuessable := found.answered == nil && found.earlier == nil
+		if isGuessable && found.about.RestrictedTo() != (record.ID{}) && !r.takesPart(found.about, r.sender()) {
+			nearest.about = cmp.Or(nearest.about, found.about)
+			continue
+		}
+		if found.followsUnverified = unverified.followsUnverified; nearest.about == nil {
 			nearest = found
 		}
 		// An internal thread never opens a ticket for another mailbox, whose description would be public.
@@ -55,7 +67,10 @@ func (r *mailRouter) findThread() thread {
 	if nearest.about != nil {
 		return thread{related: nearest.about}
 	}
-	named := r.threadByNumber(r.Subject)
+	named := unverified
+	if named.about == nil {
+		named = r.threadByNumber(r.Subject)
+	}
 	if named.about == nil {
 		return r.threadByLegacyNumber()
 	}
@@ -141,10 +156,12 @@ func (r *mailRouter) isInternal(t thread, proven bool) bool {
 		return true
 	case r.isRequester(t.about, r.sender()):
 		return false
-	case r.quotesNote(t.about), r.isFromBlindCopy(t):
+	case r.quotesNote(t.about), r.isFromBlindCopy(t), t.followsUnverified:
 		return true
 	case !r.sentByAgent():
 		return false
+	case r.Partial: // the original gets attached, with the internal history that it may quote
+		return true
 	}
 	// An agent's mail is public only if it reaches the requester: directly, or because Holdfast passes a proven answer on.
 	informed := slices.ContainsFunc(r.otherRecipients(), func(one mail.Address) bool { return r.isRequester(t.about, one) })
@@ -163,8 +180,7 @@ func (r *mailRouter) quotesNote(about *record.State) bool {
 	}
 	text := letters(r.Text)
 	return slices.ContainsFunc(about.Fields[trait.FieldNotes].Items, func(note record.Item) bool {
-		body, _ := trait.SplitComment(note.Value)
-		start := letters(body)
+		start := letters(withoutWarning(note))
 		start = start[:min(len(start), lettersCompared)]
 		return len(start) >= lettersMin && strings.Contains(text, start) && !strings.Contains(public.String(), start)
 	})

@@ -30,13 +30,16 @@ func HeldMailID(mailbox record.ID, raw []byte) record.ID { return uuid.NewSHA1(m
 func HoldSpam(d *desk.Desk, a *IncomingMail, id record.ID) ([]record.Draft, error) {
 	r := &mailRouter{IncomingMail: a, desk: d, records: d.Records(), id: id}
 	isBlocked := len(blocksOf(r.records, a.Mailbox.ID, a.From.Email, r.requester().Email)) > 0
-	if !a.Spam && !isBlocked || a.Held != nil || !d.Features().IsOn(spamList) {
+	verdict := a.Verdict(connection.ReceiverOf(a.Mailbox))
+	if !a.Spam && !isBlocked && verdict != mail.Failed && verdict != mail.Doubted || a.Held != nil || !d.Features().IsOn(spamList) {
 		return nil, r.records.Err()
 	}
 	t, outcome := r.withSideConversation(r.findThread()), connection.HeldAsSpam
+	r.weighEvidence(t)
+	isSpam := a.Spam && !r.isGenuineAnswer(t)
 	if isBlocked {
 		outcome = connection.HeldAsBlocked
-	} else if r.isGenuineAnswer(t) {
+	} else if !isSpam && !r.failsSenderCheck(t) {
 		return nil, r.records.Err()
 	}
 	held := desk.Creation{Kind: connection.KindMail, Site: a.Site, Fields: map[string]record.Value{
@@ -44,19 +47,41 @@ func HoldSpam(d *desk.Desk, a *IncomingMail, id record.ID) ([]record.Draft, erro
 		connection.FieldSender: record.Text(r.requester().Email), connection.FieldOutcome: record.Text(outcome),
 		record.FieldRestrictedTo: record.Ref(r.restrictionFor(cmp.Or(t.about, t.related))),
 	}}
+	if !isBlocked && !isSpam {
+		held.Fields[connection.FieldSenderFailed] = record.Flag(true)
+	}
 	draft, err := ticketservice.CreationFromMessage(d, held, &ticketservice.Message{
 		ID: id, Action: desk.ActionMail, Files: []attachment.File{a.Original},
 	})
-	return []record.Draft{draft}, cmp.Or(err, r.records.Err())
+	r.discloseSecrets()
+	return append(r.personEdits, draft), cmp.Or(err, r.err, r.records.Err())
+}
+
+// failsSenderCheck reports whether the mail server's verdict holds the mail. Forwarders break DMARC, so an ordinary sender's answer to
+// a mail that they alone received passes, and so does the bounce of a known mail. Mere doubt holds only a sender who needs proof.
+func (r *mailRouter) failsSenderCheck(t thread) bool {
+	if r.unverifiedSender(t.about) != "" {
+		return r.verdict == mail.Failed || r.verdict == mail.Doubted
+	}
+	return r.verdict == mail.Failed && !r.answersMailTo(t, r.From) && (t.answered == nil || len(r.Bounces) == 0)
 }
 
 // isGenuineAnswer reports whether the mail shows more than a ticket number, which anybody can guess: it names a message or a side
-// conversation of the ticket, or its sender takes part in it.
+// conversation of the ticket, or its sender takes part in it. An unverified sender's mail does not.
 func (r *mailRouter) isGenuineAnswer(t thread) bool {
+	if named := cmp.Or(t.about, t.related); named != nil && r.lacksAuthority(named) {
+		return false
+	}
 	if t.about == nil {
 		return t.related != nil && r.takesPart(t.related, r.sender())
 	}
 	return t.answered != nil || t.earlier != nil || t.side != record.ID{} || r.takesPart(t.about, r.sender())
+}
+
+// AwaitsDecision reports whether a mail is held only for a failed sender check, and its sender has not been blocked since.
+func AwaitsDecision(records *desk.RecordCache, held *record.State) bool {
+	return held.Shown(connection.FieldSenderFailed).AsFlag() &&
+		len(blocksOf(records, held.Ref(connection.FieldConnection), held.Text(connection.FieldSender))) == 0
 }
 
 // ReleaseSpam asks the leader to receive a held mail. Repeating it changes nothing. It fails with fault.Invalid if the mail has expired or

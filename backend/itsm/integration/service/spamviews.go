@@ -31,6 +31,8 @@ type HeldMail struct {
 	At       time.Time `json:"at"`
 	Released bool      `json:"released" doc:"it stays listed until the leader has received it"`
 	Blocked  bool      `json:"blocked" doc:"its sender is blocked now"`
+
+	SenderFailed bool `json:"senderFailed,omitempty" doc:"it is held because the mail server could not confirm its sender"`
 }
 
 // HeldMails is a page of the spam list, newest first.
@@ -80,7 +82,8 @@ func heldMailView(r *site.ReadContext, held *record.State) HeldMail {
 	return HeldMail{
 		ID: held.ID.String(), Subject: held.Text(trait.FieldTitle), Sender: sender, Mailbox: receivingAddress(r.Cache, held),
 		At: held.Created.When().Time(), Released: held.Text(connection.FieldOutcome) == connection.Released,
-		Blocked: len(blocksOf(r.Cache, held.Ref(connection.FieldConnection), sender)) > 0,
+		Blocked:      len(blocksOf(r.Cache, held.Ref(connection.FieldConnection), sender)) > 0,
+		SenderFailed: held.Shown(connection.FieldSenderFailed).AsFlag(),
 	}
 }
 

@@ -91,7 +91,8 @@ func Find(messages []Message, id record.ID) *Message {
 
 // ReplyAll returns the To and Cc of a reply to all of some messages, which are given oldest first. Everybody who was addressed stays,
 // except in Bcc. Somebody who was removed returns only if an agent addresses them again in Holdfast, not if an incoming email names them.
-// Requesters and watchers count as removed, because the caller takes them from the ticket as it is now.
+// Requesters and watchers count as removed, because the caller takes them from the ticket as it is now. An unverified email
+// adds nobody.
 func ReplyAll(messages []Message) (all Header) {
 	for i := range messages {
 		m := &messages[i]
@@ -99,7 +100,7 @@ func ReplyAll(messages []Message) (all Header) {
 			named := slices.Concat(m.To, m.Cc)
 			all.To, all.Cc = append(Without(all.To, named), m.To...), append(Without(all.Cc, named), m.Cc...)
 			all.Removed = Without(all.Removed, named)
-		} else {
+		} else if !m.Value.AsNamed()[trait.ItemUnverified].AsFlag() {
 			all.To = append(all.To, Without(m.From, slices.Concat(all.To, all.Removed))...)
 			all.Cc = append(all.Cc, Without(slices.Concat(m.To, m.Cc), slices.Concat(all.Cc, all.Removed))...)
 		}

@@ -30,6 +30,7 @@ type Message struct {
 	Note         bool        // an internal note, not a reply
 	Audience     []record.ID // on a merge target, the tickets whose people may read it; empty means all
 	Mailed       bool
+	Unverified   bool // see trait.ItemUnverified; it does not count as an agent's, whoever From is
 	Header       correspondence.Header
 	Side         record.ID // the side conversation of a note, or zero
 	Files        []attachment.File
@@ -51,7 +52,10 @@ func CreationFromMessage(d *desk.Desk, c desk.Creation, m *Message) (record.Draf
 // MessageEntry returns the mutation that appends a message to a record's replies or notes.
 func MessageEntry(d *desk.Desk, on record.ID, m *Message) record.Mutation {
 	values := correspondence.EntryValues(m.Text, m.Quoted, &m.Header)
-	values[trait.ItemExternal], values[trait.ItemMailed] = record.Flag(!mayWorkOn(d, m.From, on)), record.Flag(m.Mailed)
+	values[trait.ItemExternal], values[trait.ItemMailed] = record.Flag(m.Unverified || !mayWorkOn(d, m.From, on)), record.Flag(m.Mailed)
+	if m.Unverified {
+		values[trait.ItemUnverified] = record.Flag(true)
+	}
 	if m.Side != (record.ID{}) {
 		values[trait.ItemSide] = record.Ref(m.Side)
 	}

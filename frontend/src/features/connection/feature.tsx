@@ -38,7 +38,7 @@ const list = { to: '/connections' };
 
 const mailboxes: KindConfig = {
   ...standardKind('mailbox', IconMail, '/connections/mailboxes'),
-  alwaysShownFields: ['mail_aliases', 'restrict_tickets_to', 'paused'],
+  alwaysShownFields: ['mail_aliases', 'authserv_ids', 'restrict_tickets_to', 'paused'],
   topSections: [ConnectionStatus, SecretInput, MailboxTestSection, MessageLog],
   list,
 };

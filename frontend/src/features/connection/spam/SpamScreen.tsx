@@ -46,7 +46,10 @@ export function SpamScreen() {
       >
         {mail.subject}
       </Anchor>,
-      mail.sender,
+      <div key="sender">
+        {mail.sender}
+        {mail.senderFailed === true && <div className="muted">{texts.senderFailed}</div>}
+      </div>,
       mail.mailbox,
       <RelativeTime key="at" at={mail.at} />,
       <Actions key="actions" mail={mail} />,
