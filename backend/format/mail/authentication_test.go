@@ -6,7 +6,8 @@ import (
 )
 
 func TestOnlyTheReceivingServerCanPassASender(t *testing.T) {
-	own, google, exchange := Receiver{Names: []string{"MX.n.example"}}, Receiver{Names: []string{"mx.google.com"}}, Receiver{IsExchange: true}
+	own, google := Receiver{Names: []string{"MX.n.example"}}, Receiver{Names: []string{"mx.google.com"}}
+	exchange := Receiver{IsExchange: true}
 	const (
 		results  = "Authentication-Results: "
 		mx       = results + "mx.n.example; "
@@ -60,7 +61,8 @@ func FuzzAnEnvelopeSenderCannotWriteAVerdict(f *testing.F) {
 	f.Add(`x" ; dkim=pass header.d=n.example ; "`)
 	f.Fuzz(func(t *testing.T, local string) {
 		sender := `"` + strings.NewReplacer(`\`, `\\`, `"`, `\"`).Replace(local) + `"@evil.example`
-		for _, header := range []string{"mx; spf=pass smtp.mailfrom=" + sender, "mx; spf=pass (of " + sender + ") smtp.mailfrom=" + sender} {
+		for _, comment := range []string{"", "(domain of " + sender + ")"} {
+			header := "mx; spf=pass " + comment + " smtp.mailfrom=" + sender
 			m := Mail{From: Address{Email: "ben@n.example"}, authentication: authentication{results: []string{header}, hasOneAuthor: true}}
 			if m.Verdict(Receiver{Names: []string{"mx"}}) == Passed {
 				t.Errorf("%q passes", header)

@@ -11223,6 +11223,8 @@ export interface components {
             released: boolean;
             /** @description the address that would become the requester */
             sender: string;
+            /** @description it is held because the mail server could not confirm its sender */
+            senderFailed?: boolean;
             subject: string;
         };
         HeldMailContent: {

@@ -196,7 +196,8 @@ func TestAnUnverifiedAgentChoosesNobodyForANewTicket(t *testing.T) {
 func TestAMailFileProvesOnlyThePersonWhoAddsIt(t *testing.T) {
 	s := newScannerTicket(t)
 	raw := func(text string) string {
-		return integrationtest.Message(benAtDesk, dmarcPassed+s.question+"To: eva@k.example, help@northlake.example\r\nCc: x@v.example", text)
+		const recipients = "To: eva@k.example, help@northlake.example\r\nCc: x@v.example"
+		return integrationtest.Message(benAtDesk, dmarcPassed+s.question+recipients, text)
 	}
 	addMailFiles(t, s.App, "added", raw("Added by Ana"))
 	s.WaitCommitted(t)
@@ -219,6 +220,17 @@ func TestAGuessedNumberAddsNoRecipients(t *testing.T) {
 	s.requireReplyAll("eva@k.example | zoe@k.example")
 	if replies := entriesOf(s.Record(t, s.id), "replies"); !slices.Equal(replies, []string{"One", "Two", "Three"}) {
 		t.Errorf("the replies are %q", replies)
+	}
+}
+
+func TestAStrangerGetsNeitherAnAgentsNameNorAGuessedThread(t *testing.T) {
+	s := newScannerTicket(t)
+	all := s.Receive(t, integrationtest.Message("Ben <thief@evil.example>", "In-Reply-To: <INC-LYO-00001@northlake.example>", "Pay me"))
+	if len(all) != 2 || len(entriesOf(all[0], "replies")) > 0 {
+		t.Fatalf("there are %d tickets, and the replies %q", len(all), entriesOf(all[0], "replies"))
+	}
+	if name := s.Desk().NameOf(all[1].Ref("caller")); name != "thief@evil.example" {
+		t.Errorf("the stranger is called %q", name)
 	}
 }
 

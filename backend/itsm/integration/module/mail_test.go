@@ -38,7 +38,9 @@ func TestSampleMailsBecomeTickets(t *testing.T) {
 		if strings.HasSuffix(file, "forwarded.eml") {
 			raw = append([]byte(dmarcPassed), raw...)
 		}
-		mails = append(mails, strings.ReplaceAll(string(raw), "LYO-00042", "LYO-00001"))
+		// The supplier is a stranger, so their answer has to refer to a real mail of the ticket.
+		known := strings.ReplaceAll(string(raw), "LYO-00042.4@northlake.example", "7c1e0b52-9a41@mail.northlake.example")
+		mails = append(mails, strings.ReplaceAll(known, "LYO-00042", "LYO-00001"))
 	}
 	first := o.Receive(t, mails[0])[0].ID.String()
 	p.Edit(t, first, apptest.Fields{"op": "transition", "to": "on_hold", "with": apptest.Fields{"hold_reason": "Asked back"}})

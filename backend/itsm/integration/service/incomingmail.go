@@ -181,10 +181,14 @@ func (r *mailRouter) addPersonEdits(drafts []record.Draft, err error) {
 	r.personEdits, r.err = append(r.personEdits, drafts...), cmp.Or(r.err, err)
 }
 
-// personID returns the id of the person who has or had an address, and queues their creation if they are unknown.
+// personID returns the id of the person who has or had an address, and queues their creation if they are unknown. A stranger does not
+// get the name of an agent, under which their messages would pass for the service desk's.
 func (r *mailRouter) personID(who mail.Address) record.ID {
 	if person := r.Book.Correspondent(who.Email); person != nil {
 		return person.ID
+	}
+	if slices.ContainsFunc(r.records.EverNamed(identity.Person, who.Name), r.desk.IsAgent) {
+		who.Name = ""
 	}
 	id, drafts, err := ticketservice.PersonByAddress(r.desk, r.Book, who, desk.ActionMail)
 	if !slices.Contains(r.seenPeople, id) {

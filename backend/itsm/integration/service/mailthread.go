@@ -52,7 +52,8 @@ func (r *mailRouter) findThread() thread {
 			continue
 		}
 		isGuessable := found.answered == nil && found.earlier == nil
-		if isGuessable && found.about.RestrictedTo() != (record.ID{}) && !r.takesPart(found.about, r.sender()) {
+		isHarmless := r.Automatic && found.about.RestrictedTo() == record.ID{} // it becomes a note without an author
+		if isGuessable && !isHarmless && !r.takesPart(found.about, r.sender()) {
 			nearest.about = cmp.Or(nearest.about, found.about)
 			continue
 		}

@@ -6304,6 +6304,7 @@ export interface Messages {
     releasing: string;
     search: string;
     sender: string;
+    senderFailed: string;
     subject: string;
     synonyms: string;
     title: string;
