@@ -1370,6 +1370,7 @@ export interface Messages {
       colour: string;
       address: string;
       account: string;
+      authServers: string;
       relayAccount: string;
       folder: string;
       nationalCloud: string;

@@ -11,6 +11,7 @@ export function fieldHelp(t: Catalogue, kind: string, field: string): string | u
       account: help.account,
       relay_server: help.smtp,
       relay_account: help.relayAccount,
+      authserv_ids: help.authServers,
       mail_folder: help.folder,
       sign_in_url: help.nationalCloud,
       graph_url: help.nationalCloud,
