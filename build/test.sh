@@ -10,6 +10,8 @@ set -uo pipefail
 . "$top/build/windows/wine.sh"
 
 choose_cgo
+# New desktops are encrypted with the keyring, and no test may write to the developer's or depend on whether there is one.
+export HOLDFAST_KEYRING=off
 
 # Each line: name, time limit in minutes, mode, what the stage checks. A run begins with the "prepare" stages side by side, then "first".
 # The "compute" stages follow, two at a time. Then each "alone" stage has the machine to itself, because its tests depend on timing.

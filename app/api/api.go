@@ -60,6 +60,7 @@ func (s *routes) withPriority(next http.Handler) http.Handler {
 func (s *routes) register(router *web.Router, _ *web.Server) {
 	router.HandleEvents(s.streamEvents)
 	s.registerSetup(router)
+	s.registerEncryption(router)
 	s.registerRecords(router)
 	s.registerPresence(router)
 	s.registerAutomation(router)

@@ -40,6 +40,11 @@ type Program interface {
 	Join(ctx context.Context, j JoinOptions) (recovery string, err error)
 	// ComputerZone returns this computer's time zone under its IANA name.
 	ComputerZone() *time.Location
+	// IsEncrypted reports whether the data folder is encrypted, and EncryptsByDefault whether a new one would be.
+	IsEncrypted() bool
+	EncryptsByDefault(ctx context.Context) bool
+	// Encrypt encrypts the existing data folder with the passphrase, or else the keyring, and returns its recovery code.
+	Encrypt(ctx context.Context, passphrase string) (recovery string, err error)
 	// Unlock opens the encrypted data folder.
 	Unlock(ctx context.Context, with UnlockOptions) error
 	// Changes reports updates to records, sync status and configuration until ctx is cancelled.
@@ -49,7 +54,7 @@ type Program interface {
 // JoinOptions holds the settings for joining a site.
 type JoinOptions struct {
 	Invite, Person, Device string
-	Encrypt                bool   // encrypt the data folder
+	Encrypt, NoEncryption  bool   // as in SiteOptions
 	Passphrase             string // as in SiteOptions
 	Keep                   bool   // store the recovery code until it is written down
 	RejectSimilarName      bool   // fail without using the invite if a person with a similar name exists

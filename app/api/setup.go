@@ -20,6 +20,7 @@ type Setup struct {
 	Locked             string         `json:"locked,omitempty" enum:"passphrase_missing,passphrase_wrong,keyring_missing,keyring_changed" doc:"why the data folder is locked; see /setup/unlock"`
 	Wiped              i18n.Text      `json:"wiped,omitzero" doc:"a notice that this device's data was erased, and who ordered it"`
 	Recovery           string         `json:"recovery,omitempty" doc:"the recovery code of a folder that was just encrypted; shown only once"`
+	Unencrypted        bool           `json:"unencrypted,omitempty" doc:"the site's data on this computer is not encrypted; see /setup/encryption"`
 	UnconfirmedSecrets bool           `json:"unwritten,omitempty" doc:"secrets created with keep=true are not yet confirmed as written down; see /setup/secrets"`
 }
 
@@ -40,7 +41,7 @@ type firstSiteInput struct {
 		Sample   bool   `json:"sample,omitempty"`
 		Tickets  int    `json:"tickets,omitempty" minimum:"0" maximum:"1000000" doc:"generate the sample organisation with three sites and this many tickets over three years"`
 		Seed     uint32 `json:"seed,omitempty" doc:"the random seed; the same seed generates the same tickets"`
-		Encrypt  bool   `json:"encrypt,omitempty" doc:"encrypt the data folder with passphrase, the keyring or HOLDFAST_PASSPHRASE"`
+		Encrypt  *bool  `json:"encrypt,omitempty" doc:"encrypt the data folder with passphrase, HOLDFAST_PASSPHRASE or the keyring; by default, a desktop is encrypted if its keyring works"`
 		Zone     string `json:"zone,omitempty" doc:"the site's IANA time zone, such as Pacific/Auckland; defaults to this computer's"`
 		Currency string `json:"currency,omitempty" doc:"the base currency, such as USD; EUR by default and in the sample organisation"`
 		// BerlinCalendar gives scripts the calendar with which sites of earlier releases began.
@@ -58,7 +59,7 @@ type joinInput struct {
 		Invite     string `json:"invite"`
 		Person     string `json:"person,omitempty"`
 		Device     string `json:"device,omitempty"`
-		Encrypt    bool   `json:"encrypt,omitempty" doc:"encrypt the data folder with passphrase, the keyring or HOLDFAST_PASSPHRASE"`
+		Encrypt    *bool  `json:"encrypt,omitempty" doc:"encrypt the data folder with passphrase, HOLDFAST_PASSPHRASE or the keyring; by default, a desktop is encrypted if its keyring works"`
 		Passphrase string `json:"passphrase,omitempty" doc:"unlocks the encrypted data folder instead of the keyring or HOLDFAST_PASSPHRASE; at least 12 characters"`
 		New        *bool  `json:"new,omitempty" doc:"if false, fail without using the invitation when a person with a similar name exists"`
 	}
@@ -104,7 +105,7 @@ func (s *routes) getSetup(ctx context.Context, _ *web.None) (*web.Body[Setup], e
 		return nil, err
 	}
 	if setup.Person = v.Ref(v.Actor.Person); principal.Channel != site.Local {
-		setup.DataFolder, setup.UnconfirmedSecrets = "", false
+		setup.DataFolder, setup.UnconfirmedSecrets, setup.Unencrypted = "", false, false
 		s.describeSite(&setup, v)
 	}
 	setup.UnconfirmedSecrets = setup.UnconfirmedSecrets && s.checkMaySeeSecrets(ctx) == nil
@@ -119,7 +120,7 @@ func (s *routes) currentSetup() (Setup, error) {
 	}
 	setup.Zone = s.program.ComputerZone().String()
 	if v := s.program.Services(); v != nil {
-		setup.Ready, setup.Person = true, v.Ref(v.Actor.Person)
+		setup.Ready, setup.Person, setup.Unencrypted = true, v.Ref(v.Actor.Person), !s.program.IsEncrypted()
 		s.describeSite(&setup, v)
 	}
 	secrets, err := s.program.UnconfirmedSecrets()
@@ -158,8 +159,8 @@ func (s *routes) createSite(ctx context.Context, in *firstSiteInput) (*web.Body[
 	recoveryCode, err := s.program.CreateSite(ctx, site.SiteOptions{
 		Name: in.Body.Name, Code: in.Body.Code, Person: in.Body.Person, Device: in.Body.Device, Starter: in.Body.Starter,
 		Sample: in.Body.Sample, Tickets: in.Body.Tickets, Seed: in.Body.Seed, Zone: in.Body.Zone, BerlinCalendar: in.Body.BerlinCalendar,
-		Encrypt: in.Body.Encrypt, Passphrase: in.Body.Passphrase, Keep: in.Keep, Language: string(in.Body.Language),
-		Currency: in.Body.Currency,
+		Encrypt: isTrue(in.Body.Encrypt), NoEncryption: isFalse(in.Body.Encrypt), Passphrase: in.Body.Passphrase, Keep: in.Keep,
+		Language: string(in.Body.Language), Currency: in.Body.Currency,
 	})
 	if err != nil {
 		return nil, err
@@ -186,12 +187,15 @@ func (s *routes) setupResponse(recoveryCode string) (*web.Body[Setup], error) {
 // encrypted.
 func (s *routes) joinSite(ctx context.Context, in *joinInput) (*web.Body[Setup], error) {
 	recoveryCode, err := s.program.Join(ctx, JoinOptions{
-		Invite: in.Body.Invite, Person: in.Body.Person, Device: in.Body.Device, Encrypt: in.Body.Encrypt, Passphrase: in.Body.Passphrase,
-		Keep:              in.Keep,
-		RejectSimilarName: in.Body.New != nil && !*in.Body.New,
+		Invite: in.Body.Invite, Person: in.Body.Person, Device: in.Body.Device, Passphrase: in.Body.Passphrase,
+		Encrypt: isTrue(in.Body.Encrypt), NoEncryption: isFalse(in.Body.Encrypt), Keep: in.Keep, RejectSimilarName: isFalse(in.Body.New),
 	})
 	if err != nil {
 		return nil, err
 	}
 	return s.setupResponse(recoveryCode)
 }
+
+// isTrue and isFalse report whether an optional field of a request was given with that value.
+func isTrue(field *bool) bool  { return field != nil && *field }
+func isFalse(field *bool) bool { return field != nil && !*field }

@@ -61,7 +61,7 @@ func printDamagedAttachments(w printer, count int) {
 // restoreCommand builds "holdfast restore", which restores a backup into an empty data folder as the first node of a new generation.
 func (e *environment) restoreCommand() *cobra.Command {
 	var key, device string
-	var encrypt, anyway bool
+	var anyway bool
 	var numberGap uint32
 	var bucket s3Flags
 	c := &cobra.Command{
@@ -69,7 +69,7 @@ func (e *environment) restoreCommand() *cobra.Command {
 		Args: oneArg,
 		Long: e.text(i18n.T(
 			"command.restoreLong",
-			"Restore the cluster from a backup into an empty data folder.\n\nThe folder becomes a new device: the first node of a new generation, with all data from the backup. Newer data on other devices is added when they sync.\nThe new folder is only encrypted if you add --encrypt, even if the original folder was encrypted.",
+			"Restore the cluster from a backup into an empty data folder.\n\nThe folder becomes a new device: the first node of a new generation, with all data from the backup. Newer data on other devices is added when they sync.\nA desktop's backup is restored encrypted if this computer's keyring works, and a node's only with --encrypt.",
 		)),
 		Example: "  holdfast restore /mnt/backup/holdfast-monday.age --recovery-key key.txt\n" +
 			"  holdfast restore s3://backups/holdfast/NAME.age --recovery-key key.txt " +
@@ -83,11 +83,13 @@ func (e *environment) restoreCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
+			encrypt, isChosen := e.encryptionChoice()
 			done, err := recovery.Restore(
 				c.Context(),
 				program.ForRecovery(program.Config{Data: e.data, Version: e.Version, Keys: e.keys(), Log: e.logger()}),
 				recovery.RestoreOptions{
-					File: args[0], Download: download, Key: text, Device: device, Encrypt: encrypt, Anyway: anyway, NumberGap: &numberGap,
+					File: args[0], Download: download, Key: text, Device: device, Anyway: anyway, NumberGap: &numberGap,
+					Encrypt: encrypt, NoEncryption: isChosen && !encrypt,
 				},
 			)
 			if err != nil {
@@ -101,12 +103,12 @@ func (e *environment) restoreCommand() *cobra.Command {
 				w.println(i18n.T(
 					"backup.scheduleNotRestored", "Backup schedules are not restored. Set one up with “holdfast backups schedule”.",
 				))
-				printRecoveryCode(w, done.Recovery)
+				printNewEncryption(w, done.Recovery)
 			})
 		},
 	}
 	addS3Flags(e, c, &bucket)
-	addEncryptFlag(e, c, &encrypt)
+	addDesktopEncryptFlag(e, c)
 	addDeviceNameFlag(e, c, &device)
 	addAnywayFlag(e, c, &anyway)
 	addNumberGapFlag(e, c, &numberGap)

@@ -275,6 +275,7 @@ func (e *environment) statusCommand() *cobra.Command {
 			}
 			return e.printFindings(status, check && len(failedChecks(&status)) > 0, func(w printer) {
 				printStatus(w, &status, zone, fetchKindLabels(ctx, e, conn))
+				printIfUnencrypted(ctx, w, conn)
 				if status.Outage == nil {
 					return
 				}

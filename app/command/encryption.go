@@ -2,15 +2,19 @@ package command
 
 import (
 	"cmp"
+	"context"
 	"crypto/rand"
+	"net/http"
 	"os"
 	"strings"
 
 	"github.com/spf13/cobra"
 
+	"holdfast/app/api"
 	"holdfast/app/device/datafolder"
 	"holdfast/app/device/vault"
 	"holdfast/app/node/daemon"
+	"holdfast/app/program"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 )
@@ -52,12 +56,110 @@ func readPassphraseFile(e *environment) error {
 	return nil
 }
 
-// addEncryptFlag defines --encrypt, which encrypts a new data folder.
+// addEncryptFlag defines --encrypt, which encrypts a node's new data folder.
 func addEncryptFlag(e *environment, c *cobra.Command, encrypt *bool) {
 	e.boolFlag(c, encrypt, "encrypt", i18n.T(
 		"command.encryptFlag", "encrypt the data folder, using this computer's keyring or the passphrase in {{.variable}}",
 		"variable", passphraseVariable,
 	))
+}
+
+// addDesktopEncryptFlag defines --encrypt for a command that sets up a desktop. See encryptionChoice.
+func addDesktopEncryptFlag(e *environment, c *cobra.Command) {
+	e.boolFlag(c, new(bool), "encrypt", i18n.T(
+		"command.desktopEncryptFlag",
+		"require an encrypted data folder, using the passphrase in {{.variable}} or this computer's keyring; a desktop is encrypted by default if the keyring works, unless you add --encrypt=false",
+		"variable", passphraseVariable,
+	))
+}
+
+// encryptionChoice returns the value of --encrypt, and whether it applies instead of the default. The service's folder is never encrypted
+// by default, because the service cannot use the keyring of the person who runs the command.
+func (e *environment) encryptionChoice() (encrypt, isChosen bool) {
+	encrypt, _ = e.flags.GetBool("encrypt") // The command has defined it.
+	return encrypt, e.flags.Changed("encrypt") || e.isService
+}
+
+// withEncryptionChoice adds the choice, if there is one, to a request that sets up a site.
+func (e *environment) withEncryptionChoice(request map[string]any) map[string]any {
+	if encrypt, isChosen := e.encryptionChoice(); isChosen {
+		request["encrypt"] = encrypt
+	}
+	return request
+}
+
+// unencryptedNotice tells the user of an unencrypted data folder how to change that.
+var unencryptedNotice = i18n.T(
+	"command.unencrypted", "The data on this computer is not encrypted. To encrypt it, run “holdfast encrypt”.",
+)
+
+// printNewEncryption prints the recovery code of a new data folder or, if there is none, that the folder is not encrypted.
+func printNewEncryption(w printer, code string) {
+	if code == "" {
+		w.println(unencryptedNotice)
+	}
+	printRecoveryCode(w, code)
+}
+
+// printIfUnencrypted prints unencryptedNotice if it applies.
+func printIfUnencrypted(ctx context.Context, w printer, conn *client) {
+	var setup api.Setup
+	if err := conn.call(ctx, http.MethodGet, "/setup", nil, &setup); err == nil && setup.Unencrypted {
+		w.println(unencryptedNotice)
+	}
+}
+
+// settleConversion completes or undoes an interrupted encryption, for a command that works on the data folder without opening it.
+func (e *environment) settleConversion() error {
+	return (&datafolder.Folder{Dir: e.data, Keys: e.keys()}).SettleConversion()
+}
+
+// encryptCommand builds "holdfast encrypt", which encrypts an existing data folder and prints its recovery code.
+func (e *environment) encryptCommand() *cobra.Command {
+	return &cobra.Command{
+		Use: "encrypt", Short: e.text(i18n.T("command.encryptShort", "Encrypt an existing data folder")), Args: noArgs,
+		Long: e.text(i18n.T(
+			"command.encryptLong",
+			"Encrypt an existing data folder with this computer's keyring, or with the passphrase in HOLDFAST_PASSPHRASE or --passphrase-file.\nThis needs room for a second copy of the data. Holdfast can keep running, but pauses meanwhile. If the command is interrupted, run it again.",
+		)),
+		RunE: e.connected(func(ctx context.Context, conn *client, _ []string) error {
+			code, err := e.encrypt(ctx, conn)
+			if err != nil {
+				return err
+			}
+			return e.print(map[string]string{"recovery": code}, func(w printer) {
+				if code == "" {
+					w.println(i18n.T(
+						"command.alreadyEncrypted", "The data folder is already encrypted. For a new recovery code, run “holdfast recovery”.",
+					))
+				} else if printRecoveryCode(w, code); e.keys().Passphrase != "" {
+					w.println(i18n.T("command.passphraseAtEveryStart", "From now on, Holdfast needs the passphrase at every start."))
+				}
+			})
+		}),
+	}
+}
+
+// encrypt encrypts the data folder unless it is already, and returns its recovery code if nobody has confirmed writing that down. A
+// command that was interrupted therefore shows the code when it is repeated.
+func (e *environment) encrypt(ctx context.Context, conn *client) (recoveryCode string, err error) {
+	var setup api.Setup
+	if err := conn.call(ctx, http.MethodGet, "/setup", nil, &setup); err != nil {
+		return "", err
+	}
+	if setup.Ready && !setup.Unencrypted {
+		var secrets api.Secrets
+		if setup.UnconfirmedSecrets {
+			err = conn.call(ctx, http.MethodGet, "/setup/secrets", nil, &secrets)
+		}
+		return secrets.RecoveryCode, err
+	}
+	passphrase := e.keys().Passphrase
+	if e.isService && passphrase == "" {
+		return "", program.NodeNeedsPassphraseError()
+	}
+	err = conn.call(ctx, http.MethodPost, "/setup/encryption", map[string]string{"passphrase": passphrase}, &setup)
+	return setup.Recovery, err
 }
 
 // printRecoveryCode prints a recovery code with instructions, unless it is empty.
@@ -67,7 +169,7 @@ func printRecoveryCode(w printer, code string) {
 	}
 	w.println(i18n.T(
 		"command.recoveryCode",
-		"The data folder is encrypted. Its recovery code is\n\n    {{.code}}\n\nWrite it down and keep it away from this computer. It is not shown again, and it is the only way to unlock the folder if the keyring or passphrase is lost.",
+		"The data folder is encrypted. Its recovery code is\n\n    {{.code}}\n\nWrite it down and keep it away from this computer. It is the only way to unlock the folder if the keyring or passphrase is lost.",
 		"code", code,
 	))
 }
@@ -81,6 +183,9 @@ func (e *environment) recoveryCommand() *cobra.Command {
 			"command.recoveryLong", "Create a new recovery code for an encrypted data folder. The previous code stops working.",
 		)),
 		RunE: func(*cobra.Command, []string) error {
+			if err := e.settleConversion(); err != nil {
+				return err
+			}
 			exists, err := vault.Exists(e.data)
 			if err != nil {
 				return err
@@ -91,7 +196,7 @@ func (e *environment) recoveryCommand() *cobra.Command {
 					"command.recovery",
 					i18n.T(
 						"command.notEncrypted",
-						"The data folder {{.folder}} is not encrypted and needs no recovery code. To encrypt data, start in a new folder with --encrypt.",
+						"The data folder {{.folder}} is not encrypted and needs no recovery code. To encrypt it, run “holdfast encrypt”.",
 						"folder", e.data,
 					),
 				)

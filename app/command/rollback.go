@@ -32,6 +32,9 @@ func (e *environment) rollbackCommand() *cobra.Command {
 			"Roll the data back to its state before the last upgrade. The current data is moved aside, not deleted.\n\nThis is only needed if the older version cannot open the data. Otherwise, install the older version, which keeps all work.",
 		)),
 		RunE: func(c *cobra.Command, _ []string) (err error) {
+			if err := e.settleConversion(); err != nil {
+				return err
+			}
 			kept, is := upgrade.FindCopy(e.data)
 			_, raftErr := os.Stat(filepath.Join(e.data, "raft"))
 			if is && raftErr == nil && !node {

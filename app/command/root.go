@@ -74,6 +74,7 @@ type environment struct {
 
 	passphraseFile string
 	passphrase     string // read from passphraseFile
+	isService      bool   // the command works on the service's data folder
 	asServiceUser  bool   // root has switched to the owner of the service's data folder
 
 	// The service's settings, if the command works on its data folder.
@@ -258,6 +259,7 @@ func (e *environment) rootCommand() *cobra.Command {
 		e.removeDataCommand(),
 		e.auditCommand(),
 		e.redactCommand(),
+		e.encryptCommand(),
 		e.recoveryCommand(),
 		e.recoverCommand(),
 		e.rejoinCommand(),

@@ -50,6 +50,7 @@ func prepareDataFolder(e *environment, c *cobra.Command) error {
 	if err != nil {
 		return err
 	}
+	e.isService = isService
 	if err := readPassphraseFile(e); err != nil || !isService {
 		return err
 	}

@@ -26,7 +26,7 @@ import (
 // recovery key.
 func (e *environment) initCommand() *cobra.Command {
 	var site, name, person, device, language, zone, currency, keyFile string
-	var starter, sample, encrypt, berlin bool
+	var starter, sample, berlin bool
 	var tickets, seed uint32
 	c := &cobra.Command{
 		Use: "init", Short: e.text(i18n.T("command.initShort", "Create a site on this device")), Args: noArgs,
@@ -36,11 +36,10 @@ func (e *environment) initCommand() *cobra.Command {
 			}
 			return e.withSetupClient(c.Context(), func(conn *client) error {
 				var setup api.Setup
-				err := conn.call(c.Context(), http.MethodPost, "/setup/site", map[string]any{
+				err := conn.call(c.Context(), http.MethodPost, "/setup/site", e.withEncryptionChoice(map[string]any{
 					"code": site, "name": name, "person": person, "device": device, "starter": starter, "sample": sample,
-					"encrypt": encrypt, "language": language, "tickets": tickets, "seed": seed, "zone": zone, "berlinCalendar": berlin,
-					"currency": currency,
-				}, &setup)
+					"language": language, "tickets": tickets, "seed": seed, "zone": zone, "berlinCalendar": berlin, "currency": currency,
+				}), &setup)
 				if err != nil {
 					return err
 				}
@@ -61,7 +60,7 @@ func (e *environment) initCommand() *cobra.Command {
 							"command.siteStarterAdded", "The starter pack was added too, because the sample data uses its services.",
 						))
 					}
-					printRecoveryCode(w, setup.Recovery)
+					printNewEncryption(w, setup.Recovery)
 				})
 				if err != nil {
 					return err
@@ -100,7 +99,7 @@ func (e *environment) initCommand() *cobra.Command {
 		&seed, "seed", 0,
 		e.text(i18n.T("command.seedFlag", "with --tickets: random seed; the same seed generates the same people and tickets")),
 	)
-	addEncryptFlag(e, c, &encrypt)
+	addDesktopEncryptFlag(e, c)
 	addRecoveryKeyFileFlag(e, c, &keyFile)
 	return c
 }
@@ -114,7 +113,7 @@ func namesUser(invite enrol.Invite, person string) bool {
 // cluster at the invite's addresses.
 func (e *environment) joinCommand() *cobra.Command {
 	var person, device string
-	var encrypt, someoneNew bool
+	var someoneNew bool
 	c := &cobra.Command{
 		Use: "join INVITE", Short: e.text(i18n.T("command.joinShort", "Join a site with an invitation")), Args: oneArg,
 		Long: e.text(i18n.T(
@@ -126,9 +125,9 @@ func (e *environment) joinCommand() *cobra.Command {
 				var before, setup api.Setup
 				err := conn.call(c.Context(), http.MethodGet, "/setup", nil, &before)
 				if err == nil {
-					err = conn.call(c.Context(), http.MethodPost, "/setup/join", map[string]any{
-						"invite": args[0], "person": person, "device": device, "encrypt": encrypt, "new": someoneNew,
-					}, &setup)
+					err = conn.call(c.Context(), http.MethodPost, "/setup/join", e.withEncryptionChoice(map[string]any{
+						"invite": args[0], "person": person, "device": device, "new": someoneNew,
+					}), &setup)
 				}
 				if fault.Is(err, enrol.PersonKnown) {
 					return fault.Wrap(
@@ -174,7 +173,7 @@ func (e *environment) joinCommand() *cobra.Command {
 							"id", user.ID,
 						))
 					}
-					printRecoveryCode(w, setup.Recovery)
+					printNewEncryption(w, setup.Recovery)
 				})
 			})
 		},
@@ -184,7 +183,7 @@ func (e *environment) joinCommand() *cobra.Command {
 		"command.newPersonFlag", "join as a new person, even if somebody with a similar name exists",
 	))
 	addDeviceNameFlag(e, c, &device)
-	addEncryptFlag(e, c, &encrypt)
+	addDesktopEncryptFlag(e, c)
 	return c
 }
 

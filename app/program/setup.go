@@ -45,13 +45,14 @@ func (p *Program) CreateSite(ctx context.Context, options site.SiteOptions) (rec
 	if err != nil {
 		return "", err
 	}
-	if recoveryCode, err = p.folder.Encrypt(options.Encrypt, options.Passphrase); err != nil {
+	byDefault := !options.Encrypt && !options.NoEncryption && (options.Passphrase != "" || p.EncryptsByDefault(ctx))
+	if recoveryCode, err = p.folder.Encrypt(options.Encrypt || byDefault, options.Passphrase); err != nil {
 		return "", err
 	}
 	if err := enrol.SaveAuthority(p.folder.Path("device", "authority"), p.folder.Device, authority); err != nil {
 		return "", err
 	}
-	if err := p.openNewSite(ctx, membership, true, secretsToWriteDown(options.Keep, recoveryCode)); err != nil {
+	if err := p.openNewSite(ctx, membership, true, secretsToWriteDown(options.Keep || byDefault, recoveryCode)); err != nil {
 		return "", err
 	}
 	// The device now belongs to the site, which is unusable without its first records. They are written even if the caller has gone
@@ -217,7 +218,8 @@ func (p *Program) Join(ctx context.Context, options api.JoinOptions) (recoveryCo
 	if err != nil {
 		return "", err
 	}
-	if recoveryCode, err = p.folder.Encrypt(options.Encrypt, options.Passphrase); err != nil {
+	byDefault := !options.Encrypt && !options.NoEncryption && (options.Passphrase != "" || invite.Role != Node && p.EncryptsByDefault(ctx))
+	if recoveryCode, err = p.folder.Encrypt(options.Encrypt || byDefault, options.Passphrase); err != nil {
 		return "", err
 	}
 	addresses, err := p.reservePort()
@@ -238,7 +240,7 @@ func (p *Program) Join(ctx context.Context, options api.JoinOptions) (recoveryCo
 			return "", err
 		}
 	}
-	if err := p.openNewSite(ctx, joined.Membership, false, secretsToWriteDown(options.Keep, recoveryCode)); err != nil {
+	if err := p.openNewSite(ctx, joined.Membership, false, secretsToWriteDown(options.Keep || byDefault, recoveryCode)); err != nil {
 		return "", err
 	}
 	return recoveryCode, p.site.replica.AwaitFirstSync(ctx)

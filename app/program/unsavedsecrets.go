@@ -49,7 +49,7 @@ func (p *Program) UnconfirmedSecrets() (drafts.Secrets, error) {
 }
 
 // secretsToWriteDown returns the recovery code as a secret to store until the user confirms writing it down, or no secrets unless keep is
-// set.
+// set. It is set for a folder that is encrypted by default too, because the caller may not expect a code and drop it.
 func secretsToWriteDown(keep bool, recoveryCode string) drafts.Secrets {
 	if !keep {
 		return drafts.Secrets{}

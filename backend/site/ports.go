@@ -47,7 +47,8 @@ type SiteOptions struct {
 	Starter, Sample    bool
 	Tickets            int    // if positive, generate the sample organisation with this many past tickets
 	Seed               uint32 // the random seed of those tickets
-	Encrypt            bool   // encrypt the data folder
+	// Encrypt requires an encrypted data folder, and NoEncryption declines one. With neither, a desktop is encrypted if it can be.
+	Encrypt, NoEncryption bool
 	// Passphrase unlocks the encrypted folder. If it is empty, the system keyring or the environment's passphrase is used.
 	Passphrase string
 	// Language is the language of the configuration, starter pack and sample organisation, such as "de". The default is English.

@@ -24,7 +24,7 @@ function buildProgram() {
 function createSampleSite(program, folder, flags) {
   process.stdout.write('Creating a sample site…\n');
   const site = ['--site', 'LYO', '--name', 'Lyon office', '--person', 'Ana Petrović', '--starter', '--sample'];
-  execFileSync(program, ['init', '--data', folder, ...site, ...flags], { stdio: 'pipe' });
+  execFileSync(program, ['init', '--data', folder, '--encrypt=false', ...site, ...flags], { stdio: 'pipe' });
 }
 
 /** Reads the address and the token that `holdfast serve --json` prints once it accepts requests. */

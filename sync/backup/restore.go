@@ -69,11 +69,29 @@ func (r *errorRecorder) Read(into []byte) (int, error) {
 
 // decryptAndRestore reads an encrypted backup into an empty store.
 func decryptAndRestore(ctx context.Context, source io.Reader, key age.Identity, into *store.Store) (Header, error) {
+	r, err := newRestorer(source, key, into)
+	if err != nil {
+		return Header{}, err
+	}
+	return r.run(ctx)
+}
+
+// ReadHeader reads only the header of a backup.
+func ReadHeader(source io.Reader, key age.Identity) (Header, error) {
+	r, err := newRestorer(source, key, nil)
+	if err != nil {
+		return Header{}, err
+	}
+	return r.readHeader()
+}
+
+// newRestorer begins to decrypt a backup.
+func newRestorer(source io.Reader, key age.Identity, into *store.Store) (*restorer, error) {
 	const op = "backup.Restore"
 	plain, err := age.Decrypt(bufio.NewReaderSize(source, chunkBytes), key)
 	var none *age.NoIdentityMatchError
 	if errors.As(err, &none) {
-		return Header{}, fault.Wrap(
+		return nil, fault.Wrap(
 			err,
 			WrongKey,
 			op,
@@ -84,10 +102,9 @@ func decryptAndRestore(ctx context.Context, source io.Reader, key age.Identity, 
 		)
 	}
 	if err != nil {
-		return Header{}, damagedError(err)
+		return nil, damagedError(err)
 	}
-	r := &restorer{in: bufio.NewReaderSize(plain, chunkBytes), into: into}
-	return r.run(ctx)
+	return &restorer{in: bufio.NewReaderSize(plain, chunkBytes), into: into}, nil
 }
 
 // restorer holds the state of one call of Restore.
@@ -115,9 +132,8 @@ func (r *restorer) next() error {
 	return nil
 }
 
-// run restores the snapshot and the attached files from the decrypted stream into the store, checks the store's frontiers against the
-// header, and returns the header.
-func (r *restorer) run(ctx context.Context) (head Header, err error) {
+// readHeader reads the first block, and refuses a newer format.
+func (r *restorer) readHeader() (head Header, err error) {
 	if err := r.next(); err != nil {
 		return head, err
 	}
@@ -129,6 +145,15 @@ func (r *restorer) run(ctx context.Context) (head Header, err error) {
 			fault.NewerFormat, "backup.Restore",
 			i18n.T("backup.newer", "The backup was made by a newer version of Holdfast. Install the newer version. Nothing was changed."),
 		)
+	}
+	return head, nil
+}
+
+// run restores the snapshot and the attached files from the decrypted stream into the store, checks the store's frontiers against the
+// header, and returns the header.
+func (r *restorer) run(ctx context.Context) (head Header, err error) {
+	if head, err = r.readHeader(); err != nil {
+		return head, err
 	}
 	if err := r.next(); err != nil {
 		return head, err

@@ -43,6 +43,26 @@ func LoadOrCreateDevice(path string, folderKey []byte, random io.Reader) (*Devic
 	return device, err
 }
 
+// CopyDeviceEncrypted writes the unencrypted device key at from, and a spare copy, to another path, encrypted with folderKey. It does
+// nothing if there is no key.
+func CopyDeviceEncrypted(from, to string, folderKey []byte, random io.Reader) error {
+	device, err := diskfile.Load(from, secretMode, func(path string) (*Device, error) {
+		device, _, err := (&deviceFile{path: path}).load()
+		return device, err
+	})
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	target, err := newDeviceFile(to, folderKey, random)
+	if err != nil {
+		return err
+	}
+	return target.write(device, diskfile.ReplaceWithBackup)
+}
+
 // loadOrCreate loads the device key, from its spare copy if needed, or creates and saves a new one if there is none. An unencrypted
 // file is rewritten encrypted if the folder has a key.
 func (f *deviceFile) loadOrCreate() (*Device, error) {

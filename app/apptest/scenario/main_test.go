@@ -46,7 +46,8 @@ func runTests(m *testing.M) int {
 		err = errors.Join(os.Setenv("TMPDIR", folder), os.Chmod(folder, 0o711))
 	}
 	if err == nil {
-		err = os.Setenv("HOLDFAST_LANGUAGE", "en") // whatever the language of this computer is
+		// The programs must not depend on this computer's language or keyring.
+		err = errors.Join(os.Setenv("HOLDFAST_LANGUAGE", "en"), os.Setenv("HOLDFAST_KEYRING", "off"))
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)

@@ -2,7 +2,7 @@ package datafolder
 
 import (
 	"cmp"
-	"os"
+	"context"
 
 	"holdfast/app/device/vault"
 	"holdfast/backend/core/fault"
@@ -24,11 +24,14 @@ func (k Keys) Credentials() vault.Credentials {
 	return vault.Credentials{Keyring: k.Keyring, Passphrase: k.Passphrase, PassphraseAgain: k.Again, Recovery: k.Recovery}
 }
 
-// Unlock sets Key if the folder is encrypted. After the recovery code was used, it tries to make the folder open without the code in
-// future. If the new passphrase was not confirmed, the folder stays locked, because it may be mistyped.
+// Unlock settles an interrupted conversion, and sets Key if the folder is encrypted. After the recovery code was used, it tries to make
+// the folder open without the code in future. If the new passphrase was not confirmed, the folder stays locked, because it may be mistyped.
 func (f *Folder) Unlock(keys Keys) error {
-	exists, err := vault.Exists(f.Dir)
-	if err != nil || !exists {
+	if err := f.SettleConversion(); err != nil {
+		return err
+	}
+	hasVault, err := vault.Exists(f.Dir)
+	if err != nil || !hasVault {
 		return err
 	}
 	credentials := keys.Credentials()
@@ -54,6 +57,12 @@ func (f *Folder) LoadDevice() (err error) {
 	return ExplainWrongKey(err)
 }
 
+// CanEncryptWithKeyring reports whether the folder is new, so that Encrypt accepts it, and this computer's keyring works.
+func (f *Folder) CanEncryptWithKeyring(ctx context.Context) bool {
+	hasVault, _ := vault.Exists(f.Dir) // Encrypt reports the error.
+	return (hasVault || !exists(f.Path("store"))) && vault.KeyringWorks(ctx, f.Keys.Keyring)
+}
+
 // Encrypt prepares a new folder, encrypted if wanted, sets f.Key, and returns the recovery code, or "" if it is not encrypted. An encrypted
 // store left by an unfinished first run is kept, under a new recovery code, because nobody has seen the first. A non-empty passphrase
 // takes precedence over the one in Keys.
@@ -64,8 +73,7 @@ func (f *Folder) Encrypt(wanted bool, passphrase string) (recoveryCode string, e
 	if err != nil {
 		return "", err
 	}
-	_, err = os.Stat(f.Path("store"))
-	hasStore := err == nil
+	hasStore := exists(f.Path("store"))
 	switch {
 	case hasVault && hasStore:
 		if err := f.Unlock(keys); err != nil {
@@ -73,7 +81,7 @@ func (f *Folder) Encrypt(wanted bool, passphrase string) (recoveryCode string, e
 		}
 		return vault.ReplaceRecoveryCode(f.Dir, keys.Credentials(), f.Random)
 	case hasVault:
-		if err := vault.Discard(f.Dir); err != nil {
+		if err := vault.Discard(f.Dir, keys.Keyring); err != nil {
 			return "", err
 		}
 	case wanted && hasStore:
@@ -82,7 +90,7 @@ func (f *Folder) Encrypt(wanted bool, passphrase string) (recoveryCode string, e
 			"program.lock",
 			i18n.T(
 				"datafolder.alreadyUnencrypted",
-				"This data folder already contains unencrypted data and cannot be encrypted. Choose a new folder to use encryption.",
+				"This data folder contains unencrypted data from an unfinished setup. Continue without encryption, and encrypt it afterwards under Settings or with “holdfast encrypt”.",
 			),
 		)
 	}

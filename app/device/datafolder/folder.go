@@ -20,6 +20,8 @@ type Folder struct {
 	Wall   clock.Wall
 	Random io.Reader
 	Log    *slog.Logger
+	// AfterStep, if set, is called after each step of a conversion. Tests use it to see what a kill would leave.
+	AfterStep func(step string)
 
 	Key       []byte        // set by Unlock and Encrypt; nil for a folder that is not encrypted
 	Device    *enrol.Device // set by LoadDevice

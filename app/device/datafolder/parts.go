@@ -12,7 +12,7 @@ import (
 // last, because it holds the keys to the others and identifies a data folder whose removal was interrupted.
 var siteParts = []string{
 	"backup-trial", "bundles", "configuration.git", "configuration.kept", "drafts", "emergency-pack.html", "emergency-pack.pdf",
-	"emergency-pack.json", "ended.txt", "ending", "figures", "import-mappings.json", "imports.jsonl", "incoming",
+	"emergency-pack.json", conversionFolder, "ended.txt", "ending", "figures", "import-mappings.json", "imports.jsonl", "incoming",
 	"lists", "raft", "rejoin.json",
 	"restore-unfinished", "search", "upgrade", "store", "device",
 }

@@ -53,7 +53,7 @@ func beginRollback(ctx context.Context, data, aside string) error {
 	if err := copyTree(ctx, filepath.Join(data, "device"), filepath.Join(data, aside, "device")); err != nil {
 		return err
 	}
-	copyFolder := filepath.Join(data, Folder, copyName)
+	copyFolder := filepath.Join(data, Folder, CopyName)
 	if err := diskfile.Replace(filepath.Join(copyFolder, asideFile), []byte(aside), 0o600); err != nil {
 		return err
 	}

@@ -24,8 +24,8 @@ const (
 	// Folder holds the copy.
 	Folder          = "upgrade"
 	releaseFile     = "release" // holds the release that last opened the data
-	partialCopyName = "making"
-	copyName        = "copy"
+	PartialCopyName = "making"  // in Folder, while the copy is incomplete
+	CopyName        = "copy"    // in Folder
 	restoringName   = "returning"
 )
 
@@ -47,7 +47,7 @@ type Copy struct {
 
 // FindCopy returns the release and time of a data folder's pre-upgrade copy, or false if there is none.
 func FindCopy(data string) (Copy, bool) {
-	folder := filepath.Join(data, Folder, copyName)
+	folder := filepath.Join(data, Folder, CopyName)
 	info, err := os.Stat(filepath.Join(folder, releaseFile))
 	if err != nil {
 		return Copy{}, false
@@ -57,7 +57,7 @@ func FindCopy(data string) (Copy, bool) {
 
 // RemoveCopy deletes a data folder's pre-upgrade copy, if there is one.
 func RemoveCopy(data string) error {
-	err := os.Remove(filepath.Join(data, Folder, copyName, releaseFile)) // first, so that a partly deleted copy is not taken for one
+	err := os.Remove(filepath.Join(data, Folder, CopyName, releaseFile)) // first, so that a partly deleted copy is not taken for one
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
@@ -142,7 +142,7 @@ func makeCopy(ctx context.Context, data, release string) error {
 	if err := RemoveCopy(data); err != nil {
 		return err
 	}
-	partial := filepath.Join(data, Folder, partialCopyName)
+	partial := filepath.Join(data, Folder, PartialCopyName)
 	for _, part := range copiedParts {
 		if err := copyTree(ctx, filepath.Join(data, part), filepath.Join(partial, part)); err != nil {
 			return errors.Join(err, RemoveCopy(data))
@@ -151,7 +151,7 @@ func makeCopy(ctx context.Context, data, release string) error {
 	if err := writeRelease(partial, release); err != nil {
 		return err
 	}
-	return diskfile.Rename(partial, filepath.Join(data, Folder, copyName))
+	return diskfile.Rename(partial, filepath.Join(data, Folder, CopyName))
 }
 
 // readRelease returns the release that last opened a folder, or firstRelease if none is recorded.

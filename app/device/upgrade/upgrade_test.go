@@ -45,7 +45,7 @@ func TestOnlyANewerReleaseMakesACopy(t *testing.T) {
 	for version, want := range map[string]string{"dev": "before", "0.9.0+def": "before", "0.8.0": "before", "0.10.0": "after"} {
 		data := upgradedFolder(t)
 		must(t, Prepare(t.Context(), data, version, time.Now()))
-		expectParts(t, filepath.Join(data, Folder, copyName), want)
+		expectParts(t, filepath.Join(data, Folder, CopyName), want)
 	}
 }
 
@@ -94,7 +94,7 @@ func TestUnfinishedUploadsAreNotCopied(t *testing.T) {
 		must(t, os.WriteFile(filepath.Join(data, partial, name), nil, 0o600))
 	}
 	must(t, Prepare(t.Context(), data, "1.0.0", time.Now()))
-	if copied, err := os.ReadDir(filepath.Join(data, Folder, copyName, partial)); len(copied) != 1 || copied[0].Name() == "up-1" {
+	if copied, err := os.ReadDir(filepath.Join(data, Folder, CopyName, partial)); len(copied) != 1 || copied[0].Name() == "up-1" {
 		t.Errorf("the copy holds %v: %v", copied, err)
 	}
 }

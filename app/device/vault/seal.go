@@ -66,7 +66,7 @@ func (s *sealer) sealPrimary(f *vaultFile, key []byte, options Options) error {
 			Err:  err,
 			Message: i18n.T(
 				"vault.noKeyring",
-				"This computer has no keyring that Holdfast can use to encrypt the data folder. Set a passphrase in HOLDFAST_PASSPHRASE or start without encryption. Nothing was changed.",
+				"This computer has no keyring that Holdfast can use to encrypt the data folder. Set a passphrase in HOLDFAST_PASSPHRASE or continue without encryption. Nothing was changed.",
 			),
 		}
 	}
@@ -185,7 +185,7 @@ func newAEAD(key []byte) (cipher.AEAD, error) {
 
 var recoveryHint = i18n.T(
 	"vault.recoveryHint",
-	"Alternatively, unlock the folder once with the recovery code that was shown when it was created (--recovery-code or HOLDFAST_RECOVERY_CODE). Nothing was changed.",
+	"Alternatively, unlock the folder once with the recovery code that was shown when it was encrypted (--recovery-code or HOLDFAST_RECOVERY_CODE). Nothing was changed.",
 )
 
 // unsealPrimary unseals the key with the passphrase or the keyring, whichever the folder uses.
@@ -237,7 +237,7 @@ func (f *vaultFile) unsealPrimary(credentials Credentials) ([]byte, error) {
 		op,
 		i18n.T(
 			"vault.keyringChanged",
-			"This computer's keyring no longer contains the key for this data folder. Unlock the folder once with the recovery code that was shown when it was created (--recovery-code or HOLDFAST_RECOVERY_CODE). Nothing was changed.",
+			"This computer's keyring no longer contains the key for this data folder. Unlock the folder once with the recovery code that was shown when it was encrypted (--recovery-code or HOLDFAST_RECOVERY_CODE). Without the code, use a new data folder: join again, or restore a backup with “holdfast restore”. Nothing was changed.",
 		),
 	)
 }

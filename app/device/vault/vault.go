@@ -189,8 +189,21 @@ func ReplaceRecoveryCode(folder string, credentials Credentials, random io.Reade
 	return recovery, write(folder, content)
 }
 
-// Discard deletes a data folder's vault file and its backup copy. The caller must make sure that nothing has been encrypted with its key.
-func Discard(folder string) error {
+// Copy gives the data folder to the vault of the data folder from, so that the same credentials open both.
+func Copy(from, to string) error {
+	content, err := read(from)
+	if err != nil {
+		return err
+	}
+	return write(to, content)
+}
+
+// Discard deletes a data folder's vault file, its backup copy and its secret in the keyring, which may be nil. The caller must make sure
+// that nothing that is still needed has been encrypted with its key.
+func Discard(folder string, keyring Keyring) error {
+	if content, err := read(folder); err == nil && content.Keyring != nil {
+		deleteSecret(keyring, content.keyringName())
+	}
 	err := os.Remove(vaultPath(folder) + diskfile.BackupSuffix)
 	if err == nil || errors.Is(err, fs.ErrNotExist) {
 		err = os.Remove(vaultPath(folder))

@@ -26,11 +26,13 @@ import (
 
 // RestoreOptions are the options of Restore.
 type RestoreOptions struct {
-	File    string
-	Key     string // the recovery key that was valid when the backup was made
-	Device  string // the new device's name; the computer's name when empty
-	Anyway  bool   // restores even though other nodes answer
-	Encrypt bool   // encrypts the folder with the keyring or passphrase in Folder.Keys
+	File   string
+	Key    string // the recovery key that was valid when the backup was made
+	Device string // the new device's name; the computer's name when empty
+	Anyway bool   // restores even though other nodes answer
+	// Encrypt requires a folder that is encrypted with the keyring or passphrase in Folder.Keys, and NoEncryption declines one. With
+	// neither, a desktop's backup is restored encrypted if the keyring works.
+	Encrypt, NoEncryption bool
 	// NumberGap is how many numbers of each kind and site are skipped; cluster.DefaultNumberGap if nil.
 	NumberGap *uint32
 	// Download, if set, opens the backup in place of File.
@@ -178,7 +180,7 @@ func CheckRestoreFinished(p *datafolder.Folder) error {
 // answers. The store stays open only on success.
 func (r *recovery) loadBackup(ctx context.Context, options RestoreOptions, key enrol.RecoveryKey) (err error) {
 	p := r.folder
-	if r.result.Recovery, err = p.Encrypt(options.Encrypt, ""); err != nil {
+	if r.result.Recovery, err = p.Encrypt(options.wantsEncryption(ctx, p, key), ""); err != nil {
 		return err
 	}
 	if err := p.LoadDevice(); err != nil {

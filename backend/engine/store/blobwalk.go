@@ -4,13 +4,10 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
-	"encoding/hex"
-	"errors"
 	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
-	"strings"
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
@@ -103,78 +100,4 @@ func (b *Blobs) verifyFile(ctx context.Context, path string) (bool, error) {
 // readFault wraps an error from reading a file or folder in a fault that names it. It returns nil for nil.
 func readFault(err error, op, path string) error {
 	return cmp.Or(diskfile.AccessFault(err, path), folderFault(err, op, path))
-}
-
-// encryptPlaintextBlobs migrates blobs that an older release stored unencrypted in an encrypted store. Complete files are encrypted one
-// by one and partial downloads are requested again. An interrupted migration resumes at the next start.
-func (b *Blobs) encryptPlaintextBlobs() error {
-	if _, sealed := b.storage.(encryptedStorage); !sealed {
-		return nil
-	}
-	plain := &Blobs{folder: filepath.Join(b.store.cfg.Dir, blobsName), storage: plainStorage{}, store: b.store, diskGuard: b.diskGuard}
-	if _, err := os.Stat(plain.folder); errors.Is(err, fs.ErrNotExist) {
-		return nil
-	}
-	b.store.cfg.Log.Info("encrypting attachments that an earlier release stored unencrypted")
-	err := plain.walk(context.Background(), "store.Open", func(path string) error {
-		hash, complete, err := plain.storage.identify(path)
-		if err == nil && complete && !b.Has(hash) {
-			err = b.encryptFile(path, hash)
-		}
-		if holder, known := plain.Holder(hash); err == nil && known {
-			err = b.SetHolder(hash, holder)
-		}
-		if err != nil {
-			return err // the plaintext file may be the only copy
-		}
-		return os.Remove(path)
-	})
-	if err == nil {
-		err = plain.copyRequestsTo(b)
-	}
-	if err == nil {
-		err = os.RemoveAll(plain.folder)
-	}
-	return folderFault(err, "store.Open", b.folder)
-}
-
-// encryptFile stores an encrypted copy of the plaintext file at path as the blob hash. It does not verify the content, so a damaged
-// blob stays damaged and is still reported.
-func (b *Blobs) encryptFile(path string, hash record.Hash) error {
-	from, err := os.Open(path)
-	if err != nil {
-		return err
-	}
-	defer from.Close()
-	temporary := b.partialPath(hash)
-	if err := os.Remove(temporary); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return err
-	}
-	to, err := b.storage.openAppend(temporary)
-	if err != nil {
-		return err
-	}
-	size, err := appendAll(to, diskGuardReader{b.diskGuard, from})
-	if err == nil {
-		err = to.Sync()
-	}
-	if err = errors.Join(err, to.Close()); err != nil {
-		return err
-	}
-	return b.install(temporary, hash, size)
-}
-
-// copyRequestsTo requests in other every blob that was requested or partly downloaded here.
-func (b *Blobs) copyRequestsTo(other *Blobs) error {
-	entries, err := os.ReadDir(filepath.Join(b.folder, partialName))
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil
-	}
-	for _, entry := range entries {
-		raw, hexErr := hex.DecodeString(entry.Name())
-		if hexErr == nil && len(raw) == len(record.Hash{}) && !strings.HasPrefix(entry.Name(), uploadPrefix) {
-			err = errors.Join(err, other.Request(record.Hash(raw)))
-		}
-	}
-	return err
 }

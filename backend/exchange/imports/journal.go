@@ -115,6 +115,15 @@ func (j *journal) load() error {
 	return err
 }
 
+// CopyJournalWithoutNames writes the list of past imports to another file, in the form that an encrypted data folder keeps.
+func CopyJournalWithoutNames(from, to string) error {
+	j := &journal{path: from, omitsNames: true}
+	if err := j.load(); err != nil {
+		return journalError(err)
+	}
+	return journalError(diskfile.Write(to, 0o600, func(w io.Writer) error { return j.write(w, j.runs...) }))
+}
+
 func (j *journal) put(r run) {
 	if at := slices.IndexFunc(j.runs, func(other run) bool { return other.ID == r.ID }); at >= 0 {
 		j.runs[at] = r

@@ -17,9 +17,13 @@ export interface Readiness {
   gateway?: Record<string, string>;
 }
 
+/** No journey may write to the developer's keyring, or depend on whether there is one. */
+const baseEnvironment = { ...process.env, HOLDFAST_KEYRING: 'off' };
+
 /** Runs a command to completion and returns its standard output. Throws with its error output if it fails. */
 export async function runCommand(program: string, ...args: string[]): Promise<string> {
   const { stdout } = await promisify(execFile)(program, args, {
+    env: baseEnvironment,
     timeout: commandTimeoutMs,
     maxBuffer: 64 << 20,
   });
@@ -48,7 +52,7 @@ export class HoldfastProcess {
   ): Promise<HoldfastProcess> {
     const child = spawn(program, [...args, '--json'], {
       stdio: ['ignore', 'pipe', 'pipe'],
-      env: { ...process.env, ...variables },
+      env: { ...baseEnvironment, ...variables },
     });
     running.add(child);
     const ended = once(child, 'exit').finally(() => running.delete(child));

@@ -22,6 +22,7 @@ import { useSlaNotifications } from './slaNotifications';
 import { DiskBanner } from './DiskBanner';
 import { DrillBanner } from './DrillBanner';
 import { EmergencyBanner } from './EmergencyBanner';
+import { EncryptionBanner } from './EncryptionBanner';
 import { MailFiles } from './MailFiles';
 import { Notices } from './Notices';
 import { PageBanner } from './PageBanner';
@@ -91,6 +92,7 @@ export function Frame() {
           <Notices />
           <TeamRemovalNotices />
           <UpdateBanner />
+          <EncryptionBanner />
           <Tour />
           <FeaturePreloader />
         </Deferred>

@@ -6084,6 +6084,24 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/setup/encryption": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Find out whether a new data folder is encrypted by default */
+        get: operations["encryption-default"];
+        put?: never;
+        /** Encrypt the existing data folder */
+        post: operations["encrypt-folder"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/setup/join": {
         parameters: {
             query?: never;
@@ -10568,6 +10586,14 @@ export interface components {
             stale: boolean;
         };
         EmptyResponse: Record<string, never>;
+        EncryptInputBody: {
+            /** @description unlocks the encrypted data folder instead of the keyring or HOLDFAST_PASSPHRASE; at least 12 characters */
+            passphrase?: string;
+        };
+        EncryptionDefault: {
+            /** @description true on a desktop whose keyring returns a secret that was written to it */
+            encrypt: boolean;
+        };
         EntryFile: {
             item: string;
             media: string;
@@ -10949,7 +10975,7 @@ export interface components {
             currency?: string;
             /** @description the device's name; defaults to the computer's name */
             device?: string;
-            /** @description encrypt the data folder with passphrase, the keyring or HOLDFAST_PASSPHRASE */
+            /** @description encrypt the data folder with passphrase, HOLDFAST_PASSPHRASE or the keyring; by default, a desktop is encrypted if its keyring works */
             encrypt?: boolean;
             /** @description the language of the configuration, the starter pack and the sample organisation; defaults to English */
             language?: string;
@@ -12055,7 +12081,7 @@ export interface components {
         };
         JoinInputBody: {
             device?: string;
-            /** @description encrypt the data folder with passphrase, the keyring or HOLDFAST_PASSPHRASE */
+            /** @description encrypt the data folder with passphrase, HOLDFAST_PASSPHRASE or the keyring; by default, a desktop is encrypted if its keyring works */
             encrypt?: boolean;
             invite: string;
             /** @description if false, fail without using the invitation when a person with a similar name exists */
@@ -16420,6 +16446,8 @@ export interface components {
             /** @description the recovery code of a folder that was just encrypted; shown only once */
             recovery?: string;
             site?: components["schemas"]["SiteName"];
+            /** @description the site's data on this computer is not encrypted; see /setup/encryption */
+            unencrypted?: boolean;
             /** @description secrets created with keep=true are not yet confirmed as written down; see /setup/secrets */
             unwritten?: boolean;
             version: string;
@@ -18139,6 +18167,8 @@ export type EmailRequest = components['schemas']['EmailRequest'];
 export type Emergencies = components['schemas']['Emergencies'];
 export type EmergencyContact = components['schemas']['EmergencyContact'];
 export type EmptyResponse = components['schemas']['EmptyResponse'];
+export type EncryptInputBody = components['schemas']['EncryptInputBody'];
+export type EncryptionDefault = components['schemas']['EncryptionDefault'];
 export type EntryFile = components['schemas']['EntryFile'];
 export type EntryInputBody = components['schemas']['EntryInputBody'];
 export type EntryMail = components['schemas']['EntryMail'];
@@ -31630,6 +31660,68 @@ export interface operations {
             cookie?: never;
         };
         requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Setup"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "encryption-default": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EncryptionDefault"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "encrypt-folder": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EncryptInputBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {

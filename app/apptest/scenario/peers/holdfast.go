@@ -52,7 +52,7 @@ func (b *benchmark) prepareImport(ctx context.Context, data string) (d *desktop,
 	if err := b.writeExport(file); err != nil {
 		return nil, "", err
 	}
-	if err := b.command(ctx, "init", "--data", data, "--site", "LYO", "--name", "Lyon", "--person", "Ana"); err != nil {
+	if err := b.command(ctx, "init", "--encrypt=false", "--data", data, "--site", "LYO", "--name", "Lyon", "--person", "Ana"); err != nil {
 		return nil, "", err
 	}
 	d, err = b.startDesktop(ctx, data)
@@ -201,7 +201,8 @@ func (b *benchmark) measureFirstSyncAndMerge(ctx context.Context, d *desktop, fi
 		return err
 	}
 	started := time.Now()
-	if err := b.command(ctx, "join", "--data", second, invitePattern.FindString(string(output)), "--person", "Ben"); err != nil {
+	invite := invitePattern.FindString(string(output))
+	if err := b.command(ctx, "join", "--encrypt=false", "--data", second, invite, "--person", "Ben"); err != nil {
 		return err
 	}
 	other, err := b.startDesktop(ctx, second)

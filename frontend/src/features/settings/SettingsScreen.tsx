@@ -18,6 +18,7 @@ import { ErrorState } from '@/ui/states';
 import { TextButton } from '@/ui/buttons';
 import { SegmentedControl } from '@/ui/SegmentedControl';
 import { Diagnostics } from './Diagnostics';
+import { Encryption } from './Encryption';
 import { FilePolicy } from './FilePolicy';
 import classes from './settings.module.css';
 import { Notifications } from './Notifications';
@@ -32,6 +33,7 @@ export function SettingsScreen() {
   return (
     <Page title={t.settings.title} narrow>
       <Appearance />
+      {isLocal && <Encryption />}
       <SignInSettings />
       <Notifications />
       <Signature />

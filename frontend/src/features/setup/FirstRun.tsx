@@ -14,7 +14,7 @@ import { takeStoredPersonal } from '@/lib/storage';
 import { useDraft } from '@/state/drafts';
 import { useLanguage, useText } from '@/state/language';
 import { FieldInput } from '@/records/fields/FieldInput';
-import { EncryptionOptions, useUnlockMethod } from './Passphrase';
+import { EncryptionOptions, useEncryptionChoice } from './EncryptionOptions';
 import classes from './setup.module.css';
 import { SetupError } from './SetupError';
 import { tourStep } from '@/state/tour';
@@ -140,12 +140,11 @@ interface StartDraft {
   currency?: string;
   starter: boolean;
   sample: boolean;
-  encrypt: boolean;
 }
 
 /** Reports whether a stored value has the shape of the unsubmitted form that creates a new site. */
 function isStartDraft(value: unknown): value is StartDraft {
-  return hasKeys(value, 'name', 'code', 'person', 'starter', 'sample', 'encrypt');
+  return hasKeys(value, 'name', 'code', 'person', 'starter', 'sample');
 }
 
 interface FormProps {
@@ -165,19 +164,21 @@ function StartForm({ onReady, back, detectedZone }: FormProps & { detectedZone: 
   const language = useLanguage();
   const [form, setForm, discardDraft] = useDraft<StartDraft>(
     'setup-start',
-    { name: '', code: '', person: '', starter: true, sample: false, encrypt: false },
+    { name: '', code: '', person: '', starter: true, sample: false },
     isStartDraft,
   );
   const zone = form.zone ?? detectedZone;
   const currency = form.currency ?? currencyOfLocale(navigator.language);
-  const lock = useUnlockMethod(form.encrypt);
+  const lock = useEncryptionChoice();
   const saving = useForm(
     async () => {
       if (!lock.check() || form.name.trim() === '' || form.person.trim() === '' || !siteCodePattern.test(form.code))
         return;
       const sampleOptions = form.sample ? { tickets: sampleTickets } : {};
       const setup = await api.startSite({
-        ...form,
+        code: form.code,
+        starter: form.starter,
+        sample: form.sample,
         ...sampleOptions,
         ...lock.requestFields,
         name: form.name.trim(),
@@ -285,13 +286,7 @@ function StartForm({ onReady, back, detectedZone }: FormProps & { detectedZone: 
           setForm({ ...form, sample: e.currentTarget.checked });
         }}
       />
-      <EncryptionOptions
-        encrypt={form.encrypt}
-        setEncrypt={(encrypt) => {
-          setForm({ ...form, encrypt });
-        }}
-        unlockMethod={lock}
-      />
+      <EncryptionOptions choice={lock} />
       <SetupError problem={saving.error} messageOverrides={{ keyring_missing: t.setup.noKeyring }} />
       <div className={classes.actions}>
         <SubmitButton size="sm">{saving.pending ? t.setup.starting : t.setup.start}</SubmitButton>
@@ -314,12 +309,11 @@ interface JoinDraft {
   invite: string;
   person: string;
   device: string;
-  encrypt: boolean;
 }
 
 /** Reports whether a stored value has the shape of the unsubmitted form that joins a site with an invitation. */
 function isJoinDraft(value: unknown): value is JoinDraft {
-  return hasKeys(value, 'invite', 'person', 'device', 'encrypt');
+  return hasKeys(value, 'invite', 'person', 'device');
 }
 
 /**
@@ -330,18 +324,17 @@ function JoinForm({ onReady, back }: FormProps) {
   const t = useText();
   const [form, setForm, discardDraft] = useDraft<JoinDraft>(
     'setup-join',
-    { invite: '', person: '', device: '', encrypt: false },
+    { invite: '', person: '', device: '' },
     isJoinDraft,
   );
   const [someoneNew, setSomeoneNew] = useInputState(false);
-  const lock = useUnlockMethod(form.encrypt);
+  const lock = useEncryptionChoice();
   const saving = useForm(
     async () => {
       const [invite, person, device] = [form.invite.trim(), form.person.trim(), form.device.trim()];
       if (!lock.check() || invite === '') return;
       const setup = await api.joinSite({
         invite,
-        encrypt: form.encrypt,
         ...lock.requestFields,
         new: someoneNew,
         ...(person === '' ? {} : { person }),
@@ -393,13 +386,7 @@ function JoinForm({ onReady, back }: FormProps) {
           setForm({ ...form, device: e.currentTarget.value });
         }}
       />
-      <EncryptionOptions
-        encrypt={form.encrypt}
-        setEncrypt={(encrypt) => {
-          setForm({ ...form, encrypt });
-        }}
-        unlockMethod={lock}
-      />
+      <EncryptionOptions choice={lock} />
       <SetupError problem={saving.error} messageOverrides={{ keyring_missing: t.setup.noKeyring }} />
       {(someoneNew || saving.error?.code === 'person_known') && (
         <Checkbox label={t.setup.someoneNew} checked={someoneNew} onChange={setSomeoneNew} />

@@ -5,9 +5,9 @@ import { useEffect, useState } from 'react';
 import { api } from '@/bridge/api';
 import type { Setup } from '@/bridge/api.gen';
 import { setWindowTitle } from '@/bridge/window';
+import { PassphraseFields, useNewPassphrase } from '@/entities/encryption/Passphrase';
 import { useText } from '@/state/language';
 import { Form, SubmitButton, useForm } from '@/ui/Form';
-import { PassphraseFields, useNewPassphrase } from './Passphrase';
 import classes from './setup.module.css';
 import { SetupError } from './SetupError';
 

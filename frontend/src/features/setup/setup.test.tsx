@@ -8,6 +8,8 @@ import { RecoverySecrets } from './RecoverySecrets';
 
 const setup = { ready: false, version: '1', dataFolder: '/data', zone: '' };
 
+const posts = (requests: ReturnType<typeof mockApi>) => requests.filter(({ method }) => method === 'POST');
+
 afterEach(() => {
   vi.unstubAllGlobals();
 });
@@ -25,7 +27,7 @@ describe('the first run', () => {
     await waitFor(() => {
       expect(ready).toHaveBeenCalledOnce();
     });
-    expect(requests[0]?.body).toEqual({
+    expect(posts(requests)[0]?.body).toEqual({
       name: 'Lyon',
       code: 'LYO',
       person: 'Ana',
@@ -33,7 +35,6 @@ describe('the first run', () => {
       currency: 'USD',
       starter: true,
       sample: false,
-      encrypt: false,
       language: 'en',
     });
   });
@@ -47,10 +48,10 @@ describe('the first run', () => {
     expect(zone).toHaveValue('America/New York');
     await userEvent.clear(zone);
     await userEvent.type(zone, 'Auckland{Enter}');
-    expect(requests).toEqual([]);
+    expect(posts(requests)).toEqual([]);
     await userEvent.type(screen.getByRole('textbox', { name: 'Your name' }), 'Ana{Enter}');
     await waitFor(() => {
-      expect(requests[0]?.body).toMatchObject({ zone: 'Pacific/Auckland' });
+      expect(posts(requests)[0]?.body).toMatchObject({ zone: 'Pacific/Auckland' });
     });
   });
 
@@ -64,7 +65,7 @@ describe('the first run', () => {
     await userEvent.type(code, 'cgn');
     await userEvent.type(screen.getByRole('textbox', { name: 'Ihr Name' }), 'Ana{Enter}');
     await waitFor(() => {
-      expect(requests[0]?.body).toMatchObject({ language: 'de', code: 'CGN' });
+      expect(posts(requests)[0]?.body).toMatchObject({ language: 'de', code: 'CGN' });
     });
   });
 
@@ -75,7 +76,7 @@ describe('the first run', () => {
     await userEvent.click(screen.getByRole('button', { name: 'Create site' }));
     expect(screen.getAllByText('This field is required.')).toHaveLength(2);
     expect(screen.getByText('Use 2 to 6 letters (A–Z, no accents) or digits, beginning with a letter.')).toBeVisible();
-    expect(requests).toEqual([]);
+    expect(posts(requests)).toEqual([]);
   });
 
   it("shows an invite's error and keeps the invite text", async () => {
@@ -91,6 +92,22 @@ describe('the first run', () => {
       'This invitation expired yesterday. Ask for a new one. Error code: invite_expired',
     );
     expect(screen.getByRole('textbox', { name: 'Invitation' })).toHaveValue('holdfast-1');
+  });
+
+  it.each([true, false])('encrypts where the keyring works, unless the user declines (%s)', async (declines) => {
+    const requests = mockApi({
+      'GET /setup/encryption': { encrypt: true },
+      'POST /setup/join': { ...setup, ready: true },
+    });
+    await renderWithProviders(<FirstRun setup={setup} onReady={() => {}} />);
+    await userEvent.click(screen.getByRole('button', { name: /^Join with an invitation/ }));
+    const box = await screen.findByRole('checkbox', { name: 'Encrypt the data on this computer', checked: true });
+    if (declines) await userEvent.click(box);
+    await userEvent.type(screen.getByRole('textbox', { name: 'Invitation' }), 'holdfast-1');
+    await userEvent.click(screen.getByRole('button', { name: 'Join' }));
+    await waitFor(() => {
+      expect(posts(requests)[0]?.body).toMatchObject({ encrypt: !declines });
+    });
   });
 
   it('keeps the form open when this computer cannot encrypt', async () => {

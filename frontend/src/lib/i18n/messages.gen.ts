@@ -2062,6 +2062,17 @@ export interface Messages {
     saved: string;
     noPhone: (values: { names: string }) => string;
   };
+  encryption: {
+    title: string;
+    on: string;
+    off: string;
+    encrypt: string;
+    dismiss: string;
+    explanation: string;
+    progress: string;
+    noKeyring: string;
+    finish: string;
+  };
   erasure: {
     open: (values: { name: string }) => string;
     title: (values: { name: string }) => string;

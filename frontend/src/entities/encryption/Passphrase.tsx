@@ -113,38 +113,20 @@ export function useUnlockMethod(encrypt: boolean): UnlockMethod {
   };
 }
 
-/** Lets the user choose whether the data is encrypted and how it is unlocked. */
-export function EncryptionOptions({
-  encrypt,
-  setEncrypt,
-  unlockMethod,
-}: {
-  encrypt: boolean;
-  setEncrypt: (encrypt: boolean) => void;
-  unlockMethod: UnlockMethod;
-}) {
+/** Lets the user choose between the keyring and a passphrase. */
+export function UnlockMethodFields({ unlockMethod }: { unlockMethod: UnlockMethod }) {
   const t = useText();
   return (
     <>
       <Checkbox
-        label={t.setup.encrypt}
-        description={t.setup.encryptHint}
-        checked={encrypt}
+        label={t.setup.ownPassphrase}
+        description={t.setup.ownPassphraseHint}
+        checked={unlockMethod.usesPassphrase}
         onChange={(e) => {
-          setEncrypt(e.currentTarget.checked);
+          unlockMethod.setUsesPassphrase(e.currentTarget.checked);
         }}
       />
-      {encrypt && (
-        <Checkbox
-          label={t.setup.ownPassphrase}
-          description={t.setup.ownPassphraseHint}
-          checked={unlockMethod.usesPassphrase}
-          onChange={(e) => {
-            unlockMethod.setUsesPassphrase(e.currentTarget.checked);
-          }}
-        />
-      )}
-      {encrypt && unlockMethod.usesPassphrase && (
+      {unlockMethod.usesPassphrase && (
         <PassphraseFields
           passphrase={unlockMethod.passphrase}
           label={t.setup.passphrase}
