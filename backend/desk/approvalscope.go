@@ -63,7 +63,9 @@ func (d Approvals) outgrowsApproval(r record.Reader, before, after *record.State
 	return slices.ContainsFunc(d.selectedPolicy(after).Rules(), func(rule approval.GroupRule) bool {
 		named := approval.GroupRule{Owner: rule.Owner, AssetOwner: rule.AssetOwner, Manager: rule.Manager}
 		known := append(d.resolveApprovers(r, before, &named), record.ID{})
-		namesOthers := slices.ContainsFunc(d.resolveApprovers(r, after, &named), func(id record.ID) bool { return !slices.Contains(known, id) })
+		namesOthers := slices.ContainsFunc(d.resolveApprovers(r, after, &named), func(id record.ID) bool {
+			return !slices.Contains(known, id)
+		})
 		isLowerRisk := rule.Colleagues && len(had.Rules()) > 0
 		return !rule.Advisory && (wasPreapproved || namesOthers || !had.Covers(rule) && !isLowerRisk)
 	})

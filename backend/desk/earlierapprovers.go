@@ -71,10 +71,8 @@ func (d Approvals) keepRule(
 		return policy
 	}
 	if len(members) == 0 { // They are asked instead of the fallback approvers, among whom they may be the only one.
-		policy = &approval.Policy{
-			EscalationDays: policy.EscalationDays,
-			Groups:         slices.DeleteFunc(slices.Clone(policy.Groups), func(other approval.GroupRule) bool { return other.Label == rule.Label }),
-		}
+		others := slices.DeleteFunc(slices.Clone(policy.Groups), func(other approval.GroupRule) bool { return other.Label == rule.Label })
+		policy = &approval.Policy{EscalationDays: policy.EscalationDays, Groups: others}
 	}
 	return d.keepSeats(state, policy, approval.Group{Label: rule.Label, Quorum: approval.All, Seats: replaced})
 }

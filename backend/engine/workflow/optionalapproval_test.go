@@ -11,7 +11,8 @@ func TestAStatusThatPreparesAnApprovalIsNoWayAroundIt(t *testing.T) {
 	definition := workflow.Definition{Transitions: []workflow.Transition{
 		{From: "new", To: "scheduled", When: only("standard")}, {From: "new", To: "assess", When: only("normal")},
 		{From: "new", To: "authorize", When: only("emergency")}, {From: "assess", To: "authorize"},
-		{From: "authorize", To: "scheduled", Roles: []string{"manager"}}, {From: "scheduled", To: "assess"}, {From: "scheduled", To: "closed"},
+		{From: "authorize", To: "scheduled", Roles: []string{"manager"}}, {From: "scheduled", To: "assess"},
+		{From: "scheduled", To: "closed"},
 	}}
 	for _, key := range []string{"new", "assess", "authorize", "scheduled"} {
 		definition.States = append(definition.States, workflow.State{Key: key, Phase: workflow.Open, Initial: key == "new"})

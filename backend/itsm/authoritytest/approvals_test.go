@@ -35,7 +35,8 @@ func (o *office) approvalModelOf(kind *record.Kind) (m approvalModel, isApproved
 		}
 	}
 	for _, state := range slices.Backward(m.machine.States()) {
-		if slices.ContainsFunc(m.machine.Next(state.Key), func(t workflow.Transition) bool { return t.To == m.submit.To && t.When == nil }) {
+		submits := func(t workflow.Transition) bool { return t.To == m.submit.To && t.When == nil }
+		if slices.ContainsFunc(m.machine.Next(state.Key), submits) {
 			m.submit.From = state.Key
 		}
 	}
@@ -164,7 +165,7 @@ func TestNoEditLeadsAroundAnApproval(t *testing.T) {
 				keys := m.choices(field)
 				for i := 1; i < len(keys); i++ {
 					large, small := set(field.Name, record.Text(keys[i-1])), set(field.Name, record.Text(keys[i]))
-					others := slices.DeleteFunc(slices.Clone(required), func(value record.Mutation) bool { return value.Field == field.Name })
+					others := slices.DeleteFunc(slices.Clone(required), func(v record.Mutation) bool { return v.Field == field.Name })
 					m.Rules.Approvals[name] = &approval.Policy{Groups: []approval.GroupRule{
 						{Label: "Board", Role: approverRole, When: map[string][]string{field.Name: {keys[i-1]}}},
 					}}

@@ -40,7 +40,9 @@ func trackFiles(c *desk.EffectContext) (derived []record.Mutation) {
 	}
 	mark := func(op record.Op, field, file string) {
 		m := record.Mutation{Op: op, Record: article.ID, Field: field, Value: record.Text(file)}
-		isRepeated := slices.ContainsFunc(derived, func(other record.Mutation) bool { return other.Field == field && other.Value.Equal(m.Value) })
+		isRepeated := slices.ContainsFunc(derived, func(other record.Mutation) bool {
+			return other.Field == field && other.Value.Equal(m.Value)
+		})
 		if article.FillSeen(&m); !isRepeated && slices.Contains(article.Texts(field), file) == (op == record.OpRemove) {
 			derived = append(derived, m)
 		}
