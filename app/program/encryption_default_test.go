@@ -1,16 +1,20 @@
 package program
 
 import (
+	"context"
 	"errors"
 	"net/http"
 	"net/http/httptest"
+	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
 
 	"holdfast/app/device/datafolder"
 	"holdfast/app/device/vault"
 	"holdfast/app/node/recovery"
+	"holdfast/backend/core/waittest"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
 )
@@ -45,10 +49,21 @@ func TestNewDesktopsAreEncryptedWhereTheKeyringWorks(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			request := httptest.NewRequest(http.MethodPost, web.Base+"/setup/"+c.route, strings.NewReader("{"+c.fields+"}"))
+			ctx, cancel := context.WithCancel(t.Context())
+			defer cancel()
+			request := httptest.NewRequestWithContext(ctx, http.MethodPost, web.Base+"/setup/"+c.route, strings.NewReader("{"+c.fields+"}"))
 			request.Header.Set("Content-Type", "application/json")
 			response := httptest.NewRecorder()
-			p.Handler().ServeHTTP(response, request)
+			var serving sync.WaitGroup
+			serving.Go(func() { p.Handler().ServeHTTP(response, request) })
+			if c.route == "join" { // A node gets no records until it is started as one, so nobody waits for the first sync.
+				waittest.True(t, "the device to join", func() bool {
+					_, err := os.Stat(filepath.Join(folder, "device", "membership.json"))
+					return err == nil
+				})
+				cancel()
+			}
+			serving.Wait()
 			if isEncrypted, err := vault.Exists(folder); response.Code != http.StatusOK || err != nil || isEncrypted != c.isEncrypted {
 				t.Fatalf("encrypted is %t after %s: %v", isEncrypted, response.Body, err)
 			}
