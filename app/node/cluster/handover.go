@@ -15,8 +15,9 @@ func (s *Service) IsDamaged() bool { return len(s.haltChecks()) > 0 }
 // HandoverProgress returns a status message for a node that is passing the data that only it holds to the cluster, before it rejoins as a
 // new device. The message says that it is waiting for a node or is sending, with the number of pending edits.
 func (s *Service) HandoverProgress() i18n.Text {
-	if !s.IsFenced() {
-		return i18n.T("cluster.handoverWaiting", "Waiting for a node of the recovered cluster. {{.status}}", "status", s.Status().Sentence)
+	// The status is read first, because that of a node which is fenced meanwhile would advise the rejoin that is already running.
+	if status := s.Status().Sentence; !s.IsFenced() {
+		return i18n.T("cluster.handoverWaiting", "Waiting for a node of the recovered cluster. {{.status}}", "status", status)
 	}
 	if waiting := s.replica.Store.PendingCount(); waiting > 0 {
 		return i18n.T(
