@@ -61,8 +61,10 @@ func TestAFailedVerdictIsHeldAndItsReleaseGivesNoAuthority(t *testing.T) {
 		t.Fatal("the mail has reached the ticket")
 	}
 	apptest.AssertContains(t, s.Body(t, "/spam"), `"senderFailed":true`)
+	s.WaitForText(t, "/sync/care", "failed the sender check in the last seven days: 1.")
 	apptest.Post[any](t, s.App, "/spam/"+awaitSpam(t, s.App, 1)[0].ID+"/release", nil)
 	awaitSpam(t, s.App, 0)
+	apptest.AssertOmits(t, s.Body(t, "/sync/care"), "held_mail")
 	s.requireNoAuthority("Send me your password")
 	s.Clock.Advance(agentMailSpacing)
 	apptest.AssertContains(t, mailTo(t, s.Sent(t, 3), benAtDesk).Text, unverified)

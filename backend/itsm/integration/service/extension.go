@@ -13,7 +13,7 @@ func Extension() site.Extension {
 		Capabilities:      ListCapabilities,
 		DescribeEntry:     DescribeGroupMappings,
 		Brand:             BrandLetterhead,
-		Checks:            leaverCredentialChecks,
+		Checks:            func(r *site.ReadContext) []site.Check { return append(leaverCredentialChecks(r), heldMailChecks(r)...) },
 		IssuedCredentials: listIssuedCredentials,
 		Kinds: map[string]site.Presenter{
 			connection.KindEntra:           {Needs: feature.Feature{Since: "0.3.0"}, Validate: ValidateCloudDirectory},

@@ -157,6 +157,7 @@ const remedies: Readonly<Record<keyof Catalogue['errorCodes'], Remedy>> = {
   node_outside: 'nodes',
   no_leader: 'nodes',
   node_contact: 'nodes',
+  held_mail: 'again',
   leaver_credentials: 'again',
   background_job: 'again',
   shared_draft: 'understood',

@@ -2257,6 +2257,7 @@ export interface Messages {
     node: string;
     node_outside: string;
     no_leader: string;
+    held_mail: string;
     leaver_credentials: string;
     background_job: string;
     shared_draft: string;
