@@ -110,11 +110,37 @@ func TestOnlyADraftThatIsNotHighRiskBecomesPreApprovedByItsOwner(t *testing.T) {
 func TestAStandardChangeThatBecomesNormalNeedsApproval(t *testing.T) {
 	p := newBoard(t)
 	normal := apptest.Fields{"op": "set", "field": "type", "value": "normal"}
-	later, atOnce := p.create(t, "standard", "high", "scheduled"), p.create(t, "standard", "high")
+	later, atOnce := p.create(t, "standard", "low"), p.create(t, "standard", "low")
+	p.carla.Set(t, later, "risk", "high")
+	p.carla.Set(t, atOnce, "risk", "high")
+	p.ben.Transition(t, later, "scheduled")
+	p.Settle(t)
 	p.ben.Edit(t, later, normal)
 	p.requireBothManagers(t, later)
 	p.ben.Edit(t, atOnce, apptest.Fields{"op": "transition", "to": "scheduled"}, normal)
 	p.requireBothManagers(t, atOnce)
+}
+
+func TestAHighRiskChangeIsPreApprovedOnlyAsItsTemplateDescribesIt(t *testing.T) {
+	p := newBoard(t)
+	p.PublishFile(t, "templates/kinds/failover.yaml", `label: Failover
+kind: change
+fields: {type: standard, risk: high, outage: "yes", plan: Switch over., backout_plan: Switch back.}
+`)
+	create := func(field string, value any) string {
+		fields := apptest.Fields{"procedure": "failover", "risk": "high", "outage": true, "plan": "Switch over.", "backout_plan": "Switch back."}
+		fields[field] = value
+		id := createChange(t, p.ben, "standard", p.service, fields)
+		p.Settle(t)
+		return id
+	}
+	for field, value := range map[string]string{"risk": "very_high", "plan": "Replace the core switch.", "procedure": "replace-disk"} {
+		p.requireNotSchedulable(t, create(field, value))
+	}
+	asPublished := create("team", p.team)
+	p.ben.Transition(t, asPublished, "scheduled")
+	p.Settle(t)
+	p.RequireStatus(t, asPublished, "scheduled")
 }
 
 func TestAStandardChangeThatBecomesHighRiskNeedsApproval(t *testing.T) {

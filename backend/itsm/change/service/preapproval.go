@@ -2,17 +2,19 @@ package service
 
 import (
 	"slices"
+	"strings"
 
 	"holdfast/backend/desk"
+	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/change"
 )
 
-// preapprovedFields say what a standard change does and risks. Its template gives them when it is created.
+// preapprovedFields say what a standard change does and risks.
 var preapprovedFields = []string{change.FieldType, change.FieldRisk, change.FieldOutage, change.FieldPlan, change.FieldBackoutPlan}
 
 // lacksPreapproval reports whether a standard change needs approval after all: nobody has published its template, or it has a high risk
-// and somebody who may not approve changes has edited one of preapprovedFields.
+// and somebody who may not approve changes has edited one of preapprovedFields, or created it with another value than the template's.
 func lacksPreapproval(d *desk.Desk, state *record.State) bool {
 	if state.Text(change.FieldType) != change.Standard {
 		return false
@@ -28,10 +30,25 @@ func lacksPreapproval(d *desk.Desk, state *record.State) bool {
 	approve, _, _ := whole.Decision(whole.ApprovalState())
 	return slices.ContainsFunc(preapprovedFields, func(field string) bool {
 		written := state.Origin(field)
-		if len(state.Shown(field)) == 0 || written.Edit == state.Created.Edit {
+		if len(state.Shown(field)) == 0 || written.Edit == state.Created.Edit && isAsInTemplate(d, state, field) {
 			return false
 		}
 		roles, err := desk.RolesOf(d.Views(), written.Author)
 		return err != nil || !whole.MayTake(approve.From, approve.To, roles)
+	})
+}
+
+// isAsInTemplate reports whether a field of a standard change has the value that its published template gives.
+func isAsInTemplate(d *desk.Desk, state *record.State, field string) bool {
+	published := d.Rulebook().Configuration
+	return published != nil && slices.ContainsFunc(published.Templates, func(template config.Template) bool {
+		given := strings.TrimSpace(template.Fields[field])
+		switch {
+		case template.Kind != change.Change || template.Key != state.Text(change.FieldProcedure):
+			return false
+		case field == change.FieldOutage:
+			return !state.Shown(field).AsFlag() || given == "yes" || given == "true"
+		}
+		return given == strings.TrimSpace(state.Text(field))
 	})
 }
