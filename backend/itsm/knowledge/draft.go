@@ -3,6 +3,7 @@ package knowledge
 import (
 	"slices"
 
+	"holdfast/backend/core/clock"
 	"holdfast/backend/engine/record"
 )
 
@@ -31,6 +32,12 @@ func Drafted(article *record.State, field string) record.Value {
 // HasDraft reports whether an article has unpublished edits.
 func HasDraft(article *record.State) bool {
 	return Drafted(article, FieldTitle) != nil || Drafted(article, FieldBody) != nil || HasDraftConflict(article)
+}
+
+// WasDraftDiscardedAfter reports whether an article without a draft lost its last one after a time, and without publishing it.
+func WasDraftDiscardedAfter(article *record.State, at clock.Stamp) bool {
+	drafted := max(article.Origin(FieldDraftTitle).At, article.Origin(FieldDraftBody).At)
+	return drafted > max(at, article.Origin(FieldTitle).At, article.Origin(FieldBody).At)
 }
 
 // HasDraftConflict reports whether edits of the draft overlap, and nobody has chosen between them yet.

@@ -73,7 +73,7 @@ func Kinds() []record.Kind {
 			{Name: FieldDraftTitle, Label: "Draft title", Rule: record.RuleRegister, Type: record.TypeText, Judged: true},
 			{Name: FieldDraftBody, Label: "Draft text", Rule: record.RuleText, Type: record.TypeMarkdown, Judged: true},
 			{Name: FieldTextFiles, Label: "Attachments", Rule: record.RuleSet, Type: record.TypeText, Hidden: true},
-			{Name: FieldUnpublishedFiles, Label: "Attachments", Rule: record.RuleSet, Type: record.TypeText, Hidden: true},
+			{Name: FieldUnpublishedFiles, Label: "Unpublished files", Rule: record.RuleSet, Type: record.TypeText, Hidden: true},
 			{Name: FieldStaysPublished, Label: "Published", Rule: record.RuleRegister, Type: record.TypeFlag, Hidden: true, Filter: true},
 		},
 	}

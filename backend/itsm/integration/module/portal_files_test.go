@@ -70,6 +70,19 @@ func TestRequestersGetOnlyThePublishedFilesOfAnArticle(t *testing.T) {
 	eva.requireFiles(p, "articles", id, "chosen.png", "prices.txt", "manual.txt")
 }
 
+func TestAFileOfSomebodyWhoMayNotPublishWaitsForTheNextDraft(t *testing.T) {
+	o, signIn := newPortalSite(t)
+	p, eva := o.App, signIn("eva@k.example")
+	technician := p.As(p.Create(t, "person", apptest.Fields{"title": "Tom", "roles": []string{"technician"}}))
+	id := p.Create(t, "article", apptest.Fields{"title": "Projector", "body": "Steps", "in_portal": true}, "published")
+	p.Settle(t)
+	technician.AttachItem(t, id, "prices.txt", "text/plain", []byte("New prices"))
+	eva.requireFiles(p, "articles", id)
+	writeText(t, technician, id, "draft_body", "Revised")
+	apptest.Post[any](t, p, "/articles/"+id+"/draft", apptest.Fields{"action": "publish"})
+	eva.requireFiles(p, "articles", id, "prices.txt")
+}
+
 func TestRequestersGetOnlyTheImportedFilesThatAnArticleUses(t *testing.T) {
 	o, signIn := newPortalSite(t)
 	p, eva := o.App, signIn("eva@k.example")

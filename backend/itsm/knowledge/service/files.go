@@ -5,6 +5,7 @@ import (
 
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/knowledge"
 )
@@ -69,12 +70,23 @@ func trackFiles(c *desk.EffectContext) (derived []record.Mutation) {
 				mark(record.OpAdd, knowledge.FieldTextFiles, file) // It is discarded with its draft.
 			}
 		}
-	case knowledge.IsPublished(before) && (hasDraft || status != knowledge.Published):
+	case knowledge.IsPublished(before):
 		for _, file := range attachment.Of(article) {
-			if file.Origin.Edit == c.Edit.ID && !file.Inline {
+			switch {
+			case file.Origin.Edit != c.Edit.ID || file.Inline:
+			case !hasDraft && knowledge.WasDraftDiscardedAfter(article, c.Edit.Time):
+				mark(record.OpAdd, knowledge.FieldTextFiles, file.ID.String())
+			case hasDraft || status != knowledge.Published || !publishesAlone(c):
 				mark(record.OpAdd, knowledge.FieldUnpublishedFiles, file.ID.String())
 			}
 		}
 	}
 	return derived
+}
+
+// publishesAlone reports whether an edit is the system's, or its author could publish a draft of the article without anybody else.
+func publishesAlone(c *desk.EffectContext) bool {
+	roles, err := desk.RolesOf(c.Reader, c.Edit.Author)
+	return c.Edit.Author == record.ID{} ||
+		err == nil && c.Desk.Rulebook().Policy.May(roles, policy.ArticlePublish).Allowed && !reviewPathOf(c.Desk, c.State).isApproval
 }
