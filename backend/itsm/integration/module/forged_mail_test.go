@@ -174,6 +174,21 @@ func TestNoForgeryWritesIntoARestrictedTicket(t *testing.T) {
 	}
 }
 
+func TestAGuessedNumberOpensNoRestrictedThreadToAStranger(t *testing.T) {
+	o := integrationtest.NewMailSite(t)
+	hr := addHR(t, o.App, addAgent(t, o.App, "hanna"))
+	id := o.Receive(t, integrationtest.Message("eva@k.example", "Subject: Complaint", "Please help"))[0].ID.String()
+	o.Set(t, id, "restricted_to", hr)
+	o.Settle(t)
+	guess := integrationtest.Message("eva@k.example", byNumber+"To: help@northlake.example", "Any news?")
+	o.Receive(t, guess)
+	o.Receive(t, integrationtest.Message("thief@evil.example", inReplyTo(guess), "Forged"))
+	o.Receive(t, integrationtest.Message("eva@k.example", inReplyTo(guess), "Still waiting"))
+	page := o.Body(t, "/tickets/"+id)
+	apptest.AssertContains(t, page, "Any news?", "Still waiting")
+	apptest.AssertOmits(t, page, "Forged")
+}
+
 func TestAnUnverifiedAgentChoosesNobodyForANewTicket(t *testing.T) {
 	o := integrationtest.NewMailSite(t)
 	addAgent(t, o.App, "ben")

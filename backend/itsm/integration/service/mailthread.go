@@ -47,12 +47,13 @@ func (r *mailRouter) findThread() thread {
 			continue
 		}
 		// A forger knows the Message-ID of their own mail, so that is worth no more than the ticket's number.
-		if found.earlier != nil && isUnverifiedNote(r.entryOf(found.earlier)) {
+		isRestricted := found.about.RestrictedTo() != record.ID{}
+		if found.earlier != nil && (isUnverifiedNote(r.entryOf(found.earlier)) || isRestricted && r.isUnverifiedMail(found.earlier)) {
 			unverified = thread{about: found.about, audience: found.audience, followsUnverified: true}
 			continue
 		}
 		isGuessable := found.answered == nil && found.earlier == nil
-		isHarmless := r.Automatic && found.about.RestrictedTo() == record.ID{} // it becomes a note without an author
+		isHarmless := r.Automatic && !isRestricted // it becomes a note without an author
 		if isGuessable && !isHarmless && !r.takesPart(found.about, r.sender()) {
 			nearest.about = cmp.Or(nearest.about, found.about)
 			continue
