@@ -11,8 +11,8 @@ import (
 )
 
 // withEarlierApprovers adds to a policy the groups of a record's earlier rounds that no edit may drop. A group stays if it has rejected,
-// if the form was replaced, or if the record's own classification, such as a type or risk, selected it. Only a smaller order or price
-// ends the need for a group, and peers give way to whoever a higher risk asks.
+// if the form was replaced or has lost it, or if the record's own classification, such as a type or risk, selected it. Only a smaller
+// order or price ends the need for a group, and peers give way to whoever a higher risk asks.
 func (d Approvals) withEarlierApprovers(state *record.State, policy *approval.Policy) *approval.Policy {
 	if earlier := approval.EarlierGroups(state); len(earlier) > 0 {
 		_, hasForm := state.Fields[trait.FieldForm]
@@ -26,7 +26,7 @@ func (d Approvals) withEarlierApprovers(state *record.State, policy *approval.Po
 			rule, isConfigured := ruleOf(group.Group, rules)
 			stays := len(group.Rejecters) > 0 || wasRejected(state) || isFormReplaced
 			switch {
-			case !isConfigured && stays:
+			case !isConfigured && (stays || submission != nil):
 				policy = d.keepSeats(state, policy, group.Group)
 			case isConfigured && (stays || submission == nil && len(rule.When) > 0 && !rule.Colleagues):
 				policy = d.keepRule(state, policy, rule, group.Rejecters)

@@ -1,6 +1,7 @@
 package module_test
 
 import (
+	"strings"
 	"testing"
 
 	"holdfast/app/apptest"
@@ -62,6 +63,17 @@ func TestAnOrderThatGrowsDuringItsFulfilmentNeedsApproval(t *testing.T) {
 		p.vote(t, id, true)
 		p.agent.Transition(t, id, "in_fulfilment")
 	}
+}
+
+func TestAWaitingOrderKeepsTheApproversThatItsFormLoses(t *testing.T) {
+	p, order := newMonitorShop(t)
+	id := order("50")
+	withoutApproval, _, _ := strings.Cut(monitorForm, "approval:")
+	p.PublishFile(t, "forms/monitor.yaml", withoutApproval)
+	p.agent.Set(t, id, "title", "Monitors")
+	p.Settle(t)
+	p.requireAsked(t, id, "Max")
+	p.RequireStatus(t, order("50"), "approved")
 }
 
 func TestAnOrderThatShrinksKeepsItsApproversOnlyAfterARejection(t *testing.T) {
