@@ -66,7 +66,10 @@ func SetCreationField(v *Services, kind *record.Kind, creation *desk.Creation, n
 			members, many = append(members, tag), true
 		}
 	}
-	if !many {
+	if !many && definition.Rule == record.RuleSet && input != nil && input != "" {
+		members, many = []any{input}, true
+	}
+	if !many || len(members) > 0 && definition.Rule != record.RuleSet {
 		value, err := v.parseValue(definition, input)
 		creation.Fields[name] = value
 		return cmp.Or(err, checkSiteZone(kind.Name, name, value))
