@@ -261,6 +261,11 @@ func TestRestrictingErasesTheRecordElsewhereAndKeepsItForTheTeam(t *testing.T) {
 }
 
 func TestEditsMadeWithoutKnowingOfARestrictionFollowTheRecord(t *testing.T) {
+	t.Run("together", func(t *testing.T) { syncLateEdits(t, false) })
+	t.Run("the outsider last", func(t *testing.T) { syncLateEdits(t, true) })
+}
+
+func syncLateEdits(t *testing.T, isOutsiderLast bool) {
 	ana, ben, cem := apptest.NewOffice(t)
 	hr := teamOf(t, ana, "HR", ana, ben)
 	id := newTicket(t, ana, "Contract", record.ID{})
@@ -279,6 +284,12 @@ func TestEditsMadeWithoutKnowingOfARestrictionFollowTheRecord(t *testing.T) {
 	addNote(t, cem, id, "Cem's "+confidentialWord)
 	cem.Mutate(t, id, record.Mutation{Op: record.OpSet, Field: "location", Value: record.Text("Room " + confidentialWord)})
 	ben.GoOnline(t)
+	if isOutsiderLast { // nothing but his own edits then gives the leader work
+		ben.WaitCommitted(t)
+		awaitSettled(t, ana, task, hr)
+		awaitNoTraces(t, ana, id, task)
+		ana.Settle(t)
+	}
 	cem.GoOnline(t)
 	ben.WaitCommitted(t)
 	cem.WaitCommitted(t)

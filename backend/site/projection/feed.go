@@ -312,9 +312,9 @@ func (f *Feed) refreshRecords(ids []record.ID, event *site.ChangeEvent) error {
 	}
 	event.Kinds = append(event.Kinds, slices.Sorted(maps.Keys(kinds))...)
 	f.tables.Refresh(states...)
-	for _, state := range states {
-		if f.parked.of(state.ID) > 0 {
-			f.pending.AddParked(state.ID)
+	for _, id := range ids { // also those without a record: the leader may be waiting for a notice that is parked on one
+		if f.parked.of(id) > 0 {
+			f.pending.AddParked(id)
 		}
 	}
 	if err := f.refreshRows(related); err != nil {
