@@ -183,6 +183,10 @@ func printDevices(w printer, devices *api.Devices, zone *time.Location) {
 		}
 		out := w.text(d.Revoked)
 		switch {
+		case d.RevocationPending:
+			out = w.text(i18n.T(
+				"command.revocationPending", "{{.as}}: {{.reason}} (not in effect until it has synced)", "as", d.RevokedAs, "reason", out,
+			))
 		case out != "" && d.RevokedAs != "":
 			out = d.RevokedAs + ": " + out
 		case out == "" && d.LeftBehind != "":

@@ -32,3 +32,18 @@ func TestRevokingADeviceTreatsItAsLostUnlessToldOtherwise(t *testing.T) {
 	output := revoke(command.ExitDone, "Revoked together with the device:\n  Unused setup link · Ben", "--why", "Stolen")
 	apptest.AssertContains(t, output, "compromised: Stolen")
 }
+
+func TestARevocationSaysThatItWaitsForANode(t *testing.T) {
+	node := apptest.New(t, apptest.Joinable())
+	stolen, own := node.AddDesktop(t, "Ben"), node.AddDesktop(t, "Cem")
+	node.Promote(t, own)
+	own.CatchUpWith(t, node)
+	own.AwaitLists(t.Context())
+	own.GoOffline(t)
+	serveControl(t, own.DataFolder(), own.Handler())
+	expectOutput(t, command.ExitDone, "not in effect until it has synced",
+		"devices", "--data", own.DataFolder(), "--shut-out", stolen.Services().Device.String(), "--why", "Stolen")
+	own.GoOnline(t)
+	own.Settle(t)
+	apptest.AssertOmits(t, own.Body(t, "/sync/devices"), "revocationPending")
+}

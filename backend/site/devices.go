@@ -25,6 +25,8 @@ type Device struct {
 	// LeftBehind is set on nodes that were not included in a recovery of the cluster and have not rejoined it.
 	LeftBehind string `json:"leftBehind,omitempty" doc:"the generation in which the cluster was recovered without this node; it no longer votes"`
 
+	RevocationPending bool `json:"revocationPending,omitempty" doc:"its revocation is not committed yet, so it has not taken effect"`
+
 	MayAdmit      bool       `json:"mayAdmit,omitempty" doc:"an administrator has authorised it to admit spare laptops without a node"`
 	MayAdmitUntil *time.Time `json:"mayAdmitUntil,omitempty" doc:"when that authorisation ends unless the leader renews it; absent while it is not in effect"`
 	AdmittedBy    *Ref       `json:"admittedBy,omitempty" doc:"the person who admitted it without a node"`

@@ -44,6 +44,11 @@ func (s *Service) Devices(context.Context) ([]site.Device, error) {
 			Version:     s.versionOf(state),
 		}
 		s.replica.describeAdmission(&device, state)
+		committed, err := s.replica.Store.Committed(row.ID)
+		if err != nil {
+			return nil, err
+		}
+		device.RevocationPending = device.RevokedAs != "" && committed != nil && committed.Text(identity.FieldRevokedAs) != device.RevokedAs
 		for _, person := range state.Refs(identity.FieldPeople) {
 			if ref := s.replica.PersonRef(person); ref != nil {
 				device.SharedWith = append(device.SharedWith, *ref)

@@ -10007,6 +10007,8 @@ export interface components {
             person?: components["schemas"]["Ref"];
             /** @description it joined without a node, and its admission is not committed yet */
             provisional?: boolean;
+            /** @description its revocation is not committed yet, so it has not taken effect */
+            revocationPending?: boolean;
             /** @description the reason why it was revoked */
             revoked?: string;
             role: string;

@@ -305,6 +305,7 @@ function RevokedBadge({ device, mayRevoke }: { device: Device; mayRevoke: boolea
         icon={IconAlertTriangle}
         label={device.shutOut === 'compromised' ? t.revocation.states.compromised : t.revocation.states.left}
       />
+      {device.revocationPending === true && <div role="status">{t.revocation.pending}</div>}
       <div className="muted">
         {device.revoked}
         {device.wipe === true && ` · ${t.revocation.wiping}`}

@@ -5745,6 +5745,7 @@ export interface Messages {
       left: string;
       compromised: string;
     };
+    pending: string;
     leftBehind: string;
     duplicate: string;
     clockBehind: (values: { minutes: number }) => string;
