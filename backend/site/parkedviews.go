@@ -16,6 +16,25 @@ func (se *Services) ParkedEdits(ctx context.Context, id record.ID) ([]ParkedEdit
 	return parkedViews(ctx, se, func(p store.ParkedEdit) bool { return !isQuarantined(p) && slices.Contains(editedRecords(p.Edit), id) })
 }
 
+// ProposedValues returns, by record, the single values in the open parked actions that the reader can see.
+func (se *Services) ProposedValues(ctx context.Context) (map[record.ID][]record.Pair, error) {
+	actions, err := OpenActions(ctx, se)
+	values := map[record.ID][]record.Pair{}
+	for _, action := range actions {
+		for _, part := range action.Parts {
+			if isQuarantined(part) || se.Desk.MayRepeatErased(part.Edit) {
+				continue
+			}
+			for _, m := range part.Edit.Mutations {
+				if m.Op == record.OpSet || m.Op == record.OpText {
+					values[m.Record] = append(values[m.Record], record.Pair{Field: m.Field, Value: m.Value})
+				}
+			}
+		}
+	}
+	return values, err
+}
+
 // parkedViews returns views of the open actions of which keep accepts an edit.
 func parkedViews(ctx context.Context, v *Services, keep func(store.ParkedEdit) bool) ([]ParkedEdit, error) {
 	actions, err := OpenActions(ctx, v)

@@ -311,3 +311,29 @@ func TestErasingTheNoteOfAnAppliedConflictErasesItsReply(t *testing.T) {
 	assertNothingParked(t, p)
 	apptest.AssertOmits(t, recordWithHistory(t, p, ticket.String()), "hunter2")
 }
+
+func TestASearchListsThePersonsPhonesAndWhatASyncConflictHoldsOfThem(t *testing.T) {
+	node := apptest.New(t, apptest.Joinable())
+	laptop := node.AddDesktop(t, "Ben")
+	node.Promote(t, laptop)
+	marta := node.Create(t, "person", apptest.Fields{"title": "Marta Lind", "job_title": "Cook", "mobile_phone": "+49 170 5550101"})
+	phone := uuid.New()
+	appendAsSystem(t, node, record.Organisation,
+		record.Mutation{Op: record.OpCreate, Record: phone, Kind: "sign_in_method"},
+		record.Mutation{Op: record.OpSet, Record: phone, Field: "person", Value: record.Ref(uuid.MustParse(marta))},
+		record.Mutation{Op: record.OpSet, Record: phone, Field: "title", Value: record.Text("Martas Pixel")})
+	node.Settle(t)
+	laptop.CatchUpWith(t, node)
+	laptop.GoOffline(t)
+	laptop.Edit(t, marta,
+		apptest.Fields{"op": "set", "field": "job_title", "value": "Buyer"},
+		apptest.Fields{"op": "set", "field": "mobile_phone", "value": "+49 170 5550102"})
+	eraseEverything(t, node, "person="+marta)
+	apptest.AssertOmits(t, recordWithHistory(t, node, phone.String()), "Pixel")
+
+	laptop.GoOnline(t)
+	laptop.WaitCommitted(t)
+	node.WaitForText(t, "/conflicts", "Buyer")
+	eraseEverything(t, node, "person="+marta)
+	apptest.AssertOmits(t, node.Body(t, "/conflicts")+recordWithHistory(t, node, marta), "Buyer")
+}

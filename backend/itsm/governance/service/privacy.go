@@ -205,15 +205,22 @@ func (s *personalDataSearch) markSharedFiles() {
 }
 
 // searchHistories fills s.former with the history rows whose overwritten value names the person or is on their own record, since histories
-// still show those values.
+// still show those values. The values of edits that were not applied count like them.
 func (s *personalDataSearch) searchHistories(ctx context.Context) error {
 	s.former = map[record.ID][]record.Change{}
-	return s.Store.EachOverwritten(ctx, func(id record.ID, change *record.Change) error {
+	consider := func(id record.ID, change *record.Change) error {
 		if s.isSubject(id) || markdown.Matches(change.From.AsText(), s.names.Matches) {
 			s.former[id] = append(s.former[id], *change)
 		}
 		return nil
-	})
+	}
+	proposed, err := s.ProposedValues(ctx)
+	for id, values := range proposed {
+		for _, value := range values {
+			err = cmp.Or(err, consider(id, &record.Change{Field: value.Field, From: value.Value}))
+		}
+	}
+	return cmp.Or(err, s.Store.EachOverwritten(ctx, consider))
 }
 
 // formerMatches returns the fields of a record that once named the person and are not among the present matches.
@@ -324,7 +331,8 @@ func (s *personalDataSearch) matchType(
 		return "named", file
 	case s.person == record.ID{}, p.Field.Hidden && !named && p.Field.Type != record.TypeRef:
 		return how, file
-	case s.isSubject(state.ID):
+	case s.isSubject(state.ID),
+		state.Kind == connection.KindSignInMethod && p.Field.Name == trait.FieldTitle && s.isSubject(state.Ref(identity.FieldPerson)):
 		return "own", file
 	case p.Field.Type == record.TypeRef && s.isSubject(p.Value.AsRef()):
 		return "linked", file
