@@ -1,7 +1,8 @@
 import { Button, Group } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
 import { useEffect, useRef, useState } from 'react';
 import type { ErasureResult, RetentionDryRun } from '@/bridge/api.gen';
-import { governanceApi } from '@/bridge/governance';
+import { governanceApi, governanceQueries } from '@/bridge/governance';
 import { formatDate } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import type { SectionProps } from '@/records/feature';
@@ -14,11 +15,12 @@ import { applyRetentionInBatches } from './retentionRuns';
 
 /**
  * Offers a dry run of a retention rule and, after confirmation, permanently erases the records that it found. A confirmation applies only
- * to the rule as it was, so editing its kind or period stops the erasure.
+ * to the rule as it was, so editing its kind or period stops the erasure. So does turning on unattended runs, which take over.
  */
 export function RetentionRulePanel({ record }: SectionProps) {
   const ruleValues = ['retained_list', 'retained_months'].map((name) => fieldNamed(record, name)?.value);
-  return <RetentionRun key={JSON.stringify([record.id, ruleValues])} rule={record.id} />;
+  const isUnattended = useQuery(governanceQueries.privacyStatus(record.id)).data?.unattended === 'on';
+  return <RetentionRun key={JSON.stringify([record.id, ruleValues, isUnattended])} rule={record.id} />;
 }
 
 /**
