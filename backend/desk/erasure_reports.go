@@ -60,7 +60,11 @@ func (d Restrictions) ReportWithdrawn(ctx context.Context, actor Actor, w *recor
 		spared := []record.Mutation{state.SetMutation(w.Field, w.Spared)}
 		drafts = append(drafts, record.Draft{Space: state.Space, Author: actor.Person, Action: ActionRecover, Mutations: spared})
 	}
-	_, err = d.store.Append(ctx, append(drafts, record.EnvelopeDraft(w.Space, actor.Person, id, ciphertext))...)
+	drafts = append(drafts, record.EnvelopeDraft(w.Space, actor.Person, id, ciphertext))
+	for i := range drafts { // an earlier edit may wait for ever for a record that was lost
+		drafts[i].StartsIncarnation = true
+	}
+	_, err = d.store.Append(ctx, drafts...)
 	return false, err
 }
 

@@ -299,3 +299,67 @@ func TestAReportWithoutProofOrPermissionErasesNothing(t *testing.T) {
 	}
 	o.node.WaitForField(t, id.String(), "title", record.Removed)
 }
+
+func TestARecordCreatedAfterTheBackupSurvivesAnErasureInIt(t *testing.T) {
+	for _, field := range []string{"title", "notes"} {
+		t.Run(field, func(t *testing.T) {
+			o := newBackedUpOffice(t)
+			o.node.Mutate(t, o.ben.Actor().Person, record.Mutation{Op: record.OpAdd, Field: "roles", Value: record.Text("administrator")})
+			o.node.WaitCommitted(t)
+			o.ben.CatchUpWith(t, o.node)
+			newTicket(t, o.ben, "In the backup", record.ID{})
+			o.backUp(t)
+			texts := map[string]string{"title": "Printer", "notes": "First", field: confidentialWord}
+			id := newTicket(t, o.ben, texts["title"], record.ID{})
+			addNote(t, o.ben, id, texts["notes"])
+			addNote(t, o.ben, id, "Kept")
+			request := desk.ErasureRequest{Field: field, Why: "Personal data"}
+			if field == "notes" {
+				request.Item = o.ben.Record(t, id.String()).Fields[field].Items[0].ID
+			}
+			o.ben.WaitCommitted(t)
+			if _, err := o.ben.Desk().Erase(t.Context(), o.ben.Actor(), id, request); err != nil {
+				t.Fatal(err)
+			}
+			later := newTicket(t, o.ben, "Later", record.ID{})
+			o.ben.WaitCommitted(t)
+			before := o.ben.Record(t, id.String())
+
+			o.restore(t)
+			o.reconnect(t, o.ben)
+			waittest.True(t, "the later ticket", func() bool { return o.node.Has(later) })
+			o.node.WaitForField(t, id.String(), record.FieldNumber, before.Text(record.FieldNumber))
+			o.ben.WaitCommitted(t)
+			awaitErased(t, id, o.node, o.ben)
+			after := o.node.CommittedRecord(t, id.String())
+			for name := range before.Fields {
+				if !after.Shown(name).Equal(before.Shown(name)) {
+					t.Errorf("%s is %v, and was %v", name, after.Shown(name), before.Shown(name))
+				}
+			}
+			if !slices.Equal(notesOf(after), notesOf(before)) {
+				t.Errorf("the notes are %q, and were %q", notesOf(after), notesOf(before))
+			}
+			o.checkNothingToReview(t)
+		})
+	}
+}
+
+// Cem's note waits for a ticket that only the lost node could bring back.
+func TestAReportDoesNotWaitBehindAnEditOfALostRecord(t *testing.T) {
+	o := newBackedUpOffice(t)
+	id := newTicket(t, o.ben, confidentialWord, record.ID{})
+	o.backUp(t)
+	o.restrictAndSettle(t, id, o.hr)
+	lost := newTicket(t, o.node, "Lost", record.ID{})
+	o.erase(t, lost, desk.ErasureRequest{Field: "title"})
+	addNote(t, o.cem, lost, "Waiting")
+	o.cem.WaitCommitted(t)
+
+	o.restore(t)
+	o.reconnect(t, o.cem)
+	waittest.True(t, "the restriction", func() bool {
+		state, err := o.node.Store().Committed(id)
+		return err == nil && state.Space.Team() == o.hr
+	})
+}

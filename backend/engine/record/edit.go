@@ -94,6 +94,8 @@ type Draft struct {
 	Follows int
 	// IsEffect makes the draft part of the business action that the nearest earlier draft of the same save without this flag begins.
 	IsEffect bool
+	// StartsIncarnation keeps a save from waiting behind this device's earlier edits. It counts on the save's first draft of each space.
+	StartsIncarnation bool
 	// Client is set if the draft is saved for a client action. The edit then gets Time instead of the store's time.
 	Client *ClientAction
 	Time   clock.Stamp

@@ -202,8 +202,8 @@ func (s *Store) writeJournal(saves []save, written func()) error {
 }
 
 // sealDrafts turns the drafts of a request into edits, chained and signed in batches per space, and stores them in the request. It fails
-// for a retired space or an oversized save, and starts a new incarnation where blocksTransferIn asks for one. staged holds this device's
-// newest unwritten edit in each space, and is updated only on success.
+// for a retired space or an oversized save, and starts a new incarnation where a draft or blocksTransferIn asks for one. staged holds
+// this device's newest unwritten edit in each space, and is updated only on success.
 func (s *Store) sealDrafts(r *appendRequest, staged map[record.Space]ownTail) error {
 	updated := maps.Clone(staged)
 	remaining := map[record.Space]int{}
@@ -230,7 +230,7 @@ func (s *Store) sealDrafts(r *appendRequest, staged map[record.Space]ownTail) er
 		default:
 			var tail ownTail
 			tail, err = s.ownTailIn(d.Space, updated)
-			if err == nil && batches[d.Space] == nil && s.blocksTransferIn(r.drafts, d.Space, tail.Incarnation) {
+			if err == nil && batches[d.Space] == nil && (d.StartsIncarnation || s.blocksTransferIn(r.drafts, d.Space, tail.Incarnation)) {
 				tail, err = s.newOwnTail()
 			}
 			if err != nil {

@@ -84,8 +84,17 @@ type withdrawal struct {
 	erased map[record.Incarnation]bool // incarnations whose later edits depend on one that was erased
 	// each incarnation's latest withdrawn edits, while the signature at the end of their batch is still to come
 	unsigned map[record.Incarnation][]Quarantined
-	// the numbered records that have been restricted, by the edit that created them; nil until it is needed
-	restricted map[record.EditID][]*record.State
+	// the numbered records by the edit that created them; nil until it is needed
+	numbered map[record.EditID][]numberedRecord
+	// the records that have history rows of each commit; nil until it is needed
+	recordsByCommit map[uint64][]record.ID
+}
+
+// numberedRecord is what a withdrawal needs to know of a record whose creation was erased.
+type numberedRecord struct {
+	id            record.ID
+	kind, number  string
+	wasRestricted bool
 }
 
 // withdraw passes every local commit of the space to carryOverCommit, so that the edits which the imported state lacks are written to
@@ -156,7 +165,7 @@ func (w *withdrawal) carryOverCommit(c *Commit) error {
 		return w.put(editKey(famOwn, space, o.Edit), c)
 	case c.Redacted: // it could never be decided again, so its successors need new ids like those of a fork
 		w.erased[o.Edit.Incarnation] = true
-		return cmp.Or(w.quarantineBatch(o.Edit.Incarnation), w.reserveNumber(o.Edit, &c.Sealed))
+		return cmp.Or(w.quarantineBatch(o.Edit.Incarnation), w.reserveNumber(o.Edit, &c.Sealed), w.reissueRemains(&o, &c.Sealed))
 	case forked || w.forked[o.Edit.Incarnation] || w.erased[o.Edit.Incarnation]:
 		w.forked[o.Edit.Incarnation] = w.forked[o.Edit.Incarnation] || forked
 		q := Quarantined{
@@ -204,15 +213,18 @@ func (w *withdrawal) reserveNumber(id record.EditID, erased *record.Sealed) erro
 	if id.Device != w.importing.store.device || space.IsRestricted() {
 		return nil
 	}
-	if err := w.findRestricted(); err != nil {
+	if err := w.findNumbered(); err != nil {
 		return err
 	}
-	for _, state := range w.restricted[id] {
+	for _, created := range w.numbered[id] {
+		if !created.wasRestricted {
+			continue
+		}
 		var header record.Header
 		if err := record.Decode(erased.Header, &header); err != nil {
 			return err
 		}
-		draft := record.ReservationDraft(space, header.Author, state.ID, state.Kind)
+		draft := record.ReservationDraft(space, header.Author, created.id, created.kind)
 		header.Action = draft.Action
 		sealed, err := record.Seal(header, record.Payload{Salt: make([]byte, saltBytes), Mutations: draft.Mutations})
 		if err != nil {
@@ -226,16 +238,17 @@ func (w *withdrawal) reserveNumber(id record.EditID, erased *record.Sealed) erro
 	return nil
 }
 
-// findRestricted fills w.restricted from the state that is being replaced, unless it has done so.
-func (w *withdrawal) findRestricted() error {
-	if w.restricted != nil {
+// findNumbered fills w.numbered from the state that is being replaced, unless it has done so.
+func (w *withdrawal) findNumbered() error {
+	if w.numbered != nil {
 		return nil
 	}
-	w.restricted = map[record.EditID][]*record.State{}
+	w.numbered = map[record.EditID][]numberedRecord{}
 	return scan(w.txn, spaceKey(famState, w.importing.frontier.Space), func(_, value []byte) error {
 		state, err := record.DecodeState(value)
-		if err == nil && state.MayHaveCopies() && state.Text(record.FieldNumber) != "" {
-			w.restricted[state.Created.Edit] = append(w.restricted[state.Created.Edit], state.Placeholder())
+		if err == nil && state.Text(record.FieldNumber) != "" {
+			created := numberedRecord{state.ID, state.Kind, state.Text(record.FieldNumber), state.MayHaveCopies()}
+			w.numbered[state.Created.Edit] = append(w.numbered[state.Created.Edit], created)
 		}
 		return err
 	})
@@ -254,14 +267,14 @@ func (w *withdrawal) saveAssignedNumbers(o *record.Outcome) error {
 	return nil
 }
 
-// saveErasedNumbers stores the numbers of the records that a commit created and whose restriction erased it, writes included.
+// saveErasedNumbers stores the numbers of the records that an erased commit created, because its writes are gone.
 func (w *withdrawal) saveErasedNumbers(c *Commit, edit record.EditID) error {
 	if !c.Redacted {
 		return nil
 	}
-	err := w.findRestricted()
-	for _, state := range w.restricted[edit] {
-		err = cmp.Or(err, w.saveNumber(state.ID, state.Text(record.FieldNumber)))
+	err := w.findNumbered()
+	for _, created := range w.numbered[edit] {
+		err = cmp.Or(err, w.saveNumber(created.id, created.number))
 	}
 	return err
 }

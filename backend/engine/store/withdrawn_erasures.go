@@ -110,13 +110,13 @@ func (w *withdrawal) saveErasures() error {
 	if err != nil || len(abandoned) == 0 {
 		return err
 	}
-	affected, prefix := map[record.ID]bool{}, spaceKey(famHistory, space)
-	err = scanKeys(w.txn, prefix, func(key []byte) error {
-		if _, isAbandoned := abandoned[binary.BigEndian.Uint64(key[len(key)-8:])]; isAbandoned {
-			affected[record.ID(key[len(prefix):])] = true
+	err = w.indexHistory()
+	affected := map[record.ID]bool{}
+	for commit := range abandoned {
+		for _, id := range w.recordsByCommit[commit] {
+			affected[id] = true
 		}
-		return nil
-	})
+	}
 	for id := range affected {
 		err = cmp.Or(err, w.saveErasuresOf(id, abandoned))
 	}
