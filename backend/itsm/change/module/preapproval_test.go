@@ -128,7 +128,9 @@ kind: change
 fields: {type: standard, risk: high, outage: "yes", plan: Switch over., backout_plan: Switch back.}
 `)
 	create := func(field string, value any) string {
-		fields := apptest.Fields{"procedure": "failover", "risk": "high", "outage": true, "plan": "Switch over.", "backout_plan": "Switch back."}
+		fields := apptest.Fields{
+			"procedure": "failover", "risk": "high", "outage": true, "plan": "Switch over.", "backout_plan": "Switch back.",
+		}
 		fields[field] = value
 		id := createChange(t, p.ben, "standard", p.service, fields)
 		p.Settle(t)

@@ -12,13 +12,14 @@ import (
 // heldMailNotice is how long a held mail is pointed out. A forgery is never released, so the notice must end by itself.
 const heldMailNotice = 7 * 24 * time.Hour
 
-// heldMailChecks points out recent mail of known people that failed the sender check. It is either honest and waiting, or impersonates them.
+// heldMailChecks points out recent mail of known people that failed the sender check. It is either honest or an impersonation.
 func heldMailChecks(r *site.ReadContext) []site.Check {
 	count := 0
 	for _, held := range MailWithOutcome(r.Cache, connection.HeldAsSpam) {
 		sender := held.Text(connection.FieldSender)
 		if held.Shown(connection.FieldSenderFailed).AsFlag() && r.Now().Sub(held.Created.When().Time()) < heldMailNotice &&
-			len(r.Cache.EverNamed(identity.Person, sender)) > 0 && len(blocksOf(r.Cache, held.Ref(connection.FieldConnection), sender)) == 0 {
+			len(r.Cache.EverNamed(identity.Person, sender)) > 0 &&
+			len(blocksOf(r.Cache, held.Ref(connection.FieldConnection), sender)) == 0 {
 			count++
 		}
 	}
