@@ -139,6 +139,11 @@ fields: {type: standard, risk: high, outage: "yes", plan: Switch over., backout_
 	for field, value := range map[string]string{"risk": "very_high", "plan": "Replace the core switch.", "procedure": "replace-disk"} {
 		p.requireNotSchedulable(t, create(field, value))
 	}
+	p.requireNotSchedulable(t, create("risk", "low"))
+	lowered := create("plan", "Replace the core switch.")
+	p.ben.Set(t, lowered, "risk", "low")
+	p.requireNotSchedulable(t, lowered)
+
 	asPublished := create("team", p.team)
 	p.ben.Transition(t, asPublished, "scheduled")
 	p.Settle(t)

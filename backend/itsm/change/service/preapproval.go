@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"holdfast/backend/desk"
-	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/change"
 )
@@ -13,8 +12,8 @@ import (
 // preapprovedFields say what a standard change does and risks.
 var preapprovedFields = []string{change.FieldType, change.FieldRisk, change.FieldOutage, change.FieldPlan, change.FieldBackoutPlan}
 
-// lacksPreapproval reports whether a standard change needs approval after all: nobody has published its template, or it has a high risk
-// and somebody who may not approve changes has edited one of preapprovedFields, or created it with another value than the template's.
+// lacksPreapproval reports whether a standard change needs approval after all: nobody has published its template, or it or its template has
+// a high risk and somebody who may not approve changes has edited one of preapprovedFields, or created it with other values.
 func lacksPreapproval(d *desk.Desk, state *record.State) bool {
 	if state.Text(change.FieldType) != change.Standard {
 		return false
@@ -23,14 +22,16 @@ func lacksPreapproval(d *desk.Desk, state *record.State) bool {
 		!slices.ContainsFunc(choices(change.Change, change.FieldProcedure), func(c record.Choice) bool { return c.Key == key }) {
 		return true
 	}
-	if !change.Moderate.Below(change.Risk(state.Text(change.FieldRisk))) {
+	template := templateOf(d, state)
+	isHigh := func(risk string) bool { return change.Moderate.Below(change.Risk(risk)) }
+	if !isHigh(state.Text(change.FieldRisk)) && !isHigh(template[change.FieldRisk]) {
 		return false
 	}
 	whole, _ := d.Workflow(change.Change)
 	approve, _, _ := whole.Decision(whole.ApprovalState())
 	return slices.ContainsFunc(preapprovedFields, func(field string) bool {
 		written := state.Origin(field)
-		if len(state.Shown(field)) == 0 || written.Edit == state.Created.Edit && isAsInTemplate(d, state, field) {
+		if len(state.Shown(field)) == 0 || written.Edit == state.Created.Edit && isAsInTemplate(template, state, field) {
 			return false
 		}
 		roles, err := desk.RolesOf(d.Views(), written.Author)
@@ -38,17 +39,23 @@ func lacksPreapproval(d *desk.Desk, state *record.State) bool {
 	})
 }
 
-// isAsInTemplate reports whether a field of a standard change has the value that its published template gives.
-func isAsInTemplate(d *desk.Desk, state *record.State, field string) bool {
-	published := d.Rulebook().Configuration
-	return published != nil && slices.ContainsFunc(published.Templates, func(template config.Template) bool {
-		given := strings.TrimSpace(template.Fields[field])
-		switch {
-		case template.Kind != change.Change || template.Key != state.Text(change.FieldProcedure):
-			return false
-		case field == change.FieldOutage:
-			return !state.Shown(field).AsFlag() || given == "yes" || given == "true"
+// templateOf returns the fields of a standard change's published template, or nil.
+func templateOf(d *desk.Desk, state *record.State) map[string]string {
+	if published := d.Rulebook().Configuration; published != nil {
+		for _, template := range published.Templates {
+			if template.Kind == change.Change && template.Key == state.Text(change.FieldProcedure) {
+				return template.Fields
+			}
 		}
-		return given == strings.TrimSpace(state.Text(field))
-	})
+	}
+	return nil
+}
+
+// isAsInTemplate reports whether a field of a standard change has the value that its template gives.
+func isAsInTemplate(template map[string]string, state *record.State, field string) bool {
+	given := strings.TrimSpace(template[field])
+	if field == change.FieldOutage {
+		return !state.Shown(field).AsFlag() || given == "yes" || given == "true"
+	}
+	return given == strings.TrimSpace(state.Text(field))
 }
