@@ -263,7 +263,7 @@ func (d validator) checkErasable(op string, state *record.State, m *record.Mutat
 		)
 	}
 	hasContent := func(s *record.State) bool {
-		f := s.Fields[m.Field]
+		f := s.FieldToErase(d.Kinds(), m.Field)
 		return f.Redactable(m)
 	}
 	switch {

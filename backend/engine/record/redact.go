@@ -45,7 +45,7 @@ type RedactedCommit struct {
 // value and an entry's file. It returns a Reason if there is nothing erasable, or unless m is the only mutation of an edit with
 // ActionRedact, because replicas look for a redaction in one place.
 func (e *evaluation) redact(s *State, m *Mutation) *Reason {
-	f := s.Fields[m.Field]
+	f := s.FieldToErase(e.kinds, m.Field)
 	if len(e.edit.Mutations) != 1 || e.edit.Action != ActionRedact || m.Field == FieldArchived || !f.Redactable(m) {
 		return NewReason(
 			ReasonNothing,
@@ -73,6 +73,16 @@ func (e *evaluation) redact(s *State, m *Mutation) *Reason {
 	default: // do not rewrite a spared value, because a later redaction would not look for it in this outcome
 	}
 	return nil
+}
+
+// FieldToErase returns a field for Redactable. One that was never set gets its definition's rule, because a parked edit may hold a value.
+func (s *State) FieldToErase(kinds Catalogue, name string) Field {
+	f := s.Fields[name]
+	if kind, known := kinds.Kind(s.Kind); known && f.Rule == "" {
+		definition, _ := kind.Field(name)
+		f.Rule = definition.Rule
+	}
+	return f
 }
 
 // Redactable reports whether a mutation can erase something in the field: an existing list entry, or the values of a register, text, unique

@@ -327,6 +327,7 @@ func TestASearchListsThePersonsPhonesAndWhatASyncConflictHoldsOfThem(t *testing.
 	laptop.GoOffline(t)
 	laptop.Edit(t, marta,
 		apptest.Fields{"op": "set", "field": "job_title", "value": "Buyer"},
+		apptest.Fields{"op": "set", "field": "employee_number", "value": "E-4711"},
 		apptest.Fields{"op": "set", "field": "mobile_phone", "value": "+49 170 5550102"})
 	eraseEverything(t, node, "person="+marta)
 	apptest.AssertOmits(t, recordWithHistory(t, node, phone.String()), "Pixel")
@@ -335,5 +336,5 @@ func TestASearchListsThePersonsPhonesAndWhatASyncConflictHoldsOfThem(t *testing.
 	laptop.WaitCommitted(t)
 	node.WaitForText(t, "/conflicts", "Buyer")
 	eraseEverything(t, node, "person="+marta)
-	apptest.AssertOmits(t, node.Body(t, "/conflicts")+recordWithHistory(t, node, marta), "Buyer")
+	apptest.AssertOmits(t, node.Body(t, "/conflicts")+recordWithHistory(t, node, marta), "Buyer", "E-4711")
 }
