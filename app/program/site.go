@@ -437,6 +437,7 @@ func (s *activeSite) newServices() *site.Services {
 		Markdown: markdown.NewForRecords(), ComputerZone: s.program.ComputerZone(), Extensions: extensions(),
 		Refresh: &site.RefreshTimer{}, Caches: &sync.Map{}, WithCompleteIndex: s.feed.WithCompleteIndex, FileSearch: s.feed.Files(),
 		Scheduler: s.scheduler, OtherNodes: func() site.OtherNodes { return s.health }, ReadMarks: s.marks,
+		IsOldCopy: s.program.folder.IsOldCopy(),
 	}
 }
 

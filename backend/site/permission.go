@@ -10,11 +10,12 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// IsUnenforced reports whether a permission is one for exporting, on a site that does not enforce those.
+// IsUnenforced reports whether a permission is one for exporting, on a site that does not enforce those. Nor does an old copy,
+// because an export is the only way for its one user to retrieve work that never synced.
 func IsUnenforced(v *Services, permission string) bool {
 	isExport := permission == policy.RecordExport ||
 		slices.ContainsFunc(policy.ExportActions(), func(action policy.Action) bool { return action.Name == permission })
-	return isExport && !v.Config.Published().Configuration().Exports.RequirePermission
+	return isExport && (v.IsOldCopy || !v.Config.Published().Configuration().Exports.RequirePermission)
 }
 
 // CheckPermission fails with fault.Forbidden unless the actor has a permission or does not need it. The operator of a node that belongs to

@@ -97,6 +97,8 @@ type Services struct {
 	Refresh    *RefreshTimer
 	ReadMarks  *readmarks.Store
 	Caches     *sync.Map // see SiteCache
+	// IsOldCopy says that a rejoin or a rollback has set this data folder aside.
+	IsOldCopy bool
 
 	locale i18n.Locale // the language of placeholders' titles and of the labels in kept notes
 

@@ -42,6 +42,12 @@ func (f *Folder) SetAside() ([]string, error) {
 	return paths, nil
 }
 
+// IsOldCopy reports whether a rejoin or a rollback has set this folder aside.
+func (f *Folder) IsOldCopy() bool {
+	name := filepath.Base(f.Dir)
+	return setAsidePattern.MatchString(name) && formerFolderPattern.MatchString(name)
+}
+
 // RemoveSetAside deletes one of the copies of SetAside. A rejoin or a rollback has set a whole data folder aside, which may hold work that
 // exists nowhere else. rescue gets the store of such a copy first, and prevents its deletion by failing.
 func (f *Folder) RemoveSetAside(ctx context.Context, aside string, kinds record.Catalogue, rescue func(*store.Store) error) error {
