@@ -20,7 +20,7 @@ export function EncryptionBanner() {
       <span>{t.encryption.off}</span>
       <Link to="/settings">{t.encryption.encrypt}</Link>
       <CloseButton
-        size="sm"
+        size={24}
         aria-label={t.encryption.dismiss}
         onClick={() => {
           setDismissed(true);
