@@ -13,7 +13,8 @@ import (
 var preapprovedFields = []string{change.FieldType, change.FieldRisk, change.FieldOutage, change.FieldPlan, change.FieldBackoutPlan}
 
 // lacksPreapproval reports whether a standard change needs approval after all: nobody has published its template, or it or its template has
-// a high risk and somebody who may not approve changes has edited one of preapprovedFields, or created it with other values.
+// a high risk and somebody who may not approve changes has edited one of preapprovedFields, or created it with other values. An
+// approver's later edit of such a field accepts the values with which the change was created.
 func lacksPreapproval(d *desk.Desk, state *record.State) bool {
 	if state.Text(change.FieldType) != change.Standard {
 		return false
@@ -29,13 +30,15 @@ func lacksPreapproval(d *desk.Desk, state *record.State) bool {
 	}
 	whole, _ := d.Workflow(change.Change)
 	approve, _, _ := whole.Decision(whole.ApprovalState())
+	isByApprover := func(field string) bool {
+		roles, err := desk.RolesOf(d.Views(), state.Origin(field).Author)
+		return err == nil && len(state.Shown(field)) > 0 && whole.MayTake(approve.From, approve.To, roles)
+	}
+	isCreationAccepted := slices.ContainsFunc(preapprovedFields, isByApprover)
 	return slices.ContainsFunc(preapprovedFields, func(field string) bool {
-		written := state.Origin(field)
-		if len(state.Shown(field)) == 0 || written.Edit == state.Created.Edit && isAsInTemplate(template, state, field) {
-			return false
-		}
-		roles, err := desk.RolesOf(d.Views(), written.Author)
-		return err != nil || !whole.MayTake(approve.From, approve.To, roles)
+		isAsCreated := state.Origin(field).Edit == state.Created.Edit
+		isAccepted := isAsCreated && (isCreationAccepted || isAsInTemplate(template, state, field))
+		return len(state.Shown(field)) > 0 && !isAccepted && !isByApprover(field)
 	})
 }
 
