@@ -278,11 +278,14 @@ func TestAnEditThatFollowsAnErasureIsWithdrawnOnlyOnce(t *testing.T) {
 
 	importLaterGeneration(t, survivor, author, 1)
 	must(t, author.Settle(t.Context()))
-	if edits := author.PendingOf(next); len(edits) != 1 || edits[0].ID.Sequence != 1 {
-		t.Errorf("the record has %d tentative edits, want one in a new incarnation", len(edits))
+	for at, id := range []record.ID{erased, next} {
+		edits := slices.DeleteFunc(slices.Clone(author.PendingOf(id)), func(e *record.Edit) bool { return e.Action == record.ActionRedact })
+		if len(edits) != 1 || edits[0].ID.Sequence != uint64(at+1) {
+			t.Errorf("record %d has %d tentative edits, want one at that place in a new incarnation", at+1, len(edits))
+		}
 	}
-	if title := titleOf(t, author, erased); title != "" {
-		t.Errorf("the erased title %q is back", title)
+	if title := titleOf(t, author, erased); title != record.Removed {
+		t.Errorf("the erased title is %q", title)
 	}
 }
 
