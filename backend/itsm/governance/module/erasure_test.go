@@ -334,7 +334,12 @@ func TestASearchListsThePersonsPhonesAndWhatASyncConflictHoldsOfThem(t *testing.
 
 	laptop.GoOnline(t)
 	laptop.WaitCommitted(t)
-	node.WaitForText(t, "/conflicts", "Buyer")
-	eraseEverything(t, node, "person="+marta)
+	node.WaitForText(t, "/conflicts", "E-4711")
+	node.Settle(t)
+	_, places := findPersonalData(t, node, "person="+marta)
+	if done := erasePlaces(t, node, places); len(done.Left) > 0 {
+		t.Errorf("the erasure leaves %+v", done.Left)
+	}
+	node.Settle(t)
 	apptest.AssertOmits(t, node.Body(t, "/conflicts")+recordWithHistory(t, node, marta), "Buyer", "E-4711")
 }
