@@ -69,7 +69,8 @@ func (j *job) release(ctx context.Context, records *desk.RecordCache, held *reco
 	return j.commit(ctx, drafts...)
 }
 
-// spamExpiry erases the mail that has been held for spamLifetime.
+// spamExpiry erases the mail that has been held for spamLifetime. Honest mail fails the sender check too, so that waits until somebody
+// releases it or blocks its sender.
 type spamExpiry struct {
 	*Connector
 	doneUntil time.Time
@@ -84,7 +85,7 @@ func (e *spamExpiry) run(ctx context.Context) error {
 	var drafts []record.Draft
 	records := e.desk.CommittedRecords()
 	for _, held := range integrationservice.MailWithOutcome(records, connection.HeldAsSpam, connection.HeldAsBlocked) {
-		if held.Created.When().Time().Before(until) {
+		if held.Created.When().Time().Before(until) && !integrationservice.AwaitsDecision(records, held) {
 			drafts = append(drafts, withOutcome(held, connection.Expired))
 		}
 	}

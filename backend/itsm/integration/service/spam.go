@@ -78,6 +78,12 @@ func (r *mailRouter) isGenuineAnswer(t thread) bool {
 	return t.answered != nil || t.earlier != nil || t.side != record.ID{} || r.takesPart(t.about, r.sender())
 }
 
+// AwaitsDecision reports whether a mail is held only for a failed sender check, and its sender has not been blocked since.
+func AwaitsDecision(records *desk.RecordCache, held *record.State) bool {
+	return held.Shown(connection.FieldSenderFailed).AsFlag() &&
+		len(blocksOf(records, held.Ref(connection.FieldConnection), held.Text(connection.FieldSender))) == 0
+}
+
 // ReleaseSpam asks the leader to receive a held mail. Repeating it changes nothing. It fails with fault.Invalid if the mail has expired or
 // was erased.
 func ReleaseSpam(ctx context.Context, r *site.ReadContext, id string) (HeldMail, error) {
