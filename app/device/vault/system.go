@@ -70,7 +70,7 @@ func lacksSessionBus() bool {
 	return err != nil
 }
 
-// withTimeout returns the result of call, or an error once ctx ends or the timeout has passed. The call cannot be cancelled, and goes on.
+// withTimeout returns the result of call, or an error once ctx ends or the timeout has passed. The call itself cannot be cancelled.
 func withTimeout[T any](ctx context.Context, timeout time.Duration, call func() (T, error)) (T, error) {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()

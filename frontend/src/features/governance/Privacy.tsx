@@ -124,7 +124,7 @@ export function OccurrenceList({
   );
 }
 
-/** Searches again with the names from before an erasure, and lists what is left, so that the user can go on from there. */
+/** Searches again with the names from before an erasure, and lists what is left, so that the user can continue from there. */
 function RemainingOccurrences({
   person,
   names,
