@@ -1,13 +1,10 @@
-import { screen } from '@testing-library/react';
+import { screen, within } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
 import { mockApi, renderWithProviders } from '@test/world';
 import { CodeView } from './CodeView';
 
-vi.mock('@/records/editor/CodeEditor', () => ({ CodeEditor: () => null }));
-vi.mock('@/records/fields/MarkdownEditor', () => ({ MarkdownPreview: ({ text }: { text: string }) => text }));
-
 it('previews a runbook without its front matter', async () => {
-  mockApi({});
+  const requests = mockApi({ 'POST /markdown/preview': { html: '<p>Rendered</p>' } });
   const body = '# Failover\n\n---\n\nCall Ben.\n';
   const text = `---\n# Imported document\ntitle: Failover\n---\n\n${body}`;
   await renderWithProviders(
@@ -15,5 +12,6 @@ it('previews a runbook without its front matter', async () => {
       {() => null}
     </CodeView>,
   );
-  expect(screen.getByRole('region', { name: 'Preview' }).textContent).toBe(body);
+  await within(screen.getByRole('region', { name: 'Preview' })).findByText('Rendered');
+  expect(requests.find(({ path }) => path === '/markdown/preview')?.body).toEqual({ text: body });
 });

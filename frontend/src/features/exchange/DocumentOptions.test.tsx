@@ -1,28 +1,25 @@
-import { MantineProvider } from '@mantine/core';
-import { fireEvent, render, screen } from '@testing-library/react';
+import { fireEvent, screen } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
 import type { ImportDocuments } from '@/bridge/api.gen';
+import { mockApi, renderWithProviders } from '@test/world';
 import { DocumentOptions } from './DocumentOptions';
 
-vi.mock('@/state/metadata', () => ({ useMay: () => true }));
-
-function showOptions(kind: ImportDocuments['kind']) {
+async function showOptions(kind: ImportDocuments['kind']) {
+  mockApi({});
   const answer = vi.fn<(answers: Record<string, string>) => void>();
   const documents = { kind, importsRestricted: false, replacesNamesakes: false, skipped: [], pages: [] };
-  render(<DocumentOptions documents={{ ...documents, asksForReaders: true }} answer={answer} />, {
-    wrapper: MantineProvider,
-  });
+  await renderWithProviders(<DocumentOptions documents={{ ...documents, asksForReaders: true }} answer={answer} />);
   return answer;
 }
 
-it('asks who may read pages from Confluence, without a preselected answer', () => {
-  const answer = showOptions('article');
+it('asks who may read pages from Confluence, without a preselected answer', async () => {
+  const answer = await showOptions('article');
   expect(screen.queryByRole('radio', { checked: true })).toBeNull();
   fireEvent.click(screen.getByRole('radio', { name: /in the portal/ }));
   expect(answer.mock.calls).toEqual([[{ readers: 'portal' }]]);
 });
 
-it('does not offer the portal for runbooks', () => {
-  showOptions('runbook');
+it('does not offer the portal for runbooks', async () => {
+  await showOptions('runbook');
   expect(screen.getAllByRole('radio')).toHaveLength(1);
 });

@@ -5,8 +5,6 @@ import { api } from '@/bridge/api';
 import { makeTicket, mockApi, renderWithProviders } from '@test/world';
 import { ChildTickets } from './ChildTickets';
 
-vi.mock(import('@/state/metadata'), async (original) => ({ ...(await original()), useMay: () => true }));
-
 it('keeps text that is typed while the reply to the child tickets is being sent', async () => {
   const ticket = makeTicket({}, []);
   const child = { id: 'c1', kind: 'incident', title: 'No mail', status: 'new', statusPhase: 'open' };
