@@ -8,7 +8,6 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
 	"holdfast/backend/site/broadcast"
@@ -110,19 +109,14 @@ func (p *Program) applySiteAssignment(ctx context.Context, s *activeSite) error 
 }
 
 // undeliverableEdits returns this device's tentative edits that no session will carry, because their site is neither in its certificate nor
-// among its assigned ones. Earlier releases saved such edits, and a certificate that was due may have been renewed before they left. It
-// returns none until all nodes can take them over.
+// among its assigned ones. Earlier releases saved such edits, and a certificate that was due may have been renewed before they left.
 func (s *activeSite) undeliverableEdits(assigned []string) []*record.Edit {
 	if len(assigned) == 0 || s.desk.SyncsAllSites() || s.store.PendingCount() == 0 {
 		return nil
 	}
-	edits := s.store.EditsToHandOver(slices.DeleteFunc(s.store.Spaces(), func(space record.Space) bool {
+	return s.store.EditsToHandOver(slices.DeleteFunc(s.store.Spaces(), func(space record.Space) bool {
 		return space.IsRestricted() || s.desk.SyncsSite(space.Site()) || slices.Contains(assigned, space.Site())
 	})...)
-	if len(edits) == 0 || !s.features().IsOn(desk.EnvelopesBetweenSites) {
-		return nil
-	}
-	return edits
 }
 
 // reopenSite closes the site and opens it again, so that nothing in memory still refers to what the device has left.

@@ -380,7 +380,7 @@ func (s *activeSite) startImports(context.Context) error {
 	var err error
 	s.imports, err = imports.New(imports.Config{
 		Dir: s.program.folder.Path("incoming"), Store: scheduler.NewPacedStore(s.store), Files: s.store.Blobs(), Kinds: s.desk.Kinds,
-		Actor: s.actor(), HasNumberGaps: s.desk.HasNumberGaps, Features: s.features,
+		Actor: s.actor(), HasNumberGaps: s.desk.HasNumberGaps,
 		Device: s.program.folder.Device.ID(), Draft: s.config,
 		Tables: func() *query.Tables { return s.tables }, CatchUp: func(ctx context.Context) { s.feed.CatchUp(ctx) },
 		Configuration: func() *config.Configuration { return s.config.Published().Configuration() },

@@ -4,7 +4,6 @@ import (
 	"context"
 	"log/slog"
 
-	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/workflow"
@@ -76,14 +75,13 @@ type Approvals struct {
 	fields       *FieldRules
 	tentative    func(record.ID) []*record.Edit
 	isLeaderless func() bool
-	features     func() feature.Gate
 }
 
 // Approvals returns the desk's approval operations.
 func (d *Desk) Approvals() Approvals {
 	return Approvals{
 		store: d.store, rules: d, records: d, lifecycle: d, authority: d, editor: d, decider: d.Decider(), fields: &d.hooks.fields,
-		tentative: d.tentative, isLeaderless: d.isLeaderless, features: d.features,
+		tentative: d.tentative, isLeaderless: d.isLeaderless,
 	}
 }
 
@@ -100,7 +98,6 @@ type Restrictions struct {
 	tentative      func(record.ID) []*record.Edit
 	mayHold        func(record.Space) bool
 	sites          syncedSites
-	features       func() feature.Gate
 	newID          func() (record.ID, error)
 	numberGaps     func() []record.NumberGap
 	raftGeneration uint64
@@ -111,7 +108,7 @@ type Restrictions struct {
 func (d *Desk) Restrictions() Restrictions {
 	return Restrictions{
 		store: d.store, spaces: d.spaces, envelopes: d.envelopes, rules: d, records: d, decider: d.Decider(), kinds: d.kinds,
-		tentative: d.tentative, mayHold: d.mayHold, features: d.features, newID: d.newID, numberGaps: d.numberGaps,
+		tentative: d.tentative, mayHold: d.mayHold, newID: d.newID, numberGaps: d.numberGaps,
 		raftGeneration: d.raftGeneration, log: d.log, sites: d.sites, dependants: d.dependants,
 	}
 }
@@ -138,14 +135,12 @@ type Sharing struct {
 	rulebook  func() *Rulebook
 	tentative func(record.ID) []*record.Edit
 	having    func(kind string, wanted map[string][]string) []record.ID
-	features  func() feature.Gate
 }
 
 // Sharing returns the operations on the people of a device.
 func (d *Desk) Sharing() Sharing {
 	return Sharing{
 		store: d.store, editor: d, decider: d.Decider(), rulebook: d.rulebook, tentative: d.tentative, having: d.having,
-		features: d.features,
 	}
 }
 

@@ -5,17 +5,11 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/service/automation"
 )
-
-// BaseCurrencyChanges need leaders that know in which currency a month was closed.
-var BaseCurrencyChanges = feature.Feature{Since: "0.4.0", Code: fault.Conflict, Refusal: i18n.T(
-	"desk.currencyNeedsUpgrade", "The base currency cannot be changed until all sync nodes are upgraded. Your draft is kept.",
-)}
 
 // StoreRouter returns what every draft passes on its way into the store, whoever wrote it: a record's first amount gets the base
 // currency that its author sees, and then Restrictions.Route applies. A draft for a site that this device does not sync is refused.
@@ -95,7 +89,7 @@ func refuseRelabelling(before, after *config.Configuration, isAdministrator bool
 	return Forbidden(i18n.T(
 		"desk.relabelsAmounts",
 		"The draft would change the currency of existing amounts from {{.currency}}. Only an administrator can do that, in the file "+
-			"{{.file}}. To change the base currency, use Holdfast 0.4 or later. Your draft is kept.",
+			"{{.file}}. Your draft is kept.",
 		"currency", was, "file", config.FileOriginalCurrency,
 	))
 }

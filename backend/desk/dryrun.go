@@ -109,7 +109,7 @@ func (d Restrictions) predictRouting(draft record.Draft) (i18n.Text, error) {
 		return i18n.Text{}, nil
 	}
 	_, _, err := d.Route([]record.Draft{draft})
-	if fault.Is(err, Restricted) || fault.Is(err, RestrictionUnavailable) {
+	if fault.Is(err, Restricted) {
 		return fault.MessageOf(err), nil
 	}
 	return i18n.Text{}, err

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/clusterrecovery"
 	"holdfast/backend/engine/conversion"
@@ -80,11 +79,6 @@ func (d *Desk) PlanErasure(actor Actor, id record.ID, r ErasureRequest) ([]recor
 				"Enter a short reason for the erasure. The reason is kept, so do not repeat the erased content in it.",
 			),
 		)
-	}
-	if kind, known := d.Kinds().Kind(state.Kind); known && WithEarlierField(d, kind, r.Field) != d {
-		if err := d.Features().Require(op, erasingRemovedFields); err != nil {
-			return nil, err
-		}
 	}
 	holders, err := holdersOfContent(d.Records(), state, r)
 	if err != nil {
@@ -185,13 +179,10 @@ func erasureDrafts(d *Desk, op string, actor Actor, state *record.State, r Erasu
 	return drafts, nil
 }
 
-// erasingRemovedFields is refused by an older leader, which knows only the fields in force.
-var erasingRemovedFields = feature.Feature{Since: "0.4.0"}
-
-// KindForErasure returns a record's kind together with its removed custom fields, once those can be erased.
+// KindForErasure returns a record's kind together with its removed custom fields.
 func KindForErasure(d *Desk, kind *record.Kind, state *record.State) *record.Kind {
 	removed := RemovedFieldsOf(d, kind, state)
-	if len(removed) == 0 || !d.Features().IsOn(erasingRemovedFields) {
+	if len(removed) == 0 {
 		return kind
 	}
 	extended := *kind

@@ -3,12 +3,8 @@ package desk
 import (
 	"slices"
 
-	"holdfast/backend/core/feature"
 	"holdfast/backend/engine/record"
 )
-
-// settlingOwnVotes needs a leader that asks for no permission to edit.
-var settlingOwnVotes = feature.Feature{Since: "0.4.0"}
 
 // IsVoteOf reports whether an edit is a person's vote and nothing else, apart from settling an earlier attempt.
 func IsVoteOf(e *record.Edit, person record.ID) bool {
@@ -17,11 +13,8 @@ func IsVoteOf(e *record.Edit, person record.ID) bool {
 }
 
 // settlesOwnVotes reports whether a mutation only settles parked votes of its author. Like voting, that needs no permission.
-func (d *Desk) settlesOwnVotes(r record.Reader, author record.ID, m *record.Mutation) bool {
+func (d *Desk) settlesOwnVotes(author record.ID, m *record.Mutation) bool {
 	if m.Op != record.OpSettle || m.Field != "" || len(m.Seen) == 0 || len(m.With)+len(m.Value) > 0 || d.spaces == nil {
-		return false
-	}
-	if _, isLocal := r.(views); isLocal && d.Features().Require("desk.Dismiss", settlingOwnVotes) != nil {
 		return false
 	}
 	return !slices.ContainsFunc(m.Seen, func(id record.EditID) bool {

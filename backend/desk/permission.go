@@ -44,7 +44,7 @@ func (d *Desk) permissionsForEdit(r record.Reader, author record.ID, action stri
 			}
 		}
 		if m.Field == record.FieldFormerNumbers && m.Op == record.OpAdd || reportsClonedDevice(kind, m) ||
-			d.settlesOwnVotes(r, author, m) || d.dismissesOwnNotice(author, m) ||
+			d.settlesOwnVotes(author, m) || d.dismissesOwnNotice(author, m) ||
 			(isPartOfVote(m) || !d.Approvals().selfReportRefusal(m).IsZero()) && action != ActionImport || clearsMention(m) {
 			continue // these need no permission
 		}

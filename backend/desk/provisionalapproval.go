@@ -4,15 +4,11 @@ import (
 	"context"
 	"slices"
 
-	"holdfast/backend/core/feature"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/service/approval"
 )
-
-// provisionalAdvance applies an approval without a leader. An older leader accepts that only for an urgent record, and parks any other.
-var provisionalAdvance = feature.Feature{Since: "0.3.0"}
 
 // ActionAdvance is the action of the transition that shows an approval before the leader has counted the votes. The leader commits it
 // without effect, because it takes the transition itself if the votes stand.
@@ -71,7 +67,7 @@ func (d Approvals) isUrgent(state *record.State) bool {
 // advanceIfApproved saves the approving transition of a record that has enough votes, if it is urgent or there is no leader to count them.
 // It returns the updated record, or state if the transition is not due, lacks required fields, or the actor may not edit the record.
 func (d Approvals) advanceIfApproved(ctx context.Context, actor Actor, state *record.State) (*record.State, error) {
-	if !d.isUrgent(state) && (!d.isLeaderless() || !d.features().IsOn(provisionalAdvance)) {
+	if !d.isUrgent(state) && !d.isLeaderless() {
 		return state, nil
 	}
 	status := d.ApprovalOf(state, actor.Person)

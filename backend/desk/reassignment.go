@@ -166,7 +166,7 @@ func proposeReassignment(c *JobContext) ([]record.Draft, error) {
 		if records.Err() != nil {
 			return nil, records.Err()
 		}
-		if due && c.Desk.Features().IsOn(Successors) {
+		if due {
 			return []record.Draft{draft}, nil
 		}
 	}

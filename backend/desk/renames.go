@@ -126,8 +126,7 @@ func proposeCurrentNames(c *JobContext) ([]record.Draft, error) {
 // conflict waits for the people to resolve that.
 func (c *RecordCache) CurrentNames(holder *record.State) []record.Draft {
 	d := c.desk
-	if holder == nil || holder.Archived || holder.IsInTransit() || !hasOutdatedName(d, holder) || !d.Features().IsOn(Successors) ||
-		d.IsWorkedOnElsewhere(c.from, holder) {
+	if holder == nil || holder.Archived || holder.IsInTransit() || !hasOutdatedName(d, holder) || d.IsWorkedOnElsewhere(c.from, holder) {
 		return nil
 	}
 	var mutations []record.Mutation

@@ -129,9 +129,7 @@ func proposeReplacements(c *JobContext) (drafts []record.Draft, _ error) {
 			}
 		}
 	}
-	if drafts = append(drafts, records.rebinding(c.State)...); len(drafts) > 0 && !c.Desk.Features().IsOn(Successors) {
-		return nil, nil
-	}
+	drafts = append(drafts, records.rebinding(c.State)...)
 	return drafts, records.Err()
 }
 

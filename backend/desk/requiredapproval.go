@@ -3,16 +3,11 @@ package desk
 import (
 	"slices"
 
-	"holdfast/backend/core/feature"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/service/approval"
 )
-
-// OptionalApprovals lets a request's form, its service or an agent decide whether it needs approval. An older leader ignores the service,
-// and lets every request take the workflow's way around the approval.
-var OptionalApprovals = feature.Feature{Since: "0.4.0"}
 
 // isRequest reports whether a record is a ticket that can need approval.
 func (d Approvals) isRequest(state *record.State) bool {

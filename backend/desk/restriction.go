@@ -17,8 +17,6 @@ import (
 const (
 	// Restricted means that the person or their device may not read the record.
 	Restricted fault.Code = "restricted"
-	// RestrictionUnavailable means that a node runs a release that does not know restricted records.
-	RestrictionUnavailable fault.Code = "restriction_unavailable"
 	// reasonLate parks an edit that was made before its device learned that the record has changed its space. The leader then delivers it.
 	reasonLate = "restriction_changed"
 	// reasonNotRestricted parks an edit that was made for a restricted record whose restriction did not take effect.

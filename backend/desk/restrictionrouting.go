@@ -5,23 +5,16 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 )
 
-// RestrictedRecords live in spaces that older nodes do not know.
-var RestrictedRecords = feature.Feature{Since: "0.3.0", Code: RestrictionUnavailable, Refusal: i18n.T(
-	"desk.restrictionUnavailable",
-	"Records cannot be restricted until all sync nodes have been upgraded. Nothing was saved. Ask an administrator to upgrade them.",
-)}
-
 // Route puts drafts into the spaces of their records, so that no other code has to know about restricted spaces. It restricts new records
 // as their parents and the configuration demand, reserves their numbers, splits a draft whose records are in different spaces, and seals
 // what this device may not hold. positions[i] is the index in routed of the main draft made from drafts[i]. It fails with Restricted for
-// an edit of a record that this device may not read, with RestrictionUnavailable, and with the errors of DefaultRestriction.
+// an edit of a record that this device may not read, and with the errors of DefaultRestriction.
 func (d Restrictions) Route(drafts []record.Draft) (routed []record.Draft, positions []int, err error) {
 	r := router{Restrictions: d, created: map[record.ID]*newRecord{}, restricted: map[record.ID]newRestriction{}}
 	positions = make([]int, len(drafts))
@@ -172,11 +165,6 @@ func (r *router) split(draft *record.Draft) ([]*part, error) {
 				current.Follows = max(current.Follows, restriction.position)
 			}
 		}
-		if value, _ := restrictionSetBy(m); len(value) > 0 {
-			if err := r.features().Require("desk.Route", RestrictedRecords); err != nil {
-				return nil, err
-			}
-		}
 		current.Mutations = append(current.Mutations, *m)
 	}
 	for _, p := range parts {
@@ -303,9 +291,6 @@ func (r *router) add(p *part) error {
 	for _, m := range p.Mutations {
 		if m.Op != record.OpCreate {
 			continue
-		}
-		if err := r.features().Require("desk.Route", RestrictedRecords); err != nil {
-			return err
 		}
 		if !r.created[m.Record].namesTeam {
 			p.Mutations = append(p.Mutations, record.Mutation{

@@ -5,17 +5,11 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
 )
-
-// sharedComputers need a leader that accepts edits by other people than a device's owner.
-var sharedComputers = feature.Feature{Since: "0.3.0", Refusal: i18n.T(
-	"desk.shareOutdated", "Computers can be shared once all sync nodes run this version. Update the nodes first.",
-)}
 
 // The actions of edits that change who works on a device.
 const (
@@ -32,7 +26,7 @@ func (s Sharing) Unavailable(device *record.State) i18n.Text {
 	case device.Ref(identity.FieldPerson) == (record.ID{}):
 		return i18n.T("desk.shareServer", "This sync node belongs to nobody, so people cannot work on it. Share a desktop instead.")
 	}
-	return s.features().WhyOff(sharedComputers)
+	return i18n.Text{}
 }
 
 // IssueCode stores a sign-in code on a device in place of the person's earlier ones, and adds the person to the device if necessary.

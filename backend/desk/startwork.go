@@ -5,14 +5,10 @@ import (
 	"math"
 	"slices"
 
-	"holdfast/backend/core/feature"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 )
-
-// automaticStart moves a ticket out of its initial status. An older leader would reopen one that a colleague has resolved meanwhile.
-var automaticStart = feature.Feature{Since: "0.3.0"}
 
 // ActionStartWork names the edit that moves a ticket out of its initial status because an agent has assigned or answered it. It is separate
 // from the assignment or reply, so that it cannot cause them to be parked. It also names the claim that follows a start of work.
@@ -92,12 +88,10 @@ func assignsOrAnswers(m *record.Mutation) bool {
 }
 
 // startDraft returns a person's edit that moves a ticket out of its initial status. state is the ticket as it is stored, and after as it
-// will be by then. It returns nil for any other record or status, if the person may not edit the ticket, if no status can follow, or
-// while automaticStart is off.
+// will be by then. It returns nil for any other record or status, if the person may not edit the ticket, or if no status can follow.
 func (d *Desk) startDraft(state, after *record.State, person record.ID, onlyAssigned bool) (*record.Draft, error) {
 	machine, hasWorkflow := d.WorkflowOf(after)
-	if !hasWorkflow || !d.RulesOf(after.Kind).IsTicket || after.Text(trait.FieldStatus) != machine.Initial() ||
-		!d.Features().IsOn(automaticStart) {
+	if !hasWorkflow || !d.RulesOf(after.Kind).IsTicket || after.Text(trait.FieldStatus) != machine.Initial() {
 		return nil, nil
 	}
 	offered, err := d.OfferedTransitions(after, trait.FieldStatus, person)

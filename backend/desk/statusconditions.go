@@ -5,7 +5,6 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -29,14 +28,11 @@ type StatusCondition struct {
 	Affected func(records *RecordCache, state *record.State) [][]*record.State
 }
 
-var statusConditions = feature.Feature{Since: "0.4.0"}
-
 // Mark is a KindRules.Complete that notes that the author of a status saw the condition hold. Imports and earlier releases never promised
 // that, so their statuses stand.
 func (s StatusCondition) Mark(d *Desk, state *record.State, action string, mutations []record.Mutation) ([]record.Mutation, error) {
 	to := valuesOf(state.ID, mutations)[trait.FieldStatus].AsText()
-	if action != ActionImport && slices.Contains(s.Statuses, to) && !hasMetCondition(state) && d.Features().IsOn(statusConditions) &&
-		s.Holds(d.Records(), state) {
+	if action != ActionImport && slices.Contains(s.Statuses, to) && !hasMetCondition(state) && s.Holds(d.Records(), state) {
 		mutations = append(mutations, state.SetMutation(trait.FieldConditionMet, record.Flag(true)))
 	}
 	return mutations, nil

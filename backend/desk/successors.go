@@ -4,16 +4,12 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/succession"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 )
-
-// Successors is the feature of choosing a successor, which an older leader would neither check nor act on.
-var Successors = feature.Feature{Since: "0.4.0"}
 
 // successorsMax bounds the length of a chain of successors that is followed.
 const successorsMax = 32
@@ -60,14 +56,11 @@ func IsOutOfUse(d *Desk, state *record.State, mutations ...record.Mutation) bool
 
 // ChooseSuccessor returns the mutation that names a record's successor. It takes effect while the record is retired, so it belongs in the
 // edit that retires it, or in a later one; along holds that edit's transition, if any. It fails with fault.Invalid unless to is another
-// active record of the same kind that every reader of the first has, and with fault.NewerFormat while a node runs an older release.
+// active record of the same kind that every reader of the first has.
 func (d *Desk) ChooseSuccessor(
 	actor Actor, state *record.State, to record.ID, scope succession.Scope, along ...record.Mutation,
 ) (record.Mutation, error) {
 	const op = "desk.ChooseSuccessor"
-	if err := d.Features().Require(op, Successors); err != nil {
-		return record.Mutation{}, err
-	}
 	successor, err := d.Find(op, to)
 	if err != nil {
 		return record.Mutation{}, err

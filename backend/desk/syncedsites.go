@@ -4,14 +4,10 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 )
-
-// EnvelopesBetweenSites lets a device hand over its edits of a site that it does not sync. An older leader would ignore them.
-var EnvelopesBetweenSites = feature.Feature{Since: "0.4.0"}
 
 // SyncsAllSites reports whether this device syncs every site, including future ones, as a node does.
 func (d *Desk) SyncsAllSites() bool { return d.sites() == nil }

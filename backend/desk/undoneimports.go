@@ -128,9 +128,7 @@ func mayNeedRevival(d *Desk, state *record.State) bool {
 func proposeRevivals(c *JobContext) (drafts []record.Draft, err error) {
 	d, records := c.Desk, c.Desk.RecordsFrom(c.Reader)
 	propose := func(target *record.State) {
-		if d.Features().IsOn(Successors) {
-			drafts = append(drafts, SystemDraft(target.Space, ActionSucceed, restoration(target)))
-		}
+		drafts = append(drafts, SystemDraft(target.Space, ActionSucceed, restoration(target)))
 	}
 	restore := func(target *record.State) {
 		// Anybody can refer to a record, so the guards judge this as the edit of an unknown person without roles.

@@ -224,7 +224,7 @@ func readLastFirst(ids []record.ID, read func(record.ID) (*record.State, error))
 // isRefusal reports whether saving failed because of an edit's content, and not because of the store.
 func isRefusal(err error) bool {
 	return slices.Contains(
-		[]fault.Code{fault.Invalid, desk.Restricted, desk.RestrictionUnavailable, desk.RestrictionTeamUnknown}, fault.CodeOf(err),
+		[]fault.Code{fault.Invalid, desk.Restricted, desk.RestrictionTeamUnknown}, fault.CodeOf(err),
 	)
 }
 

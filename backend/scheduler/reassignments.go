@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/succession"
@@ -33,7 +32,7 @@ type reassignedRevision struct{ atomic.Uint64 }
 
 // reassignAll proposes every reassignment that is due.
 func reassignAll(ctx context.Context, env *Env) error {
-	if env.Tables.RetiredRevision() == 0 || !env.Desk.Features().IsOn(desk.Successors) {
+	if env.Tables.RetiredRevision() == 0 {
 		return nil
 	}
 	env.CatchUp(ctx)

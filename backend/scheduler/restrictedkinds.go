@@ -39,14 +39,11 @@ type kindRestrictions struct {
 	applied map[string]record.ID
 }
 
-// apply proposes the edits that restrict the unrestricted records of restricted kinds, unless it has done so for this configuration or a
-// node has yet to be upgraded. It scans the store, because the lists lack archived records.
+// apply proposes the edits that restrict the unrestricted records of restricted kinds, unless it has done so for this configuration.
+// It scans the store, because the lists lack archived records.
 func (k *kindRestrictions) apply(ctx context.Context, env *Env) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	if !env.Desk.Features().IsOn(desk.RestrictedRecords) {
-		return nil
-	}
 	teams := env.Desk.Restrictions().RestrictedKinds()
 	if len(teams) == 0 || maps.Equal(teams, k.applied) {
 		k.applied = teams

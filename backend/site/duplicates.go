@@ -139,9 +139,6 @@ func isDistinct(state, from *record.State) bool {
 // MarkDistinct stops two records from being suggested as duplicates, for everybody.
 func MarkDistinct(ctx context.Context, r *ReadContext, state *record.State, in *DistinctRequest) (RecordView, error) {
 	other, err := r.FindAny(ctx, in.Of)
-	if err == nil {
-		err = r.Desk.Features().Require("api.duplicates", desk.Successors)
-	}
 	if err != nil {
 		return RecordView{}, err
 	}

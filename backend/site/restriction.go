@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -13,8 +12,7 @@ import (
 
 // RestrictionOptions is what a form needs to offer the restriction of a record.
 type RestrictionOptions struct {
-	Available bool `json:"available" doc:"false while a node runs a release that does not know restricted records"`
-	Default   *Ref `json:"default,omitempty" doc:"the team to which a new record is restricted unless it names another"`
+	Default *Ref `json:"default,omitempty" doc:"the team to which a new record is restricted unless it names another"`
 }
 
 type RestrictionInput struct {
@@ -32,10 +30,10 @@ type TeamReaders struct {
 	Outsiders []Ref `json:"outsiders,omitempty" doc:"for a member on a shared desktop: its other users who are not members"`
 }
 
-// GetRestrictionOptions reports whether all nodes know restricted records, and the team to which the described record would be restricted.
+// GetRestrictionOptions returns the team to which the described record would be restricted.
 func GetRestrictionOptions(_ context.Context, r *ReadContext, in *RestrictionInput) (RestrictionOptions, error) {
 	team, err := DefaultRestriction(r.Services, in.Kind, in.Category, in.Form)
-	return RestrictionOptions{Available: r.Desk.Features().IsOn(desk.RestrictedRecords), Default: r.Ref(team)}, err
+	return RestrictionOptions{Default: r.Ref(team)}, err
 }
 
 // DefaultRestriction returns the team to which the configuration restricts a new record, or zero. A request form's category replaces the

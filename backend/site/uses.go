@@ -22,7 +22,6 @@ type Uses struct {
 	Retired      bool          `json:"retired" doc:"the record is archived, is out of use or is an inactive person"`
 	Reassignment *Reassignment `json:"reassignment,omitempty" doc:"present once a retired record has a successor"`
 	FilesFollow  bool          `json:"filesFollow" doc:"a successor whom the user chooses also takes over in the configuration"`
-	Unavailable  i18n.Text     `json:"unavailable,omitzero" doc:"why no successor can be chosen at present"`
 }
 
 // UseGroup counts the records of one kind that refer to a record in one field.
@@ -71,7 +70,7 @@ func BuildUses(_ context.Context, r *ReadContext, state *record.State) (Uses, er
 	uses := Uses{
 		Groups: []UseGroup{}, Files: filesNaming(r, state), Reassignment: reassignmentOf(r, state),
 		Retired:     succession.IsRetired(state) || desk.IsOutOfUse(r.Desk, state),
-		FilesFollow: r.Desk.IsAdministrator(r.Desk.Views(), r.Actor.Person), Unavailable: r.Desk.Features().WhyOff(desk.Successors),
+		FilesFollow: r.Desk.IsAdministrator(r.Desk.Views(), r.Actor.Person),
 	}
 	for _, use := range append(shownUses(r, state), filterUses(r, state)...) {
 		uses.Groups = append(uses.Groups, UseGroup{

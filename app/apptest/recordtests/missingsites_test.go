@@ -86,15 +86,3 @@ func TestAResultThatLacksASiteSaysSo(t *testing.T) {
 		}
 	}
 }
-
-func TestMoreThanEightSitesWaitForOlderNodes(t *testing.T) {
-	node := apptest.New(t, apptest.Joinable())
-	device := node.AddDesktop(t, "Ben").Services().Device.String()
-	node.AddOutdatedNode(t)
-	for sites, status := range map[string]int{"A B C D E F G": http.StatusOK, "A B C D E F G H": http.StatusConflict} {
-		request := site.DeviceSitesRequest{Site: "LYO", Sites: strings.Fields(sites)}
-		if response := node.Request(t, http.MethodPut, "/sync/devices/"+device+"/sites", request); response.Code != status {
-			t.Errorf("the sites %s: %d %s", sites, response.Code, response.Body)
-		}
-	}
-}

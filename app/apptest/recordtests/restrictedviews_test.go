@@ -115,7 +115,7 @@ func TestAFormLearnsTheDefaultRestriction(t *testing.T) {
 	p, _, team := withTeamHR(t)
 	p.PublishFile(t, "restrictions/defaults.yaml", "kinds:\n  - {kind: contract, team: HR}\n")
 	options := apptest.Get[site.RestrictionOptions](t, p, "/restriction?kind=contract")
-	if !options.Available || options.Default.ID != team {
+	if options.Default.ID != team {
 		t.Errorf("the options of a contract are %+v", options)
 	}
 	if options := apptest.Get[site.RestrictionOptions](t, p, "/restriction?kind=incident"); options.Default != nil {

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
@@ -45,7 +44,7 @@ func (s *Service) SetSites(ctx context.Context, id string, request site.DeviceSi
 	if err := s.replica.Desk.Records().RequireOpenSite(op, site); err != nil && site != state.Text(identity.FieldSite) {
 		return err
 	}
-	if err := s.checkSiteCount(op, state, append([]string{site}, further...)); err != nil {
+	if err := enrol.CheckSiteCount(append([]string{site}, further...)); err != nil {
 		return err
 	}
 	mutations := siteMutations(state, site, further)
@@ -54,26 +53,6 @@ func (s *Service) SetSites(ctx context.Context, id string, request site.DeviceSi
 	}
 	_, err = s.replica.Desk.Edit(ctx, s.replica.operator(ctx), desk.Intent{Record: state.ID, Action: "set_sites", Mutations: mutations})
 	return err
-}
-
-// releasedSitesMax is the most sites for which releases before 0.4 issue a certificate.
-const releasedSitesMax = 8
-
-var manySites = feature.Feature{Since: "0.4.0", Code: fault.Conflict, Refusal: i18n.T(
-	"cluster.tooManySites", "A device can belong to more than eight sites only after it and all sync nodes have been upgraded.",
-)}
-
-// checkSiteCount fails if a device cannot have that many sites. Its own release counts like a node's, because it issues its own
-// certificate if it recovers the cluster.
-func (s *Service) checkSiteCount(op string, device *record.State, codes []string) error {
-	if err := enrol.CheckSiteCount(codes); err != nil || len(codes) <= releasedSitesMax {
-		return err
-	}
-	gate := s.replica.Desk.Features()
-	if device.Text(identity.FieldRole) != identity.RoleNode {
-		gate.Nodes = append(gate.Nodes, feature.Node{Name: device.Text(identity.FieldTitle), Version: s.versionOf(device)})
-	}
-	return gate.Require(op, manySites)
 }
 
 // isSiteCode reports whether a text can be a site's code: 1 to 32 ASCII letters, digits, hyphens or underscores.

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/scheduler"
@@ -19,17 +18,10 @@ const (
 	retryPollInterval = 50 * time.Millisecond
 )
 
-var remoteRetry = feature.Feature{Since: "0.4.0", Refusal: i18n.T(
-	"jobs.retryNeedsUpgrade", "Upgrade all sync nodes to retry their jobs from here, or open the node in a browser.",
-)}
-
 // RetryNodeJob asks another node to run its failed job again, and waits until it reports a new result. It fails with fault.Unavailable
 // if none arrives within retryTimeout.
 func (m *Monitor) RetryNodeJob(ctx context.Context, person record.ID, failed site.BackgroundJob) error {
 	const op = "healthmonitor.RetryNodeJob"
-	if err := m.Env.Desk.Features().Require(op, remoteRetry); err != nil {
-		return err
-	}
 	node, err := site.ParseID(failed.Node)
 	if err != nil {
 		return err

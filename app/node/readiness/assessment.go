@@ -4,11 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"golang.org/x/mod/semver"
-
 	"holdfast/app/node/cluster"
-	"holdfast/backend/core/feature"
-	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
@@ -20,11 +16,6 @@ const (
 	// answerTime is how long a device may take to answer a check, which includes its probes.
 	answerTime = 15 * time.Second
 )
-
-// reporting is needed on a responder's device to send reports, and on nodes to pass them on.
-var reporting = feature.Feature{
-	Since: "0.4.0", Refusal: i18n.T("readiness.olderNodes", "Sync nodes with an older version do not pass reports on."),
-}
 
 // assessment compares the reports with one plan.
 type assessment struct {
@@ -42,7 +33,6 @@ type observed struct {
 	id        record.ID
 	name      string
 	label     string // its name with that of its owner, because many computers have names that say nothing
-	isOld     bool   // its release sends no reports
 	isSilent  bool
 	isAwaited bool // it still has time to answer a check
 }
@@ -81,11 +71,9 @@ func observe(r *site.ReadContext, device *record.State, latest *signedReport, ch
 	if o.label = o.name; device.Ref(identity.FieldPerson) != (record.ID{}) {
 		o.label += " (" + r.Desk.NameOf(device.Ref(identity.FieldPerson)) + ")"
 	}
-	version := "v" + device.Text(identity.FieldVersion)
-	o.isOld = device.ID != record.ID(r.Device) && semver.IsValid(version) && semver.Compare(version, "v"+reporting.Since+"-0") < 0
 	isChecking := r.AsOf.Sub(check.at).Abs() < answerTime
-	if latest == nil || o.isOld {
-		o.isAwaited = isChecking && !o.isOld
+	if latest == nil {
+		o.isAwaited = isChecking
 		return o
 	}
 	o.report, o.isAwaited = latest.content, isChecking && check.isUnanswered(latest)
@@ -128,10 +116,8 @@ func (a *assessment) assessDevice(device *observed, all []*observed) {
 // reportGaps returns the gap of a device whose present state is unknown, or none.
 func (a *assessment) reportGaps(device *observed) []ReadinessGap {
 	switch {
-	case device.isOld:
-		return []ReadinessGap{oldReleaseGap(device)}
 	case device.At.IsZero():
-		return []ReadinessGap{noReportGap(device, a.r.Desk.Features().WhyOff(reporting))}
+		return []ReadinessGap{noReportGap(device)}
 	case device.isSilent:
 		return []ReadinessGap{silentGap(device)}
 	}
@@ -176,7 +162,7 @@ func (a *assessment) contactBetween(from, to *observed) DirectContact {
 	switch {
 	case from.id == to.id:
 		view.State = stateUnused
-	case probe.Result == "" || to.isOld:
+	case probe.Result == "":
 		view.State = stateUnknown
 	case probe.Result != cluster.Reached:
 		view.State = stateFailed

@@ -23,21 +23,9 @@ var reconnectFix = i18n.T(
 	"Start Holdfast on that device, turn off “Work offline” and let it sync. If it is no longer in use, revoke it under Sync → Devices.",
 )
 
-func oldReleaseGap(device *observed) ReadinessGap {
-	return deviceGap("old_release", device,
-		i18n.T("readiness.oldRelease", "{{.device}} runs a version of Holdfast that cannot report its readiness.", "device", device.label),
-		i18n.T("readiness.oldReleaseFix", "Update Holdfast on that device."),
-	)
-}
-
-// noReportGap is for a device that has never reported. olderNodes names the nodes that would not pass a report on, if there are any.
-func noReportGap(device *observed, olderNodes i18n.Text) ReadinessGap {
-	fix := i18n.Join(" ", reconnectFix, i18n.T("readiness.noReportFix", "It needs Holdfast 0.4 or later."))
-	if !olderNodes.IsZero() {
-		fix = i18n.Join(" ", fix, olderNodes)
-	}
+func noReportGap(device *observed) ReadinessGap {
 	problem := i18n.T("readiness.noReport", "{{.device}} has not reported its readiness yet.", "device", device.label)
-	return deviceGap("no_report", device, problem, fix)
+	return deviceGap("no_report", device, problem, reconnectFix)
 }
 
 func silentGap(device *observed) ReadinessGap {

@@ -279,16 +279,8 @@ func TestUnknownIsNotReady(t *testing.T) {
 	if row := view.Responders[2]; holdings(row) != "Dora unknown unknown unknown unknown" || row.Duties[0] != "Servers on call" {
 		t.Errorf("%+v", row)
 	}
-	device := ana.Record(t, identity.DeviceRecord(o.cem.Services().Device).String())
-	o.stop(o.cem)
-	draft := record.Draft{Space: device.Space, Action: "note_version", Mutations: []record.Mutation{
-		device.SetMutation(identity.FieldVersion, record.Text("0.3.0")),
-	}}
-	if _, err := ana.Store().Append(t.Context(), draft); err != nil {
-		t.Fatal(err)
-	}
 	ana.Clock.AdvanceDays(30)
-	o.expect(ana, "channel_unproven", "missing_runbook", "no_device", "old_release", "vacant_role")
+	o.expect(ana, "channel_unproven", "missing_runbook", "no_device", "vacant_role")
 }
 
 // Reports go to every device, which is safe only while nothing that they describe can be restricted.

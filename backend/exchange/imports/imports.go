@@ -22,7 +22,6 @@ import (
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/priority"
 	"holdfast/backend/desk"
@@ -73,7 +72,6 @@ type Config struct {
 	May           func(person record.ID, permission string) (bool, error)
 	// HasNumberGaps reports whether a recovery makes the sequences skip numbers. Nil means that none does.
 	HasNumberGaps func() bool
-	Features      func() feature.Gate
 	// LogMapping parses a mapping for incident logs and returns it with its text. An empty text selects the configured mapping.
 	LogMapping func(text string) (config.Mapping, string, error)
 	// Initial returns the initial state of a kind, and RequiredFields the fields that a person must fill in to create a record.

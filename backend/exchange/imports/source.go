@@ -15,7 +15,6 @@ import (
 	"github.com/goccy/go-yaml"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/config"
@@ -30,9 +29,6 @@ import (
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/site"
 )
-
-// reservedNumbers are held by placeholders, which older nodes do not know.
-var reservedNumbers = feature.Feature{Since: "0.3.0"}
 
 // source is a file being read, with the mapping that is in use.
 type source struct {
@@ -199,7 +195,7 @@ func (im *Imports) openExport(ctx context.Context, s *source) error {
 	if err != nil {
 		return err
 	}
-	directory.MayReserveNumbers = importer.IsAdministrator && im.config.Features().IsOn(reservedNumbers)
+	directory.MayReserveNumbers = importer.IsAdministrator
 	lines := exchange.ReadLines(s.file, im.config.Kinds(), im.config.Store)
 	lines.Currencies = im.config.Configuration().Currencies
 	lines.Priority = im.config.Store.Priority()

@@ -5,12 +5,11 @@ import (
 	"context"
 	"fmt"
 
-	"holdfast/backend/desk"
 	"holdfast/backend/engine/config"
 )
 
 // keepOriginalCurrency returns the commit to publish in place of a rebased draft, whose configuration is after. If the draft would give
-// the stored amounts another currency, that commit also says which one they have. It fails while desk.BaseCurrencyChanges is off.
+// the stored amounts another currency, that commit also says which one they have.
 func (se *Service) keepOriginalCurrency(
 	ctx context.Context, published, draft config.Hash, after *config.Configuration, message string,
 ) (config.Hash, error) {
@@ -20,11 +19,8 @@ func (se *Service) keepOriginalCurrency(
 	}
 	loaded, _ := se.env.Schema.Load(tree)
 	before := cmp.Or(loaded, se.current.Load().Value).Currencies
-	if before == after.Currencies || before.Original == "" || se.isFounding.Load() {
+	if before == after.Currencies || before.Original == "" || after.NamesOriginalCurrency || se.isFounding.Load() {
 		return draft, nil
-	}
-	if err := se.env.Desk().Features().Require("configsync.Publish", desk.BaseCurrencyChanges); err != nil || after.NamesOriginalCurrency {
-		return draft, err
 	}
 	edits := []config.FileEdit{{Path: config.FileOriginalCurrency, Content: fmt.Sprintf("currency: %q\n", before.Original)}}
 	if draft, err = se.repository.Commit(ctx, []config.Hash{draft}, edits, se.commitInfo(ctx, message)); err != nil {

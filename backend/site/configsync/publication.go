@@ -127,9 +127,6 @@ func (se *Service) submit(ctx context.Context, message string) (site.Publication
 		return site.Publication{State: "refused", Commit: string(draft), Problems: problemViews(problems)}, none, nil
 	}
 	loaded, _ := se.env.Schema.Load(tree)
-	if err := se.requireReadableForms(loaded); err != nil {
-		return site.Publication{}, none, err
-	}
 	if draft, err = se.keepOriginalCurrency(ctx, published, draft, loaded, message); err != nil {
 		return site.Publication{}, none, err
 	}

@@ -5,7 +5,6 @@ import (
 	"maps"
 	"slices"
 
-	"holdfast/backend/desk"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/site"
 )
@@ -46,8 +45,5 @@ func (se *Service) starterUpdates(ctx context.Context) (draft config.Hash, tree,
 		return draft, nil, nil, err
 	}
 	additions, err = se.env.Schema.StarterAdditions(tree)
-	if !se.env.Desk().Features().IsOn(desk.OptionalApprovals) {
-		delete(additions, config.FileRequestWorkflow)
-	}
 	return draft, tree, additions, err
 }

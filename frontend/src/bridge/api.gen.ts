@@ -15662,8 +15662,6 @@ export interface components {
             open: number;
         };
         RestrictionOptions: {
-            /** @description false while a node runs a release that does not know restricted records */
-            available: boolean;
             /** @description the team to which a new record is restricted unless it names another */
             default?: components["schemas"]["Ref"];
         };
@@ -17815,8 +17813,6 @@ export interface components {
             reassignment?: components["schemas"]["Reassignment"];
             /** @description the record is archived, is out of use or is an inactive person */
             retired: boolean;
-            /** @description why no successor can be chosen at present */
-            unavailable?: string;
         };
         Vacancies: {
             records: components["schemas"]["Ref"][];

@@ -9,7 +9,6 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
@@ -138,11 +137,11 @@ func ListDataQualityIssues(_ context.Context, r *site.ReadContext) (DataQualityI
 	return DataQualityIssues{Total: len(found), Found: append([]DataQualityIssue{}, found[:min(len(found), maxIssuesShown)]...)}, nil
 }
 
-// MergeAsset is site.MergeRecords for assets only. Scripts rely on it during an upgrade too, when it makes a plain merge.
+// MergeAsset is site.MergeRecords for assets only.
 func MergeAsset(ctx context.Context, r *site.ReadContext, duplicate *record.State, into, language string) (site.RecordView, error) {
 	if duplicate.Kind != asset.Asset {
 		message := i18n.T("asset.mergeNeedsTwo", "Choose two existing assets to merge.")
 		return site.RecordView{}, fault.New(fault.Invalid, "api.mergeAsset", message)
 	}
-	return site.MergeRecords(ctx, r, duplicate, site.MergeRequest{Into: into, Plain: !r.Desk.Features().IsOn(desk.Successors)}, language)
+	return site.MergeRecords(ctx, r, duplicate, site.MergeRequest{Into: into}, language)
 }

@@ -1,10 +1,8 @@
 package service
 
 import (
-	"holdfast/backend/core/feature"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/asset"
-	"holdfast/backend/itsm/asset/assetmodel"
 	"holdfast/backend/itsm/asset/stocktake"
 	"holdfast/backend/site"
 )
@@ -14,9 +12,8 @@ func Extension() site.Extension {
 	return site.Extension{
 		DoubleWork: site.DoubleWorkRules(OverdrawnStock()),
 		Kinds: map[string]site.Presenter{
-			asset.Asset:      {IconField: asset.FieldClass, UserField: asset.FieldUser, Validate: validateMeter},
-			stocktake.Round:  {PhoneFields: []string{trait.FieldStatus}},
-			assetmodel.Model: {Needs: feature.Feature{Since: "0.3.0"}},
+			asset.Asset:     {IconField: asset.FieldClass, UserField: asset.FieldUser, Validate: validateMeter},
+			stocktake.Round: {PhoneFields: []string{trait.FieldStatus}},
 		},
 		Fields: map[string]site.FieldOptions{
 			asset.FieldSeenIn:        site.Computed,

@@ -136,12 +136,6 @@ func TestNoActionLeavesARequestedApproval(t *testing.T) {
 	}
 }
 
-func TestAServiceAsksForApprovalOnlyOnceAllNodesDo(t *testing.T) {
-	p := apptest.New(t, apptest.Joinable())
-	p.AddOutdatedNode(t)
-	p.AssertRefused(t, "/records/service", apptest.CreateBody("title", "Licences", "request_approval", "owner"), "upgraded")
-}
-
 func TestTheNewWorkflowIsOfferedAndTakenWithoutTheRoles(t *testing.T) {
 	p := apptest.New(t)
 	first, err := config.FirstCommit()

@@ -269,7 +269,7 @@ func TestTheNodesClockEndsADrill(t *testing.T) {
 }
 
 func TestOnlySomebodyWhoMayEditEventsStartsADrill(t *testing.T) {
-	p := apptest.New(t, apptest.Joinable(), apptest.Frozen())
+	p := apptest.New(t, apptest.Frozen())
 	me := p.Actor().Person
 	role := p.Create(t, "plan_role", apptest.Fields{"title": "Servers", "held_by": me})
 	recoveryPlan := p.Create(t, "plan", apptest.Fields{"title": "VPN", "lead_role": role})
@@ -300,12 +300,6 @@ func TestOnlySomebodyWhoMayEditEventsStartsADrill(t *testing.T) {
 		if p.Desk().CheckProtectedFacts(p.Desk().Records().Reader(), draft) == nil {
 			t.Errorf("%s starts a drill", name)
 		}
-	}
-
-	p.Transition(t, event.ID.String(), "cancelled")
-	p.AddOutdatedNode(t)
-	if apptest.Get[continuityservice.DrillProposal](t, p, path).Obstacle.IsZero() {
-		t.Error("a drill is offered although a node could not recall the laptops")
 	}
 }
 

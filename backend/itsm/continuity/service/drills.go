@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
@@ -17,11 +16,6 @@ import (
 	"holdfast/backend/itsm/continuity/plan"
 	"holdfast/backend/site"
 )
-
-// drills need nodes that tell a laptop when to return.
-var drills = feature.Feature{Since: "0.4.0", Code: fault.Conflict, Refusal: i18n.T(
-	"drill.needsUpgrade", "A drill cannot start until all sync nodes are upgraded. Ask an administrator to upgrade them.",
-)}
 
 // ActiveDrills returns the drills of the active exercises, oldest first, including those that have ended.
 func ActiveDrills(records *desk.RecordCache) (all []*plan.Drill) {
@@ -95,7 +89,7 @@ func drillObstacle(r *site.ReadContext, recoveryPlan *record.State, responders [
 	case r.IsOutage():
 		return i18n.T("drill.needsNode", "A drill reaches the laptops through the sync nodes. Start it when a node is reachable.")
 	}
-	return r.Desk.Features().WhyOff(drills)
+	return i18n.Text{}
 }
 
 // StartDrill creates an exercise of a plan in which the responders' laptops ignore the nodes for some minutes. It fails with

@@ -5,7 +5,6 @@ import (
 	"context"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
@@ -58,9 +57,6 @@ func activationObjection(d *desk.Desk, state *record.State) i18n.Text {
 // defaultStepMinutes is the duration of a step taken from a runbook, until somebody estimates it.
 const defaultStepMinutes = 10
 
-// sourceRunbooks is off while a node does not know plan.FieldSourceRunbook.
-var sourceRunbooks = feature.Feature{Since: "0.4.0"}
-
 // planFromRunbook creates a draft plan with the steps of a Markdown runbook, in sequence, in one edit. It fails with fault.Invalid if
 // there are no steps or more than plan.MaxSteps, and with fault.Forbidden. source is the value of plan.FieldSourceRunbook, or nil.
 func planFromRunbook(
@@ -85,7 +81,7 @@ func planFromRunbook(
 	if err != nil {
 		return nil, err
 	}
-	if source != nil && d.Features().IsOn(sourceRunbooks) {
+	if source != nil {
 		draft.Mutations = append(draft.Mutations, record.Mutation{
 			Op: record.OpSet, Record: id, Field: plan.FieldSourceRunbook, Value: source,
 		})

@@ -85,7 +85,7 @@ func requestIfDue(ctx context.Context, env *scheduler.Env, r discovery.Range, ea
 	}
 	isActive := func(scan *record.State) bool { return discovery.ProgressOf(scan).IsActive() }
 	if r.Node != identity.DeviceRecord(env.Device) || !r.IsDue(last, env.Now()) || slices.ContainsFunc(earlier, isActive) ||
-		len(env.Store.PendingOf(r.ID)) > 0 || !IsNode(env.Desk.Records().Get(r.Node)) || !env.Desk.Features().IsOn(Feature) {
+		len(env.Store.PendingOf(r.ID)) > 0 || !IsNode(env.Desk.Records().Get(r.Node)) {
 		return nil
 	}
 	draft, _, err := env.Desk.CreationDraft(desk.Actor{}, scanCreation(r, r.Node))

@@ -104,8 +104,7 @@ func SaveRange(ctx context.Context, r *site.ReadContext, idText string, in SaveD
 		_, err = r.Find(ctx, discovery.KindRange, idText)
 	}
 	s, invalid := requestedRange(r, id, &in)
-	outdated := r.Desk.Features().Require("api.validateInput", Feature)
-	if err := cmp.Or(site.CheckPermission(r.Services, policy.ConfigPublish), outdated, err, invalid); err != nil {
+	if err := cmp.Or(site.CheckPermission(r.Services, policy.ConfigPublish), err, invalid); err != nil {
 		return DiscoveryRange{}, err
 	}
 	records, err := rangeRecords(r, s, in.Credentials)

@@ -90,16 +90,6 @@ func TestOfflineAmountsAndRenewalsKeepTheirCurrency(t *testing.T) {
 	apptest.AssertContains(t, b.p.Body(t, "/records/"+repair), `"currency":"USD"`)
 }
 
-func TestANewBaseCurrencyWaitsForOlderNodes(t *testing.T) {
-	p := apptest.New(t, apptest.Joinable())
-	p.AddOutdatedNode(t)
-	const file = "finance/books.yaml"
-	if _, err := p.Services().Config.Edit(t.Context(), file, "currency: USD\n", p.DraftCommit(t, file)); err != nil {
-		t.Fatal(err)
-	}
-	p.AssertRefused(t, "/config/publish", apptest.Fields{"message": "Dollars"}, "until all sync nodes are upgraded")
-}
-
 func TestAssetsWorkAndPartsInAForeignCurrency(t *testing.T) {
 	b := newChargingSite(t)
 	server := b.addServer("mx", 6000_00)

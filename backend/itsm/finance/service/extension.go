@@ -1,7 +1,6 @@
 package service
 
 import (
-	"holdfast/backend/core/feature"
 	"holdfast/backend/itsm/finance"
 	"holdfast/backend/site"
 )
@@ -11,10 +10,9 @@ func Extension() site.Extension {
 	return site.Extension{
 		CurrencyWorth: currencyWorth,
 		Kinds: map[string]site.Presenter{
-			finance.KindClose:      {HiddenFromActivity: true, CreatedByArea: true},
-			finance.KindStatement:  {HiddenFromActivity: true, CreatedByArea: true},
-			finance.KindRate:       {Validate: validateRate},
-			finance.KindLabourRate: {Needs: feature.Feature{Since: "0.3.0"}},
+			finance.KindClose:     {HiddenFromActivity: true, CreatedByArea: true},
+			finance.KindStatement: {HiddenFromActivity: true, CreatedByArea: true},
+			finance.KindRate:      {Validate: validateRate},
 		},
 	}
 }

@@ -7,7 +7,6 @@ import (
 	"sync"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
@@ -16,11 +15,6 @@ import (
 	"holdfast/backend/service/metrics"
 	"holdfast/backend/site"
 )
-
-// monthCloses are records of a kind that older nodes do not know.
-var monthCloses = feature.Feature{Since: "0.3.0", Code: fault.Conflict, Refusal: i18n.T(
-	"finance.closeNeedsUpgrade", "Months cannot be closed until all sync nodes are upgraded. Ask an administrator to upgrade them.",
-)}
 
 const opClose = "finance.closeMonth"
 
@@ -49,7 +43,7 @@ func (b *Books) checkReadyToClose() error {
 	case awaited != 0:
 		return fault.New(fault.Conflict, opClose, awaitedMessage(awaited))
 	}
-	return b.r.Desk.Features().Require(opClose, monthCloses)
+	return nil
 }
 
 // checkIsNext fails unless a month has ended and is the next one to be closed.

@@ -5,7 +5,6 @@ import (
 	"sync"
 	"time"
 
-	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/governance"
@@ -15,18 +14,16 @@ import (
 
 // Extension returns what the area tells the generic views and operations about its records.
 func Extension() site.Extension {
-	statement := site.Presenter{ComputedFields: []string{trait.FieldTitle}, CreatedByArea: true, Needs: feature.Feature{Since: "0.3.0"}}
+	statement := site.Presenter{ComputedFields: []string{trait.FieldTitle}, CreatedByArea: true}
 	return site.Extension{
 		Checks: privacyChecks,
 		Kinds: map[string]site.Presenter{
-			governance.KindBreach:   {ComputedFields: []string{governance.FieldReportBy}},
-			governance.KindControl:  {ComputedFields: []string{governance.FieldRecordedResult}, Validate: validateControl},
-			governance.KindSoA:      statement,
-			governance.KindSoAEntry: statement,
-			governance.KindPrivacyRequest: {
-				ComputedFields: RequestScope, CreatedByArea: true, Needs: feature.Feature{Since: "0.3.0"},
-			},
-			governance.KindPrivacyTask: {ComputedFields: []string{governance.FieldRequest}, CreatedByArea: true},
+			governance.KindBreach:         {ComputedFields: []string{governance.FieldReportBy}},
+			governance.KindControl:        {ComputedFields: []string{governance.FieldRecordedResult}, Validate: validateControl},
+			governance.KindSoA:            statement,
+			governance.KindSoAEntry:       statement,
+			governance.KindPrivacyRequest: {ComputedFields: RequestScope, CreatedByArea: true},
+			governance.KindPrivacyTask:    {ComputedFields: []string{governance.FieldRequest}, CreatedByArea: true},
 		},
 	}
 }

@@ -6,21 +6,14 @@ import (
 	"slices"
 	"time"
 
-	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/governance"
 	"holdfast/backend/site"
 )
 
-// unattendedRetention needs a leader that runs retention rules by itself.
-var unattendedRetention = feature.Feature{Since: "0.3.0"}
-
 func ConfigureUnattended(ctx context.Context, r *site.ReadContext, id, settings string, localizer site.Localizer) (PrivacyStatus, error) {
 	rule, err := r.Find(ctx, governance.KindRetention, id)
-	if err == nil && settings != "" {
-		err = r.Desk.Features().Require("api.setUnattended", unattendedRetention)
-	}
 	if err == nil {
 		err = setUnattended(ctx, r.Desk, r.Actor, rule, settings, localizer.Locale)
 	}

@@ -2,7 +2,6 @@ package module_test
 
 import (
 	"bytes"
-	"fmt"
 	"io"
 	"mime/multipart"
 	"testing"
@@ -105,23 +104,5 @@ func TestAnswerTypesOnTheDesktop(t *testing.T) {
 	}
 	if files := entryfile.Of(request).Files(request.ID); len(files) != 1 || files[0].ID != quote.ID {
 		t.Errorf("the description has the files %v", files)
-	}
-}
-
-func TestAnswerTypesWaitForOlderDesktops(t *testing.T) {
-	p := apptest.New(t, apptest.Joinable())
-	p.AddDesktop(t, "Ben").Stop(t)
-	p.Settle(t)
-	desktop := p.Desk().Records().Find("device", nil)[1]
-	p.CommitMutations(t, desktop.ID, desktop.SetMutation("runs", record.Text("0.3.0")))
-	p.Create(t, "person", apptest.Fields{"title": "Olga", "roles": []string{"finance"}})
-	if _, err := p.Services().Config.Edit(t.Context(), "forms/upgrade.yaml", upgradeForm, ""); err != nil {
-		t.Fatal(err)
-	}
-	_, err := p.Services().Config.Publish(t.Context(), "Add a form")
-	apptest.AssertContains(t, fmt.Sprint(err), "until all devices run", desktop.Text("title"))
-	p.CommitMutations(t, desktop.ID, p.Record(t, desktop.ID.String()).SetMutation("runs", record.Text("0.4.0")))
-	if state := p.Publish(t).State; state != "published" {
-		t.Errorf("after the upgrade, the publication is %s", state)
 	}
 }

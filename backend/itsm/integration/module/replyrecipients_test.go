@@ -261,7 +261,6 @@ func TestAnOutdatedNodeAllowsOnlyRepliesToTheRequesterAndWatchers(t *testing.T) 
 			e.Set(t, device.ID.String(), "title", "Basement")
 		}
 	}
-	e.AssertRefused(t, "/records/asset_model", apptest.CreateBody("title", "T14"), "Not upgraded yet: Basement.")
 	side := integrationservice.EmailRequest{
 		Text: "x", Recipients: site.Recipients{To: recipients("support@v.example")},
 		Side: &integrationservice.SideRequest{Subject: "Roller"},

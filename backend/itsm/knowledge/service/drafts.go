@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/policy"
@@ -13,9 +12,6 @@ import (
 	"holdfast/backend/itsm/knowledge"
 	"holdfast/backend/site"
 )
-
-// drafting waits for all nodes, because an older leader would approve an article without publishing its draft.
-var drafting = feature.Feature{Since: "0.4.0"}
 
 // The actions of the edits that settle a draft.
 const (
@@ -54,7 +50,7 @@ type DraftRequest struct {
 // draftView returns nil for an article that is edited directly, because it has no readers yet.
 func draftView(r *site.ReadContext, article *record.State) (*ArticleDraft, error) {
 	exists := knowledge.HasDraft(article)
-	if !exists && (!knowledge.IsPublished(article) || !r.Desk.Features().IsOn(drafting)) {
+	if !exists && !knowledge.IsPublished(article) {
 		return nil, nil
 	}
 	may, err := r.Desk.May(r.Actor.Person, []string{policy.ArticleEdit, policy.ArticlePublish})

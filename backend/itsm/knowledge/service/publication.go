@@ -13,11 +13,6 @@ import (
 // it publishes what its author saw, whatever reaches the leader first.
 func completeEdit(d *desk.Desk, article *record.State, action string, mutations []record.Mutation) ([]record.Mutation, error) {
 	edited := desk.ValuesSetBy(mutations)[article.ID]
-	if sets(edited, knowledge.FieldDraftTitle, knowledge.FieldDraftBody) && !knowledge.HasDraft(article) {
-		if err := d.Features().Require("knowledge.draft", drafting); err != nil {
-			return nil, err
-		}
-	}
 	status := edited[knowledge.FieldStatus].AsText()
 	if status == knowledge.Published && knowledge.HasDraft(article) &&
 		!slices.Contains([]string{desk.ActionUndo, desk.ActionAdvance, actionDiscard}, action) {

@@ -4,7 +4,6 @@ package service
 import (
 	"context"
 
-	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/policy"
@@ -13,9 +12,6 @@ import (
 	"holdfast/backend/itsm/maintenance"
 	"holdfast/backend/site"
 )
-
-// Feature is preventive maintenance as a whole.
-var Feature = feature.Feature{Since: "0.4.0"}
 
 // Module returns what the area adds to the desk.
 func Module() desk.Module {
@@ -47,10 +43,10 @@ func Module() desk.Module {
 func Extension() site.Extension {
 	cancelled := i18n.T("maintenance.areCancelled", "Scheduled inspections are cancelled")
 	return site.Extension{Kinds: map[string]site.Presenter{
-		maintenance.KindPlan: {Needs: Feature, Validate: validator(planProblem)},
-		maintenance.KindItem: {Needs: Feature, Validate: validator(itemProblem), HiddenFromSearch: true},
+		maintenance.KindPlan: {Validate: validator(planProblem)},
+		maintenance.KindItem: {Validate: validator(itemProblem), HiddenFromSearch: true},
 		maintenance.KindInspection: {
-			Needs: Feature, PDFSection: addResultsToPDF,
+			PDFSection:     addResultsToPDF,
 			ComputedFields: []string{maintenance.FieldTrigger, maintenance.FieldPlannedOn, maintenance.FieldInspectedAt, asset.FieldMeter},
 			RelatedColumns: map[string]string{asset.FieldTag: maintenance.FieldAsset, asset.FieldLocation: maintenance.FieldAsset},
 			WhenRetired:    map[string]i18n.Text{maintenance.FieldAsset: cancelled, maintenance.FieldPlan: cancelled},

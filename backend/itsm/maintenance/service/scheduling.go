@@ -69,7 +69,7 @@ func scheduleInspections(ctx context.Context, env *scheduler.Env) error {
 	defer last.Unlock()
 	env.CatchUp(ctx)
 	plans := env.Tables.For(maintenance.KindPlan)
-	if plans.Len() == 0 && env.Tables.For(maintenance.KindInspection).Len() == 0 || !env.Desk.Features().IsOn(Feature) {
+	if plans.Len() == 0 && env.Tables.For(maintenance.KindInspection).Len() == 0 {
 		return nil
 	}
 	p := newPlanner(env.Desk.Records(), env.Tables, env.Now())

@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/policy"
@@ -21,7 +20,7 @@ const Op = "api.apiImport"
 // Extension returns what the area tells the generic views and operations about its records.
 func Extension() site.Extension {
 	return site.Extension{Kinds: map[string]site.Presenter{
-		migration.Kind: {Needs: feature.Feature{Since: "0.3.0"}, Validate: validateSettings},
+		migration.Kind: {Validate: validateSettings},
 	}}
 }
 

@@ -5,7 +5,6 @@ package service
 import (
 	"slices"
 
-	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
@@ -59,13 +58,9 @@ func guardCopies(c *desk.GuardContext) (*record.Reason, error) {
 	return nil, nil
 }
 
-// undoOfCopies is off while a leader of an earlier release could refuse it.
-var undoOfCopies = feature.Feature{Since: "0.4.0"}
-
 // undoesImport reports whether an edit only archives a record, as the undo of its import does.
 func undoesImport(c *desk.GuardContext) bool {
-	return c.Action == desk.ActionImport && len(c.Mutations) == 1 && c.Mutations[0].Op == record.OpArchive &&
-		c.Desk.Features().IsOn(undoOfCopies)
+	return c.Action == desk.ActionImport && len(c.Mutations) == 1 && c.Mutations[0].Op == record.OpArchive
 }
 
 // guardUndoneCopies lets only administrators and the import itself archive a copy.

@@ -192,13 +192,3 @@ func TestAMovedAssetIsImportedOnce(t *testing.T) {
 	p.ImportTable(t, "asset", table+"other,Laptop,T-2\n", site.ImportCorrections{})
 	assertAssetCount(t, p, 2)
 }
-
-func TestMovingAssetsAndClosingSitesWaitForOlderNodes(t *testing.T) {
-	p := apptest.New(t, apptest.Joinable())
-	paris, pc := addParis(t, p), p.Create(t, "asset", fields{"name": "pc", "class": "laptop"})
-	p.AddOutdatedNode(t)
-	p.AssertRefused(t, "/records/"+homeOf(p)+"/changes", closing(paris), "upgraded")
-	if result := apptest.Post[site.BulkEditResult](t, p, "/moves", fields{"records": []string{pc}, "site": "PAR"}); result.Refused != 1 {
-		t.Errorf("the move gives %+v", result)
-	}
-}

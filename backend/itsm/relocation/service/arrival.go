@@ -203,7 +203,7 @@ func arrivalDraft(d *desk.Desk, r record.Reader, old *record.State, id record.ID
 	}
 	mutations = append(mutations, record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedFrom, Value: sitemove.MovedFromValue(old)})
 	// The arrival has the original time of creation, by which the metrics would take the ticket for an import.
-	if ticket.IsTicket(old.Kind) && old.Created.On == 0 && ticket.IsNative(old) && d.Features().IsOn(relocations) {
+	if ticket.IsTicket(old.Kind) && old.Created.On == 0 && ticket.IsNative(old) {
 		mutations = append(mutations, record.Mutation{Op: record.OpSet, Field: ticket.FieldNative, Value: record.Flag(true)})
 	}
 	if old.Kind == asset.Asset {

@@ -82,7 +82,7 @@ func emptyClosedSites(ctx context.Context, env *scheduler.Env) error {
 	env.CatchUp(ctx)
 	records, proposals := env.Desk.CommittedRecords(), env.Proposals()
 	for _, code := range records.ClosedSiteCodes() {
-		if successor := records.OpenSite(code); successor != code && env.Desk.Features().IsOn(relocations) {
+		if successor := records.OpenSite(code); successor != code {
 			if err := proposals.Add(ctx, handOver(records, env.Tables, code, successor)...); err != nil {
 				return err
 			}

@@ -2,20 +2,13 @@
 package service
 
 import (
-	"cmp"
-
-	"holdfast/backend/core/feature"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/conversion"
-	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/succession"
 	"holdfast/backend/itsm/asset"
 )
-
-// relocations covers moving assets and closing sites. An older leader would refuse the first, and not carry out the second.
-var relocations = feature.Feature{Since: "0.4.0"}
 
 // Module returns what the relocation area adds to the desk.
 func Module() desk.Module {
@@ -26,7 +19,6 @@ func Module() desk.Module {
 		Guards: []desk.Guard{
 			{Stage: desk.ProtectedFacts, Check: guardClosing},
 			{Stage: desk.ProtectedFacts, Check: guardSiteCodes},
-			{Stage: desk.AuthorsDevice, Check: requireUpgradedNodes},
 		},
 		Jobs: []desk.Job{moveJob()},
 		Actions: map[string]desk.SystemAction{
@@ -69,17 +61,4 @@ func moveJob() desk.Job {
 // isMovedAsset reports whether a record, which may be nil, is what the completed move of an asset left behind.
 func isMovedAsset(state *record.State) bool {
 	return state != nil && state.Kind == asset.Asset && isForwarded(state)
-}
-
-// requireUpgradedNodes fails if an edit moves an asset or closes a site while a node could not carry that out.
-func requireUpgradedNodes(c *desk.GuardContext) (*record.Reason, error) {
-	for _, m := range c.Mutations {
-		if len(m.Value) == 0 || !m.Writes(sitemove.FieldMovedTo, identity.FieldSuccessorSite) {
-			continue
-		}
-		if state, err := c.Reader.Committed(m.Record); state != nil && !c.Desk.RulesOf(state.Kind).IsTicket || err != nil {
-			return nil, cmp.Or(err, c.Desk.Features().Require(opMove, relocations))
-		}
-	}
-	return nil, nil
 }

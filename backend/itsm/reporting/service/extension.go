@@ -1,7 +1,6 @@
 package service
 
 import (
-	"holdfast/backend/core/feature"
 	"holdfast/backend/itsm/reporting"
 	"holdfast/backend/site"
 )
@@ -11,12 +10,10 @@ func Extension() site.Extension {
 	return site.Extension{
 		Kinds: map[string]site.Presenter{
 			reporting.KindTarget:      {Validate: ValidateMetricQuery},
-			reporting.KindReport:      {Validate: validateSavedReport},
 			reporting.KindMeasurement: {HiddenFromActivity: true},
 			reporting.KindComment: {
 				CreatedByArea:  true,
 				ComputedFields: []string{reporting.FieldFrom, reporting.FieldTo, reporting.FieldCommentScope},
-				Needs:          feature.Feature{Since: "0.3.0"},
 			},
 		},
 	}

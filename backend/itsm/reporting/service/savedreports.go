@@ -2,16 +2,11 @@ package service
 
 import (
 	"cmp"
-	"context"
-	"slices"
 
-	"holdfast/backend/core/feature"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/catalog/customer"
 	"holdfast/backend/itsm/reporting"
-	"holdfast/backend/service/metrics"
-	"holdfast/backend/site"
 )
 
 // ReportParamsOf returns the report parameters stored in a record, such as a target or a saved report.
@@ -36,12 +31,4 @@ func ReportParamsOf(state *record.State) ReportParams {
 		}
 	}
 	return params
-}
-
-// validateSavedReport refuses an aggregate that the leader may not know, because it would park the report.
-func validateSavedReport(_ context.Context, r *site.ReadContext, edit site.EnteredValues) error {
-	if !slices.Contains([]string{metrics.Minimum, metrics.Maximum, metrics.Distinct}, edit.Added.Text(reporting.FieldMetric)) {
-		return nil
-	}
-	return r.Desk.Features().Require(opReport, feature.Feature{Since: "0.4.0"})
 }

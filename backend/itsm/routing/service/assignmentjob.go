@@ -8,7 +8,6 @@ import (
 	"sync"
 	"time"
 
-	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
@@ -21,9 +20,6 @@ import (
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/scheduler"
 )
-
-// automaticAssignment proposes edits that an older leader would not recognise as obsolete.
-var automaticAssignment = feature.Feature{Since: "0.3.0"}
 
 // AssignmentJob is the name of the leader's job that assigns tickets.
 const AssignmentJob = "automatic-assignment"
@@ -47,8 +43,7 @@ type assignmentRun struct {
 	loads   map[record.ID]int // by person, including this run's assignments
 }
 
-// assignTickets proposes an assignee for each waiting ticket of the teams that assign automatically. It does nothing while a node runs a
-// release that would not let a person's concurrent choice win.
+// assignTickets proposes an assignee for each waiting ticket of the teams that assign automatically.
 func assignTickets(ctx context.Context, env *scheduler.Env) error {
 	lock := scheduler.State[assignmentLock](env)
 	lock.Lock()
@@ -56,7 +51,7 @@ func assignTickets(ctx context.Context, env *scheduler.Env) error {
 	records := env.Desk.CommittedRecords()
 	methods := map[string][]string{identity.FieldAssignmentMethod: {identity.AssignRoundRobin, identity.AssignByLoad}}
 	teams := records.Find(identity.Team, methods)
-	if len(teams) == 0 || !env.Desk.Features().IsOn(automaticAssignment) {
+	if len(teams) == 0 {
 		return records.Err()
 	}
 	env.CatchUp(ctx) // loads and turns must include the previous run's assignments

@@ -76,7 +76,7 @@ func invalid(message i18n.Text) error { return fault.New(fault.Invalid, op, mess
 // roundEntry returns the entry that orders a round, if the actor may send and the devices would act on it.
 func roundEntry(r *site.ReadContext, number int, channelIDs []string) (record.Value, error) {
 	channels, err := findChannels(r, channelIDs)
-	switch err = cmp.Or(site.CheckPermission(r.Services, staffalert.PermissionSend), r.Desk.Features().Require(op, staffAlerts), err); {
+	switch err = cmp.Or(site.CheckPermission(r.Services, staffalert.PermissionSend), err); {
 	case err != nil:
 		return nil, err
 	case !maySend(r.Cache, r.Actor.Person):

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/policy"
@@ -15,9 +14,6 @@ import (
 	"holdfast/backend/itsm/staffalert"
 	"holdfast/backend/site"
 )
-
-// staffAlerts are records of a kind that older nodes do not know.
-var staffAlerts = feature.Feature{Since: "0.4.0"}
 
 // Module returns what the area adds to the desk.
 func Module() desk.Module {
@@ -34,8 +30,8 @@ func Extension() site.Extension {
 	return site.Extension{
 		Checks: failureChecks,
 		Kinds: map[string]site.Presenter{staffalert.Kind: {
-			Needs: staffAlerts, HiddenFromActivity: true,
-			ComputedFields: append(slices.Clone(staffalert.ContentFields), staffalert.FieldStopped),
+			HiddenFromActivity: true,
+			ComputedFields:     append(slices.Clone(staffalert.ContentFields), staffalert.FieldStopped),
 		}},
 	}
 }

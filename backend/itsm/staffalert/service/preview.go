@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -90,10 +89,7 @@ func obstacle(r *site.ReadContext, id record.ID) i18n.Text {
 	if len(active) == 0 {
 		return i18n.T("staffAlert.channelInactive", "This channel is paused, archived or not synced yet. Use another channel.")
 	}
-	senders := slices.DeleteFunc(integrationservice.SendersOf(committed, active[0]), func(device *record.State) bool {
-		gate := feature.Gate{Nodes: []feature.Node{{Version: device.Text(identity.FieldVersion)}}}
-		return device.ID != identity.DeviceRecord(r.Device) && !gate.IsOn(staffAlerts)
-	})
+	senders := integrationservice.SendersOf(committed, active[0])
 	if (r.IsOutage() || active[0].Type == channel.Modem) && len(r.NamesInReach(senders)) == 0 {
 		return i18n.T(
 			"staffAlert.noSender",

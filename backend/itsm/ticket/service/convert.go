@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/conversion"
@@ -17,9 +16,6 @@ import (
 	"holdfast/backend/site"
 )
 
-// convertingAndSplitting would make an older leader send a receipt, and restart the SLA of a converted ticket.
-var convertingAndSplitting = feature.Feature{Since: "0.4.0"}
-
 // NewTicketRequest names the kind of the ticket that a conversion or split creates.
 type NewTicketRequest struct {
 	Kind   string         `json:"kind" enum:"incident,request"`
@@ -27,7 +23,7 @@ type NewTicketRequest struct {
 }
 
 // customValues checks that a ticket can be converted or split at all, and decodes the request's values. It fails with fault.Invalid for
-// any other record or a built-in field, and with fault.NewerFormat while a node is too old.
+// any other record or a built-in field.
 func (in *NewTicketRequest) customValues(r *site.ReadContext, op string, state *record.State) (map[string]record.Value, error) {
 	if !ticket.IsTicket(state.Kind) || state.IsPlaceholder() {
 		return nil, fault.New(fault.Invalid, op, i18n.T("ticket.notATicket", "Choose an incident or a request that you can read."))
@@ -44,7 +40,7 @@ func (in *NewTicketRequest) customValues(r *site.ReadContext, op string, state *
 			return nil, err
 		}
 	}
-	return entered.Fields, r.Desk.Features().Require(op, convertingAndSplitting)
+	return entered.Fields, nil
 }
 
 // Convert turns an incident into a request or a request into an incident, and returns the ticket's new record. A ticket that has the

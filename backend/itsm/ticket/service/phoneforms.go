@@ -58,9 +58,7 @@ func BuildPhoneTicketForm(ctx context.Context, v *site.Services, kind *record.Ki
 			add(trait.FieldCallerName)
 		}
 	}
-	if v.Desk.Features().IsOn(desk.RestrictedRecords) {
-		add(record.FieldRestrictedTo)
-	}
+	add(record.FieldRestrictedTo)
 	return BuildPhoneNewForm(v, kind, fields), nil
 }
 

@@ -1,14 +1,10 @@
 package service
 
 import (
-	"holdfast/backend/core/feature"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/update"
 	"holdfast/backend/site"
 )
-
-// Feature is software updates, whose kind and version reports older nodes do not know.
-var Feature = feature.Feature{Since: "0.3.0"}
 
 const Op = "api.update"
 
@@ -16,7 +12,7 @@ const Op = "api.update"
 func Extension() site.Extension {
 	return site.Extension{
 		Kinds: map[string]site.Presenter{update.Kind: {
-			CreatedByArea: true, HiddenFromSearch: true, HiddenFromActivity: true, Needs: Feature,
+			CreatedByArea: true, HiddenFromSearch: true, HiddenFromActivity: true,
 			ComputedFields: []string{trait.FieldTitle, update.FieldManifest, update.FieldWithdrawn},
 		}},
 	}

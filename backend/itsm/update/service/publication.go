@@ -111,10 +111,7 @@ func (up Updater) Verify(ctx context.Context, r *site.ReadContext, in *UpdateReq
 	signed := in.Signed()
 	device, keysErr := up.Installer.Device()
 	manifest, manifestErr := update.ParseManifest(signed.Manifest)
-	if err := cmp.Or(
-		site.CheckPermission(r.Services, policy.ClusterManage), r.Desk.Features().Require(Op, Feature),
-		keysErr, manifestErr, signed.Verify(device.Keys),
-	); err != nil {
+	if err := cmp.Or(site.CheckPermission(r.Services, policy.ClusterManage), keysErr, manifestErr, signed.Verify(device.Keys)); err != nil {
 		return VerifiedUpdate{}, err
 	}
 	if existing := r.Cache.Get(signed.RecordID()); existing != nil && update.IsWithdrawn(existing) {

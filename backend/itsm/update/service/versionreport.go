@@ -11,7 +11,7 @@ import (
 )
 
 // ReportVersion saves a desktop's version in its own record, in its owner's name, unless the record has it. It does nothing until the
-// organisation has an update, which shows that the leader is recent enough to accept the edit.
+// organisation has an update, because nobody follows a rollout before that, and the report is one more unsynced edit.
 func ReportVersion(ctx context.Context, d *desk.Desk, device record.DeviceID, version string) error {
 	records := d.Records()
 	state := records.Get(identity.DeviceRecord(device))
@@ -19,7 +19,7 @@ func ReportVersion(ctx context.Context, d *desk.Desk, device record.DeviceID, ve
 		return records.Err()
 	}
 	owner := state.Ref(identity.FieldPerson)
-	if owner == (record.ID{}) || !d.Features().IsOn(Feature) || len(records.Find(update.Kind, nil)) == 0 {
+	if owner == (record.ID{}) || len(records.Find(update.Kind, nil)) == 0 {
 		return records.Err()
 	}
 	report := state.SetMutation(identity.FieldVersion, record.Text(version))

@@ -15,7 +15,6 @@ const remedies: Readonly<Record<keyof Catalogue['errorCodes'], Remedy>> = {
   not_reserved: 'understood',
   duties_not_separated: 'understood',
   local_only: 'understood',
-  restriction_unavailable: 'understood',
   restriction_team_unknown: 'understood',
   unavailable: 'again',
   unreachable: 'again',

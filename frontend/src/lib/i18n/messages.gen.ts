@@ -2112,7 +2112,6 @@ export interface Messages {
     not_reserved: string;
     duties_not_separated: string;
     local_only: string;
-    restriction_unavailable: string;
     restriction_team_unknown: string;
     unavailable: string;
     unreachable: string;
@@ -5700,7 +5699,6 @@ export interface Messages {
     erasedElsewhere: string;
     liftEffect: string;
     liftPending: string;
-    unavailable: string;
     done: (values: { team: string }) => string;
     lifted: string;
     created: (values: { number: string }) => string;

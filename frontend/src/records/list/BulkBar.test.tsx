@@ -17,7 +17,7 @@ it('does not offer to undo a bulk edit whose category restricted the tickets', a
     'GET /macros': {
       macros: [{ key: 'escalate', label: 'Escalate', kinds: ['incident'], says: [], category: 'security' }],
     },
-    'GET /restriction': { available: true, default: hr },
+    'GET /restriction': { default: hr },
     'GET /teams/t-hr/readers': { team: hr, members: [ana], isMember: false },
     'POST /records/changes': {
       changed: 1,

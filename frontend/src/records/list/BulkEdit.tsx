@@ -22,8 +22,8 @@ import { resolveFieldSpec } from '@/records/fields/spec';
 import type { ListLabels } from './listDefinition';
 import { type StatusChoice, statusChoices } from './sharedStatuses';
 import { CategoryWarning } from '@/records/restriction/CategoryWarning';
-import { optionsQuery, restrictionField, useCategoryTeam } from '@/records/restriction/restriction';
-import { RestrictionEffects, RestrictionWarning } from '@/records/restriction/TeamReaders';
+import { restrictionField, useCategoryTeam } from '@/records/restriction/restriction';
+import { RestrictionEffects } from '@/records/restriction/TeamReaders';
 import { type BulkSuccessors, StillInUse } from '@/records/uses/UseWarnings';
 import { withSuccessors } from '@/records/uses/withSuccessors';
 import { Form, useForm } from '@/ui/Form';
@@ -116,13 +116,11 @@ export function BulkEdit({ kind, otherKinds, target, labels, preset, initial, su
   const isStatus = field?.rule === 'state';
   const filledValues = Object.fromEntries(Object.entries(extraValues).filter(([, one]) => (one ?? '') !== ''));
   const isRestriction = name === restrictionField;
-  const isUnavailable =
-    useQuery({ ...optionsQuery(), enabled: isRestriction }).data?.available === false && isRestriction;
   const categoryTeam = useCategoryTeam(kind.name, rawText(name === 'category' ? value : filledValues['category']));
   const complete = isStatus || extraFields.every((one) => one.name in filledValues);
   // A category alone leaves the subcategories, because some of the tickets may be in that category already.
   const changes =
-    field === undefined || !complete || isUnavailable
+    field === undefined || !complete
       ? []
       : buildMutations(field, value, { ...filledValues, ...(subcategory !== null && { subcategory }) });
   const [debouncedChanges] = useDebouncedValue(JSON.stringify(changes), typingMs);
@@ -217,8 +215,7 @@ export function BulkEdit({ kind, otherKinds, target, labels, preset, initial, su
           {...(field.rule === 'set' ? { description: t.records.bulkAdds } : {})}
         />
       )}
-      {isUnavailable && <RestrictionWarning>{t.restriction.unavailable}</RestrictionWarning>}
-      {isRestriction && !isUnavailable && <RestrictionEffects team={rawText(value)} />}
+      {isRestriction && <RestrictionEffects team={rawText(value)} />}
       {extraFields.map((one, at) => (
         <FieldInput
           key={one.name}

@@ -21,7 +21,7 @@ const mockSite = () =>
   mockApi({
     'GET /meta': { kinds: [{ name: 'incident', fields: [category] }], sites: [] },
     'GET /macros': { macros: [macro] },
-    'GET /restriction': { available: true, default: hr },
+    'GET /restriction': { default: hr },
     'GET /teams/t-hr/readers': { team: hr, members: [ana], isMember: false },
     'POST /records/changes': { changed: 1, same: 0, reasons: [], edits: [], fields: [] },
   });

@@ -67,7 +67,6 @@ export function NewRestriction({ facts, chosen, onChange, className = '' }: NewR
   if (!isRestrictable) return null;
   const byDefault = options.data?.default;
   const team = chosen === '' ? (byDefault?.id ?? '') : chosen;
-  const isUnavailable = options.data?.available === false;
   const hasUnknownDefault = chosen === '' && describeError(options.error).code === 'restriction_team_unknown';
   if (!opened && team === '' && !hasUnknownDefault)
     return (
@@ -87,24 +86,21 @@ export function NewRestriction({ facts, chosen, onChange, className = '' }: NewR
     );
   return (
     <div className={`${classes.stack ?? ''} ${classes.row ?? ''} ${className}`}>
-      {isUnavailable && <RestrictionWarning>{t.restriction.unavailable}</RestrictionWarning>}
       {hasUnknownDefault && <RestrictionWarning>{describeError(options.error).message}</RestrictionWarning>}
-      {(!isUnavailable || team !== '') && (
-        <div className={classes.picker}>
-          <RefInput
-            target="team"
-            label={t.restriction.toTeam}
-            description={chosen === '' && team !== '' ? t.restriction.byDefault : t.restriction.hint}
-            value={team === '' ? null : team}
-            display={chosenName ?? byDefault?.title ?? ''}
-            clearable={chosen !== ''}
-            autoFocus={opened}
-            onChange={(id) => {
-              onChange(id);
-            }}
-          />
-        </div>
-      )}
+      <div className={classes.picker}>
+        <RefInput
+          target="team"
+          label={t.restriction.toTeam}
+          description={chosen === '' && team !== '' ? t.restriction.byDefault : t.restriction.hint}
+          value={team === '' ? null : team}
+          display={chosenName ?? byDefault?.title ?? ''}
+          clearable={chosen !== ''}
+          autoFocus={opened}
+          onChange={(id) => {
+            onChange(id);
+          }}
+        />
+      </div>
       <TeamReaders team={team} outsiderWarning={t.restriction.youCannotOpen} byDefault={chosen === ''} />
     </div>
   );

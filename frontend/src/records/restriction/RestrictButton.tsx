@@ -14,7 +14,7 @@ import { Action } from '@/ui/MoreActions';
 import { Form, useForm } from '@/ui/Form';
 import { RefInput } from '../fields/RefInput';
 import { optionsQuery, restrictionField, useReaders } from './restriction';
-import { RestrictionEffects, RestrictionWarning } from './TeamReaders';
+import { RestrictionEffects } from './TeamReaders';
 
 /** Opens the dialog that restricts a record, gives it to another team or lifts its restriction. Hidden if the user cannot do that. */
 export function RestrictButton({ record }: { record: RecordView }) {
@@ -59,9 +59,8 @@ function RestrictForm({ record, field, kindTeam, close }: RestrictFormProps) {
   const current = rawText(field.value);
   const [team, setTeam] = useState({ id: kindTeam?.id ?? current, name: kindTeam?.title ?? field.display ?? '' });
   const [lifts, setLifts] = useState(false);
-  const isUnavailable = useQuery(optionsQuery()).data?.available === false;
   const readers = useReaders(team.id);
-  const isReady = !isUnavailable && (lifts || (team.id !== current && (readers?.members.length ?? 0) > 0));
+  const isReady = lifts || (team.id !== current && (readers?.members.length ?? 0) > 0);
   const form = useForm(async () => {
     const change = { op: 'set', field: field.name, value: lifts ? null : team.id, seen: seenOfAll(field) } as const;
     // Undo is not offered, because lifting a restriction must be a decision of its own.
@@ -77,7 +76,6 @@ function RestrictForm({ record, field, kindTeam, close }: RestrictFormProps) {
       submitLabel={lifts ? t.restriction.lift : t.restriction.restrict}
       onCancel={close}
     >
-      {isUnavailable && <RestrictionWarning>{t.restriction.unavailable}</RestrictionWarning>}
       {current === '' && record.restrictedTo !== undefined && <p>{t.restriction.liftPending}</p>}
       {kindTeam !== undefined && <p>{t.restriction.wholeType({ team: kindTeam.title })}</p>}
       {current !== '' && kindTeam === undefined && (

@@ -20,7 +20,7 @@ describe('the form of a new record', () => {
   it('shows the default team, its members and what an outsider cannot do', async () => {
     mockApi({
       'GET /meta': meta,
-      'GET /restriction': { available: true, default: hr },
+      'GET /restriction': { default: hr },
       'GET /teams/t-hr/readers': readers,
     });
     await renderWithProviders(<NewRestriction facts={{ kind: 'incident' }} chosen="" onChange={() => undefined} />);
@@ -32,7 +32,7 @@ describe('the form of a new record', () => {
   it('warns a member who shares the computer with an outsider', async () => {
     mockApi({
       'GET /meta': meta,
-      'GET /restriction': { available: true, default: hr },
+      'GET /restriction': { default: hr },
       'GET /teams/t-hr/readers': { team: hr, members: [ana], isMember: true, outsiders: [mia] },
     });
     await renderWithProviders(<NewRestriction facts={{ kind: 'incident' }} chosen="" onChange={() => undefined} />);
@@ -44,25 +44,17 @@ describe('the form of a new record', () => {
   it('says that a default team without members reads the record later', async () => {
     mockApi({
       'GET /meta': meta,
-      'GET /restriction': { available: true, default: hr },
+      'GET /restriction': { default: hr },
       'GET /teams/t-hr/readers': { ...readers, members: [] },
     });
     await renderWithProviders(<NewRestriction facts={{ kind: 'incident' }} chosen="" onChange={() => undefined} />);
     expect(await screen.findByRole('note')).toHaveTextContent('until the team has a member');
   });
-
-  it('explains why it offers no team while a node is outdated', async () => {
-    mockApi({ 'GET /meta': meta, 'GET /restriction': { available: false } });
-    await renderWithProviders(<NewRestriction facts={{ kind: 'incident' }} chosen="" onChange={() => undefined} />);
-    await userEvent.click(await screen.findByRole('button', { name: 'Restrict to team' }));
-    expect(await screen.findByRole('note')).toHaveTextContent('older version');
-    expect(screen.queryByRole('combobox')).toBeNull();
-  });
 });
 
 describe('the dialog of a restricted record', () => {
   it('explains the restriction of a whole type and offers no change', async () => {
-    mockApi({ 'GET /restriction': { available: true, default: hr } });
+    mockApi({ 'GET /restriction': { default: hr } });
     await renderWithProviders(<RestrictButton record={restricted} />);
     await userEvent.click(await screen.findByRole('button', { name: 'Change restriction' }));
     expect(await screen.findByText(/restricts all records of this type to HR/)).toBeInTheDocument();
@@ -72,7 +64,7 @@ describe('the dialog of a restricted record', () => {
 
   it('lifts the restriction only after that was chosen', async () => {
     const requests = mockApi({
-      'GET /restriction': { available: true },
+      'GET /restriction': {},
       'GET /teams/t-hr/readers': { ...readers, isMember: true },
       [`POST /records/${restricted.id}/changes`]: restricted,
     });
@@ -115,7 +107,7 @@ describe('the category of an unrestricted ticket', () => {
   const saved = [{ changes: [{ op: 'set', field: 'category', value: 'security' }] }];
 
   it('is saved at once if it restricts nothing', async () => {
-    const sent = await chooseSecurity({ available: true });
+    const sent = await chooseSecurity({});
     await waitFor(() => {
       expect(sent()).toMatchObject(saved);
     });
@@ -123,7 +115,7 @@ describe('the category of an unrestricted ticket', () => {
   });
 
   it('is saved only after a confirmation if it restricts the ticket', async () => {
-    const sent = await chooseSecurity({ available: true, default: hr });
+    const sent = await chooseSecurity({ default: hr });
     expect(await screen.findByRole('note')).toHaveTextContent('You lose access');
     expect(sent()).toEqual([]);
     await userEvent.click(screen.getByRole('button', { name: 'Change category and restrict' }));
@@ -133,7 +125,7 @@ describe('the category of an unrestricted ticket', () => {
   });
 
   it('is not saved if the user cancels', async () => {
-    const sent = await chooseSecurity({ available: true, default: hr });
+    const sent = await chooseSecurity({ default: hr });
     await userEvent.click(await screen.findByRole('button', { name: 'Cancel' }));
     expect(screen.queryByRole('dialog')).toBeNull();
     expect(sent()).toEqual([]);

@@ -20,10 +20,10 @@ export interface NewRecordFacts {
   form?: string;
 }
 
-/** Query options for whether records can be restricted, and for the default restriction of a new record. */
-export const optionsQuery = (facts: NewRecordFacts = {}) => ({
+/** Query options for the default restriction of a new record. */
+export const optionsQuery = (facts: NewRecordFacts) => ({
   ...liveQuery('/restriction', { query: facts }),
-  staleTime: 0, // neither a node's update nor a new configuration edits a record
+  staleTime: 0, // a new configuration edits no record
 });
 
 /** Query options for who can read the records that are restricted to a team. */

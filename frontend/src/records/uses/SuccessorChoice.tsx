@@ -34,22 +34,19 @@ export function SuccessorChoice({
         <>
           <UseList uses={uses} successor={value?.id ?? (byStatus ? undefined : null)} />
           {/* People and teams may have work at other sites or in restricted records, which the list cannot show. */}
-          {(needsSuccessor(uses) || kind === 'person' || kind === 'team') &&
-            (uses.unavailable === undefined ? (
-              <RefInput
-                target={kind}
-                except={retiring ?? id}
-                label={messages.successor}
-                description={messages.successorHint}
-                value={value?.id ?? null}
-                display={value?.title ?? ''}
-                onChange={(chosen, title) => {
-                  onChange(chosen === null ? null : { id: chosen, title });
-                }}
-              />
-            ) : (
-              <p>{uses.unavailable}</p>
-            ))}
+          {(needsSuccessor(uses) || kind === 'person' || kind === 'team') && (
+            <RefInput
+              target={kind}
+              except={retiring ?? id}
+              label={messages.successor}
+              description={messages.successorHint}
+              value={value?.id ?? null}
+              display={value?.title ?? ''}
+              onChange={(chosen, title) => {
+                onChange(chosen === null ? null : { id: chosen, title });
+              }}
+            />
+          )}
         </>
       )}
     </Loaded>
