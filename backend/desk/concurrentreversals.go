@@ -6,8 +6,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// ImportReversal is the From of a mutation with which the undo of an import restores a field that stands alone. Leaders of earlier releases
-// ignore it, and keep both values as a sync conflict.
+// ImportReversal is the From of a mutation with which the undo of an import restores a field that stands alone.
 const ImportReversal = "import_reversal"
 
 func isReversal(m record.Mutation) bool {

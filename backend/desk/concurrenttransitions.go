@@ -199,7 +199,7 @@ func (c *statusChange) missedNoDecision() bool {
 	if len(c.first.Seen) == 0 || slices.ContainsFunc(status.Seen(), isKnown) {
 		return true
 	}
-	// Leaders of earlier releases keep no lineage, but they log every hold and resolution.
+	// Leaders of earlier releases kept no lineage, but they logged every hold and resolution.
 	return status.Values[0].Edit == c.state.Created.Edit && c.from == c.current ||
 		c.isTicket && len(c.state.Fields[trait.FieldPhases].Items) == 0 && c.machine.Phase(c.from) == workflow.Open &&
 			c.differOnlyByStarts(c.from, c.current)

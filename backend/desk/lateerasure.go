@@ -72,7 +72,7 @@ func noteShownTexts(state *record.State, m *record.Mutation) {
 const shownMark = "@"
 
 // noteShownEdit names in From the edit whose text this device shows, if a script replaces that text without saying what it saw. Listing
-// the edit in Seen would change how the texts merge. Older leaders ignore it.
+// the edit in Seen would change how the texts merge.
 func noteShownEdit(d *Desk, state *record.State, m *record.Mutation) {
 	kind, known := d.Kinds().Kind(state.Kind)
 	if !known || m.Op != record.OpSet && m.Op != record.OpText || len(m.Seen) > 0 || m.From != "" || !d.clientActedAt.IsZero() {

@@ -49,7 +49,7 @@ func (a *OfflineAdmission) creation() Creation {
 // zero on a node that records an admission whose own edit is missing. The leader checks the certificate instead of the actor's roles.
 func (d Membership) AdmitOffline(ctx context.Context, actor Actor, a OfflineAdmission) (record.EditID, error) {
 	c := a.creation()
-	if a.Refusal.Why != "" { // a leader of an earlier release would not add this
+	if a.Refusal.Why != "" { // so that the node counts the device as refused before the edit is committed
 		c.Fields[identity.FieldRevoked], c.Fields[identity.FieldRevokedAs] = record.Text(a.Refusal.Why), record.Text(a.Refusal.As)
 	}
 	draft, _, err := d.editor.CreationDraft(actor, c)

@@ -77,7 +77,7 @@ func (d Approvals) advanceIfApproved(ctx context.Context, actor Actor, state *re
 	machine, _ := d.rules.WorkflowOf(state)
 	approve, _, _ := machine.Decision(state.Shown(trait.FieldStatus).AsText())
 	step := TransitionTo(state, approve.To)
-	step.Base = d.SubjectVersion(state) // an older leader applies the transition, which must not approve a record that has changed
+	step.Base = d.SubjectVersion(state) // if the edit is parked, its retry must not approve a record that has changed
 	draft := record.Draft{Space: state.Space, Author: actor.Person, Action: ActionAdvance, Mutations: []record.Mutation{step}}
 	missing := machine.Missing(approve.From, approve.To, func(name string) bool { return isFilled(state, name) })
 	if len(missing) > 0 || d.editor.CheckLocally("desk.Vote", draft) != nil {

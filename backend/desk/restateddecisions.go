@@ -9,7 +9,7 @@ import (
 )
 
 // No workflow leads from a status to itself, so a decision that is retried for the status which a record already has is restated as
-// updates of its values. Each names the status in From, as "field=status", and the edits behind it in Seen. Older leaders ignore both.
+// updates of its values. Each names the status in From, as "field=status", and the edits behind it in Seen.
 
 // restatedStatus returns the field and status of the decision that a mutation restates, or false.
 func restatedStatus(m *record.Mutation) (field, status string, isRestated bool) {

@@ -42,8 +42,8 @@ var kinds = sync.OnceValue(func() record.Catalogue {
 	return slices.Clip(all)
 })
 
-// releasedOrder is the order in which released programs list kinds in the API, in exports and in messages. A new kind need not be added.
-var releasedOrder = strings.Fields(`
+// kindOrder is the order in which the API, exports and messages list kinds. A new kind need not be added.
+var kindOrder = strings.Fields(`
 	person team site location device invite incident request category service article cluster view problem change meeting release
 	asset task visit handover stocktake supplier contract licence supply receipt bia plan plan_step plan_role continuity_event
 	major_incident outage alert alert_source alert_rule check check_history mailbox directory webhook portal script_token
@@ -52,16 +52,16 @@ var releasedOrder = strings.Fields(`
 	policy obligation processing data_breach retention_rule
 `)
 
-// rank returns the sort key of a record kind in the list of all kinds. Those in releasedOrder keep the order in which they were released;
-// all others follow, and the kind that stores the configuration repository comes last.
+// rank returns the sort key of a record kind in the list of all kinds. The kinds that kindOrder lacks follow the others, and the one
+// that stores the configuration repository comes last.
 func rank(kind string) int {
-	if at := slices.Index(releasedOrder, kind); at >= 0 {
+	if at := slices.Index(kindOrder, kind); at >= 0 {
 		return at
 	}
 	if kind == desk.Repository {
-		return len(releasedOrder) + 1
+		return len(kindOrder) + 1
 	}
-	return len(releasedOrder)
+	return len(kindOrder)
 }
 
 // Workflows returns the default workflows of all kinds that have one, in the order of Kinds.

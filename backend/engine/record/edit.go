@@ -31,7 +31,6 @@ const (
 	OpRedact     Op = "redact"     // permanently erases every value that Field has had, or the list entry Item; Value holds the reason
 	OpSettle     Op = "settle"     // resolves the conflict or parked edit listed in Seen; Field is empty for a parked edit
 	// OpRedactSparing is OpRedact but keeps what is still in use: a field's current value, or an entry's file that other records share.
-	// It is a separate op so that an older leader parks it instead of erasing too much.
 	OpRedactSparing Op = "redact_sparing"
 	OpTransfer      Op = "transfer" // see TransferDraft
 	OpSeal          Op = "seal"     // see EnvelopeDraft
@@ -119,12 +118,12 @@ type Payload struct {
 	Salt      []byte     `cbor:"1,keyasint"` // 16 random bytes, so that an erased payload cannot be guessed from its hash
 	Mutations []Mutation `cbor:"2,keyasint"`
 	Blobs     []Hash     `cbor:"3,keyasint,omitempty"`
-	// First is the first edit of a business action that takes several, in each of them. Earlier releases ignore it.
+	// First is the first edit of a business action that takes several, in each of them.
 	First EditID `cbor:"4,keyasint,omitzero"`
-	// OnBehalfOf is the person who is responsible for a system edit, such as the publisher of its rule. Earlier releases ignore it.
+	// OnBehalfOf is the person who is responsible for a system edit, such as the publisher of its rule.
 	OnBehalfOf ID `cbor:"5,keyasint,omitzero"`
 	// UndoesImport tells the history that an edit belongs to the undo of an import. Its action is still ActionImport, because the same
-	// rules apply to it. Earlier releases ignore the flag.
+	// rules apply to it.
 	UndoesImport bool `cbor:"6,keyasint,omitempty"`
 }
 

@@ -5,7 +5,7 @@ import (
 	"holdfast/backend/core/limit"
 )
 
-// Fields of a sequence that has skipped numbers. Earlier releases store them and ignore them.
+// Fields of a sequence that has skipped numbers.
 const (
 	fieldGaps          = "gaps"           // set of the skipped ranges
 	fieldGapGeneration = "gap_generation" // the latest recovery for which numbers were skipped

@@ -27,7 +27,7 @@ type Reason struct {
 	KeepComments bool `cbor:"-"`
 }
 
-// messageArg is the key in Reason.Args that holds the encoded message. Earlier releases ignore it and show Sentence.
+// messageArg is the key in Reason.Args that holds the encoded message.
 const messageArg = "message"
 
 // NewReason returns the reason for refusing an edit, with a message that can be shown in any language. args holds named details for

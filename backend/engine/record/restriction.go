@@ -13,7 +13,7 @@ const (
 	FieldPlaceholder = "placeholder"
 )
 
-// restrictedPrefix starts the name of a restricted space. Earlier releases do not take such a name for a site.
+// restrictedPrefix starts the name of a restricted space.
 const restrictedPrefix = "team/"
 
 // teamEncoding keeps the name of a restricted space within limit.NameBytesMax for the longest site code.

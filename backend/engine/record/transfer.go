@@ -228,7 +228,7 @@ func (e *evaluation) clearPlaceholder(s *State) {
 	}
 }
 
-// makePlaceholder marks s as a placeholder. It also archives it, which hides it on devices of earlier releases.
+// makePlaceholder marks s as a placeholder, and archives it.
 func (e *evaluation) makePlaceholder(s *State) {
 	e.replaceField(s, FieldPlaceholder, e.register(Flag(true)))
 	e.replaceField(s, FieldArchived, e.register(Flag(true)))

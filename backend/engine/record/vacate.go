@@ -7,7 +7,7 @@ import (
 	"holdfast/backend/core/clock"
 )
 
-// vacateReason is the reason in the erasures that follow a transfer. Devices of earlier releases show it in the history.
+// vacateReason is the reason in the erasures that follow a transfer.
 const vacateReason = "Restricted record"
 
 // vacantField replaces an erased field of any rule. Every release applies it by replacing the field, whereas a list would be appended to.
@@ -67,9 +67,8 @@ func (s *State) AwaitedFiles() []Hash { return hashesIn(s.Shown(fieldAwaitedFile
 // SealedDestination returns what VacateDraft was given for a placeholder, or nil.
 func (s *State) SealedDestination() []byte { return s.Shown(fieldSealedDestination).AsBytes() }
 
-// VacateDraft returns the system edit that permanently erases one field from the copy of a record that a transfer has left behind. An
-// erasure covers only one field, because that is what devices of earlier releases can carry out. The placeholder keeps
-// sealedDestination, unless that is nil or it has one.
+// VacateDraft returns the system edit that permanently erases one field from the copy of a record that a transfer has left behind.
+// The placeholder keeps sealedDestination, unless that is nil or it has one.
 func VacateDraft(left *State, field string, files LeavingFiles, sealedDestination []byte) Draft {
 	return Draft{Space: left.Space, Action: ActionRedact, Mutations: []Mutation{{
 		Op: OpRedact, Record: left.ID, Field: field, Value: Text(vacateReason),

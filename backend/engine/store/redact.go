@@ -17,7 +17,7 @@ import (
 type redactionRow struct {
 	Last  uint64        `cbor:"1,keyasint"` // the last commit whose content was erased
 	Blobs []record.Hash `cbor:"2,keyasint,omitempty"`
-	// Vacated says that Blobs have only left the space; see record.Redaction.IsVacating. Earlier releases treat them as erased.
+	// Vacated says that Blobs have only left the space; see record.Redaction.IsVacating.
 	Vacated bool `cbor:"3,keyasint,omitempty"`
 
 	commit   uint64          // of the redaction itself; stored in the key

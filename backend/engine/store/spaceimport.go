@@ -17,8 +17,8 @@ import (
 
 // importMarker is the row that exists while a space is being imported.
 type importMarker struct {
-	// Frontier is zero if there is no import to resume. Its Space is empty in a records-first import, so that older releases, which
-	// know only key order, start over.
+	// Frontier is zero if there is no import to resume. Its Space is empty in a records-first import, so that an import in key order
+	// does not resume it.
 	Frontier record.Frontier `cbor:"1,keyasint"`
 	// Staged means that the rows are stored under staging keys while readers still see the old state.
 	Staged bool `cbor:"2,keyasint,omitempty"`

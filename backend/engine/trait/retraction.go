@@ -6,7 +6,7 @@ import "holdfast/backend/engine/record"
 // may have read the first.
 const ItemRetracts = "takes_back"
 
-// Retraction returns the entry that retracts an earlier one. Releases that do not know retractions show its text.
+// Retraction returns the entry that retracts an earlier one. Stored entries are compared with it, so its text must not change.
 func Retraction(item record.ID) record.Value {
 	return record.Named(map[string]record.Value{
 		ItemText: record.Text("Retracted: please disregard the previous message."), ItemRetracts: record.Ref(item),

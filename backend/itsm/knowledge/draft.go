@@ -8,7 +8,7 @@ import (
 )
 
 // DraftedFields are the fields that have a draft. They hold the published version themselves, so that whatever knows nothing of drafts,
-// such as search, scripts and earlier releases, reads that one.
+// such as search and scripts, reads that one.
 var DraftedFields = []string{FieldTitle, FieldBody}
 
 // DraftOf maps each of DraftedFields to the field with its draft. Publishing leaves the text there, for late edits to merge with.

@@ -9,7 +9,7 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// Provenance says where a ticket came from. It is stored in trait.FieldSource, which earlier releases know.
+// Provenance says where a ticket came from. It is stored in trait.FieldSource.
 type Provenance struct {
 	Import                         record.ID // zero unless the ticket came by API
 	Tool, ID, Number, URL, Version string
@@ -48,7 +48,7 @@ func IsCopy(state *record.State) bool {
 	return len(stored) > 0 && stored.AsNamed()["copy"].AsFlag()
 }
 
-// CopyTag returns the tag that marks the copies from a tool in lists, in exports and on devices of earlier releases.
+// CopyTag returns the tag that marks the copies from a tool in lists and exports.
 func CopyTag(tool string) string { return "copy-of-" + tool }
 
 // FollowUpTag marks the follow-ups of copies, whose work has to be carried over to the other tool.

@@ -7,8 +7,7 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// ManagerPlaceholder stands for the requester's manager among a group's people. It is no key of its own, because earlier releases reject
-// a file with an unknown key. They find nobody of this name, and ask the fallback approvers.
+// ManagerPlaceholder stands for the requester's manager among a group's people.
 const ManagerPlaceholder = "{manager}"
 
 // The values of a service's trait.FieldRequestApproval.

@@ -42,8 +42,8 @@ func (d Date) WindowStart(zone *time.Location) time.Time {
 	return d.utcMidnight().Add(-windowLead(d.utcMidnight(), zone))
 }
 
-// Stored returns the value to store for the date in a date-only field: its midnight in the site's zone, as earlier releases expect. Near
-// the date line the value moves by up to three hours, so that readers in every zone get the same date and it is never noon UTC.
+// Stored returns the value to store for the date in a date-only field: its midnight in the site's zone.
+// Near the date line the value moves by up to three hours, so that readers in every zone get the same date and it is never noon UTC.
 func (d Date) Stored(zone *time.Location) time.Time {
 	offset := d.utcMidnight().Sub(d.Midnight(zone))
 	return d.utcMidnight().Add(-min(max(offset, -9*time.Hour-30*time.Minute), easternmost)).In(zone)

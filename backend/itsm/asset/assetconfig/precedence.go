@@ -11,9 +11,8 @@ import (
 
 const (
 	precedenceSection = "source precedence"
-	// precedenceFile has a folder of its own, because older releases ignore unknown folders.
-	precedenceFile = "inventory/precedence.yaml"
-	staleDaysMax   = 3650
+	precedenceFile    = "inventory/precedence.yaml"
+	staleDaysMax      = 3650
 )
 
 // PrecedenceSection describes the file that ranks the sources of asset data.

@@ -18,7 +18,7 @@ import (
 
 // dateBillingInputs returns the mutations that give an effective date to the prices and shares that an edit changes, unless it sets one,
 // and keep the previous values in the billing history where necessary. It skips unsigned contracts, edits that resolve a sync conflict and
-// edits that write that history themselves. The leader runs it, so it also covers imports and devices of older releases.
+// edits that write that history themselves. The leader runs it, so it also covers imports.
 func dateBillingInputs(c *desk.EffectContext) []record.Mutation {
 	d, r, e, state, edited := c.Desk, c.Reader, c.Edit, c.State, c.Edited
 	inputs := finance.InputsOf(state.Kind)

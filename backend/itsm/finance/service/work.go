@@ -43,7 +43,7 @@ func (b *Books) loadWork(jobs map[record.ID]job) *finance.WorkCosts {
 		effort := finance.Effort{
 			Job: jobID, Services: worked.services, Book: finance.Book{Site: row.Space.Site(), Team: team},
 			Day: sla.DateOf(table.Date(&row, visit.FieldLeft).Time().In(b.zone)), Parts: table.Values(&row, visit.FieldParts),
-			// A leader of an earlier release derives no work time from a time entry.
+			// A leader of an earlier release derived no work time from a time entry.
 			Minutes: cmp.Or(minutes, integerOf(table, &row, visit.FieldLogged)),
 		}
 		month := finance.MonthOf(effort.Day)

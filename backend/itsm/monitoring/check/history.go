@@ -16,7 +16,7 @@ const (
 	FieldResults = "looks"
 )
 
-// itemReason is the key of the translatable reason in FieldResults. Earlier releases neither write nor read it.
+// itemReason is the key of the translatable reason in FieldResults. The results of earlier releases lack it.
 const itemReason = "reason"
 
 // Outcomes of a probe.

@@ -22,7 +22,7 @@ const ActionLog = "alert_log"
 type Event string
 
 // The events of the log. Sent means that a provider has accepted a message. Delivered or Undelivered follows if the provider reports
-// the outcome; releases before 0.4 skip these two.
+// the outcome.
 const (
 	Sent         Event = "sent"
 	Failed       Event = "failed"

@@ -13,8 +13,7 @@ import (
 	"holdfast/backend/service/metrics"
 )
 
-// divisor is the measure by which a report is divided. It is written in the option "with", such as per:count?kind=asset, so that an
-// earlier release fails for that one report. A new option would make it reject the configuration, or show the undivided value.
+// divisor is the measure by which a report is divided. It is written in the option "with", such as per:count?kind=asset.
 type divisor struct {
 	isPercentage bool
 	name         string

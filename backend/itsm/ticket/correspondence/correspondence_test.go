@@ -8,7 +8,6 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/backend/engine/record"
-	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/mail"
 )
 
@@ -36,15 +35,11 @@ func FuzzHeaderSurvivesStorage(f *testing.F) {
 	})
 }
 
-func TestEarlierReleasesTakeTheHeaderForQuotedText(t *testing.T) {
+func TestTheHeaderLineOfAPersonIsTheirData(t *testing.T) {
 	values := EntryValues("Hello", "", &Header{To: people("eva"), Bcc: people("audit")})
 	if got := TextConcerning(record.Named(values), func(line string) bool { return strings.Contains(line, "eva") }); got !=
 		"Hello\n\nTo: <eva@k.example>" {
 		t.Errorf("Eva's data is %q", got)
-	}
-	delete(values, trait.ItemHeader)
-	if text, quoted := trait.SplitComment(record.Named(values)); text != "Hello" || !strings.Contains(quoted, "audit@") {
-		t.Errorf("%q above %q", text, quoted)
 	}
 }
 

@@ -82,7 +82,7 @@ func (h *Header) addressLines() []addressLine {
 
 func singleLine(text string) string { return strings.Join(strings.Fields(text), " ") }
 
-// encode returns the header with one line for the subject and one for each address. Earlier releases show it to agents as it is.
+// encode returns the header with one line for the subject and one for each address.
 func (h *Header) encode() string {
 	var lines []string
 	if subject := singleLine(h.Subject); subject != "" {

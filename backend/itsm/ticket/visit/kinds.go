@@ -23,7 +23,7 @@ const (
 	FieldWorkDone   = "work_done"  // the technician's description of the work
 	FieldParts      = "parts"      // see Part
 	FieldFromStock  = "from_stock" // the supplies from which parts were taken
-	// FieldLogged is the duration of a time entry, whose day is in FieldLeft. Earlier releases thus take it for a finished visit.
+	// FieldLogged is the duration of a time entry, whose day is in FieldLeft.
 	FieldLogged = "logged_minutes"
 )
 

@@ -83,7 +83,7 @@ func Read(state *record.State) Report {
 }
 
 // IsStockIssue reports whether a record only holds parts that were issued from stock to a ticket, without anybody travelling or working.
-// Stored as a finished visit, they are priced and restricted like other parts, also by earlier releases.
+// Stored as a finished visit, they are priced and restricted like other parts.
 func IsStockIssue(state *record.State) bool {
 	r := Read(state)
 	return r.Technician == record.ID{} && r.Left != 0 && r.Times == Times{Left: r.Left} && len(state.Refs(FieldFromStock)) > 0
