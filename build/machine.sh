@@ -175,12 +175,12 @@ require_packages() {
   [ "${#packages[@]}" -eq 0 ] || die "These packages are still missing after installation: ${packages[*]}"
 }
 
-# provide_rclone: puts conda-forge's rclone on the PATH if micromamba can install it. That of Debian 12 has no S3 server. Without one, the
-# test that needs it is reported as NOT CHECKED.
-provide_rclone() {
-  local prefix=${XDG_CACHE_HOME:-$HOME/.cache}/holdfast-tests/rclone
-  [ -x "$prefix/bin/rclone" ] || ! has micromamba || micromamba create -q -y -p "$prefix" --override-channels -c conda-forge rclone >&2
-  [ ! -x "$prefix/bin/rclone" ] || PATH=$prefix/bin:$PATH
+# provide_from_conda_forge PROGRAM: puts a program on the PATH if micromamba can install it. Debian 12 has no actionlint, and its rclone
+# has no S3 server. The check that lacks its program is reported as NOT CHECKED.
+provide_from_conda_forge() {
+  local prefix=${XDG_CACHE_HOME:-$HOME/.cache}/holdfast-tests/$1
+  [ -x "$prefix/bin/$1" ] || ! has micromamba || micromamba create -q -y -p "$prefix" --override-channels -c conda-forge "$1" >&2
+  [ ! -x "$prefix/bin/$1" ] || PATH=$prefix/bin:$PATH
 }
 
 # chromium_path: prints the path of the browser that the journeys use. The headless shell needs a third less processor time.

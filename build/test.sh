@@ -43,6 +43,7 @@ released      15 compute  data of released programs still opens, and scripts wri
 advisories     8 compute  the program reaches no library with a published vulnerability (NOT CHECKED without a network)
 specimen       8 compute  the program builds with the example area, which the journeys use
 tools          8 compute  the tests of build/tools
+workflow       5 compute  the workflow in .github passes actionlint
 readme         5 compute  the README's first command serves the frontend where there is no display
 go            25 alone    the Go tests, with the race detector, real servers and public corpora
 slow          15 alone    the slow Go tests, and the serial ones with real inputs, without the race detector
@@ -87,6 +88,12 @@ go_files() {
 
 stage_shape() { with_file_list go -C build/tools run ./importmap -root "$top" && go -C build/tools run ./messages -root "$top"; }
 stage_tools() { go -C build/tools test -vet=off -count=1 ./...; }
+
+stage_workflow() {
+  provide_from_conda_forge actionlint
+  has actionlint || { report_not_checked "the workflow, because actionlint is not installed"; return 0; }
+  actionlint .github/workflows/*.yml
+}
 
 # Every set of compiler flags costs a compilation of the whole program. The window therefore uses those of the race tests.
 # By default a race-enabled program sleeps for a second when it exits.
@@ -210,7 +217,7 @@ stage_slow() {
   local packages tests
   packages=$(testplan with-extended-tests) && tests=$(testplan extended-tests) || return 1
   export CGO_ENABLED=0
-  provide_rclone
+  provide_from_conda_forge rclone
   go_test -p "$test_processes" -count=1 -run "$tests" $packages && go_test -count=1 -tags specimen ./backend/itsm/loan
 }
 
