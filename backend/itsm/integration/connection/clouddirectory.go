@@ -7,7 +7,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// The kinds of cloud directory. They are not variants of KindDirectory, which a leader of an earlier release would treat as an LDAP server.
+// The kinds of cloud directory. KindDirectory is always an LDAP server.
 const (
 	KindEntra           = "entra_directory"
 	KindGoogleDirectory = "google_directory"

@@ -1,7 +1,7 @@
 package connection
 
 // The test of an email template uses two progress records of a mailbox, so that the administrator and the leader never write the same
-// field. These are their names for ProgressID. Nodes of earlier releases store a request without answering it.
+// field. These are their names for ProgressID.
 const (
 	ExampleRequestJob = "example mail request"
 	ExampleResultJob  = "example mail result"

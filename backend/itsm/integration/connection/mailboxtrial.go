@@ -3,7 +3,7 @@ package connection
 import "holdfast/backend/core/i18n"
 
 // A mailbox's test uses two progress records, so that the administrator and the leader never write the same field. These are their names
-// for ProgressID. Nodes of earlier releases store a request without answering it.
+// for ProgressID.
 const (
 	TestRequestJob = "test request"
 	TestResultJob  = "test result"

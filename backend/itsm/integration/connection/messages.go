@@ -63,8 +63,8 @@ var (
 	)
 )
 
-// WebhookGone is the value of FieldError that stops a webhook after a 410 response. Nodes of every release compare the field with it, so
-// it must not change.
+// WebhookGone is the value of FieldError that stops a webhook after a 410 response. Stored values are compared with it, so it must
+// not change.
 const WebhookGone = "The address says that it is gone (410). Change the webhook to have it called again."
 
 // StoredMessage turns the error or response text stored for a connection's job or delivery back into a translatable message. It recognises

@@ -22,7 +22,7 @@ const (
 	phoneDaysMax     = 365
 )
 
-// pairingHashName differs from the name in a setup link's hash, so that no node, of any release, accepts one kind of link as the other.
+// pairingHashName differs from the name in a setup link's hash, so that no node accepts one kind of link as the other.
 const pairingHashName = "pairing_sha256"
 
 // AllowsPhones reports whether the settings of browser access, which may be nil, let phones pair and sync.

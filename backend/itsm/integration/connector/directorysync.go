@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/core/wakeup"
@@ -74,9 +73,6 @@ func (j *job) syncDirectory(ctx context.Context) (retryAfter time.Duration, err 
 	return 0, j.reportSuccess(ctx, run)
 }
 
-// mobileNumbers keeps a directory from writing a field that an older leader would hold back, together with all later edits.
-var mobileNumbers = feature.Feature{Since: "0.4.0"}
-
 // syncPeople compares a directory's accounts with the person records, and applies the differences. It applies nothing in a dry run or if
 // too many people would leave, and it keeps the last active administrator active; trouble reports the last two cases. The roles and teams
 // of mapped groups follow the people.
@@ -85,11 +81,7 @@ func (j *job) syncPeople(ctx context.Context, listing people.Listing) (run peopl
 	defer j.syncingPeople.Unlock()
 	records := j.desk.Records()
 	existing := j.existingPeople(records)
-	syncsMobiles := j.desk.Features().IsOn(mobileNumbers)
 	for _, entry := range listing.Entries {
-		if !syncsMobiles {
-			delete(entry.Texts, identity.FieldMobilePhone)
-		}
 		entry.Texts[identity.FieldSite] = cmp.Or(records.SiteNamed(entry.Texts[identity.FieldSite]), records.SiteNamed(entry.Office))
 	}
 	limits := directoryLimits{integrationservice.AuthorityOf(records, j.connection), records}

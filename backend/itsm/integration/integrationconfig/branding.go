@@ -14,7 +14,7 @@ import (
 
 const (
 	sectionName = "branding"
-	// BrandingFile is in a folder of its own, which earlier releases ignore.
+	// BrandingFile is the path of the branding in the configuration.
 	BrandingFile = "branding/branding.yaml"
 )
 

@@ -14,8 +14,6 @@ import (
 	"holdfast/backend/itsm/people/notification"
 )
 
-// The texts in this package are not templates, because earlier releases reject a configuration with a template that they do not know.
-
 const (
 	// lateReplyAge is the age from which a reply is mailed with the time at which it was written.
 	lateReplyAge        = 5 * time.Minute

@@ -35,16 +35,12 @@ func TestLDAPSuppliesMobileNumbers(t *testing.T) {
 	waitForNumbers(t, p, "200 100")
 }
 
-func TestMobileNumbersFollowTheDirectoryUnlessANodeIsOutdated(t *testing.T) {
-	tenant, p, id := connectTenant(t, apptest.Joinable())
+func TestMobileNumbersFollowTheDirectory(t *testing.T) {
+	tenant, p, id := connectTenant(t)
 	tenant.Put(graphtest.Users, "1", graphtest.Object{"displayName": "Eva", "businessPhones": []string{"100"}, "mobilePhone": "200"})
 	setFlag(t, p, id, "applies", true)
 	waitForNumbers(t, p, "200 100")
 	tenant.Put(graphtest.Users, "1", graphtest.Object{"mobilePhone": nil})
 	runNow(t, p, id)
 	waitForNumbers(t, p, "100")
-	p.AddOutdatedNode(t)
-	tenant.Put(graphtest.Users, "1", graphtest.Object{"businessPhones": []string{"101"}, "mobilePhone": "201"})
-	runNow(t, p, id)
-	waitForNumbers(t, p, "101")
 }

@@ -10,7 +10,6 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
-	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/mail"
@@ -247,31 +246,4 @@ func TestAReplyFromAnOfflineDesktopGoesToTheCurrentPeople(t *testing.T) {
 	out := e.flushUntil(2)
 	apptest.AssertContains(t, out["ida@k.example"], "From the train")
 	apptest.AssertContains(t, out["tom@k.example, max@k.example"], "From the train")
-}
-
-func TestAnOutdatedNodeAllowsOnlyRepliesToTheRequesterAndWatchers(t *testing.T) {
-	e := joinableEmailTicket(t)
-	e.send(e.replyAll("With a copy", "max@k.example"))
-	plain := e.CreateIncident(t, apptest.Fields{"caller": e.Record(t, e.id).Ref(trait.FieldCaller).String()})
-	e.commit(plain, "add", "watchers", e.Record(t, e.id).Refs(trait.FieldWatchers)[0].String())
-	e.AddOutdatedNode(t)
-	e.Settle(t)
-	for _, device := range e.Desk().Records().Find("device", nil) {
-		if device.Text("role") == "node" && device.Ref("person") != e.Actor().Person {
-			e.Set(t, device.ID.String(), "title", "Basement")
-		}
-	}
-	side := integrationservice.EmailRequest{
-		Text: "x", Recipients: site.Recipients{To: recipients("support@v.example")},
-		Side: &integrationservice.SideRequest{Subject: "Roller"},
-	}
-	for _, request := range []integrationservice.EmailRequest{e.replyAll("Unchanged", ""), side} {
-		e.AssertRefused(t, "/tickets/"+e.id+"/emails", request, "Update all sync nodes first. Not upgraded yet: Basement.")
-	}
-	e.id = plain
-	e.requireReplyAll("eva@k.example | tom@k.example")
-	apptest.Post[any](t, e.App, "/tickets/"+plain+"/emails", e.replyAll("Unchanged", ""))
-	if got := e.Record(t, plain).Fields[trait.FieldReplies].Items[0].Value.AsNamed()[trait.ItemText]; !got.Equal(record.Text("Unchanged")) {
-		t.Errorf("the reply is stored as %q", got.AsText())
-	}
 }

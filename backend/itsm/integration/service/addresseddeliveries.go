@@ -15,11 +15,10 @@ import (
 )
 
 // A message with recipients of its own is one email, but has a delivery record for each recipient, so that each is retried and reported
-// separately. The record holds the recipient's position in the message instead of the address, which is erased with the message. It
-// names no person, so a leader of an earlier release leaves it waiting. On a merge target there is one email for each party, and a
-// delivery is about its recipient's own ticket.
+// separately. The record holds the recipient's position in the message instead of the address, which is erased with the message. On a
+// merge target there is one email for each party, and a delivery is about its recipient's own ticket.
 
-// sideOccasion is not one for requesters, so a leader of an earlier release also takes an answer for an internal note.
+// sideOccasion is not one for requesters, so an answer becomes an internal note.
 const sideOccasion = "side"
 
 // AddressedDeliveryID returns the id of the delivery of a ticket's message to the recipient at a position. An email's Message-ID holds

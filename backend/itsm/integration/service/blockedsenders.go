@@ -54,7 +54,7 @@ func blocksOf(records *desk.RecordCache, mailbox record.ID, addresses ...string)
 // fault.Invalid for any other record, and for the address of an agent or a mailbox.
 func BlockSender(ctx context.Context, r *site.ReadContext, id string) (none BlockedSender, _ error) {
 	state, err := r.FindAny(ctx, id)
-	if err = cmp.Or(err, r.Desk.Features().Require(opBlockSender, spamList)); err != nil {
+	if err != nil {
 		return none, err
 	}
 	received, address := senderToBlock(r.Cache, state)

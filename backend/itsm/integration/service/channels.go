@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
@@ -20,14 +19,6 @@ import (
 	"holdfast/backend/remote/channels"
 	"holdfast/backend/site"
 )
-
-// notificationChannels are records of a kind that older nodes do not know.
-var notificationChannels = feature.Feature{Since: "0.3.0", Code: fault.Unavailable, Refusal: i18n.T(
-	"channel.olderNode", "A sync node runs an older version of Holdfast. Upgrade all nodes before you create a channel.",
-)}
-
-// channelRates are in a field that older nodes do not know.
-var channelRates = feature.Feature{Since: "0.4.0"}
 
 // ChannelList holds the notification channels, and the devices that can send through them.
 type ChannelList struct {
@@ -139,28 +130,15 @@ func RequestedConfig(r *site.ReadContext, request *SaveChannelRequest, before *r
 	))
 }
 
-// ChannelDrafts returns the drafts that create the channel if before is nil, and otherwise edit what has changed. It refuses to create one
-// while a node is known to be older, because that node would hold back this device's later edits too.
+// ChannelDrafts returns the drafts that create the channel if before is nil, and otherwise edit what has changed.
 func ChannelDrafts(r *site.ReadContext, id record.ID, before *record.State, c channel.Config, paused bool) ([]record.Draft, error) {
 	fields := channelFields(c, paused)
-	if c.PerMinute > 0 && (before == nil || before.Integer(channel.FieldRate) == 0) {
-		if err := r.Desk.Features().Require("api.saveChannel", channelRates); err != nil {
-			return nil, err
-		}
-	}
 	if before != nil {
 		mutations := channelMutations(before, fields, c.Senders)
 		if len(mutations) == 0 {
 			return nil, nil
 		}
 		return r.Desk.EditDrafts(r.Actor, desk.Intent{Record: id, Action: "edit", Mutations: mutations})
-	}
-	features := r.Desk.Features()
-	if r.Sync.Status().Outage == nil { // while the cluster works, a node that is down must not keep people from setting up paging
-		features = features.Connected()
-	}
-	if err := features.Require("api.saveChannel", notificationChannels); err != nil {
-		return nil, err
 	}
 	maps.DeleteFunc(fields, func(_ string, value record.Value) bool { return len(value) == 0 })
 	senders := map[string][]record.Value{}

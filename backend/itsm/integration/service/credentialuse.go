@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/clusterrecovery"
@@ -15,9 +14,6 @@ import (
 	"holdfast/backend/itsm/integration/connection"
 	"holdfast/backend/itsm/monitoring/alert"
 )
-
-// useTracking relies on every node to record a token's first use.
-var useTracking = feature.Feature{Since: "0.3.0"}
 
 // secretFields names, by kind, the field with the hash of a credential. Whoever wrote that field last is the credential's issuer.
 var secretFields = map[string]string{
@@ -73,8 +69,8 @@ func UseToken(d *desk.Desk, holder *record.State) error {
 	return nil
 }
 
-// trackCredentials marks the people whom an edit deactivates or reactivates, and the tokens that it issues. A token gets no mark if it
-// could be used unnoticed: an imported one, or one that an outdated node may serve.
+// trackCredentials marks the people whom an edit deactivates or reactivates, and the tokens that it issues. An imported token gets no mark,
+// because it may have been used unnoticed.
 func trackCredentials(c *desk.EffectContext) (marks []record.Mutation) {
 	for i := range c.Edit.Mutations {
 		m := &c.Edit.Mutations[i]
@@ -89,7 +85,7 @@ func trackCredentials(c *desk.EffectContext) (marks []record.Mutation) {
 			if before != nil && identity.IsActive(before) != identity.IsActive(after) {
 				marks = append(marks, after.SetMutation(identity.FieldWasInactive, record.Flag(true)))
 			}
-		case m.Field != field, len(m.Value) == 0, c.Edit.Action == desk.ActionImport, !c.Desk.Features().IsOn(useTracking):
+		case m.Field != field, len(m.Value) == 0, c.Edit.Action == desk.ActionImport:
 		case before == nil || !before.Shown(field).Equal(m.Value):
 			marks = append(marks, after.SetMutation(identity.FieldUseTracked, record.Flag(true)))
 		}
@@ -113,7 +109,7 @@ func revocationOf(holder *record.State) record.Mutation {
 	return record.Mutation{Op: record.OpArchive, Record: holder.ID, Seen: holder.SeenAll()}
 }
 
-// LapsedRevocations returns the system edits that remove lapsed tokens and links, so that no page or outdated node treats them as valid.
+// LapsedRevocations returns the system edits that remove lapsed tokens and links, so that no page treats them as valid.
 func LapsedRevocations(records *desk.RecordCache) (drafts []record.Draft) {
 	for _, holder := range secretHolders(records) {
 		if HasLapsed(records, holder) {

@@ -1,7 +1,6 @@
 package service
 
 import (
-	"holdfast/backend/core/feature"
 	"holdfast/backend/itsm/integration/connection"
 	"holdfast/backend/site"
 )
@@ -16,8 +15,8 @@ func Extension() site.Extension {
 		Checks:            func(r *site.ReadContext) []site.Check { return append(leaverCredentialChecks(r), heldMailChecks(r)...) },
 		IssuedCredentials: listIssuedCredentials,
 		Kinds: map[string]site.Presenter{
-			connection.KindEntra:           {Needs: feature.Feature{Since: "0.3.0"}, Validate: ValidateCloudDirectory},
-			connection.KindGoogleDirectory: {Needs: feature.Feature{Since: "0.3.0"}, Validate: ValidateCloudDirectory},
+			connection.KindEntra:           {Validate: ValidateCloudDirectory},
+			connection.KindGoogleDirectory: {Validate: ValidateCloudDirectory},
 		},
 	}
 }

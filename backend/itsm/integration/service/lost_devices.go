@@ -38,8 +38,7 @@ func issuanceBefore(records *desk.RecordCache, holder *record.State, at clock.St
 	return holder.Created
 }
 
-// signInNoteID returns the id of the record that names the credential with which a node's edit was made. It is a record of its own, of a
-// kind that every release knows, so that issuing works while the nodes are being upgraded.
+// signInNoteID returns the id of the record that names the credential with which a node's edit was made.
 func signInNoteID(edit record.EditID) record.ID {
 	return uuid.NewSHA1(uuid.NameSpaceURL, []byte("holdfast:signed-in-with:"+edit.String()))
 }
@@ -122,8 +121,7 @@ func listIssuedCredentials(r *site.ReadContext, device record.DeviceID) (list []
 	return list
 }
 
-// LostDeviceRevocations returns the system edits that remove what stems from lost devices, so that no page, peer or outdated node treats
-// it as valid.
+// LostDeviceRevocations returns the system edits that remove what stems from lost devices, so that no page or peer treats it as valid.
 func LostDeviceRevocations(records *desk.RecordCache) (drafts []record.Draft) {
 	losses := records.Losses()
 	for _, c := range findRevokedCredentials(records, losses) {

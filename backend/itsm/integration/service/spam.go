@@ -7,7 +7,6 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/core/feature"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/record"
@@ -17,9 +16,6 @@ import (
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
 )
-
-// spamList needs a leader that releases and expires held mail.
-var spamList = feature.Feature{Since: "0.4.0"}
 
 // HeldMailID returns the id of the record in which a mailbox holds a raw mail. It does not follow from the Message-ID, so that spam can
 // neither displace a genuine mail nor start a thread.
@@ -31,7 +27,7 @@ func HoldSpam(d *desk.Desk, a *IncomingMail, id record.ID) ([]record.Draft, erro
 	r := &mailRouter{IncomingMail: a, desk: d, records: d.Records(), id: id}
 	isBlocked := len(blocksOf(r.records, a.Mailbox.ID, a.From.Email, r.requester().Email)) > 0
 	verdict := a.Verdict(connection.ReceiverOf(a.Mailbox))
-	if !a.Spam && !isBlocked && verdict != mail.Failed && verdict != mail.Doubted || a.Held != nil || !d.Features().IsOn(spamList) {
+	if !a.Spam && !isBlocked && verdict != mail.Failed && verdict != mail.Doubted || a.Held != nil {
 		return nil, r.records.Err()
 	}
 	t, outcome := r.withSideConversation(r.findThread()), connection.HeldAsSpam

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/attachment"
@@ -21,12 +20,6 @@ import (
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
 )
-
-// chosenRecipients are ignored by an older leader, which mails every reply to the requesters and the watchers, and to nobody else.
-var chosenRecipients = feature.Feature{Since: "0.3.0", Refusal: i18n.T(
-	"correspondence.outdatedNode",
-	"A sync node runs an earlier version of Holdfast, which cannot send email to chosen recipients. Update all sync nodes first.",
-)}
 
 // EmailRequest is a reply or a message of a side conversation, with its recipients.
 type EmailRequest struct {
@@ -176,7 +169,7 @@ func (e *outgoingEmail) reply() ([]record.Mutation, error) {
 	if err != nil {
 		return nil, err
 	}
-	if plan.IsDefault && (len(plan.Watchers)+len(plan.Cc)+len(plan.Bcc) == 0 || !e.records.Desk().Features().IsOn(chosenRecipients)) {
+	if plan.IsDefault && len(plan.Watchers)+len(plan.Cc)+len(plan.Bcc) == 0 {
 		return e.ordinaryReply(), nil
 	}
 	e.header, e.unwatch = plan.Header, plan.Unwatch
@@ -272,9 +265,6 @@ func (e *outgoingEmail) outgoingValues(quoted string) (map[string]record.Value, 
 		if byParty[party]++; byParty[party] > correspondence.RecipientsMax {
 			return nil, ticketservice.TooManyRecipients()
 		}
-	}
-	if err := e.records.Desk().Features().Require(ticketservice.OpSendEmail, chosenRecipients); err != nil {
-		return nil, err
 	}
 	values := correspondence.EntryValues(e.request.Text, quoted, &e.header)
 	values[trait.ItemOutgoing] = record.Flag(true)
