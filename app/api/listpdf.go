@@ -77,9 +77,6 @@ func exportListPDF(
 		)
 	}
 	columns = site.WithCurrencyColumn(kind, columns)
-	for i := range columns {
-		columns[i].Heading = localizer.Locale.Text(columns[i].Label)
-	}
 	collected := &pdfTableWriter{localizer: localizer}
 	if err := site.WriteTable(ctx, v, collected, columns, ids, localizer, true); err != nil {
 		return nil, err

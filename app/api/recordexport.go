@@ -19,11 +19,11 @@ type exportRecordsInput struct {
 	site.RecordSelection
 	Format   string   `query:"format" enum:"csv,xlsx,pdf" default:"csv"`
 	Title    string   `query:"title" doc:"the file name, and the heading of a PDF; defaults to the kind's name"`
-	Language string   `query:"language" default:"en" doc:"for pdf: the language of dates and built-in texts"`
+	Language string   `query:"language" doc:"the language of headings, choices and a PDF's dates; defaults to English, apart from the labels in your configuration"`
 	Words    []string `query:"words,explode" doc:"replacements for built-in labels, such as In progress=In Bearbeitung"`
 	Sort     string   `query:"sort" doc:"a field, with - before it for descending" default:"-changedAt"`
 	Columns  []string `query:"columns,explode" doc:"the fields in column order; also createdAt, changedAt, due, kind and site; defaults to all exportable fields"`
-	Headings []string `query:"headings,explode" doc:"the column headings, in order; defaults to fixed English ones in CSV and XLSX"`
+	Headings []string `query:"headings,explode" doc:"the column headings, in order; defaults to the labels on the screen"`
 	Text     string   `query:"text" enum:"markdown,plain" default:"markdown" doc:"long texts in CSV and XLSX: markdown for importing, plain for reading"`
 }
 
@@ -59,7 +59,9 @@ func exportRecords(ctx context.Context, r *site.ReadContext, in *exportRecordsIn
 	}
 	newWriter, media := tabular.NewCSVWriter, "text/csv; charset=utf-8"
 	if in.Format == "xlsx" {
-		newWriter = func(to io.Writer) (tabular.Writer, error) { return tabular.NewWorkbookWriter(to, kind.Label, warning) }
+		newWriter = func(to io.Writer) (tabular.Writer, error) {
+			return tabular.NewWorkbookWriter(to, localizer.Locale.Term(kind.Label), warning)
+		}
 		media = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 	}
 	file := web.Download(

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/core/formerlabel"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
@@ -138,16 +137,6 @@ func supersededLabel(r *site.RecordRow, c column) string {
 		return r.StatusLabel
 	}
 	return site.SupersededLabels[r.StatusPhase]
-}
-
-// formatCSVCell returns the CSV text of a record's value in a column. Built-in choices and states keep the labels that earlier releases
-// printed, because the CSV holds only labels and existing scripts match on them.
-func formatCSVCell(r *site.RecordRow, c column, zone *time.Location) string {
-	cell := formatCell(r, c, i18n.Locale{}, zone)
-	if key, isKey := r.Values[c.name].(string); isKey && c.choice && supersededLabel(r, c) == "" {
-		return formerlabel.ReleasedChoice(r.Kind, c.name, key, cell)
-	}
-	return cell
 }
 
 // hasLabelValues reports whether a field's values are shown as labels, which are translated, rather than as what somebody typed.

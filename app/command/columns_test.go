@@ -1,32 +1,33 @@
 package command
 
 import (
+	"os"
 	"strings"
 	"testing"
-	"time"
 
-	"holdfast/backend/site"
+	"holdfast/app/apptest"
+	"holdfast/backend/core/testtier"
 )
 
-func TestCSVKeepsReleasedLabelsAndTheSitesOwn(t *testing.T) {
-	for _, c := range []struct{ kind, key, label, want string }{
-		{"plan", "in_force", "Active", "In force"},
-		{"plan", "in_force", "In effect", "In force"},
-		{"release", "test", "In testing", "In test"},
-		{"task", "waiting", "Waiting", "Its turn comes later"},
-		{"handover", "waiting", "Awaiting acknowledgement", "To be taken over"},
-		{"release", "test", "With QA", "With QA"},
-		{"incident", "assigned", "Zugewiesen", "Zugewiesen"},
-	} {
-		row := site.RecordRow{
-			Row: site.Row{Kind: c.kind}, Values: map[string]any{"status": c.key}, Display: map[string]string{"status": c.label},
+func TestListsKeepTheirColumns(t *testing.T) {
+	testtier.Slow(t)
+	text, err := os.ReadFile("testdata/list-columns.csv")
+	if err != nil {
+		t.Fatal(err)
+	}
+	transport := inProcessTransport{apptest.New(t).Handler()}
+	for line := range strings.Lines(string(text)) {
+		kind, want, _ := strings.Cut(strings.TrimSpace(line), ",")
+		if strings.HasPrefix(kind, "#") {
+			continue
 		}
-		var out strings.Builder
-		if err := writeCSV(&out, []column{{name: "status", choice: true}}, []site.RecordRow{row}, time.UTC); err != nil {
+		var output strings.Builder
+		e := &environment{Program: Program{Stdout: &output, Stderr: &output}, asCSV: true}
+		if err := e.listRecords(t.Context(), e.newClient(transport, nil), kind, listFlags{}); err != nil {
 			t.Fatal(err)
 		}
-		if want := "status\n" + c.want + "\n"; out.String() != want {
-			t.Errorf("%s %s: got %q, want %q", c.kind, c.key, out.String(), want)
+		if got, _, _ := strings.Cut(output.String(), "\n"); !strings.HasPrefix(got+",", want+",") {
+			t.Errorf("the columns of %s are %s, and must begin with %s", kind, got, want)
 		}
 	}
 }

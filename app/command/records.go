@@ -272,7 +272,7 @@ func writeCSV(w io.Writer, columns []column, records []site.RecordRow, zone *tim
 			if midnight, isDate := parseStoredDate(records[i].Display[c.name], zone); c.dateOnly && isDate {
 				row[at] = midnight.Format(time.RFC3339) // scripts parse these cells as RFC 3339
 			} else {
-				row[at] = tabular.EscapeFormula(formatCSVCell(&records[i], c, zone))
+				row[at] = tabular.EscapeFormula(formatCell(&records[i], c, i18n.Locale{}, zone))
 			}
 		}
 		if err := out.Write(row); err != nil {

@@ -30,7 +30,7 @@ func WithCurrencyColumn(kind *record.Kind, columns []TableColumn) []TableColumn 
 	if !hasAmounts || slices.ContainsFunc(columns, func(c TableColumn) bool { return c.Name == field.Name }) {
 		return columns
 	}
-	return append(slices.Clip(columns), TableColumn{field.Name, field.Label, i18n.Term(field.Label)})
+	return append(slices.Clip(columns), TableColumn{field.Name, i18n.Term(field.Label)})
 }
 
 // HasForeignAmounts reports whether the amounts of any of the listed records are not in the base currency.

@@ -19,25 +19,27 @@ import (
 
 // TableColumn is a column of an exported table.
 type TableColumn struct {
-	Name    string
-	Heading string    // in CSV and XLSX files; scripts read it, so it keeps its released wording
-	Label   i18n.Text // the heading in a PDF
+	Name  string
+	Label i18n.Text
 }
 
-// KindColumn holds the record type.
-var KindColumn = TableColumn{query.FacetKind, "Kind", i18n.T("api.columnKind", "Record type")}
+var (
+	kindColumn    = TableColumn{query.FacetKind, i18n.T("api.columnKind", "Record type")}
+	createdColumn = TableColumn{query.OrderCreated, i18n.T("api.columnCreated", "Created")}
+	updatedColumn = TableColumn{query.OrderChanged, i18n.T("api.columnUpdated", "Updated")}
+)
 
-// BuiltInColumns are the export columns that are not fields.
-var BuiltInColumns = []TableColumn{
-	{query.OrderCreated, "Created", i18n.T("api.columnCreated", "Created")},
-	{query.OrderChanged, "Changed", i18n.T("api.columnUpdated", "Updated")},
-	{"due", "Due", i18n.T("api.columnDue", "Due")},
-	KindColumn,
-	{query.FacetSite, "Site", i18n.T("api.columnSite", "Site")},
+// builtInColumns are the export columns that are not fields.
+var builtInColumns = []TableColumn{
+	createdColumn,
+	updatedColumn,
+	{"due", i18n.T("api.columnDue", "Due")},
+	kindColumn,
+	{query.FacetSite, i18n.T("api.columnSite", "Site")},
 }
 
 // WithRestrictionColumn appends the column of the team to which a record is restricted, if columns lack it and any of the records is
-// restricted. An import of the file then restricts those records again, and the columns that scripts know keep their places.
+// restricted. An import of the file then restricts those records again, and the other columns keep their places.
 func WithRestrictionColumn(v *Services, kind *record.Kind, columns []TableColumn, ids []record.ID) []TableColumn {
 	field, restrictable := kind.Field(record.FieldRestrictedTo)
 	if !restrictable || slices.ContainsFunc(columns, func(c TableColumn) bool { return c.Name == field.Name }) {
@@ -46,7 +48,7 @@ func WithRestrictionColumn(v *Services, kind *record.Kind, columns []TableColumn
 	table := v.Tables.For(kind.Name)
 	for _, id := range ids {
 		if row, listed := table.Row(id); listed && rowRestriction(table, &row) != (record.ID{}) {
-			return append(slices.Clip(columns), TableColumn{field.Name, field.Label, i18n.Term(field.Label)})
+			return append(slices.Clip(columns), TableColumn{field.Name, i18n.Term(field.Label)})
 		}
 	}
 	return columns
@@ -80,7 +82,7 @@ func WriteTable(
 ) error {
 	cells := make([]tabular.Cell, len(columns))
 	for i, column := range columns {
-		cells[i] = tabular.Cell{Text: column.Heading}
+		cells[i] = tabular.Cell{Text: localizer.Locale.Text(column.Label)}
 	}
 	if err := table.Write(cells); err != nil {
 		return err
@@ -128,7 +130,7 @@ func tableCell(v *Services, kind *record.Kind, state *record.State, column strin
 		}
 		return tabular.Cell{}
 	case query.FacetKind:
-		return tabular.Cell{Text: localizer.Override(kind.Label)}
+		return tabular.Cell{Text: localizer.Term(kind.Label)}
 	}
 	for i := range kind.Counted {
 		if kind.Counted[i].Name == column {
@@ -170,13 +172,15 @@ func tableCell(v *Services, kind *record.Kind, state *record.State, column strin
 	}
 }
 
-// localizeExportValue applies the reader's label overrides to choices and flags. Text that users typed stays unchanged.
+// localizeExportValue translates choices, flags and the types of links. Text that users typed stays unchanged.
 func localizeExportValue(v *Services, localizer Localizer, kind *record.Kind, definition record.Definition, value record.Value) string {
-	words := v.ExportValue(kind, definition, value)
-	if definition.Type == record.TypeChoice || definition.Type == record.TypeFlag {
-		return localizer.Override(words)
+	switch definition.Type {
+	case record.TypeChoice, record.TypeFlag:
+		return localizer.Term(v.ExportValue(kind, definition, value))
+	case record.TypeLink:
+		return localizer.Locale.Text(v.describeLink(value))
 	}
-	return words
+	return v.ExportValue(kind, definition, value)
 }
 
 // ExportValue returns a value as text for an export. A reference to a ticket or a similar record is written as its number, so that it
@@ -192,30 +196,46 @@ func (se *Services) ExportValue(kind *record.Kind, definition record.Definition,
 	return se.display(kind.Name, definition, value)
 }
 
-// TableColumns returns the export columns named in wanted; headings replaces their default headings by position. If wanted is empty, it
-// ignores headings and returns every field that fits in a table, the created and changed times and, for records without numbers, the kind.
-// related are further fields that wanted may name. An unknown column is fault.Invalid.
-func TableColumns(op string, kind *record.Kind, wanted, headings []string, related ...record.Definition) ([]TableColumn, error) {
-	var known []TableColumn
-	for _, field := range kind.Fields {
-		if field.Rule != record.RuleList && field.Type != record.TypeEntry && !field.Hidden && !record.IsPlacementField(field.Name) {
-			known = append(known, TableColumn{Name: field.Name, Heading: kind.ReleasedLabel(field), Label: i18n.Term(field.Label)})
+// fieldColumns returns the columns of those fields that fit in a table and for which include is true.
+func fieldColumns(fields []record.Definition, include func(record.Definition) bool) (columns []TableColumn) {
+	for _, field := range fields {
+		fits := field.Rule != record.RuleList && field.Type != record.TypeEntry && !field.Hidden && !record.IsPlacementField(field.Name)
+		if fits && include(field) {
+			columns = append(columns, TableColumn{field.Name, i18n.Term(field.Label)})
 		}
 	}
-	fields := len(known)
-	known = append(known, BuiltInColumns...)
+	return columns
+}
+
+// defaultColumns returns a kind's fields in the order of their declaration, the created and changed times, the kind if the records have no
+// number from which an import could tell it, and then the appended fields.
+//
+// The restriction is left to WithRestrictionColumn, unless appended fields follow it: their positions must not depend on the records.
+func defaultColumns(kind *record.Kind) []TableColumn {
+	isRestriction := func(field record.Definition) bool { return field.Name == record.FieldRestrictedTo }
+	columns := fieldColumns(kind.Fields, func(field record.Definition) bool { return !field.Appended && !isRestriction(field) })
+	columns = append(columns, createdColumn, updatedColumn)
+	if kind.Prefix == "" {
+		columns = append(columns, kindColumn)
+	}
+	if appended := fieldColumns(kind.Fields, func(field record.Definition) bool { return field.Appended }); len(appended) > 0 {
+		return slices.Concat(columns, fieldColumns(kind.Fields, isRestriction), appended)
+	}
+	return columns
+}
+
+// TableColumns returns the export columns named in wanted; headings replaces their labels by position. If wanted is empty, it ignores
+// headings and returns the default columns. related are further fields that wanted may name. An unknown column is fault.Invalid.
+func TableColumns(op string, kind *record.Kind, wanted, headings []string, related ...record.Definition) ([]TableColumn, error) {
+	if len(wanted) == 0 {
+		return defaultColumns(kind), nil
+	}
+	known := append(fieldColumns(kind.Fields, func(record.Definition) bool { return true }), builtInColumns...)
 	for _, counted := range kind.Counted {
-		known = append(known, TableColumn{Name: counted.Name, Heading: counted.Label, Label: i18n.Term(counted.Label)})
+		known = append(known, TableColumn{counted.Name, i18n.Term(counted.Label)})
 	}
 	for _, field := range related {
-		known = append(known, TableColumn{Name: field.Name, Heading: field.Label, Label: i18n.Term(field.Label)})
-	}
-	if len(wanted) == 0 {
-		columns := known[:fields+2] // including the created and changed times
-		if kind.Prefix == "" {      // without record numbers, an import needs the kind
-			columns = append(columns, KindColumn)
-		}
-		return inReleasedOrder(kind.Name, columns), nil
+		known = append(known, TableColumn{field.Name, i18n.Term(field.Label)})
 	}
 	columns := make([]TableColumn, 0, len(wanted))
 	for i, name := range wanted {
@@ -235,7 +255,7 @@ func TableColumns(op string, kind *record.Kind, wanted, headings []string, relat
 		}
 		column := known[at]
 		if i < len(headings) {
-			column.Heading, column.Label = headings[i], i18n.Verbatim(headings[i])
+			column.Label = i18n.Verbatim(headings[i])
 		}
 		columns = append(columns, column)
 	}

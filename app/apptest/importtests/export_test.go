@@ -70,13 +70,14 @@ func TestEveryListThatHoldfastWroteReimportsUnchanged(t *testing.T) {
 	p := apptest.New(t, apptest.WithSample())
 	apptest.Post[site.RecordView](t, p, "/records/location", apptest.CreateBody("title", "Building 4"))
 	apptest.Post[site.RecordView](t, p, "/records/category", apptest.CreateBody("title", "Coffee"))
+	p.Create(t, "retention_rule", apptest.Fields{"title": "Old incidents", "retained_list": "incident", "retained_months": 120})
 	p.WaitCommitted(t)
 	listed := 0
 	for _, kind := range p.Desk().Kinds() {
 		if !exchange.IsImportable(&kind) {
 			continue
 		}
-		forms := []string{"", "&format=xlsx"}
+		forms := []string{"", "&format=xlsx", "&language=de"}
 		if kind.Prefix == "" {
 			forms = append(forms, "&columns="+kind.Title+"&columns=changedAt&headings=Name&headings=Ge%C3%A4ndert&format=xlsx")
 		}

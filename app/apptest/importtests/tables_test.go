@@ -60,7 +60,7 @@ func TestTableOfAnyKindRoundTrips(t *testing.T) {
 	want := [][]string{
 		{
 			"Title",
-			"Cause", // Exports keep the released column names.,
+			"Root cause",
 			"Workaround",
 			"Known error",
 			"Owner",

@@ -1,5 +1,5 @@
 // Package formerlabel holds the labels that earlier releases gave to kinds, fields, choices and link types, in English and German.
-// Exported tables, saved filters, webhooks and scripts name things by label, so a released label has to keep its meaning.
+// Exported tables, saved filters and webhooks name things by label, so these labels are still read. They are never written.
 //
 // Callers must not modify the returned slices.
 package formerlabel
@@ -40,15 +40,6 @@ func OfField(kind, field string) []string { return labels()[subject{"field", fie
 
 // OfChoice returns the labels that earlier releases showed for a choice or workflow state, in any kind that has the field.
 func OfChoice(field, key string) []string { return labels()[subject{"choice", field, key}] }
-
-// ReleasedChoice returns the released English label of a built-in choice or workflow state that now has the given label. Any other label,
-// such as one that a site has configured, is returned unchanged.
-func ReleasedChoice(kind, field, key, label string) string {
-	if known := labels()[subject{"reworded", field + ":" + key, kind}]; slices.Contains(known, label) {
-		return known[0]
-	}
-	return label
-}
 
 // OfLink returns the labels that earlier releases showed for a link type.
 func OfLink(key string) []string { return labels()[subject{"link", key, ""}] }

@@ -42,7 +42,10 @@ func contactFields() []record.Definition {
 	return []record.Definition{
 		{Name: FieldLanguage, Label: "Language", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: languageChoices()},
 		{Name: FieldOtherEmails, Label: "Additional email addresses", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
-		{Name: FieldFormerEmails, Label: "Former email addresses", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
+		{
+			Name: FieldFormerEmails, Label: "Former email addresses", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true,
+			Appended: true,
+		},
 		{Name: FieldBounced, Label: "Bounced email address", Rule: record.RuleRegister, Type: record.TypeText},
 		{Name: FieldDepartment, Label: "Department", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
 		{Name: FieldSuperior, Label: "Reports to", Rule: record.RuleRegister, Type: record.TypeRef, Target: Person, Filter: true},

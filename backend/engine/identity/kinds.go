@@ -135,7 +135,10 @@ func Kinds() []record.Kind {
 			{Name: FieldLogin, Label: "Login", Rule: record.RuleUnique, Type: record.TypeText, Searchable: true},
 			{Name: FieldEmail, Label: "Email", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
 			{Name: FieldPhone, Label: "Phone", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
-			{Name: FieldMobilePhone, Label: "Mobile phone", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
+			{
+				Name: FieldMobilePhone, Label: "Mobile phone", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true,
+				Appended: true,
+			},
 			{Name: FieldSite, Label: "Site", Rule: record.RuleRegister, Type: record.TypeText, Facet: true},
 			{Name: "team", Label: "Team", Rule: record.RuleRegister, Type: record.TypeRef, Target: Team, Facet: true},
 			{Name: FieldRoles, Label: "Roles", Rule: record.RuleSet, Type: record.TypeChoice, Facet: true},
@@ -174,7 +177,10 @@ func Kinds() []record.Kind {
 			{Name: FieldCode, Label: "Code", Rule: record.RuleUnique, Type: record.TypeText, Searchable: true},
 			{Name: "address", Label: "Address", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 			{Name: FieldZone, Label: "Time zone", Rule: record.RuleRegister, Type: record.TypeText},
-			{Name: FieldSuccessorSite, Label: "Successor site", Rule: record.RuleRegister, Type: record.TypeRef, Target: Site},
+			{
+				Name: FieldSuccessorSite, Label: "Successor site", Rule: record.RuleRegister, Type: record.TypeRef, Target: Site,
+				Appended: true,
+			},
 		}},
 		{Name: Location, Label: "Location", Title: FieldTitle, Fields: locationFields()},
 		{Name: Device, Label: "Device", Shared: true, Title: FieldTitle, Fields: []record.Definition{

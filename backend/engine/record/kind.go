@@ -58,6 +58,8 @@ type Definition struct {
 	Hidden bool
 	// Routine marks a field that the program updates so often that the history does not show it.
 	Routine bool
+	// Appended puts the field's column at the end of exported tables, wherever forms show it, so that it moves no other column.
+	Appended bool
 	// ShownWhen lists conditions on the same record, at least one of which must hold for forms to show the field. Empty means always.
 	ShownWhen []Condition
 	// Open means that a choice field also accepts values that a site adds.
@@ -76,6 +78,12 @@ func (d *Definition) OrDefault(value Value) Value {
 		return Flag(true)
 	}
 	return value
+}
+
+// AsAppended returns a shared definition with Appended set.
+func (d Definition) AsAppended() Definition {
+	d.Appended = true
+	return d
 }
 
 // QueryFields names the other fields of a record that saves a query.
@@ -233,7 +241,7 @@ func (c Catalogue) With(extra map[string][]Definition) Catalogue {
 	for i := range all {
 		all[i].Fields = append(slices.Clip(all[i].Fields), extra[all[i].Name]...)
 		if _, has := all[i].Field(FieldCurrency); !has && all[i].hasAmounts() {
-			all[i].Fields = append(all[i].Fields, CurrencyDefinition())
+			all[i].Fields = append(all[i].Fields, CurrencyDefinition().AsAppended())
 		}
 	}
 	return all
@@ -263,13 +271,4 @@ func (c Catalogue) Having(trait Trait) (names []string) {
 		}
 	}
 	return names
-}
-
-// ReleasedLabel returns the English label that release 0.3 gave a field, for output that programs read and for ids that are derived from
-// labels. A site's own fields and newer fields have only their current label.
-func (k *Kind) ReleasedLabel(field Definition) string {
-	if released := formerlabel.OfField(k.Name, field.Name); len(released) > 0 && !strings.HasPrefix(field.Name, CustomFieldPrefix) {
-		return released[0]
-	}
-	return field.Label
 }

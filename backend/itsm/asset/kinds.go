@@ -91,7 +91,7 @@ func Kinds() []record.Kind {
 			{Name: FieldExpectedOn, Label: "Expected delivery", Rule: register, Type: record.TypeInstant, Day: true},
 			{Name: FieldPurchasedAt, Label: "Purchase date", Rule: register, Type: record.TypeInstant, Day: true},
 			{Name: FieldPrice, Label: "Price", Rule: register, Type: record.TypeMoney},
-			record.CurrencyDefinition(),
+			record.CurrencyDefinition().AsAppended(),
 			{
 				Name: FieldWarrantyUntil, Label: "Warranty until", Rule: register, Type: record.TypeInstant, Day: true,
 				Start: FieldPurchasedAt,
@@ -109,7 +109,7 @@ func Kinds() []record.Kind {
 			},
 			{Name: FieldReportedAt, Label: "Last seen", Rule: register, Type: record.TypeInstant},
 			{Name: FieldPatchedOn, Label: "Last patched", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true},
-			{Name: FieldMeter, Label: "Meter reading", Rule: register, Type: record.TypeInteger},
+			{Name: FieldMeter, Label: "Meter reading", Rule: register, Type: record.TypeInteger, Appended: true},
 			{Name: FieldInventoriedOn, Label: "Last inventory", Rule: register, Type: record.TypeInstant, Day: true, Routine: true},
 			{Name: FieldReports, Label: "Inventory reports", Rule: record.RuleSet, Type: record.TypeText, Hidden: true},
 			{Name: FieldReadings, Label: "Inventory readings", Rule: record.RuleSet, Type: record.TypeText, Hidden: true},
@@ -124,7 +124,9 @@ func Kinds() []record.Kind {
 	kind = trait.Extend(
 		kind, trait.Owned, trait.Tagged, trait.HasComments, trait.Imported, trait.Linked, trait.HasDependencies, trait.Movable,
 	)
-	kind.Fields = append(kind.Fields, sitemove.Fields()...)
+	for _, field := range sitemove.Fields() {
+		kind.Fields = append(kind.Fields, field.AsAppended())
+	}
 	return []record.Kind{kind}
 }
 

@@ -88,6 +88,7 @@ func Kinds() []record.Kind {
 			{Name: FieldIcon, Label: "Portal icon", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: IconChoices()},
 			{
 				Name: trait.FieldRequestApproval, Label: "Requests approved by", Rule: record.RuleRegister, Type: record.TypeChoice,
+				Appended: true,
 				Choices: []record.Choice{
 					{Key: approval.ByManager, Label: "Manager of the requester"}, {Key: approval.ByOwner, Label: "Service owner"},
 					{Key: approval.ByManagerAndOwner, Label: "Manager and service owner"},

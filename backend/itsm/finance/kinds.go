@@ -63,7 +63,7 @@ func Kinds() []record.Kind {
 			{Name: FieldFrom, Label: "Valid from", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},
 			{Name: FieldMonths, Label: "Period (months)", Rule: record.RuleRegister, Type: record.TypeInteger},
 			{Name: FieldHourlyRate, Label: "Hourly rate", Rule: record.RuleRegister, Type: record.TypeMoney},
-			record.CurrencyDefinition(),
+			record.CurrencyDefinition().AsAppended(),
 			{
 				Name: FieldAllocation, Label: "Chargeback method", Rule: record.RuleRegister, Type: record.TypeChoice,
 				Choices: []record.Choice{
@@ -95,7 +95,10 @@ func Kinds() []record.Kind {
 					Required: true,
 				},
 				{Name: FieldFrom, Label: "Valid from", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},
-				{Name: FieldBaseCurrency, Label: "Base currency", Rule: record.RuleRegister, Type: record.TypeText, Denominates: true},
+				{
+					Name: FieldBaseCurrency, Label: "Base currency", Rule: record.RuleRegister, Type: record.TypeText, Denominates: true,
+					Appended: true,
+				},
 			},
 		},
 		trait.Compose(record.Kind{
@@ -103,7 +106,7 @@ func Kinds() []record.Kind {
 			Curated: true,
 			Fields: []record.Definition{
 				{Name: FieldHourlyRate, Label: "Hourly rate", Rule: record.RuleRegister, Type: record.TypeMoney, Required: true},
-				record.CurrencyDefinition(),
+				record.CurrencyDefinition().AsAppended(),
 				{Name: FieldFrom, Label: "Valid from", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},
 			},
 		}, trait.Titled),
@@ -112,7 +115,7 @@ func Kinds() []record.Kind {
 			Fields: []record.Definition{
 				{Name: FieldEvent, Label: "Month-end close", Rule: record.RuleRegister, Type: record.TypeEntry},
 				{Name: FieldReason, Label: "Reason", Rule: record.RuleRegister, Type: record.TypeText},
-				record.CurrencyDefinition(),
+				record.CurrencyDefinition().AsAppended(),
 			},
 		}, trait.Titled, trait.Internal),
 		// A statement is saved in the space of the records whose costs it holds, which may also be that of a site or a team.

@@ -65,7 +65,7 @@ func riskKinds() []record.Kind {
 			{Key: "5", Label: "5 Catastrophic"},
 		}},
 		{Name: FieldLoss, Label: "Loss per occurrence", Rule: record.RuleRegister, Type: record.TypeMoney},
-		record.CurrencyDefinition(),
+		record.CurrencyDefinition().AsAppended(),
 		{Name: FieldRate, Label: "Occurrences per year", Rule: record.RuleRegister, Type: record.TypeText},
 	}
 	// An acceptance applies to the accepted score, owner and review date. If somebody else edits one of them, the risk is reassessed.

@@ -52,7 +52,7 @@ func Kinds() []record.Kind {
 				{Name: FieldQuantity, Label: "Quantity in stock", Rule: record.RuleCounter, Type: record.TypeInteger},
 				{Name: FieldMinimum, Label: "Minimum stock", Rule: register, Type: record.TypeInteger},
 				{Name: "price", Label: "Price", Rule: register, Type: record.TypeMoney},
-				record.CurrencyDefinition(),
+				record.CurrencyDefinition().AsAppended(),
 				{Name: FieldOrderNumber, Label: "Order number", Rule: register, Type: record.TypeText, Searchable: true},
 				{Name: "supplier", Label: "Supplier", Rule: register, Type: record.TypeText, Target: "supplier", Searchable: true},
 				{Name: FieldCategory, Label: "Category", Rule: register, Type: record.TypeText, Facet: true, Searchable: true},

@@ -57,7 +57,7 @@ func Kinds() []record.Kind {
 		{Name: FieldRPO, Label: "RPO (minutes)", Rule: register, Type: record.TypeInteger},
 		{Name: FieldMinimumService, Label: "Minimum service level", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 		{Name: FieldHourlyLoss, Label: "Loss per hour", Rule: register, Type: record.TypeMoney},
-		record.CurrencyDefinition(),
+		record.CurrencyDefinition().AsAppended(),
 	}
 	for _, category := range impactCategories {
 		fields = append(fields,

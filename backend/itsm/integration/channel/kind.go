@@ -67,7 +67,7 @@ func Definition() record.Kind {
 		},
 		text(FieldAckURL, "Address for acknowledgement links"),
 		{Name: FieldMajorUpdates, Label: "Send major incident updates", Rule: record.RuleRegister, Type: record.TypeFlag},
-		{Name: FieldRate, Label: "Messages per minute", Rule: record.RuleRegister, Type: record.TypeInteger},
+		{Name: FieldRate, Label: "Messages per minute", Rule: record.RuleRegister, Type: record.TypeInteger, Appended: true},
 		{Name: FieldSenders, Label: "Emergency senders", Rule: record.RuleSet, Type: record.TypeRef, Target: identity.Device},
 		{Name: FieldFormerSenders, Label: "Former emergency senders", Rule: record.RuleSet, Type: record.TypeRef, Target: identity.Device},
 		{Name: connection.FieldCertificate, Label: "Trusted certificate", Rule: record.RuleText, Type: record.TypeMarkdown},

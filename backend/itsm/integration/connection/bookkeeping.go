@@ -116,7 +116,7 @@ func bookkeepingKinds() []record.Kind {
 			{Name: FieldAttempts, Label: "Attempts", Rule: record.RuleRegister, Type: record.TypeInteger},
 			{Name: FieldNextAttempt, Label: "Next attempt", Rule: record.RuleRegister, Type: record.TypeInstant},
 			{Name: FieldLastResponse, Label: "Last response", Rule: record.RuleRegister, Type: record.TypeText},
-			{Name: FieldDisclosed, Label: "Message ID seen by others", Rule: record.RuleRegister, Type: record.TypeFlag},
+			{Name: FieldDisclosed, Label: "Message ID seen by others", Rule: record.RuleRegister, Type: record.TypeFlag, Appended: true},
 		}),
 		define(KindMail, "Email", false, []record.Definition{
 			{Name: FieldAbout, Label: "Related record", Rule: record.RuleRegister, Type: record.TypeRef, Filter: true},
@@ -139,8 +139,11 @@ func bookkeepingKinds() []record.Kind {
 			{Name: trait.FieldStart, Label: "Start", Rule: record.RuleRegister, Type: record.TypeInstant},
 			{Name: trait.FieldEnd, Label: "End", Rule: record.RuleRegister, Type: record.TypeInstant, Start: trait.FieldStart},
 			attachment.Definition(),
-			{Name: FieldBlockedSender, Label: "Blocked sender", Rule: record.RuleRegister, Type: record.TypeText, Filter: true},
-			{Name: FieldSenderFailed, Label: "Sender check failed", Rule: record.RuleRegister, Type: record.TypeFlag},
+			{
+				Name: FieldBlockedSender, Label: "Blocked sender", Rule: record.RuleRegister, Type: record.TypeText, Filter: true,
+				Appended: true,
+			},
+			{Name: FieldSenderFailed, Label: "Sender check failed", Rule: record.RuleRegister, Type: record.TypeFlag, Appended: true},
 		}),
 	}
 }

@@ -53,7 +53,7 @@ func browserAccessFields() []record.Definition {
 		{Name: FieldPhoneDays, Label: "Phone session length (days)", Rule: record.RuleRegister, Type: record.TypeInteger},
 		{Name: FieldPhoneRestricted, Label: "Allow restricted records on phones", Rule: record.RuleRegister, Type: record.TypeFlag},
 		{Name: FieldPhonePush, Label: "Allow Web Push", Rule: record.RuleRegister, Type: record.TypeFlag},
-		{Name: FieldPushContact, Label: "Contact for push services", Rule: record.RuleRegister, Type: record.TypeText},
+		{Name: FieldPushContact, Label: "Contact for push services", Rule: record.RuleRegister, Type: record.TypeText, Appended: true},
 		{Name: FieldPushHosts, Label: "Additional push services", Rule: record.RuleSet, Type: record.TypeText},
 	}
 }

@@ -124,9 +124,10 @@ func Kinds() []record.Kind {
 			{Name: FieldMachineSenders, Label: "Automated senders that may create tickets", Rule: record.RuleSet, Type: record.TypeText},
 			{Name: FieldNoSurveys, Label: "Disable satisfaction surveys", Rule: record.RuleRegister, Type: record.TypeFlag},
 			identity.LanguageField(),
-			{Name: FieldAliases, Label: "Aliases", Rule: record.RuleSet, Type: record.TypeText},
+			{Name: FieldAliases, Label: "Aliases", Rule: record.RuleSet, Type: record.TypeText, Appended: true},
 			{
 				Name: FieldAuthServers, Label: "Trusted authentication servers", Rule: record.RuleSet, Type: record.TypeText,
+				Appended:  true,
 				ShownWhen: by(Password, ""),
 			},
 		}),
